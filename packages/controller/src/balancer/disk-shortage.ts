@@ -1,5 +1,5 @@
 import type { NodeId } from '@moldau/core';
-import type { ClusterImage } from '@moldau/metadata';
+import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
 import { nodeList } from '../nodes/node-sentences.ts';
 import type { Conditions } from './conditions.ts';
 import type { Sizes } from './size-reports.ts';
@@ -12,6 +12,12 @@ export interface DiskShortage {
   readonly message: string;
 }
 
+/** Replicas that must move, and the brokers that can take them. */
+interface Demand {
+  readonly partitions: readonly PartitionRegistration[];
+  readonly targets: readonly NodeId[];
+}
+
 /** Returns why the other brokers' disks are not known to have space for the replicas of the leaving ones, or undefined. */
 export function diskShortage(
   leaving: ReadonlySet<NodeId>,
@@ -21,14 +27,22 @@ export function diskShortage(
 ): DiskShortage | undefined {
   const { diskMaxPercent, requiresSizes } = conditions.settings;
   const partitions = [...leaving].flatMap((id) => [...image.partitionsOn(id)]);
-  const neededBytes = partitions.reduce((sum, partition) => sum + (sizes.ofPartition(partition) ?? 0), 0);
   const targets = [...conditions.brokers.values()]
     .filter(({ id, isUp, isUnfitTarget }) => isUp && !isUnfitTarget && !leaving.has(id))
     .map(({ id }) => id);
-  const freeBytes = targets.reduce((sum, id) => sum + Math.max(0, sizes.freeBytes(id, diskMaxPercent) ?? 0), 0);
-  const unknownDisks = neededBytes > freeBytes ? targets.filter((id) => !sizes.knowsDisk(id)) : [];
-  if (neededBytes > freeBytes && unknownDisks.length === 0) {
-    const message = `the replicas need ${Math.ceil(neededBytes / MB)} MB, but the other brokers have ${Math.floor(freeBytes / MB)} MB below balancer.disk.max.percent=${diskMaxPercent}; add a broker, free disk space, or raise that setting`;
+  const unknownDisks: NodeId[] = [];
+  for (const demand of [{ partitions, targets }, ...byPossibleTargets(partitions, targets)]) {
+    const neededBytes = demand.partitions.reduce((sum, partition) => sum + (sizes.ofPartition(partition) ?? 0), 0);
+    const freeBytes = demand.targets.reduce(
+      (sum, id) => sum + Math.max(0, sizes.freeBytes(id, diskMaxPercent) ?? 0),
+      0,
+    );
+    if (neededBytes <= freeBytes) continue;
+    const unknown = demand.targets.filter((id) => !sizes.knowsDisk(id));
+    for (const id of unknown) if (!unknownDisks.includes(id)) unknownDisks.push(id);
+    if (unknown.length > 0) continue;
+    const brokers = demand.targets === targets ? 'the other brokers' : 'the brokers that can take them';
+    const message = `the replicas need ${Math.ceil(neededBytes / MB)} MB, but ${brokers} have ${Math.floor(freeBytes / MB)} MB below balancer.disk.max.percent=${diskMaxPercent}; add a broker, free disk space, or raise that setting`;
     return { kind: 'full', message };
   }
   const leaders = partitions.filter((partition) => sizes.awaitsLeader(partition)).map(({ leader }) => leader);
@@ -38,4 +52,12 @@ export function diskShortage(
   if (!awaited.every((id) => sizes.failsToReport(id))) return { kind: 'pending', message: `${unknown} yet` };
   const remedy = 'see the log there, or proceed without them by setting balancer.sizes.required=false';
   return { kind: 'unreported', message: `${unknown}; ${remedy}` };
+}
+
+/** A broker cannot take a second replica of a partition. A reassignment that is under way has chosen its targets. */
+function byPossibleTargets(partitions: readonly PartitionRegistration[], targets: readonly NodeId[]): Demand[] {
+  const unmoved = partitions.filter(({ removing }) => removing.length === 0);
+  return [...Map.groupBy(unmoved, ({ replicas }) => String(replicas.toSorted())).values()]
+    .map((group) => ({ partitions: group, targets: targets.filter((id) => !group[0]!.replicas.includes(id)) }))
+    .filter((demand) => demand.targets.length > 0);
 }

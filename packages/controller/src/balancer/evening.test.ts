@@ -128,6 +128,8 @@ describe('a full disk', () => {
       return harness.controller.balancer.diskShortage(new Set([3 as NodeId]), harness.now)?.message;
     };
     expect(shortage(30 * GB)).toContain('need 20000 MB, but the other brokers have 8000 MB');
+    expect(shortage(45 * GB)).toContain('need 10000 MB, but the brokers that can take them have 4000 MB');
+    harness.diskBytes.set(1, 45 * GB);
     expect(shortage(45 * GB)).toBeUndefined();
   });
 

@@ -111,6 +111,17 @@ describe('a broker that never reports its sizes', () => {
   });
 });
 
+test('a decommission does not count the free space of a broker that has the partition already', () => {
+  const harness = new BalancerHarness(3, { 'balancer.mode': 'heal' });
+  harness.assign('web', [1, 2]);
+  harness.diskBytes.set(3, GB);
+  harness.run(30_000);
+  expect(decommission(harness, 1).message).toMatch(/need 1000 MB, but the brokers that can take them have 800 MB/);
+  harness.diskBytes.set(3, 2 * GB);
+  harness.run(30_000);
+  expect(decommission(harness, 1).error).toBe(Errors.NONE);
+});
+
 test('the first decommission of an upgraded cluster is checked against the disks too', () => {
   const harness = new BalancerHarness(2, { 'operations.version.enable': false });
   harness.assign('web', [1]);
