@@ -56,6 +56,7 @@ export const knownDifferences: Readonly<Partial<Record<ApiName, Readonly<Record<
   incrementalAlterConfigs: {
     'an unknown operation': CRASH,
     'role.members for one broker': 'Kafka stores any unknown setting; in Moldau roles are cluster-wide',
+    'leader.handover.timeout.ms for one broker': 'Kafka stores any unknown setting; in Moldau this one is cluster-wide',
   },
   alterPartitionReassignments: {
     'no topics': 'Moldau uses null for a missing message throughout this response',
