@@ -82,3 +82,29 @@ test('a restore of all topics names those that it leaves out, restores the other
   for (const { name } of leftOut)
     for (const text of [stderr, preview.stderr]) expect(text).toContain(`topic '${name}'`);
 });
+
+test('a restore of all topics fails for lost manifests and for a topic that was taken over twice, unless told to skip them', async () => {
+  await using directory = await newDirectory();
+  let stored: Awaited<ReturnType<typeof listed>>;
+  {
+    await using lost = await start(directory.path);
+    await fill(lost);
+    stored = await listed(lost);
+  }
+  for (const _ of ['second', 'third']) {
+    await using rescue = await start(directory.path);
+    await rescue.ok('storage restore web --take-over');
+    await until('only this cluster names the topic', async () => {
+      const uses = (await listed(rescue)).filter(({ name }) => name === 'web').map(({ use }) => use);
+      return uses.join() === 'tiered';
+    });
+  }
+  const [orders] = stored;
+  for (const path of globSync(join(directory.path, 'topics', orders!.remoteId, '*/manifests/*'))) rmSync(path);
+  await using standby = await start(directory.path);
+  const command = `storage restore --all --take-over --from-cluster=${orders!.clusterId}`;
+  const { code, stdout, stderr } = await standby.run(command);
+  expect([code, named(stdout, 'restored')]).toEqual([1, ['zones']]);
+  for (const what of [`prefix ${orders!.remoteId}`, "topic 'web'"]) expect(stderr).toContain(`${what} is left out`);
+  expect((await standby.run(`${command} --skip-unknown`)).code).toBe(0);
+});
