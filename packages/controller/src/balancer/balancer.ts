@@ -153,14 +153,9 @@ export class Balancer implements PeriodicTask {
 
   *#plan(conditions: Conditions, now: Instant): Steps<Action[]> {
     const plannedOffset = this.#image.endOffset;
-    this.#copyProgress.startRound(conditions, now);
-    const plan = new Plan(
-      this.#image,
-      conditions,
-      yield* this.sizes.read(now),
-      this.#copyProgress,
-      this.#partitions.handovers,
-    );
+    const sizes = yield* this.sizes.read(now);
+    this.#copyProgress.startRound(conditions, sizes, now);
+    const plan = new Plan(this.#image, conditions, sizes, this.#copyProgress, this.#partitions.handovers);
     yield* plan.readPartitions();
     const givenUp = yield* replaceLeavingReplicas(plan);
     const recreated = yield* this.#offlineHealing.plan(plan, now);

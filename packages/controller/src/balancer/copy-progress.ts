@@ -2,6 +2,7 @@ import { type Instant, MINUTE, MiB, type NodeId, SECOND } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import { keyOf } from '../partitions/leaderless-partitions.ts';
 import type { Conditions } from './conditions.ts';
+import type { Sizes } from './size-reports.ts';
 
 /** How long the balancer avoids a target after it has given up a copy to it. */
 const AVOIDED_MS = 30 * MINUTE;
@@ -15,26 +16,33 @@ interface Copy {
   readonly since: Instant;
 }
 
+interface AvoidedTarget {
+  readonly since: Instant;
+  /** With more free bytes than this, the target has gained space for the partition, besides that of the canceled copy. */
+  readonly freeBytes: number;
+}
+
 /** Finds the copies that make no progress, and remembers their targets (O8). A failover restarts its timers. */
 export class CopyProgress {
   /** The copies of the previous round and of this one, by partition and target. */
   #previous = new Map<string, Copy>();
   #current = new Map<string, Copy>();
   /** By partition. */
-  readonly #givenUp = new Map<string, { readonly leader: NodeId; readonly targets: Map<number, Instant> }>();
+  readonly #givenUp = new Map<string, { readonly leader: NodeId; readonly targets: Map<number, AvoidedTarget> }>();
   #settings = '';
   #stallMs = 0;
   #now = 0 as Instant;
 
   /** A change of the balancer's settings lets it retry every target. */
-  startRound({ settings }: Conditions, now: Instant): void {
+  startRound({ settings }: Conditions, sizes: Sizes, now: Instant): void {
     [this.#previous, this.#current, this.#now] = [this.#current, new Map(), now];
     this.#stallMs = Math.max(settings.stallMs, (SECOND * FETCH_BYTES * settings.movesPerBroker) / settings.rate);
     const current = JSON.stringify(settings);
     if (current !== this.#settings) this.#givenUp.clear();
     this.#settings = current;
     for (const [key, { targets }] of this.#givenUp) {
-      for (const [id, at] of targets) if (now - at >= AVOIDED_MS) targets.delete(id);
+      for (const [id, { since, freeBytes }] of targets)
+        if (now - since >= AVOIDED_MS || (sizes.freeBytes(id, 100) ?? 0) > freeBytes) targets.delete(id);
       if (targets.size === 0) this.#givenUp.delete(key);
     }
   }
@@ -48,9 +56,14 @@ export class CopyProgress {
     return this.#now - copy.since >= this.#stallMs;
   }
 
-  giveUp(state: PartitionRegistration, id: NodeId): void {
-    const targets = this.#givenUp.get(keyOf(state))?.targets ?? new Map<number, Instant>();
-    this.#givenUp.set(keyOf(state), { leader: state.leader, targets: targets.set(id, this.#now) });
+  giveUp(state: PartitionRegistration, id: NodeId, sizes: Sizes): void {
+    const targets = this.#givenUp.get(keyOf(state))?.targets ?? new Map<number, AvoidedTarget>();
+    const gainBytes = sizes.ofReplica(id, state) + Math.max(sizes.ofPartition(state) ?? 0, FETCH_BYTES);
+    targets.set(id, {
+      since: this.#now,
+      freeBytes: (sizes.freeBytes(id, 100) ?? Number.POSITIVE_INFINITY) + gainBytes,
+    });
+    this.#givenUp.set(keyOf(state), { leader: state.leader, targets });
   }
 
   /** Whether a copy of the partition was given up lately: one to this broker, or without `id` to any. */

@@ -225,6 +225,17 @@ describe('a copy that makes no progress (O8)', () => {
     expect(harness.image.loadOf(1 as NodeId).replicas).toBe(0);
   });
 
+  test('is retried once space has been freed on its target', () => {
+    const harness = stalling(2);
+    decommission(harness, 1);
+    harness.run(2 * MINUTE);
+    expect([harness.started, harness.partition().adding]).toEqual([1, []]);
+    harness.catchesUp = true;
+    harness.diskBytes.set(2, 2_000_000 * GB);
+    harness.run(15_000);
+    expect(harness.partition().replicas).toEqual([2]);
+  });
+
   test("is only reported if it is an operator's", () => {
     const harness = stalling(3);
     harness.reassign([2]);

@@ -58,7 +58,7 @@ export class MoveGuards {
       if (!adding.includes(id)) return false;
       const hasStalled = sizes.hasReported(id) && this.#progress.hasStalled(state, id, sizes.ofReplica(id, state));
       if (moveReason === 'none') return hasStalled;
-      if (hasStalled) this.#progress.giveUp(state, id);
+      if (hasStalled) this.#progress.giveUp(state, id, sizes);
       return hasStalled || !this.canHost(id, state) || !this.#reserve(id, state);
     });
   }
