@@ -1,11 +1,14 @@
 // Repairs what version 0.1.0 can have left in a replica after a truncation. It runs before the replica's recovery.
-import type { Offset } from '@moldau/core';
+import { MiB, type Offset } from '@moldau/core';
 import { baseOffset, isTransactional } from '@moldau/records';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
 import { fileName } from '../segment/segment-files.ts';
+
+/** A scan of more bytes delays the start noticeably. */
+const SILENT_BYTES_MAX = 100 * MiB;
 
 /** Returns the checkpoint to recover from. A crash before it is stored only repeats the repair. */
 export async function repairReplica(
@@ -53,15 +56,26 @@ async function dropIncompleteIndexes(
   return { transactionsFrom: Math.min(first.baseOffset, transactionsFrom) as Offset };
 }
 
-async function hasTransactionBelow({ pause }: LogDirectory, files: ReplicaFiles, end: Offset): Promise<boolean> {
+async function hasTransactionBelow(
+  { pause, logger }: LogDirectory,
+  files: ReplicaFiles,
+  end: Offset,
+): Promise<boolean> {
+  const segments = files.segments.filter((segment) => segment.baseOffset < end);
+  const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
+  if (bytes > SILENT_BYTES_MAX)
+    logger.info('reading a log of an earlier release once, to check its transaction indexes', {
+      path: files.path,
+      bytes,
+    });
   let isFound = false;
   const visit: BatchVisitor = (batch, at) => {
     if (baseOffset(batch, at) >= end) return false;
     isFound = isTransactional(batch, at);
     return !isFound;
   };
-  for (const segment of files.segments) {
-    if (isFound || segment.baseOffset >= end) break;
+  for (const segment of segments) {
+    if (isFound) break;
     await segment.file.use((file) => scanBatches(file, { from: 0, to: segment.bytes, whole: false }, visit, pause));
   }
   return isFound;
