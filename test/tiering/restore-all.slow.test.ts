@@ -83,7 +83,7 @@ test('a restore of all topics names those that it leaves out, restores the other
     for (const text of [stderr, preview.stderr]) expect(text).toContain(`topic '${name}'`);
 });
 
-test('a restore of all topics fails for lost manifests and for a topic that was taken over twice, unless told to skip them', async () => {
+test('a restore of all topics fails for lost manifests and for a topic that was taken over twice, except with --skip-unknown', async () => {
   await using directory = await newDirectory();
   let stored: Awaited<ReturnType<typeof listed>>;
   {

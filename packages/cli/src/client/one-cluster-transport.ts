@@ -29,7 +29,7 @@ export class OneClusterTransport implements Transport {
     };
   }
 
-  /** Asks the node for its cluster id. `conflict` says why it is the wrong one, and `error` why it is unknown. */
+  /** Queries the node for its cluster id. `conflict` says why it is the wrong one, and `error` why it is unknown. */
   async check(
     address: string,
     timeoutMs: number,

@@ -5,7 +5,7 @@ const TOPIC = '__transaction_state';
 
 /**
  * A small cluster creates the topic with `min.insync.replicas=1`. That has stayed if the topic got its replicas by hand,
- * or from an earlier version. It is no finding if the settings of all brokers ask for it.
+ * or from an earlier version. It is no finding if the settings of all brokers choose it.
  */
 export async function transactionMinIsrFindings(
   cluster: Cluster,
