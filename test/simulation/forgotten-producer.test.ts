@@ -11,11 +11,11 @@ test('a leader whose clock jumps still knows its producers', async () => {
   const violations: string[] = [];
   const history = new ClientHistory(historyChecks(), ({ check }) => violations.push(check));
   const load = { careful: 1, careless: 0, pauseMs: 60, recordsMax: 5 };
-  const workload = new Workload({ partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
+  const workload = new Workload(world, { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
   const { scheduler, network } = world;
   const client = world.addClient();
   world.startAll();
-  workload.start(client, world.addresses);
+  workload.start(client);
   // Retention and producer expiration start half a minute after startup.
   await scheduler.runUntil(31_000);
 

@@ -5,11 +5,12 @@ import { runSeed } from '../../packages/simulator/src/run/run-seed.ts';
 
 /** Enough events for some faults and their consequences. */
 const until = 25_000;
+const profile = 'static';
 
 test('recording does not change a run, and captures its faults, metadata changes and growing logs', async () => {
   const recorder = new RunRecorder();
-  const recorded = await runSeed(1, { until, onBegin: recorder.begin });
-  expect(recorded.hash).toBe((await runSeed(1, { until })).hash);
+  const recorded = await runSeed(1, { profile, until, onBegin: recorder.begin });
+  expect(recorded.hash).toBe((await runSeed(1, { profile, until })).hash);
   const recording = recorder.finish(recorded);
   expect(readRecording(JSON.stringify(recording))).toEqual(recording);
   const { frames, marks } = recording.reels[0]!;

@@ -19,8 +19,8 @@ export function startScenario(
   const world = new ClusterWorld(new SeededRandom(seed), options);
   const history = new ClientHistory(historyChecks(), ({ check }) => onViolation(check));
   const load = { careful: 1, careless: 0, pauseMs: 20, recordsMax: 5 };
-  const workload = new Workload({ partitions, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
+  const workload = new Workload(world, { partitions, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
   world.startAll();
-  workload.start(world.addClient(), world.addresses);
+  workload.start();
   return { world, history, workload, scheduler: world.scheduler };
 }

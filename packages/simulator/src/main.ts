@@ -1,11 +1,13 @@
 // `npm run sim` runs whole clusters under seeded faults. Exit codes: 0 clean, 1 invariant violated, 2 no progress, 3
 // not deterministic, 4 unknown (too little happened in a seed to prove anything), 64 usage error.
-import { readFileSync, writeFileSync } from 'node:fs';
+
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { onThreads, type RunSeed } from './io/seed-threads.ts';
 import { RunRecorder } from './recording/run-recorder.ts';
 import { type Options, readOptions, USAGE } from './run/command-line.ts';
 import { describeFailure } from './run/describe-failure.ts';
+import { NO_PAIRS, type PairCounts } from './run/pair-table.ts';
 import { runSeed, type SeedOptions } from './run/run-seed.ts';
 import type { SeedResult } from './run/seed-result.ts';
 import { shrink } from './run/shrink.ts';
@@ -22,23 +24,30 @@ process.exitCode = await main();
 async function main(): Promise<number> {
   let options: Options;
   let accepted: Hashes = {};
+  let earlierPairs = NO_PAIRS;
   try {
     options = readOptions(process.argv.slice(2));
-    if (options.hashes !== undefined && !options.accept) accepted = readHashes(options.hashes);
+    if (options.hashes !== undefined && !options.accept) accepted = readJson('hashes', options.hashes);
+    if (options.pairs !== undefined && existsSync(options.pairs)) earlierPairs = readJson('pairs', options.pairs);
+    if (options.pairs !== undefined) writePairs(options.pairs, earlierPairs);
     if (options.recording !== undefined) writeRecording(options.recording, ''); // an unwritable path fails before the run
   } catch (error) {
     process.stderr.write(`${(error as Error).message}\n${USAGE}\n`);
     return EXIT_USAGE;
   }
-  return simulate(options, accepted);
+  return simulate(options, accepted, earlierPairs);
 }
 
-function readHashes(path: string): Hashes {
+function readJson<Contents>(option: string, path: string): Contents {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {
-    throw new Error(`--hashes ${path}: ${(error as Error).message}`);
+    throw new Error(`--${option} ${path}: ${(error as Error).message}`);
   }
+}
+
+function writePairs(path: string, pairs: PairCounts): void {
+  writeFileSync(path, `${JSON.stringify(pairs, null, 2)}\n`);
 }
 
 function writeRecording(path: string, text: string): void {
@@ -52,8 +61,9 @@ function writeRecording(path: string, text: string): void {
 async function simulate(
   { start = Date.now(), seeds, minutes, run, ...options }: Options,
   accepted: Hashes,
+  earlierPairs: PairCounts,
 ): Promise<number> {
-  const summary = new Summary();
+  const summary = new Summary(run.profile === 'swarm' && run.features === undefined, earlierPairs);
   const hashes: Record<number, string> = {};
   const begin = performance.now();
   let next = 0;
@@ -71,8 +81,9 @@ async function simulate(
       if (result.outcome === 'clean') result = compare(result, accepted[seed]);
       else if (options.shrink) result = await shrinkFaults(result, run);
       summary.add(result);
+      if (options.pairs !== undefined) writePairs(options.pairs, summary.pairs);
       if (options.json) print(JSON.stringify({ ...result, trace: undefined }));
-      else if (result.outcome !== 'clean') print(describeFailure(result, run.profile));
+      else if (result.outcome !== 'clean') print(describeFailure(result, run));
     }
   };
   const took = seeds === 1 ? await work(runSeed) : await onThreads(Math.min(seeds, availableParallelism()), work);

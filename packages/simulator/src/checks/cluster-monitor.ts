@@ -1,4 +1,5 @@
 import type { LeaderEpoch, NodeId, TopicId, Transport } from '@moldau/core';
+import type { ImageDelta } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import type { ClusterMember, RunningNode } from '../cluster/cluster-member.ts';
 import type { Incarnation } from '../kernel/incarnation.ts';
@@ -40,7 +41,7 @@ export class ClusterMonitor {
   /** Maps every replica seen so far to its monitor. */
   readonly #replicas = new WeakMap<Partition, MonitoredReplica>();
   readonly #incarnations = new Map<Incarnation, MonitoredNode>();
-  #addedChecks: (partition: Partition) => readonly PartitionCheck[] = () => [];
+  readonly #addedChecks: ((partition: Partition) => readonly PartitionCheck[])[] = [];
 
   /** `agreed` is called for each new or changed partition once the change is committed. */
   constructor(agreed: ConstructorParameters<typeof ImageMonitor>[0]) {
@@ -60,10 +61,10 @@ export class ClusterMonitor {
     return [...compared].map(([name, count]) => ({ name, compared: count }));
   }
 
-  /** Adds the checks of a profile, before any node has started. */
+  /** Adds the checks of a workload, before any node has started. */
   addChecks(ofImage: ImageCheck | undefined, ofPartition: (partition: Partition) => readonly PartitionCheck[]): void {
     if (ofImage !== undefined) this.#image.add(ofImage);
-    this.#addedChecks = ofPartition;
+    this.#addedChecks.push(ofPartition);
   }
 
   /** Wraps the transport of a node so that the checks see its Vote requests. */
@@ -103,9 +104,10 @@ export class ClusterMonitor {
     this.#image.listener = listener;
   }
 
-  /** Sets the listener for committed changes of the image, replacing any previous one. */
-  onDelta(listener: ImageMonitor['onDelta']): void {
-    this.#image.onDelta = listener;
+  /** Adds a listener for committed changes of the image. Returns a function that removes it. */
+  onDelta(listener: (delta: ImageDelta) => void): () => void {
+    this.#image.deltaListeners.add(listener);
+    return () => this.#image.deltaListeners.delete(listener);
   }
 
   /** Sets the listener for committed metadata batches, replacing any previous one. */
@@ -158,7 +160,11 @@ export class ClusterMonitor {
     const key = cutEpoch === undefined ? `${topicId} ${index}` : `${topicId} ${index} ${cutEpoch}`;
     const monitor =
       this.#partitions.get(key) ??
-      new PartitionMonitor(topicName, () => this.image.partition(topicId, index), this.#addedChecks(partition));
+      new PartitionMonitor(
+        topicName,
+        () => this.image.partition(topicId, index),
+        this.#addedChecks.flatMap((checksOf) => checksOf(partition)),
+      );
     this.#partitions.set(key, monitor);
     const joined = { monitor, replica: monitor.join(member, running, partition), cutEpoch };
     this.#replicas.set(partition, joined);

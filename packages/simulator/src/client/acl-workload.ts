@@ -5,7 +5,7 @@ import { AclResource, isDenial, Operation, Pattern, Permission } from '@moldau/s
 import { ACL_USERS, AclHistory, type RequiredPermission } from '../checks/acl-history.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { KAFKA_METHOD, kafkaMethodFor } from '../network/simulated-socket.ts';
-import { CHECKED_TOPIC } from './checked-topic.ts';
+import type { Party } from '../run/party.ts';
 import { KafkaConnection } from './kafka-connection.ts';
 
 const { ALL, READ, WRITE, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS } = Operation;
@@ -30,7 +30,7 @@ interface Probe {
 /**
  * Users with few permissions send requests over long-lived connections while a super user keeps changing their ACLs.
  */
-export class AclWorkload {
+export class AclWorkload implements Party {
   readonly #history = new AclHistory();
   readonly checks = [this.#history.unchanged, this.#history.newest];
   readonly #world: ClusterWorld;
@@ -107,6 +107,7 @@ export class AclWorkload {
       const isDenied = codes.some(isDenial);
       // IncrementalAlterConfigs is authorized by the controller. After any error but a denial, it may never have
       // arrived.
+      if (name === 'fetch') this.#world.pairs.actedOnName('ACLs', required.name, 0);
       if (isDenied || name !== 'incrementalAlterConfigs' || codes[0] === 0)
         this.#history.responded(ACL_USERS[user]!, required, !isDenied, since, name);
     };
@@ -114,7 +115,8 @@ export class AclWorkload {
   }
 
   #probes(own: string): Probe[] {
-    const topic = this.#pick(['absent', CHECKED_TOPIC]);
+    const existing = Array.from(this.#world.image.topics.values(), ({ name }) => name);
+    const topic = this.#pick(['absent', ...existing]);
     const onTopic = (operation: number, name = topic) => ({ operation, type: TOPIC, name });
     const group = { operation: DESCRIBE, type: GROUP, name: 'any' };
     const partitions = [{ partition: 0, fetchOffset: 2 ** 40, partitionMaxBytes: 1 }];
@@ -127,8 +129,10 @@ export class AclWorkload {
     const resources = [{ resourceType: ResourceType.TOPIC, resourceName: 'absent', configurationKeys: null }];
     const configs = [{ name: 'consumer.session.timeout.ms', configOperation: 0, value: '7000' }];
     const changed = [{ resourceType: ResourceType.GROUP, resourceName: `a-${own}`, configs }];
+    // Fetches are the most frequent, so that most topics get some.
+    const read: Probe = { name: 'fetch', version: 12, request: fetch, required: onTopic(READ) };
     return [
-      { name: 'fetch', version: 12, request: fetch, required: onTopic(READ) },
+      ...[read, read, read],
       { name: 'produce', version: 12, request: produce, required: onTopic(WRITE, 'absent') },
       { name: 'describeConfigs', request: { resources }, required: onTopic(DESCRIBE_CONFIGS, 'absent') },
       {

@@ -1,4 +1,5 @@
-import type { SimulatedMachine } from '../machine/simulated-machine.ts';
+import type { ClusterWorld } from '../cluster/cluster-world.ts';
+import type { Party } from '../run/party.ts';
 import { CHECKED_TOPIC } from './checked-topic.ts';
 import { GroupMembers } from './group/group-members.ts';
 import { KafkaApiWorkload } from './kafka-api-workload.ts';
@@ -16,28 +17,27 @@ export interface BackgroundOptions {
 const GROUP_MEMBERS = 3;
 const topics = ['orders', 'clicks', 'clicks.old'];
 
-/** The addresses of the brokers, in the order of their ids. */
-export interface Reachable {
-  readonly addresses: readonly string[];
-  readonly brokerIds: readonly number[];
-}
-
 /** The clients that run beside the main producers and consumers: an operator, two groups and a Kafka API client. */
-export class BackgroundClients {
+export class BackgroundClients implements Party {
+  readonly #world: ClusterWorld;
+  readonly #workload: WorkloadOptions;
   readonly #options: BackgroundOptions;
   #operator: Operator | undefined;
   #kafkaApis: KafkaApiWorkload | undefined;
   #groups: readonly GroupMembers[] = [];
 
-  constructor(options: BackgroundOptions) {
+  constructor(world: ClusterWorld, options: BackgroundOptions, workload: WorkloadOptions) {
+    this.#world = world;
+    this.#workload = workload;
     this.#options = options;
   }
 
-  start(machine: SimulatedMachine, cluster: Reachable, workload: WorkloadOptions): void {
-    const { addresses: brokers, brokerIds } = cluster;
+  start(): void {
+    const { addresses: brokers, brokerIds } = this.#world;
+    const workload = this.#workload;
     const { choreMs, questionMs, needsThreeReplicas = false } = this.#options;
     const busy = { name: CHECKED_TOPIC, partitions: workload.partitions, replicas: workload.replicationFactor };
-    machine.start((ports) => {
+    this.#world.addClient().start((ports) => {
       this.#operator = new Operator(ports, { brokers, brokerIds, topics, busy, needsThreeReplicas, pauseMs: choreMs });
       const topic = { name: busy.name, partitions: busy.partitions };
       this.#groups = (['classic', 'consumer'] as const).map((protocol) => {
@@ -50,6 +50,10 @@ export class BackgroundClients {
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
     const groups = this.#groups.flatMap(({ history }) => history.checks);
     return this.#kafkaApis === undefined ? [] : [this.#kafkaApis, ...groups];
+  }
+
+  get provesEnough(): boolean {
+    return this.checks.every(({ compared }) => compared > 0);
   }
 
   stop(): void {

@@ -1,8 +1,9 @@
 import { Cluster, type Consumer, type Producer } from '@moldau/client';
 import type { Instant, Ports } from '@moldau/core';
 import { ViolationError } from '../checks/violation.ts';
+import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { type KeyedRecord, NewestOfEachKey } from '../history/newest-of-each-key.ts';
-import type { SimulatedMachine } from '../machine/simulated-machine.ts';
+import type { Party } from '../run/party.ts';
 import { ClusterClient, type SimulatedTopic } from './cluster-client.ts';
 import { COMPACTED_TOPIC } from './compacted-topic.ts';
 import { createTopic, type TopicSpec } from './create-topic.ts';
@@ -29,7 +30,9 @@ const AGAIN_MS = 1000;
  * The clients of a compacted topic: a producer overwrites a few keys, a consumer follows it, and a final reader checks
  * what remains.
  */
-export class CompactionWorkload {
+export class CompactionWorkload implements Party {
+  readonly checkedTopics = [COMPACTED_TOPIC];
+  readonly #world: ClusterWorld;
   readonly #history = new NewestOfEachKey();
   readonly #options: KeyedOptions;
   #ports: Ports | undefined;
@@ -43,7 +46,8 @@ export class CompactionWorkload {
   /** The end offset of each partition that the final reader has finished. */
   readonly #ends = new Map<number, number>();
 
-  constructor(options: KeyedOptions) {
+  constructor(world: ClusterWorld, options: KeyedOptions) {
+    this.#world = world;
     this.#options = options;
   }
 
@@ -52,8 +56,9 @@ export class CompactionWorkload {
   }
 
   /** Creates the topic and starts the clients. */
-  start(machine: SimulatedMachine, bootstrap: readonly string[]): void {
-    machine.start((ports) => {
+  start(): void {
+    const bootstrap = this.#world.addresses;
+    this.#world.addClient().start((ports) => {
       this.#ports = ports;
       const client = new ClusterClient(ports, bootstrap);
       this.#client = client;

@@ -1,30 +1,26 @@
 import { Cluster } from '@moldau/client';
 import { type Instant, MoldauError, type Ports } from '@moldau/core';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
-
-export interface MoveOptions {
-  /** The log directories of every broker. */
-  readonly paths: readonly string[];
-  /** The mean pause between two requests. */
-  readonly pauseMs: number;
-  /** The simulated time after which no move is requested. */
-  readonly until: number;
-}
+import { logDirsOf } from '../cluster/node-options.ts';
+import { FAULTS_END } from '../run/party.ts';
 
 const REQUEST_TIMEOUT_MS = 1000;
 
-/** Starts an operator who moves random replicas of all topics between log directories through the SDK. */
-export function startMoves(world: ClusterWorld, options: MoveOptions): void {
+/**
+ * Starts an operator who moves random replicas of all topics between log directories through the SDK.
+ * `pauseMs` is the mean pause between two moves.
+ */
+export function startMoves(world: ClusterWorld, pauseMs: number): void {
   world.addClient().start((ports) => {
     const { timers, clock, random } = ports;
     const cluster = new Cluster({ bootstrap: world.addresses, defaultApiTimeoutMs: REQUEST_TIMEOUT_MS }, ports);
     const next = () => {
-      if (world.scheduler.now >= options.until) return;
+      if (world.scheduler.now >= FAULTS_END) return;
       // Many requests fail under faults. Only an error that is not a MoldauError is a bug.
-      moveOne(world, cluster, ports, options.paths).catch((error) => {
+      moveOne(world, cluster, ports, logDirsOf(world.options)).catch((error) => {
         if (!(error instanceof MoldauError)) throw error;
       });
-      timers.at((clock.now() + random.next() * 2 * options.pauseMs) as Instant, next);
+      timers.at((clock.now() + random.next() * 2 * pauseMs) as Instant, next);
     };
     next();
   });

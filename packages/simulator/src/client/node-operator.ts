@@ -7,6 +7,8 @@ export interface NodeOperatorOptions {
   readonly nodeIds: readonly number[];
   /** The mean pause between tasks. */
   readonly pauseMs: number;
+  readonly changesVoters: boolean;
+  readonly changesBrokers: boolean;
 }
 
 const TASK_TIMEOUT_MS = 4000;
@@ -60,13 +62,20 @@ export class NodeOperator {
 
   #pause(): void {
     const { timers, clock, random } = this.#ports;
-    if (this.#stopped) return;
+    const { changesVoters, changesBrokers } = this.#options;
+    const tasks = [...(changesVoters ? this.#voterTasks : []), ...(changesBrokers ? this.#brokerTasks : [])];
+    if (this.#stopped || tasks.length === 0) return;
     timers.at((clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant, () => {
-      if (!this.#stopped) this.run(this.#pick(this.#tasks));
+      if (!this.#stopped) this.run(this.#pick(tasks));
     });
   }
 
-  readonly #tasks: readonly (() => Promise<unknown>)[] = [
+  readonly #voterTasks: readonly (() => Promise<unknown>)[] = [
+    () => this.setForCluster('controller.quorum.size', this.#pick(['1', '3', '3', '5'])),
+    () => this.setForCluster('controller.quorum.size', this.#pick(['3', '5'])),
+  ];
+
+  readonly #brokerTasks: readonly (() => Promise<unknown>)[] = [
     () => this.admin.decommissionNodes([this.#node]),
     () => this.admin.decommissionNodes([this.#node]),
     () => this.admin.decommissionNodes([...new Set([this.#node, this.#node])]),
@@ -77,8 +86,6 @@ export class NodeOperator {
     () => this.admin.describeNodes({ details: true }),
     () => this.admin.alterConfigs({ type: 'broker', name: String(this.#node) }, { set: { [CORDON]: '*' } }),
     () => this.uncordon(this.#node),
-    () => this.setForCluster('controller.quorum.size', this.#pick(['1', '3', '3', '5'])),
-    () => this.setForCluster('controller.quorum.size', this.#pick(['3', '5'])),
     () => this.setForCluster('balancer.mode', this.#pick(['off', 'heal', 'full', 'full'])),
   ];
 

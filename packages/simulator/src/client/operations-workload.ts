@@ -5,9 +5,13 @@ import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { currentMembers } from '../cluster/membership.ts';
 import { scheduleMajorityLoss } from '../faults/majority-loss.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
+import { FAULTS_END, type Party } from '../run/party.ts';
 import { NodeOperator } from './node-operator.ts';
 
 export interface OperationsOptions {
+  /** Whether operators resize the quorum, and whether they set goals for brokers. */
+  readonly changesVoters: boolean;
+  readonly changesBrokers: boolean;
   /** The mean pause between two tasks of one operator. */
   readonly pauseMs: number;
   /** When the nodes of a cluster that began without `operations.version` start to be upgraded. */
@@ -25,7 +29,9 @@ const STABLE_MS = 65_000;
 const WITHOUT_MOVES_MS = 30_000;
 
 /** Two operators change the cluster at once. At the end one of them removes what would rightly block the controller. */
-export class OperationsWorkload {
+export class OperationsWorkload implements Party {
+  /** A cluster that has changed must also heal, even its load, and then stay at rest. */
+  readonly settlingMs = 240_000;
   readonly #world: ClusterWorld;
   readonly #random: SeededRandom;
   readonly #options: OperationsOptions;
@@ -40,11 +46,10 @@ export class OperationsWorkload {
     this.#options = options;
   }
 
-  /** `faultsEnd` is the time from which the cluster is left to heal. */
-  start(faultsEnd: number): void {
+  start(): void {
     const world = this.#world;
     const { scheduler, addresses: brokers } = world;
-    const options = { brokers, nodeIds: world.members.map(({ id }) => id), pauseMs: this.#options.pauseMs };
+    const options = { brokers, nodeIds: world.members.map(({ id }) => id), ...this.#options };
     for (let index = 0; index < OPERATORS; index++)
       world.addClient().start((ports) => {
         const operator = new NodeOperator(ports, options);
@@ -58,7 +63,7 @@ export class OperationsWorkload {
       });
     scheduler.at(this.#options.upgradeAtMs, scheduler.world, 'upgrade', () => this.#upgradeNext());
     const { majorityLostAtMs } = this.#options;
-    if (majorityLostAtMs !== undefined) scheduleMajorityLoss(world, this.#random, majorityLostAtMs, faultsEnd);
+    if (majorityLostAtMs !== undefined) scheduleMajorityLoss(world, this.#random, majorityLostAtMs, FAULTS_END);
     world.monitor.onDelta((delta) => {
       if (delta.brokers.size + delta.nodeGoals.size > 0) this.#brokerChangedAt = scheduler.now;
       for (const { before, after } of delta.partitions())
@@ -66,12 +71,12 @@ export class OperationsWorkload {
     });
   }
 
-  stop(): void {
+  endFaults(): void {
     this.#isStopped = true;
     for (const operator of this.#operators) operator.stop();
   }
 
-  /** After `stop`: describes what is unfinished, or returns undefined. */
+  /** After the faults: describes what is unfinished, or returns undefined. */
   get waitsFor(): string | undefined {
     const { scheduler, members, image } = this.#world;
     if (scheduler.now < this.#brokerChangedAt + STABLE_MS) return 'brokers or their goals are still changing';

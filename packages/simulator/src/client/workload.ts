@@ -1,5 +1,7 @@
+import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { ClientHistory } from '../history/client-history.ts';
-import type { SimulatedMachine } from '../machine/simulated-machine.ts';
+import type { Party } from '../run/party.ts';
+import { REQUIRED_COUNTS } from '../run/seed-result.ts';
 import { CHECKED_TOPIC } from './checked-topic.ts';
 import { ClusterClient, type SimulatedTopic } from './cluster-client.ts';
 import { createTopic } from './create-topic.ts';
@@ -26,7 +28,9 @@ export interface WorkloadOptions {
 /**
  * The producers and consumers of the main topic, whose every record is checked. They keep running through all faults.
  */
-export class Workload {
+export class Workload implements Party {
+  readonly checkedTopics = [CHECKED_TOPIC];
+  readonly #world: ClusterWorld;
   readonly #history: ClientHistory;
   readonly #options: WorkloadOptions;
   #client: ClusterClient | undefined;
@@ -40,13 +44,15 @@ export class Workload {
   #slowConsumer: SlowConsumer | undefined;
   readonly #finalReaders: FinalReader[] = [];
 
-  constructor(options: WorkloadOptions, history: ClientHistory) {
+  constructor(world: ClusterWorld, options: WorkloadOptions, history: ClientHistory) {
+    this.#world = world;
     this.#options = options;
     this.#history = history;
   }
 
   /** Creates the topic and starts the clients. */
-  start(machine: SimulatedMachine, brokers: readonly string[]): void {
+  start(machine = this.#world.addClient()): void {
+    const brokers = this.#world.addresses;
     machine.start((ports) => {
       const client = new ClusterClient(ports, brokers);
       this.#client = client;
@@ -65,6 +71,10 @@ export class Workload {
   /** The checks that send requests of their own. */
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
     return [this.#probe, this.#offsets].filter((check) => check !== undefined);
+  }
+
+  get provesEnough(): boolean {
+    return this.#history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged;
   }
 
   /** Undefined until the topic is created. */

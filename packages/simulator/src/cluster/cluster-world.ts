@@ -3,6 +3,7 @@ import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistrati
 import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterMonitor } from '../checks/cluster-monitor.ts';
 import { falseCorruption } from '../checks/false-corruption.ts';
+import { FeaturePairs } from '../checks/feature-pairs.ts';
 import { isWithoutCopy } from '../checks/image/clean-elections.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
@@ -31,6 +32,7 @@ const LED_TOPICS = { partition: CHECKED_TOPIC, input: INPUT_TOPIC, transactions:
 
 /** A cluster of complete nodes on simulated machines, composed as in the server's `main.ts`. */
 export class ClusterWorld implements FaultContext {
+  readonly options: ClusterOptions;
   readonly scheduler = new Scheduler();
   readonly network: SimulatedNetwork;
   /** The nodes reach it if their settings have `remote.log.storage.url`. */
@@ -48,12 +50,12 @@ export class ClusterWorld implements FaultContext {
   readonly monitor = new ClusterMonitor((topic, { topicId, partition, ...state }) =>
     this.scheduler.trace.note(this.scheduler.now, this.scheduler.world, `${topic}-${partition}`, state),
   );
+  readonly pairs = new FeaturePairs(this.monitor);
   readonly #random: SeededRandom;
-  readonly #options: ClusterOptions;
 
   constructor(random: SeededRandom, options: ClusterOptions) {
     this.#random = random;
-    this.#options = options;
+    this.options = options;
     this.network = new SimulatedNetwork(this.scheduler, random.fork('network'));
     this.store = new SimulatedStore(this.scheduler, random.fork('store'));
     const { membership } = options;
@@ -125,7 +127,7 @@ export class ClusterWorld implements FaultContext {
   }
 
   get brokerIds(): NodeId[] {
-    return this.members.map(({ id }) => id).filter((id) => rolesOf(id, this.#options).includes('broker'));
+    return this.members.map(({ id }) => id).filter((id) => rolesOf(id, this.options).includes('broker'));
   }
 
   /** The client addresses of the brokers. */
@@ -218,7 +220,7 @@ export class ClusterWorld implements FaultContext {
     machine.crash('power');
     member.downUntil = this.scheduler.now + NEW_DISK_MS;
     this.scheduler.at(member.downUntil, this.scheduler.world, 'start with another disk', () => {
-      if (this.#options.membership === undefined || canLoseVote(member, this.members, this.image)) destroy(member);
+      if (this.options.membership === undefined || canLoseVote(member, this.members, this.image)) destroy(member);
       this.start(machine);
     });
     return true;
@@ -310,7 +312,7 @@ export class ClusterWorld implements FaultContext {
     const transport = this.monitor.observeVotes(ports.transport, member.id);
     const { peerPort } = member;
     const options: NodeOptions = {
-      ...nodeOptions(member, this.members, this.#options, this.image.features.size > 0),
+      ...nodeOptions(member, this.members, this.options, this.image.features.size > 0),
       serveWhileFounding: (services) => this.network.listen(incarnation, peerPort, services),
       restart: () => this.#reopen(member, incarnation),
     };

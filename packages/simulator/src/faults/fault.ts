@@ -71,7 +71,7 @@ export const commonFaults = {
 } satisfies Record<string, Fault>;
 
 /** The faults of a cluster whose members change. */
-export const membershipFaults = {
+const membershipFaults = {
   'node joins': nodeJoins,
   'node lost': nodeLost,
   'address change': addressChange,

@@ -10,6 +10,9 @@ const USAGE = `usage: npm run sim:mutants -- [options]
   --start S      first seed for each mutant (1)
   --ranges N     search again from S+${SEEDS_MAX}, S+${2 * SEEDS_MAX}…, and report the median number of seeds needed (1)
   --only ID,…    only the mutants with these numbers in docs/development/mutants.md
+  --profile P    search the seeds of this profile instead of those that each mutant names
+  --features F,F search seeds with only these features
+  --seeds N      give up after this many seeds (200 of the swarm, or ${SEEDS_MAX} within 10 minutes of a preset)
   --parallel N   mutants to run at the same time (one per core)`;
 const EXIT_USAGE = 64;
 
@@ -23,27 +26,29 @@ if (options === undefined) {
   process.exitCode = caught === options.chosen.length ? 0 : 1;
 }
 
-async function findAll({ chosen, starts, parallel }: SearchOptions): Promise<number> {
+async function findAll(options: SearchOptions): Promise<number> {
+  const { chosen, parallel } = options;
   const rest = chosen.values();
   let caught = 0;
   const worker = async () => {
-    for (const mutant of rest) if (await isCaught(mutant, starts)) caught++;
+    for (const mutant of rest) if (await isCaught(mutant, options)) caught++;
   };
   await Promise.all(Array.from({ length: parallel }, worker));
   return caught;
 }
 
 /** Whether the mutant is detected in every range of seeds. */
-async function isCaught(mutant: Mutant, starts: readonly number[]): Promise<boolean> {
+async function isCaught(mutant: Mutant, { starts, search }: SearchOptions): Promise<boolean> {
   const begin = performance.now();
   const detections: Detection[] = [];
   let last: Detection;
   do {
-    last = await findMutant(mutant, starts[detections.length]!);
+    last = await findMutant(mutant, starts[detections.length]!, search);
     detections.push(last);
   } while (typeof last.by === 'number' && detections.length < starts.length);
   const wall = `${((performance.now() - begin) / 1000).toFixed(1)} s`;
-  const median = detections.length > 1 ? `, median ${medianSeeds(detections, starts)} seeds` : '';
+  const needed = `${detections.length > 1 ? 'median ' : ''}${medianSeeds(detections, starts)} seeds`;
+  const median = typeof last.by === 'number' ? `, ${needed}` : '';
   const result = last.by === undefined ? 'missed' : 'caught';
   process.stdout.write(`${result} ${mutant.id} ${mutant.name} ${last.by ?? '-'} ${wall}${median}\n`);
   if (last.problem !== '') process.stderr.write(`  ${last.problem.split('\n')[0]?.slice(0, 200)}\n`);

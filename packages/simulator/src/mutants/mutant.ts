@@ -1,5 +1,5 @@
 import type { ModelName } from '../models/models.ts';
-import type { Profile } from '../run/run-options.ts';
+import type { Profile } from '../run/features.ts';
 
 /** One replacement in a source file. `from` must occur exactly once in the file. */
 export interface Edit {
@@ -24,7 +24,7 @@ export interface Mutant {
   readonly test?: string;
   /** Whether the bug makes its test wait forever. Only then does a timeout of the test count as a detection. */
   readonly hangs?: true;
-  /** The profile of the seeds that detect it, if that is not the default. */
+  /** The profile of the seeds that detect it, if that is not `static`, whose seeds are the cheapest. */
   readonly profile?: Profile;
 }
 

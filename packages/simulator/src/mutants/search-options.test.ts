@@ -5,7 +5,7 @@ const mutants = [3, 55, 55].map((id) => ({ id, name: 'some bug', edits: [] }));
 const read = (line: string) => readSearchOptions(line.split(' ').filter(Boolean), mutants, 2);
 
 test('by default every mutant runs from seed 1, one per core', () => {
-  expect(read('')).toEqual({ chosen: mutants, starts: [1], parallel: 2 });
+  expect(read('')).toEqual({ chosen: mutants, starts: [1], parallel: 2, search: {} });
 });
 
 test('ranges follow each other, and a number may stand for several mutants', () => {
@@ -13,6 +13,7 @@ test('ranges follow each other, and a number may stand for several mutants', () 
     chosen: mutants.slice(1),
     starts: [7, 1007, 2007],
     parallel: 1,
+    search: {},
   });
 });
 
@@ -21,7 +22,22 @@ test('--only takes a list, in which every number must exist', () => {
   expect(read('--only 3,4')).toBeUndefined();
 });
 
-test.each(['--start -1', '--start x', '--start=', '--ranges 0', '--only 4', '--parallel 0', '--seeds 5', '5'])(
-  '%s is rejected',
-  (line) => expect(read(line)).toBeUndefined(),
-);
+test('the seeds of the search can be chosen', () => {
+  expect(read('--profile swarm --features queues --seeds 5')?.search).toEqual({
+    profile: 'swarm',
+    features: ['queues'],
+    seeds: 5,
+  });
+});
+
+test.each([
+  '--start -1',
+  '--start x',
+  '--start=',
+  '--ranges 0',
+  '--only 4',
+  '--parallel 0',
+  '--seeds 0',
+  '--profile wild',
+  '5',
+])('%s is rejected', (line) => expect(read(line)).toBeUndefined());

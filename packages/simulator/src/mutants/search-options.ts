@@ -1,4 +1,6 @@
 import { parseArgs } from 'node:util';
+import { readFeatures, readProfile } from '../run/command-line.ts';
+import type { Feature, Profile } from '../run/features.ts';
 import type { Mutant } from './mutant.ts';
 
 export interface SearchOptions {
@@ -7,6 +9,8 @@ export interface SearchOptions {
   readonly starts: readonly number[];
   /** The number of mutants that run at the same time. */
   readonly parallel: number;
+  /** Replaces the seeds that a mutant names. */
+  readonly search: { readonly profile?: Profile; readonly features?: readonly Feature[]; readonly seeds?: number };
 }
 
 /** A mutant that survives this many seeds counts as missed. */
@@ -21,7 +25,15 @@ export function readSearchOptions(
 ): SearchOptions | undefined {
   const text = { type: 'string' } as const;
   try {
-    const options = { start: text, ranges: text, only: text, parallel: text };
+    const options = {
+      start: text,
+      ranges: text,
+      only: text,
+      parallel: text,
+      profile: text,
+      features: text,
+      seeds: text,
+    };
     const { values } = parseArgs({ args: [...args], options });
     const start = wholeNumber(values.start, 1);
     const ranges = wholeNumber(values.ranges, 1);
@@ -29,11 +41,17 @@ export function readSearchOptions(
     const only = values.only?.split(',').map(Number);
     const chosen = mutants.filter(({ id }) => only?.includes(id) ?? true);
     if (only?.some((id) => !chosen.some((mutant) => mutant.id === id))) return undefined;
+    const seeds = wholeNumber(values.seeds, SEEDS_MAX);
+    const search = {
+      ...(values.profile !== undefined && { profile: readProfile(values.profile) }),
+      ...(values.features !== undefined && { features: readFeatures(values.features) }),
+      ...(values.seeds !== undefined && { seeds }),
+    };
     const last = start + ranges * SEEDS_MAX;
     const isValid =
       ranges > 0 && ranges <= RANGES_MAX && parallel > 0 && chosen.length > 0 && Number.isSafeInteger(last);
-    if (!isValid) return undefined;
-    return { chosen, parallel, starts: Array.from({ length: ranges }, (_, i) => start + i * SEEDS_MAX) };
+    if (!isValid || !(seeds > 0 && seeds <= SEEDS_MAX)) return undefined;
+    return { chosen, parallel, search, starts: Array.from({ length: ranges }, (_, i) => start + i * SEEDS_MAX) };
   } catch {
     return undefined;
   }

@@ -13,8 +13,14 @@ test('the debugging options need a single seed, and invalid values are rejected'
     ['--seed', '7', '--faults', '3,'],
     ['--minutes', '0'],
     ['--profile', 'wild'],
+    ['--features', 'tiering,wild'],
   ])
     expect(() => readOptions(invalid)).toThrow(invalid.at(-2));
+});
+
+test('--features takes names in any order and case', () => {
+  expect(readOptions(['--features', 'acls, transactional-run']).run.features).toEqual(['transactional run', 'ACLs']);
+  expect(readOptions(['--features', '']).run.features).toEqual([]);
 });
 
 test('--record and --film name the file for the recording of one seed', () => {

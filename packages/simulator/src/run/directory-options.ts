@@ -1,6 +1,5 @@
 import { directoryFaults, type FaultName } from '../faults/fault.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
-import { withOperations } from './operations-options.ts';
 import type { RunOptions } from './run-options.ts';
 
 /** The repetition gives these about a third of the plan. */
@@ -9,9 +8,8 @@ const FAULTS = [
   ...['directory failure', 'directory failure', 'crash in a move', 'crash in a move', 'failure in a move'],
 ] as FaultName[];
 
-/** Gives every node several log directories. A third of the runs also has operations, and so the balancer. */
-export function withDirectories(common: RunOptions, random: SeededRandom): RunOptions {
-  const run = withOperations(common, random.fork('operations'), random.chance(1 / 3) ? 'operations' : 'swarm');
+/** Gives every node several log directories. */
+export function withDirectories(run: RunOptions, random: SeededRandom): RunOptions {
   // The checks undo a flipped bit by the simulated file's own record of it, which the copy of a move does not have.
   const kinds = run.faults?.kinds.filter((kind) => kind !== 'flipped bit') ?? [];
   return {

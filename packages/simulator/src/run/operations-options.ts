@@ -1,16 +1,22 @@
-import { type FaultName, membershipFaults } from '../faults/fault.ts';
+import type { FaultName } from '../faults/fault.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
-import type { Profile, RunOptions } from './run-options.ts';
+import type { Draw } from './features.ts';
+import type { RunOptions } from './run-options.ts';
 
-/** A cluster has about 20 other kinds of faults. The repetition gives these a quarter of the plan. */
-const MEMBERSHIP_FAULTS = [...Object.keys(membershipFaults), 'node joins', 'node lost', 'disk lost'] as FaultName[];
+/** A cluster has about 20 other kinds of faults. The repetition gives these together a quarter of the plan. */
+const VOTER_FAULTS: readonly FaultName[] = ['node joins', 'address change', 'crash in a voter change', 'disk lost'];
+const BALANCER_FAULTS: readonly FaultName[] = ['node joins', 'node lost', 'node lost', 'SIGTERM to all'];
 
-/** Adds operations if the profile has them. All topics then get three replicas, so that any one machine can be lost. */
-export function withOperations(run: RunOptions, random: SeededRandom, profile: Profile): RunOptions {
-  if (profile !== 'operations' && profile !== 'disaster') return run;
+/**
+ * Founds the cluster as this version does, or upgrades it. Operators change its voters and its brokers if the run has
+ * those features. All topics get three replicas, so that any one machine can be lost.
+ */
+export function withOperations(run: RunOptions, random: SeededRandom, { features, hasDisaster }: Draw): RunOptions {
+  const [changesVoters, changesBrokers] = [features.has('voters'), features.has('balancer')];
   const founding = random.pick(['voters', 'seeds', 'alone', 'upgrade'] as const);
-  const first = founding === 'upgrade' ? 3 : random.pick([3, 3, 4, 5]);
-  const spares = first === 5 ? 1 : random.pick(profile === 'disaster' ? [2] : [1, 2]);
+  const first = founding === 'upgrade' ? 3 : random.pick([3, 3, 3, 4, 5]);
+  const spares = !changesVoters && !changesBrokers ? 0 : first === 5 ? 1 : random.pick(hasDisaster ? [2] : [1, 2]);
+  const faults = [...(changesVoters ? VOTER_FAULTS : []), ...(changesBrokers ? BALANCER_FAULTS : [])];
   return {
     ...run,
     cluster: {
@@ -29,13 +35,15 @@ export function withOperations(run: RunOptions, random: SeededRandom, profile: P
       },
     },
     workload: { ...run.workload, replicationFactor: 3, minInsyncReplicas: 2 },
-    pipeline: { ...run.pipeline, copyReplicas: 3 },
+    pipeline: run.pipeline && { ...run.pipeline, copyReplicas: 3 },
     neighbours: { ...run.neighbours, needsThreeReplicas: true },
     operations: {
+      changesVoters,
+      changesBrokers,
       pauseMs: random.pick([1500, 4000]),
       upgradeAtMs: random.between(2000, 20_000),
-      ...(profile === 'disaster' && { majorityLostAtMs: random.between(5000, 35_000) }),
+      ...(hasDisaster && { majorityLostAtMs: random.between(5000, 35_000) }),
     },
-    faults: run.faults && { ...run.faults, kinds: [...run.faults.kinds, ...MEMBERSHIP_FAULTS] },
+    faults: run.faults && { ...run.faults, kinds: [...run.faults.kinds, ...faults] },
   };
 }

@@ -1,12 +1,10 @@
+import { COMPACTED_TOPIC } from '../client/compacted-topic.ts';
+import { TRANSACTIONAL_TOPIC } from '../client/transaction/transactional-topic.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { RunOptions } from './run-options.ts';
-import { withObjectStore } from './tiered-options.ts';
 
-/** Adds a share group to a run. Its locks and sessions are short, and in some runs its limits are low or a topic is tiered. */
-export function withQueue(drawn: RunOptions, random: SeededRandom): RunOptions {
-  const tiering = random.fork('tiering');
-  const isTiered = tiering.chance(0.5);
-  const common = isTiered ? withObjectStore(drawn, tiering) : drawn;
+/** Adds a share group to a run. Its locks and sessions are short, and in some runs its limits are low. */
+export function withQueue(common: RunOptions, random: SeededRandom): RunOptions {
   const settings = {
     ...common.cluster.settings,
     'group.share.min.record.lock.duration.ms': 1000,
@@ -26,7 +24,8 @@ export function withQueue(drawn: RunOptions, random: SeededRandom): RunOptions {
       backoffMs: random.pick([0, 300]),
       retentionMs: random.pick([5000, -1]),
       letterlessMs: random.pick([0, 15_000]),
-      isTiered,
+      isTiered: common.remote !== undefined,
+      otherTopics: [...(common.transactions ? [TRANSACTIONAL_TOPIC] : []), ...(common.keyed ? [COMPACTED_TOPIC] : [])],
     },
   };
 }

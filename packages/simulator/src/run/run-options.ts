@@ -11,17 +11,21 @@ import type { WorkloadOptions } from '../client/workload.ts';
 import type { ClusterOptions } from '../cluster/node-options.ts';
 import { drawFaultOptions, type FaultOptions } from '../faults/fault-plan.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
+import type { Draw, Feature } from './features.ts';
 
 /** The configuration of a run, which is drawn from its seed. */
 export interface RunOptions {
+  readonly features: readonly Feature[];
   readonly cluster: ClusterOptions;
   readonly workload: WorkloadOptions;
-  /** The workload on the compacted topic. */
-  readonly keyed: KeyedOptions;
-  readonly transactions: TransactionOptions;
-  readonly pipeline: PipelineOptions;
+  /** Set if a topic is compacted. */
+  readonly keyed: KeyedOptions | undefined;
+  /** Set if a topic is written only in transactions. */
+  readonly transactions: TransactionOptions | undefined;
+  /** Set with transactions, and with the transactional `run`. */
+  readonly pipeline: PipelineOptions | undefined;
   readonly neighbours: BackgroundOptions;
-  /** Set if operators change the cluster. */
+  /** Set unless the voters are static. */
   readonly operations?: OperationsOptions;
   /** The mean pause between two moves of replicas between log directories, if the nodes have several. */
   readonly movePauseMs?: number;
@@ -34,26 +38,6 @@ export interface RunOptions {
   /** Undefined for a run without faults. */
   readonly faults: FaultOptions | undefined;
 }
-
-/**
- * `swarm` gives every run its own mix of settings and faults. `calm` is the same without faults. `operations` adds
- * operators who grow, shrink and restart the cluster. `disaster` also destroys a majority of the voters.
- * `transactional-run` is `swarm` with the SDK's transactional `run` in place of its loop. `log-dirs` gives
- * every node several log directories. `mirror` adds a source cluster, and an operator who mirrors it. `queue` adds share
- * groups. `tiered` adds an object store, and tiers the main topic and the transactional one.
- */
-export const profiles = [
-  'swarm',
-  'calm',
-  'operations',
-  'disaster',
-  'transactional-run',
-  'log-dirs',
-  'mirror',
-  'queue',
-  'tiered',
-] as const;
-export type Profile = (typeof profiles)[number];
 
 /** The cluster layouts to pick from. The one with three nodes is repeated, so that it is the most common. */
 const SHAPES: readonly Pick<ClusterOptions, 'nodes' | 'voters' | 'separateRoles'>[] = [
@@ -89,7 +73,19 @@ function drawJournal(random: SeededRandom): NodeOptions['journal'] {
   };
 }
 
-export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptions {
+function drawCleaner(random: SeededRandom): ClusterOptions['settings'] {
+  return {
+    'log.cleaner.backoff.ms': random.pick([0, 1000, 5000]),
+    'log.cleaner.dedupe.buffer.size': random.pick(KEY_TABLES),
+    'log.cleaner.io.buffer.size': random.pick([0, 2000, 524_288]),
+    'log.cleaner.min.cleanable.ratio': random.pick([0, 0.2, 0.5]),
+    'log.cleaner.delete.retention.ms': random.pick([0, 2000, 86_400_000]),
+  };
+}
+
+/** Draws the options of the common workloads, on a cluster with static voters. */
+export function drawCommonOptions(random: SeededRandom, { features, hasFaults }: Draw): RunOptions {
+  const usesRun = features.has('transactional run');
   const shape = random.pick(SHAPES);
   const brokers = shape.separateRoles ? shape.nodes - shape.voters : shape.nodes;
   const others = random.fork('neighbours');
@@ -100,6 +96,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
   const metadataPartBytes = sizes.pick([100, 300, 1000, 1 << 20]);
   const snapshotBytes = random.pick([1000, 1000, 5000, 20 << 20]);
   return {
+    features: [...features],
     cluster: {
       ...shape,
       metadataPartBytes,
@@ -112,7 +109,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
         'log.journal.enable': journal.chance(0.9),
         'replica.fetch.response.max.bytes': sizes.pick(PARTS),
         'fetch.max.bytes': Math.max(sizes.pick(PARTS), SERVED_MIN),
-        ...(random.fork('rights').chance(1 / 3) && WITH_AUTHORIZER),
+        ...(features.has('ACLs') && WITH_AUTHORIZER),
         'offsets.topic.num.partitions': 2,
         'transaction.state.log.num.partitions': random.fork('coordinators').pick([1, 2]),
         'group.initial.rebalance.delay.ms': random.fork('groups').pick([0, 500]),
@@ -126,11 +123,7 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
         'log.roll.ms': others.pick([2000, 20_000, 604_800_000]),
         'log.scrub.interval.ms': others.pick([4000, 15_000]),
         'log.index.interval.bytes': others.pick([0, 500, 4096]),
-        'log.cleaner.backoff.ms': compaction.pick([0, 1000, 5000]),
-        'log.cleaner.dedupe.buffer.size': compaction.pick(KEY_TABLES),
-        'log.cleaner.io.buffer.size': compaction.pick([0, 2000, 524_288]),
-        'log.cleaner.min.cleanable.ratio': compaction.pick([0, 0.2, 0.5]),
-        'log.cleaner.delete.retention.ms': compaction.pick([0, 2000, 86_400_000]),
+        ...drawCleaner(compaction),
         'connections.max.idle.ms': others.pick([1000, 600_000]),
         // Faults move clocks by a day. Without this setting, brokers would reject records for their future timestamps.
         'log.message.timestamp.after.max.ms': Number.MAX_SAFE_INTEGER,
@@ -141,12 +134,12 @@ export function drawRunOptions(random: SeededRandom, profile: Profile): RunOptio
       // Slower than the producers, which send 90 to 330 records per second.
       slowConsumer: { pauseMs: 400, recordsMax: sizes.pick([10, 30]), fetchBytes: sizes.pick(PARTS) },
     },
-    keyed: drawKeyed(compaction),
-    transactions: drawTransactions(random.fork('transactions')),
-    pipeline: drawPipeline(random.fork('pipeline'), brokers, profile),
+    keyed: features.has('compaction') ? drawKeyed(compaction) : undefined,
+    transactions: features.has('transactions') ? drawTransactions(random.fork('transactions')) : undefined,
+    pipeline:
+      usesRun || features.has('transactions') ? drawPipeline(random.fork('pipeline'), brokers, usesRun) : undefined,
     neighbours: { choreMs: others.pick([1000, 3000, 10_000]), questionMs: others.pick([200, 400, 800]) },
-    faults:
-      profile === 'calm' ? undefined : drawFaultOptions(random, snapshotBytes <= 1000 && metadataPartBytes <= 1000),
+    faults: hasFaults ? drawFaultOptions(random, snapshotBytes <= 1000 && metadataPartBytes <= 1000) : undefined,
   };
 }
 
@@ -189,9 +182,9 @@ function drawKeyed(random: SeededRandom): KeyedOptions {
  * In most runs a new partition has fewer replicas than there are brokers. A broker without a replica may then
  * coordinate a transaction on that partition before its own metadata has the partition.
  */
-function drawPipeline(random: SeededRandom, brokers: number, profile: Profile): PipelineOptions {
+function drawPipeline(random: SeededRandom, brokers: number, usesRun: boolean): PipelineOptions {
   return {
-    ...(profile === 'transactional-run' && { usesRun: true }),
+    usesRun,
     partitions: random.pick([1, 2, 2, 3]),
     members: random.pick([2, 2, 3]),
     uptimeMs: random.pick([8000, 20_000]),

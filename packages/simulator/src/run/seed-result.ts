@@ -1,3 +1,5 @@
+import type { Feature } from './features.ts';
+
 /**
  * The minimum activity of a run, such as a fault every 5 s and 50 records per second. With less, its outcome is
  * `unknown`.
@@ -23,6 +25,9 @@ export interface SeedResult {
   readonly outcome: Outcome;
   /** What went wrong or what is missing. It is empty for a clean run. */
   readonly problem: string;
+  readonly features: readonly Feature[];
+  /** The pairs of features that acted on one partition before its records were checked. */
+  readonly pairs: readonly string[];
   readonly counts: Counts;
   /** How often each fault took effect, by name. */
   readonly faults: Readonly<Record<string, number>>;

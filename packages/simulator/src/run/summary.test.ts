@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { allPairs } from '../checks/feature-pairs.ts';
 import type { SeedResult } from './seed-result.ts';
 import { Summary } from './summary.ts';
 
@@ -21,6 +22,8 @@ const clean: SeedResult = {
     counts,
     faults: { pause: 2 },
     effects: {},
+    features: [],
+    pairs: [],
     planned: 2,
     onlyFaults: undefined,
     compared: { order: 5 },
@@ -39,4 +42,16 @@ test('the worst outcome decides the exit code', () => {
   expect(exitCodeOf(clean, { ...clean, outcome: 'unknown' })).toBe(4);
   expect(exitCodeOf({ ...clean, outcome: 'unknown' }, { ...clean, outcome: 'stuck' }, clean)).toBe(2);
   expect(exitCodeOf()).toBe(4);
+});
+
+test('a pair that has not met in 500 clean seeds, counted over several runs, is a gap', () => {
+  const [last, ...others] = allPairs;
+  const summary = new Summary(true, { seeds: 498, pairs: Object.fromEntries(others.map((pair) => [pair, 1])) });
+  summary.add(clean);
+  expect(summary.exitCode).toBe(0);
+  summary.add(clean);
+  expect(summary.exitCode).toBe(4);
+  expect(summary.tables([])).toContain('pairs that have not met: 1');
+  summary.add({ ...clean, pairs: [last!] });
+  expect(summary.exitCode).toBe(0);
 });

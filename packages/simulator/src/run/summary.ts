@@ -1,3 +1,4 @@
+import { addPairs, GAP_SEEDS, NO_PAIRS, type PairCounts, pairTable, unmetPairs } from './pair-table.ts';
 import { type Counts, type Outcome, REQUIRED_COUNTS, type SeedResult } from './seed-result.ts';
 import { largestShares, type TimeShares } from './time-shares.ts';
 
@@ -18,11 +19,21 @@ export class Summary {
   readonly #effects = new Map<string, Tally>();
   #clean = 0;
   #events = 0;
+  readonly #needsAllPairs: boolean;
+  /** It includes the seeds of earlier runs. */
+  pairs: PairCounts;
 
-  add({ outcome, counts, faults, effects, events }: SeedResult): void {
+  /** With `needsAllPairs`, a pair of features that has not met in enough seeds makes the result `unknown`. */
+  constructor(needsAllPairs = false, earlierPairs = NO_PAIRS) {
+    this.#needsAllPairs = needsAllPairs;
+    this.pairs = earlierPairs;
+  }
+
+  add({ outcome, counts, faults, effects, events, pairs }: SeedResult): void {
     this.#counts.push(counts);
     this.#outcomes.add(outcome);
     if (outcome === 'clean') this.#clean++;
+    if (outcome === 'clean') this.pairs = addPairs(this.pairs, pairs);
     this.#events += events;
     addSeed(this.#faults, faults);
     addSeed(this.#effects, effects);
@@ -30,10 +41,11 @@ export class Summary {
 
   get exitCode(): number {
     const worst = (Object.keys(exitCodes) as Outcome[]).find((outcome) => this.#outcomes.has(outcome));
-    return worst === undefined ? exitCodes.unknown : exitCodes[worst];
+    const hasGap = this.#needsAllPairs && this.pairs.seeds >= GAP_SEEDS && unmetPairs(this.pairs).length > 0;
+    return worst === undefined || (worst === 'clean' && hasGap) ? exitCodes.unknown : exitCodes[worst];
   }
 
-  /** Returns tables of the activity per seed, the faults and their effects, and the CPU time per package. */
+  /** Returns tables of the activity per seed, the faults, their effects, the pairs and the CPU time per package. */
   tables(took: readonly TimeShares[]): string[] {
     const counts = Object.keys(REQUIRED_COUNTS).map((name) => {
       const values = this.#counts.map((each) => each[name as keyof Counts]).sort((a, b) => a - b);
@@ -48,6 +60,7 @@ export class Summary {
       ...tallyRows(this.#faults),
       row('effect', 'observed', 'in seeds'),
       ...tallyRows(this.#effects),
+      ...pairTable(this.pairs),
       ...(shares.length === 0 ? [] : [row('package', 'CPU time'), ...shares]),
     ];
   }

@@ -1,9 +1,11 @@
+import { CHECKED_TOPIC } from '../client/checked-topic.ts';
+import { TRANSACTIONAL_TOPIC } from '../client/transaction/transactional-topic.ts';
 import { type FaultName, storeFaults } from '../faults/fault.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { RunOptions } from './run-options.ts';
 
 /** Adds an object store and its faults to a run. Parts and the cache are tiny. */
-export function withObjectStore(common: RunOptions, random: SeededRandom): RunOptions {
+function withObjectStore(common: RunOptions, random: SeededRandom): RunOptions {
   const chunkBytes = random.pick([500, 2000]);
   const { faults } = common;
   return {
@@ -40,6 +42,7 @@ export function withTieredStorage(common: RunOptions, random: SeededRandom): Run
         'remote.copy.interval.ms': random.pick(['1500', '3600000']),
         'file.delete.delay.ms': random.pick(['0', '2000']),
       },
+      lastingTopics: [CHECKED_TOPIC, ...(common.transactions ? [TRANSACTIONAL_TOPIC] : [])],
       enableAtMs: random.pick([0, 0, 8000]),
       pauseMs: random.pick([1500, 4000]),
     },

@@ -140,13 +140,13 @@ test('a commit whose response is lost is repeated, and its objects are not swept
   runScenario({ nodes: 4 }, async (s) => {
     await s.create({ 'min.insync.replicas': '1' }, [4]);
     await s.writeAndOffload(1);
-    s.world.monitor.onDelta(({ remotePointers }) => {
+    const stopListening = s.world.monitor.onDelta(({ remotePointers }) => {
       if ([...remotePointers].length > 0) for (const id of [1, 2, 3]) s.world.network.cut(`node-${id}`, 'node-4');
     });
     await s.write(1);
     await s.sleep(20_000);
     expect([s.pointer!.endOffset, s.replicaOn(4)!.remote!.pointer!.endOffset]).toEqual([2, 1]);
-    s.world.monitor.onDelta(undefined);
+    stopListening();
     s.world.network.heal();
     await s.atRest();
     await s.offloaded();

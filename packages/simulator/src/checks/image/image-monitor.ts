@@ -28,14 +28,14 @@ export class ImageMonitor {
   /** Receives each batch after it was applied to the image. */
   onBatch: ((batch: Buffer) => void) | undefined;
 
-  /** Receives the changes of each batch. */
-  onDelta: ((delta: ImageDelta) => void) | undefined;
+  /** They receive the changes of each batch. */
+  readonly deltaListeners = new Set<(delta: ImageDelta) => void>();
 
   /** `agreed` is called for each new or changed partition. */
   constructor(agreed: (topic: string, partition: PartitionRegistration) => void) {
     this.#loader.listen((image, delta) => {
       if (delta.isEmpty()) return;
-      this.onDelta?.(delta);
+      for (const listener of this.deltaListeners) listener(delta);
       for (const { after } of delta.partitions())
         if (after !== undefined) agreed(image.topics.get(after.topicId)!.name, after);
       for (const check of this.#deltaChecks) {

@@ -15,9 +15,9 @@ test('a commit is checked against the ISR under which it was made', async () => 
   const { scheduler, monitor, members } = world;
   const history = new ClientHistory([], () => {});
   const load = { careful: 1, careless: 1, pauseMs: 50, recordsMax: 5 };
-  const workload = new Workload({ partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
+  const workload = new Workload(world, { partitions: 1, replicationFactor: 3, minInsyncReplicas: 2, ...load }, history);
   world.startAll();
-  workload.start(world.addClient(), world.addresses);
+  workload.start();
   await scheduler.runUntil(10_000, () => history.acknowledgedCount > 20);
 
   const registration = monitor.image.topics.get(workload.topic!.id)!.partitions[0]!;

@@ -7,6 +7,7 @@ import { isSwapping, storedBatches } from '../../checks/stored-batches.ts';
 import { ViolationError } from '../../checks/violation.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
+import type { Party } from '../../run/party.ts';
 import { SourceCluster, type SourceVersion } from '../../source/source-cluster.ts';
 import { type SourceOptions, SourceScript } from '../../source/source-script.ts';
 import { SOURCE_GROUPS, SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from '../../source/source-topics.ts';
@@ -30,10 +31,14 @@ const RUN_MS_MAX = 600_000;
  * A scripted source, an operator who mirrors it, and producers that write to the copies once they may. After the
  * faults every copy must equal its source. It is then promoted, written to and read.
  */
-export class MirrorWorkload {
+export class MirrorWorkload implements Party {
+  /** A mirror finds new topics only every 30 s, and its topics are then promoted one by one. */
+  readonly settlingMs = 180_000;
+  readonly checks = [this];
+  readonly checkedTopics = Object.values(SOURCE_TOPICS);
   readonly name = 'MI1 MI5 MI6 a promoted copy has what was copied and acknowledged';
   compared = 0;
-  /** After `stop`: describes what is unfinished, or is undefined. */
+  /** After the faults: describes what is unfinished, or is undefined. */
   waitsFor: string | undefined = "the operator's last command has not ended";
   readonly #world: ClusterWorld;
   readonly #random: SeededRandom;
@@ -85,7 +90,7 @@ export class MirrorWorkload {
   }
 
   /** Ends the incidents of the source and the random commands. */
-  stop(): void {
+  endFaults(): void {
     this.#script.stop();
     this.#operator?.stop();
   }

@@ -4,6 +4,7 @@ import { mayReceiveReplicas } from '@moldau/metadata';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { type Output, PipelineHistory } from '../../history/pipeline-history.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
+import type { Party } from '../../run/party.ts';
 import { ClusterClient } from '../cluster-client.ts';
 import { createTopic } from '../create-topic.ts';
 import { OUTLAST_OUTAGES } from '../outlast-outages.ts';
@@ -35,7 +36,8 @@ const TIMEOUTS = { requestTimeoutMs: 2000, defaultApiTimeoutMs: 8000 };
 const POLL_MS = 100;
 
 /** An exactly-once application built on the SDK: a source of input, a group that transforms it, and a reader of the output. */
-export class Pipeline {
+export class Pipeline implements Party {
+  readonly checkedTopics = [INPUT_TOPIC, OUTPUT_TOPIC];
   readonly #world: ClusterWorld;
   readonly #options: PipelineOptions;
   readonly #history: PipelineHistory;
@@ -56,7 +58,7 @@ export class Pipeline {
     return this.#history.checks;
   }
 
-  get hasCopies(): boolean {
+  get provesEnough(): boolean {
     return this.#history.hasCopies;
   }
 
@@ -146,8 +148,13 @@ export class Pipeline {
 
   async #readOutput(ports: Ports): Promise<void> {
     const cluster = new Cluster({ bootstrap: this.#world.addresses, fetchMaxWaitMs: 2000, ...OUTLAST_OUTAGES }, ports);
-    for await (const record of cluster.consumer({ topics: [OUTPUT_TOPIC], from: 'beginning' }))
-      this.#history.readOutput(outputIn(record));
+    for await (const record of cluster.consumer({ topics: [OUTPUT_TOPIC], from: 'beginning' })) {
+      const output = outputIn(record);
+      this.#history.readOutput(output);
+      if (!this.#options.usesRun) continue;
+      this.#world.pairs.actedOnName('transactional run', INPUT_TOPIC, output.partition);
+      this.#world.pairs.actedOnName('transactional run', OUTPUT_TOPIC, 0);
+    }
   }
 
   async #readCopies(ports: Ports, target: TopicPartition): Promise<void> {

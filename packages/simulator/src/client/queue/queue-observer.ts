@@ -4,6 +4,7 @@ import { type DecodedRecord, decodeBatch, isControl } from '@moldau/records';
 import type { ClusterMonitor } from '../../checks/cluster-monitor.ts';
 import { CommittedBatches } from '../../checks/partition/committed-batches.ts';
 import type { PartitionCheck } from '../../checks/partition/partition-check.ts';
+import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { type CommittedRecords, valueText } from '../../history/committed-records.ts';
 import type { QueueHistory, QueueLetter } from '../../history/queue-history.ts';
 
@@ -14,7 +15,7 @@ export interface ObservedQueue {
 }
 
 /** Reports to the history what the cluster commits to the group's topics, to its state and to its dead letters. */
-export function observeQueue(monitor: ClusterMonitor, queue: ObservedQueue, history: QueueHistory): void {
+export function observeQueue({ monitor, pairs }: ClusterWorld, queue: ObservedQueue, history: QueueHistory): void {
   const stateCommitted = (batch: Buffer) => {
     for (const { key, value } of isControl(batch) ? [] : decodeBatch(batch)) {
       const record = groupRecords.decode(key, value);
@@ -22,6 +23,7 @@ export function observeQueue(monitor: ClusterMonitor, queue: ObservedQueue, hist
       const { groupId, topicId, partition } = record.key;
       if (groupId !== queue.group) continue;
       const topic = monitor.image.topics.get(topicId as TopicId)!.name;
+      if (record.type === 'ShareUpdate') pairs.acted('queues', topicId as TopicId, partition);
       history.stored({ topic, partition }, record.value!, record.type === 'ShareSnapshot');
     }
   };

@@ -3,12 +3,11 @@ import { Errors, type Ports } from '@moldau/core';
 import { ACCEPTS_DEAD_LETTERS, ResourceType } from '@moldau/metadata';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { QueueHistory, recordKey } from '../../history/queue-history.ts';
+import type { Party } from '../../run/party.ts';
 import { ClusterClient, type SimulatedTopic } from '../cluster-client.ts';
-import { COMPACTED_TOPIC } from '../compacted-topic.ts';
 import { createTopic } from '../create-topic.ts';
 import { encodeValue } from '../record-value.ts';
 import { sleep } from '../sleep.ts';
-import { TRANSACTIONAL_TOPIC } from '../transaction/transactional-topic.ts';
 import { QueueClient } from './queue-client.ts';
 import { observeQueue } from './queue-observer.ts';
 import { QueueResets } from './queue-resets.ts';
@@ -27,12 +26,13 @@ export interface QueueOptions {
   readonly letterlessMs: number;
   /** Whether `jobs` keeps its records in the object store, and on disk only until they are uploaded. */
   readonly isTiered: boolean;
+  /** The topics of other workloads that the group reads too. */
+  readonly otherTopics: readonly string[];
 }
 
 const GROUP = 'workers';
 const JOBS = 'jobs';
 const LETTERS = 'dlq.workers';
-const TOPICS = [JOBS, TRANSACTIONAL_TOPIC, COMPACTED_TOPIC];
 const PARTITIONS = 2;
 const TIERED = { 'remote.storage.enable': 'true', 'local.retention.ms': '0', 'file.delete.delay.ms': '2000' };
 const PRODUCER_PAUSE_MS = 250;
@@ -40,10 +40,13 @@ const OPERATOR_PAUSE_MS = 8000;
 const POLL_MS = 500;
 
 /**
- * A share group on a transactional topic, a compacted one and one with a short retention, with an operator who deletes
+ * A share group on a topic with a short retention, and on the run's transactional and compacted ones, with an operator who deletes
  * records and blocks the dead-letter topic. After the faults the group must finish every record (Q7).
  */
-export class QueueWorkload {
+export class QueueWorkload implements Party {
+  /** A share group with a low limit on locks needs this long for its backlog. */
+  readonly settlingMs = 120_000;
+  readonly checkedTopics: readonly string[];
   /** After `stop`: describes what is unfinished, or is undefined. */
   waitsFor: string | undefined = 'the share group is not set up, or its operator has not ended';
   readonly #world: ClusterWorld;
@@ -57,7 +60,8 @@ export class QueueWorkload {
     this.#world = world;
     this.#options = options;
     this.#history = new QueueHistory(options.deliveryLimit);
-    observeQueue(world.monitor, { group: GROUP, topics: TOPICS, deadLetterTopic: LETTERS }, this.#history);
+    this.checkedTopics = [JOBS, ...options.otherTopics];
+    observeQueue(world, { group: GROUP, topics: this.checkedTopics, deadLetterTopic: LETTERS }, this.#history);
   }
 
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
@@ -87,10 +91,18 @@ export class QueueWorkload {
     const producing = this.#produce(ports);
     await configure(client, ResourceType.GROUP, GROUP, this.#groupConfigs());
     this.#workers = Array.from({ length: workers }, (_, index) => {
-      const options = { memberId: `worker-${index + 1}`, topics: TOPICS, lockMs, history: this.#history, world };
+      const options = {
+        memberId: `worker-${index + 1}`,
+        topics: this.checkedTopics,
+        lockMs,
+        history: this.#history,
+        world,
+      };
       return new QueueWorker(clientOf(GROUP), options);
     });
-    this.#workers.push(new SdkQueueWorker(ports, GROUP, { topics: TOPICS, lockMs, history: this.#history, world }));
+    this.#workers.push(
+      new SdkQueueWorker(ports, GROUP, { topics: this.checkedTopics, lockMs, history: this.#history, world }),
+    );
     this.#resets = new QueueResets(clientOf('reset'), JOBS, () => world.monitor.committedTo(jobs.id, 0));
     await Promise.all([producing, this.#operate(client, jobs)]);
     this.#resets.isStopped = true;
@@ -166,7 +178,7 @@ export class QueueWorkload {
       request,
       ({ groups }) => groups[0]!.errorCode,
     );
-    for (const topic of TOPICS) {
+    for (const topic of this.checkedTopics) {
       const registered = monitor.image.topicNamed(topic);
       if (registered === undefined) return `topic ${topic} does not exist`;
       const described = response?.groups[0]?.topics.find(({ topicName }) => topicName === topic);

@@ -1,8 +1,7 @@
 import { RemoteChecks } from '../../checks/remote/remote-checks.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
-import type { ClusterOptions } from '../../cluster/node-options.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
-import { CHECKED_TOPIC } from '../checked-topic.ts';
+import type { Party } from '../../run/party.ts';
 import { sleep } from '../sleep.ts';
 import { TRANSACTIONAL_TOPIC } from '../transaction/transactional-topic.ts';
 import { ARCHIVE_TOPIC, ArchiveOperator } from './archive-operator.ts';
@@ -13,18 +12,20 @@ import { drillRestore, RESTORE_CHECK } from './restore-drill.ts';
 export interface RemoteOptions {
   /** The configs that turn tiered storage on. */
   readonly configs: Readonly<Record<string, string>>;
-  /** When they are set on the main topic and the transactional one, which have records by then. */
+  /** The topics of other workloads that are tiered. They keep all their records. */
+  readonly lastingTopics: readonly string[];
+  /** When the configs are set on those topics, which have records by then. */
   readonly enableAtMs: number;
   /** The mean pause between two changes of the archive topic. */
   readonly pauseMs: number;
 }
 
-/** These topics keep all their records. */
-const LASTING_TOPICS = [CHECKED_TOPIC, TRANSACTIONAL_TOPIC];
 const REST_CHECK_MS = 500;
 
 /** Tiers the main topic and the transactional one, reads their history, and operates a third topic. */
-export class RemoteWorkload {
+export class RemoteWorkload implements Party {
+  /** The last garbage goes with a periodic sweep, perhaps after the longest back-off. */
+  readonly settlingMs = 60_000;
   readonly #world: ClusterWorld;
   readonly #random: SeededRandom;
   readonly #options: RemoteOptions;
@@ -38,7 +39,7 @@ export class RemoteWorkload {
     this.#world = world;
     this.#random = random;
     this.#options = options;
-    this.#checks = new RemoteChecks(world, (topic) => topic === ARCHIVE_TOPIC || LASTING_TOPICS.includes(topic));
+    this.#checks = new RemoteChecks(world, (topic) => topic === ARCHIVE_TOPIC || options.lastingTopics.includes(topic));
     this.#reader = new HistoryReader(world.image, this.#checks, (place) => this.#localStartOf(place));
   }
 
@@ -46,7 +47,7 @@ export class RemoteWorkload {
     return [this.#checks, this.#reader.fetches, this.#reader.searches, this.#restore];
   }
 
-  get hasReadRemotely(): boolean {
+  get provesEnough(): boolean {
     return this.#reader.fetches.compared > 0 && this.#reader.searches.compared > 0;
   }
 
@@ -60,7 +61,7 @@ export class RemoteWorkload {
       void operator.operate(pauseMs);
       void operator.write();
       void this.#reader.run(ports, newClient(), ARCHIVE_TOPIC, false);
-      for (const topic of LASTING_TOPICS) {
+      for (const topic of this.#options.lastingTopics) {
         void sleep(ports, enableAtMs).then(() => operator.enable(topic));
         void this.#reader.run(ports, newClient(), topic, true);
       }
@@ -90,9 +91,10 @@ export class RemoteWorkload {
     return Buffer.concat(this.#checks.historyOf(id, partition)!.batches);
   };
 
-  async drillRestore(cluster: ClusterOptions): Promise<void> {
-    const { image, store } = this.#world;
-    const topics = LASTING_TOPICS.flatMap((name) => {
+  /** Restores the store into an empty cluster. */
+  async finish(): Promise<void> {
+    const { image, store, options: cluster } = this.#world;
+    const topics = this.#options.lastingTopics.flatMap((name) => {
       const { id, partitions } = image.topicNamed(name)!;
       const lost = partitions.map(({ partition }) => ({
         history: this.#checks.historyOf(id, partition)!,

@@ -5,6 +5,7 @@ import { TransactionsAtRest } from '../../checks/transactions-at-rest.ts';
 import type { ClusterMember } from '../../cluster/cluster-member.ts';
 import { TransactionHistory } from '../../history/transaction-history.ts';
 import type { SimulatedMachine } from '../../machine/simulated-machine.ts';
+import type { Party } from '../../run/party.ts';
 import { ClusterClient, type SimulatedTopic } from '../cluster-client.ts';
 import { createTopic } from '../create-topic.ts';
 import { CoordinatorLink } from '../group/coordinator-link.ts';
@@ -42,14 +43,15 @@ const REPLICAS = 3;
 const RETRY_MS = 50;
 
 /** The producers and consumers of a topic that is written only in transactions. */
-export class TransactionWorkload {
+export class TransactionWorkload implements Party {
+  readonly checkedTopics = [TRANSACTIONAL_TOPIC];
   readonly #options: TransactionOptions;
   readonly #history = new TransactionHistory();
   readonly #checker = new TransactionChecker(this.#history, (id) => id === 'today');
   readonly #successions: ProducerSuccession[] = [];
   /** One reader per partition, alternating between the Kafka protocol and the SDK. */
   #readers: readonly Reading[] = [];
-  #cluster: TransactionCluster | undefined;
+  readonly #cluster: TransactionCluster;
   #atRest: TransactionsAtRest | undefined;
   #client: ClusterClient | undefined;
   #topic: SimulatedTopic | undefined;
@@ -58,7 +60,8 @@ export class TransactionWorkload {
   readonly #offsets = new Map<string, number>();
   #isChecked = false;
 
-  constructor(options: TransactionOptions) {
+  constructor(cluster: TransactionCluster, options: TransactionOptions) {
+    this.#cluster = cluster;
     this.#options = options;
   }
 
@@ -67,8 +70,8 @@ export class TransactionWorkload {
   }
 
   /** Creates the topic and starts the clients. */
-  start(cluster: TransactionCluster): void {
-    this.#cluster = cluster;
+  start(): void {
+    const cluster = this.#cluster;
     const isTransacted = (topic: string) => topic === TRANSACTIONAL_TOPIC || topic.startsWith(OUTPUT_TOPIC);
     this.#atRest = new TransactionsAtRest(isTransacted, cluster.members, () => cluster.monitor.image);
     const machines = ids.map(() => [cluster.addClient(), cluster.addClient()] as const);
@@ -110,7 +113,7 @@ export class TransactionWorkload {
 
   /** Reads the leaders' logs and fetches the committed offsets of the groups. No transaction may still be open. */
   readAll(): void {
-    const { members, monitor } = this.#cluster!;
+    const { members, monitor } = this.#cluster;
     const { partitions } = monitor.image.topicNamed(TRANSACTIONAL_TOPIC)!;
     const logs = partitions.map(
       ({ partition, leader }) =>
@@ -132,7 +135,7 @@ export class TransactionWorkload {
 
   async #readOffset(id: string): Promise<void> {
     const client = this.#client!;
-    const link = new CoordinatorLink(client.ports, { brokers: this.#cluster!.addresses, group: groupOf(id) });
+    const link = new CoordinatorLink(client.ports, { brokers: this.#cluster.addresses, group: groupOf(id) });
     for (;;) {
       const offset = await fetchStableOffset(link, groupOf(id), inputTopicOf(id));
       if (offset !== undefined) {
@@ -144,7 +147,7 @@ export class TransactionWorkload {
   }
 
   #producer(ports: Ports, transactionalId: string, topic: SimulatedTopic): TransactionalProducer {
-    const { addresses: brokers } = this.#cluster!;
+    const { addresses: brokers } = this.#cluster;
     const { timeoutMs, pauseMs } = this.#options;
     const options = { brokers, transactionalId, group: groupOf(transactionalId), timeoutMs };
     const writer =

@@ -1,8 +1,9 @@
 import { Worker } from 'node:worker_threads';
 import { searchMutant } from '../../models/io/search-mutant.ts';
+import type { Feature, Profile } from '../../run/features.ts';
 import { type Detection, detectionByTests } from '../detection.ts';
 import type { Mutant } from '../mutant.ts';
-import { SEEDS_MAX } from '../search-options.ts';
+import { SEEDS_MAX, type SearchOptions } from '../search-options.ts';
 import { runTest } from './run-test.ts';
 
 export interface SeedSearch {
@@ -11,19 +12,30 @@ export interface SeedSearch {
   readonly start: number;
   readonly seeds: number;
   readonly minutes: number;
+  readonly profile: Profile;
+  readonly features?: readonly Feature[];
 }
 
-const MINUTES_MAX = 10;
+const PRESET_LIMITS = { seeds: SEEDS_MAX, minutes: 10 };
+const SWARM_LIMITS = { seeds: 200, minutes: Number.POSITIVE_INFINITY };
 const STATES_MAX = 1_000_000;
 
 /** Tries to detect a deliberate bug with the test or model that it names, or else with seeds from `start` on. */
-export async function findMutant({ name, edits, model, test, hangs }: Mutant, start: number): Promise<Detection> {
+export async function findMutant(mutant: Mutant, start: number, chosen: SearchOptions['search']): Promise<Detection> {
+  const { name, edits, model, test, hangs } = mutant;
   if (test !== undefined) return detectionByTests(await runTest(test, edits), hangs === true);
   if (model !== undefined) {
     const { problem } = await searchMutant({ name, model, edits }, STATES_MAX);
     return problem === undefined ? { by: undefined, problem: '' } : { by: 'model', problem };
   }
-  const workerData: SeedSearch = { name, start, seeds: SEEDS_MAX, minutes: MINUTES_MAX };
+  const { profile = mutant.profile ?? 'static' } = chosen;
+  const workerData: SeedSearch = {
+    name,
+    start,
+    profile,
+    ...(profile === 'swarm' ? SWARM_LIMITS : PRESET_LIMITS),
+    ...chosen,
+  };
   const worker = new Worker(new URL('./seeds-worker.ts', import.meta.url), { workerData });
   return await new Promise((resolve, reject) => worker.once('message', resolve).once('error', reject));
 }

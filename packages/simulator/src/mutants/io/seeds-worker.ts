@@ -5,15 +5,15 @@ import { mutants } from '../mutants.ts';
 import type { SeedSearch } from './find-mutant.ts';
 import { installEdits } from './install-edits.ts';
 
-const { name, start, seeds, minutes } = workerData as SeedSearch;
-const { edits, profile = 'swarm' } = mutants.find((mutant) => mutant.name === name)!;
+const { name, start, seeds, minutes, profile, features } = workerData as SeedSearch;
+const { edits } = mutants.find((mutant) => mutant.name === name)!;
 installEdits(edits);
 
 const { runSeed } = await import('../../run/run-seed.ts');
 const end = performance.now() + minutes * 60_000;
 let caught: Detection = { by: undefined, problem: '' };
 for (let seed = start; seed < start + seeds && caught.by === undefined && performance.now() < end; seed++) {
-  const { outcome, problem } = await runSeed(seed, { profile });
+  const { outcome, problem } = await runSeed(seed, { profile, ...(features && { features }) });
   if (outcome === 'broken' || outcome === 'stuck') caught = { by: seed, problem };
 }
 parentPort!.postMessage(caught);
