@@ -1,8 +1,9 @@
 import { Cluster } from '@moldau/client';
-import { type Instant, MoldauError, type Ports } from '@moldau/core';
+import type { Instant, Ports } from '@moldau/core';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { logDirsOf } from '../cluster/node-options.ts';
 import { FAULTS_END } from '../run/party.ts';
+import { attempt } from './attempt.ts';
 
 const REQUEST_TIMEOUT_MS = 1000;
 
@@ -16,10 +17,7 @@ export function startMoves(world: ClusterWorld, pauseMs: number): void {
     const cluster = new Cluster({ bootstrap: world.addresses, defaultApiTimeoutMs: REQUEST_TIMEOUT_MS }, ports);
     const next = () => {
       if (world.scheduler.now >= FAULTS_END) return;
-      // Many requests fail under faults. Only an error that is not a MoldauError is a bug.
-      moveOne(world, cluster, ports, logDirsOf(world.options)).catch((error) => {
-        if (!(error instanceof MoldauError)) throw error;
-      });
+      void attempt(moveOne(world, cluster, ports, logDirsOf(world.options)));
       timers.at((clock.now() + random.next() * 2 * pauseMs) as Instant, next);
     };
     next();

@@ -1,5 +1,6 @@
 import { type Admin, Cluster } from '@moldau/client';
-import { type Instant, MoldauError, type Ports } from '@moldau/core';
+import type { Instant, Ports } from '@moldau/core';
+import { attempt } from './attempt.ts';
 
 export interface NodeOperatorOptions {
   readonly brokers: readonly string[];
@@ -39,17 +40,13 @@ export class NodeOperator {
     this.#stopped = true;
   }
 
-  /** Many tasks are rejected or fail under faults. Only an error that is not a MoldauError is a bug. */
   run(task: () => Promise<unknown>): void {
     this.#isBusy = true;
     const done = () => {
       this.#isBusy = false;
       this.#pause();
     };
-    void task().then(done, (error) => {
-      if (!(error instanceof MoldauError)) throw error;
-      done();
-    });
+    void attempt(task()).then(done);
   }
 
   uncordon(id: number): Promise<unknown> {

@@ -1,5 +1,6 @@
 import { type Admin, Cluster, type NewTopic } from '@moldau/client';
-import { type Instant, MoldauError, type Ports } from '@moldau/core';
+import type { Instant, Ports } from '@moldau/core';
+import { attempt } from './attempt.ts';
 
 export interface OperatorOptions {
   readonly brokers: readonly string[];
@@ -76,11 +77,7 @@ export class Operator {
       this.#busyWith = undefined;
       this.#pause();
     };
-    // Many operations fail under faults. Only an error that is not a MoldauError is a bug.
-    void task().then(done, (error) => {
-      if (!(error instanceof MoldauError)) throw error;
-      done();
-    });
+    void attempt(task()).then(done);
   }
 
   readonly #tasks: Readonly<Record<string, () => Promise<unknown>>> = {

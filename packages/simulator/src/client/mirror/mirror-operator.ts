@@ -1,5 +1,5 @@
 import type { Admin } from '@moldau/client';
-import { MoldauError, type Ports } from '@moldau/core';
+import type { Ports } from '@moldau/core';
 import type { MirrorTopic, TopicImage } from '@moldau/metadata';
 import type { MirrorChecks } from '../../checks/mirror/mirror-checks.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
@@ -7,6 +7,7 @@ import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import type { SourceCluster } from '../../source/source-cluster.ts';
 import type { SourceScript } from '../../source/source-script.ts';
 import { SOURCE_GROUPS, SOURCE_TOPIC_PATTERN, SOURCE_TOPICS } from '../../source/source-topics.ts';
+import { attempt } from '../attempt.ts';
 import { sleep } from '../sleep.ts';
 
 export interface MirrorOperatorOptions {
@@ -148,15 +149,5 @@ export class MirrorOperator {
     const mirror = { name: `back.${name}`, bootstrapServers: source.addresses, topics: [name], groups: [] };
     await admin.createMirror({ ...mirror, replicationFactor: 3 }, { adopt: true });
     world.observed('mirror adopted');
-  }
-}
-
-/** Many commands fail under faults. Only an error that is not a MoldauError is a bug. */
-export async function attempt<Result>(command: Promise<Result>): Promise<Result | undefined> {
-  try {
-    return await command;
-  } catch (error) {
-    if (!(error instanceof MoldauError)) throw error;
-    return undefined;
   }
 }

@@ -11,8 +11,9 @@ import type { Party } from '../../run/party.ts';
 import { SourceCluster, type SourceVersion } from '../../source/source-cluster.ts';
 import { type SourceOptions, SourceScript } from '../../source/source-script.ts';
 import { SOURCE_GROUPS, SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from '../../source/source-topics.ts';
+import { attempt } from '../attempt.ts';
 import { sleep } from '../sleep.ts';
-import { attempt, type MirroredTopic, MirrorOperator, type MirrorOperatorOptions } from './mirror-operator.ts';
+import { type MirroredTopic, MirrorOperator, type MirrorOperatorOptions } from './mirror-operator.ts';
 import { PromotedWriter } from './promoted-writer.ts';
 import { readCopy } from './read-copy.ts';
 

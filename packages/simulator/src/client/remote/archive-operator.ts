@@ -1,6 +1,7 @@
 import { type Admin, Cluster } from '@moldau/client';
-import { MoldauError, type Ports } from '@moldau/core';
+import type { Ports } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
+import { attempt } from '../attempt.ts';
 import { sleep } from '../sleep.ts';
 import type { LeaderClient } from './leader-client.ts';
 
@@ -44,7 +45,7 @@ export class ArchiveOperator {
       const exists = this.#world.image.topicNamed(ARCHIVE_TOPIC) !== undefined;
       const name = exists ? names[random.integer(names.length)]! : 'create the topic';
       this.busyWith = name;
-      await unlessItFails(exists ? this.#tasks[name]!() : this.#create());
+      await attempt(exists ? this.#tasks[name]!() : this.#create());
       this.busyWith = undefined;
     }
   }
@@ -56,16 +57,14 @@ export class ArchiveOperator {
     });
     for (; !this.isStopped; await sleep(this.#ports, WRITE_PAUSE_MS))
       if (this.#world.image.topicNamed(ARCHIVE_TOPIC) !== undefined)
-        await unlessItFails(
-          Promise.all([1, 2, 3].map((size) => producer.send({ ...PLACE, value: 'a'.repeat(size * 100) }))),
-        );
+        await attempt(Promise.all([1, 2, 3].map((size) => producer.send({ ...PLACE, value: 'a'.repeat(size * 100) }))));
   }
 
   /** Turns tiered storage on for a topic that other clients create. */
   async enable(name: string): Promise<void> {
     const { image } = this.#world;
     while (!image.remote.topics.has(image.topicNamed(name)?.id as never)) {
-      await unlessItFails(this.#admin.alterConfigs({ type: 'topic', name }, { set: this.#configs }));
+      await attempt(this.#admin.alterConfigs({ type: 'topic', name }, { set: this.#configs }));
       await sleep(this.#ports, 200);
     }
   }
@@ -110,11 +109,4 @@ export class ArchiveOperator {
     const left = [...this.#world.brokerIds];
     return Array.from({ length: 3 }, () => left.splice(this.#ports.random.integer(left.length), 1)[0]!);
   }
-}
-
-/** Many operations fail under faults. Only an error that is not a MoldauError is a bug. */
-function unlessItFails(work: Promise<unknown>): Promise<unknown> {
-  return work.catch((error) => {
-    if (!(error instanceof MoldauError)) throw error;
-  });
 }
