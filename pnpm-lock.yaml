@@ -528,6 +528,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/operations':
+        specifier: workspace:*
+        version: link:../operations
       '@moldau/raft':
         specifier: workspace:*
         version: link:../raft
