@@ -15,54 +15,64 @@ const fullCounts = {
   STORAGE_SEEDS: '1000',
   KILLED_WORKER_RECORDS: '20000',
   MEMBER_RUNS: '1000',
+  DELETED_OBJECTS: '1000000',
 };
 
 const everyRound = '--only rounds --only rounds-acks-1 --only rounds-unflushed';
-const groups = '--client group-churn --client consumer-group-churn --seconds 180';
-const transactions = '--client exactly-once --client kafka-streams --seconds 300';
+const groups = '--client group-churn --client consumer-group-churn';
+const transactions = '--client exactly-once --client kafka-streams';
 
-/** Everything that `npm run verify` runs, in order. `freshSeed` is the first of the seeds that no earlier commit has seen. */
-export function verifyParts(freshSeed: string): Part[] {
-  const part = (name: string, command: string): Part => ({ name, command: command.split(' ') });
+/**
+ * Everything that `npm run verify` runs, in order. `freshSeed` is the first of the seeds that no earlier commit has seen.
+ * A soak has the same parts at their full counts, and all mutants.
+ */
+export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
+  const size = <Size>(short: Size, full: Size): Size => (isSoak ? full : short);
+  const part = (name: string, command: string, env?: Part['env']): Part => ({
+    name,
+    command: command.trim().split(' '),
+    ...(env && { env }),
+  });
+  const preset = (profile: string, short: number, full: number) =>
+    part('sim', `sim --profile ${profile} --seeds ${size(short, full)} --start ${freshSeed}`);
+  const processes = { CLI_PROCESSES: '1', CHART_NODES: '1' };
   return [
-    {
-      ...part('tests', 'test:all --testTimeout=3600000'),
-      env: { ...fullCounts, CLI_PROCESSES: '1', CHART_NODES: '1', DELETED_OBJECTS: '1000000' },
-    },
-    part('sim', 'sim --seeds 1000 --start 1 --hashes test/simulation/hashes.json'),
-    part('sim', `sim --seeds 100 --start ${freshSeed}`),
-    part('models', 'models'),
-    part('sim', `sim --profile operations --seeds 100 --start ${freshSeed}`),
-    part('sim', `sim --profile disaster --seeds 50 --start ${freshSeed}`),
-    part('sim', `sim --profile transactional-run --seeds 100 --start ${freshSeed}`),
-    part('sim', `sim --profile log-dirs --seeds 50 --start ${freshSeed}`),
-    part('sim', `sim --profile mirror --seeds 50 --start ${freshSeed}`),
-    part('sim', `sim --profile queue --seeds 50 --start ${freshSeed}`),
-    part('sim', `sim --profile tiered --seeds 50 --start ${freshSeed}`),
-    part('mutants', 'sim:mutants'),
-    part('mutants', 'models --mutants'),
-    part('mutants', 'costs:plants'),
+    part('tests', 'test:all --testTimeout=3600000', { ...processes, ...size({}, fullCounts) }),
+    part('sim', `sim --seeds ${size(8, 1000)} --start 1 --hashes test/simulation/hashes.json`),
+    part('sim', `sim --seeds ${size(16, 100)} --start ${freshSeed}`),
+    part('models', `models ${size('--states 200000', '')}`),
+    preset('static', 2, 100),
+    preset('everything', 2, 50),
+    preset('disaster', 2, 50),
+    // The swarm has these features too, but each only in half of its seeds.
+    ...size([], ['operations', 'transactional-run']).map((profile) => preset(profile, 0, 100)),
+    ...size([], ['log-dirs', 'mirror', 'queue', 'tiered']).map((profile) => preset(profile, 0, 50)),
+    part('mutants', `sim:mutants ${size(`--sample 20 --start ${freshSeed}`, '')}`),
+    ...size([], [part('mutants', 'models --mutants'), part('mutants', 'costs:plants')]),
     part('differential', 'differential'),
     part('differential', 'differential:rights'),
-    part('fuzz', 'fuzz --frames 1000000'),
+    part('fuzz', `fuzz --frames ${size(50_000, 1_000_000)}`),
     part('conformance', 'conformance'),
-    part('conformance', `conformance ${groups}`),
-    part('conformance', `conformance ${groups} --secure`),
-    part('conformance', `conformance ${transactions}`),
-    part('conformance', `conformance ${transactions} --secure`),
-    part('conformance', 'conformance --client quota-tools --quota-seconds 30'),
-    part('conformance', 'conformance --client compaction --megabytes 500 --kills 100'),
-    { ...part('handover', 'test:all test/handover/planned-changes'), env: { HANDOVER_FULL: '1' } },
-    part('mirroring', 'mirroring'),
-    part('queues', 'bench queues'),
-    part('tiering', 'bench tiering'),
-    part('chaos', 'chaos'),
-    part('chaos', `chaos ${everyRound} --rounds 40 --seconds 180`),
-    part('chaos', 'chaos --only history --seconds 1200'),
+    ...size([], [`${groups} --seconds 180`, `${transactions} --seconds 300`]).map((clients) =>
+      part('conformance', `conformance ${clients}`),
+    ),
+    part('conformance', `conformance ${groups} --seconds ${size(30, 180)} --secure`),
+    part('conformance', `conformance ${transactions} --seconds ${size(30, 300)} --secure`),
+    ...size([], ['quota-tools --quota-seconds 30', 'compaction --megabytes 500 --kills 100']).map((client) =>
+      part('conformance', `conformance --client ${client}`),
+    ),
+    part('handover', 'test:all test/handover/planned-changes', size(undefined, { HANDOVER_FULL: '1' })),
+    part('mirroring', 'mirroring', size({ MIRRORING_SECONDS: '60', MIRRORING_MEBIBYTES: '64' }, undefined)),
+    part('queues', `bench queues ${size('--seconds 3', '')}`),
+    part('tiering', `bench tiering ${size('--scale 0.05', '')}`),
+    part('chaos', `chaos ${size('--rounds 2', '')}`),
+    ...size([], [`${everyRound} --rounds 40 --seconds 180`, '--only history --seconds 1200']).map((scenarios) =>
+      part('chaos', `chaos ${scenarios}`),
+    ),
     part('dns', 'dns'),
     part('kubernetes', 'kubernetes'),
     part('console', 'console:whole'),
-    { ...part('package', 'test:package'), env: { PACKAGE_TESTS: 'all' } },
+    part('package', 'test:package', { PACKAGE_TESTS: 'all' }),
     part('containers', 'image'),
     part('containers', 'containers'),
   ];

@@ -1,13 +1,18 @@
-// `npm run verify`: every check at its full size, one after another. CI runs shorter forms of most of them.
+// `npm run verify`: every check, one after another. CI runs shorter forms of most of them.
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readTestReport } from './test-report.ts';
 import { type Part, verifyParts } from './verify-parts.ts';
+import { currentCommit, describeCommits, readRecord, type VerifyRecord, writeRecord } from './verify-record.ts';
 
+const RECORD = 'tmp/verify.json';
 const USAGE = `usage: npm run verify -- [options] [arguments of vitest]
   --list        print the commands and run nothing
+  --soak        run each part at its full size, and all mutants; it takes more than a day
+  --resume      continue the last run: keep the commands that passed, and run the others
+  --record FILE where the results and their commits are recorded (${RECORD})
   --only PART   only this part; may be given several times
 Other arguments, such as a path, go to vitest, and select the part "tests" unless --only is given.`;
 const EXIT_USAGE = 64;
@@ -19,28 +24,39 @@ interface Counts {
 }
 
 const commits = spawnSync('git', ['rev-list', '--count', 'HEAD'], { encoding: 'utf8' }).stdout;
-const { MOLDAU_FRESH_SEED = String(Number(commits) * 1000) } = process.env;
+const { names, vitestArguments, flags, recordPath } = readArguments(process.argv.slice(2));
+const record: VerifyRecord = flags.has('--resume')
+  ? recordToResume()
+  : { freshSeed: process.env.MOLDAU_FRESH_SEED ?? String(Number(commits) * 1000), results: {} };
+const MOLDAU_FRESH_SEED = record.freshSeed;
 
-const { names, vitestArguments, isList, isHelp } = readArguments(process.argv.slice(2));
-if (isHelp) print(USAGE);
-else if (isList) for (const part of selectParts()) print(describe(part));
+if (flags.has('--help')) print(USAGE);
+else if (flags.has('--list')) for (const part of selectParts()) print(describe(part));
 else runParts(selectParts());
 
 /** No parser does this, because it would have to know which of vitest's options take a value. */
 function readArguments(given: readonly string[]) {
-  const words = given.flatMap((word) => (word.startsWith('--only=') ? ['--only', word.slice('--only='.length)] : word));
-  const read = { names: [] as string[], vitestArguments: [] as string[], isList: false, isHelp: false };
+  const words = given.flatMap((word) => /^(--only|--record)=(.*)$/s.exec(word)?.slice(1) ?? word);
+  const read = { names: [] as string[], vitestArguments: [] as string[], flags: new Set<string>(), recordPath: RECORD };
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === '--only') read.names.push(words.shift() ?? '');
-    else if (word === '--list') read.isList = true;
-    else if (word === '--help') read.isHelp = true;
+    else if (word === '--record') read.recordPath = words.shift() || reject('--record needs a file');
+    else if (['--list', '--help', '--soak', '--resume'].includes(word)) read.flags.add(word);
     else read.vitestArguments.push(word);
   }
   return read;
 }
 
+function recordToResume(): VerifyRecord {
+  try {
+    return readRecord(recordPath) ?? reject(`there is no run to resume in ${recordPath}`);
+  } catch (error) {
+    return reject(`cannot resume from ${recordPath}: ${(error as Error).message}`);
+  }
+}
+
 function selectParts(): Part[] {
-  const parts = verifyParts(MOLDAU_FRESH_SEED);
+  const parts = verifyParts(MOLDAU_FRESH_SEED, flags.has('--soak'));
   const known = [...new Set(parts.map(({ name }) => name))];
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) reject(`there is no part '${unknown}'; the parts are ${known.join(', ')}`);
@@ -55,14 +71,27 @@ function selectParts(): Part[] {
 /** Runs every part, also after a failure. The last line counts single tests for vitest, and one for every other command. */
 function runParts(parts: readonly Part[]): void {
   print(`MOLDAU_FRESH_SEED=${MOLDAU_FRESH_SEED}`);
+  writeRecord(recordPath, record);
   const results = parts.map((part) => {
+    const key = `${describe(part)} ${JSON.stringify(part.env ?? {})}`;
+    const kept = record.results[key];
+    if (kept?.failed === 0) return { part, ...kept };
     print(`== ${describe(part)}`);
-    const started = performance.now();
-    const counts = part.name === 'tests' ? runTests(part) : countOne(run(part));
-    return { part, ...counts, seconds: Math.round((performance.now() - started) / 1000) };
+    const [started, commit] = [performance.now(), currentCommit()];
+    const { passed, failed, skipped } = part.name === 'tests' ? runTests(part) : countOne(run(part));
+    record.results[key] = {
+      commit,
+      seconds: Math.round((performance.now() - started) / 1000),
+      passed,
+      failed,
+      skipped,
+    };
+    writeRecord(recordPath, record);
+    return { part, ...record.results[key] };
   });
-  for (const { part, failed, seconds } of results)
-    print(`${failed === 0 ? 'passed' : 'failed'} ${String(seconds).padStart(6)} s  ${describe(part)}`);
+  for (const { part, failed, seconds, commit } of results)
+    print(`${failed === 0 ? 'passed' : 'failed'} ${String(seconds).padStart(6)} s  ${commit}  ${describe(part)}`);
+  print(describeCommits(results));
   const total = (kind: keyof Counts) => results.reduce((sum, result) => sum + result[kind], 0);
   print(`${total('passed')} passed, ${total('failed')} failed, ${total('skipped')} skipped`);
   process.exitCode = total('failed') === 0 ? 0 : 1;

@@ -30,6 +30,13 @@ test('the seeds of the search can be chosen', () => {
   });
 });
 
+test('a sample has mutants of tests, and others from another start', () => {
+  const all = Array.from({ length: 40 }, (_, id) => ({ id, name: 'bug', edits: [], ...(id > 9 && { test: 'a' }) }));
+  const sample = (start: string) => readSearchOptions(['--sample', '5', '--start', start], all, 2)!.chosen;
+  expect(sample('1000').map(({ test: path }) => path)).toEqual(['a', 'a', 'a', 'a', 'a']);
+  expect(sample('2000')).not.toEqual(sample('1000'));
+});
+
 test.each([
   '--start -1',
   '--start x',

@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import { SeededRandom } from '../kernel/seeded-random.ts';
 import { readFeatures, readProfile } from '../run/command-line.ts';
 import type { Feature, Profile } from '../run/features.ts';
 import type { Mutant } from './mutant.ts';
@@ -33,14 +34,16 @@ export function readSearchOptions(
       profile: text,
       features: text,
       seeds: text,
+      sample: text,
     };
     const { values } = parseArgs({ args: [...args], options });
     const start = wholeNumber(values.start, 1);
     const ranges = wholeNumber(values.ranges, 1);
     const parallel = wholeNumber(values.parallel, cores);
     const only = values.only?.split(',').map(Number);
-    const chosen = mutants.filter(({ id }) => only?.includes(id) ?? true);
-    if (only?.some((id) => !chosen.some((mutant) => mutant.id === id))) return undefined;
+    const named = mutants.filter(({ id }) => only?.includes(id) ?? true);
+    const chosen = values.sample === undefined ? named : sampleOf(named, wholeNumber(values.sample, 0), start);
+    if (only?.some((id) => !named.some((mutant) => mutant.id === id))) return undefined;
     const seeds = wholeNumber(values.seeds, SEEDS_MAX);
     const search = {
       ...(values.profile !== undefined && { profile: readProfile(values.profile) }),
@@ -55,6 +58,11 @@ export function readSearchOptions(
   } catch {
     return undefined;
   }
+}
+
+/** Seeds and models can take many minutes for one mutant, so a sample has only those of tests. */
+function sampleOf(mutants: readonly Mutant[], count: number, seed: number): Mutant[] {
+  return new SeededRandom(seed).shuffle(mutants.filter(({ test }) => test !== undefined)).slice(0, count);
 }
 
 /** Returns NaN if the text is not a whole number. */
