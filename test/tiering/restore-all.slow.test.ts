@@ -15,12 +15,17 @@ const listed = (tiered: TieredCluster) => tiered.client.admin.storage.list();
 const named = (output: string, verb: string) => output.match(new RegExp(`(?<=^${verb} )[^:]+`, 'gm')) ?? [];
 
 /** Each topic gets its own name as its record. */
-async function fill(tiered: TieredCluster): Promise<void> {
+async function fill(tiered: TieredCluster, path: string): Promise<void> {
   for (const topic of TOPICS) {
     await tiered.create(topic);
     await tiered.write([topic], topic);
   }
   for (const topic of TOPICS) await tiered.offloaded(1, topic);
+  // A cluster that takes a topic over deletes its outdated manifests only in a sweep, minutes later.
+  await until(
+    'the outdated manifests are deleted',
+    () => globSync(join(path, 'topics/*/*/manifests/*')).length === TOPICS.length,
+  );
 }
 
 async function drill(tiered: TieredCluster, topic: string, name: string): Promise<void> {
@@ -33,7 +38,7 @@ test('drills in both clusters do not keep a take-over from restoring every topic
   let command: string;
   {
     await using lost = await start(directory.path);
-    await fill(lost);
+    await fill(lost, directory.path);
     await drill(lost, 'web', 'drill-web');
     command = `storage restore --all --take-over --from-cluster=${(await listed(lost))[0]!.clusterId}`;
   }
@@ -56,7 +61,7 @@ test('drills in both clusters do not keep a take-over from restoring every topic
 test('a restore of all topics names those that it leaves out, restores the others, and fails', async () => {
   await using directory = await newDirectory();
   await using source = await start(directory.path);
-  await fill(source);
+  await fill(source, directory.path);
   const [orders] = await listed(source);
   await using standby = await start(directory.path);
   await standby.ok('storage restore zones');
@@ -88,7 +93,7 @@ test('a restore of all topics fails for lost manifests and for a topic that was 
   let stored: Awaited<ReturnType<typeof listed>>;
   {
     await using lost = await start(directory.path);
-    await fill(lost);
+    await fill(lost, directory.path);
     stored = await listed(lost);
   }
   for (const _ of ['second', 'third']) {
@@ -107,4 +112,24 @@ test('a restore of all topics fails for lost manifests and for a topic that was 
   expect([code, named(stdout, 'restored')]).toEqual([1, ['zones']]);
   for (const what of [`prefix ${orders!.remoteId}`, "topic 'web'"]) expect(stderr).toContain(`${what} is left out`);
   expect((await standby.run(`${command} --skip-unknown`)).code).toBe(0);
+});
+
+test('the purge of a topic that was taken over names its earlier prefix, and a restore of all topics succeeds', async () => {
+  await using directory = await newDirectory();
+  {
+    await using lost = await start(directory.path);
+    await fill(lost, directory.path);
+  }
+  {
+    await using rescue = await start(directory.path);
+    await rescue.ok('storage restore --all --take-over');
+    await until("the lost cluster's manifests are deleted", async () =>
+      (await listed(rescue)).every(({ use, name }) => use !== 'inherited' || name === ''),
+    );
+  }
+  await using standby = await start(directory.path);
+  const { remoteId, inheritedIds } = (await listed(standby)).find(({ name }) => name === 'web')!;
+  const purge = await standby.run(`storage purge ${remoteId} --yes`);
+  expect(named(await standby.ok('storage restore --all --take-over'), 'restored')).toEqual(['orders', 'zones']);
+  expect(purge).toMatchObject({ code: 0, stderr: expect.stringContaining(`storage purge ${inheritedIds[0]} --yes`) });
 });

@@ -236,3 +236,29 @@ test('an interrupted purge leaves a prefix that counts as deleted', () =>
     await expect(s.admin.storage.purge(lost.remoteId)).rejects.toThrow();
     expect(await s.admin.storage.list()).toMatchObject([{ name: '', isDeleted: true }]);
   }));
+
+test('a purge marks the prefix that its topic had taken over, unless another topic needs that prefix', async () => {
+  const heir = await runScenario({ objects: lost.objects }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId, { takeOver: true });
+    await s.sleep(20_000);
+    return { objects: s.store.objects, remoteId: s.remoteId };
+  });
+  const purgeHeir = async (s: TieredScenario) => {
+    await s.admin.storage.purge(heir.remoteId);
+    expect(keysWith('.log').filter((key) => !s.store.objects.has(key))).toEqual([]);
+    return (await s.admin.storage.list()).find(({ remoteId }) => remoteId === lost.remoteId);
+  };
+  await runScenario({ objects: heir.objects, seed: 3 }, async (s) => {
+    expect(await purgeHeir(s)).toMatchObject({ name: '', isDeleted: true });
+  });
+  for (const takeOver of [false, true]) {
+    const later = await runScenario({ objects: heir.objects, seed: 3 }, async (s) => {
+      await s.admin.storage.restore(heir.remoteId, { takeOver });
+      await s.sleep(20_000);
+      return s.store.objects;
+    });
+    await runScenario({ objects: new Map([...later, ...heir.objects]), seed: 4 }, async (s) => {
+      expect(await purgeHeir(s)).toMatchObject({ name: '', isDeleted: false });
+    });
+  }
+});

@@ -7,6 +7,7 @@ import { markDeleted } from '../store/deletion-marks.ts';
 import { emptyPrefix } from '../store/empty-prefix.ts';
 import { anyNewestManifest, hasForeignManifest, readManifest } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
+import { listStoredTopics } from './list-stored-topics.ts';
 import { unknownPrefix } from './restore-topic.ts';
 
 /** One call deletes for this long, and at least this many objects, so that looking for manifests does not dominate. */
@@ -27,8 +28,12 @@ export async function purgePrefix(tier: Tier, remoteId: string): Promise<Partial
   for (const topic of [...host.image.remote.topics.values()])
     if (topic.borrowedIds.includes(remoteId) && (await stillBorrows(tier, topic, remoteId)))
       throw inUse(topic, 'reads from');
-  // A full store must still be emptied.
-  if (await anyNewestManifest(store, remoteId)) await markDeleted(store, remoteId, host.clock.wall()).catch(expected);
+  const manifest = await anyNewestManifest(store, remoteId);
+  if (manifest !== undefined) {
+    const earlier = manifest.lineage.inheritedIds.length > 0 ? await soleInheritance(tier, remoteId) : [];
+    // A full store must still be emptied.
+    for (const id of [...earlier, remoteId]) await markDeleted(store, id, host.clock.wall()).catch(expected);
+  }
   let endAt: number | undefined;
   const emptied = await emptyPrefix(store, remoteId, (deleted) => {
     if (deleted < DELETIONS_MIN) return false;
@@ -37,6 +42,21 @@ export async function purgePrefix(tier: Tier, remoteId: string): Promise<Partial
   });
   if (emptied.deleted === 0) throw unknownPrefix(remoteId);
   return emptied;
+}
+
+/**
+ * The prefixes that the topic has taken over, and that only its manifests explain. A mark deletes nothing, but makes a
+ * restore advise a purge, so a prefix that another topic may need gets none.
+ */
+async function soleInheritance(tier: Tier, remoteId: Uuid): Promise<Uuid[]> {
+  const stored = await listStoredTopics(tier);
+  const inherited = stored.find((topic) => topic.remoteId === remoteId)?.inheritedIds ?? [];
+  const others = stored.filter((topic) => topic.remoteId !== remoteId);
+  const needed = new Set(others.flatMap((topic) => [...topic.continues, ...topic.inheritedIds, ...topic.borrowedIds]));
+  return others
+    .filter(({ name, use, isDamaged }) => name === '' && use === '' && !isDamaged)
+    .map((topic) => topic.remoteId as Uuid)
+    .filter((id) => inherited.includes(id) && !needed.has(id));
 }
 
 /** Once retention has dropped the last borrowed segment, no manifest of the topic can name the prefix again. */

@@ -4,7 +4,7 @@ import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { counted } from '../../storage/counted.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
-import { printLine } from '../../terminal/print.ts';
+import { printLine, printNotice } from '../../terminal/print.ts';
 import { ProgressBar } from '../../terminal/progress-bar.ts';
 
 export const options = {
@@ -39,4 +39,13 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
   const objects = await storage.purge(id, { ...STORE_CALL, onProgress });
   bar.end();
   printLine(`deleted ${counted(objects, 'object')} of prefix ${id}`);
+  if (topic.inheritedIds.length === 0) return;
+  for (const { remoteId, bytes, use, isDeleted } of await storage.list(STORE_CALL)) {
+    if (!topic.inheritedIds.includes(remoteId)) continue;
+    const state =
+      isDeleted && use === ''
+        ? `it is marked as deleted, and moldau storage purge ${remoteId} --yes deletes it`
+        : 'another topic may need it, see moldau storage list';
+    printNotice(`the topic had taken over prefix ${remoteId}, which still has ${formatByteSize(bytes)}; ${state}`);
+  }
 }
