@@ -133,12 +133,12 @@ test.each(['', 'borrowed'] as const)("a drill does not hide a prefix without a r
   expect(planFullRestore(topics(true), { ...TAKE_OVER, skipUnknown: true }).leftOut).toMatchObject([
     { remoteId: '1', error: 'CORRUPT_MESSAGE' },
   ]);
-  expect(planFullRestore(topics(false), TAKE_OVER).leftOut).toMatchObject([
-    { remoteId: '1', reason: expect.stringContaining('--skip-unknown') },
-  ]);
+  for (const skipDamaged of [false, true])
+    expect(planFullRestore(topics(false), { ...TAKE_OVER, skipDamaged }).leftOut).toMatchObject([
+      { remoteId: '1', reason: expect.stringContaining('--skip-unknown') },
+    ]);
   for (const plan of [
     planFullRestore(topics(false), { ...TAKE_OVER, skipUnknown: true }),
-    planFullRestore(topics(false), { ...TAKE_OVER, skipDamaged: true }),
     planFullRestore(topics(true), { ...TAKE_OVER, skipDamaged: true }),
   ])
     expect([summary(plan), plan.warnings]).toEqual([[['2'], []], [expect.stringContaining('prefix 1')]]);

@@ -266,7 +266,7 @@ function namelessPrefixes(
         return skipDamaged
           ? warn('has only corrupt manifests, so it cannot be restored')
           : leaveOut('all its manifests are corrupt; put them back, or pass over it with --skip-damaged');
-      if (skipDamaged || skipUnknown || stored.some((topic) => mayHaveTakenOver(topic, remoteId)))
+      if (skipUnknown || stored.some((topic) => mayHaveTakenOver(topic, remoteId)))
         return warn(
           'has objects but no manifest, so it cannot be restored; its topic was deleted or taken over, or this is an incomplete copy of the bucket',
         );
