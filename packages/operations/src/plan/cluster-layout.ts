@@ -16,6 +16,8 @@ export interface ClusterLayout {
   /** The partitions of all topics, including internal ones. */
   readonly partitions: readonly CurrentPartition[];
   readonly tiering?: Tiering | undefined;
+  /** `tiering` is absent because the client lacks Describe on the cluster. */
+  readonly isTieringDenied?: boolean;
 }
 
 /** The tiered topics, and the brokers that get no replica of them because they have no object store. */
@@ -42,17 +44,17 @@ export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
     const visible = partitions.filter((partition) => partition.replicas.includes(broker.id)).length;
     return { ...broker, isCordoned: cordoned, hiddenReplicas: Math.max(0, replicas - visible) };
   };
-  return { brokers: brokers.map(withNode).sort((one, other) => one.id - other.id), partitions, tiering };
+  return { brokers: brokers.map(withNode).sort((one, other) => one.id - other.id), partitions, ...tiering };
 }
 
 /** An older broker, or one that denies the request, reveals nothing. The controller still rejects a target without the store. */
-async function tieringIfVisible(cluster: Cluster): Promise<Tiering | undefined> {
+async function tieringIfVisible(cluster: Cluster): Promise<Pick<ClusterLayout, 'tiering' | 'isTieringDenied'>> {
   try {
     const { brokers, topics } = await cluster.admin.storage.status({ timeoutMs: 10_000 });
     const storeless = brokers.filter(({ state }) => state === 'unconfigured').map(({ id }) => id);
-    return { topics: new Set(topics.map(({ name }) => name)), storeless };
+    return { tiering: { topics: new Set(topics.map(({ name }) => name)), storeless } };
   } catch (error) {
-    if (error instanceof MoldauError) return undefined;
+    if (error instanceof MoldauError) return { isTieringDenied: error.error === 'CLUSTER_AUTHORIZATION_FAILED' };
     throw error;
   }
 }
