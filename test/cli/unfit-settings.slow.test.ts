@@ -122,11 +122,11 @@ describe('settings that differ from those of the first start', { timeout: 90_000
       return listAsNode(`127.0.0.1:${(proxy.address() as AddressInfo).port}`, clusterId);
     };
     expect(await list('AAAAAAAAAAAAAAAAAAAAQQ')).toMatchObject({ code: 0 });
-    expect(await list('AAAAAAAAAAAAAAAAAAAAQg')).toMatchObject({
-      code: 1,
-      stdout: '',
-      stderr: expect.stringContaining('belongs to cluster AAAAAAAAAAAAAAAAAAAAQQ, but cluster.id is'),
-    });
+    const { code, stdout, stderr } = await list('AAAAAAAAAAAAAAAAAAAAQg');
+    expect([code, stdout]).toEqual([1, '']);
+    expect(stderr).toContain('belongs to cluster AAAAAAAAAAAAAAAAAAAAQQ, but cluster.id is');
+    expect(stderr).toContain('correct cluster.id or the addresses');
+    expect(stderr).not.toContain('client port');
   });
 
   test('doctor names min.insync.replicas=1 on three replicas of __transaction_state, with a remedy that works', async () => {

@@ -129,7 +129,13 @@ export type StreamEnd =
   | { readonly kind: 'unavailable'; readonly message: string }
   | { readonly kind: 'cancelled' }
   | { readonly kind: 'unimplemented'; readonly message: string }
-  | { readonly kind: 'failed'; readonly message: string; readonly refusal?: StreamRejection };
+  | {
+      readonly kind: 'failed';
+      readonly message: string;
+      readonly refusal?: StreamRejection;
+      /** The remedy, if the transport knows it. */
+      readonly hint?: string;
+    };
 
 /**
  * Why the server rejected a stream: `login` is gRPC's UNAUTHENTICATED, and `rights` is PERMISSION_DENIED. The SDK

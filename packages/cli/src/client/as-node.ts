@@ -77,11 +77,11 @@ export async function connectOperator(args: OperatorArguments): Promise<Cluster>
 async function checkedTransport(access: PeerAccess): Promise<Transport> {
   const given = access.configuration['cluster.id'];
   if (!given) return access.transport;
-  const { OneClusterTransport } = await import('./one-cluster-transport.ts');
+  const { CONFLICT_HINT, OneClusterTransport } = await import('./one-cluster-transport.ts');
   const transport = new OneClusterTransport(access, given);
   const check = async (address: string) => {
     const { conflict } = await transport.check(address, DISCOVER_MS);
-    if (conflict !== undefined) throw new CommandFailure('rejected', conflict);
+    if (conflict !== undefined) throw new CommandFailure('rejected', `${conflict}; ${CONFLICT_HINT}`);
   };
   await Promise.all(access.knownAddresses.map(check));
   return transport;

@@ -5,6 +5,8 @@ import type { PeerAccess } from '@moldau/server/io';
 
 const DISCOVER_MS = 15_000;
 
+export const CONFLICT_HINT = 'the id of a cluster cannot change, so correct cluster.id or the addresses';
+
 /** Opens streams only to nodes that have shown that they belong to the cluster with the given id. */
 export class OneClusterTransport implements Transport {
   readonly #access: PeerAccess;
@@ -44,7 +46,7 @@ export class OneClusterTransport implements Transport {
     if (!response?.isMember) return { error };
     if (response.clusterId !== this.#clusterId)
       return {
-        conflict: `the node at ${address} belongs to cluster ${response.clusterId}, but cluster.id is ${this.#clusterId}; the id of a cluster cannot change, so correct cluster.id or the addresses`,
+        conflict: `the node at ${address} belongs to cluster ${response.clusterId}, but cluster.id is ${this.#clusterId}`,
       };
     this.#members.add(address);
     return {};
@@ -52,7 +54,7 @@ export class OneClusterTransport implements Transport {
 
   async #endOfUnchecked(address: string): Promise<StreamEnd> {
     const { conflict, error } = await this.check(address, DISCOVER_MS);
-    if (conflict !== undefined) return { kind: 'failed', message: conflict };
+    if (conflict !== undefined) return { kind: 'failed', message: conflict, hint: CONFLICT_HINT };
     // The request itself was not sent, and only `unreachable` says so.
     if (error !== undefined) return error.kind === 'unavailable' ? { ...error, kind: 'unreachable' } : error;
     return {

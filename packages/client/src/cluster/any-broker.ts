@@ -158,6 +158,7 @@ class BrokerCall<Response> {
   #lacksMethod = false;
   #lastResponse: Response | undefined;
   #lastFailure = '';
+  #hint = UNAVAILABLE_HINT;
 
   constructor(
     options: Call<Response>,
@@ -208,6 +209,7 @@ class BrokerCall<Response> {
       const reason = 'message' in error ? error.message : error.kind;
       this.#lastFailure = reason.includes(address) ? reason : `${address}: ${reason}`;
       if (error.kind === 'failed' && error.refusal === 'login') return this.#failAuthentication();
+      if (error.kind === 'failed') this.#hint = error.hint ?? UNAVAILABLE_HINT;
       this.#lacksMethod ||= error.kind === 'unimplemented';
       const isResolving = error.kind === 'unreachable' && error.isResolving;
       if (error.kind === 'failed' || (this.#options.address !== undefined && !isResolving))
@@ -242,7 +244,7 @@ class BrokerCall<Response> {
     const isOld = this.#lacksMethod && this.#options.knowsBrokers();
     const error = isOld
       ? new MoldauError('UNSUPPORTED_VERSION', targets, { detail: reason, hint: 'upgrade the brokers to this version' })
-      : new MoldauError('BROKER_NOT_AVAILABLE', targets, { detail: reason, hint: UNAVAILABLE_HINT });
+      : new MoldauError('BROKER_NOT_AVAILABLE', targets, { detail: reason, hint: this.#hint });
     this.#done(error, undefined, this.#repeated);
   }
 }
