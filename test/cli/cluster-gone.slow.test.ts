@@ -6,8 +6,8 @@ import { MoldauError } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { findTopic } from '../../packages/cli/src/client/find-topic.ts';
-import { findDestinations } from '../../packages/cli/src/redrive/destinations.ts';
-import { sendBack } from '../../packages/cli/src/redrive/send-back.ts';
+import { findDestinations } from '../../packages/operations/src/redrive/destinations.ts';
+import { sendBack } from '../../packages/operations/src/redrive/send-back.ts';
 import { moldau } from './moldau.ts';
 
 async function clusterWithTopic() {

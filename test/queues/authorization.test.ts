@@ -5,7 +5,7 @@ import type { Cluster, Job, NewAcl } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { findTopic } from '../../packages/cli/src/client/find-topic.ts';
-import { sendBack } from '../../packages/cli/src/redrive/send-back.ts';
+import { sendBack } from '../../packages/operations/src/redrive/send-back.ts';
 import { moldau } from '../cli/moldau.ts';
 import { until } from '../kit/until.ts';
 import { fill, lagOf, newQueue } from './scenarios.ts';

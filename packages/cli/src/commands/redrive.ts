@@ -1,12 +1,7 @@
-import type { Cluster } from '@moldau/client';
-import { originOf } from '@moldau/operations';
+import { planRedrive, positionOf, type RedriveOutcome, type RedrivePlan, runRedrive } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
-import { findTopic } from '../client/find-topic.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
-import { findPending, positionOf } from '../redrive/dead-letters.ts';
-import { type Destination, findDestinations, findMissingPermissions } from '../redrive/destinations.ts';
-import { type Outcome, sendBack } from '../redrive/send-back.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
 
 export const options = {
@@ -41,14 +36,10 @@ export async function run(args: Redrive): Promise<number> {
   if (args.to === args.topic)
     throw new CommandFailure('usage', `--to ${args.to}: the destination must differ from the dead-letter topic`);
   await using cluster = await connectCluster(args, { isolationLevel: 'read_committed' });
-  const source = await findTopic(cluster, args.topic);
-  const group = `redrive.${source.name}`;
-  await checkAlone(cluster, group);
-  const waiting = await findPending(cluster, source, group);
-  const destinations = await findDestinations(cluster, source.name, waiting, args.to, (record, why) => {
+  const plan = await planRedrive(cluster, args.topic, args.to, (record, why) => {
     if (!args.execute) printNotice(`moldau: ${positionOf(record)} will be skipped: ${why}`);
   });
-  const missing = await findMissingPermissions(cluster, group, [...destinations.keys()]);
+  const { destinations, missingPermissions: missing } = plan;
   for (const { name, queues } of destinations.values())
     if (queues.size > 0)
       printNotice(`every group that reads ${name} receives these records again, not only ${[...queues].join(', ')}`);
@@ -57,13 +48,7 @@ export async function run(args: Redrive): Promise<number> {
   if (!args.execute) return 0;
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
-  const outcome = await sendBack(cluster, {
-    topic: source.name,
-    group,
-    to: waiting.to,
-    destinationOf: (record) => destinations.get(args.to ?? originOf(record)!)!,
-    signal: stop.signal,
-  });
+  const outcome = await runRedrive(cluster, plan, { signal: stop.signal, notify: printNotice });
   show(args, destinations, outcome);
   if (outcome.rejected > 0) return Exit.failed;
   return stop.signal.aborted ? EXIT_INTERRUPTED : 0;
@@ -71,8 +56,8 @@ export async function run(args: Redrive): Promise<number> {
 
 function show(
   { topic, execute, json }: Redrive,
-  found: ReadonlyMap<string, Destination>,
-  { sent, rejected }: Outcome,
+  found: RedrivePlan['destinations'],
+  { sent, rejected }: RedriveOutcome,
 ): void {
   const destinations = Array.from(found.values(), ({ name, records, again }) => ({ topic: name, records, again }));
   if (json) printJson({ topic, destinations, sent, refused: rejected });
@@ -83,10 +68,4 @@ function show(
     const done = rejected === 0 ? `${sent} records sent back` : `${sent} records sent back, ${rejected} rejected`;
     printLine(`${execute ? done : 'nothing was sent; add --execute to send them'}`);
   }
-}
-
-async function checkAlone(cluster: Cluster, group: string): Promise<void> {
-  const [described] = await cluster.admin.describeGroups([group]);
-  if (described!.members.length > 0)
-    throw new CommandFailure('rejected', `another redrive of this topic is running: group '${group}' has a member`);
 }

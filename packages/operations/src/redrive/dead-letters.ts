@@ -1,5 +1,5 @@
 import type { Cluster, Consumer, ConsumerRecord, TopicDescription, TopicPartition } from '@moldau/client';
-import { CommandFailure } from '../command-failure.ts';
+import { RedriveStopped } from './redrive-stopped.ts';
 
 /** The poll timeout. It is short, because a read ends only after a poll that returns no wanted record. */
 const POLL_MS = 200;
@@ -97,8 +97,8 @@ async function checkReachable(
   for (const { error } of results.flat()) if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
 }
 
-function stalled(unread: readonly TopicPartition[]): CommandFailure {
+function stalled(unread: readonly TopicPartition[]): RedriveStopped {
   const names = unread.map(({ topic, partition }) => `${topic}-${partition}`).join(', ') || 'the topic';
   const seconds = (EMPTY_POLLS_MAX * POLL_MS) / 1000;
-  return new CommandFailure('failed', `no record arrived from ${names} for ${seconds} s; run moldau doctor`);
+  return new RedriveStopped(`no record arrived from ${names} for ${seconds} s; run moldau doctor`);
 }

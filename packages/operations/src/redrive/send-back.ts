@@ -1,9 +1,8 @@
 import type { Cluster, ConsumerRecord, ProducerRecord, TopicDescription } from '@moldau/client';
 import { isRecordError, type MoldauError } from '@moldau/core';
-import { describeOmission, redrivenRecord } from '@moldau/operations';
-import { CommandFailure } from '../command-failure.ts';
-import { printNotice } from '../terminal/print.ts';
+import { describeOmission, redrivenRecord } from '../records/redrive.ts';
 import { positionOf, readUpTo } from './dead-letters.ts';
+import { RedriveStopped } from './redrive-stopped.ts';
 
 export interface RedriveJob {
   /** The dead-letter topic. */
@@ -15,6 +14,8 @@ export interface RedriveJob {
   readonly destinationOf: (record: ConsumerRecord) => TopicDescription;
   /** Stops the redrive after the records in flight. */
   readonly signal: AbortSignal;
+  /** Receives a line for each record that is skipped, and while a destination does not respond. */
+  readonly notify?: (line: string) => void;
 }
 
 /** The number of records per commit. That many may be sent twice if the process is killed. */
@@ -30,17 +31,17 @@ const YEAR_MS = 365 * 86_400_000;
 const PROGRESS_KEPT_MS = 100 * YEAR_MS;
 
 /**
- * The number of records that were sent, and of those that were rejected. Rejected ones are reported on stderr and
+ * The number of records that were sent, and of those that were rejected. Rejected ones are reported and
  * skipped.
  */
-export interface Outcome {
+export interface RedriveOutcome {
   readonly sent: number;
   readonly rejected: number;
 }
 
-/** Throws a CommandFailure if a send fails for a reason other than its record. The next run resumes at that record. */
-export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outcome> {
-  const { topic, group, to, destinationOf, signal } = job;
+/** Throws a RedriveStopped if a send fails for a reason other than its record. The next run resumes at that record. */
+export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<RedriveOutcome> {
+  const { topic, group, to, destinationOf, signal, notify = () => {} } = job;
   // Group membership assigns each partition to one consumer, so concurrent redrives share the work.
   const consumer = cluster.consumer({
     group,
@@ -49,14 +50,14 @@ export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outco
     enableAutoCommit: false,
     maxPollRecords: RECORDS_PER_COMMIT,
   });
-  const send = sender(cluster);
+  const send = sender(cluster, notify);
   const outcome = { sent: 0, rejected: 0 };
   try {
     for await (const records of readUpTo(cluster, consumer, { to, group, signal })) {
       const failures = new Map<ConsumerRecord, MoldauError>();
       const whole = records.filter((record) => {
         const omission = describeOmission(record);
-        if (omission !== undefined) printNotice(`moldau: ${positionOf(record)} was skipped: ${omission}`);
+        if (omission !== undefined) notify(`moldau: ${positionOf(record)} was skipped: ${omission}`);
         return omission === undefined;
       });
       outcome.rejected += records.length - whole.length;
@@ -68,7 +69,7 @@ export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outco
       outcome.sent += whole.length - failures.size;
       for (const [record, error] of failures) {
         if (!isRecordError(error)) continue;
-        printNotice(`moldau: ${positionOf(record)} was skipped: ${error.message}`);
+        notify(`moldau: ${positionOf(record)} was skipped: ${error.message}`);
         outcome.rejected++;
         failures.delete(record);
       }
@@ -89,13 +90,13 @@ export async function sendBack(cluster: Cluster, job: RedriveJob): Promise<Outco
  * Returns a send function. It retries a record that is too large with compression, because the original may have fit
  * only when compressed.
  */
-function sender(cluster: Cluster): (record: ProducerRecord) => Promise<unknown> {
+function sender(cluster: Cluster, notify: (line: string) => void): (record: ProducerRecord) => Promise<unknown> {
   const [plain, compressing] = [{}, { compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX } as const].map(
     (options) =>
       cluster
         .producer(options)
         .on('error', () => {}) // the caller reports the record
-        .on('stalled', ({ message }) => printNotice(`still trying: ${message}`)),
+        .on('stalled', ({ message }) => notify(`still trying: ${message}`)),
   );
   return (record) =>
     plain!.send(record).catch((error: MoldauError) => {
@@ -117,16 +118,13 @@ function offsetsToCommit(records: readonly ConsumerRecord[], failures: Failures)
   });
 }
 
-function stopped(records: readonly ConsumerRecord[], failures: Failures): CommandFailure {
+function stopped(records: readonly ConsumerRecord[], failures: Failures): RedriveStopped {
   const first = records.find((record) => failures.has(record))!;
   const behind = records.filter(({ partition, offset }) => partition === first.partition && offset > first.offset);
   const again = behind.some((record) => !failures.has(record))
     ? '; the next run will send some later records a second time'
     : '';
-  return new CommandFailure(
-    'failed',
-    `the redrive stopped at ${positionOf(first)}: ${failures.get(first)!.message}${again}`,
-  );
+  return new RedriveStopped(`the redrive stopped at ${positionOf(first)}: ${failures.get(first)!.message}${again}`);
 }
 
 /**

@@ -1,8 +1,8 @@
 import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
 import type { MoldauError } from '@moldau/core';
-import { describeOmission, originOf, queueOf, timesRedriven } from '@moldau/operations';
-import { findTopic } from '../client/find-topic.ts';
-import { CommandFailure } from '../command-failure.ts';
+import { invalidRequest } from '../http-error.ts';
+import { describeOmission, originOf, queueOf, timesRedriven } from '../records/redrive.ts';
+import { shellWord } from '../text/shell-word.ts';
 import { type PendingRange, positionOf, readUpTo } from './dead-letters.ts';
 
 /** A topic that dead letters go back to. */
@@ -14,17 +14,19 @@ export interface Destination extends TopicDescription {
   readonly queues: ReadonlySet<string>;
 }
 
+export type OnOmitted = (record: ConsumerRecord, why: string) => void;
+
 /**
  * Reads all pending dead letters and counts them by destination topic. `overrideTopic` replaces their origin headers.
  * `omitted` receives the dead letters that cannot be sent, because they lack their record.
- * Throws a CommandFailure if a record has no origin, or if a destination does not exist.
+ * Throws an HttpError if a record has no origin, or if a destination does not exist.
  */
 export async function findDestinations(
   cluster: Cluster,
   topic: string,
   { from, to }: PendingRange,
   overrideTopic: string | undefined,
-  omitted?: (record: ConsumerRecord, why: string) => void,
+  omitted?: OnOmitted,
 ): Promise<Map<string, Destination>> {
   const counts = new Map<string | undefined, { records: number; again: number; queues: Set<string> }>();
   let stray: ConsumerRecord | undefined;
@@ -49,12 +51,21 @@ export async function findDestinations(
   await consumer.close();
   if (stray !== undefined) {
     const what = `the record at ${positionOf(stray)} has no x-original-topic header that names another topic`;
-    throw new CommandFailure('rejected', `${what}; use --to TOPIC to send all records to one topic`);
+    throw invalidRequest(`${what}; use --to TOPIC to send all records to one topic`);
   }
   const found = Array.from(counts, async ([name, count]) => {
     return [name!, { ...(await findTopic(cluster, name!)), ...count }] as const;
   });
   return new Map((await Promise.all(found)).sort(([one], [other]) => (one < other ? -1 : 1)));
+}
+
+/** Throws an HttpError if the topic does not exist. */
+export async function findTopic({ admin }: Cluster, name: string): Promise<TopicDescription> {
+  const topic = (await admin.metadata({ topics: [name] })).topics.find((each) => each.name === name);
+  if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION')
+    throw invalidRequest(`no topic '${name}'`, `create it with moldau topics create ${shellWord(name)}`);
+  if (topic.error !== undefined) throw topic.error;
+  return topic;
 }
 
 /** Returns a line for each permission that sending would need, and that the user lacks. */
