@@ -1,6 +1,7 @@
 import type { LeaderEpoch, NodeId, TopicId, Transport } from '@moldau/core';
 import type { ImageDelta } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
+import { isLifeTopic } from '../client/life/life-topics.ts';
 import type { ClusterMember, RunningNode } from '../cluster/cluster-member.ts';
 import type { Incarnation } from '../kernel/incarnation.ts';
 import type { ImageCheck } from './image/image-check.ts';
@@ -130,7 +131,8 @@ export class ClusterMonitor {
     if (!this.checksPartitions) return;
     let index = 0;
     for (const partition of running.node.broker?.replicas.partitions() ?? []) {
-      if (partition.mirror !== undefined) {
+      // The copy of a life topic is never cut, and its commits count even after its deletion.
+      if (partition.mirror !== undefined && !isLifeTopic(partition.topicName)) {
         this.#inspectCopy(member, running, partition);
         continue;
       }

@@ -45,10 +45,11 @@ export class LastValues {
   /**
    * Describes the first value that `other` lacks or that differs there. Markers below `producersFrom` are those of a
    * mirror's source. A promoted log has forgotten their producers (MI6), so their last marker expires like any other.
+   * Values below `startOffset` have left the disk, as they do once the topic is tiered.
    */
-  missingIn(other: LastValues, producersFrom = 0): string | undefined {
+  missingIn(other: LastValues, producersFrom = 0, startOffset = 0): string | undefined {
     for (const [key, { offset, value }] of this.#last) {
-      if (offset < producersFrom && key.startsWith(MARKER)) continue;
+      if (offset < startOffset || (offset < producersFrom && key.startsWith(MARKER))) continue;
       const found = other.#last.get(key);
       if (found === undefined ? value === undefined : found.offset === offset && found.value === value) continue;
       return `${key} was last written at offset ${offset}, but its latest offset in this log is ${found?.offset ?? 'none'}`;

@@ -31,6 +31,8 @@ const LEASE_MS = 2000;
 
 export const recordKey = ({ topic, partition, offset }: RecordAddress) => `${topic}-${partition}@${offset}`;
 
+const newRecords = ({ topic }: PartitionAddress): CommittedRecords => new CommittedRecords(isCompacted(topic));
+
 /**
  * Compares what the workers of one share group receive and acknowledge with what the cluster commits: the records, the
  * group's state and the dead letters. The group must never be reset.
@@ -43,6 +45,7 @@ export class QueueHistory {
   readonly oneHolder = { name: 'Q4 a record has one holder', compared: 0 };
   readonly letterForCause = { name: 'Q5 a dead letter is that of a failed record', compared: 0 };
   readonly #deliveryLimit: number;
+  readonly #recordsOf: typeof newRecords;
   readonly #partitions = new Map<string, { readonly records: CommittedRecords; readonly progress: StoredProgress }>();
   /** The acknowledgements that workers have sent, whatever became of them. */
   readonly #sent = new Map<string, Set<'accept' | 'reject'>>();
@@ -52,7 +55,9 @@ export class QueueHistory {
   /** The records whose committed state is Archiving, or once was. */
   readonly #archived = new Set<string>();
 
-  constructor(deliveryLimit: number) {
+  /** With `recordsOf`, the caller keeps the committed records. */
+  constructor(deliveryLimit: number, recordsOf = newRecords) {
+    this.#recordsOf = recordsOf;
     this.#deliveryLimit = deliveryLimit;
   }
 
@@ -140,7 +145,7 @@ export class QueueHistory {
     const label = `${topic}-${partition}`;
     if (!this.#partitions.has(label))
       this.#partitions.set(label, {
-        records: new CommittedRecords(isCompacted(topic)),
+        records: this.#recordsOf({ topic, partition }),
         progress: new StoredProgress(),
       });
     return this.#partitions.get(label)!;

@@ -2,6 +2,7 @@ import type { TopicId } from '@moldau/core';
 import type { ClusterImage, ImageDelta, MirrorFault } from '@moldau/metadata';
 import { magicOf } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
+import { isLifeTopic } from '../../client/life/life-topics.ts';
 import type { Effect } from '../../faults/fault-context.ts';
 import type { SourceCluster } from '../../source/source-cluster.ts';
 import type { ImageCheck } from '../image/image-check.ts';
@@ -46,7 +47,7 @@ export class MirrorChecks implements ImageCheck {
 
   changed(image: ClusterImage, delta: ImageDelta): string | undefined {
     for (const { before, after } of delta.partitions()) {
-      if (after?.mirror === undefined) continue;
+      if (after?.mirror === undefined || isLifeTopic(image.topics.get(after.topicId)!.name)) continue;
       this.compared++;
       const history = this.#track(image, after.topicId, after.partition);
       const { fault, cuts } = after.mirror;

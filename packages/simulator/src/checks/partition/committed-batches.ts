@@ -8,9 +8,11 @@ export class CommittedBatches implements PartitionCheck {
   readonly needsBatches = true;
   compared = 0;
   readonly #listener: (batch: Buffer) => void;
-  #committedTo = 0 as Offset;
+  #committedTo: Offset;
 
-  constructor(listener: (batch: Buffer) => void) {
+  /** The log of a restored partition begins at `from`. */
+  constructor(listener: (batch: Buffer) => void, from = 0) {
+    this.#committedTo = from as Offset;
     this.#listener = listener;
   }
 

@@ -41,7 +41,9 @@ export class NewestValuesStay implements PartitionCheck {
     for (let at = 0; at < batches.length; at += batchBytes(batches, at))
       if (nextOffset(batches, at) <= this.#committedTo) left.add(batches, at);
     const { promotion } = memory.producers;
-    const missing = this.#newest.missingIn(left, promotion && (promotion.producersFrom ?? this.#committedTo));
+    const producersFrom = promotion && (promotion.producersFrom ?? this.#committedTo);
+    const isTiered = replica.running.node.loader.image.remote.topics.has(partition.topicId);
+    const missing = this.#newest.missingIn(left, producersFrom, isTiered ? memory.startOffset : 0);
     return missing && `${directory} of node ${node}: ${missing}`;
   }
 }

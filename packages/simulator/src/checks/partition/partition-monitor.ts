@@ -1,6 +1,7 @@
 import type { NodeId, Offset } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
+import { RESTORED_TOPIC } from '../../client/life/life-topics.ts';
 import { onlyAdvances } from '../../client/rising-groups.ts';
 import type { ClusterMember, RunningNode } from '../../cluster/cluster-member.ts';
 import { isSourceTopic } from '../../source/source-topics.ts';
@@ -33,7 +34,7 @@ export class PartitionMonitor {
 
   /** `agreed` returns the partition's leader, ISR and ELR according to the committed metadata. */
   constructor(topic: string, agreed: () => PartitionRegistration | undefined, added: readonly PartitionCheck[] = []) {
-    const isCopy = isSourceTopic(topic);
+    const isCopy = isSourceTopic(topic) || topic === RESTORED_TOPIC;
     const keepsBatches = isCopy || isCompacted(topic) || added.some(({ needsBatches }) => needsBatches);
     this.#digests = new Digests({ keepsBatches, isChained: !isCopy });
     const ofGroups = topic === '__consumer_offsets' ? [new OffsetsNeverFall(onlyAdvances)] : [];

@@ -8,6 +8,7 @@ import type { SourceCluster } from '../../source/source-cluster.ts';
 import type { SourceScript } from '../../source/source-script.ts';
 import { SOURCE_GROUPS, SOURCE_TOPIC_PATTERN, SOURCE_TOPICS } from '../../source/source-topics.ts';
 import { attempt } from '../attempt.ts';
+import { isLifeTopic } from '../life/life-topics.ts';
 import { sleep } from '../sleep.ts';
 
 export interface MirrorOperatorOptions {
@@ -56,7 +57,8 @@ export class MirrorOperator {
   /** The mirror topics according to the committed metadata. */
   get topics(): MirroredTopic[] {
     const { image } = this.#parts.world;
-    return Array.from(image.mirrors.topics(), (topic) => ({ ...topic, ...image.topics.get(topic.topicId)! }));
+    const all = Array.from(image.mirrors.topics(), (topic) => ({ ...topic, ...image.topics.get(topic.topicId)! }));
+    return all.filter(({ name }) => !isLifeTopic(name));
   }
 
   /** Resolves after `stop`, when the last task has ended. */

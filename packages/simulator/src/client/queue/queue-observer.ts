@@ -1,5 +1,6 @@
 import type { TopicId } from '@moldau/core';
 import { groupRecords } from '@moldau/kafka-protocol';
+import type { TopicImage } from '@moldau/metadata';
 import { type DecodedRecord, decodeBatch, isControl } from '@moldau/records';
 import type { ClusterMonitor } from '../../checks/cluster-monitor.ts';
 import { CommittedBatches } from '../../checks/partition/committed-batches.ts';
@@ -15,28 +16,41 @@ export interface ObservedQueue {
 }
 
 /** Reports to the history what the cluster commits to the group's topics, to its state and to its dead letters. */
-export function observeQueue({ monitor, pairs }: ClusterWorld, queue: ObservedQueue, history: QueueHistory): void {
-  const stateCommitted = (batch: Buffer) => {
-    for (const { key, value } of isControl(batch) ? [] : decodeBatch(batch)) {
-      const record = groupRecords.decode(key, value);
-      if (record?.type !== 'ShareSnapshot' && record?.type !== 'ShareUpdate') continue;
-      const { groupId, topicId, partition } = record.key;
-      if (groupId !== queue.group) continue;
-      const topic = monitor.image.topics.get(topicId as TopicId)!.name;
-      if (record.type === 'ShareUpdate') pairs.acted('queues', topicId as TopicId, partition);
-      history.stored({ topic, partition }, record.value!, record.type === 'ShareSnapshot');
-    }
-  };
+export function observeQueue(world: ClusterWorld, queue: ObservedQueue, history: QueueHistory): void {
+  const { monitor } = world;
+  observeQueueState(world, queue.group, history, ({ name }) => name);
   const lettersCommitted = (batch: Buffer) => {
     for (const record of decodeBatch(batch)) history.lettered(letterOf(record));
   };
   monitor.addChecks(undefined, ({ topicName: topic, partition }) => {
-    if (topic === '__consumer_offsets') return [new CommittedBatches(stateCommitted)];
     if (topic === queue.deadLetterTopic) return [new CommittedBatches(lettersCommitted)];
     if (!queue.topics.includes(topic)) return [];
     const records = history.recordsOf({ topic, partition });
     return [new CommittedBatches((batch) => records.add(batch)), logStartWatcher(monitor, records)];
   });
+}
+
+/** Reports the group's committed state in the topics that still exist. `labelOf` names a topic in the history. */
+export function observeQueueState(
+  { monitor, pairs }: ClusterWorld,
+  group: string,
+  history: QueueHistory,
+  labelOf: (topic: TopicImage) => string,
+): void {
+  const committed = (batch: Buffer) => {
+    for (const { key, value } of isControl(batch) ? [] : decodeBatch(batch)) {
+      const record = groupRecords.decode(key, value);
+      if (record?.type !== 'ShareSnapshot' && record?.type !== 'ShareUpdate') continue;
+      const { groupId, topicId, partition } = record.key;
+      const topic = monitor.image.topics.get(topicId as TopicId);
+      if (groupId !== group || topic === undefined) continue;
+      if (record.type === 'ShareUpdate') pairs.acted('queues', topic.id, partition);
+      history.stored({ topic: labelOf(topic), partition }, record.value!, record.type === 'ShareSnapshot');
+    }
+  };
+  monitor.addChecks(undefined, ({ topicName }) =>
+    topicName === '__consumer_offsets' ? [new CommittedBatches(committed)] : [],
+  );
 }
 
 function letterOf({ headers, value }: DecodedRecord): QueueLetter {
