@@ -516,6 +516,9 @@ importers:
       '@moldau/coordinator':
         specifier: workspace:*
         version: link:../coordinator
+      '@moldau/copy':
+        specifier: workspace:*
+        version: link:../copy
       '@moldau/core':
         specifier: workspace:*
         version: link:../core

@@ -30,7 +30,7 @@ export const mayImport: Readonly<Record<string, string>> = {
     'core records kafka-protocol raft metadata storage rpc controller replication broker security console kafka-client tiering',
   cli: 'core client server records metadata rpc security operations console kafka-client copy',
   simulator:
-    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client share tiering',
+    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client copy share tiering',
   'test-kit': 'core',
   testing: 'core server client',
 };

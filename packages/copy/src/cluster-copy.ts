@@ -35,6 +35,11 @@ export interface CopyReport {
   readonly faults: readonly string[];
 }
 
+/** Whether a copy with `untilEnd` that was not stopped has left out no record and no group. */
+export function isCompleteCopy({ faults, groups, skippedOffsets }: CopyReport): boolean {
+  return faults.length === 0 && skippedOffsets === 0 && groups.every(({ problem }) => problem === null);
+}
+
 const FIRST_CONTACT_MS = 3000;
 const RESTART_DELAY_MS = 500;
 /** The time that a process which has fenced this one gets to claim the copy. */

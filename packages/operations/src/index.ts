@@ -36,6 +36,13 @@ export { copyProgress, plannedRows } from './plan/copy-progress.ts';
 export { drainedAmong, markDrainedBrokers, pinsReplicas } from './plan/drained-brokers.ts';
 export { parseAssignments } from './plan/parse-assignments.ts';
 export { pinInPlace } from './plan/pin-in-place.ts';
+export {
+  type AdoptionPlan,
+  finishAdoption,
+  type OffsetRange,
+  planAdoption,
+  recordsBelowSource,
+} from './plan/plan-adoption.ts';
 export { type PlanRequest, planRequest } from './plan/plan-request.ts';
 export { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from './plan/plan-reset.ts';
 export {

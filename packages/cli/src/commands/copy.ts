@@ -1,4 +1,4 @@
-import { ClusterCopy, CopyError, type CopyReport, NameSelection } from '@moldau/copy';
+import { ClusterCopy, CopyError, type CopyReport, isCompleteCopy, NameSelection } from '@moldau/copy';
 import type { KafkaClientSettings } from '@moldau/kafka-client';
 import { readKafkaClientFile } from '../client/kafka-client-file.ts';
 import { kafkaClientPorts, openKafkaClient } from '../client/open-kafka-client.ts';
@@ -146,9 +146,9 @@ async function clusterSettings(side: string, servers?: string, path?: string): P
 }
 
 /** A copy that follows its source can only be stopped, and its groups may be ahead of it. Neither is a failure. */
-function exitCodeOf({ faults, groups, skippedOffsets }: CopyReport, untilEnd: boolean, isInterrupted: boolean): number {
-  if (faults.length > 0) return Exit.failed;
+function exitCodeOf(report: CopyReport, untilEnd: boolean, isInterrupted: boolean): number {
+  if (report.faults.length > 0) return Exit.failed;
   if (!untilEnd) return 0;
   if (isInterrupted) return EXIT_INTERRUPTED;
-  return skippedOffsets > 0 || groups.some(({ problem }) => problem !== null) ? Exit.failed : 0;
+  return isCompleteCopy(report) ? 0 : Exit.failed;
 }

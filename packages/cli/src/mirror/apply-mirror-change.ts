@@ -1,8 +1,9 @@
 import type { Cluster, MirrorChangeOptions, MirrorPlan } from '@moldau/client';
+import { finishAdoption, planAdoption, recordsBelowSource } from '@moldau/operations';
 import { connectCluster } from '../client/connect-options.ts';
 import { Exit } from '../command-failure.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
-import { confirmAdoption, deletedRecords, deleteLocalOffsets } from './adopt-topics.ts';
+import { confirmAdoption, deletedRecords } from './adopt-topics.ts';
 import { awaitCopy } from './await-copy.ts';
 import type { MirrorArguments } from './mirror-options.ts';
 
@@ -16,20 +17,22 @@ export async function applyMirrorChange(args: MirrorArguments, done: string, cha
   const { name, adopt, dryRun, json } = args;
   await using cluster = await connectCluster(args, { requestTimeoutMs: TIMEOUT_MS });
   const send = (validateOnly: boolean) => change(cluster, { adopt, validateOnly, timeoutMs: TIMEOUT_MS });
-  const local = adopt && !dryRun ? await confirmAdoption(cluster, await send(true), args.yes) : new Map();
+  const adoption = adopt && !dryRun ? await planAdoption(cluster.admin, await send(true)) : undefined;
+  if (adoption !== undefined) await confirmAdoption(adoption, args.yes);
   const plan = await send(dryRun);
   if (json) printJson(plan);
   else printPlan(plan, dryRun ? 'nothing has changed; omit --dry-run to apply this' : `${done} mirror ${name}`);
   const skipped = plan.topics.filter(({ action }) => action === 'skip');
   for (const { name, reason } of skipped) printNotice(`warning: ${name} is not copied: ${reason}`);
   for (const warning of plan.warnings) printNotice(`warning: ${warning}`);
-  const deleted = dryRun ? await deletedRecords(cluster, plan) : undefined;
+  const deleted = dryRun ? deletedRecords(await recordsBelowSource(cluster.admin, plan)) : undefined;
   if (deleted !== undefined) printNotice(`warning: ${deleted}`);
-  const isComplete = await deleteLocalOffsets(cluster, local, plan);
+  const failures = adoption === undefined ? [] : await finishAdoption(cluster.admin, adoption, plan);
+  for (const failure of failures) printNotice(`moldau: ${failure}`);
   if (args.wait) await awaitCopy(cluster, name);
   // A change of the rate or the credentials does not select the topics again.
   const selectsTopics = args.topics !== undefined || args.exclude !== undefined || adopt || args.wait;
-  return isComplete && !(selectsTopics && skipped.length > 0) ? 0 : Exit.failed;
+  return failures.length === 0 && !(selectsTopics && skipped.length > 0) ? 0 : Exit.failed;
 }
 
 function printPlan({ sourceClusterId, topics, groups }: MirrorPlan, closingLine: string): void {
