@@ -3,6 +3,7 @@ import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import { ResourceType } from '@moldau/metadata';
 import { AclResource, isDenial, Operation, Pattern, Permission } from '@moldau/security';
 import { ACL_USERS, AclHistory, type RequiredPermission } from '../checks/acl-history.ts';
+import { OPERATOR } from '../cluster/client-services.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { KAFKA_METHOD, kafkaMethodFor } from '../network/simulated-socket.ts';
 import type { Party } from '../run/party.ts';
@@ -68,7 +69,7 @@ export class AclWorkload implements Party {
   /** Creates or deletes an ACL. No ACL lets a user create a topic or write to an existing one. */
   #change(): void {
     const connection = this.#connection(this.#pick(this.#world.brokerIds), KAFKA_METHOD);
-    const { entries } = this.#history;
+    const entries = this.#history.entries.filter(({ principal }) => principal !== OPERATOR.principal);
     if (this.#ports.random.integer(ENTRIES_MAX) + 2 < entries.length) {
       const { resourceType, resourceName, patternType, principal, host, ...rest } = this.#pick(entries);
       const named = {

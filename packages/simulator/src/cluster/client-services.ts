@@ -1,9 +1,18 @@
-import type { Identity, Services, StreamAcceptor } from '@moldau/core';
+import type { Identity, Services, StreamAcceptor, Transport } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { MoldauNode, RegionTraffic } from '@moldau/server';
 import { ACL_USERS } from '../checks/acl-history.ts';
 import { SimulatedLane } from '../network/simulated-lane.ts';
 import { KAFKA_METHOD, kafkaMethodFor, SimulatedSocket } from '../network/simulated-socket.ts';
+
+/** A user of Moldau's RPCs who is subject to ACLs. */
+export const OPERATOR: Identity = { principal: 'User:operator', roles: [] };
+const AS_OPERATOR = ' as operator';
+
+/** Returns a transport whose connections are authenticated as OPERATOR. */
+export function asOperator(transport: Transport): Transport {
+  return { open: (address, method, traffic) => transport.open(address, method + AS_OPERATOR, traffic) };
+}
 
 /**
  * Serves Moldau's RPCs and the Kafka protocol on one port. Two of every three fetch streams simulate a lane, the
@@ -23,8 +32,13 @@ export function clientServices(node: MoldauNode, localAddress: string, regions: 
   let streams = 0;
   const acceptFetch: StreamAcceptor = (stream, peer) =>
     fetch!(++streams % 3 === 0 ? stream : new SimulatedLane(stream, regions), peer);
+  const ofOperator = Array.from(services, ([method, accept]): [string, StreamAcceptor] => [
+    method + AS_OPERATOR,
+    (stream, peer) => accept(stream, { ...peer, identity: OPERATOR }),
+  ]);
   return new Map([
     ...services,
+    ...ofOperator,
     ...(fetch ? [[path, acceptFetch] as const] : []),
     [KAFKA_METHOD, acceptKafka()],
     ...authenticated,

@@ -10,10 +10,12 @@ export const PEER_PORT = 9093;
  * turns.
  */
 const PARTITIONS_PER_TURN = 2;
-const CLUSTER = 'moldau-simulation-0000' as Uuid;
+export const CLUSTER = 'moldau-simulation-0000' as Uuid;
 
 export interface ClusterOptions {
   readonly nodes: number;
+  /** Set for the second cluster of a run. */
+  readonly clusterId?: Uuid;
   /** The number of voters in the metadata quorum. They are the nodes with the lowest ids. */
   readonly voters: number;
   /** Whether the voters are dedicated controllers. */
@@ -89,7 +91,7 @@ export function nodeOptions(
         'controller.quorum.bootstrap.servers': seeds.map(peerAddress),
       }),
     }),
-    clusterId: CLUSTER,
+    clusterId: options.clusterId ?? CLUSTER,
     directory: LOG_DIRECTORY,
     logDirs: logDirsOf(options),
     voters: hasVoterList

@@ -29,6 +29,10 @@ export type Effect =
   | 'replica offline'
   | 'stop in an upload'
   | 'start at the remote end'
+  | 'deletions in a full store'
+  | `restore ${'after a drill' | 'killed' | 'by id' | 'fails with the store' | 'outlasts failures'}`
+  | `restore ${'waits for' | 'skips'} a partition`
+  | `redrive ${'completed' | 'interrupted' | 'killed' | 'denied'}`
   | 'offline replica released'
   | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'adopted' | 'promoted' | 'failed over'}`;
 

@@ -29,6 +29,7 @@ import {
 } from './network-faults.ts';
 import {
   damagedDownloads,
+  fullStore,
   slowStore,
   stopInUpload,
   storeOutage,
@@ -94,6 +95,7 @@ export const storeFaults = {
   'store outage': storeOutage,
   'store out of reach': storeOutOfReach,
   'slow store': slowStore,
+  'full store': fullStore,
   'uncertain writes': uncertainWrites,
   'damaged downloads': damagedDownloads,
   'stop in an upload': stopInUpload,

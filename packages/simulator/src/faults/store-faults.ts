@@ -1,4 +1,5 @@
-import type { Mishap, StoreRequest } from '../store/simulated-store.ts';
+import type { SeededRandom } from '../kernel/seeded-random.ts';
+import type { Mishap, SimulatedStore, StoreRequest } from '../store/simulated-store.ts';
 import type { Fault } from './fault-context.ts';
 
 const isWrite = ({ operation }: StoreRequest) => operation === 'put' || operation === 'delete';
@@ -15,6 +16,19 @@ export const storeOutOfReach: Fault = ({ store }, random, target) => {
 };
 
 export const slowStore: Fault = ({ store }) => store.inject(() => 'slow');
+
+/**
+ * Sets the store's quota to this share of its present size, so that PUTs fail until deletions have freed space. Returns
+ * a function that lifts the quota.
+ */
+export function fillStore(store: SimulatedStore, random: SeededRandom, share: number): () => void {
+  const size = () => store.objects.values().reduce((sum, { length }) => sum + length, 0);
+  const quota = share * size();
+  const mishap = random.pick(['rejected', 'denied'] as const);
+  return store.inject(({ operation }) => (operation === 'put' && size() >= quota ? mishap : undefined));
+}
+
+export const fullStore: Fault = ({ store }, random) => fillStore(store, random, random.pick([0.9, 1]));
 
 /** Some writes take effect although their sender cannot know it. */
 export const uncertainWrites: Fault = ({ store }, random) => {

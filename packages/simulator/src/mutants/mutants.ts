@@ -23,6 +23,7 @@ import { recoveryMutants } from './recovery-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
 import { shareMutants } from './share-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
+import { storeProcedureMutants } from './store-procedure-mutants.ts';
 import { tieringMutants } from './tiering-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
 import { twoHistoryMutants } from './two-history-mutants.ts';
@@ -47,6 +48,7 @@ export const mutants: readonly Mutant[] = [
   ...mirrorSyncMutants,
   ...mirrorResyncMutants,
   ...tieringMutants,
+  ...storeProcedureMutants,
   ...compactionMutants,
   ...producerMutants,
   ...clientMutants,

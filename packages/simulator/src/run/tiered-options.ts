@@ -2,6 +2,7 @@ import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import { TRANSACTIONAL_TOPIC } from '../client/transaction/transactional-topic.ts';
 import { type FaultName, storeFaults } from '../faults/fault.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
+import { FAULTS_END } from './party.ts';
 import type { RunOptions } from './run-options.ts';
 
 /** Adds an object store and its faults to a run. Parts and the cache are tiny. */
@@ -45,6 +46,7 @@ export function withTieredStorage(common: RunOptions, random: SeededRandom): Run
       lastingTopics: [CHECKED_TOPIC, ...(common.transactions ? [TRANSACTIONAL_TOPIC] : [])],
       enableAtMs: random.pick([0, 0, 8000]),
       pauseMs: random.pick([1500, 4000]),
+      fullAtMs: common.faults && random.pick([undefined, undefined, FAULTS_END - 8000]),
     },
   };
 }

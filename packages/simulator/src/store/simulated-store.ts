@@ -11,10 +11,11 @@ export interface StoreRequest {
 }
 
 /**
- * What goes wrong with one request. `rejected` and `silent` have no effect, and the latter no response. `unconfirmed`
- * takes effect without a response. `late` fails, and takes effect up to `lateMs` later. `damaged` returns other bytes.
+ * What goes wrong with one request. `rejected`, `denied` and `silent` have no effect; `denied` says that a retry is
+ * useless, and `silent` has no response. `unconfirmed` takes effect without a response. `late` fails, and takes effect
+ * up to `lateMs` later. `damaged` returns other bytes.
  */
-export type Mishap = 'rejected' | 'silent' | 'unconfirmed' | 'late' | 'slow' | 'damaged';
+export type Mishap = 'rejected' | 'denied' | 'silent' | 'unconfirmed' | 'late' | 'slow' | 'damaged';
 
 /** Returns the mishap of a request, if it has one. A promise holds the request back until it resolves. */
 export type StoreFault = (request: StoreRequest) => Mishap | Promise<void> | undefined;
@@ -81,7 +82,8 @@ export class SimulatedStore {
     return await new Promise((resolve, reject) => {
       const respond = (done: () => void) => scheduler.after(latencyMs(), incarnation, `${what} responds`, done);
       if (mishap === 'rejected' || mishap === 'late') respond(() => reject(new Error('the store is unavailable')));
-      if (mishap === 'rejected' || mishap === 'silent') return;
+      if (mishap === 'denied') respond(() => reject(Object.assign(new Error('access denied'), { isPermanent: true })));
+      if (mishap === 'rejected' || mishap === 'denied' || mishap === 'silent') return;
       const delayMs = mishap === 'late' ? this.#random.between(this.lateMs / 2, this.lateMs) : latencyMs();
       scheduler.after(delayMs, scheduler.world, what, () => {
         const result = apply(mishap === 'damaged');

@@ -1,6 +1,15 @@
 import type { Offset } from '@moldau/core';
 import type { ClusterImage, ImageDelta, RemotePointer } from '@moldau/metadata';
-import { decodeIndex, decodeState, indexKey, Manifest, partKey, type RemoteSegment, stateKey } from '@moldau/tiering';
+import {
+  decodeIndex,
+  decodeState,
+  indexKey,
+  Manifest,
+  parseKey,
+  partKey,
+  type RemoteSegment,
+  stateKey,
+} from '@moldau/tiering';
 import type { SimulatedStore } from '../../store/simulated-store.ts';
 import type { ImageCheck } from '../image/image-check.ts';
 import type { CommittedHistory } from './committed-history.ts';
@@ -39,6 +48,18 @@ export class CommittedManifests implements ImageCheck {
     const manifest = this.#manifestOf(pointer);
     const segments = [...(manifest?.segments(pointer.startOffset) ?? [])];
     return [pointer.manifestKey, ...segments.flatMap((segment) => this.#objects.get(indexKey(segment)) ?? [])];
+  }
+
+  /** The objects of the segments that the manifest names although they are below the pointer's start. */
+  expiredKeys(pointer: RemotePointer): string[] {
+    const segments = [...(this.#manifestOf(pointer)?.segmentsEndingWithin(0, pointer.startOffset) ?? [])];
+    return segments.flatMap((segment) => this.#objects.get(indexKey(segment)) ?? []);
+  }
+
+  /** Whether a restore would learn the log start and all partitions of the topic from the pointer's manifest. */
+  isCurrent(pointer: RemotePointer, remoteId: string, partitions: number): boolean {
+    const manifest = parseKey(pointer.manifestKey)?.remoteId === remoteId ? this.#manifestOf(pointer) : undefined;
+    return manifest?.startOffset === pointer.startOffset && manifest.lineage.storedPartitions >= partitions;
   }
 
   #manifestOf({ manifestKey, manifestCrc }: RemotePointer): Manifest | undefined {

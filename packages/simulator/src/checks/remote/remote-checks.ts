@@ -1,14 +1,17 @@
 import { NO_EPOCH, ReplicaMap, type TopicId } from '@moldau/core';
-import type { ClusterImage, ImageDelta } from '@moldau/metadata';
+import { type ClusterImage, hasRemoteRecords, type ImageDelta, ownedIds } from '@moldau/metadata';
+import { nextOffset } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
 import { parseKey } from '@moldau/tiering';
 import type { FaultContext } from '../../faults/fault-context.ts';
 import type { ClusterMonitor } from '../cluster-monitor.ts';
 import type { PartitionCheck } from '../partition/partition-check.ts';
+import { splitBatches } from '../split-batches.ts';
 import { ViolationError } from '../violation.ts';
 import { CommittedHistory } from './committed-history.ts';
 import { CommittedManifests } from './committed-manifests.ts';
 import { ElectionsNeedNoStore, OnlyUploadedIsDeleted, ProducersBelowLocalStart } from './replica-checks.ts';
+import type { LostTopic } from './restore-checks.ts';
 
 type World = Pick<FaultContext, 'store' | 'image' | 'observed'> & { readonly monitor: ClusterMonitor };
 
@@ -22,6 +25,9 @@ export class RemoteChecks {
   readonly #turnedOff = new Set<TopicId>();
   /** The remote ids in whose prefixes this cluster may delete. */
   readonly #ownIds = new Set<string>();
+  /** Those of them that a recovery of the quorum has left to the operator. */
+  readonly #givenUpIds = new Set<string>();
+  readonly #remoteIds = new Map<TopicId, string>();
 
   /** `isFollowed` selects the topics whose replicas are checked. They must not lose committed records. */
   constructor(world: World, isFollowed: (topic: string) => boolean) {
@@ -55,12 +61,63 @@ export class RemoteChecks {
     return this.#turnedOff.has(topicId);
   }
 
-  /** Describes an object in this cluster's prefixes that no manifest needs. There is none at rest. */
+  /** Describes a manifest that is outdated, or an object of this cluster that no manifest needs. There is none at rest. */
   get leftover(): string | undefined {
+    const { image, store } = this.#world;
+    for (const { topicId, remoteId } of image.remote.topics.values()) {
+      const { name, partitions } = image.topics.get(topicId)!;
+      for (const { partition } of partitions) {
+        const pointer = image.remote.pointer(topicId, partition);
+        if (pointer === undefined || !this.#manifests.isCurrent(pointer, remoteId, partitions.length))
+          return `the manifest of ${name}-${partition} is outdated`;
+      }
+    }
     const needed = this.#neededKeys();
-    const isOwn = (key: string) => this.#ownIds.has(parseKey(key)?.remoteId ?? '');
-    const key = [...this.#world.store.objects.keys()].find((each) => !needed.has(each) && isOwn(each));
+    const key = store.objects.keys().find((each) => !needed.has(each) && this.mayDelete(each));
     return key && `the store still has ${key}`;
+  }
+
+  /** Whether the object is in a prefix of this cluster that no recovery has given up, and that no drill keeps. */
+  mayDelete(key: string): boolean {
+    const { remote } = this.#world.image;
+    const id = parseKey(key)?.remoteId;
+    if (id === undefined || !this.#ownIds.has(id) || this.#givenUpIds.has(id)) return false;
+    return !remote.deletions.has(id) || remote.dueDeletions.includes(id);
+  }
+
+  /** The objects that retention, DeleteRecords or the deletion of a topic has given up, and that the store still has. */
+  expiredKeys(): string[] {
+    const { image, store } = this.#world;
+    const ofPointers = [...image.remote.pointers()].flatMap((pointer) => {
+      const owned = ownedIds(image.remote.topics.get(pointer.topicId)!);
+      return this.#manifests.expiredKeys(pointer).filter((key) => owned.includes(parseKey(key)!.remoteId));
+    });
+    const ofTopics = image.remote.dueDeletions.flatMap((id) => store.keys(`topics/${id}/`));
+    return [...ofPointers, ...ofTopics].filter((key) => store.objects.has(key));
+  }
+
+  /** What a restore must bring back. The batches of a topic that the checks do not follow are those in its segments. */
+  lostTopics(): LostTopic[] {
+    const { image, store } = this.#world;
+    const storedBatches = (keys: readonly string[]) =>
+      keys.filter((key) => key.endsWith('.log')).flatMap((key) => splitBatches(store.objects.get(key)));
+    return Array.from(image.remote.topics.values(), ({ topicId, remoteId }) => {
+      const { name, partitions } = image.topics.get(topicId)!;
+      const lost = partitions.map(({ partition }) => {
+        const pointer = image.remote.pointer(topicId, partition);
+        const { startOffset = 0, endOffset = 0 } = pointer ?? {};
+        const keys = hasRemoteRecords(pointer) ? this.#manifests.neededKeys(pointer) : [];
+        const all = this.historyOf(topicId, partition)?.batches ?? storedBatches(keys);
+        return {
+          partition,
+          startOffset,
+          endOffset,
+          keys,
+          batches: all.filter((each) => nextOffset(each) > startOffset),
+        };
+      });
+      return { name, remoteId, partitions: lost };
+    });
   }
 
   #neededKeys(): Set<string> {
@@ -70,8 +127,14 @@ export class RemoteChecks {
   #observeTopics({ remote }: ClusterImage, delta: ImageDelta): void {
     for (const topicId of delta.remoteTopics) {
       const topic = remote.topics.get(topicId);
-      if (topic === undefined) this.#turnedOff.add(topicId);
-      else for (const id of [topic.remoteId, ...topic.inheritedIds]) this.#ownIds.add(id);
+      if (topic === undefined) {
+        this.#turnedOff.add(topicId);
+        continue;
+      }
+      for (const id of ownedIds(topic)) this.#ownIds.add(id);
+      if (topic.borrowedIds.includes(this.#remoteIds.get(topicId) as never))
+        for (const id of topic.borrowedIds) this.#givenUpIds.add(id);
+      this.#remoteIds.set(topicId, topic.remoteId);
     }
   }
 

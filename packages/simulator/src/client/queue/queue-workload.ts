@@ -12,6 +12,7 @@ import { QueueClient } from './queue-client.ts';
 import { observeQueue } from './queue-observer.ts';
 import { QueueResets } from './queue-resets.ts';
 import { QueueWorker } from './queue-worker.ts';
+import { RedriveOperator } from './redrive-operator.ts';
 import { SdkQueueWorker } from './sdk-queue-worker.ts';
 
 export interface QueueOptions {
@@ -41,7 +42,7 @@ const POLL_MS = 500;
 
 /**
  * A share group on a topic with a short retention, and on the run's transactional and compacted ones, with an operator who deletes
- * records and blocks the dead-letter topic. After the faults the group must finish every record (Q7).
+ * records, blocks the dead-letter topic and redrives it. After the faults the group must finish every record (Q7).
  */
 export class QueueWorkload implements Party {
   /** A share group with a low limit on locks needs this long for its backlog. */
@@ -52,6 +53,7 @@ export class QueueWorkload implements Party {
   readonly #world: ClusterWorld;
   readonly #options: QueueOptions;
   readonly #history: QueueHistory;
+  readonly #redrives: RedriveOperator;
   #workers: (QueueWorker | SdkQueueWorker)[] = [];
   #resets: QueueResets | undefined;
   #isStopped = false;
@@ -62,6 +64,13 @@ export class QueueWorkload implements Party {
     this.#history = new QueueHistory(options.deliveryLimit);
     this.checkedTopics = [JOBS, ...options.otherTopics];
     observeQueue(world, { group: GROUP, topics: this.checkedTopics, deadLetterTopic: LETTERS }, this.#history);
+    const needsOverride = options.otherTopics.length > 0;
+    this.#redrives = new RedriveOperator(world, {
+      letters: LETTERS,
+      partitions: PARTITIONS,
+      destination: JOBS,
+      needsOverride,
+    });
   }
 
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
@@ -104,9 +113,12 @@ export class QueueWorkload implements Party {
       new SdkQueueWorker(ports, GROUP, { topics: this.checkedTopics, lockMs, history: this.#history, world }),
     );
     this.#resets = new QueueResets(clientOf('reset'), JOBS, () => world.monitor.committedTo(jobs.id, 0));
-    await Promise.all([producing, this.#operate(client, jobs)]);
+    await Promise.all([producing, this.#operate(client, jobs), this.#redrives.operate(ports, () => this.#isStopped)]);
     this.#resets.isStopped = true;
     for (const worker of this.#workers) worker.isCareful = true;
+    await this.#redrives.finish(ports, (what) => {
+      this.waitsFor = what;
+    });
     for (let lagging = await this.#lagging(client); lagging !== undefined; lagging = await this.#lagging(client)) {
       this.waitsFor = lagging;
       await sleep(ports, POLL_MS);

@@ -60,6 +60,13 @@ export class ArchiveOperator {
         await attempt(Promise.all([1, 2, 3].map((size) => producer.send({ ...PLACE, value: 'a'.repeat(size * 100) }))));
   }
 
+  /** Deletes the uploaded records, as an operator does whose store is full. */
+  async freeSpace(): Promise<void> {
+    const { image } = this.#world;
+    const offset = image.remote.pointer(image.topicNamed(ARCHIVE_TOPIC)?.id as never, PLACE.partition)?.endOffset ?? 0;
+    await this.#deleteBelow(offset);
+  }
+
   /** Turns tiered storage on for a topic that other clients create. */
   async enable(name: string): Promise<void> {
     const { image } = this.#world;
@@ -100,7 +107,10 @@ export class ArchiveOperator {
   async #deleteRecords(): Promise<void> {
     const [state] = await this.#admin.describeReplicas([PLACE]);
     const { logStartOffset, highWatermark } = state!;
-    const offset = logStartOffset + this.#ports.random.integer(highWatermark - logStartOffset + 1);
+    await this.#deleteBelow(logStartOffset + this.#ports.random.integer(highWatermark - logStartOffset + 1));
+  }
+
+  async #deleteBelow(offset: number): Promise<void> {
     if (offset > 0)
       await Promise.race([this.#client.deleteRecords(PLACE, offset), sleep(this.#ports, TASK_TIMEOUT_MS)]);
   }

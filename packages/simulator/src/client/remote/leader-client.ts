@@ -1,6 +1,7 @@
 import { type ErrorCode, Errors, type Ports, type TopicId } from '@moldau/core';
 import { KafkaClient, KafkaClientError } from '@moldau/kafka-client';
-import { batchBytes, nextOffset } from '@moldau/records';
+import { nextOffset } from '@moldau/records';
+import { splitBatches } from '../../checks/split-batches.ts';
 import { sleep } from '../sleep.ts';
 
 export interface Place {
@@ -52,10 +53,7 @@ export class LeaderClient {
       const { responses } = await connection.request('fetch', request, { maxVersion: topicId ? 13 : 12 });
       return responses[0]!.partitions[0]!;
     });
-    const records = Buffer.from((found.records as Buffer | null) ?? []);
-    const batches: Buffer[] = [];
-    for (let at = 0; at < records.length; at += batchBytes(records, at))
-      batches.push(records.subarray(at, at + batchBytes(records, at)));
+    const batches = splitBatches(Buffer.from((found.records as Buffer | null) ?? []));
     const divergesAt = found.divergingEpoch?.endOffset ?? -1;
     const { errorCode, logStartOffset, highWatermark, abortedTransactions } = found;
     return {

@@ -1,13 +1,14 @@
 import { RemoteChecks } from '../../checks/remote/remote-checks.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
-import type { Party } from '../../run/party.ts';
+import { FAULTS_END, type Party } from '../../run/party.ts';
 import { sleep } from '../sleep.ts';
 import { TRANSACTIONAL_TOPIC } from '../transaction/transactional-topic.ts';
 import { ARCHIVE_TOPIC, ArchiveOperator } from './archive-operator.ts';
+import { FullStore } from './full-store.ts';
 import { HistoryReader } from './history-reader.ts';
 import { LeaderClient, type Place } from './leader-client.ts';
-import { drillRestore, RESTORE_CHECK } from './restore-drill.ts';
+import { RestoreDrill } from './restore-drill.ts';
 
 export interface RemoteOptions {
   /** The configs that turn tiered storage on. */
@@ -18,9 +19,12 @@ export interface RemoteOptions {
   readonly enableAtMs: number;
   /** The mean pause between two changes of the archive topic. */
   readonly pauseMs: number;
+  /** From this time on, the store is full until the cluster has deleted what has expired. */
+  readonly fullAtMs?: number | undefined;
 }
 
 const REST_CHECK_MS = 500;
+const LEADERS_BACK_MS = 1000;
 
 /** Tiers the main topic and the transactional one, reads their history, and operates a third topic. */
 export class RemoteWorkload implements Party {
@@ -31,7 +35,8 @@ export class RemoteWorkload implements Party {
   readonly #options: RemoteOptions;
   readonly #checks: RemoteChecks;
   readonly #reader: HistoryReader;
-  readonly #restore = { name: RESTORE_CHECK, compared: 0 };
+  readonly #restore = { name: 'a restore has all uploaded records', compared: 0 };
+  readonly #fullStore: FullStore | undefined;
   #operator: ArchiveOperator | undefined;
   #leftover: { readonly at: number; readonly what: string | undefined } | undefined;
 
@@ -41,6 +46,8 @@ export class RemoteWorkload implements Party {
     this.#options = options;
     this.#checks = new RemoteChecks(world, (topic) => topic === ARCHIVE_TOPIC || options.lastingTopics.includes(topic));
     this.#reader = new HistoryReader(world.image, this.#checks, (place) => this.#localStartOf(place));
+    if (options.fullAtMs !== undefined)
+      this.#fullStore = new FullStore(world, this.#checks, random.fork('full store'), options.fullAtMs);
   }
 
   get checks(): readonly { readonly name: string; readonly compared: number }[] {
@@ -60,6 +67,10 @@ export class RemoteWorkload implements Party {
       this.#operator = operator;
       void operator.operate(pauseMs);
       void operator.write();
+      if (this.#fullStore !== undefined)
+        void sleep(ports, FAULTS_END + LEADERS_BACK_MS)
+          .then(() => operator.freeSpace())
+          .then(() => this.#fullStore!.awaitDeletions());
       void this.#reader.run(ports, newClient(), ARCHIVE_TOPIC, false);
       for (const topic of this.#options.lastingTopics) {
         void sleep(ports, enableAtMs).then(() => operator.enable(topic));
@@ -78,7 +89,9 @@ export class RemoteWorkload implements Party {
     const { image, scheduler } = this.#world;
     if (this.#operator?.busyWith !== undefined)
       return `the archive's task '${this.#operator.busyWith}' has not completed`;
-    if (image.remote.deletions.size > 0) return `the prefixes ${[...image.remote.deletions]} are not deleted`;
+    if (this.#fullStore?.isFull) return 'the store is full';
+    const { dueDeletions } = image.remote;
+    if (dueDeletions.length > 0) return `the prefixes ${dueDeletions} are not deleted`;
     // This is called after every event, and the search takes long.
     if (this.#leftover === undefined || scheduler.now - this.#leftover.at >= REST_CHECK_MS)
       this.#leftover = { at: scheduler.now, what: this.#checks.leftover };
@@ -91,20 +104,10 @@ export class RemoteWorkload implements Party {
     return Buffer.concat(this.#checks.historyOf(id, partition)!.batches);
   };
 
-  /** Restores the store into an empty cluster. */
+  /** Restores the store into a standby cluster. */
   async finish(): Promise<void> {
-    const { image, store, options: cluster } = this.#world;
-    const topics = this.#options.lastingTopics.flatMap((name) => {
-      const { id, partitions } = image.topicNamed(name)!;
-      const lost = partitions.map(({ partition }) => ({
-        history: this.#checks.historyOf(id, partition)!,
-        remoteEnd: image.remote.pointer(id, partition)?.endOffset ?? 0,
-      }));
-      return lost.some(({ remoteEnd }) => remoteEnd > 0)
-        ? { remoteId: image.remote.topics.get(id)!.remoteId, partitions: lost }
-        : [];
-    });
-    this.#restore.compared = await drillRestore(this.#random.fork('restore'), cluster, store.objects, topics);
+    const drill = new RestoreDrill(this.#world, this.#checks.lostTopics(), this.#random.fork('restore'));
+    this.#restore.compared = await drill.run();
   }
 
   #localStartOf({ topic, partition }: Place): number {
