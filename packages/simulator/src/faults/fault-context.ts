@@ -34,6 +34,9 @@ export type Effect =
   | `restore ${'waits for' | 'skips'} a partition`
   | `redrive ${'completed' | 'interrupted' | 'killed' | 'denied'}`
   | 'offline replica released'
+  | 'response lost'
+  | `life: ${'promoted' | 'compacted' | 'tiered' | 'tiered in a cleaning pass' | 'restored' | 'grown'}`
+  | `life: ${'grown after its restore' | 'created again' | 'created again in a transaction'}`
   | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'adopted' | 'promoted' | 'failed over'}`;
 
 /** The cluster as faults see it. */

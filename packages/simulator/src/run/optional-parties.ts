@@ -1,6 +1,7 @@
 import { AclWorkload } from '../client/acl-workload.ts';
 import { CompactionWorkload } from '../client/compaction-workload.ts';
 import { startMoves } from '../client/directory-moves.ts';
+import { LifeWorkload } from '../client/life/life-workload.ts';
 import { MirrorWorkload } from '../client/mirror/mirror-workload.ts';
 import { OperationsWorkload } from '../client/operations-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
@@ -27,6 +28,7 @@ export function optionalParties(world: ClusterWorld, random: SeededRandom, optio
     remote,
     options.keyed && new CompactionWorkload(world, options.keyed),
     options.pipeline && new Pipeline(world, random.fork('pipeline'), options.pipeline),
+    new LifeWorkload(world, random.fork('life'), { features: options.features, tiered: options.remote?.configs }),
     // Its search for open transactions is slow while logs still change.
     transactions,
   ];

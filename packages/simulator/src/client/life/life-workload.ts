@@ -1,0 +1,97 @@
+import { Cluster } from '@moldau/client';
+import type { Ports } from '@moldau/core';
+import type { ClusterWorld } from '../../cluster/cluster-world.ts';
+import type { SeededRandom } from '../../kernel/seeded-random.ts';
+import type { Party } from '../../run/party.ts';
+import { sleep } from '../sleep.ts';
+import { type LifeContext, until } from './life-context.ts';
+import { LifeHistory } from './life-history.ts';
+import { LifeOperator, type LifeOptions } from './life-operator.ts';
+import { LifeConsumers, LifeCopier, LifeQueue, type LifeReader } from './life-readers.ts';
+import { COPIES_TOPIC, LIFE_TOPICS, LIVING_TOPIC, RESTORED_TOPIC } from './life-topics.ts';
+import { LifeWriters } from './life-writers.ts';
+
+const TIMEOUTS = { requestTimeoutMs: 3000, defaultApiTimeoutMs: 5000 };
+const RETRY_MS = 300;
+const FINAL_READ_MS = 30_000;
+
+/**
+ * The life of a topic, in which the run's features act on the same partitions. An operator takes it through its stages
+ * while producers, a consumer, a queue and a transactional `run` use it. In the end each must have every record.
+ */
+export class LifeWorkload implements Party {
+  /** The last stage must end, and the objects of a deleted topic go only with the last topic that borrows them. */
+  readonly settlingMs = 40_000;
+  readonly #world: ClusterWorld;
+  readonly #random: SeededRandom;
+  readonly #options: LifeOptions;
+  readonly #history: LifeHistory;
+  readonly #consumers = new LifeConsumers();
+  readonly #readers: LifeReader[] = [this.#consumers];
+  #context: LifeContext | undefined;
+  #waitsFor: () => string | undefined = () => 'the life of a topic has not begun';
+
+  constructor(world: ClusterWorld, random: SeededRandom, options: LifeOptions) {
+    this.#world = world;
+    this.#random = random;
+    this.#options = options;
+    this.#history = new LifeHistory(world);
+    if (options.features.includes('queues')) this.#readers.push(new LifeQueue(world, this.#history));
+    if (options.features.includes('transactional run')) this.#readers.push(new LifeCopier(world, this.#history));
+  }
+
+  get checks(): LifeReader['checks'] {
+    const { once, kept, onlyCommitted } = this.#history;
+    return [once, kept, onlyCommitted, ...this.#readers.flatMap(({ checks }) => checks)];
+  }
+
+  get waitsFor(): string | undefined {
+    return this.#waitsFor();
+  }
+
+  start(): void {
+    const [world, history, random] = [this.#world, this.#history, this.#random];
+    world.addClient().start((ports) => {
+      const cluster = new Cluster({ bootstrap: world.addresses, ...TIMEOUTS }, ports);
+      const context: LifeContext = { world, history, random, ports, cluster, phase: 'writing', hold: undefined };
+      this.#context = context;
+      const machine = world.addClient();
+      machine.start((own: Ports) => void this.#live(context, new LifeWriters(context, own, machine.name)));
+    });
+  }
+
+  stop(): void {
+    this.#context!.phase = 'reading';
+  }
+
+  async #live(context: LifeContext, writers: LifeWriters): Promise<void> {
+    const { features } = this.#options;
+    const operator = new LifeOperator(context, this.#options, writers, this.#consumers);
+    this.#waitsFor = () => `the stage '${operator.stage}' of the living topic, or a transaction on it, has not ended`;
+    if (features.includes('transactional run')) await operator.create(COPIES_TOPIC, 1);
+    for (const reader of this.#readers) void reader.run(context);
+    void writers.writeSingles();
+    await Promise.all([operator.run(), features.includes('transactions') && writers.writeTransactions()]);
+    while (!(await this.#finish(context, operator, writers))) await sleep(context.ports, RETRY_MS);
+    context.phase = 'over';
+    this.#waitsFor = () => 'the restored topic cannot be deleted';
+    // The store is free of garbage only when no topic borrows the objects of a deleted one.
+    const { remote } = this.#world.image;
+    const { borrowedIds = [] } = remote.topics.get(this.#world.image.topicNamed(RESTORED_TOPIC)?.id as never) ?? {};
+    if (borrowedIds.some((id) => remote.deletions.has(id))) await operator.delete(RESTORED_TOPIC);
+    this.#waitsFor = () => undefined;
+  }
+
+  /** Writes to each partition, lets all readers catch up, and reads everything. Resolves to false if a step fails. */
+  async #finish(context: LifeContext, operator: LifeOperator, writers: LifeWriters): Promise<boolean> {
+    const partitions = () => this.#history.partitionsOf(...LIFE_TOPICS);
+    this.#waitsFor = () => 'the living topics cannot be written';
+    await operator.create(LIVING_TOPIC, 1);
+    if (!(await Promise.all(partitions().map((each) => writers.write(each, 1)))).every(Boolean)) return false;
+    const backlog = () => partitions().flatMap((each) => this.#readers.flatMap((one) => one.backlog(each) ?? []))[0];
+    this.#waitsFor = () => backlog() ?? 'the living topics cannot be read';
+    await until(context, () => backlog() === undefined);
+    const reads = LIFE_TOPICS.map((name) => this.#consumers.readAll(context, name, FINAL_READ_MS));
+    return (await Promise.all(reads)).every(Boolean);
+  }
+}
