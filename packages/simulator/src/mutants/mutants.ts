@@ -10,6 +10,7 @@ import { groupMutants } from './group-mutants.ts';
 import { handoverMutants } from './handover-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
 import { journalMutants } from './journal-mutants.ts';
+import { lifeMutants } from './life-mutants.ts';
 import { logDirMutants } from './log-dir-mutants.ts';
 import { mirrorFetchMutants } from './mirror-fetch-mutants.ts';
 import { mirrorResyncMutants } from './mirror-resync-mutants.ts';
@@ -64,4 +65,5 @@ export const mutants: readonly Mutant[] = [
   ...nodeGoalMutants,
   ...balancerMutants,
   ...recoveryMutants,
+  ...lifeMutants,
 ].sort((a, b) => a.id - b.id);

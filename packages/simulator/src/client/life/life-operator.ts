@@ -46,6 +46,8 @@ export class LifeOperator {
   readonly #admin: Admin;
   readonly #writers: LifeWriters;
   readonly #consumers: LifeConsumers;
+  /** Whether the topic is tiered during its first cleaning pass, which is the one that removes most aborted records. */
+  readonly #tiersInPass: boolean;
 
   constructor(context: LifeContext, options: LifeOptions, writers: LifeWriters, consumers: LifeConsumers) {
     this.#context = context;
@@ -53,6 +55,7 @@ export class LifeOperator {
     this.#admin = context.cluster.admin;
     this.#writers = writers;
     this.#consumers = consumers;
+    this.#tiersInPass = this.#has('transactions') && context.random.chance(0.8);
   }
 
   /** Resolves when the writing has ended, and with it the last stage. */
@@ -96,13 +99,14 @@ export class LifeOperator {
     const mayGrow = (partitions: readonly LifePartition[]) =>
       partitions.length > 0 && partitions.length < PARTITIONS_MAX;
     const weight = (value: number, isPossible: boolean) => (isPossible ? value : 0);
+    const awaitsPass = this.#tiersInPass && mayTier && mayCompact;
     const isYoung = mayTier || mayCompact || (isTiered && restored.length === 0);
     return [
       ['rest', isYoung ? 2 : 8, () => Promise.resolve()],
       ['grow', weight(1, mayGrow(living)), () => this.#grow(LIVING_TOPIC)],
-      ['compact', weight(mayTier && this.#has('transactions') ? 2 : 8, mayCompact), () => this.#compact()],
-      ['tier', weight(mayCompact ? 1 : 8, mayTier), () => this.#tier()],
-      ['tier in a pass', weight(16, mayTier && mayCompact && living.some(hasAborted)), () => this.#tierInPass()],
+      ['compact', weight(8, mayCompact && !awaitsPass), () => this.#compact()],
+      ['tier', weight(mayCompact ? 1 : 8, mayTier && !awaitsPass), () => this.#tier()],
+      ['tier in a pass', weight(16, awaitsPass && living.some(hasAborted)), () => this.#tierInPass()],
       ['restore', weight(10, isUploaded && restored.length === 0), () => this.#restore()],
       ['grow the restored topic', weight(8, mayGrow(restored)), () => this.#grow(RESTORED_TOPIC)],
       ['delete the restored topic', weight(1, restored.length > 0), () => this.#readAndDelete(RESTORED_TOPIC)],

@@ -11,7 +11,8 @@ import { LifeConsumers, LifeCopier, LifeQueue, type LifeReader } from './life-re
 import { COPIES_TOPIC, LIFE_TOPICS, LIVING_TOPIC, RESTORED_TOPIC } from './life-topics.ts';
 import { LifeWriters } from './life-writers.ts';
 
-const TIMEOUTS = { requestTimeoutMs: 3000, defaultApiTimeoutMs: 5000 };
+/** A consumer without a group finds a new partition only when it refreshes its metadata. */
+const TIMEOUTS = { requestTimeoutMs: 3000, defaultApiTimeoutMs: 5000, metadataMaxAgeMs: 8000 };
 const RETRY_MS = 300;
 const FINAL_READ_MS = 30_000;
 
