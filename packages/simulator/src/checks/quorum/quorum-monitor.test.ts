@@ -13,16 +13,19 @@ interface Start {
   readonly quorumId?: string;
   /** Selects the content of the log's only record. Without it the log is empty. */
   readonly record?: number;
+  /** Whether a snapshot has replaced the record. */
+  readonly isTrimmed?: boolean;
 }
 
 /** Starts a member, and returns the listener through which it reports to the monitor. */
-function join(monitor: QuorumMonitor, own: VoterKey, { voters, quorumId, record }: Start) {
+function join(monitor: QuorumMonitor, own: VoterKey, { voters, quorumId, record, isTrimmed }: Start) {
   const fields = { type: 'kraft-version', baseOffset: 0 as Offset, leaderEpoch: EPOCH, timestamp: 0 as never } as const;
-  const stored = record === undefined ? Buffer.alloc(0) : encodeControlBatch({ ...fields, kRaftVersion: record });
+  const stored =
+    record === undefined || isTrimmed ? Buffer.alloc(0) : encodeControlBatch({ ...fields, kRaftVersion: record });
   const [start, end] = [0 as Offset, (record === undefined ? 0 : 1) as Offset];
   const log: InspectedLog = {
     generation: 0,
-    startOffset: start,
+    startOffset: isTrimmed ? end : start,
     gapsBelow: start,
     endOffset: end,
     writtenOffset: end,
@@ -50,6 +53,18 @@ test.each([
   join(monitor, holder, { voters, record: 1 });
   leader.lead();
   if (isDurable) leader.commit();
+  else expect(leader.commit).toThrow('with 1 of 3 voters');
+});
+
+test.each([true, false])('a snapshot holds only a record that was committed before: %s', (wasCommitted) => {
+  const monitor = new QuorumMonitor();
+  const voters = [key(0), key(1), key(2)];
+  const leader = join(monitor, key(0), { voters, record: 1 });
+  const other = join(monitor, key(1), { voters, record: 1 });
+  if (wasCommitted) other.commit();
+  join(monitor, key(1), { voters, record: 1, isTrimmed: true });
+  leader.lead();
+  if (wasCommitted) leader.commit();
   else expect(leader.commit).toThrow('with 1 of 3 voters');
 });
 
