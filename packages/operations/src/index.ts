@@ -33,6 +33,7 @@ export { voterFindings } from './findings/voter-findings.ts';
 export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.ts';
 export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-layout.ts';
 export { copyProgress, plannedRows } from './plan/copy-progress.ts';
+export { DecommissionWatch, decommission } from './plan/decommission.ts';
 export { drainedAmong, markDrainedBrokers, pinsReplicas } from './plan/drained-brokers.ts';
 export { parseAssignments } from './plan/parse-assignments.ts';
 export { pinInPlace } from './plan/pin-in-place.ts';

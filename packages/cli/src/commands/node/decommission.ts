@@ -1,4 +1,5 @@
 import type { Cluster, LeavingNode } from '@moldau/client';
+import { DecommissionWatch, decommission } from '@moldau/operations';
 import { connectOperator, operatorOptions } from '../../client/as-node.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
@@ -48,17 +49,15 @@ export async function run(args: Arguments<typeof options, { readonly ids?: reado
   const say = (line: string) => void (json || printLine(line));
 
   await using cluster = await connectOperator(args);
-  const shown = args.partitions === undefined ? {} : { lastCopies: args.partitions.split(/[\s,]+/) };
-  const request = { allExcept: allExcept !== undefined, acceptDataLoss, validateOnly: !execute, ...shown };
-  const { nodes, warnings } = await cluster.admin.decommissionNodes(ids, request);
+  const partitions = args.partitions?.split(/[\s,]+/);
+  const request = { ids, allExcept: allExcept !== undefined, acceptDataLoss, partitions, execute };
+  const { nodes, warnings, leaving, losses } = await decommission(cluster.admin, request);
   for (const warning of warnings) printNotice(`warning: ${warning}`);
   for (const line of nodes.flatMap(planLines)) say(line);
-  const leaving = nodes.map(({ id }) => id);
   if (wait) await awaitDecommission(cluster, leaving, timeoutMs);
   const state = stateAfter(leaving, args);
-  const losses = [...new Set(nodes.flatMap(({ lastCopies }) => lastCopies))].join();
-  if (state === 'planned' && acceptDataLoss && losses !== '')
-    say(`nothing has changed; to give up these records and no others, add --execute --partitions=${losses}`);
+  if (state === 'planned' && acceptDataLoss && losses.length > 0)
+    say(`nothing has changed; to give up these records and no others, add --execute --partitions=${losses.join()}`);
   else say(closingLines[state]);
   if (json) printJson({ state, nodes, warnings });
 }
@@ -85,17 +84,11 @@ function planLines({ id, isDown, isVoter, replicas, lastCopies }: LeavingNode): 
 }
 
 function awaitDecommission(cluster: Cluster, ids: readonly number[], timeoutMs: number): Promise<void> {
-  const open = new Set(ids);
+  const watch = new DecommissionWatch(ids);
   const pending = async () => {
-    const nodes = await currentNodes(cluster);
-    const lines: string[] = [];
-    for (const id of open) {
-      const node = nodes.get(id);
-      if (node === undefined || node.state === 'decommissioned') open.delete(id);
-      else if (node.decommission !== undefined) lines.push(`node ${id}: ${node.decommission.waitsFor}`);
-      else throw new CommandFailure('failed', `node ${id} stays: another client has recommissioned it`);
-    }
-    return lines.length === 0 ? undefined : lines.join('; ');
+    const progress = watch.progress([...(await currentNodes(cluster)).values()]);
+    if (progress.state === 'canceled') throw new CommandFailure('failed', progress.reason);
+    return progress.state === 'waiting' ? progress.reason : undefined;
   };
   return waitFor(pending, { timeoutMs }, 'the decommission continues, and moldau node list shows its progress');
 }
