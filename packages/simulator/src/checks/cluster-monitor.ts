@@ -42,6 +42,7 @@ export class ClusterMonitor {
   /** Maps every replica seen so far to its monitor. */
   readonly #replicas = new WeakMap<Partition, MonitoredReplica>();
   readonly #incarnations = new Map<Incarnation, MonitoredNode>();
+  readonly #givenUp = new Set<TopicId>();
   readonly #addedChecks: ((partition: Partition) => readonly PartitionCheck[])[] = [];
 
   /** `agreed` is called for each new or changed partition once the change is committed. */
@@ -121,6 +122,11 @@ export class ClusterMonitor {
     return this.#partitions.get(`${topicId} ${partition}`)?.committedTo ?? 0;
   }
 
+  /** Ends the checks of the replicas of a topic whose committed records are lost on purpose. */
+  giveUp(topicId: TopicId): void {
+    this.#givenUp.add(topicId);
+  }
+
   /** Runs the checks after an event of this incarnation, which is one run of a node's process. */
   inspect(incarnation: Incarnation): void {
     const monitored = this.#incarnations.get(incarnation);
@@ -131,6 +137,7 @@ export class ClusterMonitor {
     if (!this.checksPartitions) return;
     let index = 0;
     for (const partition of running.node.broker?.replicas.partitions() ?? []) {
+      if (this.#givenUp.size > 0 && this.#givenUp.has(partition.topicId)) continue;
       // The copy of a life topic is never cut, and its commits count even after its deletion.
       if (partition.mirror !== undefined && !isLifeTopic(partition.topicName)) {
         this.#inspectCopy(member, running, partition);

@@ -1,6 +1,7 @@
 import { type Admin, Cluster } from '@moldau/client';
 import type { Instant, Ports } from '@moldau/core';
 import { attempt } from './attempt.ts';
+import type { Decommissions } from './decommissions.ts';
 
 export interface NodeOperatorOptions {
   readonly brokers: readonly string[];
@@ -10,6 +11,7 @@ export interface NodeOperatorOptions {
   readonly pauseMs: number;
   readonly changesVoters: boolean;
   readonly changesBrokers: boolean;
+  readonly decommissions: Decommissions;
 }
 
 const TASK_TIMEOUT_MS = 4000;
@@ -73,9 +75,9 @@ export class NodeOperator {
   ];
 
   readonly #brokerTasks: readonly (() => Promise<unknown>)[] = [
-    () => this.admin.decommissionNodes([this.#node]),
-    () => this.admin.decommissionNodes([this.#node]),
-    () => this.admin.decommissionNodes([...new Set([this.#node, this.#node])]),
+    async () => this.#options.decommissions.start([this.#node], false),
+    async () => this.#options.decommissions.start([this.#node], true),
+    async () => this.#options.decommissions.start([...new Set([this.#node, this.#node])], this.#pick([false, true])),
     () => this.admin.recommissionNodes([this.#node]),
     () => this.admin.requestMaintenance(this.#node, { durationMs: this.#pick([2000, 20_000]) }),
     () => this.admin.requestMaintenance(this.#node, { durationMs: 10_000, forRestart: true }),

@@ -4,8 +4,12 @@ import { unmetGoal } from '../checks/goals-at-rest.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { currentMembers } from '../cluster/membership.ts';
 import { scheduleMajorityLoss } from '../faults/majority-loss.ts';
+import { limitDisk, type SmallDiskOptions } from '../faults/small-disk.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { FAULTS_END, type Party } from '../run/party.ts';
+import { Decommissions } from './decommissions.ts';
+import { EXPENDABLE_TOPIC } from './expendable-topic.ts';
+import { LastCopyLoss, type LastCopyOptions } from './last-copy-loss.ts';
 import { NodeOperator } from './node-operator.ts';
 
 export interface OperationsOptions {
@@ -18,6 +22,10 @@ export interface OperationsOptions {
   readonly upgradeAtMs: number;
   /** If set, a majority of the voters is destroyed at the first possible moment after this time. */
   readonly majorityLostAtMs?: number;
+  /** Set if a node with the last copy of a partition is decommissioned while it is down. */
+  readonly lastCopy?: LastCopyOptions;
+  /** Set if a node has little space. */
+  readonly smallDisk?: SmallDiskOptions;
 }
 
 const OPERATORS = 2;
@@ -36,6 +44,7 @@ export class OperationsWorkload implements Party {
   readonly #random: SeededRandom;
   readonly #options: OperationsOptions;
   readonly #operators: NodeOperator[] = [];
+  readonly #decommissions: Decommissions;
   #isStopped = false;
   #brokerChangedAt = 0;
   #replicaMovedAt = 0;
@@ -44,12 +53,14 @@ export class OperationsWorkload implements Party {
     this.#random = random;
     this.#world = world;
     this.#options = options;
+    this.#decommissions = new Decommissions(world, random.fork('decommissions'));
   }
 
   start(): void {
     const world = this.#world;
     const { scheduler, addresses: brokers } = world;
-    const options = { brokers, nodeIds: world.members.map(({ id }) => id), ...this.#options };
+    const decommissions = this.#decommissions;
+    const options = { brokers, nodeIds: world.members.map(({ id }) => id), decommissions, ...this.#options };
     for (let index = 0; index < OPERATORS; index++)
       world.addClient().start((ports) => {
         const operator = new NodeOperator(ports, options);
@@ -62,7 +73,10 @@ export class OperationsWorkload implements Party {
         if (index === 0) poll();
       });
     scheduler.at(this.#options.upgradeAtMs, scheduler.world, 'upgrade', () => this.#upgradeNext());
-    const { majorityLostAtMs } = this.#options;
+    const { majorityLostAtMs, lastCopy, smallDisk } = this.#options;
+    if (lastCopy !== undefined)
+      new LastCopyLoss(world, this.#random.fork('last copy'), decommissions, lastCopy).start();
+    if (smallDisk !== undefined) limitDisk(world, smallDisk);
     if (majorityLostAtMs !== undefined) scheduleMajorityLoss(world, this.#random, majorityLostAtMs, FAULTS_END);
     world.monitor.onDelta((delta) => {
       if (delta.brokers.size + delta.nodeGoals.size > 0) this.#brokerChangedAt = scheduler.now;
@@ -81,7 +95,8 @@ export class OperationsWorkload implements Party {
     const { scheduler, members, image } = this.#world;
     if (scheduler.now < this.#brokerChangedAt + STABLE_MS) return 'brokers or their goals are still changing';
     if (scheduler.now < this.#replicaMovedAt + WITHOUT_MOVES_MS) return 'replicas are still moving';
-    if (this.#operators.some(({ isBusy }) => isBusy)) return 'a task of an operator has not completed';
+    if ([...this.#operators, this.#decommissions].some(({ isBusy }) => isBusy))
+      return 'a task of an operator has not completed';
     return unmetGoal(members, image);
   }
 
@@ -98,6 +113,7 @@ export class OperationsWorkload implements Party {
 
   #finalTask(operator: NodeOperator): (() => Promise<unknown>) | undefined {
     const { members, image } = this.#world;
+    if (image.topicNamed(EXPENDABLE_TOPIC)) return () => operator.admin.deleteTopics([EXPENDABLE_TOPIC]);
     const spare = members.find(({ presence }) => presence === 'spare');
     if (spare !== undefined && hasOperations(image)) return async () => this.#world.join(spare);
     const mode = image.configs.of(ResourceType.BROKER, '').get('balancer.mode');

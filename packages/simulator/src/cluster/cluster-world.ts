@@ -5,6 +5,7 @@ import { ClusterMonitor } from '../checks/cluster-monitor.ts';
 import { falseCorruption } from '../checks/false-corruption.ts';
 import { FeaturePairs } from '../checks/feature-pairs.ts';
 import { isWithoutCopy } from '../checks/image/clean-elections.ts';
+import { checkPlannedChanges } from '../checks/partition/planned-changes.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import { INPUT_TOPIC } from '../client/pipeline/pipeline-names.ts';
@@ -20,6 +21,7 @@ import { notAtRest } from './at-rest.ts';
 import { clientServices } from './client-services.ts';
 import type { ClusterMember, RunningNode } from './cluster-member.ts';
 import { canLoseVote, currentMembers } from './membership.ts';
+import { NodeCopy } from './node-copy.ts';
 import { CLIENT_PORT, type ClusterOptions, nodeOptions, PEER_PORT, rolesOf } from './node-options.ts';
 
 /**
@@ -28,6 +30,8 @@ import { CLIENT_PORT, type ClusterOptions, nodeOptions, PEER_PORT, rolesOf } fro
 const NEW_DISK_MS = 5000;
 /** How often a rolling restart checks whether the previous node is back. */
 const POLL_MS = 200;
+/** How long after a pause or a fault of its disk the controller may still relieve a broker. */
+const STALL_MS = 20_000;
 const LED_TOPICS = { partition: CHECKED_TOPIC, input: INPUT_TOPIC, transactions: '__transaction_state' };
 
 /** A cluster of complete nodes on simulated machines, composed as in the server's `main.ts`. */
@@ -52,6 +56,8 @@ export class ClusterWorld implements FaultContext {
   );
   readonly pairs = new FeaturePairs(this.monitor);
   readonly #random: SeededRandom;
+  /** One entry for each reason why a machine must not start. */
+  readonly #keptDown = new Set<{ readonly machine: SimulatedMachine }>();
 
   constructor(random: SeededRandom, options: ClusterOptions) {
     this.#random = random;
@@ -84,6 +90,7 @@ export class ClusterWorld implements FaultContext {
         return monitor.image;
       },
     });
+    checkPlannedChanges(monitor, (id) => members[id - 1]!.machine.troubledUntil > this.scheduler.now - STALL_MS);
     this.scheduler.afterEvent = (incarnation) => this.monitor.inspect(incarnation);
   }
 
@@ -116,8 +123,8 @@ export class ClusterWorld implements FaultContext {
 
   #startLater(machine: SimulatedMachine): void {
     this.scheduler.after(1000, this.scheduler.world, 'check the disk', () => {
-      if (machine.disk.capacity === Number.POSITIVE_INFINITY) this.start(machine);
-      else this.#startLater(machine);
+      if (machine.disk.isFilled) this.#startLater(machine);
+      else this.start(machine);
     });
   }
 
@@ -163,8 +170,22 @@ export class ClusterWorld implements FaultContext {
     return leading[0]?.machine;
   }
 
+  copyOf(member: ClusterMember, name: string): NodeCopy {
+    const { scheduler, network } = this;
+    const options = { scheduler, network, random: this.#random.fork('copy'), onHalted() {} };
+    return new NodeCopy(this, member, new SimulatedMachine(name, options));
+  }
+
+  keepDown(machine: SimulatedMachine): () => void {
+    const reason = { machine };
+    this.#keptDown.add(reason);
+    return () => {
+      if (this.#keptDown.delete(reason)) this.start(machine);
+    };
+  }
+
   start(machine: SimulatedMachine): void {
-    if (machine.incarnation !== undefined) return;
+    if (machine.incarnation !== undefined || this.#keptDown.values().some((kept) => kept.machine === machine)) return;
     const member = this.members.find((each) => each.machine === machine)!;
     if (this.scheduler.now < member.downUntil || member.presence !== 'present') return;
     member.running = undefined;

@@ -22,7 +22,7 @@ async function copiedCluster(): Promise<{ nodes: ScriptedNodes; slowestSendMs: (
   await nodes.asClient('a', ({ admin }) => admin.createTopic({ name: 'orders', partitions: 3, replicationFactor: 1 }));
   await nodes.pass(500);
   for (const name of ORIGINALS) nodes.machine(name).crash('process');
-  for (const [index, name] of ORIGINALS.entries()) await nodes.copyDisk(name, COPIES[index]!);
+  for (const [index, name] of ORIGINALS.entries()) nodes.copyDisk(name, COPIES[index]!);
   for (const name of ORIGINALS) nodes.start(name, listed(name));
   await nodes.ready(...ORIGINALS);
   await nodes.pass(1000);
@@ -139,7 +139,7 @@ test.each([
   const { nodes } = await copiedCluster();
   nodes.machine('b').crash(how);
   const crashedAt = nodes.scheduler.now;
-  if (host !== 'b') await nodes.copyDisk('b', host);
+  if (host !== 'b') nodes.copyDisk('b', host);
   nodes.start(host, listed('b'));
   await nodes.ready(host);
   expect(nodes.scheduler.now - crashedAt).toBeLessThan(ms);
@@ -152,7 +152,7 @@ test('a single node that was killed does not wait for its own session at a new a
   nodes.start('a');
   await nodes.ready('a');
   nodes.machine('a').crash('process');
-  await nodes.copyDisk('a', 'moved');
+  nodes.copyDisk('a', 'moved');
   const startedAt = nodes.scheduler.now;
   nodes.start('moved');
   await nodes.ready('moved');

@@ -50,17 +50,8 @@ export class ScriptedNodes {
   }
 
   /** Copies all data of a machine to an empty one, as a snapshot of its disk would. */
-  async copyDisk(from: string, to: string): Promise<void> {
-    const source = this.machine(from);
-    const contents = Array.from(source.disk.files(), ([path, file]) => [path, Buffer.from(file.contents())] as const);
-    const rows = [...source.state.entries('')];
-    await this.onMachine(to, async ({ files, state }) => {
-      for (const [path, bytes] of contents) {
-        await files.makeDirectory(path.slice(0, path.lastIndexOf('/')));
-        await files.replaceFile(path, bytes);
-      }
-      await new Promise((resolve) => state.write(rows, resolve));
-    });
+  copyDisk(from: string, to: string): void {
+    this.machine(to).copyDisk(this.machine(from));
   }
 
   /** `host` is the name that the node advertises. */

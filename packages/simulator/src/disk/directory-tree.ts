@@ -76,6 +76,15 @@ export class DirectoryTree {
     if (directory instanceof Directory) directory.entries.clear();
   }
 
+  /** Adds durable copies of the entries of another disk's directory. */
+  copy(from: Directory, to: Directory = this.root): void {
+    for (const [name, entry] of from.entries) {
+      const copy = entry instanceof Directory ? new Directory() : entry.copy();
+      to.entries.set(name, copy);
+      if (entry instanceof Directory) this.copy(entry, copy as Directory);
+    }
+  }
+
   /** Empties the disk. */
   clear(): void {
     this.root.entries.clear();

@@ -41,6 +41,8 @@ export class SimulatedDisk implements DiskDevice {
   readonly tree = new DirectoryTree();
   /** The capacity in bytes. A write beyond it is partly performed and fails with ENOSPC. */
   capacity = Number.POSITIVE_INFINITY;
+  /** The space that other programs use. */
+  foreignBytes = 0;
   speed: DiskSpeed;
   /** False simulates a system that has no `sendfile` and does not report the contents of its page cache. */
   reportsPageCache = true;
@@ -53,7 +55,12 @@ export class SimulatedDisk implements DiskDevice {
   readonly #operations = new Set<Perform>();
   readonly #failures: Failure[] = [];
   #trigger: Trigger | undefined;
-  #hangsUntil = 0;
+  /** The capacity while no fault has filled the disk. */
+  #size = Number.POSITIVE_INFINITY;
+  /** How much more can be written before the files must be measured again, which is slow. */
+  #unmeasuredRoom = 0;
+  #filledUntil = Number.NEGATIVE_INFINITY;
+  #hangsUntil = Number.NEGATIVE_INFINITY;
   #writesHang = false;
 
   constructor(scheduler: Scheduler, random: SeededRandom, speed: DiskSpeed = ORDINARY_DISK) {
@@ -85,6 +92,30 @@ export class SimulatedDisk implements DiskDevice {
     this.#failures.length = 0;
   }
 
+  resize(bytes: number): void {
+    if (!this.isFilled) this.capacity = bytes;
+    this.#size = bytes;
+  }
+
+  /** Leaves only this much free space, until the returned function is called. */
+  fill(freeBytes: number): () => void {
+    this.capacity = Math.min(this.#size, this.used + freeBytes);
+    return () => {
+      this.capacity = this.#size;
+      this.#filledUntil = this.#scheduler.now;
+    };
+  }
+
+  get isFilled(): boolean {
+    return this.capacity < this.#size;
+  }
+
+  /** When the last fault of the disk has ended or will end. It is Infinity if that is not known yet. */
+  get troubledUntil(): number {
+    const isFaulty = this.isFilled || this.#failures.length + this.brokenDirectories.size > 0;
+    return isFaulty ? Number.POSITIVE_INFINITY : Math.max(this.#hangsUntil, this.#filledUntil);
+  }
+
   /** Stalls reads, flushes and directory operations for this long. In 30% of the calls, writes stall too. */
   hang(forMs: number): void {
     this.#hangsUntil = Math.max(this.#hangsUntil, this.#scheduler.now + forMs);
@@ -111,12 +142,15 @@ export class SimulatedDisk implements DiskDevice {
   /** Returns how many of `growth` additional bytes do not fit. */
   excess(growth: number): number {
     if (this.capacity === Number.POSITIVE_INFINITY || growth === 0) return 0;
-    return Math.min(growth, Math.max(0, this.used + growth - this.capacity));
+    this.#unmeasuredRoom -= growth;
+    if (this.#unmeasuredRoom > 0 && this.capacity === this.#size) return 0;
+    this.#unmeasuredRoom = this.capacity - this.used - growth;
+    return Math.min(growth, Math.max(0, -this.#unmeasuredRoom));
   }
 
-  /** The total size of all files. */
+  /** The total size of all files, including those of other programs. */
   get used(): number {
-    return this.tree.bytes();
+    return this.tree.bytes() + this.foreignBytes;
   }
 
   /** @internal Performs a file system operation after its latency, and calls `done` in an event of the process. */

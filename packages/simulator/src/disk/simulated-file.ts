@@ -115,6 +115,15 @@ export class SimulatedFile {
     return Buffer.from(this.#bytes.subarray(0, this.#size));
   }
 
+  /** Returns a flushed file with the same contents. */
+  copy(): SimulatedFile {
+    const copy = new SimulatedFile();
+    copy.write([this.contents()], 0);
+    copy.flush(copy.changes);
+    copy.modifiedAt = this.modifiedAt;
+    return copy;
+  }
+
   /** Makes the changes with sequence numbers up to `upTo` durable, except those of a failed flush. */
   flush(upTo: number): void {
     this.#flushedTo = Math.max(this.#flushedTo, upTo);

@@ -57,6 +57,11 @@ export class SimulatedState {
     this.#flushed = this.#written;
   }
 
+  /** Adds durable copies of the values of another store. */
+  copy(from: SimulatedState): void {
+    this.#put([...from.entries('')]);
+  }
+
   /** Empties the store. No process may be running. */
   clear(): void {
     this.#values.clear();

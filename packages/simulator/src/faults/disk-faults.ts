@@ -6,12 +6,7 @@ export const slowDisk: Fault = (_context, random, target) => {
 };
 
 /** Fills the disk. Queued writes wait for space, and a node that cannot write its metadata log halts. */
-export const fullDisk: Fault = (_context, random, target) => {
-  target.disk.capacity = target.disk.used + random.integer(20_000);
-  return () => {
-    target.disk.capacity = Number.POSITIVE_INFINITY;
-  };
-};
+export const fullDisk: Fault = (_context, random, target) => target.disk.fill(random.integer(20_000));
 
 /** Fails one disk operation. The affected replicas stay offline until the node is restarted. */
 export const diskError: Fault = (context, random, target) => {

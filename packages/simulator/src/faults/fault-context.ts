@@ -1,6 +1,7 @@
 import type { ClusterImage, MirrorFaultReason } from '@moldau/metadata';
 import type { MoldauNode } from '@moldau/server';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
+import type { NodeCopy } from '../cluster/node-copy.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
@@ -37,6 +38,14 @@ export type Effect =
   | 'response lost'
   | `life: ${'promoted' | 'compacted' | 'tiered' | 'tiered in a cleaning pass' | 'restored' | 'grown'}`
   | `life: ${'grown after its restore' | 'created again' | 'created again in a transaction'}`
+  | `decommission ${'finished' | 'interrupted'}`
+  | 'data loss declined'
+  | 'last copy given up'
+  | 'move to a small disk'
+  | 'disk enlarged'
+  | `clone ${'runs' | 'halted' | 'did not start'}`
+  | 'replaced directory returned'
+  | 'client resumed'
   | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'adopted' | 'promoted' | 'failed over'}`;
 
 /** The cluster as faults see it. */
@@ -46,7 +55,7 @@ export interface FaultContext {
   /** The machines that vote in the metadata quorum, and those that are only brokers. `others` may be empty. */
   readonly voters: readonly SimulatedMachine[];
   readonly others: readonly SimulatedMachine[];
-  /** The client machines. Faults never crash them, but may cut their links. */
+  /** The client machines. Faults never crash them, but may pause them and cut their links. */
   readonly clients: readonly SimulatedMachine[];
   readonly network: SimulatedNetwork;
   readonly store: SimulatedStore;
@@ -62,6 +71,10 @@ export interface FaultContext {
   leader(of: Led): SimulatedMachine | undefined;
   /** Starts the node of a machine that is down. */
   start(machine: SimulatedMachine): void;
+  /** Prevents every start of the machine. The returned function ends that, and starts it. */
+  keepDown(machine: SimulatedMachine): () => void;
+  /** Copies the member's disk to a new machine, whose name is its address. */
+  copyOf(member: ClusterMember, name: string): NodeCopy;
   /** Stops a machine and empties its disk, or one log directory. Returns false if the cluster is not healthy enough. */
   replaceDisk(machine: SimulatedMachine, directory?: string): boolean;
   /** Powers a machine off, for good if the cluster can do without it. Returns false if that is not possible now. */

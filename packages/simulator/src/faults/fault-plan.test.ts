@@ -33,6 +33,8 @@ test('every run has its required faults, also when nothing was running at their 
     loseMachine: () => false,
     join: () => {},
     terminate: start,
+    keepDown: () => () => {},
+    copyOf: world.copyOf,
   };
   const plan = new FaultPlan(scheduler, context, new SeededRandom(1), { kinds: [], everyMs: 1000, lastsMs: 1000 });
   plan.schedule(60_000);

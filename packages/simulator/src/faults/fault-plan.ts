@@ -24,7 +24,10 @@ const LASTING: ReadonlyMap<FaultName, { readonly targetKind: Target; readonly la
   ['snapshot interrupted', { targetKind: 'anyone', lastsMs: 15_000 }],
   ['long directory failure', { targetKind: 'partition', lastsMs: 15_000 }],
   ['crashes in moves', { targetKind: 'partition', lastsMs: 12_000 }],
-  // It needs a healthy cluster, so it is tried again and again from an early start.
+  ['client pause', { targetKind: 'anyone', lastsMs: 12_000 }],
+  // These need a healthy cluster, so they are tried again and again from an early start.
+  ['clones start', { targetKind: 'anyone', lastsMs: 50_000 }],
+  ['replaced machine returns', { targetKind: 'anyone', lastsMs: 50_000 }],
   ['directory replaced', { targetKind: 'partition', lastsMs: 50_000 }],
 ]);
 /** The earliest start of a LASTING fault. By then the topics that it targets usually exist. */

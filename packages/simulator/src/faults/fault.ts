@@ -1,7 +1,9 @@
+import { clonesStart, replacedMachineReturns } from './copy-faults.ts';
 import { crashesInMoves, crashInMove, directoryFailure, directoryReplaced, failureInMove } from './directory-faults.ts';
 import { diskError, diskLost, flippedBit, fullDisk, lostFile, slowDisk, staleFile } from './disk-faults.ts';
 import type { Fault } from './fault-context.ts';
 import {
+  clientPause,
   clockJump,
   crash,
   crashInCompaction,
@@ -48,6 +50,8 @@ export const commonFaults = {
   'orderly restart': orderlyRestart,
   'rolling restart': rollingRestart,
   pause,
+  'client pause': clientPause,
+  'clones start': clonesStart,
   'clock jump': clockJump,
   isolation,
   'one-way cut': oneWayCut,
@@ -75,6 +79,7 @@ export const commonFaults = {
 const membershipFaults = {
   'node joins': nodeJoins,
   'node lost': nodeLost,
+  'replaced machine returns': replacedMachineReturns,
   'address change': addressChange,
   'SIGTERM to all': terminateAll,
   'crash in a voter change': crashInVoterChange,

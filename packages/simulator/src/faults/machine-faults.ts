@@ -65,6 +65,22 @@ export const pause: Fault = (_context, random, target) => {
   return () => {};
 };
 
+/** The sessions of consumers and queue workers last up to 7 s, and transactions up to 8 s. */
+const CLIENT_PAUSE_MS = [8500, 12_000] as const;
+
+/** Pauses about half of the client machines, each beyond its sessions. The brokers of a mirror's source keep running. */
+export const clientPause: Fault = (context, random) => {
+  const { scheduler, network } = context;
+  const running = context.clients.filter(({ incarnation }) => incarnation && !network.isListening(incarnation));
+  const paused = running.filter(() => random.chance(0.5));
+  for (const client of paused) {
+    const pauseMs = random.between(...CLIENT_PAUSE_MS);
+    client.pause(pauseMs);
+    scheduler.after(pauseMs, client.incarnation!, 'resume', () => context.observed('client resumed'));
+  }
+  return paused.length === 0 ? undefined : () => {};
+};
+
 export const clockJump: Fault = (_context, random, target) => {
   target.wall.jump(random.pick([-86_400_000, -5000, 5000, 86_400_000]));
   return () => {};

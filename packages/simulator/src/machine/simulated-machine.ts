@@ -93,6 +93,17 @@ export class SimulatedMachine {
     this.state.clear();
   }
 
+  /** Fills the empty disk with a snapshot of that of another machine. */
+  copyDisk(from: SimulatedMachine): void {
+    this.disk.tree.copy(from.disk.tree.root);
+    this.state.copy(from.state);
+  }
+
+  /** When the last pause of the process or fault of the disk has ended or will end. */
+  get troubledUntil(): number {
+    return Math.max(this.disk.troubledUntil, this.#incarnation?.heldUntil || Number.NEGATIVE_INFINITY);
+  }
+
   /** Holds the events of the process for this long while its clock keeps running. */
   pause(forMs: number): void {
     if (this.#incarnation !== undefined) this.#options.scheduler.hold(this.#incarnation, forMs);

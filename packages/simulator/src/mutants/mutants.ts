@@ -17,6 +17,7 @@ import { mirrorResyncMutants } from './mirror-resync-mutants.ts';
 import { mirrorSyncMutants } from './mirror-sync-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { nodeGoalMutants } from './node-goal-mutants.ts';
+import { nodeProcedureMutants } from './node-procedure-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { queueWorkerMutants } from './queue-worker-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
@@ -63,6 +64,7 @@ export const mutants: readonly Mutant[] = [
   ...frameMutants,
   ...authorizationMutants,
   ...nodeGoalMutants,
+  ...nodeProcedureMutants,
   ...balancerMutants,
   ...recoveryMutants,
   ...lifeMutants,

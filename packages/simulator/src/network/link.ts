@@ -20,6 +20,8 @@ export class Link {
   cutAt = Number.POSITIVE_INFINITY;
   /** The number of cuts so far, which lets a timeout from an earlier cut be ignored. */
   cuts = 0;
+  /** How often a fault has reset the connections that use it. */
+  resets = 0;
   /** While this is true the link stays cut, even when another fault that also cut it ends. */
   staysCut = false;
   lossRate = LOSS_RATE;
@@ -39,6 +41,10 @@ export class Link {
 
   get whole(): boolean {
     return this.cutAt === Number.POSITIVE_INFINITY;
+  }
+
+  get isSlowed(): boolean {
+    return this.#latencies.length > 1;
   }
 
   delay(): number {

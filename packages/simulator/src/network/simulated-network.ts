@@ -60,6 +60,17 @@ export class SimulatedNetwork {
     this.#listeners.set(`${incarnation.name}:${port}`, { incarnation, services });
   }
 
+  isListening(incarnation: Incarnation): boolean {
+    return this.#listeners.values().some((listener) => listener.incarnation === incarnation);
+  }
+
+  /** Returns undefined while a fault affects the traffic between these machines, and otherwise the resets so far. */
+  resetsAmong(names: readonly string[]): number | undefined {
+    const links = names.flatMap((from) => names.map((to) => this.link(from, to)));
+    if (this.#interceptors.length > 0 || links.some(({ whole, isSlowed }) => !whole || isSlowed)) return undefined;
+    return links.reduce((sum, link) => sum + link.resets, 0);
+  }
+
   transport(incarnation: Incarnation): Transport {
     return { open: (address, method, traffic) => this.#open(incarnation, address, method, traffic) };
   }
@@ -101,6 +112,7 @@ export class SimulatedNetwork {
   /** Resets every connection between two machines, and returns how many there were. */
   breakConnections(one: string, other: string): number {
     let broken = 0;
+    this.link(one, other).resets++;
     for (const { client, server, streams } of this.#connections.values()) {
       const between = client.name === one ? server.name === other : client.name === other && server.name === one;
       if (!between || streams.size === 0) continue;

@@ -17,6 +17,7 @@ export function withOperations(run: RunOptions, random: SeededRandom, { features
   const first = founding === 'upgrade' ? 3 : random.pick([3, 3, 3, 4, 5]);
   const spares = !changesVoters && !changesBrokers ? 0 : first === 5 ? 1 : random.pick(hasDisaster ? [2] : [1, 2]);
   const faults = [...(changesVoters ? VOTER_FAULTS : []), ...(changesBrokers ? BALANCER_FAULTS : [])];
+  if (random.fork('replacement').chance(0.5)) faults.push('replaced machine returns');
   return {
     ...run,
     cluster: {
@@ -42,8 +43,20 @@ export function withOperations(run: RunOptions, random: SeededRandom, { features
       changesBrokers,
       pauseMs: random.pick([1500, 4000]),
       upgradeAtMs: random.between(2000, 20_000),
+      ...(changesBrokers &&
+        drawBrokerEvents(random.fork('broker events'), first + spares, features.has('directories'))),
       ...(hasDisaster && { majorityLostAtMs: random.between(5000, 35_000) }),
     },
     faults: run.faults && { ...run.faults, kinds: [...run.faults.kinds, ...faults] },
+  };
+}
+
+function drawBrokerEvents(random: SeededRandom, nodes: number, hasDirectories: boolean) {
+  const second = random.pick(['none', 'emptied', 'emptied', 'emptied', 'in doubt'] as const);
+  // A node adds up the space of its log directories, but the simulated ones share a device.
+  const roomBytes = random.pick([-2e6, -2e6, -12e6, ...(hasDirectories ? [] : [0.3e6, 1e6])]);
+  return {
+    ...(random.chance(0.6) && { lastCopy: { fromMs: random.between(3000, 35_000), second } }),
+    ...(random.chance(0.6) && { smallDisk: { node: random.pick([nodes, 1 + random.integer(nodes)]), roomBytes } }),
   };
 }

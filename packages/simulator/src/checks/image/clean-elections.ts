@@ -1,5 +1,6 @@
 import { NO_LEADER } from '@moldau/core';
 import { type ClusterImage, type ImageDelta, type PartitionRegistration, ResourceType } from '@moldau/metadata';
+import { EXPENDABLE_TOPIC } from '../../client/expendable-topic.ts';
 import type { ImageCheck } from './image-check.ts';
 import { isReassigning } from './is-reassigning.ts';
 
@@ -21,16 +22,25 @@ export class CleanElections implements ImageCheck {
         return `an epoch decreased, ${where}`;
       if (after.leader === before.leader) continue;
       if (after.leaderEpoch === before.leaderEpoch) return `a new leader in an old epoch, ${where}`;
-      if (after.leader === NO_LEADER || allowsUnclean(image, after)) continue;
-      if (isWithoutCopy(image, before)) continue;
-      if (completesReassignment(before, after) && after.isr.includes(after.leader)) continue;
-      const members = [...before.isr, ...before.elr];
-      if (!members.includes(after.leader)) return `elected from outside the ISR and ELR, ${where}`;
-      const trusted = members.filter((id) => !before.inDoubt.includes(id));
-      if (before.inDoubt.includes(after.leader) && trusted.length > 0) return `elected in doubt, ${where}`;
+      const unclean = allowsUnclean(image, after) ? undefined : uncleanElection(image, before, after);
+      if (unclean !== undefined) return `${unclean}, ${where}`;
     }
     return undefined;
   }
+}
+
+/** Says why the change has elected a replica that may lack committed records, if it has. */
+export function uncleanElection(
+  image: ClusterImage,
+  before: PartitionRegistration,
+  after: PartitionRegistration,
+): string | undefined {
+  if (after.leader === before.leader || after.leader === NO_LEADER || isWithoutCopy(image, before)) return undefined;
+  if (completesReassignment(before, after) && after.isr.includes(after.leader)) return undefined;
+  const members = [...before.isr, ...before.elr];
+  if (!members.includes(after.leader)) return 'elected from outside the ISR and ELR';
+  const trusted = members.filter((id) => !before.inDoubt.includes(id));
+  return before.inDoubt.includes(after.leader) && trusted.length > 0 ? 'elected in doubt' : undefined;
 }
 
 /** Whether a recovery of the quorum found no log of the partition. An operator must then start it empty. */
@@ -46,8 +56,11 @@ function completesReassignment(before: PartitionRegistration, after: PartitionRe
   return isReassigning(before) && !isReassigning(after) && after.partitionEpoch === before.partitionEpoch + 2;
 }
 
-/** Only scenario tests set this on a topic. No profile does. */
+/** Only scenario tests set this on a topic. PR2 checks the unclean elections of the expendable topic. */
 function allowsUnclean(image: ClusterImage, { topicId }: PartitionRegistration): boolean {
-  const configs = image.configs.of(ResourceType.TOPIC, image.topics.get(topicId)?.name ?? '');
-  return configs.get('unclean.leader.election.enable') === 'true';
+  const name = image.topics.get(topicId)?.name ?? '';
+  return (
+    name === EXPENDABLE_TOPIC ||
+    image.configs.of(ResourceType.TOPIC, name).get('unclean.leader.election.enable') === 'true'
+  );
 }
