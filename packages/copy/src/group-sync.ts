@@ -22,7 +22,7 @@ import type { CopyOptions } from './copy-options.ts';
 import type { PartitionCopy } from './partition-copy.ts';
 import { scanLog } from './scan-log.ts';
 import { copyShareConfigs } from './share-configs.ts';
-import { translateOffset } from './translate-offset.ts';
+import { keepsLaterRecords, translateOffset } from './translate-offset.ts';
 
 export interface GroupResult {
   readonly group: string;
@@ -214,8 +214,10 @@ export class GroupSync {
     const { target, isSourceCompacted } = copy.plan;
     const located = copy.locate(sourceOffset);
     // After compaction, an earlier and exact translation can be higher than this one, up to the next checkpoint.
-    const from = isSourceCompacted && typeof located !== 'number' ? located.targetEnd : offset;
+    const from = isSourceCompacted && typeof located !== 'number' ? located.next.targetOffset : offset;
     const end = Math.min(present, copy.committed!.targetOffset);
+    // The same holds after the source's retention.
+    if (from < end && (await keepsLaterRecords(this.#options, copy, { sourceOffset, targetOffset: end }))) return null;
     for await (const { bytes, isVisible } of scanLog(this.#options.target, target, from, end, 'read_committed'))
       if (isVisible && recordCountOf(bytes) > 0)
         return `it is at offset ${present} of ${partitionName(target.topic, target.partition)} on the target, beyond the translated offset ${offset}`;

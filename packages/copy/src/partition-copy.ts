@@ -179,9 +179,9 @@ export class PartitionCopy {
 
   /**
    * Returns the target offset for a source offset if the committed state determines it, and otherwise the nearest
-   * checkpoint below it, with the target offset of the next. An offset beyond the copied records gets the end of the copy.
+   * checkpoint below it, with the offsets of the next. An offset beyond the copied records gets the end of the copy.
    */
-  locate(sourceOffset: number): number | { readonly checkpoint: Checkpoint; readonly targetEnd: number } {
+  locate(sourceOffset: number): number | { readonly checkpoint: Checkpoint; readonly next: Checkpoint } {
     const committed = this.committed!;
     if (sourceOffset < committed.promotionOffset) return sourceOffset;
     if (sourceOffset >= committed.sourceOffset) return committed.targetOffset;
@@ -193,6 +193,6 @@ export class PartitionCopy {
     if (checkpoint === undefined) return this.#history[0]?.targetOffset ?? 0;
     return checkpoint.sourceOffset === sourceOffset
       ? checkpoint.targetOffset
-      : { checkpoint, targetEnd: (this.#history[index + 1] ?? committed).targetOffset };
+      : { checkpoint, next: this.#history[index + 1] ?? committed };
   }
 }

@@ -1,5 +1,6 @@
 import type { KafkaClient, TopicPartition } from '@moldau/kafka-client';
 import { baseOffset, type DecodedRecord, decodeBatch, nextOffset, recordCountOf, scanRecords } from '@moldau/records';
+import type { Checkpoint } from './checkpoints.ts';
 import type { PartitionCopy } from './partition-copy.ts';
 import { scanLog } from './scan-log.ts';
 
@@ -15,10 +16,10 @@ export async function translateOffset(
 ): Promise<number> {
   const located = copy.locate(sourceOffset);
   if (typeof located === 'number') return located;
-  const { checkpoint, targetEnd } = located;
+  const { checkpoint, next } = located;
   const { count, last } = await countRecords(source, copy.plan.source, checkpoint.sourceOffset, sourceOffset);
   if (last === undefined) return checkpoint.targetOffset;
-  const result = await advance(target, copy.plan.target, checkpoint.targetOffset, targetEnd, count);
+  const result = await advance(target, copy.plan.target, checkpoint.targetOffset, next.targetOffset, count);
   if (!copy.plan.isSourceCompacted) return result;
   // Each replica compacts by itself. A new leader may have records that the copy never saw, which makes the count too high.
   const [original, copied] = await Promise.all([
@@ -26,6 +27,24 @@ export async function translateOffset(
     recordAt(target, copy.plan.target, result - 1),
   ]);
   return original && copied && isSameRecord(original, copied) ? result : checkpoint.targetOffset;
+}
+
+/**
+ * Whether the target has, from `targetOffset` on, all records that the source has from `sourceOffset` on. It counts
+ * toward the next checkpoint, so unlike a translation it stays exact when retention removes older records.
+ */
+export async function keepsLaterRecords(
+  { source, target }: { readonly source: KafkaClient; readonly target: KafkaClient },
+  copy: PartitionCopy,
+  { sourceOffset, targetOffset }: Checkpoint,
+): Promise<boolean> {
+  const located = copy.locate(sourceOffset);
+  if (typeof located === 'number' || targetOffset > located.next.targetOffset) return false;
+  const [unread, left] = await Promise.all([
+    countRecords(source, copy.plan.source, sourceOffset, located.next.sourceOffset),
+    countRecords(target, copy.plan.target, targetOffset, located.next.targetOffset),
+  ]);
+  return left.count >= unread.count;
 }
 
 /** Counts the committed records from `from` up to `end`. `last` is the offset of the last one. */
