@@ -1,3 +1,4 @@
+import { Errors } from '@moldau/core';
 import { baseOffset, batchBytes, checkBatch, HEADER_BYTES, lastOffset, recordCountOf } from '@moldau/records';
 
 /** Reads batches from the one that contains or follows the offset. It returns no bytes at the end of the log. */
@@ -6,9 +7,12 @@ export type ReadBatches = (from: number) => Promise<Buffer>;
 /** A batch that is invalid or out of order. */
 export class InvalidBatchError extends Error {
   readonly offset: number;
+  /** Where it is, if its bytes are damaged. A batch in an old format or out of order is not. */
+  readonly corruptSide: string | undefined;
 
-  constructor(offset: number, message: string) {
+  constructor(offset: number, message: string, corruptSide?: string) {
     super(message);
+    this.corruptSide = corruptSide;
     this.offset = offset;
   }
 }
@@ -63,6 +67,7 @@ export class BatchCursor {
         throw new InvalidBatchError(
           this.#next,
           `the batch ${this.#side} at offset ${this.#next} is invalid: ${fault.reason}`,
+          fault.error === Errors.CORRUPT_MESSAGE ? this.#side : undefined,
         );
       this.#at += size;
       if (lastOffset(chunk, at) < this.#next) continue;

@@ -1,3 +1,5 @@
+import { Errors } from '@moldau/core';
+import { MirrorError } from '../mirror-error.ts';
 import { type ComparedLogs, LogComparison } from './log-comparison.ts';
 
 /**
@@ -16,6 +18,7 @@ export async function findCommonPrefix(
     if (end === undefined) return undefined;
     const confirmation = new LogComparison(logs, Math.max(from, end - window), end);
     await confirmation.run();
+    throwIfSourceCorrupt(confirmation);
     if (confirmation.difference === undefined) return end;
     limit = Math.min(limit - 1, confirmation.difference.offset);
   }
@@ -27,9 +30,16 @@ async function bisect(logs: ComparedLogs, from: number, to: number): Promise<num
     const middle = Math.floor((low + high) / 2);
     const probe = new LogComparison(logs, middle, high);
     await probe.run(() => probe.matchedEnd >= 0);
+    throwIfSourceCorrupt(probe);
     if (probe.matchedEnd >= 0) low = equalEnd = probe.matchedEnd;
     if (probe.matchedEnd < 0) high = middle;
     else if (probe.difference !== undefined) high = Math.min(high, probe.difference.offset);
   }
   return equalEnd;
+}
+
+/** A cut at such a batch would discard what may be the only intact copy of its records. */
+function throwIfSourceCorrupt({ isSourceCorrupt, difference }: LogComparison): void {
+  if (isSourceCorrupt)
+    throw new MirrorError(Errors.INVALID_RECORD, `${difference!.message}; run resync again, or repair the source`);
 }

@@ -19,6 +19,8 @@ export interface Difference {
 /** Compares a range of a mirror partition with the source, batch by batch (MI1). Leader epochs and empty batches may differ. */
 export class LogComparison {
   difference: Difference | undefined;
+  /** The difference is a damaged batch of the source, which shows nothing about the log here. */
+  isSourceCorrupt = false;
   /** The end of the last batch in which both sides have equal records, or -1. */
   matchedEnd = -1;
   readonly #local: BatchCursor;
@@ -54,6 +56,7 @@ export class LogComparison {
       }
     } catch (error) {
       const offset = this.position;
+      this.isSourceCorrupt = error instanceof InvalidBatchError && error.corruptSide === 'on the source';
       if (error instanceof InvalidBatchError) this.difference = { offset: error.offset, message: error.message };
       else if (error instanceof MoldauError)
         this.difference = { offset, message: `the batch at offset ${offset} cannot be decoded: ${error.message}` };
