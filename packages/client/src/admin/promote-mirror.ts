@@ -59,7 +59,10 @@ export async function promoteMirror(
       const differences = await findDifferences(parts, name, ends, { ...call, ...(onProgress && { onProgress }) });
       if (differences.length > 0) return { promoted: [], obstacles: differences, warnings: response.warnings };
       await waitUntil(quietAt);
+      const { warnings } = response;
       response = await request(ends, isPreview);
+      // A repeated request finds the topics promoted, and checks nothing.
+      if (response.obstacles.length + response.ends.length === 0) response = { ...response, warnings };
     }
     const { obstacles, warnings, isBlocked } = response;
     if (obstacles.length === 0) return { promoted: ends.map(({ topic }) => topic), obstacles, warnings };
