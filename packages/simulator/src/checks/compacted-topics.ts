@@ -1,8 +1,14 @@
+import { CHECKPOINT_TOPIC } from '@moldau/copy';
 import { isInternalTopic } from '@moldau/metadata';
 import { COMPACTED_TOPIC } from '../client/compacted-topic.ts';
 import { SOURCE_TOPICS } from '../source/source-topics.ts';
 
 /** Whether the topic is compacted. Replicas compact independently, so their logs cannot be compared byte for byte. */
 export function isCompacted(topic: string): boolean {
-  return topic === COMPACTED_TOPIC || topic === SOURCE_TOPICS.compacted || isInternalTopic(topic);
+  return (
+    topic === COMPACTED_TOPIC ||
+    topic === SOURCE_TOPICS.compacted ||
+    topic === CHECKPOINT_TOPIC ||
+    isInternalTopic(topic)
+  );
 }

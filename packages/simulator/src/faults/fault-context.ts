@@ -46,7 +46,10 @@ export type Effect =
   | `clone ${'runs' | 'halted' | 'did not start'}`
   | 'replaced directory returned'
   | 'client resumed'
-  | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'adopted' | 'promoted' | 'failed over'}`;
+  | 'copy finished'
+  | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'verified' | 'found unequal' | 'command killed'}`
+  | `mirror ${'promotion previewed' | 'promoted' | 'failed over' | 'producer moved over' | 'read by a group'}`
+  | `mirror ${'emptied' | 'adopted' | 'resynced' | 'resync moved a group' | 'failed back'}`;
 
 /** The cluster as faults see it. */
 export interface FaultContext {

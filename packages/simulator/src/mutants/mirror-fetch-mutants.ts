@@ -133,7 +133,7 @@ export const mirrorFetchMutants: readonly Mutant[] = [
         to: 'partitions.length',
       },
     ],
-    test: COPYING_TEST,
+    profile: 'swarm',
   },
   {
     id: 271,

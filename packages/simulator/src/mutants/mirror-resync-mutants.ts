@@ -30,7 +30,7 @@ export const mirrorResyncMutants: readonly Mutant[] = [
     edits: [
       { file: 'mirror/src/fetch/source-check.ts', from: 'if (!copy.hasAdoptedEnd) return', to: 'if (true) return' },
     ],
-    test,
+    profile: 'swarm',
   },
   {
     id: 314,
@@ -50,7 +50,7 @@ export const mirrorResyncMutants: readonly Mutant[] = [
         to: 'false',
       },
     ],
-    test,
+    profile: 'swarm',
   },
   {
     id: 316,
@@ -74,12 +74,50 @@ export const mirrorResyncMutants: readonly Mutant[] = [
         to: 'image.nextProducerId',
       },
     ],
-    test: 'simulator/src/source/mirror-promotion.test.ts',
+    profile: 'swarm',
   },
   {
     id: 318,
     name: 'a stalled partition holds up the others of its fetcher',
     edits: [{ file: 'mirror/src/fetch/backlog-limits.ts', from: 'backlog.waitedMs < STALLED_AFTER_MS', to: 'true' }],
     test: 'simulator/src/source/mirror-copying.test.ts',
+  },
+  {
+    id: 490,
+    name: 'a resync does not name the groups that go back',
+    edits: [{ file: 'client/src/admin/mirror-admin.ts', from: 'lowered.map(({ group }) => group).sort()', to: '[]' }],
+    profile: 'mirror',
+  },
+  {
+    id: 491,
+    name: 'verify passes a copy that a fault has stopped',
+    edits: [{ file: 'mirror/src/verify/uncompared.ts', from: 'if (fault !== undefined)', to: 'if (false)' }],
+    profile: 'mirror',
+  },
+  {
+    id: 492,
+    name: 'a copy takes the records of aborted transactions',
+    edits: [{ file: 'copy/src/source-reader.ts', from: 'const READ_COMMITTED = 1;', to: 'const READ_COMMITTED = 0;' }],
+    profile: 'mirror',
+  },
+  {
+    id: 493,
+    name: 'a copy commits its positions in a transaction after that of their records',
+    edits: [
+      {
+        file: 'copy/src/copy-session.ts',
+        from: 'const encoder = new BatchEncoder();',
+        to: 'if (this.#open !== undefined) await writer.commit(); const encoder = new BatchEncoder();',
+      },
+    ],
+    profile: 'mirror',
+  },
+  {
+    id: 494,
+    name: 'an adoption keeps the offsets that groups have committed here',
+    edits: [
+      { file: 'operations/src/plan/plan-adoption.ts', from: 'if (partitions.length === 0) continue;', to: 'continue;' },
+    ],
+    profile: 'mirror',
   },
 ];

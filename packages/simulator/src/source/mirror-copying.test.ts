@@ -214,7 +214,7 @@ test('a batch that is invalid once is fetched again, and one that stays so stops
     await s.caughtUp(PLAIN);
     s.write(log, ['b']);
     log.batches[1]!.stored![65]! ^= 1;
-    s.source.flippedBits += 3;
+    log.flippedBits += 3;
     expect(await s.faultOf(PLAIN)).toMatchObject({ reason: 'corrupt', offset: 1 });
     s.write(other, ['goes on']);
     await s.caughtUp(OTHER);

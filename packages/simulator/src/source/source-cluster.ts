@@ -30,9 +30,10 @@ export class SourceCluster implements BatchRegistry {
   readonly silent = new Set<number>();
   /** The client is over its quota, so each Fetch response has a throttle time and no partitions (KIP-219). */
   isThrottling = false;
+  /** That quota is `request_percentage`, so all other responses have a throttle time too, but are complete. */
+  limitsRequests = false;
   /** The next Fetch response with records has an invalid checksum. */
   flipsBit = false;
-  flippedBits = 0;
   /** Called after each change, so that waiting fetches are served. */
   readonly watchers = new Set<() => void>();
   readonly random: SeededRandom;

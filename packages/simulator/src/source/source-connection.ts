@@ -10,7 +10,7 @@ import {
 } from '@moldau/kafka-protocol';
 import { ViolationError } from '../checks/violation.ts';
 import type { SourceCluster } from './source-cluster.ts';
-import { type Responder, readSource, sourceHandlers } from './source-responses.ts';
+import { type Responder, readSource, sourceHandlers, THROTTLE_MS } from './source-responses.ts';
 
 const SIZE_BYTES = 4;
 /** The broker's own limits for a Fetch response. The small ones cut batches short. */
@@ -67,7 +67,11 @@ export class SourceConnection {
     const handler = sourceHandlers[name];
     if (handler === undefined)
       throw new ViolationError({ check: 'a mirror never writes to its source', what: `it sent ${api.name}` });
-    respond(handler(request as never, at));
+    const { isThrottling, limitsRequests } = this.#source;
+    respond({
+      ...handler(request as never, at),
+      ...(isThrottling && limitsRequests && { throttleTimeMs: THROTTLE_MS }),
+    });
   }
 
   #fetch(request: RequestOf<'fetch'>, at: Responder, respond: (response: object) => void): void {

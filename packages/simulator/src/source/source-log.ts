@@ -1,4 +1,4 @@
-import type { LeaderEpoch, Offset, ProducerId, Timestamp } from '@moldau/core';
+import { type LeaderEpoch, minOf, type Offset, type ProducerId, type Timestamp } from '@moldau/core';
 import { crcOf, encodeBatch, encodeControlBatch, nextOffset } from '@moldau/records';
 
 /** A batch that the source once had. It is kept after a truncation, so that checks can look up any copied batch. */
@@ -50,6 +50,8 @@ export class SourceLog {
   laggingWatermark: Offset | undefined;
   /** An unclean election has truncated committed batches. */
   hasLostCommitted = false;
+  /** How many responses had an invalid batch of this log. */
+  flippedBits = 0;
   /** Compaction has seen the log below this offset. */
   cleanedTo = 0 as Offset;
   /** The producers with an open transaction, and its first offset. */
@@ -59,6 +61,7 @@ export class SourceLog {
   #epochStarts: { readonly epoch: LeaderEpoch; readonly startOffset: Offset }[];
   /** The open transactions after each batch, to restore them at a truncation. */
   readonly #openAfter: SourceLog['open'][] = [];
+  readonly #aborted: { readonly producerId: number; readonly firstOffset: Offset; readonly marker: SourceBatch }[] = [];
 
   constructor(registry: BatchRegistry, leader: number, leaderEpoch: number) {
     this.#registry = registry;
@@ -74,6 +77,20 @@ export class SourceLog {
   /** The high watermark that consumers see. */
   get visibleEnd(): Offset {
     return Math.max(this.laggingWatermark ?? this.highWatermark, this.startOffset) as Offset;
+  }
+
+  /** The end of what `read_committed` consumers see. */
+  get lastStableOffset(): Offset {
+    const { visibleEnd } = this;
+    const open = this.#openAfter[this.batches.findLastIndex(({ nextOffset }) => nextOffset <= visibleEnd)];
+    const firstOffsets = Array.from(open?.values() ?? [], ({ firstOffset }) => firstOffset);
+    return Math.max(minOf(firstOffsets, visibleEnd), this.startOffset) as Offset;
+  }
+
+  /** The aborted transactions that a `read_committed` consumer may meet from this offset on. */
+  abortedFrom(offset: number): { readonly producerId: number; readonly firstOffset: Offset }[] {
+    const met = this.#aborted.filter(({ marker }) => marker.baseOffset >= offset && this.has(marker));
+    return met.map(({ producerId, firstOffset }) => ({ producerId, firstOffset }));
   }
 
   has(batch: SourceBatch): boolean {
@@ -102,12 +119,13 @@ export class SourceLog {
   }
 
   endTransaction(producerId: number, type: 'commit' | 'abort'): void {
-    const { producerEpoch } = this.open.get(producerId)!;
+    const { producerEpoch, firstOffset } = this.open.get(producerId)!;
     const timestamp = this.#registry.nextTimestamp();
     const position = { baseOffset: this.endOffset, leaderEpoch: this.leaderEpoch, timestamp };
     const producer = { producerId: producerId as ProducerId, producerEpoch };
     this.open.delete(producerId);
     this.#add(timestamp, encodeControlBatch({ type, coordinatorEpoch: COORDINATOR_EPOCH, ...producer, ...position }));
+    if (type === 'abort') this.#aborted.push({ producerId, firstOffset, marker: this.batches.at(-1)! });
   }
 
   /** Lets the followers catch up. */
@@ -146,13 +164,12 @@ export class SourceLog {
   }
 
   /** Like Kafka, it returns the first batch whole if `atLeastOne` is set, and otherwise stops in the middle of one. */
-  read(offset: number, maxBytes: number, atLeastOne: boolean): Buffer {
+  read(offset: number, maxBytes: number, atLeastOne: boolean, end = this.visibleEnd): Buffer {
     const parts: Buffer[] = [];
     let bytes = 0;
-    const { visibleEnd } = this;
     for (let index = this.batchAt(offset)?.index ?? this.batches.length; bytes === 0 || bytes < maxBytes; index++) {
       const batch = this.batches[index];
-      if (batch === undefined || batch.nextOffset > visibleEnd) break;
+      if (batch === undefined || batch.nextOffset > end) break;
       if (batch.stored === undefined) continue;
       parts.push(batch.stored);
       bytes += batch.stored.length;

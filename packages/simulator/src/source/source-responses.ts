@@ -15,7 +15,10 @@ export interface Responder {
 type Handlers = { readonly [Name in ApiName]?: (request: RequestOf<Name>, at: Responder) => ResponseInputOf<Name> };
 
 const CLUSTER_ID = 'scripted-source-000000';
-const THROTTLE_MS = 100;
+export const THROTTLE_MS = 100;
+const READ_COMMITTED = 1;
+/** The broker that coordinates all groups. */
+const COORDINATOR = 1;
 const ANY_SOURCE = { apiVersions: 3, describeConfigs: 2, findCoordinator: 2, offsetFetch: 5, listGroups: 4 };
 /** The newest version of each API that the source offers. */
 const offered: Readonly<Record<SourceVersion, { readonly [Name in ApiName]?: number }>> = {
@@ -35,12 +38,12 @@ export const sourceHandlers: Handlers = {
     })),
   }),
   metadata: describeTopics,
-  listOffsets: ({ topics }, at) => ({
+  listOffsets: ({ topics, isolationLevel }, at) => ({
     topics: topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex, currentLeaderEpoch, timestamp }) => {
         const log = ledLog(at, at.source.log(name, partitionIndex), currentLeaderEpoch);
-        const result = typeof log === 'number' ? { errorCode: log } : offsetAt(log, timestamp);
+        const result = typeof log === 'number' ? { errorCode: log } : offsetAt(log, timestamp, isolationLevel);
         return { partitionIndex, ...result };
       }),
     })),
@@ -71,10 +74,14 @@ export const sourceHandlers: Handlers = {
       return { errorCode, errorMessage: null, resourceType, resourceName, configs };
     }),
   }),
-  findCoordinator: (_, { source }) => ({ errorCode: Errors.NONE, errorMessage: null, ...endpointOf(source, 0) }),
+  findCoordinator: (_, { source }) => ({
+    errorCode: Errors.NONE,
+    errorMessage: null,
+    ...endpointOf(source, COORDINATOR),
+  }),
   listGroups: (_, { source, broker }) => ({
     errorCode: Errors.NONE,
-    groups: [...(broker === 0 ? source.groups.keys() : [])].map((groupId) => ({
+    groups: [...(broker === COORDINATOR ? source.groups.keys() : [])].map((groupId) => ({
       groupId,
       protocolType: 'consumer',
       groupState: 'Empty',
@@ -115,13 +122,18 @@ function endpointOf({ addresses }: SourceCluster, nodeId: number) {
   return { nodeId, host: host!, port: Number(port) };
 }
 
-function offsetAt(log: SourceLog, timestamp: number): { errorCode: ErrorCode; offset?: number } {
+function offsetAt(
+  log: SourceLog,
+  timestamp: number,
+  isolationLevel: number,
+): { errorCode: ErrorCode; offset?: number } {
   if (timestamp === -2) return { errorCode: Errors.NONE, offset: log.startOffset };
   if (log.laggingWatermark !== undefined) return { errorCode: Errors.OFFSET_NOT_AVAILABLE };
-  if (timestamp === -1) return { errorCode: Errors.NONE, offset: log.highWatermark };
+  const end = isolationLevel === READ_COMMITTED ? log.lastStableOffset : log.highWatermark;
+  if (timestamp === -1) return { errorCode: Errors.NONE, offset: end };
   const found = log.batches.find(
-    ({ stored, isCommitted, nextOffset }) =>
-      stored !== undefined && isCommitted && nextOffset > log.startOffset && maxTimestamp(stored) >= timestamp,
+    ({ stored, nextOffset }) =>
+      stored !== undefined && nextOffset <= end && nextOffset > log.startOffset && maxTimestamp(stored) >= timestamp,
   );
   return { errorCode: Errors.NONE, offset: found === undefined ? -1 : Math.max(found.baseOffset, log.startOffset) };
 }
@@ -155,11 +167,15 @@ export function readSource(
       hasError ||= typeof log === 'number';
       if (typeof log === 'number') return { ...empty, errorCode: log, highWatermark: -1 };
       const limit = Math.min(partitionMaxBytes, Math.min(request.maxBytes, bytesMax) - bytes);
-      const records = log.read(fetchOffset, Math.max(limit, 0), bytes === 0);
-      if (bytes === 0 && records.length > 0 && source.flipsBit) flipBit(source, records);
+      const { lastStableOffset, visibleEnd: highWatermark, startOffset: logStartOffset } = log;
+      const readsCommitted = request.isolationLevel === READ_COMMITTED;
+      const end = readsCommitted ? lastStableOffset : highWatermark;
+      const records = log.read(fetchOffset, Math.max(limit, 0), bytes === 0, end);
+      if (bytes === 0 && records.length > 0 && source.flipsBit) flipBit(source, log, records);
       bytes += records.length;
-      const offsets = { highWatermark: log.visibleEnd, logStartOffset: log.startOffset };
-      return { ...empty, errorCode: Errors.NONE, ...offsets, records };
+      const offsets = { highWatermark, lastStableOffset, logStartOffset };
+      const abortedTransactions = readsCommitted ? log.abortedFrom(fetchOffset) : null;
+      return { ...empty, errorCode: Errors.NONE, ...offsets, abortedTransactions, records };
     };
     return { topic: name, topicId, partitions: partitions.map(read) };
   });
@@ -169,8 +185,8 @@ export function readSource(
   return { isReady: hasError || bytes > 0, response };
 }
 
-function flipBit(source: SourceCluster, records: Buffer): void {
+function flipBit(source: SourceCluster, log: SourceLog, records: Buffer): void {
   records[HEADER_BYTES - 10]! ^= 1;
-  source.flippedBits++;
+  log.flippedBits++;
   source.flipsBit = false;
 }

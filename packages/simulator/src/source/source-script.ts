@@ -6,7 +6,7 @@ import { compactSource } from './compact-source.ts';
 import { serveSource } from './serve-source.ts';
 import { SOURCE_BROKERS, type SourceCluster, type SourceTopic } from './source-cluster.ts';
 import type { SourceLog, SourceProducer } from './source-log.ts';
-import { SOURCE_GROUPS, SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from './source-topics.ts';
+import { COPIED_GROUP, COPIED_TOPIC, SOURCE_GROUPS, SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from './source-topics.ts';
 
 export interface SourceOptions {
   /** The mean pauses between two writes, and between two incidents. */
@@ -55,7 +55,8 @@ export class SourceScript {
     source.createTopic(SOURCE_TOPICS.plain, 2, kept, this.#random.pick([0, 50]));
     source.createTopic(SOURCE_TOPICS.compacted, 1, compacted);
     source.createTopic(SOURCE_TOPICS.lasting, 1, { ...kept, 'retention.ms': '3000' }, 50);
-    for (let count = 0; count < 40; count++) this.#write();
+    source.createTopic(COPIED_TOPIC, 2, kept);
+    for (let count = 0; count < 50; count++) this.#write();
     this.#machines = serveSource(world, source, (ports) => {
       this.#ports = ports;
       this.#repeat(this.#options.writeMs, () => this.#write());
@@ -65,25 +66,38 @@ export class SourceScript {
     });
   }
 
-  /** Ends all writes and incidents. Open transactions stay open. */
+  /** Ends all writes and incidents. Open transactions stay open, except those that a copy would wait for. */
   stop(): void {
     this.#isStopped = true;
+    this.quiesce(COPIED_TOPIC);
     this.#source.silent.clear();
     this.#source.flipsBit = false;
     for (const { partitions } of this.#source.topics.values()) for (const log of partitions) log.commit();
     this.#source.changed();
   }
 
-  /** Stops the producers of a topic, which end their transactions first. Returns the final end offsets. */
-  quiesce(name: string): number[] {
+  /** Stops the consumers and producers of a topic, which end their transactions first. */
+  quiesce(name: string): void {
     this.#quiet.add(name);
-    const logs = this.#source.topics.get(name)?.partitions ?? [];
-    for (const log of logs) {
-      for (const producerId of [...log.open.keys()]) log.endTransaction(producerId, this.#outcome());
+    this.#endTransactions(name);
+    this.#source.changed();
+  }
+
+  /** The applications of a topic have moved to the source, and have written there for a while. */
+  resume(name: string): void {
+    this.#quiet.delete(name);
+    for (const log of this.#source.topics.get(name)?.partitions ?? []) {
+      for (let writes = this.#random.pick([0, 20, 20]); writes > 0; writes--) this.#write(log);
       log.commit();
     }
     this.#source.changed();
-    return logs.map(({ endOffset }) => endOffset);
+  }
+
+  #endTransactions(name: string): void {
+    for (const log of this.#source.topics.get(name)?.partitions ?? []) {
+      for (const producerId of [...log.open.keys()]) log.endTransaction(producerId, this.#outcome());
+      log.commit();
+    }
   }
 
   #after(ms: number, run: () => void): void {
@@ -116,9 +130,11 @@ export class SourceScript {
   #write(log = this.#pickLog()?.log): void {
     if (log === undefined) return;
     const random = this.#random;
-    const records = Array.from({ length: 1 + random.integer(3) }, () => ({
+    const isCopied = this.#source.topics.get(COPIED_TOPIC)!.partitions.includes(log);
+    const value = () => (random.chance(0.25) ? null : random.bytes(random.integer(40)));
+    const records = Array.from({ length: 1 + random.integer(3) }, (_, index) => ({
       key: Buffer.from(`key ${random.integer(KEYS)}`),
-      value: random.chance(0.25) ? null : random.bytes(random.integer(40)),
+      value: isCopied ? Buffer.from(String(log.endOffset + index)) : value(),
     }));
     const producerId = random.pick(this.transactionalIds);
     const kind = random.pick(['plain', 'idempotent', 'transactional', 'transactional'] as const);
@@ -132,16 +148,26 @@ export class SourceScript {
     if (random.chance(log.laggingWatermark === undefined ? 0.7 : 0.2)) log.commit();
   }
 
-  /** Compacts, and commits the groups' offsets, which are usually ahead of the copy. */
+  /** Compacts, and commits the groups' offsets. */
   #maintain(): void {
     const source = this.#source;
     const retentionMs = this.#options.deleteRetentionMs + CLOCK_MARGIN_MS;
     const compacted = source.log(SOURCE_TOPICS.compacted, 0);
     if (compacted !== undefined) compactSource(compacted, this.#world.scheduler.now, retentionMs, this.#random);
-    const ends = Array.from(source.topics.values(), ({ name, partitions }) => {
-      return [name, partitions.map(({ highWatermark }) => highWatermark)] as [string, number[]];
-    });
-    source.groups.set(this.#random.pick(SOURCE_GROUPS), new Map(ends));
+    if (this.#random.chance(0.5)) this.#endTransactions(COPIED_TOPIC);
+    const group = this.#random.pick(SOURCE_GROUPS);
+    for (const topic of source.topics.values())
+      if (!this.#quiet.has(topic.name)) this.#commit(topic.name === COPIED_TOPIC ? COPIED_GROUP : group, topic);
+  }
+
+  /** One group is always at the end, and so usually ahead of the copy. The others have a lag. */
+  #commit(group: string, { name, partitions }: SourceTopic): void {
+    const offsets = this.#source.groups.get(group) ?? new Map<string, number[]>();
+    const advance = ({ highWatermark }: SourceLog, partition: number) => {
+      const lag = Math.max(highWatermark - (offsets.get(name)?.[partition] ?? 0), 0);
+      return highWatermark - (group === SOURCE_GROUPS[1] ? 0 : this.#random.integer(lag + 1));
+    };
+    this.#source.groups.set(group, offsets.set(name, partitions.map(advance)));
   }
 
   #incident(): void {
@@ -150,14 +176,17 @@ export class SourceScript {
     const { topic, log } = picked;
     const [random, source] = [this.#random, this.#source];
     const isCompacted = topic.name === SOURCE_TOPICS.compacted;
+    const isCopied = topic.name === COPIED_TOPIC;
+    const mayExpire = !isCompacted && (!isCopied || log === topic.partitions[0]);
+    const mayRecreate = topic.name === SOURCE_TOPICS.plain || topic.name === SOURCE_TOPICS.late;
     const incidents = [
       () => this.#elect(log, 'clean'),
       () => this.#elect(log, 'clean'),
       // Without epochs, a batch that compaction has removed looks like one that was replaced.
-      () => this.#elect(log, isCompacted && source.version === 'neither' ? 'clean' : 'unclean'),
-      () => isCompacted || this.#expire(log),
-      () => isCompacted || this.#expire(log),
-      () => random.chance(0.4) && !isCompacted && topic.name !== SOURCE_TOPICS.lasting && this.#recreate(topic),
+      () => this.#elect(log, isCopied || (isCompacted && source.version === 'neither') ? 'clean' : 'unclean'),
+      () => mayExpire && this.#expire(log),
+      () => mayExpire && this.#expire(log),
+      () => random.chance(0.4) && mayRecreate && this.#recreate(topic),
       () => random.chance(0.3) && topic.partitions.length < 3 && !isCompacted && source.addPartition(topic),
       () => this.#disturbResponses(),
       () => this.#disturbBroker(random.pick(SOURCE_BROKERS)),
@@ -171,7 +200,8 @@ export class SourceScript {
     if (this.#random.chance(0.5)) source.flipsBit = true;
     else {
       source.isThrottling = true;
-      this.#after(this.#random.skewed(100, 1500), () => {
+      source.limitsRequests = this.#random.chance(0.5);
+      this.#after(this.#random.pick([100, 500, 2500]), () => {
         source.isThrottling = false;
       });
     }

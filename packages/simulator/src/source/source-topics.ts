@@ -17,3 +17,9 @@ export function isSourceTopic(name: string): boolean {
 
 /** The ids of the source's idempotent producers. The cluster does not allocate them, but its writers use them. */
 export const SOURCE_IDEMPOTENT_IDS = [900_000, 900_001];
+
+/** `moldau copy` copies this topic, which is never truncated, compacted or deleted, and the offsets of this group. */
+export const COPIED_TOPIC = 'exported';
+export const COPIED_GROUP = 'exported readers';
+export const TARGET_PREFIX = 'copy.';
+export const TARGET_TOPIC = TARGET_PREFIX + COPIED_TOPIC;

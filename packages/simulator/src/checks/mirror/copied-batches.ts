@@ -1,4 +1,4 @@
-import { maxOf, type Offset } from '@moldau/core';
+import { maxOf, NO_EPOCH, type Offset } from '@moldau/core';
 import {
   crcOf,
   decodeControlRecord,
@@ -11,10 +11,16 @@ import {
 import type { SourceCluster } from '../../source/source-cluster.ts';
 import type { SourceBatch } from '../../source/source-log.ts';
 import type { Mark } from '../observed-log.ts';
+import type { Commit } from '../partition/commit.ts';
 import type { PartitionCheck, Replica } from '../partition/partition-check.ts';
 import type { AppendedBatch, CopyHistory } from './copy-history.ts';
 
 const keyOf = ({ epoch, endOffset }: Mark) => `${epoch} ${endOffset}`;
+const extentOf = ({ baseOffset, endOffset }: Mark, batch: Buffer) => ({
+  baseOffset,
+  endOffset,
+  hasRecords: recordCountOf(batch) > 0,
+});
 
 /**
  * MI1, MI2, MI3, MI5: before a promotion the log gets only batches that the source has committed, in one history and
@@ -26,6 +32,8 @@ export class CopiedBatches implements PartitionCheck {
   readonly #history: CopyHistory;
   readonly #source: SourceCluster;
   readonly #startsEarliest: boolean;
+  /** The last commit that was passed to the history. */
+  #last = { highWatermark: 0 as Offset, leaderEpoch: NO_EPOCH };
 
   constructor(history: CopyHistory, source: SourceCluster, startsEarliest: boolean) {
     this.#history = history;
@@ -50,7 +58,18 @@ export class CopiedBatches implements PartitionCheck {
         return `${label} of node ${replica.node}, at offset ${mark.baseOffset}: ${result}`;
       appended.set(keyOf(mark), result);
     }
+    this.#history.startOffset = Math.max(this.#history.startOffset, log.startOffset);
+    this.#history.gapsBelow = Math.max(this.#history.gapsBelow, log.gapsBelow);
     return this.#checkStart(replica);
+  }
+
+  /** A new leader may have started over, so all its batches are read again. */
+  committed({ log }: Replica, commit: Commit): undefined {
+    if (commit.leaderEpoch < this.#last.leaderEpoch) return;
+    const from = commit.leaderEpoch === this.#last.leaderEpoch ? this.#last.highWatermark : (0 as Offset);
+    const marks = log.between(from, commit.highWatermark);
+    this.#history.commit(marks.flatMap((mark) => this.#history.appended.get(keyOf(mark)) ?? []));
+    this.#last = commit;
   }
 
   #copied({ log }: Replica, index: number, previous: AppendedBatch | undefined): AppendedBatch | string {
@@ -73,7 +92,7 @@ export class CopiedBatches implements PartitionCheck {
     const isPreviousGone = mark.baseOffset <= Math.max(source.log.startOffset, log.log.startOffset);
     if (previous !== undefined && previous.source !== first.parent && !isPreviousGone)
       return 'the batch before it belongs to another history';
-    return { endOffset: mark.endOffset, source, open: openAfter(previous, batch, mark.endOffset) };
+    return { ...extentOf(mark, batch), source, open: openAfter(previous, batch, mark.endOffset) };
   }
 
   /** The last batch that a filler stands for: in the history of the batch after it, or else in the current one. */
@@ -94,7 +113,7 @@ export class CopiedBatches implements PartitionCheck {
     }
     if (!isAbort && this.#source.batchWithTimestamp(maxTimestamp(batch)) !== undefined)
       return 'a batch of the source was appended after the promotion';
-    return { endOffset: mark.endOffset, source: undefined, open };
+    return { ...extentOf(mark, batch), source: undefined, open };
   }
 
   /** Until the first promotion, only the source's retention and the mirror's start move the log start offset. */

@@ -3,6 +3,7 @@ import { groupRecords } from '@moldau/kafka-protocol';
 import { decodeBatch, isTransactional } from '@moldau/records';
 import type { Commit } from '../partition/commit.ts';
 import type { PartitionCheck, Replica } from '../partition/partition-check.ts';
+import type { GroupCommits } from './group-commits.ts';
 
 /**
  * MI7: a copied group offset is never above the copied data, has no leader epoch, and never replaces an offset that was
@@ -12,12 +13,14 @@ export class CopiedOffsets implements PartitionCheck {
   readonly name = 'MI7 copied group offsets stay within the copy';
   compared = 0;
   readonly #copiedTo: (topicId: string, partition: number) => number;
+  readonly #commits: GroupCommits;
   /** The groups and partitions whose last offset was committed here. */
   readonly #local = new Set<string>();
   #committedTo = 0 as Offset;
 
   /** `copiedTo` returns the highest offset that a partition has ever committed. */
-  constructor(copiedTo: (topicId: string, partition: number) => number) {
+  constructor(copiedTo: (topicId: string, partition: number) => number, commits: GroupCommits) {
+    this.#commits = commits;
     this.#copiedTo = copiedTo;
   }
 
@@ -25,7 +28,10 @@ export class CopiedOffsets implements PartitionCheck {
     for (const mark of log.between(this.#committedTo, highWatermark)) {
       const batch = log.batchAt(mark);
       // A batch that was compacted away before the check saw it may have deleted an offset.
-      if (batch === undefined || mark.baseOffset > this.#committedTo) this.#local.clear();
+      if (batch === undefined || mark.baseOffset > this.#committedTo) {
+        this.#local.clear();
+        this.#commits.missedBatch();
+      }
       this.#committedTo = mark.endOffset;
       const problem = batch && !isTransactional(batch) ? this.#add(batch) : undefined;
       if (problem !== undefined) return problem;
@@ -37,6 +43,7 @@ export class CopiedOffsets implements PartitionCheck {
     for (const { key, value } of decodeBatch(batch)) {
       const record = groupRecords.decode(key, value);
       if (record?.type !== 'OffsetCommit') continue;
+      this.#commits.add(record);
       const { group, topic, partition } = record.key;
       const what = `the offset of group '${group}' for ${topic}-${partition}`;
       const commit = record.value;

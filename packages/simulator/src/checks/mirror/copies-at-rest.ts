@@ -1,5 +1,13 @@
 import type { PartitionRegistration } from '@moldau/metadata';
-import { baseOffset, batchBytes, decodeBatch, lastOffset, maxTimestamp, recordCountOf } from '@moldau/records';
+import {
+  baseOffset,
+  batchBytes,
+  type DecodedRecord,
+  decodeBatch,
+  lastOffset,
+  maxTimestamp,
+  recordCountOf,
+} from '@moldau/records';
 import type { ClusterMember } from '../../cluster/cluster-member.ts';
 import type { SourceCluster } from '../../source/source-cluster.ts';
 import { isSwapping, storedBatches } from '../stored-batches.ts';
@@ -45,7 +53,7 @@ export function committedOffsets(batches: Buffer): number[] {
   return committedRecords(batches).map(({ offset }) => offset);
 }
 
-function committedRecords(batches: Buffer) {
+export function committedRecords(batches: Buffer): DecodedRecord[] {
   return readTransactions(batches, () => undefined).counted.flatMap((at) => decodeBatch(batches, at));
 }
 

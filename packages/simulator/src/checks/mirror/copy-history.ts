@@ -4,7 +4,9 @@ import type { SourceBatch } from '../../source/source-log.ts';
 
 /** A batch that a leader of the copy has appended. */
 export interface AppendedBatch {
+  readonly baseOffset: Offset;
   readonly endOffset: Offset;
+  readonly hasRecords: boolean;
   /** The source's batch that it is, or whose offsets it fills. Undefined for a batch that was written here. */
   readonly source: SourceBatch | undefined;
   /** The source's transactions that are open after it, with the end offset of each one's last batch. */
@@ -19,6 +21,15 @@ export class CopyHistory {
   readonly appended = new Map<string, AppendedBatch>();
   /** The highest committed offset that no cut has discarded, and the leader epoch that committed it. */
   committed = { offset: 0, by: NO_EPOCH };
+  /** The committed batches that no cut has discarded, including those that retention has removed. */
+  batches: readonly AppendedBatch[] = [];
+  /** The highest log start offset, and the end of the compacted part, of any replica since the last cut. */
+  startOffset = 0;
+  gapsBelow = 0;
+  /** The mirror has positioned the log here, so it was not meant to copy the records below. */
+  skippedBelow = 0;
+  /** The committed offsets that the last cut has removed from the log. */
+  discarded: { readonly from: number; readonly upTo: number } | undefined;
   /** The highest offset that was ever committed, or at which the log was restarted. */
   everCommittedTo = 0;
   /** The source's end when its producers had stopped for a promotion. */
@@ -44,6 +55,16 @@ export class CopyHistory {
     return this.#promotions.find(({ from, upTo }) => from <= epoch && epoch < upTo)?.from;
   }
 
+  /** Adds consecutive batches that a leader has committed. They replace what was known of their offsets. */
+  commit(batches: readonly AppendedBatch[]): void {
+    if (batches.length === 0) return;
+    const below = this.batches.filter(({ endOffset }) => endOffset <= batches[0]!.baseOffset);
+    this.batches = below.concat(
+      batches,
+      this.batches.filter(({ baseOffset }) => baseOffset >= batches.at(-1)!.endOffset),
+    );
+  }
+
   /** Applies a committed change of the metadata. */
   changed(before: PartitionRegistration | undefined, { mirror, leaderEpoch }: PartitionRegistration): void {
     const [wasEpoch, { promotedEpoch, cuts }] = [before?.mirror?.promotedEpoch ?? NO_EPOCH, mirror!];
@@ -57,6 +78,11 @@ export class CopyHistory {
     if (cut === undefined || cut.leaderEpoch === before?.mirror?.cuts.at(-1)?.leaderEpoch) return;
     for (const [key, { endOffset }] of this.appended)
       if (cut.isReset || endOffset > cut.offset) this.appended.delete(key);
+    this.batches = this.batches.filter(({ endOffset }) => endOffset <= cut.offset);
+    this.discarded = { from: Math.max(cut.offset, this.startOffset), upTo: this.committed.offset };
+    this.startOffset = cut.isReset ? cut.offset : Math.min(this.startOffset, cut.offset);
+    this.gapsBelow = Math.min(this.gapsBelow, cut.offset);
+    this.skippedBelow = cut.isReset ? cut.offset : Math.min(this.skippedBelow, cut.offset);
     this.committed = { ...this.committed, offset: Math.min(this.committed.offset, cut.offset) };
     this.everCommittedTo = Math.max(this.everCommittedTo, cut.offset);
   }

@@ -10,6 +10,7 @@ import type { PartitionCheck } from '../partition/partition-check.ts';
 import { CopiedBatches } from './copied-batches.ts';
 import { CopiedOffsets } from './copied-offsets.ts';
 import { CopyHistory } from './copy-history.ts';
+import { GroupCommits } from './group-commits.ts';
 import { MirrorLeaders } from './mirror-leaders.ts';
 
 export interface MirrorCheckOptions {
@@ -23,6 +24,7 @@ export interface MirrorCheckOptions {
 export class MirrorChecks implements ImageCheck {
   readonly name = 'MI3 the source justifies every fault';
   compared = 0;
+  readonly commits = new GroupCommits();
   readonly #source: SourceCluster;
   readonly #options: MirrorCheckOptions;
   readonly #histories = new Map<string, CopyHistory>();
@@ -39,7 +41,7 @@ export class MirrorChecks implements ImageCheck {
   /** The checks for the replicas of one partition, besides those that all partitions have. */
   checksOf({ topicId, topicName, partition }: Partition): PartitionCheck[] {
     if (topicName === '__consumer_offsets')
-      return [new CopiedOffsets((id, index) => this.historyOf(id, index)?.everCommittedTo ?? 0)];
+      return [new CopiedOffsets((id, index) => this.historyOf(id, index)?.everCommittedTo ?? 0, this.commits)];
     const history = this.historyOf(topicId, partition);
     if (history === undefined) return [];
     return [new CopiedBatches(history, this.#source, this.#options.startsEarliest), new MirrorLeaders(history)];
@@ -79,7 +81,7 @@ export class MirrorChecks implements ImageCheck {
     const log = source.log(topic, partition);
     const isRecreated = log === undefined || source.everCreated.filter(({ name }) => name === topic).length > 1;
     if (reason === 'recreated') return isRecreated;
-    if (reason === 'corrupt') return source.flippedBits >= 3;
+    if (reason === 'corrupt') return source.logsEver(topic, partition).some(({ flippedBits }) => flippedBits >= 3);
     if (reason === 'old-format') return log!.batches.some(({ stored }) => stored && magicOf(stored) < 2);
     if (reason === 'deletions-missed') return this.#options.expiresTombstones && log?.cleanedTo !== 0;
     if (reason !== 'diverged') return false;

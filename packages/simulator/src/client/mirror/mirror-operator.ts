@@ -1,15 +1,15 @@
 import type { Admin } from '@moldau/client';
-import type { Ports } from '@moldau/core';
-import type { MirrorTopic, TopicImage } from '@moldau/metadata';
-import type { MirrorChecks } from '../../checks/mirror/mirror-checks.ts';
-import type { ClusterWorld } from '../../cluster/cluster-world.ts';
+import { Errors, type Ports } from '@moldau/core';
+import type { MirroredTopic, MirrorTruth } from '../../checks/mirror/partition-truth.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
-import type { SourceCluster } from '../../source/source-cluster.ts';
 import type { SourceScript } from '../../source/source-script.ts';
 import { SOURCE_GROUPS, SOURCE_TOPIC_PATTERN, SOURCE_TOPICS } from '../../source/source-topics.ts';
 import { attempt } from '../attempt.ts';
 import { isLifeTopic } from '../life/life-topics.ts';
 import { sleep } from '../sleep.ts';
+import { LocalGroup } from './local-group.ts';
+import { MirrorProcedures } from './mirror-procedures.ts';
+import { OperatorShell } from './operator-shell.ts';
 
 export interface MirrorOperatorOptions {
   /** The mean pause between two tasks. */
@@ -19,22 +19,19 @@ export interface MirrorOperatorOptions {
   readonly maxRate: number;
 }
 
-export interface MirrorOperatorParts {
-  readonly world: ClusterWorld;
+export interface MirrorOperatorParts extends MirrorTruth {
   readonly ports: Ports;
   readonly admin: Admin;
-  readonly source: SourceCluster;
   readonly script: SourceScript;
-  readonly checks: MirrorChecks;
   readonly random: SeededRandom;
   /** Called before a command that may discard what was written to the topic here. */
   beforeDiscarding(topic: string): void;
 }
 
-export type MirroredTopic = MirrorTopic & TopicImage;
-
 const MIRROR = 'old';
-const PROMOTE_MS = 8000;
+/** The pause between two steps of a procedure, and the longest one between two verifications. */
+const STEP_MS = 700;
+const VERIFY_MS = 3000;
 /** No topic is promoted before this time, so that each run has copied for a while. */
 const PROMOTIONS_FROM_MS = 20_000;
 
@@ -44,14 +41,17 @@ export class MirrorOperator {
   readonly forced = new Set<string>();
   readonly #parts: MirrorOperatorParts;
   readonly #options: MirrorOperatorOptions;
-  /** The ids of the topics for which a failover was requested. It may take effect long after its call has failed. */
-  readonly #failedOver = new Set<string>();
-  readonly #adopted = new Set<string>();
+  readonly #shell: OperatorShell;
+  readonly #procedures: MirrorProcedures;
+  readonly #group: LocalGroup;
   #isStopped = false;
 
   constructor(parts: MirrorOperatorParts, options: MirrorOperatorOptions) {
     this.#parts = parts;
     this.#options = options;
+    this.#shell = new OperatorShell(parts.world, parts.random.fork('shell'));
+    this.#procedures = new MirrorProcedures(parts, this.#shell);
+    this.#group = new LocalGroup(parts, this.#shell);
   }
 
   /** The mirror topics according to the committed metadata. */
@@ -73,9 +73,10 @@ export class MirrorOperator {
       await attempt(change);
       await sleep(ports, 300);
     }
+    void this.#verify();
     while (!this.#isStopped) {
       await sleep(ports, random.between(0, 2 * pauseMs));
-      const faulty = this.topics.filter(({ partitions }) => partitions.some(({ mirror }) => mirror?.fault));
+      const faulty = this.topics.filter(isFaulty);
       if (faulty.length > 0 && random.chance(0.6)) await this.repair(random.pick(faulty));
       else if (this.topics.length > 0) await attempt(this.#task(random.pick(this.topics)));
     }
@@ -91,8 +92,9 @@ export class MirrorOperator {
     const { mirror, name, partitions } = topic;
     const reason = partitions.find((each) => each.mirror?.fault)?.mirror?.fault?.reason;
     const mayFailOver = name !== SOURCE_TOPICS.lasting && random.chance(reason === 'diverged' ? 0.1 : 0.3);
+    if (reason !== 'diverged') await this.#procedures.verify(topic, true);
     if (mayFailOver) await this.failOver(topic);
-    else if (reason === 'diverged') await attempt(admin.resyncMirror(mirror, name));
+    else if (reason === 'diverged') await this.#resync(topic);
     else if (reason === 'recreated' || (reason === 'deletions-missed' && random.chance(0.3))) {
       this.#parts.beforeDiscarding(name);
       await attempt(admin.deleteTopics([name]));
@@ -102,23 +104,43 @@ export class MirrorOperator {
     }
   }
 
-  async failOver({ mirror, name, topicId, partitions }: MirroredTopic): Promise<void> {
-    this.#failedOver.add(topicId);
-    for (const { partition } of partitions) this.#parts.checks.historyOf(topicId, partition)!.quietEnd = undefined;
-    if (await attempt(this.#parts.admin.failOverMirror(mirror, { topics: [name] })))
-      this.#parts.world.observed('mirror failed over');
+  failOver(topic: MirroredTopic): Promise<void> {
+    return this.#procedures.failOver(topic);
   }
 
-  /** Stops the source's producers, as the manual says, and promotes the topic. */
-  async promote({ mirror, name, topicId, partitions }: MirroredTopic): Promise<void> {
-    const { admin, script, checks, world, random } = this.#parts;
-    const ends = script.quiesce(name);
-    for (const { partition } of this.#failedOver.has(topicId) ? [] : partitions)
-      checks.historyOf(topicId, partition)!.quietEnd = ends[partition];
+  /** Stops the source's producers and consumers, as the manual says, and promotes the topic. */
+  promote(topic: MirroredTopic): Promise<void> {
+    const { script, random } = this.#parts;
+    script.quiesce(topic.name);
     // A group that was reset here is behind the source for good, which only `force` gets past.
-    const force = random.chance(0.7);
-    const result = await attempt(admin.promoteMirror(mirror, { topics: [name], timeoutMs: PROMOTE_MS, force }));
-    if (result?.promoted.length) world.observed('mirror promoted');
+    return this.#procedures.promote(topic, {
+      force: this.#isStopped || random.chance(0.7),
+      hasDryRun: random.chance(0.3),
+    });
+  }
+
+  /** Lets the group of this cluster read the topic to its end. */
+  read(topic: MirroredTopic): Promise<void> {
+    return this.#group.read(topic);
+  }
+
+  /** A second operator verifies the topics meanwhile. */
+  async #verify(): Promise<void> {
+    const { ports, world } = this.#parts;
+    const random = this.#parts.random.fork('verifier');
+    const procedures = new MirrorProcedures(this.#parts, new OperatorShell(world, random.fork('shell')));
+    while (!this.#isStopped) {
+      await sleep(ports, random.between(0, VERIFY_MS));
+      if (this.topics.length > 0) await procedures.verify(random.pick(this.topics), random.chance(0.5));
+    }
+  }
+
+  async #resync(topic: MirroredTopic): Promise<void> {
+    const { ports, random } = this.#parts;
+    const isRead = random.chance(0.7);
+    if (isRead) await this.read(topic);
+    await this.#procedures.resync(topic);
+    if (isRead) await sleep(ports, STEP_MS).then(() => this.read(topic));
   }
 
   #task(topic: MirroredTopic): Promise<unknown> {
@@ -137,19 +159,50 @@ export class MirrorOperator {
     const tasks = {
       mirroring: [() => admin.pauseMirror(mirror, { topics }), ...(mayPromote ? promotions : [])],
       paused: [() => admin.resumeMirror(mirror, { topics }), () => admin.resumeMirror(mirror, { topics })],
-      promoted: [() => this.#failBack(topic), () => this.#failBack(topic)],
+      promoted: Array.from({ length: 6 }, () => () => this.#failBack(topic)),
     };
     return random.pick<() => Promise<unknown>>([...always, ...tasks[state]])();
   }
 
-  /** Makes a promoted topic a copy again. What was written here since is not on the source, so it has diverged. */
-  async #failBack({ name }: MirroredTopic): Promise<void> {
-    const { admin, source, world } = this.#parts;
-    if (this.#adopted.has(name)) return;
-    this.#adopted.add(name);
+  /**
+   * Makes a promoted topic a copy again, resyncs it and promotes it. What was written here since is not on the source,
+   * so it has diverged, unless no record is left to show that.
+   */
+  async #failBack(promoted: MirroredTopic): Promise<void> {
+    const { ports, random, script } = this.#parts;
+    const { name, topicId } = promoted;
+    const mirror = `back.${promoted.mirror}.${name}`;
     this.#parts.beforeDiscarding(name);
-    const mirror = { name: `back.${name}`, bootstrapServers: source.addresses, topics: [name], groups: [] };
-    await admin.createMirror({ ...mirror, replicationFactor: 3 }, { adopt: true });
-    world.observed('mirror adopted');
+    script.resume(name);
+    if (name !== SOURCE_TOPICS.compacted && random.chance(0.5)) await this.#empty(promoted);
+    await this.#procedures.adopt(promoted, mirror);
+    for (let steps = 0; steps < 3 && !this.#isStopped; steps++) {
+      await sleep(ports, STEP_MS);
+      const topic = this.topics.find((each) => each.topicId === topicId && each.mirror === mirror);
+      if (topic?.state !== 'mirroring') return;
+      await (isFaulty(topic) ? this.repair(topic) : this.promote(topic));
+    }
   }
+
+  /** Deletes all records, as retention does in a cluster that is out of use for long. */
+  async #empty({ name, partitions }: MirroredTopic): Promise<void> {
+    await this.#shell.run(async ({ client }) => {
+      const connected = client();
+      await connected.metadata([name]);
+      for (const { partition } of partitions) {
+        const leader = connected.leaderOf(name, partition);
+        if (leader === undefined) continue;
+        const request = {
+          topics: [{ name, partitions: [{ partitionIndex: partition, offset: -1 }] }],
+          timeoutMs: 1000,
+        };
+        const response = await (await connected.shared(leader.address)).request('deleteRecords', request);
+        if (response.topics[0]!.partitions[0]!.errorCode === Errors.NONE) this.#parts.world.observed('mirror emptied');
+      }
+    });
+  }
+}
+
+function isFaulty({ partitions }: MirroredTopic): boolean {
+  return partitions.some(({ mirror }) => mirror?.fault);
 }

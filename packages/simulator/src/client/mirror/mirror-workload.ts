@@ -1,8 +1,9 @@
 import { Cluster } from '@moldau/client';
-import type { Ports } from '@moldau/core';
-import { KafkaClient, KafkaClientError } from '@moldau/kafka-client';
+import { Errors, type Ports } from '@moldau/core';
+import { KafkaClient } from '@moldau/kafka-client';
 import { committedOffsets, differenceFromSource } from '../../checks/mirror/copies-at-rest.ts';
 import { MirrorChecks } from '../../checks/mirror/mirror-checks.ts';
+import type { MirroredTopic } from '../../checks/mirror/partition-truth.ts';
 import { isSwapping, storedBatches } from '../../checks/stored-batches.ts';
 import { ViolationError } from '../../checks/violation.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
@@ -10,10 +11,12 @@ import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import type { Party } from '../../run/party.ts';
 import { SourceCluster, type SourceVersion } from '../../source/source-cluster.ts';
 import { type SourceOptions, SourceScript } from '../../source/source-script.ts';
-import { SOURCE_GROUPS, SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from '../../source/source-topics.ts';
+import { isSourceTopic, SOURCE_GROUPS, SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from '../../source/source-topics.ts';
 import { attempt } from '../attempt.ts';
 import { sleep } from '../sleep.ts';
-import { type MirroredTopic, MirrorOperator, type MirrorOperatorOptions } from './mirror-operator.ts';
+import { CopyWorkload } from './copy-workload.ts';
+import { MirrorOperator, type MirrorOperatorOptions } from './mirror-operator.ts';
+import { CALL_TIMEOUT_MS, KAFKA_TIMEOUTS, unlessClientError } from './operator-shell.ts';
 import { PromotedWriter } from './promoted-writer.ts';
 import { readCopy } from './read-copy.ts';
 
@@ -24,9 +27,17 @@ export interface MirrorOptions {
 }
 
 const TRANSACTIONAL_ID = 'mirror writer';
-const CALL_TIMEOUT_MS = 4000;
 const POLL_MS = 500;
 const RUN_MS_MAX = 600_000;
+/** Kafka counts its producer ids from 0, and the source has issued this many. */
+const SOURCE_IDS = 2 ** 16;
+
+interface PartitionWriters {
+  readonly topic: string;
+  readonly acknowledged: Map<number, string>;
+  readonly all: PromotedWriter[];
+  hasMoved?: true;
+}
 
 /**
  * A scripted source, an operator who mirrors it, and producers that write to the copies once they may. After the
@@ -39,16 +50,16 @@ export class MirrorWorkload implements Party {
   readonly checkedTopics = Object.values(SOURCE_TOPICS);
   readonly name = 'MI1 MI5 MI6 a promoted copy has what was copied and acknowledged';
   compared = 0;
-  /** After the faults: describes what is unfinished, or is undefined. */
-  waitsFor: string | undefined = "the operator's last command has not ended";
+  #waitsFor: string | undefined = "the operator's last command has not ended";
   readonly #world: ClusterWorld;
   readonly #random: SeededRandom;
   readonly #options: MirrorOptions;
   readonly #source: SourceCluster;
   readonly #script: SourceScript;
   readonly #checks: MirrorChecks;
-  /** The writer of each partition, by topic id and partition. */
-  readonly #writers = new Map<string, PromotedWriter>();
+  readonly #copy: CopyWorkload;
+  /** By topic id and partition. */
+  readonly #writers = new Map<string, PartitionWriters>();
   /** How often a topic may have lost what was written here. Each time, its writers get another producer id. */
   readonly #discards = new Map<string, number>();
   /** The topics that a command in progress may empty, by name, with their id and mirror at that time. */
@@ -70,16 +81,21 @@ export class MirrorWorkload implements Party {
       observed: (effect) => world.observed(effect),
     });
     world.monitor.addChecks(this.#checks, (partition) => this.#checks.checksOf(partition));
+    this.#copy = new CopyWorkload({ world, source: this.#source, checks: this.#checks }, random.fork('copy'));
+  }
+
+  get waitsFor(): string | undefined {
+    return this.#waitsFor ?? this.#copy.waitsFor;
   }
 
   start(): void {
     const world = this.#world;
     this.#script.start();
+    this.#copy.start();
     world.addClient().start((ports) => {
       const cluster = new Cluster({ bootstrap: world.addresses, defaultApiTimeoutMs: CALL_TIMEOUT_MS }, ports);
-      const timeouts = { requestTimeoutMs: CALL_TIMEOUT_MS, connectionSetupTimeoutMs: CALL_TIMEOUT_MS };
       this.#ports = ports;
-      this.#client = new KafkaClient(ports, { bootstrapServers: world.addresses, ...timeouts });
+      this.#client = new KafkaClient(ports, { bootstrapServers: world.addresses, ...KAFKA_TIMEOUTS });
       const parts = { world, ports, admin: cluster.admin, source: this.#source, script: this.#script };
       const beforeDiscarding = (topic: string) => this.#beforeDiscarding(topic);
       const others = { checks: this.#checks, random: this.#random.fork('operator'), beforeDiscarding };
@@ -93,6 +109,7 @@ export class MirrorWorkload implements Party {
   /** Ends the incidents of the source and the random commands. */
   endFaults(): void {
     this.#script.stop();
+    this.#copy.endFaults();
     this.#operator?.stop();
   }
 
@@ -100,9 +117,9 @@ export class MirrorWorkload implements Party {
     const topic = this.#operator!.topics.find((each) => each.name === name)!;
     this.#doomed.set(name, `${topic.topicId} ${topic.mirror}`);
     this.#discards.set(name, (this.#discards.get(name) ?? 0) + 1);
-    for (const [key, writer] of this.#writers) {
-      if (writer.target.topic !== name) continue;
-      writer.stop();
+    for (const [key, writers] of this.#writers) {
+      if (writers.topic !== name) continue;
+      for (const writer of writers.all) writer.stop();
       this.#writers.delete(key);
     }
   }
@@ -120,6 +137,7 @@ export class MirrorWorkload implements Party {
     while (this.#writes) {
       await sleep(this.#ports, this.#random.between(0, 3000));
       for (const topic of operator.topics) this.#addWriters(topic);
+      for (const topic of operator.topics) await this.#moveProducer(topic).catch(unlessClientError);
       if (operator.topics.length === 0) continue;
       const { name, partitions } = this.#random.pick(operator.topics);
       const record = { topic: name, partition: this.#random.pick(partitions).partition, key: 'local', value: 'local' };
@@ -135,12 +153,32 @@ export class MirrorWorkload implements Party {
     if (!this.#writes || this.#doomed.get(topic) === `${topicId} ${mirror}`) return;
     const discards = this.#discards.get(topic) ?? 0;
     const producerId = SOURCE_IDEMPOTENT_IDS[discards] ?? SOURCE_IDEMPOTENT_IDS[0]! + discards;
-    for (const { partition } of partitions)
-      if (!this.#writers.has(`${topicId} ${partition}`))
-        this.#writers.set(
-          `${topicId} ${partition}`,
-          new PromotedWriter(this.#ports, this.#client, { topic, partition, producerId }),
-        );
+    for (const { partition } of partitions) {
+      if (this.#writers.has(`${topicId} ${partition}`)) continue;
+      const target = { topic, partition, producerId, name: 'first', acknowledged: new Map<number, string>() };
+      const all = [new PromotedWriter(this.#ports, this.#client, target)];
+      this.#writers.set(`${topicId} ${partition}`, { topic, acknowledged: target.acknowledged, all });
+    }
+  }
+
+  /**
+   * Starts a new producer on a promoted topic, and beside it one of the source that was not restarted. Of all the ids
+   * that the source has issued, that one has the most similar.
+   */
+  async #moveProducer({ name: topic, topicId, state }: MirroredTopic): Promise<void> {
+    const writers = this.#writers.get(`${topicId} 0`);
+    if (state !== 'promoted' || writers === undefined || writers.hasMoved) return;
+    const request = { transactionalId: null, transactionTimeoutMs: 0 };
+    const { errorCode, producerId } = await this.#client.request('initProducerId', request);
+    if (errorCode !== Errors.NONE || !this.#writes || this.#writers.get(`${topicId} 0`) !== writers) return;
+    writers.hasMoved = true;
+    const target = { topic, partition: 0, acknowledged: writers.acknowledged, recordsMax: 3 };
+    for (const own of [
+      { name: 'new', producerId },
+      { name: 'moved', producerId: producerId % SOURCE_IDS },
+    ])
+      writers.all.push(new PromotedWriter(this.#ports, this.#client, { ...target, ...own }));
+    this.#world.observed('mirror producer moved over');
   }
 
   async #finish(cluster: Cluster, operator: MirrorOperator, writing: Promise<void>): Promise<void> {
@@ -149,29 +187,33 @@ export class MirrorWorkload implements Party {
       await this.#until(() => this.#catchUp(cluster, operator));
       const [topic] = operator.topics.filter(({ state }) => state !== 'promoted');
       if (topic === undefined) return undefined;
-      this.waitsFor = `${topic.name} is not promoted`;
-      const isPlanned = topic.name === SOURCE_TOPICS.lasting || topic.name === SOURCE_TOPICS.compacted;
+      this.#waitsFor = `${topic.name} is not promoted`;
+      await operator.read(topic);
+      const isPlanned =
+        topic.name === SOURCE_TOPICS.lasting ||
+        topic.name === SOURCE_TOPICS.compacted ||
+        topic.mirror.startsWith('back');
       await (isPlanned && !operator.forced.has(topic.name) ? operator.promote(topic) : operator.failOver(topic));
-      return this.waitsFor;
+      return this.#waitsFor;
     });
     for (const topic of operator.topics) this.#addWriters(topic);
     await this.#until(() => {
       const idle = [...this.#writers.values()].find(({ acknowledged }) => acknowledged.size === 0);
-      return idle && `${JSON.stringify(idle.target)} cannot be written`;
+      return idle && `${idle.topic} cannot be written`;
     });
     this.#writes = false;
-    for (const writer of this.#writers.values()) writer.stop();
-    this.waitsFor = 'the last transaction on a mirror topic has not ended';
+    for (const { all } of this.#writers.values()) for (const writer of all) writer.stop();
+    this.#waitsFor = 'the last transaction on a mirror topic has not ended';
     await writing;
     for (const { name, partitions } of operator.topics)
       for (const { partition } of partitions) await this.#until(() => this.#read(name, partition));
     for (const group of SOURCE_GROUPS) await this.#until(() => this.#checkGroup(cluster, group));
-    this.waitsFor = undefined;
+    this.#waitsFor = undefined;
   }
 
   async #until(missing: () => string | undefined | Promise<string | undefined>): Promise<void> {
     for (let what = await missing(); what !== undefined; what = await missing()) {
-      this.waitsFor = what;
+      this.#waitsFor = what;
       await sleep(this.#ports, POLL_MS);
     }
   }
@@ -180,6 +222,7 @@ export class MirrorWorkload implements Party {
   async #catchUp({ admin }: Cluster, operator: MirrorOperator): Promise<string | undefined> {
     const { members, image } = this.#world;
     for (const { name, partitions: logs } of this.#source.topics.values()) {
+      if (!isSourceTopic(name)) continue;
       const topic = operator.topics.find((each) => each.name === name);
       if (topic === undefined) return `${name} is not mirrored`;
       if (topic.state === 'promoted') continue;
@@ -239,9 +282,4 @@ export class MirrorWorkload implements Party {
     }
     return undefined;
   }
-}
-
-function unlessClientError(error: unknown): undefined {
-  if (!(error instanceof KafkaClientError)) throw error;
-  return undefined;
 }

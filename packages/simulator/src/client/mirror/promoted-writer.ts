@@ -8,19 +8,22 @@ interface WriterTarget {
   readonly topic: string;
   readonly partition: number;
   readonly producerId: number;
+  /** Distinguishes its records from those of the partition's other writers. */
+  readonly name: string;
+  /** The value that was acknowledged at each offset, to any writer of the partition. */
+  readonly acknowledged: Map<number, string>;
+  readonly recordsMax?: number;
 }
 
 const PAUSE_MS = 700;
 const TIMEOUT_MS = 2000;
 
 /**
- * An idempotent producer for one partition of a mirror topic, with the id, epoch and sequences of one of the source's.
- * It tries from the start, and succeeds only after a promotion (MI2, MI6).
+ * An idempotent producer for one partition of a mirror topic. It begins with epoch 0 and sequence 0, as the source's
+ * producers do, and succeeds only after a promotion (MI2, MI6).
  */
 export class PromotedWriter {
-  /** The value that was acknowledged at each offset. */
-  readonly acknowledged = new Map<number, string>();
-  readonly target: WriterTarget;
+  readonly #target: WriterTarget;
   readonly #ports: Ports;
   readonly #client: KafkaClient;
   #isStopped = false;
@@ -28,7 +31,7 @@ export class PromotedWriter {
   constructor(ports: Ports, client: KafkaClient, target: WriterTarget) {
     this.#ports = ports;
     this.#client = client;
-    this.target = target;
+    this.#target = target;
     void this.#run();
   }
 
@@ -38,14 +41,17 @@ export class PromotedWriter {
 
   async #run(): Promise<void> {
     const { clock, random } = this.#ports;
-    const { topic, partition, producerId } = this.target;
-    for (let sequence = 0; !this.#isStopped; ) {
-      const value = `${producerId} ${sequence}`;
+    const { topic, partition, producerId, name, acknowledged, recordsMax = Number.POSITIVE_INFINITY } = this.#target;
+    for (let sequence = 0; !this.#isStopped && sequence < recordsMax; ) {
+      const value = `${name} ${producerId} ${sequence}`;
       const records = [{ timestamp: clock.wall(), key: Buffer.from(value), value: Buffer.from(value) }];
       const producer = { producerId: producerId as ProducerId, producerEpoch: 0, baseSequence: sequence };
       const { errorCode, baseOffset } = await this.#produce(encodeBatch({ records, ...producer }));
       if (errorCode === Errors.NONE) {
-        this.acknowledged.set(baseOffset, value);
+        const what = `${topic}-${partition} acknowledged '${acknowledged.get(baseOffset)}' and '${value}' at offset ${baseOffset}`;
+        if (acknowledged.has(baseOffset) && !this.#isStopped)
+          throw new ViolationError({ check: 'I6 no producer loses records to another', what });
+        acknowledged.set(baseOffset, value);
         sequence++;
       } else if (errorCode !== Errors.POLICY_VIOLATION && !errorInfo(errorCode).retriable && !this.#isStopped) {
         const what = `${topic}-${partition} rejects batch ${value} with ${errorInfo(errorCode).name}`;
@@ -56,7 +62,7 @@ export class PromotedWriter {
   }
 
   async #produce(records: Buffer): Promise<{ readonly errorCode: number; readonly baseOffset: number }> {
-    const { topic: name, partition: index } = this.target;
+    const { topic: name, partition: index } = this.#target;
     try {
       await this.#client.metadata([name]);
       const leader = this.#client.leaderOf(name, index);

@@ -1,0 +1,52 @@
+import type { Offset } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { copyUntilEnd } from '../client/mirror/copy-workload.ts';
+import { OperatorShell } from '../client/mirror/operator-shell.ts';
+import { SeededRandom } from '../kernel/seeded-random.ts';
+import { MIRROR, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
+import { COPIED_GROUP, COPIED_TOPIC, TARGET_TOPIC } from './source-topics.ts';
+
+test("a copy accepts its own earlier translation after the source's retention, but not an offset beyond it", () =>
+  runScenario('ids', async (s) => {
+    const shell = new OperatorShell(s.world, new SeededRandom(1));
+    const problem = async () => (await shell.run((own) => copyUntilEnd(own, s.source)))!.groups[0]!.problem;
+    const log = s.createSource(COPIED_TOPIC);
+    s.write(log, [...'abcdef']);
+    s.source.groups.set(COPIED_GROUP, new Map([[COPIED_TOPIC, [4]]]));
+    expect(await problem()).toBeNull();
+    log.startOffset = 3 as Offset;
+    expect(await problem()).toBeNull();
+    await s.admin.alterGroupOffsets(COPIED_GROUP, [{ topic: TARGET_TOPIC, partition: 0, offset: 5 }]);
+    expect(await problem()).toMatch(/it is at offset 5 of .* beyond the translated offset/);
+  }));
+
+test('a resync does not take an invalid batch of the source for another history', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, [...'abcdefgh']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    log.elect(0, 7);
+    s.write(log, ['x']);
+    await s.faultOf(PLAIN);
+    s.source.flipsBit = true;
+    await expect(s.admin.resyncMirror(MIRROR, PLAIN)).rejects.toThrow(/on the source at offset \d is invalid/);
+    expect(await s.admin.resyncMirror(MIRROR, PLAIN)).toMatchObject([{ cutOffset: 7, endOffset: 8 }]);
+  }));
+
+test('a forced promotion keeps its warnings if its last response is lost', () =>
+  runScenario('ids', async (s) => {
+    const { monitor, network, machines, clients } = s.world;
+    s.write(s.createSource(PLAIN), [...'abc']);
+    s.source.groups.set('billing', new Map([[PLAIN, [3]]]));
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    await s.admin.alterGroupOffsets('billing', [{ topic: PLAIN, partition: 0, offset: 1 }]);
+    const stop = monitor.onDelta(() => {
+      if (s.registration(PLAIN).mirror!.promotedEpoch < 0) return;
+      for (const { name } of machines) network.breakConnections(name, clients.at(-1)!.name);
+      stop();
+    });
+    const { promoted, warnings } = await s.admin.promoteMirror(MIRROR, { topics: [PLAIN], force: true });
+    expect([promoted, warnings]).toEqual([[PLAIN], [expect.stringMatching(/'billing' .* would repeat or skip/)]]);
+  }));
