@@ -4,14 +4,25 @@ import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { Errors } from '@moldau/core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { EARLIEST, type KafkaClient, LATEST } from '../../../packages/kafka-client/src/index.ts';
-import { baseOffset, decodeBatch, isControl, nextOffset } from '../../../packages/records/src/index.ts';
+import {
+  commitsOffsets,
+  committedOffsets,
+  EARLIEST,
+  type KafkaClient,
+  type KafkaClientError,
+  LATEST,
+  listGroups,
+  topicConfigs,
+} from '../../../packages/kafka-client/src/index.ts';
+import type { ResponseOf } from '../../../packages/kafka-protocol/src/index.ts';
+import { baseOffset, decodeBatch, isControl, maxTimestamp, nextOffset } from '../../../packages/records/src/index.ts';
 import { compactSource } from '../../../packages/simulator/src/source/compact-source.ts';
 import type { SourceProducer } from '../../../packages/simulator/src/source/source-log.ts';
+import { sourceHandlers } from '../../../packages/simulator/src/source/source-responses.ts';
 import { until } from '../../kit/until.ts';
 import { type ApacheKafka, startKafka } from '../kit/apache-kafka.ts';
 import { firstSegment, forceRecovery, messageV1 } from '../kit/kafka-files.ts';
-import { createTopics, endOffsets, setConsumerQuota, withClient } from '../kit/kafka-source.ts';
+import { createTopics, endOffsets, setConsumerQuota, setQuota, withClient } from '../kit/kafka-source.ts';
 import { startScriptedBroker } from '../kit/scripted-broker.ts';
 
 const TIMEOUT_MS = 60_000;
@@ -145,6 +156,85 @@ test('only the epochs show that a log was truncated and has grown again, and an 
   expect((await same((client) => fetch(client, 'ancient', {}))).records).toEqual(old);
 });
 
+test('read_committed ends at the first open transaction, and lists the aborted ones', async () => {
+  // Kafka reads from one segment at a time, and would begin another for its marker.
+  await create('isolated', { 'segment.ms': String(2 ** 50) });
+  const log = logOf('isolated');
+  await write('isolated', ['plain']);
+  const producer = await beginTransaction('isolated');
+  await write('isolated', ['aborted'], producer);
+  await write('isolated', ['behind']);
+  const read = (fetchOffset: number, isolationLevel: number) =>
+    same(async (client) => {
+      const topics = [{ topic: 'isolated', partitions: [{ partition: 0, ...FROM_START, fetchOffset }] }];
+      const request = { maxWaitMs: 0, minBytes: 0, isolationLevel, topics };
+      const fetched = (await client.request('fetch', request, FETCH_BY_NAME)).responses[0]!.partitions[0]!;
+      const { highWatermark, lastStableOffset, abortedTransactions, records } = fetched;
+      const aborted = (abortedTransactions ?? []).map(({ producerId, firstOffset }) => [producerId, firstOffset]);
+      return { highWatermark, lastStableOffset, aborted, bytes: (records as Buffer).length };
+    });
+  const sizes = log.batches.map(({ stored }) => stored!.length);
+  expect(await read(0, 1)).toEqual({ highWatermark: 3, lastStableOffset: 1, aborted: [], bytes: sizes[0] });
+  expect(await read(2, 1)).toMatchObject({ bytes: 0 });
+  expect(await read(2, 0)).toMatchObject({ lastStableOffset: 1, bytes: sizes[2] });
+  expect(await same((client) => offsetAt(client, 'isolated', LATEST, 1))).toEqual([0, 1]);
+  const time = maxTimestamp(log.batches[2]!.stored!);
+  expect(await same((client) => offsetAt(client, 'isolated', time, 1))).toEqual([0, -1]);
+  expect(await same((client) => offsetAt(client, 'isolated', time))).toEqual([0, 2]);
+  expect(await same((client) => offsetAt(client, 'isolated', time + 1))).toEqual([0, -1]);
+
+  await initProducer();
+  log.endTransaction(producer.producerId, 'abort');
+  await write('isolated', ['after']);
+  await until('the abort is stable', async () => (await onKafka((c) => offsetAt(c, 'isolated', LATEST, 1)))[1] === 5);
+  for (const offset of [0, 2, 3]) expect((await read(offset, 1)).aborted).toEqual([[producer.producerId, 1]]);
+  expect(await read(4, 1)).toMatchObject({ lastStableOffset: 5, aborted: [] });
+  expect(await read(0, 0)).toMatchObject({ aborted: [] });
+});
+
+test('topics, configs and groups are described alike, and so are unknown ones', async () => {
+  await create('described', CONFIGS);
+  await write('described', ['a', 'b']);
+  const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }];
+  const commit = { groupId: 'readers', memberId: '', topics: [{ name: 'described', partitions }] };
+  const errorOf = ({ topics }: ResponseOf<'offsetCommit'>) => topics[0]!.partitions[0]!.errorCode;
+  await onKafka((client) =>
+    client.retrying(TIMEOUT_MS, () =>
+      client.toCoordinator('group', 'readers', 'offsetCommit', commit, errorOf, { maxVersion: 9 }),
+    ),
+  );
+  scripted.source.groups.set('readers', new Map([['described', [1]]]));
+  const topics = await same(async (client) =>
+    Array.from((await client.metadata(['described', 'unknown'])).topics.values(), ({ name, errorCode, partitions }) => [
+      name,
+      errorCode,
+      partitions.length,
+    ]).sort(),
+  );
+  expect(topics).toEqual([
+    ['described', Errors.NONE, 1],
+    ['unknown', Errors.UNKNOWN_TOPIC_OR_PARTITION, 0],
+  ]);
+  const configs = await same(async (client) => {
+    const found = await topicConfigs(client, ['described', 'unknown']);
+    const [own, unknown] = [found.get('described') as Map<string, string>, found.get('unknown') as KafkaClientError];
+    return [...Object.keys(CONFIGS).map((name) => own.get(name)), unknown.error];
+  });
+  expect(configs).toEqual([...Object.values(CONFIGS), 'UNKNOWN_TOPIC_OR_PARTITION']);
+  // Kafka gives no protocol type to a group that has never had a member.
+  const groups = await same(async (client) =>
+    (await listGroups(client)).map((each) => [each.groupId, each.state, commitsOffsets(each)]),
+  );
+  expect(groups).toEqual([['readers', 'Empty', true]]);
+  expect(await same((client) => committedOffsets(client, 'readers'))).toMatchObject([
+    { topic: 'described', offset: 1 },
+  ]);
+  expect(await same((client) => committedOffsets(client, 'unknown'))).toEqual([]);
+  const unknown = Errors.UNKNOWN_TOPIC_OR_PARTITION;
+  expect(await same((client) => offsetAt(client, 'unknown', LATEST))).toEqual([unknown, -1]);
+  expect(await same((client) => fetch(client, 'unknown', {}))).toMatchObject({ errorCode: unknown });
+});
+
 test('a response to a client that is over its quota has a throttle time and no partitions', async () => {
   await create('limited');
   await write('limited', [`key=${'v'.repeat(100_000)}`]);
@@ -165,8 +255,58 @@ test('a response to a client that is over its quota has a throttle time and no p
   };
   await until('Kafka applies the quota', async () => (await onKafka(probe)).isThrottled);
   expect(await same(probe)).toMatchObject({ isThrottled: true, errorCode: Errors.NONE, responses: [] });
+  expect(await same((client) => offsetAt(client, 'limited', LATEST))).toEqual([Errors.NONE, 1]);
 });
 
+test('under a request quota every response has a throttle time, and only that of Fetch lacks its results', async () => {
+  await create('busy', CONFIGS);
+  await write('busy', ['a']);
+  await onKafka((client) => client.retrying(TIMEOUT_MS, () => committedOffsets(client, 'idle')));
+  const at = (fields: object) => [
+    { name: 'busy', topic: 'busy', partitions: [{ partition: 0, partitionIndex: 0, ...fields }] },
+  ];
+  const requests = {
+    apiVersions: { clientSoftwareName: 'test', clientSoftwareVersion: '1' },
+    metadata: { topics: [{ name: 'busy' }], allowAutoTopicCreation: false },
+    listOffsets: { replicaId: -1, topics: at({ timestamp: LATEST }) },
+    offsetForLeaderEpoch: { replicaId: -1, topics: at({ leaderEpoch: 0 }) },
+    describeConfigs: { resources: [{ resourceType: 2, resourceName: 'busy', configurationKeys: null }] },
+    findCoordinator: { key: 'idle', keyType: 0 },
+    listGroups: {},
+    offsetFetch: { groupId: 'idle', topics: null },
+    fetch: { maxWaitMs: 0, minBytes: 0, topics: at(FROM_START) },
+  };
+  expect(Object.keys(requests).sort()).toEqual([...Object.keys(sourceHandlers), 'fetch'].sort());
+  const send = async (bootstrap: string, name: string) => {
+    const maxVersion = { fetch: 12, findCoordinator: 2, offsetFetch: 5 }[name];
+    const request = requests[name as keyof typeof requests] as never;
+    const response = await withClient(bootstrap, async (client) =>
+      (await client.connect(bootstrap)).request(name as 'metadata', request, maxVersion ? { maxVersion } : {}),
+    );
+    const { throttleTimeMs, ...rest } = response;
+    // That epoch of ApiVersions rises with Kafka's metadata log.
+    return { isThrottled: throttleTimeMs > 0, rest: { ...rest, finalizedFeaturesEpoch: 0 } };
+  };
+  const sendAll = (bootstrap: string) => Promise.all(Object.keys(requests).map((name) => send(bootstrap, name)));
+  const brokers = [kafka.bootstrap, scripted.bootstrap];
+  const before = await Promise.all(brokers.map(sendAll));
+  await setQuota(kafka.bootstrap, 'request_percentage', 0.0001);
+  Object.assign(scripted.source, { isThrottling: true, limitsRequests: true });
+  onTestFinished(async () => {
+    Object.assign(scripted.source, { isThrottling: false, limitsRequests: false });
+    await setQuota(kafka.bootstrap, 'request_percentage', undefined);
+  });
+  await until('Kafka applies the quota', async () => (await send(kafka.bootstrap, 'listOffsets')).isThrottled);
+  for (const [index, bootstrap] of brokers.entries()) {
+    const expected = before[index]!.map(({ rest }) => ({
+      isThrottled: true,
+      rest: 'responses' in rest ? { ...rest, responses: [] } : rest,
+    }));
+    expect(await sendAll(bootstrap)).toEqual(expected);
+  }
+});
+
+const CONFIGS = { 'cleanup.policy': 'delete', 'retention.ms': '-1' };
 const FROM_START = { fetchOffset: 0, partitionMaxBytes: 1 << 20, currentLeaderEpoch: -1 };
 
 function logOf(topic: string) {
@@ -235,10 +375,10 @@ async function fetch(client: KafkaClient, topic: string, position: Partial<typeo
   return { errorCode, highWatermark, logStartOffset, records: Buffer.from((records as Buffer | null) ?? []) };
 }
 
-async function offsetAt(client: KafkaClient, name: string, timestamp: number): Promise<number[]> {
+async function offsetAt(client: KafkaClient, name: string, timestamp: number, isolationLevel = 0): Promise<number[]> {
   const topics = [{ name, partitions: [{ partitionIndex: 0, timestamp }] }];
-  const { errorCode, offset } = (await client.request('listOffsets', { replicaId: -1, topics })).topics[0]!
-    .partitions[0]!;
+  const { errorCode, offset } = (await client.request('listOffsets', { replicaId: -1, isolationLevel, topics }))
+    .topics[0]!.partitions[0]!;
   return [errorCode, offset];
 }
 

@@ -42,8 +42,13 @@ export async function createTopics(bootstrap: string, wanted: readonly NewTopic[
 }
 
 /** Sets the default `consumer_byte_rate` of all client ids, or removes it. */
-export async function setConsumerQuota(bootstrap: string, bytesPerSecond: number | undefined): Promise<void> {
-  const ops = [{ key: 'consumer_byte_rate', value: bytesPerSecond ?? 0, remove: bytesPerSecond === undefined }];
+export function setConsumerQuota(bootstrap: string, bytesPerSecond: number | undefined): Promise<void> {
+  return setQuota(bootstrap, 'consumer_byte_rate', bytesPerSecond);
+}
+
+/** Sets a default quota of all client ids, or removes it. */
+export async function setQuota(bootstrap: string, key: string, value: number | undefined): Promise<void> {
+  const ops = [{ key, value: value ?? 0, remove: value === undefined }];
   const request = { entries: [{ entity: [{ entityType: 'client-id', entityName: null }], ops }], validateOnly: false };
   const [result] = (await withClient(bootstrap, (client) => client.request('alterClientQuotas', request))).entries;
   if (result!.errorCode !== 0) throw new Error(`cannot set the quota: ${result!.errorMessage}`);
