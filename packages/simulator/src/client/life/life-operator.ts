@@ -33,7 +33,7 @@ const COMPACTED = { 'cleanup.policy': 'compact', 'segment.ms': '3000', 'max.comp
 const CLEANER_RATE = 'log.cleaner.io.max.bytes.per.second';
 const ALL_BROKERS = { type: 'broker', name: '' } as const;
 /** How long a slowed cleaner takes to read the log once. A pass reads it three times. */
-const SCAN_MS = 1300;
+const SCAN_MS = 1800;
 
 /**
  * Takes the living topic through its stages, in a random order. It repeats each command until the committed metadata
@@ -55,7 +55,7 @@ export class LifeOperator {
     this.#admin = context.cluster.admin;
     this.#writers = writers;
     this.#consumers = consumers;
-    this.#tiersInPass = this.#has('transactions') && context.random.chance(0.8);
+    this.#tiersInPass = this.#has('transactions') && context.random.chance(0.9);
   }
 
   /** Resolves when the writing has ended, and with it the last stage. */
@@ -110,7 +110,7 @@ export class LifeOperator {
       ['restore', weight(10, isUploaded && restored.length === 0), () => this.#restore()],
       ['grow the restored topic', weight(8, mayGrow(restored)), () => this.#grow(RESTORED_TOPIC)],
       ['delete the restored topic', weight(1, restored.length > 0), () => this.#readAndDelete(RESTORED_TOPIC)],
-      ['create again', weight(isYoung ? 1 : 2, true), () => this.#createAgain()],
+      ['create again', weight(isYoung ? 1 : 2, !awaitsPass), () => this.#createAgain()],
     ];
   }
 
@@ -143,12 +143,13 @@ export class LifeOperator {
     const set = { [CLEANER_RATE]: String(Math.max((1000 * bytes) / SCAN_MS, 100)), 'log.cleaner.threads': '4' };
     await attempt(this.#admin.alterConfigs(ALL_BROKERS, { set }));
     await this.#set(COMPACTED);
-    const isInPass = await until(this.#context, () => targets.some((each) => this.#isCopying(each)), 12_000);
+    const isInPass = () => targets.some((each) => this.#isCopying(each));
+    await until(this.#context, isInPass, 15_000);
     const delay = sleep(ports, 2 * SCAN_MS);
     const isDelayed = (key: string) => key.includes(this.#remoteIdOf(LIVING_TOPIC) ?? ' ') && key.endsWith('.log');
     const end = world.store.inject(({ operation, key }) => (operation === 'put' && isDelayed(key) ? delay : undefined));
     await this.#tier();
-    if (isInPass && targets.some((each) => this.#isCopying(each))) world.observed('life: tiered in a cleaning pass');
+    if (isInPass()) world.observed('life: tiered in a cleaning pass');
     await delay;
     end();
     const isUnlimited = () => !world.image.configs.of(ResourceType.BROKER, '').has(CLEANER_RATE);
