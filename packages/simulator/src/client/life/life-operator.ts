@@ -82,7 +82,7 @@ export class LifeOperator {
     return this.#repeat(create, () => this.#idOf(name) !== undefined);
   }
 
-  async delete(name: string): Promise<void> {
+  async #delete(name: string): Promise<void> {
     const id = this.#idOf(name);
     const remove = () => this.#admin.deleteTopics([name]);
     await this.#repeat(remove, () => id === undefined || this.#idOf(name) !== id);
@@ -175,7 +175,7 @@ export class LifeOperator {
 
   async #readAndDelete(name: string): Promise<void> {
     if (this.#context.random.chance(0.7)) await this.#consumers.readAll(this.#context, name, READ_MS);
-    await this.delete(name);
+    await this.#delete(name);
   }
 
   /** Clients are often in a transaction meanwhile. The new topic is then filled beyond the offsets of the old one. */
@@ -190,7 +190,7 @@ export class LifeOperator {
     if (context.hold !== undefined) await until(context, () => waiting.size === clients, 3000);
     const ends = history.partitionsOf(LIVING_TOPIC).map(({ endOffset }) => endOffset);
     const isInTransaction = waiting.size > 0;
-    await this.delete(LIVING_TOPIC);
+    await this.#delete(LIVING_TOPIC);
     await this.create(LIVING_TOPIC, isInTransaction ? ends.length || 1 : 1 + random.integer(2));
     world.observed(isInTransaction ? 'life: created again in a transaction' : 'life: created again');
     if (waiting.has('run')) {

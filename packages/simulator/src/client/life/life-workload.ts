@@ -8,7 +8,7 @@ import { type LifeContext, until } from './life-context.ts';
 import { LifeHistory } from './life-history.ts';
 import { LifeOperator, type LifeOptions } from './life-operator.ts';
 import { LifeConsumers, LifeCopier, LifeQueue, type LifeReader } from './life-readers.ts';
-import { COPIES_TOPIC, LIFE_TOPICS, LIVING_TOPIC, RESTORED_TOPIC } from './life-topics.ts';
+import { COPIES_TOPIC, LIFE_TOPICS, LIVING_TOPIC } from './life-topics.ts';
 import { LifeWriters } from './life-writers.ts';
 
 /** A consumer without a group finds a new partition only when it refreshes its metadata. */
@@ -21,7 +21,7 @@ const FINAL_READ_MS = 30_000;
  * while producers, a consumer, a queue and a transactional `run` use it. In the end each must have every record.
  */
 export class LifeWorkload implements Party {
-  /** The last stage must end, and the objects of a deleted topic go only with the last topic that borrows them. */
+  /** The last stage must end before the readers can catch up. */
   readonly settlingMs = 40_000;
   readonly #world: ClusterWorld;
   readonly #random: SeededRandom;
@@ -75,11 +75,6 @@ export class LifeWorkload implements Party {
     await Promise.all([operator.run(), features.includes('transactions') && writers.writeTransactions()]);
     while (!(await this.#finish(context, operator, writers))) await sleep(context.ports, RETRY_MS);
     context.phase = 'over';
-    this.#waitsFor = () => 'the restored topic cannot be deleted';
-    // The store is free of garbage only when no topic borrows the objects of a deleted one.
-    const { remote } = this.#world.image;
-    const { borrowedIds = [] } = remote.topics.get(this.#world.image.topicNamed(RESTORED_TOPIC)?.id as never) ?? {};
-    if (borrowedIds.some((id) => remote.deletions.has(id))) await operator.delete(RESTORED_TOPIC);
     this.#waitsFor = () => undefined;
   }
 
