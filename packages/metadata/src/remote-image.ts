@@ -78,6 +78,13 @@ export class RemoteImage {
     return this.#topics.values().find((topic) => ownedIds(topic).includes(remoteId));
   }
 
+  /** The pointer of the topic that uploads to this prefix, if there is one and the partition has a manifest. */
+  pointerIn(remoteId: Uuid, partition: number): RemotePointer | undefined {
+    const topic = this.ownerOf(remoteId);
+    const pointer = topic?.remoteId === remoteId ? this.pointer(topic.topicId, partition) : undefined;
+    return pointer?.manifestKey ? pointer : undefined;
+  }
+
   /** The shortest sequence of records that reproduces this state. */
   *records(): Generator<NoOpRecord> {
     for (const remoteId of this.#deletions) yield remoteDeletionRecord(remoteId, false);

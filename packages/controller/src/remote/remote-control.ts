@@ -1,5 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
-import { Errors, type LeaderEpoch, type NodeId, type Random, type TopicId, type Uuid, ZERO_UUID } from '@moldau/core';
+import {
+  Errors,
+  type LeaderEpoch,
+  maxOf,
+  type NodeId,
+  type Random,
+  type TopicId,
+  type Uuid,
+  ZERO_UUID,
+} from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
@@ -83,13 +92,30 @@ export function restoreRemoteTopic(
     return apiError(Errors.INVALID_CONFIG, 'a restored topic needs remote.storage.enable=true and a store');
   if (request.validateOnly) return [];
   const { topicId } = planned;
-  const leaderEpoch = request.leaderEpoch as LeaderEpoch;
+  const starts = pointers.map((found) =>
+    pointerOf(topicId, committedPointer(image, request, found.partition) ?? found),
+  );
+  const lastEpochs = starts.flatMap(({ lastEpoch }, at) => (lastEpoch > pointers[at]!.lastEpoch ? lastEpoch + 1 : []));
+  const leaderEpoch = maxOf([request.leaderEpoch, ...lastEpochs]) as LeaderEpoch;
   const records = planned.records.map((record) => {
     if (record.type === 'PartitionRecord') return partitionToRecord({ ...partitionFromRecord(record), leaderEpoch });
     if (!isRemoteTopicRecord(record)) return record;
     return remoteTopicRecord({ topicId, remoteId, borrowedIds, inheritedIds, restoredEpoch: leaderEpoch });
   });
-  return [...records, ...pointers.map((pointer) => remotePointerRecord(pointerOf(topicId, pointer)))];
+  return [...records, ...starts.map((pointer) => remotePointerRecord(pointer))];
+}
+
+/**
+ * The newest manifest in the store may be one that its leader never commits, and a topic that still uploads then
+ * deletes that manifest's last segment. Its committed pointer names only objects that stay.
+ */
+function committedPointer(
+  { remote }: ClusterImage,
+  { sourceId, intactPartitions }: messages.peer.RestoreRemoteTopicRequest,
+  partition: number,
+): messages.peer.RemotePointer | undefined {
+  const committed = intactPartitions.includes(partition) ? remote.pointerIn(sourceId as Uuid, partition) : undefined;
+  return committed && { ...committed, version: 1 };
 }
 
 /**
@@ -145,5 +171,5 @@ function isId(text: string): text is Uuid {
 }
 
 function pointerOf(topicId: TopicId, pointer: messages.peer.RemotePointer): RemotePointer {
-  return { topicId, ...pointer } as RemotePointer;
+  return { ...pointer, topicId } as RemotePointer;
 }

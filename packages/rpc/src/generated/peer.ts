@@ -975,6 +975,9 @@ export interface RestoreRemoteTopicRequest {
   validateOnly: boolean;
   /** a borrower with another name is a drill, and does not prevent a take-over; empty: all do */
   storedName: string;
+  /** If a topic of this cluster still uploads to the prefix `source_id`, these partitions begin with its committed pointers. */
+  sourceId: string;
+  intactPartitions: number[];
 }
 export const RestoreRemoteTopicRequest = message<RestoreRemoteTopicRequest>('RestoreRemoteTopicRequest', [
   [1, 'name', 'string'],
@@ -988,6 +991,8 @@ export const RestoreRemoteTopicRequest = message<RestoreRemoteTopicRequest>('Res
   [9, 'pointers', RemotePointer, 'repeated'],
   [10, 'validateOnly', 'bool'],
   [11, 'storedName', 'string'],
+  [12, 'sourceId', 'string'],
+  [13, 'intactPartitions', 'int32', 'repeated'],
 ]);
 
 export interface RemoteResponse {

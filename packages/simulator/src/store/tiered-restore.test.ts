@@ -123,6 +123,27 @@ test('a cluster deletes nothing in prefixes that it does not know', () =>
     expect(s.keys()).toEqual(before);
   }));
 
+test('a restore beside its original does not take an upload that the original never commits', () =>
+  runScenario({}, async (s) => {
+    await s.create();
+    await s.writeAndOffload(3);
+    await s.swept();
+    const isManifest = (key: string) => key.includes(`${s.remoteId}/0/manifests/`);
+    const heal = s.store.inject(({ operation, key }) =>
+      operation === 'put' && isManifest(key) ? 'unconfirmed' : undefined,
+    );
+    await s.write(1);
+    await s.until('the store has a manifest that is not committed', () => s.keys().filter(isManifest).length > 1);
+    const preview = await s.admin.storage.restore(s.remoteId, { name: 'copy', validateOnly: true });
+    const restored = await s.admin.storage.restore(s.remoteId, { name: 'copy' });
+    await s.sleep(30_000); // The leader gives up its attempt, and deletes the objects.
+    heal();
+    await s.offloaded();
+    expect(await s.admin.storage.check({ topics: ['copy'], full: true })).toMatchObject([{ problems: [] }]);
+    expect([preview.partitions, restored.partitions]).toMatchObject([[{ endOffset: 3 }], [{ endOffset: 3 }]]);
+    expect(await s.client.read({ topic: 'copy', partition: 0 }, 0, 3)).toEqual(s.history.batches.slice(0, 3));
+  }));
+
 test('a topic that was restored beside its original keeps its records when the original is deleted', () =>
   runScenario({}, async (s) => {
     await s.create();

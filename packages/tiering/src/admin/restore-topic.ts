@@ -7,7 +7,7 @@ import {
   topicSettings,
   type Uuid,
 } from '@moldau/core';
-import { type ClusterImage, drawRemoteId, isDrill } from '@moldau/metadata';
+import { type ClusterImage, drawRemoteId, isDrill, type RemotePointer } from '@moldau/metadata';
 import { topicConfiguration } from '@moldau/replication';
 import { type messages, methods } from '@moldau/rpc';
 import { isRemoteId } from '../format/object-keys.ts';
@@ -52,19 +52,17 @@ export async function restoreTopic(
   const { configs, replacedConfigs } = restoredConfigs(topic.configs, defaults);
   const inheritedIds = takeOver ? [sourceId, ...inheritable(host.image, manifests)] : [];
   const usedIds = new Set([sourceId, ...manifests.flatMap(({ remoteIds }) => remoteIds)]);
-  const warnings = [
-    ...partitionWarnings(name, partitions),
-    ...borrowersOf(host.image, inheritedIds).map(
-      (drill) =>
-        `topic '${drill}' borrows objects that the retention or the deletion of '${name}' now removes; delete it if it was a drill`,
-    ),
-  ];
+  const warnings = [...partitionWarnings(name, partitions), ...drillWarnings(host.image, name, inheritedIds)];
+  const remoteId = drawRemoteId(host.random);
+  const intact = new Set(found.flatMap(({ partition, chosen, damage }) => (chosen && !damage ? partition : [])));
   const response = await callController(host, lifetime, methods.Controller.RestoreRemoteTopic, {
     name,
     partitions: topic.partitions,
     replicationFactor: request.replicationFactor || topic.replicationFactor,
     configs,
-    remoteId: drawRemoteId(host.random),
+    remoteId,
+    sourceId,
+    intactPartitions: [...intact],
     borrowedIds: [...usedIds.difference(new Set(inheritedIds))],
     inheritedIds,
     storedName: topic.name,
@@ -78,7 +76,11 @@ export async function restoreTopic(
       Errors.NOT_CONTROLLER,
     );
   if (response.error !== Errors.NONE) throw new RemoteError(response.message, errorInfo(response.error).code);
-  return { name, partitions: partitions.map(restoredPartition), replacedConfigs, warnings };
+  // The controller prefers the committed pointers of a source that is still in use here.
+  const committed = ({ partition }: FoundPartition) =>
+    intact.has(partition) ? host.image.remote.pointerIn(validateOnly ? sourceId : remoteId, partition) : undefined;
+  const restored = partitions.map((each) => restoredPartition(each, committed(each)));
+  return { name, partitions: restored, replacedConfigs, warnings };
 }
 
 export function unknownPrefix(remoteId: string): RemoteError {
@@ -109,6 +111,13 @@ function inheritable({ remote }: ClusterImage, manifests: readonly ManifestFacts
   return [...recorded].filter((id) => remote.ownerOf(id) === undefined && !remote.deletions.has(id));
 }
 
+function drillWarnings(image: ClusterImage, name: string, inheritedIds: readonly Uuid[]): string[] {
+  return borrowersOf(image, inheritedIds).map(
+    (drill) =>
+      `topic '${drill}' borrows objects that the retention or the deletion of '${name}' now removes; delete it if it was a drill`,
+  );
+}
+
 function partitionWarnings(name: string, partitions: readonly FoundPartition[]): string[] {
   const absent = partitions.flatMap(({ partition, chosen, damage }) => (chosen || damage ? [] : partition));
   if (absent.length === 0) return [];
@@ -118,8 +127,11 @@ function partitionWarnings(name: string, partitions: readonly FoundPartition[]):
   ];
 }
 
-function restoredPartition({ partition, chosen, damage = '' }: FoundPartition): messages.client.RestoredPartition {
-  const { startOffset = 0, endOffset = 0, bytes = 0 } = chosen?.pointer ?? {};
+function restoredPartition(
+  { partition, chosen, damage = '' }: FoundPartition,
+  committed: RemotePointer | undefined,
+): messages.client.RestoredPartition {
+  const { startOffset = 0, endOffset = 0, bytes = 0 } = committed ?? chosen?.pointer ?? {};
   return { partition, startOffset, endOffset, bytes, skippedOffsets: chosen?.skippedOffsets ?? 0, damage };
 }
 
