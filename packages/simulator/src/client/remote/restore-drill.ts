@@ -105,7 +105,11 @@ export class RestoreDrill {
     const heal = store.inject(() => (this.#random.chance(failing) ? 'rejected' : undefined));
     await this.#restoreAll(failing > 0, isInterrupted, isSkipped);
     heal();
-    if (failing > 0 || isInterrupted) await sleep(ports, STEP_MS);
+    if (failing > 0 || isInterrupted) {
+      await sleep(ports, STEP_MS);
+      // At least one whole run meets the absent folder.
+      if (absent !== undefined && !skipDamaged) await this.#restoreAll(false, false, isSkipped);
+    }
     if (!skipDamaged) copy(isLate);
     await this.#restoreRest(await this.#restoreAll(false, false, isSkipped), isSkipped);
     if (skipDamaged) copy(isLate);
