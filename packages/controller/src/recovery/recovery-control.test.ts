@@ -1,9 +1,11 @@
 import { NO_LEADER, type NodeId, type Timestamp, type Uuid } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import {
+  changeGoals,
   controllerToRecord,
   decodeSnapshot,
   encodeSnapshot,
+  goalsOf,
   hasOperations,
   remoteDeletionRecord,
 } from '@moldau/metadata';
@@ -165,4 +167,18 @@ test("a drill forgets the original's addresses, and leaves its pending deletions
   for (const record of recoveryOutcome(image, plan)!.records) replay(record);
   expect([...image.brokers.values()].map(({ endpoints }) => endpoints)).toEqual([[], [], [], []]);
   expect([image.controllers.size, image.remote.deletions.size]).toEqual([0, 0]);
+});
+
+test('a decommissioned survivor may vote and register again, until its decommission has ended once more (O3)', () => {
+  const image = cluster().image.copy();
+  const replay = (record: MetadataRecord) => image.replay(record, { offset: image.endOffset, epoch: image.lastEpoch });
+  const [id, directoryId, older] = [9 as NodeId, `${'A'.repeat(21)}Q` as Uuid, `${'A'.repeat(21)}g` as Uuid];
+  replay(changeGoals(image, id, { bannedDirectoryIds: [older, directoryId] }));
+  const plan = { quorumId: 'recov-1', time: NOW, chosen: id, lost: [], survivors: [{ id, directoryId, topics: [] }] };
+  for (const record of recoveryOutcome(image, plan)!.records) replay(record);
+  expect(goalsOf(image, id)).toMatchObject({
+    decommissioning: true,
+    bannedDirectoryIds: [older],
+    formerDirectoryIds: [directoryId],
+  });
 });

@@ -6,6 +6,7 @@ import {
   changeGoals,
   goalsOf,
   hasOperations,
+  isBanned,
   isSuperseded,
   OPERATIONS_VERSION,
   type PartitionRegistration,
@@ -85,13 +86,27 @@ function detachedFromOriginal({ controllers, remote }: ClusterImage): MetadataRe
   ];
 }
 
-/** An operator who recovers from a superseded directory consents to its return (R38). */
+/**
+ * An operator who recovers from a superseded directory consents to its return (R38). A decommissioned survivor may now be
+ * the only voter or have the only copy of a partition, so its decommission starts again (O3).
+ */
 function admittedSurvivors(image: ClusterImage, survivors: readonly SurvivorCopies[]): MetadataRecord[] {
   return survivors.flatMap((survivor) => {
     const [id, directoryId] = [survivor.id as NodeId, survivor.directoryId as Uuid];
+    if (isBanned(image, id, directoryId)) return [resumedDecommission(image, id, directoryId)];
     if (!isSuperseded(image, id, directoryId)) return [];
     const supersededDirectoryIds = goalsOf(image, id).supersededDirectoryIds.filter((other) => other !== directoryId);
     return [changeGoals(image, id, { supersededDirectoryIds })];
+  });
+}
+
+/** Its end bans the directory again, also if the node has not registered meanwhile. */
+function resumedDecommission(image: ClusterImage, id: NodeId, directoryId: Uuid): MetadataRecord {
+  const { bannedDirectoryIds, formerDirectoryIds } = goalsOf(image, id);
+  return changeGoals(image, id, {
+    decommissioning: true,
+    bannedDirectoryIds: bannedDirectoryIds.filter((other) => other !== directoryId),
+    formerDirectoryIds: [...formerDirectoryIds, directoryId],
   });
 }
 

@@ -19,16 +19,20 @@ export class KeptGoals implements ImageCheck {
   /** The state before the delta. */
   #cordoned = new Set<NodeId>();
   #granted = new Set<NodeId>();
+  #voters: ClusterImage['voters'];
 
   changed(image: ClusterImage, delta: ImageDelta): string | undefined {
     this.compared++;
     const wasCordoned = this.#cordoned;
     const wasGranted = this.#granted;
+    // Only a recovery replaces all voters at once. Its next batch must lift a ban of the new one.
+    const isRecovery = image.voters?.every(({ id }) => this.#voters?.every((voter) => voter.id !== id)) === true;
+    this.#voters = image.voters;
     this.#cordoned = new Set([...image.brokers.keys()].filter((id) => !mayReceiveReplicas(image, id)));
     this.#granted = new Set([...image.nodeGoals.keys()].filter((id) => isInMaintenance(image, id)));
     return (
       replicaOnCordoned(delta, this.#cordoned.intersection(wasCordoned)) ??
-      bannedInUse(image) ??
+      (isRecovery ? undefined : bannedInUse(image)) ??
       [...this.#granted.difference(wasGranted)].map((id) => unsafeGrant(image, id, this.#granted)).find(Boolean)
     );
   }
