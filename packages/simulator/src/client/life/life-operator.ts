@@ -105,7 +105,7 @@ export class LifeOperator {
       ['rest', isYoung ? 2 : 8, () => Promise.resolve()],
       ['grow', weight(1, mayGrow(living)), () => this.#grow(LIVING_TOPIC)],
       ['compact', weight(8, mayCompact && !awaitsPass), () => this.#compact()],
-      ['tier', weight(mayCompact ? 1 : 8, mayTier && !awaitsPass), () => this.#tier()],
+      ['tier', weight(mayCompact ? 1 : 8, mayTier && !awaitsPass), () => this.#tier().then(() => this.#readStore())],
       ['tier in a pass', weight(16, awaitsPass && living.some(hasAborted)), () => this.#tierInPass()],
       ['restore', weight(10, isUploaded && restored.length === 0), () => this.#restore()],
       ['grow the restored topic', weight(8, mayGrow(restored)), () => this.#grow(RESTORED_TOPIC)],
@@ -154,6 +154,14 @@ export class LifeOperator {
     end();
     const isUnlimited = () => !world.image.configs.of(ResourceType.BROKER, '').has(CLEANER_RATE);
     await this.#repeat(() => this.#admin.alterConfigs(ALL_BROKERS, { remove: [CLEANER_RATE] }), isUnlimited);
+    await this.#readStore();
+  }
+
+  /** Reads the topic once its leaders have deleted their first segments, so that those come from the store. */
+  async #readStore(): Promise<void> {
+    const written = this.#context.history.partitionsOf(LIVING_TOPIC).filter(({ endOffset }) => endOffset > 0);
+    if (await until(this.#context, () => written.every((each) => this.#leaderOf(each)?.log.startOffset), 8000))
+      await this.#consumers.readAll(this.#context, LIVING_TOPIC, READ_MS);
   }
 
   /** Gives up after a few attempts, because the store may be out of reach for long. */
