@@ -37,7 +37,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('sim', `sim --profile ${profile} --seeds ${size(short, full)} --start ${freshSeed}`);
   const processes = { CLI_PROCESSES: '1', CHART_NODES: '1' };
   return [
-    part('tests', 'test:all --testTimeout=3600000', { ...processes, ...size({}, fullCounts) }),
+    part('tests', 'test:all --testTimeout=3600000', { ...processes, ...(isSoak && fullCounts) }),
     part('sim', `sim --seeds ${size(8, 1000)} --start 1 --hashes test/simulation/hashes.json`),
     part('sim', `sim --seeds ${size(16, 100)} --start ${freshSeed}`),
     part('models', `models ${size('--states 200000', '')}`),

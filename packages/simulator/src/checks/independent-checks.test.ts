@@ -198,7 +198,7 @@ function replica(node: NodeId, batches: readonly Batch[], changes: ReplicaChange
   const added = joins ? [{ brokerId: THREE, brokerEpoch: 7 }] : [];
   const isr = { kind: 'pending-expand', added };
   const role = { kind: 'leader', leaderEpoch: 1, isr, replicas: [{ id: TWO, brokerEpoch: counted }] };
-  const image = { brokers: new Map([[TWO, { epoch: 7 }]]) };
+  const image = { brokers: new Map([[TWO, { epoch: 7 }]]), remote: { topics: new Map() } };
   const positions = { ...log.log, cleaned: { goneTo: 0 }, highWatermark: Math.min(highWatermark, batches.length) };
   const append = () => ({ nextOffset: batches.length });
   const partition = { topicName: 'web', partition: 0, role, leaderEpoch, log: positions, append };

@@ -188,7 +188,9 @@ class Run {
       ...this.world.monitor.checks,
       ...this.#parties.flatMap(({ checks = [] }) => checks),
     ];
-    return Object.fromEntries(checks.map(({ name, compared }) => [name, compared]));
+    // Only the groups of the pipeline and of transactional producers must never go back.
+    const due = checks.filter(({ name }) => this.#options.pipeline !== undefined || !name.startsWith('G10'));
+    return Object.fromEntries(due.map(({ name, compared }) => [name, compared]));
   }
 
   counts(): Counts {

@@ -156,7 +156,9 @@ export class RestoreDrill {
     if ('result' in dryRun && !(isFailing && dryRun.result.leftOut.length > 0))
       checkPredicted(image, before, dryRun.result);
     const { scheduler } = this.#world;
-    scheduler.trace.note(scheduler.now, scheduler.world, 'a restore ends', 'result' in real ? real.result : real);
+    scheduler.trace.note(scheduler.now, scheduler.world, 'a restore ends', {
+      ...('result' in real ? real.result : real),
+    });
     if (!('result' in real)) return real;
     if (!isFailing && problemOf(dryRun) !== problemOf(real))
       failUnshown(`a restore ends with '${problemOf(real)}', but its dry run with '${problemOf(dryRun)}'`);
