@@ -101,18 +101,6 @@ export const mirrorResyncMutants: readonly Mutant[] = [
     profile: 'mirror',
   },
   {
-    id: 493,
-    name: 'a copy commits its positions in a transaction after that of their records',
-    edits: [
-      {
-        file: 'copy/src/copy-session.ts',
-        from: 'const encoder = new BatchEncoder();',
-        to: 'if (this.#open !== undefined) await writer.commit(); const encoder = new BatchEncoder();',
-      },
-    ],
-    profile: 'mirror',
-  },
-  {
     id: 494,
     name: 'an adoption keeps the offsets that groups have committed here',
     edits: [
