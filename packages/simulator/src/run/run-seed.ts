@@ -188,8 +188,10 @@ class Run {
       ...this.world.monitor.checks,
       ...this.#parties.flatMap(({ checks = [] }) => checks),
     ];
-    // Only the groups of the pipeline and of transactional producers must never go back.
-    const due = checks.filter(({ name }) => this.#options.pipeline !== undefined || !name.startsWith('G10'));
+    const { pipeline, keyed } = this.#options;
+    // Without these workloads, no group's offsets must always rise, and a topic is compacted only by chance.
+    const absent = [...(pipeline ? [] : ['G10']), ...(keyed ? [] : ['P26'])];
+    const due = checks.filter(({ name }) => !absent.some((code) => name.startsWith(`${code} `)));
     return Object.fromEntries(due.map(({ name, compared }) => [name, compared]));
   }
 
