@@ -51,8 +51,14 @@ export class BatchCursor {
     [this.#chunk, this.#at] = [await this.#read(from), 0];
     if (this.#chunk.length === 0) this.#next = this.#to;
     this.advance();
-    if (this.#next === from)
-      throw new InvalidBatchError(from, `no complete batch ${this.#side} contains offset ${from}`);
+    if (this.#next !== from) return;
+    // A read returns its first batch whole, so one that declares more bytes has a damaged length.
+    const fault = this.#at < this.#chunk.length ? checkBatch(this.#chunk, this.#at, this.#chunk.length) : undefined;
+    throw new InvalidBatchError(
+      from,
+      `no complete batch ${this.#side} contains offset ${from}`,
+      fault?.error === Errors.CORRUPT_MESSAGE ? this.#side : undefined,
+    );
   }
 
   advance(): void {

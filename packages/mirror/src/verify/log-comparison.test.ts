@@ -126,6 +126,12 @@ describe('the common prefix', () => {
     expect(await findCommonPrefix(logsOf(history(20), source, true), 0, 40, 4)).toBe(18);
   });
 
+  test('is unknown if a batch of the source has a damaged length', async () => {
+    const source = history(20);
+    source[10]!.writeInt32BE(1 << 20, 8);
+    await expect(findCommonPrefix(logsOf(history(20), source), 0, 40, 4)).rejects.toThrow('repair the source');
+  });
+
   test('needs few reads', async () => {
     const logs = logsOf(
       history(2000),
