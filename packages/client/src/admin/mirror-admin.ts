@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, invalidCall, type MoldauError } from '@moldau/core';
+import { checkIsList, checkOptions, invalidCall, MoldauError } from '@moldau/core';
 import { type messages, methods, type Sendable } from '@moldau/rpc';
 import type { Acl } from '@moldau/security';
 import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
@@ -156,10 +156,16 @@ export async function resyncMirror(
   const diverged = described!.partitions.filter(({ fault }) => fault === 'diverged');
   if (diverged.length === 0) return [];
   const { offsets, problem: groupsProblem } = await offsetsOfTopic(parts, topic, call);
+  const resync = (partition: number, validateOnly: boolean) =>
+    callOperation(parts, Mirrors.ResyncMirrorPartition, { name, topic, partition, validateOnly }, call);
+  // No partition is cut unless all can be compared. The first one is compared by its own cut.
+  if (!validateOnly) for (const { partition } of diverged.slice(1)) await resync(partition, true);
   const cuts: MirrorCut[] = [];
   for (const { partition } of diverged) {
-    const request = { name, topic, partition, validateOnly };
-    const cut = await callOperation(parts, Mirrors.ResyncMirrorPartition, request, call);
+    const cut = await resync(partition, validateOnly).catch((error: unknown) => {
+      const isPartial = !validateOnly && cuts.length > 0 && error instanceof MoldauError;
+      throw isPartial ? incompleteResync(`${topic}-${partition}`, error, cuts) : error;
+    });
     const lowered = offsets.filter(
       (each) => each.partition === partition && each.offset > (cut.startsOver ? 0 : cut.cutOffset),
     );
@@ -167,6 +173,22 @@ export async function resyncMirror(
     cuts.push({ topic, partition, cutOffset: cut.cutOffset, endOffset: cut.endOffset, groups, groupsProblem });
   }
   return cuts;
+}
+
+/** Names the completed cuts, which a rerun no longer finds. The code of `cause` may say that nothing has changed. */
+function incompleteResync(failed: string, cause: MoldauError, cuts: readonly MirrorCut[]): MoldauError {
+  const completed = cuts.map(({ topic, partition, cutOffset, endOffset, groups }) => {
+    const discarded = cutOffset < endOffset ? `offsets ${cutOffset} to ${endOffset - 1}` : 'no offsets';
+    const restart = groups.length > 0 ? ` (restart the consumers of these groups: ${groups.join(', ')})` : '';
+    return `${topic}-${partition} has discarded ${discarded}${restart}`;
+  });
+  const { groupsProblem } = cuts[0]!;
+  if (groupsProblem !== '') completed.push(`other groups may go back too: ${groupsProblem}`);
+  return new MoldauError(
+    'UNKNOWN_SERVER_ERROR',
+    `the resync of ${failed} failed: ${cause.message}; before that, ${completed.join('; ')}`,
+    { cause, isLocal: true, hint: 'run resync again for the other partitions' },
+  );
 }
 
 export async function listSourceAcls(parts: AdminParts, name: string, options: CallOptions): Promise<Acl[]> {

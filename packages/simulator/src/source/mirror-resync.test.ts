@@ -166,3 +166,49 @@ test('a resync names the groups that have read discarded records, and lowers onl
     await s.powerCycle(s.world.members);
     expect([await offsetOf('ahead'), await offsetOf('behind'), await offsetOf('later')]).toEqual([2, 4, 6]);
   }));
+
+/** Copies two records into each of two partitions, of which the source then loses the second. */
+async function divergeTwoPartitions(s: MirrorScenario) {
+  s.createSource(PLAIN, {}, 2);
+  const logs = s.source.topics.get(PLAIN)!.partitions;
+  for (const log of logs) s.write(log, ['a', 'b']);
+  await s.createMirror();
+  for (const partition of [0, 1]) await s.caughtUp(PLAIN, partition);
+  for (const log of logs) log.elect(1, 1);
+  s.source.changed();
+  const hasFault = (partition: number) => s.registration(PLAIN, partition).mirror?.fault !== undefined;
+  await s.until('both partitions have a fault', () => hasFault(0) && hasFault(1));
+  await s.sleep(1000);
+  const damageSecond = () => {
+    const batch = logs[1]!.batches[0]!;
+    batch.stored = Buffer.from(batch.stored!);
+    batch.stored[batch.stored.length - 1]! ^= 1;
+  };
+  return { hasFault, damageSecond };
+}
+
+test('a resync cuts no partition if it cannot compare a later one', () =>
+  runScenario('ids', async (s) => {
+    const { hasFault, damageSecond } = await divergeTwoPartitions(s);
+    damageSecond();
+    await expect(s.admin.resyncMirror(MIRROR, PLAIN)).rejects.toMatchObject({ error: 'INVALID_RECORD' });
+    expect(hasFault(0)).toBe(true);
+  }));
+
+test('a resync that fails after a cut names that cut and its groups, and is no rejection', () =>
+  runScenario('ids', async (s) => {
+    const { hasFault, damageSecond } = await divergeTwoPartitions(s);
+    await s.admin.alterGroupOffsets('ahead', [{ topic: PLAIN, partition: 0, offset: 2 }]);
+    const stop = s.world.network.intercept(({ method }) => {
+      if (method === methods.Mirrors.ResyncMirrorPartition.path && !hasFault(0)) {
+        stop();
+        damageSecond();
+      }
+      return 0;
+    });
+    await expect(s.admin.resyncMirror(MIRROR, PLAIN)).rejects.toMatchObject({
+      error: 'UNKNOWN_SERVER_ERROR',
+      message: expect.stringMatching(/-1 failed: .*repair the source.*-0 has discarded offsets 1 to 1 .*ahead/),
+      cause: { error: 'INVALID_RECORD' },
+    });
+  }));
