@@ -1,3 +1,4 @@
+import { Cluster } from '@moldau/client';
 import { Errors, type ProducerId } from '@moldau/core';
 import { decodeControlRecord, encodeBatch } from '@moldau/records';
 import { QuorumRecovery, recoveryPeers } from '@moldau/server';
@@ -123,17 +124,24 @@ test('a cluster deletes nothing in prefixes that it does not know', () =>
     expect(s.keys()).toEqual(before);
   }));
 
+/** Writes a record whose manifest reaches the store, but is not committed until the result is called. */
+async function uploadWithoutCommit(s: TieredScenario): Promise<() => void> {
+  const isManifest = (key: string) => key.includes(`${s.remoteId}/0/manifests/`);
+  const before = s.keys().filter(isManifest).length;
+  const heal = s.store.inject(({ operation, key }) =>
+    operation === 'put' && isManifest(key) ? 'unconfirmed' : undefined,
+  );
+  await s.write(1);
+  await s.until('the store has a manifest that is not committed', () => s.keys().filter(isManifest).length > before);
+  return heal;
+}
+
 test('a restore beside its original does not take an upload that the original never commits', () =>
   runScenario({}, async (s) => {
     await s.create();
     await s.writeAndOffload(3);
     await s.swept();
-    const isManifest = (key: string) => key.includes(`${s.remoteId}/0/manifests/`);
-    const heal = s.store.inject(({ operation, key }) =>
-      operation === 'put' && isManifest(key) ? 'unconfirmed' : undefined,
-    );
-    await s.write(1);
-    await s.until('the store has a manifest that is not committed', () => s.keys().filter(isManifest).length > 1);
+    const heal = await uploadWithoutCommit(s);
     const preview = await s.admin.storage.restore(s.remoteId, { name: 'copy', validateOnly: true });
     const restored = await s.admin.storage.restore(s.remoteId, { name: 'copy' });
     await s.sleep(30_000); // The leader gives up its attempt, and deletes the objects.
@@ -143,6 +151,28 @@ test('a restore beside its original does not take an upload that the original ne
     expect([preview.partitions, restored.partitions]).toMatchObject([[{ endOffset: 3 }], [{ endOffset: 3 }]]);
     expect(await s.client.read({ topic: 'copy', partition: 0 }, 0, 3)).toEqual(s.history.batches.slice(0, 3));
   }));
+
+test.each([
+  [2500, []],
+  [60_000, [expect.stringContaining('may differ')]],
+])('a broker whose metadata lags by %i ms reports the committed end of a restored partition', (lagMs, warnings) =>
+  runScenario({ nodes: 4 }, async (s) => {
+    await s.create({ 'min.insync.replicas': '1' });
+    await s.writeAndOffload(3);
+    await s.swept();
+    await uploadWithoutCommit(s);
+    const { admin } = new Cluster({ bootstrap: [s.world.addresses[3]!] }, s.ports);
+    const lagsUntil = s.world.scheduler.now + lagMs;
+    const stop = s.world.network.intercept(({ role, method, link }) =>
+      role === 'server' && method.endsWith('/Fetch') && link.to === s.member(4).machine.name
+        ? Math.max(lagsUntil - s.world.scheduler.now, 0)
+        : 0,
+    );
+    const restored = await admin.storage.restore(s.remoteId, { name: 'copy' });
+    stop();
+    expect(restored).toMatchObject({ partitions: [{ endOffset: 3 }], warnings });
+  }),
+);
 
 test('a topic that was restored beside its original keeps its records when the original is deleted', () =>
   runScenario({}, async (s) => {

@@ -21,6 +21,8 @@ import { borrowersOf } from './list-stored-topics.ts';
 import { type ManifestFacts, newestDescription } from './manifest-facts.ts';
 
 const RETENTION = ['retention.ms', 'retention.bytes'] as const;
+const IMAGE_WAIT_MS = 100;
+const IMAGE_WAITS_MAX = 50;
 
 /** Creates a topic from the manifests of a prefix. It reads the store, and writes only to the metadata. */
 export async function restoreTopic(
@@ -29,11 +31,7 @@ export async function restoreTopic(
 ): Promise<Partial<messages.client.RestoreTopicResponse>> {
   const { remoteId: sourceId, takeOver, skipDamaged, validateOnly } = request;
   if (!isRemoteId(sourceId)) throw unknownPrefix(sourceId);
-  if (takeOver && isDrill(host.clusterId))
-    throw new RemoteError(
-      'this cluster is a restore drill, which takes over no objects; omit --take-over',
-      Errors.POLICY_VIOLATION,
-    );
+  if (takeOver) checkIsNoDrill(host.clusterId);
   const found = await mapConcurrently(await storedPartitions(store, sourceId), REQUESTS_AT_ONCE, (partition) =>
     findPartition(store, sourceId, partition),
   );
@@ -77,10 +75,32 @@ export async function restoreTopic(
     );
   if (response.error !== Errors.NONE) throw new RemoteError(response.message, errorInfo(response.error).code);
   // The controller prefers the committed pointers of a source that is still in use here.
+  const isApplied = !validateOnly && (await appears({ host, lifetime }, remoteId));
+  if (!validateOnly && !isApplied && host.image.remote.ownerOf(sourceId) !== undefined)
+    warnings.push(
+      `the metadata of broker ${host.nodeId} lags, so the offsets of '${name}' may differ from those shown`,
+    );
   const committed = ({ partition }: FoundPartition) =>
-    intact.has(partition) ? host.image.remote.pointerIn(validateOnly ? sourceId : remoteId, partition) : undefined;
+    intact.has(partition) ? host.image.remote.pointerIn(isApplied ? remoteId : sourceId, partition) : undefined;
   const restored = partitions.map((each) => restoredPartition(each, committed(each)));
   return { name, partitions: restored, replacedConfigs, warnings };
+}
+
+function checkIsNoDrill(clusterId: Uuid): void {
+  if (isDrill(clusterId))
+    throw new RemoteError(
+      'this cluster is a restore drill, which takes over no objects; omit --take-over',
+      Errors.POLICY_VIOLATION,
+    );
+}
+
+/** Whether the new topic reaches this broker's image soon. The controller waits only briefly for a broker that lags. */
+async function appears({ host, lifetime }: Pick<Tier, 'host' | 'lifetime'>, remoteId: Uuid): Promise<boolean> {
+  for (let waits = 0; host.image.remote.ownerOf(remoteId) === undefined; waits++) {
+    if (waits === IMAGE_WAITS_MAX) return false;
+    await lifetime.sleep(IMAGE_WAIT_MS);
+  }
+  return true;
 }
 
 export function unknownPrefix(remoteId: string): RemoteError {
