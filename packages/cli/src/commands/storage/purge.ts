@@ -40,7 +40,14 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
   bar.end();
   printLine(`deleted ${counted(objects, 'object')} of prefix ${id}`);
   if (topic.inheritedIds.length === 0) return;
-  for (const { remoteId, bytes, use, isDeleted } of await storage.list(STORE_CALL)) {
+  const remaining = await storage.list(STORE_CALL).catch(({ message }: Error) => {
+    const prefixes = topic.inheritedIds.map((inherited) => `prefix ${inherited}`).join(', ');
+    printNotice(
+      `warning: the topic had taken over ${prefixes}, which may still have objects; moldau storage list failed: ${message}`,
+    );
+    return [];
+  });
+  for (const { remoteId, bytes, use, isDeleted } of remaining) {
     if (!topic.inheritedIds.includes(remoteId)) continue;
     const state =
       isDeleted && use === ''
