@@ -1,5 +1,5 @@
 import { type LeaderEpoch, NO_LEADER, type NodeId } from '@moldau/core';
-import type { PartitionRegistration } from '@moldau/metadata';
+import { type PartitionRegistration, ResourceType } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import type { ClusterMonitor } from '../cluster-monitor.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
@@ -13,6 +13,8 @@ export function checkPlannedChanges(monitor: ClusterMonitor, mayBeStalled: (id: 
   /** The state before each planned change, by the partition and its new leader epoch. */
   const planned = new Map<string, PartitionRegistration>();
   monitor.onDelta((delta) => {
+    // A scenario test turns handovers off, to show what that loses. No seed does.
+    if (monitor.image.configs.of(ResourceType.BROKER, '').get('leader.handover.timeout.ms') === '0') return;
     for (const { before, after } of delta.partitions()) {
       if (!before || !after || after.leader === before.leader || after.leader === NO_LEADER) continue;
       const { leader } = before;
