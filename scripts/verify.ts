@@ -10,7 +10,7 @@ import { currentCommit, describeCommits, readRecord, type VerifyRecord, writeRec
 const RECORD = 'tmp/verify.json';
 const USAGE = `usage: npm run verify -- [options] [arguments of vitest]
   --list        print the commands and run nothing
-  --soak        run each part at its full size, and all mutants; it takes more than a day
+  --soak        run each part at its full size, and all mutants
   --resume      continue the last run: keep the commands that passed, and run the others
   --record FILE where the results and their commits are recorded (${RECORD})
   --only PART   only this part; may be given several times
