@@ -18,10 +18,14 @@ export function unequalByKey(members: readonly ClusterMember[], agreed: ClusterI
       const directory = `${name}-${partition}`;
       const logs = replicas.map((id) => members[id - 1]!.running!.node.logs.get(topicId, partition)!);
       const gapsBelow = maxOf(logs.map((log) => log.gapsBelow));
+      const producersFrom = maxOf(
+        logs.map(({ producers: { promotion }, endOffset }) => (promotion ? (promotion.producersFrom ?? endOffset) : 0)),
+      );
       const machines = replicas.map((id) => members[id - 1]!.machine).filter((one) => !isSwapping(one, directory));
       const [first, ...others] = machines.map((one) => contentsOf(storedBatches(one, directory), gapsBelow));
       for (const { values, rest } of others) {
-        const missing = first!.values.missingIn(values) ?? values.missingIn(first!.values);
+        const missing =
+          first!.values.missingIn(values, producersFrom) ?? values.missingIn(first!.values, producersFrom);
         const what =
           missing ?? (rest.equals(first!.rest) ? undefined : 'the uncompacted range differs between replicas');
         if (what !== undefined) return { check: 'P25 compacted replicas say the same', what: `${directory}: ${what}` };
