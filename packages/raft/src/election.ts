@@ -59,10 +59,8 @@ function voteRequest(quorum: QuorumState, voterId: NodeId, role: 'prospective' |
     lastEpochEndOffset: quorum.log.endOffset,
     preVote: role === 'prospective',
     voterId,
-    ...(membership && {
-      voterDirectoryId: quorum.voters.get(voterId)?.directoryId,
-      candidateAddress: membership.address,
-    }),
+    ...(membership && { voterDirectoryId: quorum.voters.get(voterId)?.directoryId }),
+    ...(quorum.ownAddress && { candidateAddress: quorum.ownAddress }),
   };
 }
 

@@ -24,6 +24,7 @@ export function fetchRequest(
     lastFetchedEpoch: quorum.log.lastEpoch,
     highWatermark: quorum.highWatermark,
     ...limits,
-    ...(membership && { replicaAddress: membership.address, acceptsVoterRecords: membership.acceptsVoterRecords() }),
+    ...(quorum.ownAddress && { replicaAddress: quorum.ownAddress }),
+    ...(membership && { acceptsVoterRecords: membership.acceptsVoterRecords() }),
   };
 }

@@ -37,7 +37,10 @@ export function isSent(directoryId: Uuid | undefined): directoryId is Uuid {
   return directoryId !== undefined && directoryId !== ZERO_UUID;
 }
 
-/** Only nodes that support voter changes send the optional fields of the messages. An empty string means absent. */
+/**
+ * A node that does not support voter changes sends only those optional fields that tell it from a copy (R37). An empty
+ * string means absent.
+ */
 interface BaseMessage {
   /** Identifies the history of the sender's log (R24). */
   readonly quorumId?: string | undefined;

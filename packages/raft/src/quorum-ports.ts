@@ -23,7 +23,11 @@ export interface QuorumOptions {
   readonly electionBackoffMaxMs: number;
   /** The size limit of one Fetch or FetchSnapshot response. The default suits a slow link. */
   readonly partBytesMax?: number | undefined;
-  /** Without it the node supports only a static quorum, and its messages have no optional fields. */
+  /** The peer address that a node without `membership` names in its requests, to differ from a copy of it (R37). */
+  readonly address?: string | undefined;
+  /** The addresses of the static voters. A process at such an address takes precedence over a copy of it. */
+  readonly configuredAddresses?: ReadonlyMap<NodeId, string> | undefined;
+  /** Without it the node supports only a static quorum. */
   readonly membership?: MembershipOptions | undefined;
   /**
    * The node neither starts an election nor grants a vote until its log reaches this epoch. After a recovery, a survivor

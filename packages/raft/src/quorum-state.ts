@@ -89,6 +89,10 @@ export class QuorumState {
     return latest === undefined || latest.offset < Math.max(this.#highWatermark, committedOffset);
   }
 
+  get ownAddress(): string | undefined {
+    return this.settings.membership?.address ?? this.settings.address;
+  }
+
   get isVoter(): boolean {
     return this.isSelf(this.voters, this.settings.nodeId);
   }

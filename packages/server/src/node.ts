@@ -17,7 +17,12 @@ import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
 import { type Log, type LogManager, LogTiering } from '@moldau/storage';
 import { auditService } from './audit-service.ts';
 import { logIgnoredSettings } from './diagnostics/ignored-settings.ts';
-import { clientPortDiscovery, describeMember, discoveryService } from './founding/discovery-service.ts';
+import {
+  clientPortDiscovery,
+  describeMember,
+  describeSettings,
+  discoveryService,
+} from './founding/discovery-service.ts';
 import { type Established, establishIdentity, foundOrJoin } from './founding/establish-identity.ts';
 import {
   activeControllerOf,
@@ -375,7 +380,7 @@ function openQuorum(
     clock,
     timers,
     counts,
-    fetchFields: fetchFields(configuration, announcement),
+    fetchFields: fetchFields(configuration, announcement, random),
     addressOf: (id) => addresses.get(id),
   });
   return new QuorumReplica(
@@ -383,6 +388,8 @@ function openQuorum(
       ...identity,
       voters: staticVoterIds(options).map((id) => ({ id })),
       membership,
+      address: describeSettings(options).peerAddress,
+      configuredAddresses: addresses,
       observesUntilEpoch: options.recovery.observesUntilEpoch,
       electionTimeoutMs: configuration['controller.quorum.election.timeout.ms'],
       fetchTimeoutMs: configuration['controller.quorum.fetch.timeout.ms'],

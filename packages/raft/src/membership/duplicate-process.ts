@@ -35,13 +35,14 @@ export function senderOf(request: RaftRequest): Sender {
  * leader can know that. So a follower with a working leader waits until that leader has recorded a voter's new address.
  */
 export function mayBeDuplicate(quorum: QuorumState, request: RaftRequest, now: Instant): boolean {
-  const { role, voters, epoch, leader } = quorum;
+  const { role, voters, epoch, leader, settings } = quorum;
   const sender = senderOf(request);
   if (!sender.address) return false;
   const voter = voters.get(sender.id);
-  const hasVoterKey = sender.directoryId === undefined || sender.directoryId === voter?.directoryId;
+  const hasVoterKey = sender.directoryId === undefined || voters.has(sender.id, sender.directoryId);
   const recorded = voters.isKeyed && hasVoterKey ? voter?.address : undefined;
-  if (role.name === 'leader') return runsAlready(quorum, role, request, recorded, now);
+  const preferred = voters.isKeyed ? recorded : settings.configuredAddresses?.get(sender.id);
+  if (role.name === 'leader') return runsAlready(quorum, role, request, preferred, now);
   if (role.name !== 'follower' || !role.hasFetched) return false;
   if (request.type === 'fetch' && sender.id === leader && hasVoterKey) return true;
   const isOwnLeader = 'leaderId' in request && request.leaderId === leader && request.epoch === epoch;
@@ -66,15 +67,15 @@ function runsAlready(
   quorum: QuorumState,
   role: Leader,
   request: RaftRequest,
-  recorded: string | undefined,
+  preferred: string | undefined,
   now: Instant,
 ): boolean {
   const { settings, voters } = quorum;
   const { id, directoryId, address } = senderOf(request);
   if (id === settings.nodeId && (directoryId ?? settings.directoryId) === settings.directoryId)
-    return request.type === 'fetch' || address !== settings.membership?.address;
+    return request.type === 'fetch' || address !== quorum.ownAddress;
   const running = directoryId ? role.replicas.get(keyText(id, directoryId)) : progressOfVoter(role, voters, id);
   if (running?.address === undefined || !isFetching(quorum, running, now)) return false;
-  if (address !== running.address) return address !== recorded && !hasFailedProbe(running);
+  if (address !== running.address) return address !== preferred && !hasFailedProbe(running);
   return request.type === 'fetch' && running.hasDuplicate && request.incarnationId !== running.incarnationId;
 }

@@ -37,7 +37,7 @@ function isPingedSinceFetch({ lastPing, lastFetch }: ReplicaProgress): boolean {
 }
 
 function ping(quorum: QuorumState, replica: ReplicaProgress, now: Instant): void {
-  replica.ping = beginQuorumEpoch(quorum, replica.directoryId);
+  replica.ping = { ...beginQuorumEpoch(quorum, undefined), voterDirectoryId: replica.directoryId };
   replica.lastPing = now;
   quorum.send(replica.id, replica.ping, replica.address);
 }

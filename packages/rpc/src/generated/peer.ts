@@ -1632,6 +1632,8 @@ export interface QuorumFetchRequest {
   acceptsVoterRecords: boolean;
   quorumId: string;
   node?: NodeAnnouncement | undefined;
+  /** if there is no announcement: differs with each start of the replica's process (R37) */
+  incarnationId: Buffer;
   /** the same for Moldau's other features */
   features: FeatureLevel[];
 }
@@ -1650,6 +1652,7 @@ export const QuorumFetchRequest = message<QuorumFetchRequest>('QuorumFetchReques
   [12, 'acceptsVoterRecords', 'bool'],
   [15, 'quorumId', 'string'],
   [16, 'node', NodeAnnouncement],
+  [17, 'incarnationId', 'bytes'],
   [20, 'features', FeatureLevel, 'repeated'],
 ]);
 
@@ -2484,8 +2487,8 @@ export const MirrorReports = {
 
 /**
  * The metadata quorum: Kafka's pull-based Raft (KIP-595, KIP-630, KIP-996). Every call is unary.
- * Only nodes that support voter changes (KIP-853) send addresses and quorum_id, which identifies the history of the
- * sender's log (R24).
+ * Only nodes that support voter changes (KIP-853) send leader_address and quorum_id, which identifies the history of
+ * the sender's log (R24).
  */
 export const Quorum = {
   /** A candidate requests a vote. With pre_vote, it only checks whether it would get one. */

@@ -6,7 +6,7 @@ import type { NodeIdentity } from '../node-identity.ts';
 import { type AnnouncedLevels, ownLevels } from './node-versions.ts';
 
 /** The fields that a node adds to each of Raft's fetches. */
-export type FetchFields = AnnouncedLevels & Pick<messages.peer.QuorumFetchRequest, 'node'>;
+export type FetchFields = AnnouncedLevels & Partial<Pick<messages.peer.QuorumFetchRequest, 'node' | 'incarnationId'>>;
 
 /**
  * What the active controller needs in order to register this node as a controller and to choose voters. Undefined if
@@ -34,8 +34,12 @@ export function ownAnnouncement(
   };
 }
 
-export function fetchFields(configuration: Configuration, own: NodeAnnouncement | undefined): FetchFields {
-  if (own === undefined) return ownLevels(configuration);
+export function fetchFields(
+  configuration: Configuration,
+  own: NodeAnnouncement | undefined,
+  random: Random,
+): FetchFields {
+  if (own === undefined) return { ...ownLevels(configuration), incarnationId: uuidToBytes(random.uuid()) };
   const { incarnationId, address, rack = '', autoJoin, isController, isDedicated = false } = own;
   const node = { incarnationId: uuidToBytes(incarnationId), address, rack, autoJoin, isController, isDedicated };
   return { ...ownLevels(configuration), node };

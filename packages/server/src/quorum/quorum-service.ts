@@ -1,5 +1,5 @@
 import type { ControllerHost } from '@moldau/controller';
-import { Errors, type StreamAcceptor } from '@moldau/core';
+import { Errors, type StreamAcceptor, uuidFromBytes } from '@moldau/core';
 import type { QuorumReplica } from '@moldau/raft';
 import { messages, serveUnary } from '@moldau/rpc';
 import type { HistoryGuard } from '../recovery/history-guard.ts';
@@ -18,7 +18,9 @@ export function quorumService(
     const method = quorumMethod(type);
     const acceptor = serveUnary(method, (message, _peer, reply) => {
       const announcement = type === 'fetch' ? announcementIn(message) : undefined;
-      const request = requestFromWire(type, { ...message, incarnationId: announcement?.incarnationId });
+      const incarnationId =
+        announcement?.incarnationId ?? (message.incarnationId && uuidFromBytes(message.incarnationId));
+      const request = requestFromWire(type, { ...message, incarnationId });
       // A lost machine may have the id of its replacement, and a copy that of its original. Neither describes that node.
       const isChecked = type === 'fetch' && !history.excludes(message.quorumId) && !quorum.mayBeDuplicate(request);
       if (isChecked && !versions.admits(message.replicaId, message)) return reply(rejectedFetch(quorum));

@@ -9,21 +9,23 @@ vi.setConfig({ testTimeout: 120_000 });
 const ORIGINALS = ['a', 'b', 'c'];
 const COPIES = ['x', 'y', 'z'];
 
+const STATIC = { 'operations.version.enable': false };
+
 function listed(name: string, names: readonly string[] = ORIGINALS) {
   const voters = names.map((voter, index) => `${index + 1}@${voter}:${PEER_PORT}`);
   return { 'node.id': names.indexOf(name) + 1, 'controller.quorum.voters': voters.join() };
 }
 
 /** A running cluster under load, and a cold copy of it on the machines COPIES. */
-async function copiedCluster(): Promise<{ nodes: ScriptedNodes; slowestSendMs: () => number }> {
+async function copiedCluster(settings = {}): Promise<{ nodes: ScriptedNodes; slowestSendMs: () => number }> {
   const nodes = new ScriptedNodes();
-  for (const name of ORIGINALS) nodes.start(name, listed(name));
+  for (const name of ORIGINALS) nodes.start(name, { ...listed(name), ...settings });
   await nodes.ready(...ORIGINALS);
   await nodes.asClient('a', ({ admin }) => admin.createTopic({ name: 'orders', partitions: 3, replicationFactor: 1 }));
   await nodes.pass(500);
   for (const name of ORIGINALS) nodes.machine(name).crash('process');
   for (const [index, name] of ORIGINALS.entries()) nodes.copyDisk(name, COPIES[index]!);
-  for (const name of ORIGINALS) nodes.start(name, listed(name));
+  for (const name of ORIGINALS) nodes.start(name, { ...listed(name), ...settings });
   await nodes.ready(...ORIGINALS);
   await nodes.pass(1000);
   let slowestMs = 0;
@@ -51,8 +53,8 @@ function controlState(nodes: ScriptedNodes) {
   });
 }
 
-async function expectNoHarm(startCopies: (nodes: ScriptedNodes) => unknown): Promise<ScriptedNodes> {
-  const { nodes, slowestSendMs } = await copiedCluster();
+async function expectNoHarm(startCopies: (nodes: ScriptedNodes) => unknown, settings = {}): Promise<ScriptedNodes> {
+  const { nodes, slowestSendMs } = await copiedCluster(settings);
   await nodes.pass(1000);
   const before = controlState(nodes);
   await startCopies(nodes);
@@ -129,6 +131,37 @@ test.each([0, 1, 2])(
     expect(nodes.logged).toContainEqual(expect.stringMatching(`^${copy}: halted: another process runs as node`));
   },
 );
+
+test.each(['its own', 'the same'])('static voters reject clones that advertise %s address', async (which) => {
+  const nodes = await expectNoHarm(async (nodes) => {
+    for (const [at, copy] of COPIES.entries()) {
+      const original = ORIGINALS[at]!;
+      for (const other of [...ORIGINALS, ...COPIES]) nodes.network.cut(copy, other);
+      nodes.start(copy, { ...listed(original), ...STATIC }, which === 'the same' ? original : copy);
+    }
+    await nodes.until('the clones run', () => COPIES.every((name) => nodes.node(name)));
+    nodes.network.heal();
+  }, STATIC);
+  for (const copy of COPIES)
+    expect(nodes.logged).toContainEqual(expect.stringMatching(`^${copy}: halted: another process runs as node`));
+});
+
+test.each([
+  ['process', 'b', 1000],
+  ['process', 'moved', 1000],
+  ['power', 'b', 4000],
+  ['power', 'moved', 4000],
+] as const)('after a %s failure, a static voter that restarts as %s returns within %i ms', async (how, host, ms) => {
+  const { nodes } = await copiedCluster(STATIC);
+  const name = nodes.node('a')!.quorum.status().leader === 2 ? 'c' : 'b';
+  nodes.machine(name).crash(how);
+  const crashedAt = nodes.scheduler.now;
+  const machine = host === 'b' ? name : host;
+  if (machine !== name) nodes.copyDisk(name, machine);
+  nodes.start(machine, { ...listed(name), ...STATIC });
+  await nodes.ready(machine);
+  expect(nodes.scheduler.now - crashedAt).toBeLessThan(ms);
+});
 
 test.each([
   ['process', 'b', 1000],

@@ -50,8 +50,8 @@ function cloneSteps(context: FaultContext, random: SeededRandom, id: NodeId, clo
   const { machine } = clone;
   const before = { disturbances: disturbances(context), leadership: leadership(context) };
   const startAt = scheduler.now + random.between(...CLONE_AFTER_MS);
-  // The clone then passes the check at its start, and the quorum must reject it. That needs `operations.version.enable`.
-  const isCutOff = context.members.every(({ isUpgraded }) => isUpgraded) && random.chance(0.75);
+  // The clone then passes the check at its start, and the quorum must reject it.
+  const isCutOff = random.chance(0.75);
   const links = isCutOff ? machines.map(({ name }) => network.link(machine.name, name)) : [];
   for (const link of links) link.cut(scheduler.now);
   return () => {
