@@ -7,12 +7,12 @@ export type ReadBatches = (from: number) => Promise<Buffer>;
 /** A batch that is invalid or out of order. */
 export class InvalidBatchError extends Error {
   readonly offset: number;
-  /** Where it is, if its bytes are damaged. A batch in an old format or out of order is not. */
-  readonly corruptSide: string | undefined;
+  /** The cursor that found it, if its bytes are damaged. A batch in an old format or out of order is not. */
+  readonly corruptIn: BatchCursor | undefined;
 
-  constructor(offset: number, message: string, corruptSide?: string) {
+  constructor(offset: number, message: string, corruptIn?: BatchCursor) {
     super(message);
-    this.corruptSide = corruptSide;
+    this.corruptIn = corruptIn;
     this.offset = offset;
   }
 }
@@ -57,7 +57,7 @@ export class BatchCursor {
     throw new InvalidBatchError(
       from,
       `no complete batch ${this.#side} contains offset ${from}`,
-      fault?.error === Errors.CORRUPT_MESSAGE ? this.#side : undefined,
+      fault?.error === Errors.CORRUPT_MESSAGE ? this : undefined,
     );
   }
 
@@ -73,7 +73,7 @@ export class BatchCursor {
         throw new InvalidBatchError(
           this.#next,
           `the batch ${this.#side} at offset ${this.#next} is invalid: ${fault.reason}`,
-          fault.error === Errors.CORRUPT_MESSAGE ? this.#side : undefined,
+          fault.error === Errors.CORRUPT_MESSAGE ? this : undefined,
         );
       this.#at += size;
       if (lastOffset(chunk, at) < this.#next) continue;

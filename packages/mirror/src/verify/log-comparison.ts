@@ -56,7 +56,7 @@ export class LogComparison {
       }
     } catch (error) {
       const offset = this.position;
-      this.isSourceCorrupt = error instanceof InvalidBatchError && error.corruptSide === 'on the source';
+      this.isSourceCorrupt = error instanceof InvalidBatchError && error.corruptIn === this.#source;
       if (error instanceof InvalidBatchError) this.difference = { offset: error.offset, message: error.message };
       else if (error instanceof MoldauError)
         this.difference = { offset, message: `the batch at offset ${offset} cannot be decoded: ${error.message}` };
