@@ -75,6 +75,13 @@ export interface ReplicaLog {
   };
   /** In-memory logs omit it, and cannot belong to a mirror topic. */
   readonly mirroring?: LogMirroring;
+  /** Finds the aborted transactions that overlap a range. Undefined until the log has contained a transaction. */
+  readonly transactions?:
+    | {
+        abortedIfLoaded(from: Offset, upTo: Offset): readonly AbortedTransaction[] | undefined;
+        load(from: Offset, upTo: Offset): Promise<void>;
+      }
+    | undefined;
   /** The leader epoch of the record at `offset`, or NO_EPOCH if it is unknown. */
   epochAt(offset: Offset): LeaderEpoch;
   /** Starts a leader epoch at the log end offset, before the epoch has any record. */

@@ -1,4 +1,4 @@
-import { Errors, type Instant, type Timer, uuidToBytes } from '@moldau/core';
+import { Errors, type Instant, type Offset, type Timer, uuidToBytes } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import { MirrorError } from '../mirror-error.ts';
 import { callController, type MirrorHost } from '../mirror-host.ts';
@@ -50,7 +50,12 @@ export class LeaderChecks {
     const { endOffset } = replica.log;
     if (bounds.end < endOffset) throw notLeader(topic.name, partition);
     const [from, to] = [Math.max(bounds.start, bounds.sourceStart), Math.min(bounds.end, bounds.sourceEnd)];
-    const common = (await findCommonPrefix(pair.logs(PROBE_BYTES), from, to, pair.offsetsIn(CONFIRMED_BYTES))) ?? 0;
+    const commonBelow = async (limit: number) =>
+      (await findCommonPrefix(pair.logs(PROBE_BYTES), from, limit, pair.offsetsIn(CONFIRMED_BYTES))) ?? 0;
+    const equalEnd = await commonBelow(to);
+    // Groups have skipped the records of a transaction whose abort marker is discarded, but the source may commit it.
+    const skippedFrom = await pair.startOfAbortedAcross(equalEnd as Offset);
+    const common = skippedFrom < equalEnd ? await commonBelow(skippedFrom) : equalEnd;
     // Compaction may have removed records of the common prefix in favor of discarded ones, so such a log starts over.
     const offset = common < replica.log.cleaned.gapsBelow ? 0 : common;
     const cuts = [{ topicId: uuidToBytes(topic.topicId), partition, leaderEpoch, offset }];

@@ -1,4 +1,4 @@
-import { Errors, type IoError, type Offset } from '@moldau/core';
+import { Errors, type IoError, minOf, type Offset } from '@moldau/core';
 import { EARLIEST, type KafkaClient, LATEST, listOffsets } from '@moldau/kafka-client';
 import { type Partition, topicConfiguration } from '@moldau/replication';
 import { MirrorError } from '../mirror-error.ts';
@@ -98,6 +98,19 @@ export class PartitionPair {
       source: (from) => this.#readSource(from, readBytes, isCompacted),
       isCompacted,
     };
+  }
+
+  /** The first offset of the transactions that begin below `offset` and are aborted at or above it, or else `offset`. */
+  async startOfAbortedAcross(offset: Offset): Promise<number> {
+    for (const { transactions } = this.replica.log; transactions !== undefined; ) {
+      this.#checkLeadership();
+      const starts = transactions.abortedIfLoaded(offset, offset)?.map(({ firstOffset }) => firstOffset);
+      if (starts !== undefined) return minOf(starts, offset);
+      await transactions.load(offset, offset).catch(({ message }: IoError) => {
+        throw new MirrorError(Errors.KAFKA_STORAGE_ERROR, `cannot read the aborted transactions here: ${message}`);
+      });
+    }
+    return offset;
   }
 
   async #readLocal(from: number, bytes: number): Promise<Buffer> {

@@ -19,15 +19,67 @@ async function adoptAndResync(s: MirrorScenario, topic: string): Promise<void> {
   await s.caughtUp(topic);
 }
 
+/** Fails over after the commit of a transaction. The source then loses the marker, so a cut opens the transaction again. */
 async function failOverInTransaction(s: MirrorScenario) {
   const log = s.createSource(PLAIN);
   s.write(log, ['undecided'], WRITER, true);
   await s.createMirror();
   await s.caughtUp(PLAIN);
   await rollOften(s, PLAIN);
+  log.endTransaction(WRITER.producerId, 'commit');
+  s.write(log, []);
+  await s.caughtUp(PLAIN);
   await s.admin.failOverMirror(MIRROR);
+  log.elect(1, 1);
+  s.source.changed();
   return log;
 }
+
+test('a group gets the records that a failover aborted, if the source has committed them', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['before']);
+    s.write(log, ['undecided'], WRITER, true);
+    s.write(log, ['plain']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    await s.admin.failOverMirror(MIRROR);
+    expect(await s.read(PLAIN)).toEqual(['0:before', '2:plain']);
+    log.endTransaction(WRITER.producerId, 'commit');
+    s.write(log, ['later']);
+    await adopt(s);
+    await s.faultOf(PLAIN);
+    await s.powerCycle(s.world.members);
+    // Both groups have passed the aborted record, but only one has passed its marker.
+    for (const [group, offset] of Object.entries({ behind: 1, inside: 3, past: 4 }))
+      await s.admin.alterGroupOffsets(group, [{ topic: PLAIN, partition: 0, offset }]);
+    const preview = await s.admin.resyncMirror('back', PLAIN, { validateOnly: true });
+    const applied = await s.admin.resyncMirror('back', PLAIN);
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['0:before', '1:undecided', '2:plain', '4:later']);
+    for (const group of ['inside', 'past']) expect(await s.admin.groupOffsets(group)).toMatchObject([{ offset: 1 }]);
+    const cuts = [{ cutOffset: 1, endOffset: 4, groups: ['inside', 'past'], groupsProblem: '' }];
+    expect([preview, applied]).toMatchObject([cuts, cuts]);
+  }));
+
+test('a resync starts over if a transaction that a failover aborted began below the log start', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['first', 'second'], WRITER, true);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    await s.admin.failOverMirror(MIRROR);
+    expect(await s.read(PLAIN)).toEqual([]);
+    log.endTransaction(WRITER.producerId, 'commit');
+    s.write(log, ['later']);
+    await s.deleteRecords(PLAIN, 1);
+    log.startOffset = 1 as Offset;
+    await adopt(s);
+    await s.faultOf(PLAIN);
+    expect(await s.admin.resyncMirror('back', PLAIN)).toMatchObject([{ cutOffset: 1, endOffset: 3 }]);
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['1:second', '3:later']);
+  }));
 
 test('a cut restores a transaction whose producer the replicas have forgotten', () =>
   runScenario('ids', async (s) => {
