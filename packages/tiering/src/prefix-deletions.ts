@@ -2,7 +2,7 @@ import { type Instant, minOf, type Uuid } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { Manifest } from './format/manifest.ts';
 import { expected } from './remote-error.ts';
-import { markDeleted } from './store/deletion-marks.ts';
+import { markDeleted, UNMARKED_WARNING } from './store/deletion-marks.ts';
 import { emptyPrefix } from './store/empty-prefix.ts';
 import { anyNewestManifest } from './store/stored-objects.ts';
 import type { Tier } from './tier.ts';
@@ -18,6 +18,8 @@ export class PrefixDeletions {
   readonly #emptiedAt = new Map<Uuid, Instant>();
   /** The prefixes that this broker has marked as deleted. */
   readonly #marked = new Set<Uuid>();
+  /** The prefixes whose failed mark this broker has logged. */
+  readonly #warned = new Set<Uuid>();
   #isRunning = false;
 
   constructor(tier: Tier) {
@@ -26,7 +28,7 @@ export class PrefixDeletions {
 
   tick(): void {
     const { image, nodeId } = this.#tier.host;
-    for (const known of [this.#emptiedAt, this.#marked])
+    for (const known of [this.#emptiedAt, this.#marked, this.#warned])
       for (const remoteId of known.keys()) if (!image.remote.deletions.has(remoteId)) known.delete(remoteId);
     if (this.#isRunning || image.remote.deletions.size === 0) return;
     const able = [...image.brokers.values()].filter(({ fenced, hasObjectStore }) => !fenced && hasObjectStore);
@@ -50,8 +52,14 @@ export class PrefixDeletions {
     const { host, store, marker } = this.#tier;
     if (this.#marked.has(remoteId) || this.#emptiedAt.has(remoteId)) return;
     await marker.verify();
-    await markDeleted(store, remoteId, host.clock.wall());
-    this.#marked.add(remoteId);
+    try {
+      await markDeleted(store, remoteId, host.clock.wall());
+      this.#marked.add(remoteId);
+    } catch (error) {
+      const cause = expected(error).message;
+      if (!this.#warned.has(remoteId)) host.logger.warn(UNMARKED_WARNING, { remoteId, cause });
+      this.#warned.add(remoteId);
+    }
   }
 
   async #empty(remoteId: Uuid): Promise<void> {

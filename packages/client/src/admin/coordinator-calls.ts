@@ -44,6 +44,7 @@ export class CoordinatorCalls {
   readonly #ports: ClientPorts;
   readonly #brokers: AnyBroker;
   readonly #kind: 'groups' | 'transactionalIds';
+  #hasWarned = false;
 
   constructor(ports: ClientPorts, brokers: AnyBroker, kind: 'groups' | 'transactionalIds') {
     this.#ports = ports;
@@ -93,6 +94,11 @@ export class CoordinatorCalls {
       if (reply === undefined) throw lastFailure;
       return reply;
     });
+  }
+
+  warnOnce(message: string): void {
+    if (!this.#hasWarned) this.#ports.warn?.(message);
+    this.#hasWarned = true;
   }
 
   /** Repeats `attempt` with a backoff until it returns true or the timeout expires. */

@@ -102,9 +102,10 @@ export class StorageAdmin {
    * @throws `POLICY_VIOLATION` if a topic of this cluster needs the prefix.
    */
   async purge(remoteId: string, options: PurgeOptions = {}): Promise<number> {
-    checkOptions(options, { ...callOptions, onProgress: true });
+    checkOptions(options, { ...callOptions, onProgress: true, onWarning: true });
     for (let objects = 0; ; ) {
-      const { deleted, remaining } = await this.#call(RemoteStorage.PurgePrefix, { remoteId }, options);
+      const { deleted, remaining, warnings } = await this.#call(RemoteStorage.PurgePrefix, { remoteId }, options);
+      for (const warning of warnings) options.onWarning?.(warning);
       objects += deleted;
       options.onProgress?.(objects / (objects + remaining), objects);
       if (remaining === 0) return objects;

@@ -177,4 +177,6 @@ export interface RestoredPartition {
 export interface PurgeOptions extends CallOptions {
   /** Called with the finished share of the objects listed so far, from 0 to 1, and the number of objects deleted so far. */
   readonly onProgress?: ((fraction: number, objects: number) => void) | undefined;
+  /** Called for each prefix that stays in the store and could not be marked as deleted. */
+  readonly onWarning?: ((warning: string) => void) | undefined;
 }

@@ -13,6 +13,13 @@ export interface ShardsOptions<Input, Entry, Reply> {
   makeShard(log: ShardLog): CoordinatorShard<Input, Entry, Reply>;
 }
 
+interface Coverage {
+  readonly partitionCount: number;
+  readonly listedPartitions: number[];
+  /** By partition. With these, a client can tell what an older broker has listed. */
+  readonly leaders: number[];
+}
+
 /** The coordinators of one internal topic on this broker: one shard for each partition that the broker leads. */
 export class Shards<Input, Entry, Reply extends object> {
   readonly #options: ShardsOptions<Input, Entry, Reply>;
@@ -75,11 +82,12 @@ export class Shards<Input, Entry, Reply extends object> {
   }
 
   /** Call this before a request to all shards. The result then says which partitions have served all along. */
-  watchCoverage(): () => { readonly partitionCount: number; readonly listedPartitions: number[] } {
+  watchCoverage(): () => Coverage {
     const { image, topicName } = this.#options;
     const before = [...this.#hosts].filter(([, host]) => host.isServing);
     return () => ({
       partitionCount: image.topicNamed(topicName)?.partitions.length ?? -1,
+      leaders: image.topicNamed(topicName)?.partitions.map(({ leader }) => leader) ?? [],
       listedPartitions: before.flatMap(([partition, host]) => (this.#hosts.get(partition) === host ? partition : [])),
     });
   }

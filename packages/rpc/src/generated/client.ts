@@ -1316,12 +1316,15 @@ export interface ListGroupsResponse {
   partitionCount: number;
   /** those that this list covers */
   listedPartitions: number[];
+  /** of each partition; -1: none */
+  leaders: number[];
 }
 export const ListGroupsResponse = message<ListGroupsResponse>('ListGroupsResponse', [
   [1, 'error', 'int32'],
   [2, 'groups', ListedGroup, 'repeated'],
   [3, 'partitionCount', 'int32'],
   [4, 'listedPartitions', 'int32', 'repeated'],
+  [5, 'leaders', 'int32', 'repeated'],
 ]);
 
 export interface DescribeGroupsRequest {
@@ -3169,12 +3172,14 @@ export interface PurgePrefixResponse {
   deleted: number;
   /** at least this many; 0: done */
   remaining: number;
+  warnings: string[];
 }
 export const PurgePrefixResponse = message<PurgePrefixResponse>('PurgePrefixResponse', [
   [1, 'error', 'int32'],
   [2, 'message', 'string'],
   [3, 'deleted', 'int64'],
   [4, 'remaining', 'int64'],
+  [5, 'warnings', 'string', 'repeated'],
 ]);
 
 export interface AuthenticateRequest {
@@ -3296,12 +3301,15 @@ export interface ListTransactionsResponse {
   partitionCount: number;
   /** those that this list covers */
   listedPartitions: number[];
+  /** of each partition; -1: none */
+  leaders: number[];
 }
 export const ListTransactionsResponse = message<ListTransactionsResponse>('ListTransactionsResponse', [
   [1, 'error', 'int32'],
   [2, 'transactions', ListedTransaction, 'repeated'],
   [3, 'partitionCount', 'int32'],
   [4, 'listedPartitions', 'int32', 'repeated'],
+  [5, 'leaders', 'int32', 'repeated'],
 ]);
 
 export interface DescribeTransactionsRequest {

@@ -262,3 +262,39 @@ test('a purge marks the prefix that its topic had taken over, unless another top
     });
   }
 });
+
+/** Rejects all deletion marks, and returns the log lines about that. */
+function rejectMarks(s: TieredScenario): string[] {
+  const logged: string[] = [];
+  s.store.inject(({ operation, key }) => (operation === 'put' && key.startsWith('deleted/') ? 'rejected' : undefined));
+  s.world.scheduler.trace.listener = (line) => void (line.includes('> cannot mark') && logged.push(line));
+  return logged;
+}
+
+test('a purge names the prefix that it cannot mark, and goes on', async () => {
+  const heir = await runScenario({ objects: lost.objects }, async (s) => {
+    await s.admin.storage.restore(lost.remoteId, { takeOver: true });
+    await s.sleep(20_000);
+    return { objects: s.store.objects, remoteId: s.remoteId };
+  });
+  await runScenario({ objects: heir.objects, seed: 3 }, async (s) => {
+    const logged = rejectMarks(s);
+    const warnings: string[] = [];
+    await s.admin.storage.purge(heir.remoteId, { onWarning: (warning) => warnings.push(warning) });
+    expect(await s.admin.storage.list()).toMatchObject([{ remoteId: lost.remoteId, isDeleted: false }]);
+    expect(warnings).toEqual([expect.stringContaining(`cannot mark prefix ${lost.remoteId} as deleted`)]);
+    expect(logged).toEqual([lost, heir].map(({ remoteId }) => expect.stringContaining(remoteId)));
+  });
+});
+
+test('a deletion logs once that it cannot mark its prefix, and goes on', () =>
+  runScenario({}, async (s) => {
+    await s.create();
+    await s.writeAndOffload(2);
+    const { remoteId } = s;
+    const logged = rejectMarks(s);
+    await s.admin.deleteTopics([TOPIC]);
+    await s.until('the deletion is complete', () => s.world.image.remote.deletions.size === 0);
+    expect(s.keys(remoteId)).toEqual([]);
+    expect(logged).toEqual([expect.stringContaining(remoteId)]);
+  }));

@@ -3,7 +3,7 @@ import { hasRemoteRecords, type RemoteTopic } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import { isRemoteId } from '../format/object-keys.ts';
 import { expected, RemoteError } from '../remote-error.ts';
-import { markDeleted } from '../store/deletion-marks.ts';
+import { markDeleted, UNMARKED_WARNING } from '../store/deletion-marks.ts';
 import { emptyPrefix } from '../store/empty-prefix.ts';
 import { anyNewestManifest, hasForeignManifest, readManifest } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
@@ -29,10 +29,16 @@ export async function purgePrefix(tier: Tier, remoteId: string): Promise<Partial
     if (topic.borrowedIds.includes(remoteId) && (await stillBorrows(tier, topic, remoteId)))
       throw inUse(topic, 'reads from');
   const manifest = await anyNewestManifest(store, remoteId);
+  const unmarked = new Map<Uuid, string>();
   if (manifest !== undefined) {
     const earlier = manifest.lineage.inheritedIds.length > 0 ? await soleInheritance(tier, remoteId) : [];
     // A full store must still be emptied.
-    for (const id of [...earlier, remoteId]) await markDeleted(store, id, host.clock.wall()).catch(expected);
+    for (const id of [...earlier, remoteId])
+      await markDeleted(store, id, host.clock.wall()).catch((error) => {
+        const cause = expected(error).message;
+        host.logger.warn(UNMARKED_WARNING, { remoteId: id, cause });
+        unmarked.set(id, cause);
+      });
   }
   let endAt: number | undefined;
   const emptied = await emptyPrefix(store, remoteId, (deleted) => {
@@ -41,7 +47,13 @@ export async function purgePrefix(tier: Tier, remoteId: string): Promise<Partial
     return host.clock.now() >= endAt;
   });
   if (emptied.deleted === 0) throw unknownPrefix(remoteId);
-  return emptied;
+  if (emptied.remaining === 0) unmarked.delete(remoteId);
+  const warnings = Array.from(
+    unmarked,
+    ([id, cause]) =>
+      `cannot mark prefix ${id} as deleted: ${cause}; until it is purged, moldau storage restore --all needs --skip-unknown`,
+  );
+  return { ...emptied, warnings };
 }
 
 /**

@@ -4,6 +4,10 @@ import type { RemoteStore } from './remote-store.ts';
 
 const MARK_TEXT = 'The topic of the prefix with this id was deleted at this time.\n';
 
+/** The log message for a mark that fails. The deletion goes on, because a full store must still be emptied. */
+export const UNMARKED_WARNING =
+  'cannot mark a prefix as deleted; a restore of all topics may fail for it or bring it back until it is empty';
+
 /**
  * Records in the store that the topic of a prefix was deleted. The prefix may stay: because a drill borrows it, a
  * recovery of the quorum has given it up, or the deletion is interrupted. A restore of all topics then neither brings

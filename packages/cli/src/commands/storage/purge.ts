@@ -36,7 +36,11 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
   }
   using bar = new ProgressBar();
   const onProgress = (fraction: number, objects: number) => bar.show(fraction, `${objects} objects deleted`);
-  const objects = await storage.purge(id, { ...STORE_CALL, onProgress });
+  const onWarning = (warning: string) => {
+    bar.end();
+    printNotice(`warning: ${warning}`);
+  };
+  const objects = await storage.purge(id, { ...STORE_CALL, onProgress, onWarning });
   bar.end();
   printLine(`deleted ${counted(objects, 'object')} of prefix ${id}`);
   if (topic.inheritedIds.length === 0) return;
