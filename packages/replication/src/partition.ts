@@ -293,6 +293,9 @@ export class Partition {
     const { logEndOffset } = report;
     if (this.remote?.hasLeftBehind(report)) return Errors.OFFSET_MOVED_TO_TIERED_STORAGE;
     if (logEndOffset < this.log.startOffset) return Errors.OFFSET_OUT_OF_RANGE;
+    // No epoch can prove records below the log start offset, so only an ISR member may keep them and their producers.
+    const hasOnlyDeleted = logEndOffset === this.logStartOffset && report.logStartOffset < logEndOffset;
+    if (hasOnlyDeleted && !role.isr.maximalIsr.includes(report.replicaId)) return Errors.OFFSET_OUT_OF_RANGE;
     const end = divergence(this.log, logEndOffset, report.lastFetchedEpoch);
     if (end !== undefined) return end;
     if (isOutOfRange(this.log, logEndOffset)) return Errors.OFFSET_OUT_OF_RANGE;

@@ -22,3 +22,42 @@ test.each([
   expect(reset).toHaveBeenCalledTimes(resets);
   expect(away.log.values).toEqual(cluster.one.log.values);
 });
+
+test.each([1, 2])("a former leader keeps none of its %i divergent records below the leader's log start", (count) => {
+  const cluster = new ScenarioCluster({ minInsyncReplicas: 1 });
+  cluster.elect(1);
+  cluster.one.send('a');
+  cluster.run(20);
+  for (const id of [2, 3]) cluster.broker(id).kill();
+  for (let sent = 0; sent < count; sent++) cluster.one.send('divergent');
+  cluster.run(20);
+  cluster.one.kill();
+  const leader = cluster.broker(2);
+  leader.start();
+  cluster.run(20);
+  cluster.elect(2, [2]);
+  cluster.run(20);
+  leader.send('b');
+  cluster.run(20);
+  leader.log.raiseStartOffset(2 as Offset);
+  leader.send('c');
+  const reset = vi.spyOn(cluster.one.log, 'resetTo');
+  cluster.one.start();
+  cluster.run(200);
+  expect(reset).toHaveBeenCalledExactlyOnceWith(2);
+  expect(cluster.registration.isr).toContain(1);
+  expect(cluster.one.log.values).toEqual(leader.log.values);
+});
+
+test('an in-sync replica keeps its log, and so its producers, when all records are deleted', () => {
+  const cluster = new ScenarioCluster();
+  cluster.elect(1);
+  cluster.one.send('a');
+  cluster.run(20);
+  const reset = vi.spyOn(cluster.broker(3).log, 'resetTo');
+  cluster.broker(2).log.raiseStartOffset(1 as Offset);
+  cluster.elect(2);
+  cluster.run(200);
+  expect(cluster.broker(3).log.startOffset).toBe(1);
+  expect(reset).not.toHaveBeenCalled();
+});
