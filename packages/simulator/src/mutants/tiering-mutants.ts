@@ -306,7 +306,13 @@ export const tieringMutants: readonly Mutant[] = [
   {
     id: 428,
     name: 'a chunk may be evicted before it was read',
-    edits: [{ file: 'tiering/src/read/remote-cache.ts', from: 'const KEPT_MS = 30_000;', to: 'const KEPT_MS = 0;' }],
+    edits: [
+      {
+        file: 'tiering/src/read/remote-cache.ts',
+        from: '{ first: 2000, again: 30_000 }',
+        to: '{ first: 0, again: 0 }',
+      },
+    ],
     test: CACHE_TEST,
   },
   {

@@ -21,18 +21,19 @@ test('queued downloads whose readers have gone are dropped, and a reader that st
   const poll = (key: string, wake: () => void) =>
     downloads.poll<string>(key, wake, () => downloads.reserve(key, 100, () => download(key)));
 
-  for (const key of ['gone 1', 'gone 2', 'gone 3']) expect(poll(key, () => {})).toBeInstanceOf(Miss);
+  const gone = Array.from({ length: 8 }, (_, index) => `gone ${index}`);
+  for (const key of gone) expect(poll(key, () => {})).toBeInstanceOf(Miss);
   let received: string | undefined;
   void downloads
     .until((wake) => poll('waiting', wake))
     .then((value) => {
       received = value;
     });
-  for (const ms of [0, 30_000, 10, 10, 10, 0]) {
+  for (const ms of [0, 2000, 2000, 2000, 2000, 2000, 10, 10, 10, 10, 0]) {
     clock.advance(ms);
     await new Promise(setImmediate);
   }
-  expect([downloaded, received]).toEqual([['gone 1', 'waiting'], 'waiting']);
+  expect([downloaded, received]).toEqual([[...gone.slice(0, 5), 'waiting'], 'waiting']);
 });
 
 test('a reader gets an error after 30 s of an outage, although the next attempt is not due yet', async () => {

@@ -21,14 +21,28 @@ test('a download waits in order until an earlier one was read', () => {
   expect([cached(), cache.bytes]).toEqual(['bc', 70]);
 });
 
-test('a chunk whose reader has gone makes way after 30 s', () => {
+test('a chunk whose reader has gone makes way after 2 s', () => {
   const { clock, download, cached } = smallCache();
   download('a', 60);
   download('b', 60);
-  clock.advance(29_999);
+  clock.advance(1999);
   expect(cached()).toBe('a');
   clock.advance(1);
   expect(cached()).toBe('b');
+});
+
+test('a chunk waits 30 s for a slow reader that has missed it once', () => {
+  const { clock, cache, download, cached } = smallCache();
+  download('a', 60);
+  download('b', 60);
+  clock.advance(2000);
+  cache.take('b');
+  download('a', 60);
+  download('c', 60);
+  clock.advance(29_999);
+  expect(cached()).toBe('a');
+  clock.advance(1);
+  expect(cached()).toBe('c');
 });
 
 test('a chunk that was only read ahead makes way for a reader at once', () => {

@@ -6,8 +6,12 @@ interface Entry {
   readonly keptUntil: Instant;
 }
 
-/** How long a download waits for its reader before it may be evicted. */
-const KEPT_MS = 30_000;
+/**
+ * How long a download waits for its reader before it may be evicted. The reader may have gone, and others wait for the
+ * room meanwhile. Only a second download of the same bytes shows that it is merely slow.
+ */
+const KEPT_MS = { first: 2000, again: 30_000 };
+const EXPIRED_KEYS_MAX = 10_000;
 
 /**
  * The memory for downloads. Room is reserved before a request, and an entry stays until it was read once, so that many
@@ -16,12 +20,13 @@ const KEPT_MS = 30_000;
 export class RemoteCache {
   readonly #ports: Pick<Ports, 'clock' | 'timers'>;
   readonly #capacity: number;
-  /** In the order of their arrival. */
   readonly #unread = new Map<string, Entry>();
   /** The unread entries that no reader has requested. */
   readonly #ahead = new Map<string, Entry>();
   /** The entries that may be evicted, least recently used first. */
   readonly #read = new Map<string, Entry>();
+  /** The keys whose readers did not come in time, oldest first. */
+  readonly #expired = new Set<string>();
   readonly #queue = new Set<{ readonly bytes: number; readonly granted: () => void }>();
   /** The bytes that are reserved or unread. */
   #heldBytes = 0;
@@ -45,6 +50,7 @@ export class RemoteCache {
   take<Value>(key: string): Value | undefined {
     const entry = this.#unread.get(key) ?? this.#read.get(key);
     if (entry === undefined) return undefined;
+    this.#expired.delete(key);
     this.#markRead(key, entry);
     this.#grant();
     return entry.value as Value;
@@ -71,7 +77,8 @@ export class RemoteCache {
 
   /** Adds an entry that is not cached. An index or manifest needs no reservation, because its size is unknown before. */
   add(key: string, value: unknown, bytes: number, reservedBytes: number, isReadAhead = false): void {
-    const entry = { value, bytes, keptUntil: (this.#ports.clock.now() + KEPT_MS) as Instant };
+    const keptMs = isReadAhead || this.#expired.has(key) ? KEPT_MS.again : KEPT_MS.first;
+    const entry = { value, bytes, keptUntil: (this.#ports.clock.now() + keptMs) as Instant };
     this.#unread.set(key, entry);
     if (isReadAhead) this.#ahead.set(key, entry);
     this.#hold(bytes - reservedBytes);
@@ -109,6 +116,12 @@ export class RemoteCache {
     }
   }
 
+  #expire(key: string, entry: Entry): void {
+    if (this.#expired.size >= EXPIRED_KEYS_MAX) this.#expired.delete(this.#expired.values().next().value!);
+    this.#expired.add(key);
+    this.#markRead(key, entry);
+  }
+
   /** Gives up chunks that were read ahead until there is room. A chunk that is larger than the cache gets it alone. */
   #makeRoom(bytes: number): boolean {
     const fits = () => this.#heldBytes === 0 || this.#heldBytes + bytes <= this.#capacity;
@@ -121,21 +134,17 @@ export class RemoteCache {
 
   #grant(): void {
     const { clock, timers } = this.#ports;
-    for (const [key, entry] of this.#unread) {
-      if (entry.keptUntil > clock.now()) break;
-      this.#markRead(key, entry);
-    }
+    const now = clock.now();
+    for (const [key, entry] of this.#unread) if (entry.keptUntil <= now) this.#expire(key, entry);
     for (const request of this.#queue) {
       if (!this.#makeRoom(request.bytes)) break;
       this.#queue.delete(request);
       this.#hold(request.bytes);
       request.granted();
     }
-    const [oldest] = this.#unread.values();
-    if (this.#queue.size === 0 || oldest === undefined) return;
-    this.#timer ??= timers.at(oldest.keptUntil, () => {
-      this.#timer = undefined;
-      this.#grant();
-    });
+    if (this.#queue.size === 0 || this.#unread.size === 0) return;
+    this.#timer?.cancel();
+    const next = this.#unread.values().reduce((first, { keptUntil }) => Math.min(first, keptUntil), Infinity);
+    this.#timer = timers.at(next as Instant, () => this.#grant());
   }
 }
