@@ -10,7 +10,7 @@ test('a plan says that it cannot see which brokers lack the object store', { tim
   await admin.createTopic({ name: 'web', assignment: [[1]] });
   const plan = () => moldau('reassign topic web --replication-factor 2'.split(' '), '', cluster.bootstrap);
   const notice = 'without Describe on the cluster';
-  expect(await plan()).toMatchObject({ code: 0, stderr: expect.not.stringContaining(notice) });
+  expect(await plan()).toMatchObject({ code: 0, stderr: expect.not.stringContaining('cannot avoid') });
 
   const acl = { principal: 'User:ANONYMOUS', resourceType: 'cluster' } as const;
   await admin.addAcls([

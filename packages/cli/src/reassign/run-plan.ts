@@ -63,10 +63,7 @@ async function runOn(
   const moves = planRequest(layout, request);
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute) throw new CommandFailure('usage', '--wait requires --execute');
-  if (layout.isTieringDenied && moves.length > 0)
-    printNotice(
-      'warning: without Describe on the cluster, the plan cannot avoid brokers that have no object store; the controller rejects the move of a tiered partition to such a broker',
-    );
+  if (layout.tieringWarning !== undefined && moves.length > 0) printNotice(`warning: ${layout.tieringWarning}`);
   for (const note of await validateReassignments(cluster, moves, layout.tiering)) printNotice(note);
   const say = (line: string) => void (args.json || printLine(line));
   const planned = await plannedRows(cluster, moves);

@@ -16,8 +16,8 @@ export interface ClusterLayout {
   /** The partitions of all topics, including internal ones. */
   readonly partitions: readonly CurrentPartition[];
   readonly tiering?: Tiering | undefined;
-  /** `tiering` is absent because the client lacks Describe on the cluster. */
-  readonly isTieringDenied?: boolean;
+  /** Says why `tiering` is absent, although the cluster may have tiered topics. */
+  readonly tieringWarning?: string;
 }
 
 /** The tiered topics, and the brokers that get no replica of them because they have no object store. */
@@ -47,15 +47,22 @@ export async function readLayout(cluster: Cluster): Promise<ClusterLayout> {
   return { brokers: brokers.map(withNode).sort((one, other) => one.id - other.id), partitions, ...tiering };
 }
 
-/** An older broker, or one that denies the request, reveals nothing. The controller still rejects a target without the store. */
-async function tieringIfVisible(cluster: Cluster): Promise<Pick<ClusterLayout, 'tiering' | 'isTieringDenied'>> {
+/** A broker that lacks the request has no tiered storage. Any other failure leaves the tiered topics unknown. */
+async function tieringIfVisible(cluster: Cluster): Promise<Pick<ClusterLayout, 'tiering' | 'tieringWarning'>> {
   try {
     const { brokers, topics } = await cluster.admin.storage.status({ timeoutMs: 10_000 });
     const storeless = brokers.filter(({ state }) => state === 'unconfigured').map(({ id }) => id);
     return { tiering: { topics: new Set(topics.map(({ name }) => name)), storeless } };
   } catch (error) {
-    if (error instanceof MoldauError) return { isTieringDenied: error.error === 'CLUSTER_AUTHORIZATION_FAILED' };
-    throw error;
+    if (!(error instanceof MoldauError)) throw error;
+    if (error.error === 'UNSUPPORTED_VERSION') return {};
+    const cause =
+      error.error === 'CLUSTER_AUTHORIZATION_FAILED'
+        ? 'without Describe on the cluster'
+        : `because the request for the storage status failed (${error.message})`;
+    return {
+      tieringWarning: `${cause}, the plan cannot avoid brokers that have no object store; the controller rejects the move of a tiered partition to such a broker`,
+    };
   }
 }
 
