@@ -14,13 +14,19 @@ const keys: { readonly [View in keyof Views]: (row: Views[View]) => string } = {
   reassignments: ({ topic, partition }) => `${topic}-${partition}`,
 };
 
+interface LiveResult<Row> extends QueryResult<readonly Row[]> {
+  /** The nodes whose rows are missing. */
+  readonly silent?: readonly number[] | undefined;
+}
+
 /** The rows of one view. They outlive the page that showed them, so that old rows are shown until new ones arrive. */
 class LiveRows<Row> {
-  readonly shown: Signal<QueryResult<readonly Row[]>> = signal({ value: undefined, error: undefined });
+  readonly shown: Signal<LiveResult<Row>> = signal({ value: undefined, error: undefined });
   readonly #rows = new Map<string, Row>();
   readonly #view: string;
   readonly #keyOf: (row: Row) => string;
   #error: HttpError | undefined;
+  #silent: readonly number[] | undefined;
   #hasRows = false;
   #isDue = false;
   #subscribers = 0;
@@ -43,11 +49,12 @@ class LiveRows<Row> {
     };
   }
 
-  #take({ first, set, gone, error }: LiveEvent<Row>): void {
+  #take({ first, set, gone, silent, error }: LiveEvent<Row>): void {
     if (first) this.#rows.clear();
     for (const row of set) this.#rows.set(this.#keyOf(row), row);
     for (const key of gone) this.#rows.delete(key);
     this.#error = error && new HttpError(503, error);
+    this.#silent = silent;
     this.#hasRows ||= error === undefined;
     this.#showSoon();
   }
@@ -58,7 +65,8 @@ class LiveRows<Row> {
     setTimeout(() => {
       this.#isDue = false;
       if (paused.peek() && this.shown.peek().value !== undefined) return;
-      this.shown.value = { value: this.#hasRows ? [...this.#rows.values()] : undefined, error: this.#error };
+      const value = this.#hasRows ? [...this.#rows.values()] : undefined;
+      this.shown.value = { value, silent: this.#silent, error: this.#error };
     });
   }
 }
@@ -66,7 +74,7 @@ class LiveRows<Row> {
 const views = new Map<string, unknown>();
 
 /** Subscribes to the rows of a view while `isWanted`. */
-export function useLive<View extends keyof Views>(view: View, isWanted = true): QueryResult<readonly Views[View][]> {
+export function useLive<View extends keyof Views>(view: View, isWanted = true): LiveResult<Views[View]> {
   const rows = rowsOf(view);
   useLayoutEffect(() => (isWanted ? rows.subscribe() : undefined), [view, isWanted]);
   return isWanted ? rows.shown.value : { value: undefined, error: undefined };

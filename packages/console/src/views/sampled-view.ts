@@ -15,7 +15,13 @@ export interface Sampled<Row> extends Pick<View, 'name' | 'needs'> {
   /** Throws an HttpError if the user may not see the view. */
   readonly admit?: (user: ConsoleUser) => void;
   readonly keyOf: (row: Row) => string;
-  readonly rows: (context: UserContext) => Promise<readonly Row[]>;
+  readonly rows: (context: UserContext) => Promise<readonly Row[] | Sample<Row>>;
+}
+
+interface Sample<Row> {
+  readonly rows: readonly Row[];
+  /** The nodes whose rows are missing. */
+  readonly silent: readonly number[];
 }
 
 type Notify = (update: ViewUpdate) => void;
@@ -50,6 +56,7 @@ class Sampler<Row> {
   /** Undefined before the first sample. */
   #rows: readonly Row[] | undefined;
   #byKey = new Map<string, Row>();
+  #silent: readonly number[] = [];
   #error: Failure | undefined;
 
   constructor(sampled: Sampled<Row>, node: ConsoleNode, user: ConsoleUser) {
@@ -68,7 +75,7 @@ class Sampler<Row> {
   join(notify: Notify): void {
     this.#subscribers.add(notify);
     if (this.#rows !== undefined)
-      notify({ set: this.#rows, gone: [], first: true, ...(this.#error && { error: this.#error }) });
+      notify(this.#withSilent({ set: this.#rows, gone: [], first: true, ...(this.#error && { error: this.#error }) }));
   }
 
   /** Returns true if that was the last subscriber. */
@@ -85,15 +92,17 @@ class Sampler<Row> {
     await slicerOf(this.#node).next();
     for (; !signal.aborted; await pause(this.#node, this.#sampled.everyMs, signal)) {
       try {
-        await this.#compare(await this.#sampled.rows(context));
+        const sample = await this.#sampled.rows(context);
+        await this.#compare('rows' in sample ? sample : { rows: sample, silent: [] });
       } catch (error) {
         if (!signal.aborted) this.#fail(error);
       }
     }
   }
 
-  async #compare(rows: readonly Row[]): Promise<void> {
-    if (rows === this.#rows && this.#error === undefined) return;
+  async #compare({ rows, silent }: Sample<Row>): Promise<void> {
+    const hasOtherState = this.#error !== undefined || silent.join() !== this.#silent.join();
+    if (rows === this.#rows && !hasOtherState) return;
     const slicer = slicerOf(this.#node);
     const byKey = new Map<string, Row>();
     const set: Row[] = [];
@@ -107,8 +116,8 @@ class Sampler<Row> {
     });
     await slicer.each(this.#byKey.keys(), (key) => byKey.has(key) || gone.push(key));
     const isFirst = this.#rows === undefined;
-    const isNews = isFirst || set.length + gone.length > 0 || this.#error !== undefined;
-    [this.#rows, this.#byKey, this.#error] = [rows, byKey, undefined];
+    const isNews = isFirst || set.length + gone.length > 0 || hasOtherState;
+    [this.#rows, this.#byKey, this.#silent, this.#error] = [rows, byKey, silent, undefined];
     if (isNews) this.#notify({ set, gone, ...(isFirst && { first: true }) });
   }
 
@@ -129,6 +138,10 @@ class Sampler<Row> {
   }
 
   #notify(update: ViewUpdate): void {
-    for (const notify of this.#subscribers) notify(update);
+    for (const notify of this.#subscribers) notify(this.#withSilent(update));
+  }
+
+  #withSilent(update: ViewUpdate): ViewUpdate {
+    return this.#silent.length === 0 ? update : { ...update, silent: this.#silent };
   }
 }

@@ -19,7 +19,7 @@ export const views: readonly View[] = [
   sampled('brokers', { needs: 'describe', everyMs: 250, keyOf: ({ id }) => String(id), rows: brokerRows }),
   sampled('figures', { needs: 'describe', everyMs: 1000, keyOf: ({ id }) => String(id), rows: ({ node }) => brokerStats(node) }),
   sampled('topics', { needs: 'own', everyMs: 250, keyOf: ({ name }) => name, rows: async (context) => (await visibleCluster(context)).topics }),
-  sampled('groups', { needs: 'own', admit: authorizeAnyGroup, everyMs: 2000, keyOf: ({ group }) => group, rows: async (context) => (await groupRows(context)).groups }),
+  sampled('groups', { needs: 'own', admit: authorizeAnyGroup, everyMs: 2000, keyOf: ({ group }) => group, rows: (context) => groupRows(context).then(({ groups, silent }) => ({ rows: groups, silent })) }),
   sampled('reassignments', { needs: 'describe', everyMs: 1000, keyOf: ({ topic, partition }) => `${topic}-${partition}`, rows: reassignmentRows }),
   glassView,
 ];

@@ -29,6 +29,8 @@ export interface LiveEvent<Row = unknown> {
   readonly set: readonly Row[];
   readonly gone: readonly string[];
   readonly first?: true;
+  /** The nodes whose rows are missing, in each event for as long as there are any. -1 stands for a missing leader. */
+  readonly silent?: readonly number[];
   /** Why the view cannot be updated. Its rows are kept, and the next event without an error clears this one. */
   readonly error?: Failure;
 }

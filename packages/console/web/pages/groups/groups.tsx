@@ -1,4 +1,4 @@
-import type { GroupRow, GroupList as Listed } from '@moldau/operations/shapes';
+import type { GroupRow } from '@moldau/operations/shapes';
 import { count } from '../../format.ts';
 import { useFind } from '../../parts/find-field.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -6,7 +6,6 @@ import { Loaded } from '../../parts/problem.tsx';
 import { Silent } from '../../parts/silent.tsx';
 import type { PageProps } from '../../route.ts';
 import { useLive } from '../../use-live.ts';
-import { POLL_MS, useApi } from '../../use-query.ts';
 import { GroupPage } from './group.tsx';
 import { GroupTable } from './group-table.tsx';
 
@@ -16,8 +15,6 @@ export function Groups({ route: { path } }: PageProps) {
 
 function GroupList() {
   const groups = useLive('groups');
-  // The live view has only rows. No topic is named '.', so this response has only the missing coordinators.
-  const silent = useApi<Listed>('groups?topic=.', POLL_MS).value?.silent;
   const { filter, field } = useFind<GroupRow>('find a group', ({ group }) => group);
   const none = (
     <>
@@ -28,7 +25,7 @@ function GroupList() {
     <>
       <Heading title="Groups">{groups.value && <span class="quiet">{count(groups.value.length)}</span>}</Heading>
       <div class="toolbar">{field}</div>
-      <Silent nodes={silent} things="groups" />
+      <Silent nodes={groups.silent} things="groups" />
       <Loaded result={groups} what="the groups">
         {(rows) => (
           <GroupTable groups={rows} filter={filter} empty={rows.length === 0 ? none : 'No group has this name.'} />
