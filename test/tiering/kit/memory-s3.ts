@@ -26,6 +26,8 @@ export class MemoryS3 implements AsyncDisposable {
   failures = 0;
   listedKeys = 0;
   onChange: ((change: Change) => void) | undefined;
+  /** Selects requests that fail with a status of 403. `path` is the key, or the prefix of a listing. */
+  denies: ((method: string, path: string) => boolean) | undefined;
   /** In order. A deleted key stays. */
   #keys: string[] = [];
   readonly #server = createServer((request, response) => {
@@ -66,6 +68,7 @@ export class MemoryS3 implements AsyncDisposable {
     const { pathname, searchParams } = new URL(url!, this.endpoint);
     const key = decodeURIComponent(pathname).slice(`/${BUCKET}/`.length);
     const signer = /Credential=([^/]+)/.exec(headers.authorization ?? '')?.[1] ?? '';
+    if (this.denies?.(method!, searchParams.get('prefix') ?? key)) return fail(response, 403, 'AccessDenied');
     if (method === 'GET')
       return key === '' ? response.end(this.#list(searchParams)) : this.#get(key, headers.range, response);
     if (method === 'PUT') {

@@ -1,4 +1,4 @@
-import type { ProducerId, Timestamp } from '@moldau/core';
+import { MiB, type ProducerId, type Timestamp } from '@moldau/core';
 import { encodeBatch, encodeControlBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
@@ -84,6 +84,27 @@ describe('aborted transactions that the indexes of an earlier release lack', () 
     const names = machine.names(RIVER_PATH);
     await machine.open();
     expect(machine.names(RIVER_PATH)).toEqual(names);
+  });
+
+  test.each([
+    [1, 0],
+    [101, 1],
+  ])('a scan of %i MiB before the first transaction logs %i lines, and is not repeated', async (mebibytes, count) => {
+    const machine = new FakeMachine({ 'segment.bytes': 4 * MiB, 'max.message.bytes': 2 * MiB }, 1);
+    const logs = await machine.open();
+    const log = createRiver(logs, machine);
+    for (let index = 0; index < mebibytes; index++) {
+      append(log, encodeBatch({ records: [{ timestamp, key: null, value: Buffer.alloc(MiB) }] }));
+      await machine.run();
+    }
+    const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
+    append(log, encodeBatch({ records, ...producer, baseSequence: 0, transactional: true }));
+    await machine.run();
+    const { bytes } = log;
+    await leaveAsFormer(machine, logs, {});
+    for (let start = 0; start < 2; start++) await machine.run((await machine.open()).close());
+    const lines = machine.infos.filter(({ message }) => message.includes('a log of an earlier release'));
+    expect(lines.map(({ fields }) => fields)).toEqual(Array(count).fill({ path: RIVER_PATH, bytes }));
   });
 });
 

@@ -94,6 +94,7 @@ export class FakeMachine {
   /** The number of I/O calls so far, by name. */
   readonly calls: Record<string, number> = {};
   readonly warnings: string[] = [];
+  readonly infos: { readonly message: string; readonly fields: object | undefined }[] = [];
   /** Maps the name of an I/O call to the error code with which its next call fails. */
   readonly failures = new Map<string, string>();
   /** Every I/O call on a path below one of these directories fails with EIO. */
@@ -439,7 +440,7 @@ export class FakeMachine {
 
   readonly #logger: Logger = {
     debug: () => {},
-    info: () => {},
+    info: (message, fields) => void this.infos.push({ message, fields }),
     warn: (message) => void this.warnings.push(message),
     error: (message) => void this.warnings.push(message),
     child: () => this.#logger,
