@@ -16,7 +16,7 @@ export interface ShardsOptions<Input, Entry, Reply> {
 interface Coverage {
   readonly partitionCount: number;
   readonly listedPartitions: number[];
-  /** By partition. With these, a client can tell what an older broker has listed. */
+  /** By partition. They show a client what an older broker has listed. */
   readonly leaders: number[];
 }
 
