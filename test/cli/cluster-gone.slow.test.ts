@@ -1,11 +1,12 @@
 // Commands that have an end must reach it when their cluster disappears.
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MoldauError } from '@moldau/client';
+import { findTopic } from '@moldau/operations';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
-import { findTopic } from '../../packages/cli/src/client/find-topic.ts';
 import { findDestinations } from '../../packages/operations/src/redrive/destinations.ts';
 import { sendBack } from '../../packages/operations/src/redrive/send-back.ts';
 import { moldau } from './moldau.ts';

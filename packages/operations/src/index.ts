@@ -10,6 +10,7 @@ export { mirrorRow, mirrorTopicRow } from './describe/describe-mirrors.ts';
 export { describeNodes, nodeNotes, nodeRow, voterNotes } from './describe/describe-nodes.ts';
 export { describedQueue, inflightList } from './describe/describe-queue.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
+export { findTopic } from './describe/find-topic.ts';
 export { balancerFindings } from './findings/balancer-findings.ts';
 export {
   findingLine,

@@ -1,8 +1,8 @@
 import type { Cluster, ConsumerOptions, ConsumerRecord, StartingPoint } from '@moldau/client';
-import { formatJsonRecord, shellWord } from '@moldau/operations';
+import { findTopic, formatJsonRecord, HttpError, shellWord } from '@moldau/operations';
+import { checkOffset, checkPartition } from '../client/check-position.ts';
 import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
-import { checkOffset, checkPartition, findTopic } from '../client/find-topic.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { printJobs } from '../queues/print-jobs.ts';
@@ -136,7 +136,7 @@ async function printAsMember(
  */
 async function noteWhenDeleted(cluster: Cluster, topic: string): Promise<void> {
   await findTopic(cluster, topic).catch((error) => {
-    if (!(error instanceof CommandFailure)) return; // a failed request does not prove a deletion
+    if (!(error instanceof HttpError)) return; // a failed request does not prove a deletion
     printNotice(`still waiting: topic '${topic}' was deleted; recreate it with moldau topics create ${topic}`);
   });
 }

@@ -1,6 +1,6 @@
 import type { TopicPartition } from '@moldau/client';
+import { findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
-import { findTopic } from '../client/find-topic.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { printLine, printNotice } from '../terminal/print.ts';

@@ -2,9 +2,10 @@ import { fstatSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ProducerRecord, TopicDescription } from '@moldau/client';
 import type { ClientOptions } from '@moldau/core';
+import { findTopic, HttpError } from '@moldau/operations';
+import { checkPartition } from '../client/check-position.ts';
 import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
-import { checkPartition, findTopic } from '../client/find-topic.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { expiredRecords } from '../records/expired-records.ts';
@@ -172,7 +173,7 @@ async function topicFor(cluster: Cluster, { topic, create }: Produce): Promise<T
   try {
     return await findTopic(cluster, topic);
   } catch (error) {
-    if (!create || !(error instanceof CommandFailure)) throw error;
+    if (!create || !(error instanceof HttpError)) throw error;
     await cluster.admin.createTopic({ name: topic });
     return findTopic(cluster, topic);
   }

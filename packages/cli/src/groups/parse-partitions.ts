@@ -1,5 +1,6 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
-import { checkPartition, findTopic } from '../client/find-topic.ts';
+import { findTopic } from '@moldau/operations';
+import { checkPartition } from '../client/check-position.ts';
 import { CommandFailure } from '../command-failure.ts';
 
 export const topicOption = {

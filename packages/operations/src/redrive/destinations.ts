@@ -1,8 +1,8 @@
 import type { Cluster, ConsumerRecord, TopicDescription } from '@moldau/client';
 import type { MoldauError } from '@moldau/core';
+import { findTopic } from '../describe/find-topic.ts';
 import { invalidRequest } from '../http-error.ts';
 import { describeOmission, originOf, queueOf, timesRedriven } from '../records/redrive.ts';
-import { shellWord } from '../text/shell-word.ts';
 import { type PendingRange, positionOf, readUpTo } from './dead-letters.ts';
 
 /** A topic that dead letters go back to. */
@@ -57,15 +57,6 @@ export async function findDestinations(
     return [name!, { ...(await findTopic(cluster, name!)), ...count }] as const;
   });
   return new Map((await Promise.all(found)).sort(([one], [other]) => (one < other ? -1 : 1)));
-}
-
-/** Throws an HttpError if the topic does not exist. */
-export async function findTopic({ admin }: Cluster, name: string): Promise<TopicDescription> {
-  const topic = (await admin.metadata({ topics: [name] })).topics.find((each) => each.name === name);
-  if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION')
-    throw invalidRequest(`no topic '${name}'`, `create it with moldau topics create ${shellWord(name)}`);
-  if (topic.error !== undefined) throw topic.error;
-  return topic;
 }
 
 /** Returns a line for each permission that sending would need, and that the user lacks. */

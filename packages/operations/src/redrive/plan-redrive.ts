@@ -1,14 +1,9 @@
 import type { Cluster } from '@moldau/client';
+import { findTopic } from '../describe/find-topic.ts';
 import { invalidRequest } from '../http-error.ts';
 import { originOf } from '../records/redrive.ts';
 import { findPending, type PendingRange } from './dead-letters.ts';
-import {
-  type Destination,
-  findDestinations,
-  findMissingPermissions,
-  findTopic,
-  type OnOmitted,
-} from './destinations.ts';
+import { type Destination, findDestinations, findMissingPermissions, type OnOmitted } from './destinations.ts';
 import { type RedriveJob, type RedriveOutcome, sendBack } from './send-back.ts';
 
 /** What a redrive would send. The preview prints it, and the execution carries it out. */

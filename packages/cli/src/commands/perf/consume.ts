@@ -1,6 +1,6 @@
+import { findTopic } from '@moldau/operations';
 import { clientSettingOptions, givenClientSettings } from '../../client/client-settings.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import type { MoldauError } from '@moldau/core';
+import { findTopic } from '@moldau/operations';
 import { clientSettingOptions, givenClientSettings } from '../../client/client-settings.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { parseByteSize } from '../../terminal/byte-size.ts';

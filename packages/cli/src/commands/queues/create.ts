@@ -1,7 +1,6 @@
 import type { NewQueue } from '@moldau/client';
-import { describedQueue } from '@moldau/operations';
+import { describedQueue, findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';

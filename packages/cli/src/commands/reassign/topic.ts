@@ -1,5 +1,5 @@
+import { findTopic } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
-import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, type Help, INT16_MAX } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';

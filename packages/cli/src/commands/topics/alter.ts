@@ -1,5 +1,5 @@
+import { findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { findTopic } from '../../client/find-topic.ts';
 import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
 import { printLine } from '../../terminal/print.ts';
 

@@ -1,7 +1,6 @@
 import type { ReplicasDescription } from '@moldau/client';
-import { type DescribedTopic, describedTopics, describeTopics } from '@moldau/operations';
+import { type DescribedTopic, describedTopics, describeTopics, findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 import { COMPACTION_HEADINGS, compactionColumns, compactionFailures } from './compaction-columns.ts';

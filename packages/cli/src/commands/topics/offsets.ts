@@ -1,6 +1,5 @@
-import { topicOffsets } from '@moldau/operations';
+import { findTopic, topicOffsets } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { parsePosition } from '../../terminal/parse-position.ts';
 import { printJson, printTable } from '../../terminal/print.ts';

@@ -1,5 +1,5 @@
+import { findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { findTopic } from '../../client/find-topic.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { formatDuration, parseDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';

@@ -1,5 +1,4 @@
 import type { Cluster, TopicDescription } from '@moldau/client';
-import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
 /** Throws a CommandFailure if `partition` is given and the topic does not have it. */
@@ -37,14 +36,4 @@ export async function checkOffset(
     'rejected',
     `partition ${short.partition} of ${name} ends at offset ${short.offset}, before the requested offset ${offset}${hint}`,
   );
-}
-
-/** Describes a topic. Throws a CommandFailure if it does not exist. */
-export async function findTopic(cluster: Cluster, name: string): Promise<TopicDescription> {
-  const { topics } = await cluster.admin.metadata({ topics: [name] });
-  const topic = topics.find((topic) => topic.name === name);
-  if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION')
-    throw new CommandFailure('rejected', `no topic '${name}'; create it with moldau topics create ${shellWord(name)}`);
-  if (topic.error !== undefined) throw topic.error;
-  return topic;
 }
