@@ -38,7 +38,7 @@ export function isSent(directoryId: Uuid | undefined): directoryId is Uuid {
 }
 
 /**
- * A node that does not support voter changes sends only those optional fields that tell it from a copy (R37). An empty
+ * A node that does not support voter changes sends only those optional fields that distinguish it from a copy (R37). An empty
  * string means absent.
  */
 interface BaseMessage {
