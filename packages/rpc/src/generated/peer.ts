@@ -1929,9 +1929,12 @@ export const TopicFates = message<TopicFates>('TopicFates', [
 
 export interface PreviewResponse {
   topics: TopicFates[];
+  /** the survivors whose decommission starts again */
+  decommissioned: number[];
 }
 export const PreviewResponse = message<PreviewResponse>('PreviewResponse', [
   [1, 'topics', TopicFates, 'repeated'],
+  [2, 'decommissioned', 'int32', 'repeated'],
 ]);
 
 export interface RecoveryStep {

@@ -39,6 +39,7 @@ class Survivors {
     const peers: RecoveryPeers = {
       inspect: (address) => this.turn().then(() => this.nodes.get(address) ?? 'silent'),
       preview: async () => [],
+      decommissioned: async () => [6],
       advance: async (address, step) => {
         if (left-- <= 0) throw new RecoveryFailure('the operator is gone');
         await this.turn();
@@ -71,7 +72,12 @@ class Survivors {
 
 test('a preview changes nothing, and the recovery moves every survivor to the best log in a higher epoch', async () => {
   const survivors = new Survivors();
-  expect(await survivors.operator().preview()).toMatchObject({ chosen: 2, survivors: [1, 2, 6], quorumId: null });
+  expect(await survivors.operator().preview()).toMatchObject({
+    chosen: 2,
+    survivors: [1, 2, 6],
+    decommissioned: [6],
+    quorumId: null,
+  });
   expect(survivors.states).toEqual(['running', 'running', 'running']);
   expect((await survivors.operator().execute()).quorumId).toMatch(/^recov-/);
   expect(survivors.states).toEqual(['with 2', 'with 2', 'with 2']);

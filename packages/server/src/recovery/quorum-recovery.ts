@@ -34,6 +34,8 @@ export interface RecoverySummary {
   readonly topics: readonly messages.peer.TopicFates[] | null;
   /** The survivors' log directories whose replicas are offline, and so do not count. Omitted if there are none. */
   readonly offline?: readonly { readonly node: number; readonly path: string }[];
+  /** The survivors whose decommission had ended, and starts again. Omitted if there are none. */
+  readonly decommissioned?: readonly number[];
 }
 
 /**
@@ -182,8 +184,11 @@ export class QuorumRecovery {
   async #summary(survivors: readonly Survivor[], quorumId: string | null): Promise<RecoverySummary> {
     const { peers, lost } = this.#options;
     const { nodeId: chosen, clusterId, address, peerAddress: joinAddress } = chooseLog(survivors);
-    const topics = await peers.retry(() => peers.preview(address, copiesOf(survivors)));
+    const copies = copiesOf(survivors);
+    const topics = await peers.retry(() => peers.preview(address, copies));
     if (topics === undefined) throw this.#noResponse(chosen);
+    const decommissioned = peers.decommissioned ? await peers.retry(() => peers.decommissioned!(address, copies)) : [];
+    if (decommissioned === undefined) throw this.#noResponse(chosen);
     const offline = survivors.flatMap((one) => one.offlineDirectories.map((path) => ({ node: one.nodeId, path })));
     const ids = survivors.map(({ nodeId }) => nodeId);
     return {
@@ -195,6 +200,7 @@ export class QuorumRecovery {
       lost,
       topics,
       ...(offline.length > 0 && { offline }),
+      ...(decommissioned.length > 0 && { decommissioned }),
     };
   }
 

@@ -17,6 +17,8 @@ export type Inspection = Survivor | 'silent' | 'older';
 export interface RecoveryPeers {
   inspect(address: string, withContents: boolean): Promise<Inspection>;
   preview(address: string, survivors: messages.peer.SurvivorCopies[]): Promise<messages.peer.TopicFates[] | undefined>;
+  /** The survivors whose decommission a recovery from this node's log starts again. */
+  decommissioned?(address: string, survivors: messages.peer.SurvivorCopies[]): Promise<number[] | undefined>;
   advance(address: string, step: Step): Promise<messages.peer.RecoveryStepResult | undefined>;
   /** Calls `attempt` until it returns something, and gives up after the time that a node may need to restart. */
   retry<Result>(attempt: () => Promise<Result | undefined>): Promise<Result | undefined>;
@@ -44,6 +46,8 @@ export function recoveryPeers(ports: CallPorts): RecoveryPeers {
     },
     preview: async (address, survivors) =>
       (await callPeer(ports, address, Preview, { survivors }, READ_TIMEOUT_MS)).response?.topics,
+    decommissioned: async (address, survivors) =>
+      (await callPeer(ports, address, Preview, { survivors }, READ_TIMEOUT_MS)).response?.decommissioned,
     advance: async (address, step) => (await callPeer(ports, address, Advance, step, CALL_TIMEOUT_MS)).response,
     async retry(attempt) {
       const deadline = clock.now() + RESTART_TIMEOUT_MS;

@@ -1,6 +1,6 @@
 import { type PartitionFate, survivingPartitions } from '@moldau/controller';
-import type { Ports, StreamAcceptor, Uuid } from '@moldau/core';
-import { type ClusterImage, isDrill, OPERATIONS_SETTING } from '@moldau/metadata';
+import type { NodeId, Ports, StreamAcceptor, Uuid } from '@moldau/core';
+import { type ClusterImage, isBanned, isDrill, OPERATIONS_SETTING } from '@moldau/metadata';
 import type { QuorumReplica, RaftLogView } from '@moldau/raft';
 import { type Method, messages, methods, type Sendable, serveUnary } from '@moldau/rpc';
 import type { Log } from '@moldau/storage';
@@ -91,10 +91,8 @@ export class RecoveryService {
   }
 
   async #preview(survivors: readonly messages.peer.SurvivorCopies[]): Promise<messages.peer.PreviewResponse> {
-    const byTopic = Map.groupBy(
-      survivingPartitions(await this.#node.logEndImage.read(), survivors),
-      ({ topic }) => topic,
-    );
+    const image = await this.#node.logEndImage.read();
+    const byTopic = Map.groupBy(survivingPartitions(image, survivors), ({ topic }) => topic);
     const topics = Array.from(byTopic, ([name, partitions]) => {
       const of = (wanted: PartitionFate) =>
         partitions.filter(({ fate }) => fate === wanted).map(({ partition }) => partition.partition);
@@ -106,7 +104,8 @@ export class RecoveryService {
         withoutCopy: of('withoutCopy'),
       };
     });
-    return { topics };
+    const banned = survivors.filter(({ id, directoryId }) => isBanned(image, id as NodeId, directoryId as Uuid));
+    return { topics, decommissioned: banned.map(({ id }) => id) };
   }
 
   #advance(step: Step, caller: string, reply: (result: StepResult) => void): void {

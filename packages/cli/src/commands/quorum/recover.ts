@@ -68,7 +68,7 @@ export async function run(args: Arguments<typeof options, { readonly file: strin
 }
 
 function* summaryLines(
-  { clusterId, chosen, joinAddress, survivors, lost, topics, offline = [] }: RecoverySummary,
+  { clusterId, chosen, joinAddress, survivors, lost, topics, offline = [], decommissioned = [] }: RecoverySummary,
   isDone: boolean,
 ): Generator<string> {
   yield `cluster ${clusterId}: surviving ${nodesText(survivors)}${lost.length === 0 ? '' : `, lost ${nodesText(lost)}`}`;
@@ -85,6 +85,8 @@ function* summaryLines(
     : 'if the disk can return, restart the node with it before the recovery';
   for (const { node, path } of offline)
     yield `warning: ${path} of node ${node} is offline, so its replicas do not count; ${advice}`;
+  for (const node of decommissioned)
+    yield `warning: the recovery needs the decommissioned node ${node}, so its decommission starts again; keep the node and its data until that has finished`;
   yield 'warning: the latest changes to topics, settings, ACLs and passwords may be undone';
   yield isDrill(clusterId)
     ? 'this is a restore drill: the original cluster is not affected, and may keep running'
