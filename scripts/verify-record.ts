@@ -11,9 +11,17 @@ export interface PartResult {
   readonly skipped: number;
 }
 
+export interface Selection {
+  readonly isSoak: boolean;
+  readonly names: readonly string[];
+  readonly vitestArguments: readonly string[];
+}
+
 /** What a run has done so far. It is stored after each command, so that an interrupted run can resume. */
 export interface VerifyRecord {
   readonly freshSeed: string;
+  /** The options that chose the commands. A resumed run has the same. */
+  readonly selection: Selection;
   /** By the command and its environment. */
   readonly results: Record<string, PartResult>;
 }
@@ -25,7 +33,8 @@ const GENERATED = 'docs/reference/kafka-protocol.md';
 export function readRecord(path: string): VerifyRecord | undefined {
   if (!existsSync(path)) return undefined;
   const record = JSON.parse(readFileSync(path, 'utf8')) as Partial<VerifyRecord> | null;
-  if (typeof record?.freshSeed !== 'string' || !record.results) throw new Error('it is not the record of a run');
+  if (typeof record?.freshSeed !== 'string' || !record.selection || !record.results)
+    throw new Error('it is not the record of a run');
   return record as VerifyRecord;
 }
 
@@ -47,5 +56,7 @@ export function describeCommits(results: readonly PartResult[]): string {
   const commits = [...new Set(results.map(({ commit }) => commit))];
   const minutes = Math.round(results.reduce((sum, { seconds }) => sum + seconds, 0) / 60);
   const where = commits.length === 1 ? commits[0] : `different commits: ${commits.join(', ')}`;
-  return `the parts took ${minutes} minutes, and ran at ${where}`;
+  const present = currentCommit();
+  const stale = commits.includes(present) ? '' : `; none ran at the present commit, ${present}`;
+  return `the parts took ${minutes} minutes, and ran at ${where}${stale}`;
 }

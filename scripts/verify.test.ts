@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -26,6 +26,7 @@ function repository() {
       writeFileSync(join(cwd, 'outcome'), `exit ${exitCode}`);
       return spawnSync(process.execPath, [program, '--only', 'containers', ...options], { cwd, encoding: 'utf8' });
     },
+    cwd,
     ran: () => readFileSync(join(cwd, 'ran'), 'utf8').trim().split('\n'),
   };
 }
@@ -40,4 +41,20 @@ test('a resumed run repeats only what has not passed, and names the commit of ea
   expect(ran()).toEqual(['image', 'containers', 'containers']);
   expect(resumed.stdout).toContain(`ran at different commits: ${first}, ${second}\n2 passed, 0 failed`);
   expect(resumed.status).toBe(0);
+  const third = commit();
+  const stderr = expect.stringMatching(`nothing is left to resume.*none ran at the present commit, ${third}`);
+  expect(verify(0, '--resume')).toMatchObject({ status: 64, stderr });
+}, 60_000);
+
+test('a run replaces only its own record, and resumes only with its own options', () => {
+  const { commit, verify, cwd } = repository();
+  commit();
+  verify(1);
+  expect(existsSync(join(cwd, 'tmp/verify.json'))).toBe(false);
+  const rejected = (cause: string) => ({ status: 64, stderr: expect.stringContaining(cause) });
+  expect(verify(0, '--resume', '--only', 'dns')).toMatchObject(rejected('had other options'));
+  expect(verify(0, '--resume', '--soak')).toMatchObject(rejected('had other options'));
+  expect(verify(0, '--record', 'package.json')).toMatchObject(rejected('not the record of a run'));
+  expect(verify(0, '--record', '--list')).toMatchObject(rejected('--record needs a file'));
+  expect(verify(0, '--resume', '--list').stdout).toBe('containers    npm run containers\n');
 }, 60_000);

@@ -5,14 +5,22 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readTestReport } from './test-report.ts';
 import { type Part, verifyParts } from './verify-parts.ts';
-import { currentCommit, describeCommits, readRecord, type VerifyRecord, writeRecord } from './verify-record.ts';
+import {
+  currentCommit,
+  describeCommits,
+  readRecord,
+  type Selection,
+  type VerifyRecord,
+  writeRecord,
+} from './verify-record.ts';
 
-const RECORD = 'tmp/verify.json';
+/** A run of selected parts must not replace the record of an interrupted whole run. */
+const RECORDS = { whole: 'tmp/verify.json', selected: 'tmp/verify-only.json' };
 const USAGE = `usage: npm run verify -- [options] [arguments of vitest]
   --list        print the commands and run nothing
   --soak        run each part at its full size, and all mutants
-  --resume      continue the last run: keep the commands that passed, and run the others
-  --record FILE where the results and their commits are recorded (${RECORD})
+  --resume      continue the last whole run, or with the same --only a selected one; what has passed is kept
+  --record FILE where the results and their commits are recorded (${RECORDS.whole}, or ${RECORDS.selected})
   --only PART   only this part; may be given several times
 Other arguments, such as a path, go to vitest, and select the part "tests" unless --only is given.`;
 const EXIT_USAGE = 64;
@@ -24,39 +32,69 @@ interface Counts {
 }
 
 const commits = spawnSync('git', ['rev-list', '--count', 'HEAD'], { encoding: 'utf8' }).stdout;
-const { names, vitestArguments, flags, recordPath } = readArguments(process.argv.slice(2));
-const record: VerifyRecord = flags.has('--resume')
-  ? recordToResume()
-  : { freshSeed: process.env.MOLDAU_FRESH_SEED ?? String(Number(commits) * 1000), results: {} };
+const { flags, recordFile, ...given } = readArguments(process.argv.slice(2));
+const requested: Selection = { isSoak: flags.has('--soak'), ...given };
+const isSelected = requested.names.length + requested.vitestArguments.length > 0;
+const recordPath = recordFile ?? RECORDS[isSelected ? 'selected' : 'whole'];
+const record: VerifyRecord = flags.has('--resume') ? recordToResume() : newRecord();
 const MOLDAU_FRESH_SEED = record.freshSeed;
 
 if (flags.has('--help')) print(USAGE);
-else if (flags.has('--list')) for (const part of selectParts()) print(describe(part));
+else if (flags.has('--list'))
+  print(
+    selectParts()
+      .filter((part) => !hasPassed(part))
+      .map(describe)
+      .join('\n'),
+  );
 else runParts(selectParts());
 
 /** No parser does this, because it would have to know which of vitest's options take a value. */
 function readArguments(given: readonly string[]) {
   const words = given.flatMap((word) => /^(--only|--record)=(.*)$/s.exec(word)?.slice(1) ?? word);
-  const read = { names: [] as string[], vitestArguments: [] as string[], flags: new Set<string>(), recordPath: RECORD };
+  const read = { names: [] as string[], vitestArguments: [] as string[], flags: new Set<string>() };
+  let recordFile: string | undefined;
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === '--only') read.names.push(words.shift() ?? '');
-    else if (word === '--record') read.recordPath = words.shift() || reject('--record needs a file');
+    else if (word === '--record')
+      recordFile = /^[^-]/.test(words[0] ?? '') ? words.shift() : reject('--record needs a file');
     else if (['--list', '--help', '--soak', '--resume'].includes(word)) read.flags.add(word);
     else read.vitestArguments.push(word);
   }
-  return read;
+  return { ...read, recordFile };
+}
+
+function newRecord(): VerifyRecord {
+  // This rejects a file of the user's that is not a record, instead of replacing it.
+  if (recordFile !== undefined) storedRecord();
+  return {
+    freshSeed: process.env.MOLDAU_FRESH_SEED ?? String(Number(commits) * 1000),
+    selection: requested,
+    results: {},
+  };
 }
 
 function recordToResume(): VerifyRecord {
+  const stored = storedRecord() ?? reject(`there is no run to resume in ${recordPath}`);
+  const { isSoak, names, vitestArguments } = stored.selection;
+  const isOther =
+    isSelected && String([names, vitestArguments]) !== String([requested.names, requested.vitestArguments]);
+  if (isOther || (requested.isSoak && !isSoak))
+    reject(`the run in ${recordPath} had other options: ${JSON.stringify(stored.selection)}`);
+  return stored;
+}
+
+function storedRecord(): VerifyRecord | undefined {
   try {
-    return readRecord(recordPath) ?? reject(`there is no run to resume in ${recordPath}`);
+    return readRecord(recordPath);
   } catch (error) {
-    return reject(`cannot resume from ${recordPath}: ${(error as Error).message}`);
+    return reject(`cannot use ${recordPath}: ${(error as Error).message}`);
   }
 }
 
 function selectParts(): Part[] {
-  const parts = verifyParts(MOLDAU_FRESH_SEED, flags.has('--soak'));
+  const { isSoak, names, vitestArguments } = record.selection;
+  const parts = verifyParts(MOLDAU_FRESH_SEED, isSoak);
   const known = [...new Set(parts.map(({ name }) => name))];
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) reject(`there is no part '${unknown}'; the parts are ${known.join(', ')}`);
@@ -70,12 +108,12 @@ function selectParts(): Part[] {
 
 /** Runs every part, also after a failure. The last line counts single tests for vitest, and one for every other command. */
 function runParts(parts: readonly Part[]): void {
+  if (parts.every(hasPassed)) reject(`nothing is left to resume; ${describeCommits(Object.values(record.results))}`);
   print(`MOLDAU_FRESH_SEED=${MOLDAU_FRESH_SEED}`);
   writeRecord(recordPath, record);
   const results = parts.map((part) => {
-    const key = `${describe(part)} ${JSON.stringify(part.env ?? {})}`;
-    const kept = record.results[key];
-    if (kept?.failed === 0) return { part, ...kept };
+    const key = keyOf(part);
+    if (hasPassed(part)) return { part, ...record.results[key]! };
     print(`== ${describe(part)}`);
     const [started, commit] = [performance.now(), currentCommit()];
     const { passed, failed, skipped } = part.name === 'tests' ? runTests(part) : countOne(run(part));
@@ -97,14 +135,22 @@ function runParts(parts: readonly Part[]): void {
   process.exitCode = total('failed') === 0 ? 0 : 1;
 }
 
+function keyOf(part: Part): string {
+  return `${describe(part)} ${JSON.stringify(part.env ?? {})}`;
+}
+
+function hasPassed(part: Part): boolean {
+  return record.results[keyOf(part)]?.failed === 0;
+}
+
 function runTests(part: Part): Counts {
   const folder = mkdtempSync(join(tmpdir(), 'moldau-verify-'));
   const report = join(folder, 'report.json');
   const reporters = ['./scripts/slowest-files.ts', 'default', 'json'].map((name) => `--reporter=${name}`);
-  const hasPassed = run({ ...part, command: [...part.command, ...reporters, `--outputFile.json=${report}`] });
+  const succeeded = run({ ...part, command: [...part.command, ...reporters, `--outputFile.json=${report}`] });
   const counts = existsSync(report) ? readTestReport(report) : countOne(false);
   rmSync(folder, { recursive: true });
-  return { ...counts, failed: Math.max(counts.failed, hasPassed ? 0 : 1) };
+  return { ...counts, failed: Math.max(counts.failed, succeeded ? 0 : 1) };
 }
 
 /** Returns whether the command succeeded. The caller's environment overrides the part's, so it can raise a count. */
@@ -113,8 +159,8 @@ function run(part: Part): boolean {
   return spawnSync('npm', npmArguments(part), { stdio: 'inherit', env }).status === 0;
 }
 
-function countOne(hasPassed: boolean): Counts {
-  return { passed: hasPassed ? 1 : 0, failed: hasPassed ? 0 : 1, skipped: 0 };
+function countOne(succeeded: boolean): Counts {
+  return { passed: succeeded ? 1 : 0, failed: succeeded ? 0 : 1, skipped: 0 };
 }
 
 function npmArguments({ command: [script, ...options] }: Part): string[] {
