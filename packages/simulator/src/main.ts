@@ -7,7 +7,7 @@ import { onThreads, type RunSeed } from './io/seed-threads.ts';
 import { RunRecorder } from './recording/run-recorder.ts';
 import { type Options, readOptions, USAGE } from './run/command-line.ts';
 import { describeFailure } from './run/describe-failure.ts';
-import { NO_PAIRS, type PairCounts } from './run/pair-table.ts';
+import { type PairCounts, pairCounts } from './run/pair-table.ts';
 import { runSeed, type SeedOptions } from './run/run-seed.ts';
 import type { SeedResult } from './run/seed-result.ts';
 import { shrink } from './run/shrink.ts';
@@ -24,11 +24,14 @@ process.exitCode = await main();
 async function main(): Promise<number> {
   let options: Options;
   let accepted: Hashes = {};
-  let earlierPairs = NO_PAIRS;
+  let earlierPairs: PairCounts;
   try {
     options = readOptions(process.argv.slice(2));
     if (options.hashes !== undefined && !options.accept) accepted = readJson('hashes', options.hashes);
-    if (options.pairs !== undefined && existsSync(options.pairs)) earlierPairs = readJson('pairs', options.pairs);
+    const { pairs, run } = options;
+    const draw = [run.profile, ...(run.features ? ['with', run.features.join() || 'no features'] : [])].join(' ');
+    const hasPairs = pairs !== undefined && existsSync(pairs);
+    earlierPairs = hasPairs ? readJson('pairs', pairs, (stored) => pairCounts(draw, stored)) : pairCounts(draw);
     if (options.pairs !== undefined) writePairs(options.pairs, earlierPairs);
     if (options.recording !== undefined) writeRecording(options.recording, ''); // an unwritable path fails before the run
   } catch (error) {
@@ -38,9 +41,9 @@ async function main(): Promise<number> {
   return simulate(options, accepted, earlierPairs);
 }
 
-function readJson<Contents>(option: string, path: string): Contents {
+function readJson<Contents>(option: string, path: string, check = (json: unknown) => json as Contents): Contents {
   try {
-    return JSON.parse(readFileSync(path, 'utf8'));
+    return check(JSON.parse(readFileSync(path, 'utf8')));
   } catch (error) {
     throw new Error(`--${option} ${path}: ${(error as Error).message}`);
   }

@@ -3,17 +3,29 @@ import { features } from './features.ts';
 
 /** In how many clean seeds each pair of features has met. */
 export interface PairCounts {
-  readonly seeds: number;
+  /** The profile and the features of the runs. */
+  readonly draw: string;
+  readonly seeds: readonly number[];
   readonly pairs: Readonly<Record<string, number>>;
 }
 
 /** A pair that has not met in this many seeds of the swarm is a gap. */
 export const GAP_SEEDS = 500;
-export const NO_PAIRS: PairCounts = { seeds: 0, pairs: {} };
 
-export function addPairs({ seeds, pairs }: PairCounts, met: readonly string[]): PairCounts {
+/** `stored` is the JSON of earlier runs. Throws if it has no counts, or those of another draw. */
+export function pairCounts(draw: string, stored: unknown = { draw, seeds: [], pairs: {} }): PairCounts {
+  const counts = stored as PairCounts | null;
+  if (!Array.isArray(counts?.seeds) || !counts.pairs) throw new Error('it is not a table of pairs');
+  if (counts.draw !== draw) throw new Error(`it counts the seeds of '${counts.draw}', and this run has '${draw}'`);
+  return counts;
+}
+
+export function addPairs(counts: PairCounts, seed: number, met: readonly string[]): PairCounts {
+  const { draw, seeds, pairs } = counts;
+  if (seeds.includes(seed)) return counts;
   return {
-    seeds: seeds + 1,
+    draw,
+    seeds: [...seeds, seed],
     pairs: { ...pairs, ...Object.fromEntries(met.map((pair) => [pair, (pairs[pair] ?? 0) + 1])) },
   };
 }
@@ -32,5 +44,9 @@ export function pairTable(counts: PairCounts): string[] {
     const cells = features.slice(0, at).map((first) => pairs[pairName(first, second)] ?? 0);
     return row(`${String(at + 1).padStart(2)} ${second}`, cells);
   });
-  return [row(`pairs in ${seeds} seeds`, numbers), ...rows, `pairs that have not met: ${unmetPairs(counts).length}`];
+  return [
+    row(`pairs in ${seeds.length} seeds`, numbers),
+    ...rows,
+    `pairs that have not met: ${unmetPairs(counts).length}`,
+  ];
 }

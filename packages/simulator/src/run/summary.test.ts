@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { allPairs } from '../checks/feature-pairs.ts';
+import { pairCounts } from './pair-table.ts';
 import type { SeedResult } from './seed-result.ts';
 import { Summary } from './summary.ts';
 
@@ -46,12 +47,23 @@ test('the worst outcome decides the exit code', () => {
 
 test('a pair that has not met in 500 clean seeds, counted over several runs, is a gap', () => {
   const [last, ...others] = allPairs;
-  const summary = new Summary(true, { seeds: 498, pairs: Object.fromEntries(others.map((pair) => [pair, 1])) });
+  const seeds = Array.from({ length: 498 }, (_, index) => 1000 + index);
+  const summary = new Summary(true, {
+    draw: 'swarm',
+    seeds,
+    pairs: Object.fromEntries(others.map((pair) => [pair, 1])),
+  });
+  summary.add(clean);
   summary.add(clean);
   expect(summary.exitCode).toBe(0);
-  summary.add(clean);
+  summary.add({ ...clean, seed: 2 });
   expect(summary.exitCode).toBe(4);
   expect(summary.tables([])).toContain('pairs that have not met: 1');
-  summary.add({ ...clean, pairs: [last!] });
+  summary.add({ ...clean, seed: 3, pairs: [last!] });
   expect(summary.exitCode).toBe(0);
+});
+
+test('the pairs of another draw, or another file, are not continued', () => {
+  expect(() => pairCounts('swarm', pairCounts('everything'))).toThrow("it counts the seeds of 'everything'");
+  for (const other of [null, { 1: 'a hash' }]) expect(() => pairCounts('swarm', other)).toThrow('not a table of pairs');
 });

@@ -1,4 +1,4 @@
-import { addPairs, GAP_SEEDS, NO_PAIRS, type PairCounts, pairTable, unmetPairs } from './pair-table.ts';
+import { addPairs, GAP_SEEDS, type PairCounts, pairCounts, pairTable, unmetPairs } from './pair-table.ts';
 import { type Counts, type Outcome, REQUIRED_COUNTS, type SeedResult } from './seed-result.ts';
 import { largestShares, type TimeShares } from './time-shares.ts';
 
@@ -24,16 +24,16 @@ export class Summary {
   pairs: PairCounts;
 
   /** With `needsAllPairs`, a pair of features that has not met in enough seeds makes the result `unknown`. */
-  constructor(needsAllPairs = false, earlierPairs = NO_PAIRS) {
+  constructor(needsAllPairs = false, earlierPairs = pairCounts('swarm')) {
     this.#needsAllPairs = needsAllPairs;
     this.pairs = earlierPairs;
   }
 
-  add({ outcome, counts, faults, effects, events, pairs }: SeedResult): void {
+  add({ seed, outcome, counts, faults, effects, events, pairs }: SeedResult): void {
     this.#counts.push(counts);
     this.#outcomes.add(outcome);
     if (outcome === 'clean') this.#clean++;
-    if (outcome === 'clean') this.pairs = addPairs(this.pairs, pairs);
+    if (outcome === 'clean') this.pairs = addPairs(this.pairs, seed, pairs);
     this.#events += events;
     addSeed(this.#faults, faults);
     addSeed(this.#effects, effects);
@@ -41,7 +41,7 @@ export class Summary {
 
   get exitCode(): number {
     const worst = (Object.keys(exitCodes) as Outcome[]).find((outcome) => this.#outcomes.has(outcome));
-    const hasGap = this.#needsAllPairs && this.pairs.seeds >= GAP_SEEDS && unmetPairs(this.pairs).length > 0;
+    const hasGap = this.#needsAllPairs && this.pairs.seeds.length >= GAP_SEEDS && unmetPairs(this.pairs).length > 0;
     return worst === undefined || (worst === 'clean' && hasGap) ? exitCodes.unknown : exitCodes[worst];
   }
 
