@@ -80,9 +80,9 @@ export function checkShownCut([before, after]: Change, shown: MirrorCut | undefi
 }
 
 /** An adoption names the records that it deletes, and leaves no offset that was committed here. */
-export function checkAdoption([before, after]: Change, { records }: AdoptionPlan): void {
+export function checkAdoption([before, after]: Change, { records }: AdoptionPlan, startAtPreview: number): void {
   const shown = records.find(({ partition }) => partition === before.registration.partition);
-  const [from, upTo] = [after.startOffset, Math.min(before.endOffset, before.sourceStart)];
+  const [from, upTo] = [startAtPreview, Math.min(before.endOffset, before.sourceStart)];
   const isSame = before.isKnownToAll && before.log === after.log;
   if (isSame && from < upTo && !(shown !== undefined && shown.from <= from && shown.upTo >= upTo))
     failUnshown(

@@ -116,6 +116,7 @@ export class MirrorProcedures {
     const options = { bootstrapServers: source.addresses, topics: [topic.name], replicationFactor: 3 };
     const exists = world.image.mirrors.all.has(mirror);
     const before = truthOf(this.#truth, topic);
+    let atPreview = before;
     const shown = await this.#shell.run(async ({ admin }) => {
       const send = (validateOnly: boolean) =>
         exists
@@ -123,6 +124,7 @@ export class MirrorProcedures {
           : admin.createMirror({ name: mirror, ...options }, { adopt: true, validateOnly });
       const adoption = await planAdoption(admin, await send(true));
       if (adoption.obstacle !== undefined) return undefined;
+      atPreview = truthOf(this.#truth, topic);
       const applied = await send(false);
       const failures = await finishAdoption(admin, adoption, applied);
       const isSkipped = applied.topics.length === 0 || applied.topics.some(({ action }) => action === 'skip');
@@ -131,7 +133,8 @@ export class MirrorProcedures {
     if (shown === undefined || !world.image.topics.has(topic.id)) return;
     if (world.image.mirrors.topic(topic.id)?.mirror !== mirror)
       failIncomplete(`--adopt has succeeded, but ${topic.name} is not a topic of mirror '${mirror}'`);
-    for (const change of this.#changes(topic, before)) checkAdoption(change, shown);
+    for (const change of this.#changes(topic, before))
+      checkAdoption(change, shown, atPreview[change[0].partition]!.startOffset);
     world.observed('mirror adopted');
   }
 
