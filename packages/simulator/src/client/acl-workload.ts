@@ -3,7 +3,7 @@ import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import { ResourceType } from '@moldau/metadata';
 import { AclResource, isDenial, Operation, Pattern, Permission } from '@moldau/security';
 import { ACL_USERS, AclHistory, type RequiredPermission } from '../checks/acl-history.ts';
-import { OPERATOR } from '../cluster/client-services.ts';
+import { RESTRICTED_USER } from '../cluster/client-services.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { KAFKA_METHOD, kafkaMethodFor } from '../network/simulated-socket.ts';
 import type { Party } from '../run/party.ts';
@@ -60,7 +60,6 @@ export class AclWorkload implements Party {
   #repeat(pauseMs: number, work: () => void): void {
     const { clock, timers, random } = this.#ports;
     timers.at((clock.now() + random.next() * 2 * pauseMs) as Instant, () => {
-      if (this.#stopped) return;
       work();
       this.#repeat(pauseMs, work);
     });
@@ -69,8 +68,12 @@ export class AclWorkload implements Party {
   /** Creates or deletes an ACL. No ACL lets a user create a topic or write to an existing one. */
   #change(): void {
     const connection = this.#connection(this.#pick(this.#world.brokerIds), KAFKA_METHOD);
-    const entries = this.#history.entries.filter(({ principal }) => principal !== OPERATOR.principal);
-    if (this.#ports.random.integer(ENTRIES_MAX) + 2 < entries.length) {
+    const entries = this.#history.entries.filter(({ principal, permissionType }) =>
+      this.#stopped ? permissionType === Permission.DENY : principal !== RESTRICTED_USER.principal,
+    );
+    // In the end it deletes the denials, which would hold up other workloads.
+    if (this.#stopped && entries.length === 0) return;
+    if (this.#stopped || this.#ports.random.integer(ENTRIES_MAX) + 2 < entries.length) {
       const { resourceType, resourceName, patternType, principal, host, ...rest } = this.#pick(entries);
       const named = {
         resourceTypeFilter: resourceType,
@@ -99,7 +102,7 @@ export class AclWorkload implements Party {
     const user = this.#pick(Object.keys(ACL_USERS));
     const member = this.#world.members[this.#pick(this.#world.brokerIds) - 1]!;
     const { running } = member;
-    if (running === undefined) return;
+    if (running === undefined || this.#stopped) return;
     const since = running.node.loader.image.endOffset;
     const { name, version, request, required } = this.#pick(this.#probes(`${user}-${++this.#probeCount}`));
     const check = (response: object | undefined) => {
@@ -108,7 +111,6 @@ export class AclWorkload implements Party {
       const isDenied = codes.some(isDenial);
       // IncrementalAlterConfigs is authorized by the controller. After any error but a denial, it may never have
       // arrived.
-      if (name === 'fetch') this.#world.pairs.actedOnName('ACLs', required.name, 0);
       if (isDenied || name !== 'incrementalAlterConfigs' || codes[0] === 0)
         this.#history.responded(ACL_USERS[user]!, required, !isDenied, since, name);
     };
@@ -130,10 +132,8 @@ export class AclWorkload implements Party {
     const resources = [{ resourceType: ResourceType.TOPIC, resourceName: 'absent', configurationKeys: null }];
     const configs = [{ name: 'consumer.session.timeout.ms', configOperation: 0, value: '7000' }];
     const changed = [{ resourceType: ResourceType.GROUP, resourceName: `a-${own}`, configs }];
-    // Fetches are the most frequent, so that most topics get some.
-    const read: Probe = { name: 'fetch', version: 12, request: fetch, required: onTopic(READ) };
     return [
-      ...[read, read, read],
+      { name: 'fetch', version: 12, request: fetch, required: onTopic(READ) },
       { name: 'produce', version: 12, request: produce, required: onTopic(WRITE, 'absent') },
       { name: 'describeConfigs', request: { resources }, required: onTopic(DESCRIBE_CONFIGS, 'absent') },
       {

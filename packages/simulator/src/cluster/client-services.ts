@@ -6,12 +6,12 @@ import { SimulatedLane } from '../network/simulated-lane.ts';
 import { KAFKA_METHOD, kafkaMethodFor, SimulatedSocket } from '../network/simulated-socket.ts';
 
 /** A user of Moldau's RPCs who is subject to ACLs. */
-export const OPERATOR: Identity = { principal: 'User:operator', roles: [] };
-const AS_OPERATOR = ' as operator';
+export const RESTRICTED_USER: Identity = { principal: 'User:restricted', roles: [] };
+const AS_RESTRICTED = ' as restricted';
 
-/** Returns a transport whose connections are authenticated as OPERATOR. */
-export function asOperator(transport: Transport): Transport {
-  return { open: (address, method, traffic) => transport.open(address, method + AS_OPERATOR, traffic) };
+/** Returns a transport whose connections are authenticated as RESTRICTED_USER. */
+export function asRestrictedUser(transport: Transport): Transport {
+  return { open: (address, method, traffic) => transport.open(address, method + AS_RESTRICTED, traffic) };
 }
 
 /**
@@ -32,13 +32,13 @@ export function clientServices(node: MoldauNode, localAddress: string, regions: 
   let streams = 0;
   const acceptFetch: StreamAcceptor = (stream, peer) =>
     fetch!(++streams % 3 === 0 ? stream : new SimulatedLane(stream, regions), peer);
-  const ofOperator = Array.from(services, ([method, accept]): [string, StreamAcceptor] => [
-    method + AS_OPERATOR,
-    (stream, peer) => accept(stream, { ...peer, identity: OPERATOR }),
+  const ofRestricted = Array.from(services, ([method, accept]): [string, StreamAcceptor] => [
+    method + AS_RESTRICTED,
+    (stream, peer) => accept(stream, { ...peer, identity: RESTRICTED_USER }),
   ]);
   return new Map([
     ...services,
-    ...ofOperator,
+    ...ofRestricted,
     ...(fetch ? [[path, acceptFetch] as const] : []),
     [KAFKA_METHOD, acceptKafka()],
     ...authenticated,

@@ -60,7 +60,7 @@ const KEY_TABLES = [24 * 6, 24 * 12, 1 << 20];
 /** The lowest valid value of `fetch.max.bytes`. */
 const SERVED_MIN = 1024;
 
-/** Enables the ACL workload. All other clients are anonymous super users. */
+/** Enables the ACL workload. Clients are anonymous super users, except the living topic's and the redrive. */
 const WITH_AUTHORIZER = { 'authorizer.class.name': 'moldau', 'super.users': 'User:ANONYMOUS' };
 
 /** The low limits make a node trim its journal often, and mix journal entries with flushes of segments. */

@@ -1,4 +1,4 @@
-import type { Cluster, ConsumerRecord } from '@moldau/client';
+import type { Admin, Cluster, ConsumerRecord } from '@moldau/client';
 import type { Ports } from '@moldau/core';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
@@ -12,6 +12,9 @@ export interface LifeContext {
   readonly history: LifeHistory;
   readonly random: SeededRandom;
   readonly ports: Ports;
+  /** A super user. */
+  readonly admin: Admin;
+  /** The application's connection. In a run with ACLs, its user has only the permissions that it needs. */
   readonly cluster: Cluster;
   /** `writing` ends with the run's other workloads, and `reading` when the readers have caught up. */
   phase: 'writing' | 'reading' | 'over';

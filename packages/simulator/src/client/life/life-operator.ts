@@ -52,7 +52,7 @@ export class LifeOperator {
   constructor(context: LifeContext, options: LifeOptions, writers: LifeWriters, consumers: LifeConsumers) {
     this.#context = context;
     this.#options = options;
-    this.#admin = context.cluster.admin;
+    this.#admin = context.admin;
     this.#writers = writers;
     this.#consumers = consumers;
     this.#tiersInPass = this.#has('transactions') && context.random.chance(0.9);

@@ -88,14 +88,14 @@ export class LifeQueue implements LifeReader {
   }
 
   async run(context: LifeContext): Promise<void> {
-    const { cluster, ports, world } = context;
+    const { admin, cluster, ports, world } = context;
     const set = {
       'share.auto.offset.reset': 'earliest',
       'share.isolation.level': 'read_committed',
       'share.record.lock.duration.ms': '5000',
       'share.delivery.count.limit': String(ATTEMPTS),
     };
-    const configure = () => cluster.admin.alterConfigs({ type: 'group', name: QUEUE }, { set }).then(() => true);
+    const configure = () => admin.alterConfigs({ type: 'group', name: QUEUE }, { set }).then(() => true);
     while (!(await attempt(configure()))) await sleep(ports, POLL_MS);
     await keepReading(context, (topics) => {
       const queue = cluster.queue({ group: QUEUE, topics, prefetch: 50 });

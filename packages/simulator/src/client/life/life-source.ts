@@ -33,8 +33,7 @@ export class LifeSource {
 
   /** Mirrors the topic for about this long, stops the source's producers, promotes it and deletes the mirror. */
   async mirrorAndPromote(mirrorMs: number): Promise<void> {
-    const { world, cluster, ports, random } = this.#context;
-    const { admin } = cluster;
+    const { world, admin, ports, random } = this.#context;
     const { mirrors } = world.image;
     const mirror = { name: MIRROR, bootstrapServers: this.#source.addresses, topics: [LIVING_TOPIC], groups: [] };
     while (mirrors.topicsOf(MIRROR).length === 0) {

@@ -1,11 +1,13 @@
-import { Cluster } from '@moldau/client';
+import { Cluster, type NewAcl } from '@moldau/client';
 import type { Ports } from '@moldau/core';
+import { asRestrictedUser, RESTRICTED_USER } from '../../cluster/client-services.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import type { Party } from '../../run/party.ts';
+import { attempt } from '../attempt.ts';
 import { sleep } from '../sleep.ts';
 import { type LifeContext, until } from './life-context.ts';
-import { LifeHistory } from './life-history.ts';
+import { decoded, LifeHistory } from './life-history.ts';
 import { LifeOperator, type LifeOptions } from './life-operator.ts';
 import { LifeConsumers, LifeCopier, LifeQueue, type LifeReader } from './life-readers.ts';
 import { COPIES_TOPIC, LIFE_TOPICS, LIVING_TOPIC } from './life-topics.ts';
@@ -15,6 +17,14 @@ import { LifeWriters } from './life-writers.ts';
 const TIMEOUTS = { requestTimeoutMs: 3000, defaultApiTimeoutMs: 5000, metadataMaxAgeMs: 8000 };
 const RETRY_MS = 300;
 const FINAL_READ_MS = 30_000;
+const GRANT = { permission: 'allow', principal: RESTRICTED_USER.principal, pattern: 'prefixed' } as const;
+/** The ACL workload sometimes denies reading to all users, so the application must also outlast denials. */
+const ACLS: readonly NewAcl[] = [
+  { ...GRANT, operation: 'read', resourceType: 'topic', resourceName: 'ticket' },
+  { ...GRANT, operation: 'write', resourceType: 'topic', resourceName: 'ticket' },
+  { ...GRANT, operation: 'read', resourceType: 'group', resourceName: 'ticket' },
+  { ...GRANT, operation: 'write', resourceType: 'transactional-id', resourceName: 'ticket' },
+];
 
 /**
  * The life of a topic, in which the run's features act on the same partitions. An operator takes it through its stages
@@ -52,12 +62,24 @@ export class LifeWorkload implements Party {
 
   start(): void {
     const [world, history, random] = [this.#world, this.#history, this.#random];
+    const hasAcls = this.#options.features.includes('ACLs');
+    const ofApplication = (ports: Ports) =>
+      hasAcls ? { ...ports, transport: asRestrictedUser(ports.transport) } : ports;
+    if (hasAcls)
+      history.listeners.push(({ topicId, partition }, record) => {
+        if (decoded(record).startsWith('single')) world.pairs.acted('ACLs', topicId, partition);
+      });
     world.addClient().start((ports) => {
-      const cluster = new Cluster({ bootstrap: world.addresses, ...TIMEOUTS }, ports);
-      const context: LifeContext = { world, history, random, ports, cluster, phase: 'writing', hold: undefined };
+      const connect = (own: Ports) => new Cluster({ bootstrap: world.addresses, ...TIMEOUTS }, own);
+      const superUser = connect(ports);
+      const cluster = hasAcls ? connect(ofApplication(ports)) : superUser;
+      const { admin } = superUser;
+      const context: LifeContext = { world, history, random, ports, admin, cluster, phase: 'writing', hold: undefined };
       this.#context = context;
       const machine = world.addClient();
-      machine.start((own: Ports) => void this.#live(context, new LifeWriters(context, own, machine.name)));
+      machine.start(
+        (own: Ports) => void this.#live(context, new LifeWriters(context, ofApplication(own), machine.name)),
+      );
     });
   }
 
@@ -69,6 +91,8 @@ export class LifeWorkload implements Party {
     const { features } = this.#options;
     const operator = new LifeOperator(context, this.#options, writers, this.#consumers);
     this.#waitsFor = () => `the stage '${operator.stage}' of the living topic, or a transaction on it, has not ended`;
+    const grant = () => context.admin.addAcls(ACLS).then(() => true);
+    while (features.includes('ACLs') && !(await attempt(grant()))) await sleep(context.ports, RETRY_MS);
     if (features.includes('transactional run')) await operator.create(COPIES_TOPIC, 1);
     for (const reader of this.#readers) void reader.run(context);
     void writers.writeSingles();

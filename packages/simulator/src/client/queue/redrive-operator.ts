@@ -4,7 +4,7 @@ import { groupRecords } from '@moldau/kafka-protocol';
 import { planRedrive, runRedrive } from '@moldau/operations';
 import { type DecodedRecord, decodeBatch, isControl } from '@moldau/records';
 import { CommittedBatches } from '../../checks/partition/committed-batches.ts';
-import { asOperator, OPERATOR } from '../../cluster/client-services.ts';
+import { asRestrictedUser, RESTRICTED_USER } from '../../cluster/client-services.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { RedriveHistory } from '../../history/redrive-history.ts';
 import { attempt } from '../attempt.ts';
@@ -74,7 +74,7 @@ export class RedriveOperator {
   /** The last one is Write on the destination. */
   get #acls(): NewAcl[] {
     const { letters, destination } = this.#topics;
-    const allow = { permission: 'allow', principal: OPERATOR.principal } as const;
+    const allow = { permission: 'allow', principal: RESTRICTED_USER.principal } as const;
     return [
       { ...allow, operation: 'all', resourceType: 'topic', resourceName: letters },
       { ...allow, operation: 'read', resourceType: 'group', resourceName: `redrive.${letters}` },
@@ -89,7 +89,7 @@ export class RedriveOperator {
     const history = this.#history;
     const { letters, destination, needsOverride } = this.#topics;
     const end = await this.#machine.run(async (ports) => {
-      const transport = admin === undefined ? ports.transport : asOperator(ports.transport);
+      const transport = admin === undefined ? ports.transport : asRestrictedUser(ports.transport);
       const cluster = new Cluster(
         { bootstrap: world.addresses, isolationLevel: 'read_committed' },
         { ...ports, transport },
