@@ -1,7 +1,7 @@
 import { Cluster, type StorageAdmin } from '@moldau/client';
 import type { Ports, Uuid } from '@moldau/core';
 import { planFullRestore, planTopicRestore, type RestoreOutcome, runRestore } from '@moldau/operations';
-import { nextOffset } from '@moldau/records';
+import { baseOffset, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
 import { parseKey } from '@moldau/tiering';
 import { failIncomplete, failUnshown } from '../../checks/procedure-checks.ts';
 import { RemoteChecks } from '../../checks/remote/remote-checks.ts';
@@ -206,12 +206,21 @@ export class RestoreDrill {
   async #read(client: LeaderClient, topic: string, partitions: readonly LostPartition[]): Promise<void> {
     const { image } = this.#world;
     checkRestored(image, topic, partitions);
-    for (const { partition, startOffset, batches } of partitions) {
-      const { endOffset } = image.remote.pointer(image.topicNamed(topic)!.id, partition)!;
-      const expected = batches.filter((batch) => nextOffset(batch) <= endOffset);
-      if (expected.length === 0) continue;
-      const read = await client.read({ topic, partition }, startOffset, nextOffset(expected.at(-1)!));
-      if (!Buffer.concat(read).equals(Buffer.concat(expected)))
+    for (const { partition, startOffset, endOffset: uploadedTo, batches } of partitions) {
+      const { id } = image.topicNamed(topic)!;
+      const { endOffset } = image.remote.pointer(id, partition)!;
+      const committed = batches.filter((batch) => nextOffset(batch) <= endOffset);
+      if (committed.length === 0) continue;
+      const read = await client.read({ topic, partition }, startOffset, nextOffset(committed.at(-1)!));
+      // The standby aborts the transactions that were open, and may have uploaded those markers by now.
+      const { restoredEpoch } = image.remote.topics.get(id)!;
+      const isOwnMarker = (batch: Buffer) =>
+        isControl(batch) && leaderEpochOf(batch) >= restoredEpoch && nextOffset(batch) > uploadedTo;
+      const markers = read.length - 1 - read.findLastIndex((batch) => !isOwnMarker(batch));
+      const restoredTo = markers > 0 ? baseOffset(read.at(-markers)!) : endOffset;
+      const restored = (all: readonly Buffer[]) =>
+        Buffer.concat(all.filter((batch) => nextOffset(batch) <= restoredTo));
+      if (!restored(read).equals(restored(committed)))
         failIncomplete(`${topic}-${partition} is restored with other records than were committed`);
       this.#batches += read.length;
     }
