@@ -17,14 +17,19 @@ const USAGE = `usage: npm run sim:mutants -- [options]
   --parallel N   mutants to run at the same time (one per core)`;
 const EXIT_USAGE = 64;
 
-const options = readSearchOptions(process.argv.slice(2), mutants, availableParallelism());
-if (options === undefined) {
-  process.stderr.write(`${USAGE}\n`);
-  process.exitCode = EXIT_USAGE;
-} else {
+process.exitCode = await main();
+
+async function main(): Promise<number> {
+  let options: SearchOptions;
+  try {
+    options = readSearchOptions(process.argv.slice(2), mutants, availableParallelism());
+  } catch (error) {
+    process.stderr.write(`${(error as Error).message}\n${USAGE}\n`);
+    return EXIT_USAGE;
+  }
   const caught = await findAll(options);
   process.stdout.write(`caught ${caught} of ${options.chosen.length}\n`);
-  process.exitCode = caught === options.chosen.length ? 0 : 1;
+  return caught === options.chosen.length ? 0 : 1;
 }
 
 async function findAll(options: SearchOptions): Promise<number> {

@@ -18,12 +18,12 @@ test('ranges follow each other, and a number may stand for several mutants', () 
 });
 
 test('--only takes a list, in which every number must exist', () => {
-  expect(read('--only 55,3')?.chosen).toEqual(mutants);
-  expect(read('--only 3,4')).toBeUndefined();
+  expect(read('--only 55,3').chosen).toEqual(mutants);
+  expect(() => read('--only 3,4')).toThrow("--only has '4'");
 });
 
 test('the seeds of the search can be chosen', () => {
-  expect(read('--profile swarm --features queues --seeds 5')?.search).toEqual({
+  expect(read('--profile swarm --features queues --seeds 5').search).toEqual({
     profile: 'swarm',
     features: ['queues'],
     seeds: 5,
@@ -32,9 +32,10 @@ test('the seeds of the search can be chosen', () => {
 
 test('a sample has mutants of tests, and others from another start', () => {
   const all = Array.from({ length: 40 }, (_, id) => ({ id, name: 'bug', edits: [], ...(id > 9 && { test: 'a' }) }));
-  const sample = (start: string) => readSearchOptions(['--sample', '5', '--start', start], all, 2)!.chosen;
+  const sample = (start: string) => readSearchOptions(['--sample', '5', '--start', start], all, 2).chosen;
   expect(sample('1000').map(({ test: path }) => path)).toEqual(['a', 'a', 'a', 'a', 'a']);
   expect(sample('2000')).not.toEqual(sample('1000'));
+  expect(() => readSearchOptions(['--only', '10', '--seeds', '5'], all, 2)).toThrow('--seeds has no effect');
 });
 
 test.each([
@@ -47,4 +48,4 @@ test.each([
   '--seeds 0',
   '--profile wild',
   '5',
-])('%s is rejected', (line) => expect(read(line)).toBeUndefined());
+])('%s is rejected', (line) => expect(() => read(line)).toThrow(line.split(/[ =]/)[0]));

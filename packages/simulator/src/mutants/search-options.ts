@@ -18,55 +18,40 @@ export interface SearchOptions {
 export const SEEDS_MAX = 1000;
 const RANGES_MAX = 100;
 
-/** Returns undefined for invalid arguments. `cores` is the default of `--parallel`. */
-export function readSearchOptions(
-  args: readonly string[],
-  mutants: readonly Mutant[],
-  cores: number,
-): SearchOptions | undefined {
+/** Throws an Error that names the invalid argument. `cores` is the default of `--parallel`. */
+export function readSearchOptions(args: readonly string[], mutants: readonly Mutant[], cores: number): SearchOptions {
   const text = { type: 'string' } as const;
-  try {
-    const options = {
-      start: text,
-      ranges: text,
-      only: text,
-      parallel: text,
-      profile: text,
-      features: text,
-      seeds: text,
-      sample: text,
-    };
-    const { values } = parseArgs({ args: [...args], options });
-    const start = wholeNumber(values.start, 1);
-    const ranges = wholeNumber(values.ranges, 1);
-    const parallel = wholeNumber(values.parallel, cores);
-    const only = values.only?.split(',').map(Number);
-    const named = mutants.filter(({ id }) => only?.includes(id) ?? true);
-    const chosen = values.sample === undefined ? named : sampleOf(named, wholeNumber(values.sample, 0), start);
-    if (only?.some((id) => !named.some((mutant) => mutant.id === id))) return undefined;
-    const seeds = wholeNumber(values.seeds, SEEDS_MAX);
-    const search = {
-      ...(values.profile !== undefined && { profile: readProfile(values.profile) }),
-      ...(values.features !== undefined && { features: readFeatures(values.features) }),
-      ...(values.seeds !== undefined && { seeds }),
-    };
-    const last = start + ranges * SEEDS_MAX;
-    const isValid =
-      ranges > 0 && ranges <= RANGES_MAX && parallel > 0 && chosen.length > 0 && Number.isSafeInteger(last);
-    if (!isValid || !(seeds > 0 && seeds <= SEEDS_MAX)) return undefined;
-    return { chosen, parallel, search, starts: Array.from({ length: ranges }, (_, i) => start + i * SEEDS_MAX) };
-  } catch {
-    return undefined;
-  }
+  const options = {
+    ...{ start: text, ranges: text, only: text, parallel: text },
+    ...{ profile: text, features: text, seeds: text, sample: text },
+  };
+  const { values } = parseArgs({ args: [...args], options });
+  const number = (name: keyof typeof options, min: number, max: number) => {
+    const given = values[name];
+    if (given === undefined) return undefined;
+    if (/^\d+$/.test(given) && Number(given) >= min && Number(given) <= max) return Number(given);
+    throw new Error(`--${name} is '${given}'; it must be ${min} to ${max}`);
+  };
+  const start = number('start', 0, Number.MAX_SAFE_INTEGER - RANGES_MAX * SEEDS_MAX) ?? 1;
+  const only = values.only?.split(',');
+  const unknown = only?.find((id) => !mutants.some((mutant) => mutant.id === Number(id)));
+  if (unknown !== undefined) throw new Error(`--only has '${unknown}', which is the number of no mutant`);
+  const named = mutants.filter(({ id }) => only?.map(Number).includes(id) ?? true);
+  const [sample, seeds] = [number('sample', 1, SEEDS_MAX), number('seeds', 1, SEEDS_MAX)];
+  const chosen = sample === undefined ? named : sampleOf(named, sample, start);
+  if (chosen.length === 0) throw new Error('--sample draws mutants that a test detects, and --only names none');
+  const search = {
+    ...(values.profile !== undefined && { profile: readProfile(values.profile) }),
+    ...(values.features !== undefined && { features: readFeatures(values.features) }),
+    ...(seeds !== undefined && { seeds }),
+  };
+  const [unused] = chosen.every(({ test, model }) => test ?? model) ? Object.keys(search) : [];
+  if (unused !== undefined) throw new Error(`--${unused} has no effect, because tests or models detect these mutants`);
+  const starts = Array.from({ length: number('ranges', 1, RANGES_MAX) ?? 1 }, (_, i) => start + i * SEEDS_MAX);
+  return { chosen, parallel: number('parallel', 1, SEEDS_MAX) ?? cores, search, starts };
 }
 
 /** Seeds and models can take many minutes for one mutant, so a sample has only those of tests. */
 function sampleOf(mutants: readonly Mutant[], count: number, seed: number): Mutant[] {
   return new SeededRandom(seed).shuffle(mutants.filter(({ test }) => test !== undefined)).slice(0, count);
-}
-
-/** Returns NaN if the text is not a whole number. */
-function wholeNumber(given: string | undefined, otherwise: number): number {
-  if (given === undefined) return otherwise;
-  return /^\d+$/.test(given) ? Number(given) : Number.NaN;
 }

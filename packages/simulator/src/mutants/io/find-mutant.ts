@@ -7,8 +7,8 @@ import { SEEDS_MAX, type SearchOptions } from '../search-options.ts';
 import { runTest } from './run-test.ts';
 
 export interface SeedSearch {
-  /** The name of the mutant. */
-  readonly name: string;
+  /** The name of the mutant. Without it the code is unchanged. */
+  readonly name: string | undefined;
   readonly start: number;
   readonly seeds: number;
   readonly minutes: number;
@@ -29,13 +29,21 @@ export async function findMutant(mutant: Mutant, start: number, chosen: SearchOp
     return problem === undefined ? { by: undefined, problem: '' } : { by: 'model', problem };
   }
   const { profile = mutant.profile ?? 'static' } = chosen;
-  const workerData: SeedSearch = {
+  const search: SeedSearch = {
     name,
     start,
     profile,
     ...(profile === 'swarm' ? SWARM_LIMITS : PRESET_LIMITS),
     ...chosen,
   };
+  const caught = await runSeeds(search);
+  if (typeof caught.by !== 'number') return caught;
+  const unchanged = await runSeeds({ ...search, name: undefined, start: caught.by, seeds: 1 });
+  if (unchanged.by === undefined) return caught;
+  return { by: undefined, problem: `seed ${caught.by} fails without the mutant too: ${unchanged.problem}` };
+}
+
+async function runSeeds(workerData: SeedSearch): Promise<Detection> {
   const worker = new Worker(new URL('./seeds-worker.ts', import.meta.url), { workerData });
   return await new Promise((resolve, reject) => worker.once('message', resolve).once('error', reject));
 }

@@ -6,8 +6,7 @@ import type { SeedSearch } from './find-mutant.ts';
 import { installEdits } from './install-edits.ts';
 
 const { name, start, seeds, minutes, profile, features } = workerData as SeedSearch;
-const { edits } = mutants.find((mutant) => mutant.name === name)!;
-installEdits(edits);
+if (name !== undefined) installEdits(mutants.find((mutant) => mutant.name === name)!.edits);
 
 const { runSeed } = await import('../../run/run-seed.ts');
 const end = performance.now() + minutes * 60_000;
