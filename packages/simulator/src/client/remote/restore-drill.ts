@@ -1,7 +1,7 @@
 import { Cluster, type StorageAdmin } from '@moldau/client';
 import type { Ports, Uuid } from '@moldau/core';
 import { planFullRestore, planTopicRestore, type RestoreOutcome, runRestore } from '@moldau/operations';
-import { baseOffset, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
+import { baseOffset, decodeControlRecord, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
 import { parseKey } from '@moldau/tiering';
 import { failIncomplete, failUnshown } from '../../checks/procedure-checks.ts';
 import { RemoteChecks } from '../../checks/remote/remote-checks.ts';
@@ -215,7 +215,10 @@ export class RestoreDrill {
       // The standby aborts the transactions that were open, and may have uploaded those markers by now.
       const { restoredEpoch } = image.remote.topics.get(id)!;
       const isOwnMarker = (batch: Buffer) =>
-        isControl(batch) && leaderEpochOf(batch) >= restoredEpoch && nextOffset(batch) > uploadedTo;
+        isControl(batch) &&
+        decodeControlRecord(batch)?.type === 'abort' &&
+        leaderEpochOf(batch) >= restoredEpoch &&
+        nextOffset(batch) > uploadedTo;
       const markers = read.length - 1 - read.findLastIndex((batch) => !isOwnMarker(batch));
       const restoredTo = markers > 0 ? baseOffset(read.at(-markers)!) : endOffset;
       const restored = (all: readonly Buffer[]) =>
