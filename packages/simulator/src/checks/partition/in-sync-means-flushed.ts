@@ -21,7 +21,7 @@ export class InSyncMeansFlushed implements PartitionCheck {
 
   committed({ node, partition, log }: Replica, commit: Commit, replicas: Replicas): string | undefined {
     const { highWatermark, isr, maximalIsr, minInsyncReplicas, commitPosition } = commit;
-    const where = `node ${node} committed partition ${partition.partition} up to ${highWatermark}`;
+    const where = `node ${node} committed ${partition.topicName}-${partition.partition} up to ${highWatermark}`;
     if (isr.length < minInsyncReplicas) return `${where} with only [${isr}] in sync, of ${minInsyncReplicas} needed`;
     const committedBefore = this.#committedTo;
     this.#committedTo = Math.max(committedBefore, highWatermark);
@@ -38,6 +38,8 @@ export class InSyncMeansFlushed implements PartitionCheck {
       // A new leader can commit records again that a replica has already deleted, because they were committed before.
       const startOffset = replica?.log.log.startOffset ?? -1;
       if (mark === undefined && startOffset >= highWatermark && startOffset <= committedBefore) continue;
+      // It may also have deleted them itself, or have started at the remote end.
+      if (log.log.startOffset >= highWatermark && highWatermark <= committedBefore) continue;
       if (mark?.digest !== digest) return `${where}, but node ${id} has other records there`;
     }
     return undefined;
