@@ -21,9 +21,10 @@ export interface Replica {
   >;
   /** The increases of the high watermark that have not been checked yet. */
   readonly commits: Commit[];
-  /** The high watermark and the flushed offset at the previous inspection. */
+  /** The high watermark, the flushed offset and the log start offset at the previous inspection. */
   highWatermark: Offset;
   flushedOffset: Offset;
+  startOffset: Offset;
   /** The leader epoch in which it leads, or undefined if it is not the leader. */
   leads: LeaderEpoch | undefined;
 }

@@ -51,9 +51,9 @@ export class PartitionMonitor {
     // new log can be empty at any offset.
     const stored = view.endOffset === view.startOffset ? undefined : storedBatches(machine, `${topicName}-${index}`);
     const log = new ObservedLog(view, this.#digests, stored);
-    const { highWatermark, flushedOffset } = partition.log;
+    const { highWatermark, flushedOffset, startOffset } = partition.log;
     const commits = gatherCommits(partition);
-    const position = { highWatermark, flushedOffset, leads: undefined };
+    const position = { highWatermark, flushedOffset, startOffset, leads: undefined };
     const replica = { node: id, machine, running, partition, log, memory, commits, ...position };
     this.#replicas.set(id, replica);
     return replica;
@@ -90,6 +90,7 @@ export class PartitionMonitor {
       this.committedTo = partition.highWatermark;
     }
     replica.flushedOffset = partition.log.flushedOffset;
+    replica.startOffset = partition.log.startOffset;
     for (const commit of commits.splice(0)) this.#notify((check) => check.committed?.(replica, commit, this.#replicas));
   }
 
@@ -103,11 +104,12 @@ export class PartitionMonitor {
 }
 
 /** Runs after every event, so it must be cheap. */
-function hasChanged({ partition, log, highWatermark, flushedOffset, leads }: Replica): boolean {
+function hasChanged({ partition, log, highWatermark, flushedOffset, startOffset, leads }: Replica): boolean {
   const { role } = partition;
   return (
     partition.highWatermark !== highWatermark ||
     partition.log.flushedOffset !== flushedOffset ||
+    partition.log.startOffset !== startOffset ||
     log.isBehind ||
     (role.kind === 'leader' ? role.leaderEpoch : undefined) !== leads
   );
