@@ -1,6 +1,8 @@
 import type { NodeId, TopicId } from '@moldau/core';
 import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
-import { storedSegments } from '../checks/stored-batches.ts';
+import { nextOffset } from '@moldau/records';
+import { splitBatches } from '../checks/split-batches.ts';
+import { type StoredSegment, storedLog, storedSegments } from '../checks/stored-batches.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import type { SimulatedFile } from '../disk/simulated-file.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
@@ -96,11 +98,28 @@ export class DiskFaultPolicy {
     if (!replicas.includes(id) || other === undefined) return true;
     const name = `${CHECKED_TOPIC}-${partition}`;
     const own = storedSegments(machine, name);
+    if (own.some(([, file]) => file.isDamaged)) return false;
+    // The replicas of a tiered partition each keep another part of what the store has too.
+    const remoteEnd = image.remote.pointer(topicId, partition)?.endOffset ?? 0;
+    if (remoteEnd > 0) {
+      const end = gaplessEnd(storedLog(machine, name), remoteEnd);
+      return end !== undefined && end === gaplessEnd(storedLog(other.machine, name), remoteEnd);
+    }
     const bytes = (segments: typeof own) => segments.reduce((sum, [, file]) => sum + file.size, 0);
-    return bytes(own) === bytes(storedSegments(other.machine, name)) && !own.some(([, file]) => file.isDamaged);
+    return bytes(own) === bytes(storedSegments(other.machine, name));
   }
 
   #idOf(machine: SimulatedMachine): NodeId {
     return this.#cluster.members.find((each) => each.machine === machine)!.id;
   }
+}
+
+/** The end offset of the segments, if they leave no gap among themselves or after the remote end. */
+function gaplessEnd(segments: readonly StoredSegment[], remoteEnd: number): number | undefined {
+  let end = Math.min(segments[0]?.baseOffset ?? remoteEnd, remoteEnd);
+  for (const { baseOffset, batches } of segments) {
+    if (baseOffset !== end) return undefined;
+    if (batches.length > 0) end = nextOffset(splitBatches(batches).at(-1)!);
+  }
+  return end;
 }
