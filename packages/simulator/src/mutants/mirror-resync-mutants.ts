@@ -30,7 +30,7 @@ export const mirrorResyncMutants: readonly Mutant[] = [
     edits: [
       { file: 'mirror/src/fetch/source-check.ts', from: 'if (!copy.hasAdoptedEnd) return', to: 'if (true) return' },
     ],
-    profile: 'swarm',
+    profile: 'mirror',
   },
   {
     id: 314,
