@@ -19,6 +19,8 @@ export interface SeedSearch {
 const PRESET_LIMITS = { seeds: SEEDS_MAX, minutes: 10 };
 const SWARM_LIMITS = { seeds: 200, minutes: Number.POSITIVE_INFINITY };
 const STATES_MAX = 1_000_000;
+/** The first seeds detect most mutants, so each runs only once without one. */
+const unchangedRuns = new Map<string, Promise<Detection>>();
 
 /** Tries to detect a deliberate bug with the test or model that it names, or else with seeds from `start` on. */
 export async function findMutant(mutant: Mutant, start: number, chosen: SearchOptions['search']): Promise<Detection> {
@@ -38,7 +40,10 @@ export async function findMutant(mutant: Mutant, start: number, chosen: SearchOp
   };
   const caught = await runSeeds(search);
   if (typeof caught.by !== 'number') return caught;
-  const unchanged = await runSeeds({ ...search, name: undefined, start: caught.by, seeds: 1 });
+  const without = { ...search, name: undefined, start: caught.by, seeds: 1 };
+  const key = JSON.stringify(without);
+  if (!unchangedRuns.has(key)) unchangedRuns.set(key, runSeeds(without));
+  const unchanged = await unchangedRuns.get(key)!;
   if (unchanged.by === undefined) return caught;
   return { by: undefined, problem: `seed ${caught.by} fails without the mutant too: ${unchanged.problem}` };
 }
