@@ -166,7 +166,7 @@ test('with SASL between nodes, only their credentials can recover the quorum', T
   const wrong = join(nodes.directory, 'wrong.properties');
   writeFileSync(wrong, readFileSync(one.file, 'utf8').replace('password=secret', 'password=wrong'));
   expect((await moldau(['quorum', 'recover', wrong, '--lost', '2,3', '--execute'])).code).not.toBe(0);
-  expect(one.log).toContain('failed SASL authentication');
+  await until('the node logs the rejection', () => one.log.includes('failed SASL authentication'));
   expect(await recover(one, '--lost', '2,3', '--execute')).toMatchObject({ code: 0 });
   await one.ready();
   await write(client, 'b');
