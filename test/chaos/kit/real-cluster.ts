@@ -184,10 +184,10 @@ export class RealCluster {
   }
 }
 
-/** A zombie has no command line. */
+/** The main thread becomes a zombie while the other threads may still write, and hold the ports. */
 function isAlive(pid: number): boolean {
   try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8') !== '';
+    return !/^State:\s+Z.*^Threads:\s+1$/ms.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
   } catch {
     return false;
   }

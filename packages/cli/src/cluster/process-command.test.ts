@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commandByPs, commandInProc, isProcessOf } from './process-command.ts';
 
@@ -40,3 +41,17 @@ test('a node is recognized while the kernel is still loading its program', async
     expect(isRecognized).toBe(true);
   }
 }, 300_000);
+
+test('a killed node has released its ports when it no longer counts as running', async () => {
+  // The kernel frees the memory first, and closes the sockets after that.
+  const listens = `globalThis.memory = Buffer.alloc(2 ** 28, 1);
+    net.createServer().listen(0, '127.0.0.1', function () { console.log(String(this.address().port)); })`;
+  const killed = spawn(process.execPath, ['-e', listens, `log.dirs=${dir}`]);
+  const port = Number(await once(killed.stdout, 'data'));
+  killed.kill('SIGKILL');
+  while (isProcessOf({ pid: killed.pid!, dir }, commandInProc));
+  const successor = createServer().listen(port, '127.0.0.1');
+  await once(successor, 'listening');
+  expect(successor.address()).toMatchObject({ port });
+  successor.close();
+});

@@ -5,26 +5,31 @@ import type { ClusterNode } from './cluster-file.ts';
 /** Returns a process's command line, with spaces between the arguments. Throws if the process does not exist. */
 type CommandReader = (pid: number) => string;
 
-/** Linux's PF_EXITING and PF_KTHREAD. A process with either flag never gets a command line. */
-const EXITING_OR_KERNEL_THREAD = 0x4 | 0x200000;
-const EXEC_WAIT_MS = 2000;
+/** Linux's PF_KTHREAD. A process with this flag never gets a command line. */
+const KERNEL_THREAD = 0x200000;
+const TRANSITION_WAIT_MS = 2000;
 
-/** `spawn` returns while the kernel is still loading the program, and the command line is empty until it has finished. */
+/**
+ * The command line is also empty while the kernel loads the program, and while a process exits but still holds its
+ * ports and locks. The reader waits until either has finished.
+ */
 export const commandInProc: CommandReader = (pid) => {
   for (
-    const end = performance.now() + EXEC_WAIT_MS;
+    const end = performance.now() + TRANSITION_WAIT_MS;
     ;
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)
   ) {
     const command = readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ').trimEnd();
-    if (command !== '' || flagsOf(pid) & EXITING_OR_KERNEL_THREAD || performance.now() > end) return command;
+    if (command !== '' || runsNoProgram(pid) || performance.now() > end) return command;
   }
 };
 
-/** The flags are the seventh field after the program's name, which may itself contain spaces and parentheses. */
-function flagsOf(pid: number): number {
+/** Whether the process is a kernel thread, or a zombie whose last thread has exited. */
+function runsNoProgram(pid: number): boolean {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  return Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[6]);
+  // The fields follow the program's name, which may itself contain spaces and parentheses.
+  const { 0: state, 6: flags, 17: threads } = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+  return (Number(flags) & KERNEL_THREAD) !== 0 || (state === 'Z' && threads === '1');
 }
 
 /** For systems without `/proc`, such as macOS. */
