@@ -1,5 +1,5 @@
 // The dependencies between packages are listed three times: here for tidy.ts, in each package.json for pnpm, and in
-// docs/internals/architecture.md. This file checks that they agree.
+// docs/internals/architecture.md. This file checks that they agree, and that the README's diagram follows them.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -35,6 +35,9 @@ export const mayImport: Readonly<Record<string, string>> = {
   testing: 'core server client',
 };
 
+/** Where the names are in a line of the README's diagram, between the layer and the descriptions. */
+const NAME_COLUMNS = [12, 42] as const;
+
 /** Returns the differences between `mayImport`, the package.json files and the docs. */
 export function findStrayDependencies(root: string): string[] {
   const page = readFileSync(join(root, 'docs/internals/architecture.md'), 'utf8');
@@ -52,6 +55,21 @@ export function findStrayDependencies(root: string): string[] {
         : [`docs/internals/architecture.md: ${name} imports ${wanted}`]),
     ];
   });
+}
+
+/** Returns what is untrue in the README's diagram. It has every package once, on a line above all that it imports. */
+export function findMisdrawnPackages(readme: string): string[] {
+  const lines = (/^## Packages\s+```\n(.*?)```/ms.exec(readme)?.[1] ?? '').split('\n');
+  const drawn = lines.flatMap((text, line) =>
+    Array.from(text.slice(...NAME_COLUMNS).matchAll(/\S+/g), ([name]) => ({ name, line })),
+  );
+  const packages = sorted(Object.keys(mayImport).join(' '));
+  if (sorted(drawn.map(({ name }) => name).join(' ')) !== packages) return [`README.md: draw ${packages}`];
+  return drawn.flatMap(({ name, line }) =>
+    drawn
+      .filter((other) => other.line <= line && mayImport[name]!.split(' ').includes(other.name))
+      .map((other) => `README.md: draw ${name} above ${other.name}`),
+  );
 }
 
 function sorted(names: string): string {

@@ -1,11 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import { dirname } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { RELEASES } from '../test/released/releases.ts';
 import { findUnknownInvariants } from './cited-invariants.ts';
 import { writeSnippetProject } from './doc-snippets.ts';
 import { compileDeclarations } from './pack/build-types.ts';
-import { findStrayDependencies } from './package-map.ts';
+import { findMisdrawnPackages, findStrayDependencies } from './package-map.ts';
 import { findUntidy, sourceFiles } from './tidy.ts';
 
 const root = dirname(import.meta.dirname);
@@ -40,6 +41,16 @@ describe('the repository', { timeout: 600_000 }, () => {
 
   test('packages, pnpm and the docs agree on the dependencies between packages', () => {
     expect(findStrayDependencies(root)).toEqual([]);
+  });
+
+  test("the README's diagram has each package above those that it imports", () => {
+    const readme = readFileSync(join(root, 'README.md'), 'utf8');
+    expect(findMisdrawnPackages(readme)).toEqual([]);
+    expect(findMisdrawnPackages(readme.replace('   share   ', '           '))).toHaveLength(1);
+    const swapped = readme
+      .replace(' mirror   share ', ' broker   share ')
+      .replace('controller   broker', 'controller   mirror');
+    expect(findMisdrawnPackages(swapped)).toContain('README.md: draw broker above mirror');
   });
 
   test('no commit since the last release is a fixup that was never squashed', (context) => {
