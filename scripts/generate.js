@@ -8,7 +8,7 @@ import protobuf from 'protobufjs';
 import { commandReference } from './command-reference.ts';
 import { clientOptions, configurationPage } from './configuration-page.ts';
 import { metricsPage } from './metrics-page.ts';
-import { sdkApiPage } from './sdk-api-page.ts';
+import { sdkApiPages } from './sdk-api-page.ts';
 
 const root = dirname(import.meta.dirname);
 const scalars = { int32: 'number', int64: 'number', bool: 'boolean', string: 'string', bytes: 'Buffer' };
@@ -19,7 +19,7 @@ export function generate() {
     [join(root, 'docs/reference/commands.md'), commandReference()],
     [join(root, 'docs/reference/configuration.md'), configurationPage()],
     [join(root, 'docs/reference/metrics.md'), metricsPage()],
-    [join(root, 'docs/reference/sdk-api.md'), sdkApiPage()],
+    ...[...sdkApiPages()].map(([path, page]) => [join(root, 'docs/reference', path), page]),
     [join(root, 'packages/core/src/configuration/generated/client-options.ts'), clientOptions()],
     [join(root, 'deploy/helm/moldau/files/generated/alerts.yaml'), chartAlerts()],
   ]);

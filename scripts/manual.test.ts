@@ -1,6 +1,6 @@
 // The hand-written pages of the manual must keep up with the code and the alerts.
 import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { Admin } from '../packages/client/src/admin.ts';
 import { anchorsOf } from './markdown-links.ts';
@@ -30,11 +30,13 @@ test('the page of the admin client has a row for every method', () => {
   expect(documented.sort()).toEqual(methodsOf(Admin.prototype).sort());
 });
 
-test('the index links to every page, and the index of decisions to every decision', () => {
+test('the index links to every page, except that decisions and the SDK API have indexes of their own', () => {
   const docs = join(import.meta.dirname, '../docs');
   const unlisted = globSync('**/*.md', { cwd: docs }).filter((page) => {
-    const [, folder = '', name = page] = /^(.*decisions\/)(\d.*)$/.exec(page) ?? [];
-    return page !== 'README.md' && !read(`docs/${folder}README.md`).includes(`](${name}`);
+    let index = 'README.md';
+    if (/decisions\/\d/.test(page)) index = 'internals/decisions/README.md';
+    if (page.includes('sdk-api/')) index = 'reference/sdk-api.md';
+    return page !== index && !read(`docs/${index}`).includes(`](${relative(dirname(index), page)}`);
   });
   expect(unlisted).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { DocumentationReader } from './public-api/documentation-reader.ts';
@@ -24,7 +24,7 @@ test('every public declaration and member has TSDoc', { timeout: TIMEOUT_MS }, (
 });
 
 test('the reference omits the I/O ports and the constructors that applications do not call', () => {
-  const page = read('docs/reference/sdk-api.md');
+  const page = globSync('docs/reference/sdk-api{,/*}.md', { cwd: root }).map(read).join('\n');
   expect(page).not.toContain('ClientPorts');
-  expect(page.match(/^#+ \w+\.constructor$/gm)).toEqual(['#### MoldauContainer.constructor']);
+  expect(page.match(/^#+ \w+\.constructor$/gm)).toEqual(['### MoldauContainer.constructor']);
 });
