@@ -77,7 +77,7 @@ test('a result that is stored under an alias is replaced by a new one', () => {
 });
 
 test('the method names every workload', () => {
-  const page = readFileSync(join(root, 'docs/reference/benchmarks.md'), 'utf8').split('## Method')[1];
+  const page = readFileSync(join(root, 'docs/reference/benchmark-method.md'), 'utf8');
   for (const { id } of all) expect(page).toContain(`\`${id.replace(/^growth-.*/, 'growth')}\``);
 });
 
@@ -148,20 +148,20 @@ describe('the page', () => {
     ).toHaveLength(2);
   });
 
-  test('marks rows that are not current or lost CPU time, and gives varying conditions as ranges', () => {
+  test('marks rows that have a warning or lost CPU time, and gives varying conditions as ranges', () => {
     copyFileSync(join(root, 'docs/reference/benchmarks.md'), page);
     const [calm, busy] = [
       row('large-batches-1kib', 'produce', [1], [1]),
       row('large-batches-replicated', 'produce', [1], [1]),
     ];
     writePage(page, [
-      { ...calm, notes: ['**Not current.** Old.'], conditions: { ...calm.conditions, calibration: 'p50 1, load 9.5' } },
+      { ...calm, notes: ['**Unfair.** Why.'], conditions: { ...calm.conditions, calibration: 'p50 1, load 9.5' } },
       { ...busy, notes: [], conditions: { ...busy.conditions, calibration: 'p50 1, load 10.0', stealPercent: 4 } },
     ]);
     const text = readFileSync(page, 'utf8').replace(/ +/g, ' ');
-    expect(text).toContain('| 1 MB batches, 1 KiB records | 1 (**not current**) |');
+    expect(text).toContain('| 1 MB batches, 1 KiB records | 1 (**unfair**) |');
     expect(text).toContain('| Three nodes, 1 MB batches | 2 |');
-    expect(text).toContain('1. **Not current.** Old.\n2. Steal time was above 3 %');
+    expect(text).toContain('1. **Unfair.** Why.\n2. Steal time was above 3 %');
     expect(text).toContain('p50 1, load 9.5-10.0.');
   });
 

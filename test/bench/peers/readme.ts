@@ -36,7 +36,7 @@ export function writeReadme(readme: string, rows: readonly Row[]): void {
     comparison(PAGE_CACHE, rows),
     '**Defaults against defaults.** Moldau flushes each record to disk before it acknowledges it, and Kafka does not.\n',
     comparison(DEFAULTS, rows),
-    `The [benchmarks](${PAGE}) have the method and the spread. In ${compared.filter(isKafkaAhead).length} of their ${compared.length} comparisons,\n[Kafka is as fast or faster](${PAGE}#where-kafka-is-as-fast-or-faster).\n`,
+    `The [benchmarks](${PAGE}) have all workloads and their spread. In ${compared.filter(isKafkaAhead).length} of their ${compared.length} comparisons,\n[Kafka is as fast or faster](${PAGE}#where-kafka-is-as-fast-or-faster).\n`,
   ];
   replaceMarked(readme, parts.join('\n'));
 }
