@@ -25,6 +25,12 @@ test('every alert links to a runbook procedure that names it', () => {
   }
 });
 
+test('the table at the top of the runbook links to every procedure', () => {
+  const [contents = '', ...procedures] = read('docs/operations/runbook.md').split(/^(?=## )/m);
+  const anchors = procedures.map((text) => [...anchorsOf(text)][0]);
+  expect(anchors.filter((anchor) => !contents.includes(`](#${anchor})`))).toEqual([]);
+});
+
 test('the page of the admin client has a row for every method', () => {
   const documented = Array.from(read('docs/sdk/admin.md').matchAll(/^\| `(\w+)\(/gm), ([, name]) => name);
   expect(documented.sort()).toEqual(methodsOf(Admin.prototype).sort());
