@@ -1,7 +1,7 @@
 // Regression: leadership moves to another live broker while the SDK produces. With acks=0 no response reports that the
 // old leader rejects records, so the producer kept losing them until its metadata was five minutes old.
 import { Cluster } from '@moldau/client';
-import type { Instant, Ports } from '@moldau/core';
+import { type Ports, sleep } from '@moldau/core';
 import { ClusterWorld, SeededRandom } from '@moldau/simulator';
 import { expect, test } from 'vitest';
 
@@ -51,8 +51,4 @@ async function write(cluster: Cluster, ports: Ports, acks: '0' | '1' | 'all'): P
 async function moveLeader({ admin }: Cluster, replicas: readonly number[]): Promise<void> {
   await admin.alterPartitionReassignments([{ topic: 'web', partition: 0, replicas }]);
   await admin.electLeaders({ partitions: [{ topic: 'web', partition: 0 }] });
-}
-
-function sleep({ clock, timers }: Ports, ms: number): Promise<void> {
-  return new Promise((resolve) => void timers.at((clock.now() + ms) as Instant, resolve));
 }

@@ -3,7 +3,7 @@ import {
   type ConsumerClientOptions,
   checkIsList,
   checkOptions,
-  type Instant,
+  instantAfter,
   invalidCall,
   MachineHost,
   MoldauError,
@@ -608,7 +608,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     const { clock, timers } = this.#parts.ports;
     const signals = [this.#closing.signal, this.#parts.signal, signal, interrupted].filter((one) => one !== undefined);
     const isOver = () => signals.some(({ aborted }) => aborted);
-    const deadline = timeoutMs === undefined ? undefined : ((clock.now() + timeoutMs) as Instant);
+    const deadline = timeoutMs === undefined ? undefined : instantAfter(clock.now(), timeoutMs);
     while (!isOver()) {
       // Errors come first: a backlog in one partition must not hide the failure of another.
       if (this.#errors.length > 0) throw this.#errors.shift();

@@ -4,12 +4,13 @@ import {
   checkIsList,
   checkOptions,
   Errors,
-  type Instant,
+  instantAfter,
   MachineHost,
   MoldauError,
   type Offset,
   type ProducerClientOptions,
   type ProducerId,
+  runAfter,
   type Timestamp,
 } from '@moldau/core';
 import { compress } from '@moldau/records';
@@ -478,7 +479,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
 
   async #close(timeoutMs: number): Promise<void> {
     const { clock, timers } = this.#ports;
-    const timer = timers.at((clock.now() + timeoutMs) as Instant, () => {
+    const timer = runAfter(this.#ports, timeoutMs, () => {
       this.#abandon();
       this.#streams.cancel();
     });
@@ -487,7 +488,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#producerIdRequest?.cancel();
     this.#unsubscribe();
     this.#host.close();
-    const cancelAt = (clock.now() + STREAM_END_MS) as Instant;
+    const cancelAt = instantAfter(clock.now(), STREAM_END_MS);
     const cancelTimer = this.#getsAcknowledgements ? timers.at(cancelAt, () => this.#streams.cancel()) : undefined;
     await new Promise<void>((resolve) => this.#streams.close(resolve));
     cancelTimer?.cancel();

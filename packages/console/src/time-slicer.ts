@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timers } from '@moldau/core';
+import { type Clock, runAfter, type Timers } from '@moldau/core';
 import { perNode } from './per-node.ts';
 
 export interface Time {
@@ -69,7 +69,7 @@ export function pause({ clock, timers }: Time, ms: number, signal?: AbortSignal)
       signal?.removeEventListener('abort', end);
       resolve();
     };
-    const timer = timers.at((clock.now() + ms) as Instant, end);
+    const timer = runAfter({ clock, timers }, ms, end);
     signal?.addEventListener('abort', end);
   });
 }

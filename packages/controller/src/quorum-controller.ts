@@ -1,6 +1,7 @@
 import {
   type Configuration,
   type Instant,
+  instantAfter,
   invariant,
   NO_LEADER,
   type Offset,
@@ -141,7 +142,7 @@ export class QuorumController {
     const brokers = new BrokerControl(image, this.#sessions, this.#leaderless, partitions, this.balancer, logDirs);
     this.nodes = nodeControl(image, options, this.#sessions, gates, this, now);
 
-    const every = (ms: number, work: (now: Instant) => Outcome) => new RepeatingTask((now + ms) as Instant, ms, work);
+    const every = (ms: number, work: (now: Instant) => Outcome) => new RepeatingTask(instantAfter(now, ms), ms, work);
     this.#electionRetry = every(configuration['unclean.leader.election.interval.ms'], (at) =>
       partitions.retry(this.#leaderless, at),
     );

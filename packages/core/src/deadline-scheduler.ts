@@ -1,8 +1,8 @@
 import type { Instant } from './ids.ts';
 import type { Clock, Timer, Timers } from './ports.ts';
+import { instantAfter, NEVER } from './time.ts';
 import { type Expiring, TimingWheel, type WheelEntry } from './timing-wheel.ts';
 
-const NEVER = Number.POSITIVE_INFINITY as Instant;
 const LATE_MS = 100;
 
 /** A task that collects work during an event-loop iteration and runs once at its end. */
@@ -67,6 +67,10 @@ export class DeadlineScheduler {
     this.#coalescedTimer?.cancel();
     this.#coalescedAt = latest;
     this.#coalescedTimer = this.#timers.at(latest, () => this.#runCoalesced());
+  }
+
+  after(ms: number, target: Expiring): WheelEntry {
+    return this.at(instantAfter(this.now(), ms), target);
   }
 
   at(deadline: Instant, target: Expiring): WheelEntry {

@@ -1,6 +1,6 @@
-import type { Instant } from './ids.ts';
 import { invariant } from './invariant.ts';
 import type { Clock, Frame, FrameMemory, Hold, Metrics, Timer, Timers } from './ports.ts';
+import { runAfter } from './time.ts';
 
 export interface FramePoolOptions {
   readonly clock: Clock;
@@ -130,8 +130,7 @@ export class FramePool implements FrameMemory {
   };
 
   #scheduleSweep(): void {
-    const { clock, timers } = this.#options;
-    this.#sweepTimer ??= timers.at((clock.now() + SWEEP_INTERVAL_MS) as Instant, () => this.#dropIdle());
+    this.#sweepTimer ??= runAfter(this.#options, SWEEP_INTERVAL_MS, () => this.#dropIdle());
   }
 
   #dropIdle(): void {

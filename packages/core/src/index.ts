@@ -1,4 +1,4 @@
-export { backoffDelay } from './backoff-delay.ts';
+export { backoffDelay, exponentialBackoffMs, retryDelayMs } from './backoff-delay.ts';
 export * from './configuration/index.ts';
 export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './deadline-scheduler.ts';
 export { errorFields } from './error-fields.ts';
@@ -22,4 +22,5 @@ export * from './replicated-machine.ts';
 export { Secret } from './secret.ts';
 export * from './start-refused.ts';
 export { type DecodedText, decodeText } from './text/decode-text.ts';
+export { instantAfter, NEVER, runAfter, sleep, type TimePorts } from './time.ts';
 export type { Expiring, WheelEntry } from './timing-wheel.ts';

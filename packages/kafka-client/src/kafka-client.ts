@@ -1,4 +1,4 @@
-import { Errors, type Instant } from '@moldau/core';
+import { Errors, exponentialBackoffMs, runAfter } from '@moldau/core';
 import { type ApiName, apis, type ResponseOf } from '@moldau/kafka-protocol';
 import {
   addressOf,
@@ -213,14 +213,13 @@ export class KafkaClient {
 
   /** Rejects if the client is closed meanwhile. */
   sleep(ms: number): Promise<void> {
-    const { clock, timers } = this.#ports;
     return new Promise((resolve, reject) => {
       if (this.#isClosed) return reject(closedError());
       const interrupt = () => {
         timer.cancel();
         reject(closedError());
       };
-      const timer = timers.at((clock.now() + ms) as Instant, () => {
+      const timer = runAfter(this.#ports, ms, () => {
         this.#sleepers.delete(interrupt);
         resolve();
       });
@@ -267,7 +266,7 @@ export class KafkaClient {
 
   #backoffMs(failures: number): number {
     const jitter = 1 + JITTER * (2 * this.#ports.random.next() - 1);
-    return Math.min(BACKOFF_MS * 2 ** failures, BACKOFF_MS_MAX) * jitter;
+    return exponentialBackoffMs(BACKOFF_MS, BACKOFF_MS_MAX, failures + 1) * jitter;
   }
 }
 

@@ -1,4 +1,4 @@
-import { Errors, type Instant, NO_LEADER, type Offset } from '@moldau/core';
+import { Errors, type Instant, instantAfter, NEVER, NO_LEADER, type Offset } from '@moldau/core';
 import { truncationPoint } from './fetch-position.ts';
 import { canFetch, fetchRequest, RETRY_MS } from './fetching.ts';
 import type {
@@ -9,7 +9,7 @@ import type {
   RaftResponse,
 } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
-import { type Follower, NEVER, type SnapshotCopy } from './role.ts';
+import type { Follower, SnapshotCopy } from './role.ts';
 import { backoff, becomeProspective, becomeUnattached } from './transition.ts';
 
 /**
@@ -65,13 +65,13 @@ export function handleFollowerResponse(
   if (request !== role.inFlight) return;
   role.inFlight = undefined;
   if (response === undefined || response.error !== Errors.NONE) {
-    role.fetchAt = (now + RETRY_MS) as Instant;
+    role.fetchAt = instantAfter(now, RETRY_MS);
     role.copy = undefined;
     if (response === undefined || deniesLeadership(response)) suspectLeader(quorum, role, now);
     return;
   }
   role.hasFetched = true;
-  role.expiresAt = (now + quorum.settings.fetchTimeoutMs) as Instant;
+  role.expiresAt = instantAfter(now, quorum.settings.fetchTimeoutMs);
   if (response.type === 'fetch') handleFetchResponse(quorum, role, response);
   if (response.type === 'fetchSnapshot') handleSnapshotPart(quorum, role, response, now);
 }
@@ -124,7 +124,7 @@ function handleSnapshotPart(quorum: QuorumState, role: Follower, response: Fetch
   const { copy } = role;
   if (copy === undefined || response.position !== copy.position || response.bytes.length === 0) {
     role.copy = undefined;
-    role.fetchAt = (now + RETRY_MS) as Instant;
+    role.fetchAt = instantAfter(now, RETRY_MS);
     return;
   }
   copy.size = response.size;
@@ -143,7 +143,7 @@ export function snapshotStored(
   now: Instant,
 ): void {
   if (role.copy !== copy) return;
-  role.expiresAt = (now + quorum.settings.fetchTimeoutMs) as Instant;
+  role.expiresAt = instantAfter(now, quorum.settings.fetchTimeoutMs);
   copy.position += bytes;
   const isWhole = copy.position === copy.size;
   if (isWhole) quorum.emit({ type: 'installSnapshot', id: copy.id });
@@ -154,5 +154,5 @@ export function snapshotStored(
 /** Called when the requested log change is done. If the log `rejected` it, the fetch is retried after a backoff. */
 export function logChanged(role: Follower, rejected: boolean, now: Instant): void {
   role.changingLog = false;
-  if (rejected) role.fetchAt = (now + RETRY_MS) as Instant;
+  if (rejected) role.fetchAt = instantAfter(now, RETRY_MS);
 }

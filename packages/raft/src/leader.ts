@@ -1,4 +1,4 @@
-import { type Instant, NO_OFFSET, type NodeId, type Offset } from '@moldau/core';
+import { type Instant, instantAfter, NEVER, NO_OFFSET, type NodeId, type Offset } from '@moldau/core';
 import { baseResponse } from './base-response.ts';
 import { fetchPosition } from './fetch-position.ts';
 import { committedOffset } from './high-watermark.ts';
@@ -14,7 +14,7 @@ import {
   releaseFetch,
 } from './replica-progress.ts';
 import { resign } from './resigned.ts';
-import { type Leader, NEVER, type ReplicaProgress } from './role.ts';
+import type { Leader, ReplicaProgress } from './role.ts';
 
 /** An observer that stops fetching is forgotten after this time, as in Kafka. */
 const OBSERVER_SESSION_MS = 300_000;
@@ -57,7 +57,7 @@ function flushedByVoters(quorum: QuorumState, role: Leader): Offset[] {
 function announceEpoch(quorum: QuorumState, role: Leader, now: Instant): void {
   const { voters } = quorum;
   const interval = quorum.settings.fetchTimeoutMs / 2;
-  role.announceAt = (now + interval) as Instant;
+  role.announceAt = instantAfter(now, interval);
   const isSilent = (replica: ReplicaProgress | undefined) =>
     replica === undefined || now - replica.lastFetch >= interval;
   for (const voter of quorum.otherVoters) {
@@ -102,7 +102,7 @@ export function handleFetch(
   releaseFetch(quorum, role, key);
   // The fetch is only queued here, so that `pollLeader` first updates the high watermark and then responds. The wait is
   // capped: a voter with a longer fetch timeout would otherwise fetch so rarely that this leader resigns.
-  const until = (now + Math.min(request.maxWaitMs, quorum.settings.fetchTimeoutMs / 2, WAIT_MS_MAX)) as Instant;
+  const until = instantAfter(now, Math.min(request.maxWaitMs, quorum.settings.fetchTimeoutMs / 2, WAIT_MS_MAX));
   role.waiting.set(key, { call, request, until });
 }
 

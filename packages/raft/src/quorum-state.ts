@@ -2,6 +2,7 @@ import {
   Errors,
   type Instant,
   type LeaderEpoch,
+  NEVER,
   NO_EPOCH,
   type NodeId,
   type Offset,
@@ -16,7 +17,7 @@ import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { QuorumOptions } from './quorum-ports.ts';
 import type { Outgoing, RaftEffect } from './raft-effect.ts';
 import type { RaftLogView } from './raft-log.ts';
-import { checkTransition, NEVER, type Role } from './role.ts';
+import { checkTransition, type Role } from './role.ts';
 import type { QuorumVote } from './vote-store.ts';
 
 export interface QuorumSettings extends Omit<QuorumOptions, 'voters'> {

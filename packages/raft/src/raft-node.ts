@@ -1,4 +1,14 @@
-import { Errors, type Instant, type LeaderEpoch, type Machine, minOf, NO_LEADER, type Random } from '@moldau/core';
+import {
+  Errors,
+  type Instant,
+  instantAfter,
+  type LeaderEpoch,
+  type Machine,
+  minOf,
+  NEVER,
+  NO_LEADER,
+  type Random,
+} from '@moldau/core';
 import { baseResponse } from './base-response.ts';
 import { handleVoteResponse, pollElection } from './election.ts';
 import { canFetch } from './fetching.ts';
@@ -26,7 +36,7 @@ import { type QuorumSettings, QuorumState } from './quorum-state.ts';
 import type { RaftEffect, RaftInput } from './raft-effect.ts';
 import type { RaftLogView } from './raft-log.ts';
 import { leaderResigned, resign } from './resigned.ts';
-import { NEVER, type Role } from './role.ts';
+import type { Role } from './role.ts';
 import {
   becomeFollower,
   becomeProspective,
@@ -131,7 +141,7 @@ export class RaftNode implements Machine<RaftInput, RaftEffect> {
   #defersTimeout(expired: Instant, now: Instant): boolean {
     if (this.#deferredTimeout?.expired === expired) return now < this.#deferredTimeout.until;
     if (now - expired < LATE_MS) return false;
-    this.#deferredTimeout = { expired, until: (now + DRAIN_MS) as Instant };
+    this.#deferredTimeout = { expired, until: instantAfter(now, DRAIN_MS) };
     return true;
   }
 

@@ -3,9 +3,6 @@ import { invariant } from '@moldau/core';
 import type { VoterSet } from './membership/voter-set.ts';
 import type { QuorumFetchRequest, RaftRequest, SnapshotId } from './messages.ts';
 
-/** A deadline that never comes. */
-export const NEVER = Number.POSITIVE_INFINITY as Instant;
-
 /**
  * A node's role in its current epoch. The epoch, vote and known leader are kept in QuorumVote, because they are
  * persistent. `expiresAt` is the role's timeout.

@@ -1,8 +1,8 @@
 // The initial state and the timeout of each role. The valid transitions are listed in role.ts.
 
-import { type Instant, type LeaderEpoch, NO_LEADER, type NodeId, type Offset } from '@moldau/core';
+import { type Instant, instantAfter, type LeaderEpoch, NEVER, NO_LEADER, type NodeId, type Offset } from '@moldau/core';
 import type { QuorumState } from './quorum-state.ts';
-import { type Ballot, NEVER, type ReplicaProgress, type Resigned } from './role.ts';
+import type { Ballot, ReplicaProgress, Resigned } from './role.ts';
 
 /**
  * At startup, the voter with the lowest id begins an election after FIRST_ELECTION_MS, or as soon as it has heard from
@@ -22,7 +22,7 @@ export function becomeStarted(quorum: QuorumState, now: Instant): void {
   const { voters, mayStartElection } = quorum;
   const rank = quorum.isVoter ? voters.rank(quorum.settings.nodeId) : voters.ids.length;
   const delayMs = quorum.isOnlyVoter ? 0 : FIRST_ELECTION_MS + STAGGER_MS * rank;
-  const electionAt = mayStartElection ? ((now + delayMs) as Instant) : NEVER;
+  const electionAt = mayStartElection ? instantAfter(now, delayMs) : NEVER;
   const awaited = new Set(rank === 0 && mayStartElection ? quorum.otherVoters : []);
   if (quorum.vote.leader === NO_LEADER) becomeUnattached(quorum, now, electionAt, undefined, awaited);
   else becomeFollower(quorum, quorum.vote.leader, now, mayStartElection ? electionAt : undefined);
@@ -55,7 +55,7 @@ export function becomeFollower(
   quorum: QuorumState,
   leader: NodeId,
   now: Instant,
-  expiresAt: Instant = (now + quorum.settings.fetchTimeoutMs) as Instant,
+  expiresAt: Instant = instantAfter(now, quorum.settings.fetchTimeoutMs),
   vote = quorum.vote,
 ): void {
   quorum.become(
@@ -106,7 +106,7 @@ export function becomeLeader(quorum: QuorumState, granting: readonly NodeId[], n
   const replicas = new Map<string, ReplicaProgress>();
   quorum.become({
     name: 'leader',
-    expiresAt: quorum.isOnlyVoter ? NEVER : ((now + fetchTimeoutMs) as Instant),
+    expiresAt: quorum.isOnlyVoter ? NEVER : instantAfter(now, fetchTimeoutMs),
     epochStart: quorum.log.endOffset,
     voters,
     replicas,

@@ -1,8 +1,8 @@
-import { type Instant, NO_LEADER, type NodeId } from '@moldau/core';
+import { type Instant, instantAfter, NEVER, NO_LEADER, type NodeId } from '@moldau/core';
 import { canFetch, fetchRequest, RETRY_MS } from './fetching.ts';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import type { QuorumState } from './quorum-state.ts';
-import { NEVER, type Unattached } from './role.ts';
+import type { Unattached } from './role.ts';
 
 /** A shorter backoff while the other voters are starting too. */
 const RETRY_AT_START_MS = 5;
@@ -28,7 +28,7 @@ export function pollUnattached(quorum: QuorumState, role: Unattached, now: Insta
     role.fetchAt = NEVER;
   } else {
     role.inFlight = querySeeds(quorum, 1);
-    role.fetchAt = (now + RETRY_MS) as Instant;
+    role.fetchAt = instantAfter(now, RETRY_MS);
   }
 }
 
@@ -54,7 +54,7 @@ export function handleUnattachedResponse(
   if (request !== role.inFlight) return;
   role.inFlight = undefined;
   const isStarting = role.awaited.size > 0;
-  role.fetchAt = (now + (isStarting ? RETRY_AT_START_MS : RETRY_MS)) as Instant;
+  role.fetchAt = instantAfter(now, isStarting ? RETRY_AT_START_MS : RETRY_MS);
 }
 
 /** Once all awaited voters have appeared and none knows a leader, the election starts immediately. */

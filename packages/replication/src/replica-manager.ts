@@ -1,12 +1,14 @@
-import type { DeadlineScheduler, Expiring } from '@moldau/core';
 import {
   type BrokerEpoch,
   type Configuration,
+  type DeadlineScheduler,
   type ErrorCode,
   Errors,
+  type Expiring,
   errorFields,
   type Instant,
   type IoError,
+  instantAfter,
   type LeaderEpoch,
   type Logger,
   NO_EPOCH,
@@ -316,7 +318,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   /** The periodic lag check of all partitions. */
   expired(now: Instant): void {
     forEachInChunks(this.#options.scheduler, this.#partitions, (partition, at) => partition.reviewIsr(at), now);
-    this.#options.scheduler.at((now + this.lagMaxMs / LAG_CHECKS) as Instant, this);
+    this.#options.scheduler.at(instantAfter(now, this.lagMaxMs / LAG_CHECKS), this);
   }
 
   /**

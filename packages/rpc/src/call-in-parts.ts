@@ -1,4 +1,4 @@
-import type { Instant, StreamAcceptor, Transport } from '@moldau/core';
+import { runAfter, type StreamAcceptor, type Transport } from '@moldau/core';
 import type { CallOptions } from './call.ts';
 import type { Sendable } from './codec.ts';
 import type { Method } from './method.ts';
@@ -31,7 +31,7 @@ export function callInParts<Request, Part>(
     message: (part) => isOver || sink.part(part),
     closed: ({ kind }) => end(kind === 'ok'),
   });
-  const timer = timers.at((clock.now() + timeoutMs) as Instant, () => {
+  const timer = runAfter({ clock, timers }, timeoutMs, () => {
     stream.cancel();
     end(false);
   });

@@ -1,4 +1,4 @@
-import type { Clock, Instant, StreamEnd, Timers, Traffic, Transport } from '@moldau/core';
+import { type Clock, runAfter, type StreamEnd, type Timers, type Traffic, type Transport } from '@moldau/core';
 import type { Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 import { openStream } from './typed-stream.ts';
@@ -42,7 +42,7 @@ export function call<Request, Response>(
       else finish(undefined);
     },
   });
-  const timer = options.timers.at((options.clock.now() + options.timeoutMs) as Instant, () => {
+  const timer = runAfter(options, options.timeoutMs, () => {
     stream.cancel();
     finish({ kind: 'unavailable', message: `no response from ${address} within ${options.timeoutMs} ms` });
   });

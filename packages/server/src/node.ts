@@ -6,6 +6,7 @@ import {
   NO_LEADER,
   type Ports,
   resolveTopicConfiguration,
+  runAfter,
   type Services,
   type TopicConfiguration,
   type TopicId,
@@ -264,11 +265,10 @@ export class MoldauNode {
    * without the controller's approval. Never rejects.
    */
   async stop(timeoutMs = 5000): Promise<void> {
-    const { clock, timers } = this.#ports;
     const { broker } = this;
     if (broker !== undefined) {
       await new Promise<void>((resolve) => {
-        const timer = timers.at((clock.now() + timeoutMs) as ReturnType<typeof clock.now>, resolve);
+        const timer = runAfter(this.#ports, timeoutMs, resolve);
         broker.leave(() => {
           timer.cancel();
           resolve();

@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timers } from '@moldau/core';
+import { type Clock, runAfter, type Timers } from '@moldau/core';
 import type { MetadataLoader } from '@moldau/metadata';
 
 /** Other nodes may still be waiting for this node's last responses, and for the latest high watermark. */
@@ -10,10 +10,9 @@ const LINGER_MS = 50;
  */
 export function waitForShutdowns(
   loader: MetadataLoader,
-  { clock, timers }: { readonly clock: Clock; readonly timers: Timers },
+  ports: { readonly clock: Clock; readonly timers: Timers },
   timeoutMs: number,
 ): Promise<void> {
-  const after = (ms: number, callback: () => void) => timers.at((clock.now() + ms) as Instant, callback);
   const isLeaving = () =>
     [...loader.image.brokers.values()].some(({ shuttingDown, fenced }) => shuttingDown && !fenced);
   if (timeoutMs <= 0) return Promise.resolve();
@@ -21,13 +20,13 @@ export function waitForShutdowns(
     const finish = () => {
       detach();
       timer.cancel();
-      after(LINGER_MS, resolve);
+      runAfter(ports, LINGER_MS, resolve);
     };
     const check = () => {
       if (!isLeaving()) finish();
     };
     const detach = loader.listen(check);
-    const timer = after(timeoutMs, finish);
+    const timer = runAfter(ports, timeoutMs, finish);
     check();
   });
 }

@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timer, Timers, Timestamp } from '@moldau/core';
+import { type Clock, type Instant, instantAfter, type Timer, type Timers, type Timestamp } from '@moldau/core';
 
 interface Event {
   readonly at: Instant;
@@ -44,18 +44,18 @@ export class VirtualTime implements Clock, Timers {
   }
 
   after(ms: number, callback: () => void): Timer {
-    return this.at((this.#now + ms) as Instant, callback);
+    return this.at(instantAfter(this.#now, ms), callback);
   }
 
   /** Advances the clock by `ms`, and fires each timer at its deadline. */
   advance(ms: number): void {
-    const end = (this.#now + ms) as Instant;
+    const end = instantAfter(this.#now, ms);
     while (this.step(end));
   }
 
   /** Moves the clock forward at once and then fires the due timers, as after a pause. Timers that they set wait. */
   jump(ms: number): void {
-    this.#now = (this.#now + ms) as Instant;
+    this.#now = instantAfter(this.#now, ms);
     const due: Event[] = [];
     for (let next = this.#heap[0]; next !== undefined && next.at <= this.#now; next = this.#heap[0]) {
       due.push(next);

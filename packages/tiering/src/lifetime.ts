@@ -1,4 +1,4 @@
-import type { Instant, Ports } from '@moldau/core';
+import { exponentialBackoffMs, type Ports, runAfter } from '@moldau/core';
 import { Ended } from './remote-error.ts';
 
 type TimePorts = Pick<Ports, 'clock' | 'timers' | 'random'>;
@@ -41,8 +41,7 @@ export class Lifetime {
   }
 
   sleep(ms: number): Promise<void> {
-    const { clock, timers } = this.#ports;
-    return this.wait((done) => timers.at((clock.now() + ms) as Instant, done));
+    return this.wait((done) => runAfter(this.#ports, ms, done));
   }
 
   backOff(failures: number): Promise<void> {
@@ -51,7 +50,7 @@ export class Lifetime {
 
   /** The pause after this many failures in a row. Its jitter keeps the partitions from retrying together. */
   backoffMs(failures: number, firstMs = BACKOFF_FIRST_MS): number {
-    const longestMs = Math.min(firstMs * 2 ** (failures - 1), BACKOFF_MAX_MS);
+    const longestMs = exponentialBackoffMs(firstMs, BACKOFF_MAX_MS, failures);
     return longestMs * (1 - this.#ports.random.next() / 4);
   }
 

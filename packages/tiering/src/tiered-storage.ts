@@ -1,4 +1,4 @@
-import { type Instant, maxOf, type Timer, type TopicId } from '@moldau/core';
+import { type Instant, maxOf, runAfter, type Timer, type TopicId } from '@moldau/core';
 import type { ImageDelta } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import { PrefixDeletions } from './prefix-deletions.ts';
@@ -121,8 +121,8 @@ export class TieredStorage {
   }
 
   #tickAfter(ms: number): void {
-    const { clock, timers, configuration } = this.tier.host;
-    this.#timer = timers.at((clock.now() + ms) as Instant, () => {
+    const { clock, configuration } = this.tier.host;
+    this.#timer = runAfter(this.tier.host, ms, () => {
       this.#tickAfter(configuration['remote.log.manager.task.interval.ms']);
       this.#tick(clock.now());
     });

@@ -1,4 +1,12 @@
-import type { ByteStream, Configuration, DeadlineScheduler, FrameMemory, Instant, Logger } from '@moldau/core';
+import {
+  type ByteStream,
+  type Configuration,
+  type DeadlineScheduler,
+  type FrameMemory,
+  type Instant,
+  instantAfter,
+  type Logger,
+} from '@moldau/core';
 import type { ListenerAuthenticator } from '@moldau/security';
 import type { ConnectedClient } from '../requests/list-clients.ts';
 import type { RequestPipeline } from '../requests/request-pipeline.ts';
@@ -63,12 +71,12 @@ export class ClientConnections {
     if (idleMs < 0) return () => {};
     const watch = {
       expired: (now: Instant) => {
-        const end = ((connection.idleSince ?? now) + idleMs) as Instant;
+        const end = instantAfter(connection.idleSince ?? now, idleMs);
         if (end <= now) connection.end();
         else entry = scheduler.at(end, watch);
       },
     };
-    let entry = scheduler.at((scheduler.now() + idleMs) as Instant, watch);
+    let entry = scheduler.after(idleMs, watch);
     return () => scheduler.cancel(entry);
   }
 }

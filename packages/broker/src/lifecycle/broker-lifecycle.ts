@@ -4,10 +4,12 @@ import {
   Errors,
   errorInfo,
   type Instant,
+  instantAfter,
   type Logger,
   type NodeId,
   type Offset,
   type Random,
+  runAfter,
   type Timer,
   type Timers,
   type TopicId,
@@ -121,7 +123,7 @@ export class BrokerLifecycle {
       ...options,
       sendHeartbeat: () => this.sendHeartbeat(),
       // By then a controller has moved this broker's leaderships, even if it had to be elected first.
-      giveUpAt: () => (this.#confirmedAt + 2 * options.sessionTimeoutMs) as Instant,
+      giveUpAt: () => instantAfter(this.#confirmedAt, 2 * options.sessionTimeoutMs),
     });
   }
 
@@ -200,7 +202,7 @@ export class BrokerLifecycle {
     this.#timer?.cancel();
     const stream = this.#openStream();
     // Retry quickly without a stream: a new controller soon fences the brokers that have not contacted it.
-    this.#timer = this.#after(stream ? this.#options.heartbeatMs : RETRY_MS, () => this.sendHeartbeat());
+    this.#timer = runAfter(this.#options, stream ? this.#options.heartbeatMs : RETRY_MS, () => this.sendHeartbeat());
     this.#stream?.sentAt.push(this.#options.clock.now());
     stream?.send(this.#heartbeat());
   }
@@ -249,7 +251,7 @@ export class BrokerLifecycle {
                 `the controller rejected the broker registration: ${response.message || errorInfo(response.error).meaning}`,
               );
             loggedError = response?.error ?? loggedError;
-            this.#timer = this.#after(isLasting ? LASTING_RETRY_MS : RETRY_MS, attempt);
+            this.#timer = runAfter(this.#options, isLasting ? LASTING_RETRY_MS : RETRY_MS, attempt);
             return;
           }
           this.#epoch = response!.brokerEpoch as BrokerEpoch;
@@ -374,7 +376,7 @@ export class BrokerLifecycle {
   #retrySoon(): void {
     if (this.#closed || this.#state === 'registering' || this.#state === 'left') return;
     this.#timer?.cancel();
-    this.#timer = this.#after(RETRY_MS / 2, () => this.sendHeartbeat());
+    this.#timer = runAfter(this.#options, RETRY_MS / 2, () => this.sendHeartbeat());
   }
 
   #finishLeaving(): void {
@@ -384,10 +386,5 @@ export class BrokerLifecycle {
     const left = this.#onLeft;
     this.#onLeft = undefined;
     left?.();
-  }
-
-  #after(ms: number, run: () => void): Timer {
-    const { clock, timers } = this.#options;
-    return timers.at((clock.now() + ms) as Instant, run);
   }
 }

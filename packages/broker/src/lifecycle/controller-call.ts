@@ -1,4 +1,4 @@
-import { type Clock, Errors, type Instant, type NodeId, type StreamEnd, type Timer, type Timers } from '@moldau/core';
+import { type Clock, Errors, type NodeId, runAfter, type StreamEnd, type Timer, type Timers } from '@moldau/core';
 
 /** The leader of the metadata quorum, as far as this node knows. */
 export interface ActiveController {
@@ -121,7 +121,6 @@ export class ControllerCall<Response extends ControllerResponse> {
   }
 
   #after(ms: number, run: () => void): void {
-    const { clock, timers } = this.#ports;
-    this.#timer = timers.at((clock.now() + ms) as Instant, run);
+    this.#timer = runAfter(this.#ports, ms, run);
   }
 }

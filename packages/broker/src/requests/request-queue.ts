@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, instantAfter } from '@moldau/core';
 import type { RequestScheduler, Runnable } from './request-scheduler.ts';
 
 /** The limit on one client's concurrent requests. Further requests wait in its socket. */
@@ -86,7 +86,7 @@ export class RequestQueue implements Runnable {
   /** Stops reading and starting requests for `ms`. Started requests still complete. */
   throttle(ms: number): void {
     if (ms <= 0 || this.#closed) return;
-    const until = (this.#requestScheduler.now() + ms) as Instant;
+    const until = instantAfter(this.#requestScheduler.now(), ms);
     if (this.#throttle !== undefined && this.#throttle.until >= until) return;
     this.#throttle?.cancel();
     const cancel = this.#requestScheduler.at(until, () => {

@@ -1,4 +1,4 @@
-import type { DeadlineScheduler, Instant } from '@moldau/core';
+import type { DeadlineScheduler } from '@moldau/core';
 import type { RequestContext } from './api-handler.ts';
 
 const PAUSE_MS = 100;
@@ -16,7 +16,7 @@ export function retryBriefly(
   const end = scheduler.now() + TIMEOUT_MS;
   const again = () => {
     if (scheduler.now() >= end) return false;
-    scheduler.at((scheduler.now() + PAUSE_MS) as Instant, { expired: context.guard(() => attempt(again)) });
+    scheduler.after(PAUSE_MS, { expired: context.guard(() => attempt(again)) });
     return true;
   };
   attempt(again);

@@ -1,4 +1,4 @@
-import type { Instant, NodeId, StreamAcceptor, Timer, Transport } from '@moldau/core';
+import { type Instant, instantAfter, type NodeId, type StreamAcceptor, type Timer, type Transport } from '@moldau/core';
 import { type messages, methods, type PartSink, serveInParts } from '@moldau/rpc';
 import type { ApiBroker } from '../api/api-broker.ts';
 import { TrafficCounts } from '../api/client-traffic.ts';
@@ -112,7 +112,7 @@ export class BrokerStats implements LocalBroker {
   }
 
   #sampleAfter(last: Instant): void {
-    if (!this.#isClosed) this.#timer = this.#broker.timers.at((last + SAMPLE_MS) as Instant, () => this.#sample());
+    if (!this.#isClosed) this.#timer = this.#broker.timers.at(instantAfter(last, SAMPLE_MS), () => this.#sample());
   }
 
   #sample(): void {

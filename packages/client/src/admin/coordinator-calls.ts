@@ -1,4 +1,4 @@
-import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
+import { Errors, errorInfo, MoldauError, sleep } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
@@ -159,8 +159,7 @@ export class CoordinatorCalls {
   }
 
   #pause(): Promise<void> {
-    const { clock, timers } = this.#ports;
-    return new Promise((resolve) => timers.at((clock.now() + RETRY_BACKOFF_MS) as Instant, resolve));
+    return sleep(this.#ports, RETRY_BACKOFF_MS);
   }
 }
 

@@ -1,4 +1,4 @@
-import { type ClientOptions, type Instant, MoldauError } from '@moldau/core';
+import { type ClientOptions, instantAfter, MoldauError } from '@moldau/core';
 import type { ClientPorts } from '../client-ports.ts';
 import type { Consumer, ConsumerOptions } from '../consumer.ts';
 import type { TopicPartition } from '../record.ts';
@@ -33,7 +33,7 @@ export async function recordAges<Range extends OffsetRange>(
   if (ranges.length === 0) return ages;
   const assignments = ranges.map(({ topic, partition, from }) => ({ topic, partition, from: { offset: from } }));
   await using consumer = createConsumer({ ...settings, assignments, ...(signal && { signal }) });
-  const deadline = (clock.now() + TIMEOUT_MS) as Instant;
+  const deadline = instantAfter(clock.now(), TIMEOUT_MS);
   let pending = [...ranges];
   while (pending.length > 0 && clock.now() < deadline && !signal?.aborted) {
     const [record] = await consumer.poll({ timeoutMs: POLL_TIMEOUT_MS }).catch(ignoreMoldauError);

@@ -1,4 +1,4 @@
-import { Errors, type Instant } from '@moldau/core';
+import { Errors, type Instant, instantAfter } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { AdminParts } from './admin-parts.ts';
 
@@ -24,7 +24,7 @@ export async function retryThrottled(
       results.set(topic.name, topic);
       if (topic.error !== Errors.THROTTLING_QUOTA_EXCEEDED) settled.add(topic.name);
     }
-    const until = (clock.now() + (throttle?.waitMs ?? 0)) as Instant;
+    const until = instantAfter(clock.now(), throttle?.waitMs ?? 0);
     if (throttle === undefined || settled.size === results.size || until >= deadline) return [...results.values()];
     await wait(parts, until, AbortSignal.any([parts.brokers.closing, ...(signal ? [signal] : [])]));
   }

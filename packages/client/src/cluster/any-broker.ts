@@ -1,4 +1,13 @@
-import { type Instant, invalidCall, MoldauError, type StreamEnd, type Timer } from '@moldau/core';
+import {
+  exponentialBackoffMs,
+  type Instant,
+  instantAfter,
+  invalidCall,
+  MoldauError,
+  runAfter,
+  type StreamEnd,
+  type Timer,
+} from '@moldau/core';
 import { call, type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { HistoryTransport } from './history-transport.ts';
@@ -172,7 +181,7 @@ class BrokerCall<Response> {
     this.#addresses = addresses;
     this.#attempt = attempt;
     this.#done = done;
-    this.#deadline = (ports.clock.now() + options.timeoutMs) as Instant;
+    this.#deadline = instantAfter(ports.clock.now(), options.timeoutMs);
     this.#end = ports.timers.at(this.#deadline, () => this.#finish(this.#lastResponse));
     this.#sendToNext();
   }
@@ -219,7 +228,7 @@ class BrokerCall<Response> {
     if (this.#round.length > 0 && error !== undefined) return this.#sendToNext();
     if (this.#lacksMethod) return this.#finish(this.#lastResponse);
     const { retryBackoffMs, retryBackoffMaxMs } = this.#options;
-    this.#sendAfter(Math.min(retryBackoffMs * 2 ** this.#rounds++, retryBackoffMaxMs));
+    this.#sendAfter(exponentialBackoffMs(retryBackoffMs, retryBackoffMaxMs, ++this.#rounds));
   }
 
   #failAuthentication(): void {
@@ -233,7 +242,7 @@ class BrokerCall<Response> {
 
   #sendAfter(ms: number): void {
     this.#next?.cancel();
-    this.#next = this.#ports.timers.at((this.#ports.clock.now() + ms) as Instant, () => this.#sendToNext());
+    this.#next = runAfter(this.#ports, ms, () => this.#sendToNext());
   }
 
   #finish(response: Response | undefined): void {

@@ -1,4 +1,4 @@
-import type { ClientConfiguration, Instant } from '@moldau/core';
+import { type ClientConfiguration, exponentialBackoffMs, type Instant, instantAfter } from '@moldau/core';
 
 export interface Connected {
   /** The stream's id. Ids are never reused, so late messages of an earlier stream can be ignored. */
@@ -100,10 +100,10 @@ export class BrokerConnections<Link extends BrokerLinkState> {
     for (const link of [...this.#links.values()]) {
       const since = link.waitingSince;
       if (since === undefined) continue;
-      const silentAt = (since + silenceMs) as Instant;
+      const silentAt = instantAfter(since, silenceMs);
       const timeoutMs = configuration['request.timeout.ms'];
       const isUnawaited = now >= silentAt && !isAwaited(link);
-      const deadAt = (silentAt + (isUnawaited ? Math.min(UNAWAITED_MS, timeoutMs) : timeoutMs)) as Instant;
+      const deadAt = instantAfter(silentAt, isUnawaited ? Math.min(UNAWAITED_MS, timeoutMs) : timeoutMs);
       if (now >= deadAt) this.#disconnect(link, now);
       else wakeAt(now >= silentAt ? deadAt : silentAt);
       silent ||= now >= silentAt;
@@ -120,8 +120,8 @@ export class BrokerConnections<Link extends BrokerLinkState> {
     const { configuration } = this.#options;
     const previous = this.#failures.get(node);
     const count = previous !== undefined && now < previous.until + BACKOFF_RESET_MS ? previous.count + 1 : 1;
-    const backoffMs = configuration['reconnect.backoff.ms'] * 2 ** (count - 1);
-    const until = (now + Math.min(backoffMs, configuration['reconnect.backoff.max.ms'])) as Instant;
+    const { 'reconnect.backoff.ms': initialMs, 'reconnect.backoff.max.ms': maxMs } = configuration;
+    const until = instantAfter(now, exponentialBackoffMs(initialMs, maxMs, count));
     this.#failures.set(node, { count, until });
   }
 }

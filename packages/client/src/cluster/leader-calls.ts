@@ -1,4 +1,4 @@
-import { Errors, errorInfo, type Instant, MoldauError, type Timestamp } from '@moldau/core';
+import { Errors, errorInfo, type Instant, MoldauError, sleep, type Timestamp } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { TopicPartition } from '../record.ts';
@@ -121,8 +121,7 @@ export class LeaderCalls {
   }
 
   #backOff(): Promise<void> {
-    const { clock, timers } = this.#ports;
-    return new Promise((resolve) => timers.at((clock.now() + RETRY_BACKOFF_MS) as Instant, resolve));
+    return sleep(this.#ports, RETRY_BACKOFF_MS);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, instantAfter } from '@moldau/core';
 
 const BACKOFF_MIN_MS = 20;
 /**
@@ -22,7 +22,7 @@ export class LeaderSearch {
     if (this.#since !== undefined && now < this.#nextAt) return false;
     this.#since ??= now;
     const backoffMs = Math.min(Math.max((now - this.#since) * BACKOFF_FRACTION, BACKOFF_MIN_MS), this.#backoffMaxMs);
-    this.#nextAt = (now + backoffMs) as Instant;
+    this.#nextAt = instantAfter(now, backoffMs);
     return true;
   }
 

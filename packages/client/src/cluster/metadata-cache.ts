@@ -1,4 +1,4 @@
-import type { Instant, MoldauError, Timer } from '@moldau/core';
+import { instantAfter, type MoldauError, type Timer } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from './any-broker.ts';
@@ -114,7 +114,7 @@ export class MetadataCache {
   /** Schedules the periodic refresh. It also runs after a failed request, or the view could stay stale forever. */
   #scheduleRefresh(): void {
     this.#refreshTimer?.cancel();
-    const refreshAt = (this.#ports.clock.now() + this.#options.maxAgeMs) as Instant;
+    const refreshAt = instantAfter(this.#ports.clock.now(), this.#options.maxAgeMs);
     this.#refreshTimer = this.#ports.timers.at(refreshAt, () => this.refresh());
   }
 }

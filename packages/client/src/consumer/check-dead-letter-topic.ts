@@ -1,4 +1,4 @@
-import { Errors, type Instant, MoldauError } from '@moldau/core';
+import { Errors, MoldauError, sleep } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { callBroker } from '../cluster/call-broker.ts';
@@ -60,7 +60,7 @@ async function checkExists(
   topic: string,
   signal: AbortSignal,
 ): Promise<void> {
-  const { clock, timers } = ports;
+  const { clock } = ports;
   const request = { topics: [topic], topicIds: [], allTopics: false, createMissing: false, internal: false };
   const options = { timeoutMs: configuration['default.api.timeout.ms'], signal };
   const missingAt = clock.now() + MISSING_TOPIC_GRACE_MS;
@@ -74,6 +74,6 @@ async function checkExists(
       const hint = `create it: moldau topics create ${topic}`;
       throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `deadLetterTopic '${topic}'`, { hint });
     }
-    await new Promise<void>((resolve) => timers.at((clock.now() + RETRY_BACKOFF_MS) as Instant, resolve));
+    await sleep(ports, RETRY_BACKOFF_MS);
   }
 }

@@ -3,6 +3,7 @@ import {
   Errors,
   errorInfo,
   type Instant,
+  instantAfter,
   type Machine,
   MoldauError,
   type Offset,
@@ -157,7 +158,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
    * carries that epoch, so that the leader reports a truncation below the committed offset (KIP-320).
    */
   #assign(partitions: readonly AssignedPartition[]): void {
-    const until = (this.#now + this.#configuration['request.timeout.ms']) as Instant;
+    const until = instantAfter(this.#now, this.#configuration['request.timeout.ms']);
     for (const { from, committedEpoch: epoch, checksEpoch, ...partition } of partitions) {
       this.assignment.add(partition, from);
       this.assignment.get(partition)!.awaitedLeader = { epoch, until };
@@ -219,7 +220,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   }
 
   #fallBackToLeader(reader: PartitionReader): void {
-    reader.leaderOnlyUntil = (this.#now + PREFERRED_REPLICA_TTL_MS) as Instant;
+    reader.leaderOnlyUntil = instantAfter(this.#now, PREFERRED_REPLICA_TTL_MS);
     reader.clearPreferredReplica();
   }
 
@@ -246,7 +247,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   /** Also refreshes the metadata, because it may be the consumer's that is stale. */
   #locateAgain(reader: PartitionReader): void {
     reader.isLocating = false;
-    reader.locateAt = (this.#now + this.#configuration['retry.backoff.ms']) as Instant;
+    reader.locateAt = instantAfter(this.#now, this.#configuration['retry.backoff.ms']);
     this.#effects.push({ type: 'refresh-metadata', topics: this.assignment.topics });
   }
 
@@ -275,7 +276,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       };
     });
     link.requests.set(correlation, { readers, keys: partitions.map(keyOf), sentAt: this.#now });
-    this.#wakeAt((this.#now + this.#silenceMs) as Instant);
+    this.#wakeAt(instantAfter(this.#now, this.#silenceMs));
     const message = {
       correlation,
       maxWaitMs: configuration['fetch.max.wait.ms'],
@@ -290,7 +291,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   }
 
   #onResponse(link: FetchLink, { correlation, partitions, throttle }: messages.client.FetchResponse): void {
-    if (throttle !== undefined) link.throttledUntil = (this.#now + throttle.waitMs) as Instant;
+    if (throttle !== undefined) link.throttledUntil = instantAfter(this.#now, throttle.waitMs);
     const request = link.requests.get(correlation);
     if (request === undefined) return;
     link.requests.delete(correlation);
@@ -307,7 +308,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       else if (response.preferredReadReplica >= 0)
         reader.preferredReplica = {
           node: response.preferredReadReplica,
-          until: (this.#now + PREFERRED_REPLICA_TTL_MS) as Instant,
+          until: instantAfter(this.#now, PREFERRED_REPLICA_TTL_MS),
         };
       else if (response.divergingEndOffset >= 0) this.#onTruncation(reader, response);
       else hasRecords = reader.receive(response.records, response.aborted) || hasRecords;
@@ -386,7 +387,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   }
 
   #backOff(reader: PartitionReader, ms: number): void {
-    reader.backoffUntil = (this.#now + Math.min(ms, this.#configuration['retry.backoff.max.ms'])) as Instant;
+    reader.backoffUntil = instantAfter(this.#now, Math.min(ms, this.#configuration['retry.backoff.max.ms']));
   }
 
   #wakeAt(at: Instant): void {

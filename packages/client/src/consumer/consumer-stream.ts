@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { checkOptions, type Instant, MoldauError } from '@moldau/core';
+import { checkOptions, MoldauError, sleep } from '@moldau/core';
 import { checkSignal } from '../check-signal.ts';
 import type { ClientPorts } from '../client-ports.ts';
 import type { ConsumerRecord } from '../record.ts';
@@ -87,10 +87,9 @@ export function consumerStream<Received>(
   };
   // Destroying the stream discards its buffer, so the records before the failure get time to finish.
   const fail = async (error: Error) => {
-    const { clock, timers } = host.ports;
     const left = () => (stream.destroyed ? 0 : stream.readableLength + host.unfinished());
     for (let before = left(), idleMs = 0; before > 0 && idleMs < DRAIN_WAIT_MS; ) {
-      await new Promise<void>((resolve) => timers.at((clock.now() + DRAIN_CHECK_MS) as Instant, resolve));
+      await sleep(host.ports, DRAIN_CHECK_MS);
       idleMs = left() < before ? 0 : idleMs + DRAIN_CHECK_MS;
       before = left();
     }

@@ -1,4 +1,4 @@
-import type { Instant, Timer } from '@moldau/core';
+import { runAfter, type Timer } from '@moldau/core';
 import type { ClientParts } from '../client-parts.ts';
 import { isPromise } from '../maybe-promise.ts';
 import type { ConsumerRecord } from '../record.ts';
@@ -107,7 +107,7 @@ export class RecordDecoder {
       this.#decodings.set(record, outcome);
       this.#decoded();
     };
-    const timer = ports.timers.at((ports.clock.now() + timeoutMs) as Instant, () => {
+    const timer = runAfter(ports, timeoutMs, () => {
       const cause = Object.assign(new Error(`a codec did not return within ${timeoutMs} ms`), { retriable: true });
       settle(new CodecError(record, 'value', cause));
     });

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { backoffDelay, type Instant, MoldauError, type Timer } from '@moldau/core';
+import { backoffDelay, MoldauError, runAfter, type Timer } from '@moldau/core';
 import type { ClientParts } from '../client-parts.ts';
 import { identityOf, processChannel, traceWrapped } from '../diagnostics.ts';
 import { NonRetriableError } from '../non-retriable-error.ts';
@@ -139,10 +139,10 @@ export class Retrier<Work> {
       };
       const expire = () => {
         timedOut = handlerTimedOut(timeoutMs);
-        this.#timeouts.set(attempt, this.#after(Math.min(timeoutMs, TIMEOUT_GRACE_MAX_MS), abandon));
+        this.#timeouts.set(attempt, runAfter(this.#host.ports, Math.min(timeoutMs, TIMEOUT_GRACE_MAX_MS), abandon));
         Attempt.abort(attempt, timedOut);
       };
-      this.#timeouts.set(attempt, this.#after(timeoutMs, expire));
+      this.#timeouts.set(attempt, runAfter(this.#host.ports, timeoutMs, expire));
       const handled = async () => this.#kind.call(work, attempt);
       handled()
         .finally(() => {
@@ -178,7 +178,7 @@ export class Retrier<Work> {
     if (!this.#mayRetry(work)) return false;
     const delayMs = this.#delayAfter(failure.attempts);
     const { promise, resolve } = Promise.withResolvers<void>();
-    const timer = this.#after(delayMs, resolve);
+    const timer = runAfter(this.#host.ports, delayMs, resolve);
     this.#waiting.set(work, resolve);
     this.#host.reporter.retry(failure, delayMs);
     try {
@@ -197,11 +197,6 @@ export class Retrier<Work> {
     const { initialMs = configuration['retry.backoff.ms'] } = backoff;
     const { maxMs = Math.max(initialMs, BACKOFF_MAX_MS) } = backoff;
     return backoffDelay({ ...backoff, initialMs, maxMs }, attempts, ports.random);
-  }
-
-  #after(ms: number, work: () => void): Timer {
-    const { clock, timers } = this.#host.ports;
-    return timers.at((clock.now() + ms) as Instant, work);
   }
 }
 

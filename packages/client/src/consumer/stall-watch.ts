@@ -1,5 +1,5 @@
 import type { EventEmitter } from 'node:events';
-import { type Instant, MoldauError, type Timer } from '@moldau/core';
+import { type Instant, MoldauError, runAfter, type Timer } from '@moldau/core';
 import type { ClientPorts } from '../client-ports.ts';
 import { DIAGNOSIS_HINT } from '../producer/stall-detector.ts';
 import type { TopicPartition } from '../record.ts';
@@ -42,8 +42,7 @@ export class StallWatch {
 
   start(): void {
     if (this.#isStopped) return;
-    const { clock, timers } = this.#ports;
-    this.#timer ??= timers.at((clock.now() + CHECK_EVERY_MS) as Instant, () => {
+    this.#timer ??= runAfter(this.#ports, CHECK_EVERY_MS, () => {
       this.#timer = undefined;
       this.#check();
       this.start();

@@ -1,4 +1,4 @@
-import { type Instant, MoldauError } from '@moldau/core';
+import { MoldauError, retryDelayMs, runAfter } from '@moldau/core';
 import { withinShutdown } from '../deadlines.ts';
 import { andThen, isPromise } from '../maybe-promise.ts';
 import { isTooLarge } from '../producer/produce-errors.ts';
@@ -168,10 +168,8 @@ export class TransactionalRun implements Run {
     const { configuration, ports } = this.#host;
     while (!this.#isEnding) {
       if (this.#failures > 0) {
-        const doubled = configuration['retry.backoff.ms'] * 2 ** Math.min(this.#failures - 1, 30);
-        const until = (ports.clock.now() + Math.min(doubled, configuration['retry.backoff.max.ms'])) as Instant;
         const { promise, resolve } = Promise.withResolvers<void>();
-        const timer = ports.timers.at(until, resolve);
+        const timer = runAfter(ports, retryDelayMs(configuration, this.#failures), resolve);
         await this.#unlessEnding(promise);
         timer.cancel();
         if (this.#isEnding) return;

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, instantAfter } from '@moldau/core';
 import type { BatchMemory } from '@moldau/records';
 
 /**
@@ -58,7 +58,7 @@ export class BatchPool implements BatchMemory {
         this.#bytes = 0;
       }
       this.#wasUsed = false;
-      this.#reviewAt = (now + IDLE_MS) as Instant;
+      this.#reviewAt = instantAfter(now, IDLE_MS);
     }
     return this.#bytes > 0 ? this.#reviewAt : undefined;
   }

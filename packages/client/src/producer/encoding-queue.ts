@@ -1,4 +1,4 @@
-import { type Instant, invalidCall, MoldauError, type Timer } from '@moldau/core';
+import { type Instant, instantAfter, invalidCall, MoldauError, type Timer } from '@moldau/core';
 import type { ClientParts } from '../client-parts.ts';
 import { isPromise } from '../maybe-promise.ts';
 import type { AnyProducerRecord } from '../record.ts';
@@ -110,7 +110,7 @@ export class EncodingQueue {
 
   #limit(entry: Entry): Timer {
     const maxBlockMs = this.#parts.configuration['max.block.ms'];
-    return this.#parts.ports.timers.at((entry.acceptedAt + maxBlockMs) as Instant, () => {
+    return this.#parts.ports.timers.at(instantAfter(entry.acceptedAt, maxBlockMs), () => {
       const what = `the codec of ${entry.topic} did not return within ${maxBlockMs} ms, so the record was not sent`;
       entry.outcome ??= new MoldauError('REQUEST_TIMED_OUT', what, { isLocal: true });
       this.#release();

@@ -2,12 +2,14 @@ import {
   type ClientConfiguration,
   Errors,
   type Instant,
+  instantAfter,
   type Machine,
   MoldauError,
   NO_OFFSET,
   NO_PRODUCER,
   type Offset,
   type Random,
+  retryDelayMs,
   type StreamEnd,
   type Timestamp,
 } from '@moldau/core';
@@ -309,14 +311,14 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#effects.push({ type: 'send', connection: link.connection, message });
     if (acks !== 0) {
       link.requests.set(correlation, { batches, sentAt: this.#now });
-      return this.#wakeAt((this.#now + SILENCE_MS) as Instant);
+      return this.#wakeAt(instantAfter(this.#now, SILENCE_MS));
     }
     for (const { partition, batch } of batches) this.#settler.acknowledged(partition, batch, NO_OFFSET, -1, this.#now);
     this.#wakeAt(this.#now); // No response will arrive to trigger the next send.
   }
 
   #onResponse(link: ProduceLink, { correlation, partitions, throttle }: messages.client.ProduceResponse): void {
-    if (throttle !== undefined) link.throttledUntil = (this.#now + throttle.waitMs) as Instant;
+    if (throttle !== undefined) link.throttledUntil = instantAfter(this.#now, throttle.waitMs);
     const request = link.requests.get(correlation);
     if (request === undefined) return;
     link.requests.delete(correlation);
@@ -358,7 +360,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       partition.needsLeader = true;
       this.#backOff(partition, NOT_LEADER_BACKOFF_MS * batch.attempts);
       if (ack.leader >= 0) partition.setLeader(ack.leader, ack.leaderEpoch);
-    } else if (first) this.#backOff(partition, this.#configuration['retry.backoff.ms'] * 2 ** (batch.attempts - 1));
+    } else if (first) this.#backOff(partition, retryDelayMs(this.#configuration, batch.attempts));
   }
 
   /** Splits or renumbers a batch, as soon as no earlier attempt of it can be appended. */
@@ -392,7 +394,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   }
 
   #backOff(partition: PartitionQueue, ms: number): void {
-    partition.backoffUntil = (this.#now + Math.min(ms, this.#configuration['retry.backoff.max.ms'])) as Instant;
+    partition.backoffUntil = instantAfter(this.#now, Math.min(ms, this.#configuration['retry.backoff.max.ms']));
   }
 
   /** Retries all in-flight batches of a closed stream, because it is unknown which of them arrived. */
@@ -411,7 +413,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   #failOverdue(partition: PartitionQueue): void {
     const timeoutMs = this.#configuration['delivery.timeout.ms'];
     for (let batch = partition.oldest; batch !== undefined; batch = partition.oldest) {
-      const overdueAt = (batch.acceptedAt + timeoutMs) as Instant;
+      const overdueAt = instantAfter(batch.acceptedAt, timeoutMs);
       if (this.#now < overdueAt) return this.#wakeAt(overdueAt);
       const { lastError } = batch;
       const reason = lastError === undefined ? 'no response' : `last error ${lastError.error}`;

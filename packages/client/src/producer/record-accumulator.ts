@@ -1,6 +1,7 @@
 import {
   type ClientConfiguration,
   type Instant,
+  instantAfter,
   invalidCall,
   MoldauError,
   type Random,
@@ -101,7 +102,7 @@ export class RecordAccumulator {
       while (blocked.length > 0 && this.#canBatch(topic)) this.#addToBatch(topic, blocked.shift()!);
       while (blocked.first !== undefined && now >= blocked.first.acceptedAt + maxBlockMs)
         reject(blocked.shift()!, blockedTooLong(topic, maxBlockMs));
-      if (blocked.first !== undefined) wakeAt((blocked.first.acceptedAt + maxBlockMs) as Instant);
+      if (blocked.first !== undefined) wakeAt(instantAfter(blocked.first.acceptedAt, maxBlockMs));
       this.#rejectUnknownPartitions(topic, now, wakeAt);
     }
   }
@@ -127,7 +128,7 @@ export class RecordAccumulator {
   missingTopics(now: Instant, wakeAt: (at: Instant) => void): TopicQueue[] {
     return [...this.topics.values()].filter(({ missingSince }) => {
       if (missingSince === undefined) return false;
-      const missingAt = (missingSince + MISSING_TOPIC_GRACE_MS) as Instant;
+      const missingAt = instantAfter(missingSince, MISSING_TOPIC_GRACE_MS);
       if (now < missingAt) wakeAt(missingAt);
       return now >= missingAt;
     });
@@ -163,7 +164,7 @@ export class RecordAccumulator {
     for (let { first } = awaitingPartition; first !== undefined; first = awaitingPartition.first) {
       const isConfirmed = this.#updatedAt > first.acceptedAt;
       const waitMs = isConfirmed ? Math.min(MISSING_TOPIC_GRACE_MS, maxBlockMs) : maxBlockMs;
-      if (now < first.acceptedAt + waitMs) return wakeAt((first.acceptedAt + waitMs) as Instant);
+      if (now < first.acceptedAt + waitMs) return wakeAt(instantAfter(first.acceptedAt, waitMs));
       this.#options.reject(
         awaitingPartition.shift()!,
         unknownPartition(name, first.record.partition, partitions.length),

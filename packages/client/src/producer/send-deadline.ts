@@ -1,4 +1,4 @@
-import { checkOptions, type Instant, MoldauError } from '@moldau/core';
+import { checkOptions, MoldauError, runAfter } from '@moldau/core';
 import { checkSignal, isSignal } from '../check-signal.ts';
 import type { ClientPorts } from '../client-ports.ts';
 
@@ -91,8 +91,7 @@ export function watchDeadline(
   };
   const timedOut: AbortReason = (mayBeWritten) =>
     new SendAbortedError(`a record for ${topic} was not acknowledged within ${timeoutMs} ms`, mayBeWritten, undefined);
-  const timer =
-    timeoutMs === undefined ? undefined : timers.at((clock.now() + timeoutMs) as Instant, () => expire(timedOut));
+  const timer = timeoutMs === undefined ? undefined : runAfter({ clock, timers }, timeoutMs, () => expire(timedOut));
   // Each send listens to a signal of its own, because Node warns about more than ten listeners on a shared one.
   const own = signal && AbortSignal.any([signal]);
   const aborted = () => expire(abortedBy(signal!, topic));

@@ -1,4 +1,4 @@
-import { type ErrorName, type Instant, MoldauError } from '@moldau/core';
+import { type ErrorName, type Instant, instantAfter, MoldauError } from '@moldau/core';
 import type { PartitionQueue } from './partition-queue.ts';
 
 /** The hint for errors that have none of their own. */
@@ -28,7 +28,7 @@ export class StallDetector {
     if (this.#reported.get(partition) === cause) return undefined;
     const stallMs = cause === 'KAFKA_STORAGE_ERROR' ? DISK_STALL_MS : STALL_MS;
     const since = Math.max(acceptedAt, this.#lastAcknowledgedAt.get(partition) ?? 0);
-    if (now < since + stallMs) return (since + stallMs) as Instant;
+    if (now < since + stallMs) return instantAfter(since, stallMs);
     this.#reported.set(partition, cause);
     if (lastError?.hint !== undefined) return lastError;
     const what = `${partition.topic}-${partition.partition}`;

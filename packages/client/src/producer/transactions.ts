@@ -1,5 +1,14 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { Errors, errorInfo, type Instant, MoldauError, NO_PRODUCER, type ProducerId } from '@moldau/core';
+import {
+  Errors,
+  errorInfo,
+  exponentialBackoffMs,
+  instantAfter,
+  MoldauError,
+  NO_PRODUCER,
+  type ProducerId,
+  sleep,
+} from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { Coordinator } from '../cluster/coordinator.ts';
@@ -129,8 +138,8 @@ export class Transactions {
     };
     const timedOut = Promise.withResolvers<void>();
     const running = [
-      timers.at((now + timeoutMs * WORK_FRACTION) as Instant, end),
-      timers.at((now + timeoutMs) as Instant, timedOut.resolve),
+      timers.at(instantAfter(now, timeoutMs * WORK_FRACTION), end),
+      timers.at(instantAfter(now, timeoutMs), timedOut.resolve),
     ];
     if (this.#isWithinOpen) end();
     await Promise.race([this.#last, timedOut.promise]);
@@ -201,7 +210,7 @@ export class Transactions {
    */
   #runWithTimeout<Result>(scope: TransactionScope, work: () => Promise<Result> | Result): Promise<Result> {
     const { configuration, ports } = this.#parts;
-    const until = (ports.clock.now() + configuration['transaction.timeout.ms']) as Instant;
+    const until = instantAfter(ports.clock.now(), configuration['transaction.timeout.ms']);
     return new Promise((resolve, reject) => {
       const interrupt = (error: MoldauError) => {
         reject(error);
@@ -307,14 +316,14 @@ export class Transactions {
     const { configuration, ports } = this.#parts;
     const deadline = ports.clock.now() + configuration['default.api.timeout.ms'];
     const timeoutMs = configuration['request.timeout.ms'];
-    for (let backoffMs = configuration['retry.backoff.ms'] / 4; ; backoffMs *= 2) {
+    const firstBackoffMs = configuration['retry.backoff.ms'] / 4;
+    for (let attempts = 1; ; attempts++) {
       const response = await send(timeoutMs).catch((error: MoldauError) => error);
       if (!(response instanceof MoldauError) && response.error === Errors.NONE) return response;
       const error = response instanceof MoldauError ? response : this.#toError(what, response.error);
       const isRetriable = error.retriable || error.error === 'BROKER_NOT_AVAILABLE';
       if (!isRetriable || this.#hasStopped || ports.clock.now() >= deadline) throw error;
-      const until = (ports.clock.now() + Math.min(backoffMs, configuration['retry.backoff.max.ms'])) as Instant;
-      await new Promise<void>((resolve) => ports.timers.at(until, resolve));
+      await sleep(ports, exponentialBackoffMs(firstBackoffMs, configuration['retry.backoff.max.ms'], attempts));
     }
   }
 

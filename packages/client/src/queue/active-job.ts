@@ -1,4 +1,4 @@
-import { backoffDelay, type Instant, MoldauError, type Timer } from '@moldau/core';
+import { backoffDelay, MoldauError, runAfter, type Timer } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import { describeFailure } from '../consumer/describe-failure.ts';
@@ -89,8 +89,7 @@ export class ActiveJob {
 
   /** Sets the job's only timer, which ends when the job is settled. */
   after(ms: number, work: () => void): void {
-    const { clock, timers } = this.#host.ports;
-    this.#timer = timers.at((clock.now() + ms) as Instant, work);
+    this.#timer = runAfter(this.#host.ports, ms, work);
   }
 
   abort(reason: MoldauError): void {

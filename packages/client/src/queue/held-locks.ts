@@ -1,4 +1,4 @@
-import { type Instant, MoldauError } from '@moldau/core';
+import { type Instant, instantAfter, MoldauError, NEVER } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord } from '../record.ts';
@@ -17,7 +17,6 @@ export interface LockOwner {
 const RENEW_AFTER = 1 / 3;
 /** A check also renews the locks that are due within this fraction, so that checks stay few however many locks there are. */
 const RENEW_EARLY = 1 / 12;
-const NEVER = Infinity as Instant;
 
 /** The locks of one worker. It buffers records until a slot is free, and renews the locks of running jobs. */
 export class HeldLocks {
@@ -162,8 +161,8 @@ export class HeldLocks {
   #extend(lock: Lock, from: Instant): void {
     const { lockMs } = this.#owner.settings();
     lock.renewal = undefined;
-    lock.expiresAt = (from + lockMs) as Instant;
-    lock.renewAt = (from + lockMs * RENEW_AFTER) as Instant;
+    lock.expiresAt = instantAfter(from, lockMs);
+    lock.renewAt = instantAfter(from, lockMs * RENEW_AFTER);
     if (lock.renewAt < this.checkAt) this.checkAt = lock.renewAt;
   }
 

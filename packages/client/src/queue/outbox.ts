@@ -1,4 +1,4 @@
-import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
+import { Errors, errorInfo, type Instant, instantAfter, MoldauError } from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
 import { isStaleMetadataError } from '../cluster/is-stale-metadata-error.ts';
 import { type Authenticated, permissionHint } from '../required-permission.ts';
@@ -51,7 +51,7 @@ export class Outbox {
       type,
       delayMs: Math.ceil(delayMs),
       reason: reason.slice(0, REASON_MAX),
-      giveUpAt: (now + this.#options.timeoutMs) as Instant,
+      giveUpAt: instantAfter(now, this.#options.timeoutMs),
       done,
       correlation: 0,
       isRepeated: false,

@@ -1,4 +1,12 @@
-import { type ClientConfiguration, Errors, errorInfo, type Instant, type Machine, MoldauError } from '@moldau/core';
+import {
+  type ClientConfiguration,
+  Errors,
+  errorInfo,
+  type Instant,
+  instantAfter,
+  type Machine,
+  MoldauError,
+} from '@moldau/core';
 import { messages, type Sendable } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { clientName } from '../cluster/client-name.ts';
@@ -216,7 +224,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
     const { correlation, error, acknowledgementErrors, throttle } = response;
     link.heardAt = this.#now;
     link.pingedAt = undefined;
-    if (throttle !== undefined) link.throttledUntil = (this.#now + throttle.waitMs) as Instant;
+    if (throttle !== undefined) link.throttledUntil = instantAfter(this.#now, throttle.waitMs);
     if (error !== Errors.NONE) {
       this.#onStreamError(link, response);
       return false;
@@ -385,11 +393,11 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
     if (link.pingedAt !== undefined) return;
     const needsSettings = !link.hasSettings && this.#loop !== undefined;
     const pauseMs = !needsSettings ? PING_AFTER_MS : link.unfitSince === undefined ? 0 : UNFIT_PING_MS;
-    const dueAt = ((link.heardAt ?? -Infinity) + pauseMs) as Instant;
+    const dueAt = instantAfter(link.heardAt ?? -Infinity, pauseMs);
     if (dueAt > this.#now) return this.#wakeAt(dueAt);
     this.#send(link, undefined, [], { isBarrier: false });
     link.pingedAt = this.#now;
-    this.#wakeAt((link.waitingSince! + SILENCE_MS) as Instant);
+    this.#wakeAt(instantAfter(link.waitingSince!, SILENCE_MS));
   }
 
   /** The broker responds only if `awaited` is given. */

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, instantAfter } from '@moldau/core';
 import { type ClusterView, EMPTY_VIEW } from '../cluster/cluster-view.ts';
 import type { GroupPartition } from '../consumer/group/held-partition.ts';
 import { partitionKey, QueuePartition } from './queue-partition.ts';
@@ -80,7 +80,7 @@ export class QueueRoutes {
     if (now < partition.backoffUntil) return;
     if (now > partition.failedAt + this.#backoffMaxMs + FAILURES_RESET_MS) partition.failures = 0;
     partition.failedAt = now;
-    partition.backoffUntil = (now + Math.min(BACKOFF_STEP_MS * ++partition.failures, this.#backoffMaxMs)) as Instant;
+    partition.backoffUntil = instantAfter(now, Math.min(BACKOFF_STEP_MS * ++partition.failures, this.#backoffMaxMs));
     this.#byLeader = undefined;
   }
 

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { runAfter } from '@moldau/core';
 import type { LiveEvent } from '@moldau/operations';
 import { type HttpError, invalidRequest, toHttpError } from '@moldau/operations';
 import { acquireSlot } from '../concurrency-slots.ts';
@@ -103,7 +103,7 @@ function follow(
 
 function isSilent({ node: { clock, timers } }: RequestContext, queue: EventQueue): Promise<boolean> {
   return new Promise((resolve) => {
-    const timer = timers.at((clock.now() + ALIVE_MS) as Instant, () => resolve(true));
+    const timer = runAfter({ clock, timers }, ALIVE_MS, () => resolve(true));
     queue.wake = () => {
       timer.cancel();
       resolve(false);

@@ -1,4 +1,4 @@
-import { type Configuration, type Instant, type NodeId, SECOND } from '@moldau/core';
+import { type Configuration, type Instant, instantAfter, type NodeId, SECOND } from '@moldau/core';
 import { type ClusterImage, hasOperations, type ImageDelta, isInMaintenance } from '@moldau/metadata';
 import { type BalanceStatus, runSteps, type Steps } from '@moldau/placement';
 import type { messages } from '@moldau/rpc';
@@ -182,8 +182,8 @@ export class Balancer implements PeriodicTask {
     const tookMs = now - startedAt;
     const pauseMs = moves.length + waits.length > 0 ? PAUSE_MS.busy : PAUSE_MS.idle;
     this.#round = undefined;
-    this.#earliest = (now + Math.max(PAUSE_MS.changed, tookMs)) as Instant;
-    this.#due = (now + Math.max(pauseMs, 10 * tookMs)) as Instant;
+    this.#earliest = instantAfter(now, Math.max(PAUSE_MS.changed, tookMs));
+    this.#due = instantAfter(now, Math.max(pauseMs, 10 * tookMs));
     if (this.#hasChanged) this.#planSoon(now);
   }
 

@@ -1,4 +1,4 @@
-import { type Instant, MINUTE, type NodeId, SECOND } from '@moldau/core';
+import { type Instant, instantAfter, MINUTE, type NodeId, SECOND } from '@moldau/core';
 import type { BrokerRegistration, Changed, ClusterImage } from '@moldau/metadata';
 
 /** How long a preferred replica must have been in sync before it leads again. */
@@ -75,10 +75,10 @@ export class BrokerHistory {
   /** When the broker may lead a partition again whose ISR it has been in since `inSyncSince`. */
   mayLeadAt(id: NodeId, inSyncSince: Instant): Instant {
     const history = this.#brokers.get(id);
-    if (history === undefined) return (inSyncSince + LEADER_RETURN_MS) as Instant;
+    if (history === undefined) return instantAfter(inSyncSince, LEADER_RETURN_MS);
     const { fencedAt = inSyncSince, stalledAt = inSyncSince, returnDelayMs } = history;
     const delayMs = inSyncSince - fencedAt < RELAPSE_MS ? returnDelayMs : LEADER_RETURN_MS;
-    return (Math.max(inSyncSince, fencedAt, stalledAt) + delayMs) as Instant;
+    return instantAfter(Math.max(inSyncSince, fencedAt, stalledAt), delayMs);
   }
 }
 

@@ -1,4 +1,4 @@
-import type { BrokerEpoch, Instant, NodeId, Offset } from '@moldau/core';
+import { type BrokerEpoch, type Instant, instantAfter, type NodeId, type Offset } from '@moldau/core';
 
 interface Session {
   readonly epoch: BrokerEpoch;
@@ -47,7 +47,7 @@ export class BrokerSessions {
    * because brokers notice a failover late when the previous controller is stalled.
    */
   expect(id: NodeId, epoch: BrokerEpoch, now: Instant): void {
-    const deadline = (now + this.#timeoutMs) as Instant;
+    const deadline = instantAfter(now, this.#timeoutMs);
     this.#sessions.set(id, newSession(epoch, undefined, deadline, now));
     this.#awaited.add(id);
     this.#inherited++;
@@ -55,7 +55,7 @@ export class BrokerSessions {
 
   heartbeat(id: NodeId, epoch: BrokerEpoch, stream: number, applied: Offset, now: Instant): void {
     if (this.#awaited.delete(id)) this.#shortenAwaitedSessions(now);
-    const deadline = (now + this.#timeoutMs) as Instant;
+    const deadline = instantAfter(now, this.#timeoutMs);
     const session = this.#sessions.get(id);
     if (session?.epoch !== epoch) {
       this.#sessions.set(id, { ...newSession(epoch, stream, deadline, now), applied });

@@ -1,4 +1,12 @@
-import { type BrokerEpoch, type Instant, NO_LEADER, type NodeId, type Offset, type TopicId } from '@moldau/core';
+import {
+  type BrokerEpoch,
+  type Instant,
+  instantAfter,
+  NO_LEADER,
+  type NodeId,
+  type Offset,
+  type TopicId,
+} from '@moldau/core';
 import {
   type BrokerRegistration,
   type Changed,
@@ -114,7 +122,7 @@ export class LeaderlessPartitions {
     let next: Instant | undefined;
     for (const { inDoubtSince, isExpired } of this.#partitions.values()) {
       if (inDoubtSince === undefined || isExpired) continue;
-      const deadline = (inDoubtSince + this.#recoveryTimeoutMs) as Instant;
+      const deadline = instantAfter(inDoubtSince, this.#recoveryTimeoutMs);
       if (next === undefined || deadline < next) next = deadline;
     }
     return next;

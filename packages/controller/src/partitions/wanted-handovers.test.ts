@@ -1,4 +1,4 @@
-import { Errors, type Instant, type NodeId } from '@moldau/core';
+import { Errors, instantAfter, type NodeId } from '@moldau/core';
 import { supportedFeatures } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import type { HandOverEffect } from '../decision.ts';
@@ -92,7 +92,7 @@ test('a leader that must go gets longer holds after repeated failures', () => {
   const timeouts: number[] = [];
   for (let left = 400; left > 0; left--) {
     for (const { request } of requests(harness)) timeouts.push(request.timeoutMs);
-    harness.now = (harness.now + 100) as Instant;
+    harness.now = instantAfter(harness.now, 100);
   }
   expect(timeouts).toEqual([500, 500, 1000, 2000, 4000, 4000]);
 });

@@ -1,4 +1,4 @@
-import { type Configuration, type Instant, type NodeId, SECOND, uuidToBytes } from '@moldau/core';
+import { type Configuration, type Instant, instantAfter, type NodeId, SECOND, uuidToBytes } from '@moldau/core';
 import {
   avoidsLeadership,
   type Changed,
@@ -95,7 +95,7 @@ export class WantedHandovers {
 
   /** Adds an intent, or renews it. */
   intend(partition: PartitionRegistration, intent: Intent, now: Instant): void {
-    this.#track(partition, now).intent = { ...intent, until: (now + INTENT_MS) as Instant };
+    this.#track(partition, now).intent = { ...intent, until: instantAfter(now, INTENT_MS) };
   }
 
   /** Drops the partition's intent. A proposal for it is then rejected. */
@@ -171,7 +171,7 @@ export class WantedHandovers {
       const { topicId, partition: index, leader, leaderEpoch, partitionEpoch } = wanted.partition;
       const successors = [...this.successorsOf(wanted.partition, now)];
       const isLeaving = this.isLeaving(wanted.partition);
-      if (isLeaving) wanted.deadline ??= (now + SHUTDOWN_MS) as Instant;
+      if (isLeaving) wanted.deadline ??= instantAfter(now, SHUTDOWN_MS);
       const { deadline = Number.POSITIVE_INFINITY } = wanted;
       if (successors.length === 0 || !this.isUsedBy(leader) || now >= deadline) {
         this.#wanted.delete(key);

@@ -1,12 +1,12 @@
 import {
   type Clock,
-  type Instant,
   type LeaderEpoch,
   type Logger,
   type NodeId,
   type Offset,
   type ReplicatedLog,
   ReplicatedMachineHost,
+  runAfter,
   type Timers,
   type Transport,
 } from '@moldau/core';
@@ -183,14 +183,13 @@ export class ActiveController {
       reply();
       return;
     }
-    const { clock, timers } = this.#ports;
     const send = () => {
       timer.cancel();
       this.#unapplied.delete(waiting);
       reply();
     };
     const waiting = { endOffset, send };
-    const timer = timers.at((clock.now() + PROPAGATION_TIMEOUT_MS) as Instant, send);
+    const timer = runAfter(this.#ports, PROPAGATION_TIMEOUT_MS, send);
     this.#unapplied.add(waiting);
   }
 

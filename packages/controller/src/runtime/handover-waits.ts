@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timers } from '@moldau/core';
+import { type Clock, runAfter, type Timers } from '@moldau/core';
 import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
 
 /** Holds the requests that are decided once the leaders of some partitions have handed over. */
@@ -14,14 +14,13 @@ export class HandoverWaits {
 
   /** Calls `done` when each partition has another leader, or after `timeoutMs`. */
   add(partitions: readonly PartitionRegistration[], timeoutMs: number, done: () => void): void {
-    const { clock, timers } = this.#ports;
     const finish = () => {
       timer.cancel();
       this.#waits.delete(wait);
       done();
     };
     const wait = { open: [...partitions], finish };
-    const timer = timers.at((clock.now() + timeoutMs) as Instant, finish);
+    const timer = runAfter(this.#ports, timeoutMs, finish);
     this.#waits.add(wait);
     this.check();
   }

@@ -1,4 +1,4 @@
-import { type Instant, minOf } from '@moldau/core';
+import { type Instant, instantAfter, minOf } from '@moldau/core';
 import type { Decision, Outcome } from '../decision.ts';
 
 export interface PeriodicTask {
@@ -43,7 +43,7 @@ export class RepeatingTask implements PeriodicTask {
   }
 
   postpone(now: Instant): void {
-    this.#next = (now + this.#intervalMs) as Instant;
+    this.#next = instantAfter(now, this.#intervalMs);
   }
 
   advanceTo(to: Instant): void {

@@ -1,4 +1,4 @@
-import type { Configuration, Instant, NodeId } from '@moldau/core';
+import { type Configuration, type Instant, instantAfter, type NodeId } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import {
   avoidsLeadership,
@@ -96,7 +96,7 @@ export class VoterControl implements PeriodicTask {
   wake(now: Instant): void {
     if (this.#options.quorum === undefined || !supportsOperations(this.#options.configuration)) return;
     this.#due = now;
-    this.#busyUntil = (now + BUSY_MS) as Instant;
+    this.#busyUntil = instantAfter(now, BUSY_MS);
   }
 
   due(): Instant | undefined {
@@ -105,7 +105,7 @@ export class VoterControl implements PeriodicTask {
 
   /** Runs one round. */
   run(now: Instant): Decision {
-    this.#due = (now + (now < this.#busyUntil ? BUSY_INTERVAL_MS : INTERVAL_MS)) as Instant;
+    this.#due = instantAfter(now, now < this.#busyUntil ? BUSY_INTERVAL_MS : INTERVAL_MS);
     const members = this.members(now);
     const next = this.#gate.isOpen ? this.#reconcile(members, now) : this.#raiseLevel(members);
     if (typeof next === 'object') {

@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timers } from '@moldau/core';
+import { type Clock, runAfter, type Timers } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
 import { type ClusterImage, hasOperations, KRAFT_VERSION, type MetadataLoader } from '@moldau/metadata';
 import type { AdminName } from '../runtime/controller-calls.ts';
@@ -40,7 +40,7 @@ export class VoterWaits {
   }
 
   add(condition: VoterCondition, timeoutMs: number, done: (result: VoterWaitResult) => void): void {
-    const { loader, clock, timers } = this.#ports;
+    const { loader } = this.#ports;
     if (condition(loader.image)) return done('committed');
     const finish = (result: VoterWaitResult) => {
       this.#waits.delete(finish);
@@ -51,7 +51,7 @@ export class VoterWaits {
     const detach = loader.listen((image) => {
       if (condition(image)) finish('committed');
     });
-    const timer = timers.at((clock.now() + timeoutMs) as Instant, () => finish('timed out'));
+    const timer = runAfter(this.#ports, timeoutMs, () => finish('timed out'));
     this.#waits.add(finish);
   }
 

@@ -1,4 +1,4 @@
-import type { Instant, Timestamp } from '@moldau/core';
+import { type Instant, instantAfter, type Timestamp } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ImageDelta } from '@moldau/metadata';
 import type { Moment } from '../runtime/coordinator-shard.ts';
@@ -41,7 +41,7 @@ export class OffsetExpiry {
   }
 
   lead({ now }: Moment): void {
-    this.#nextSearch = (now + this.#ports.configuration['offsets.retention.check.interval.ms']) as Instant;
+    this.#nextSearch = instantAfter(now, this.#ports.configuration['offsets.retention.check.interval.ms']);
   }
 
   imageChanged({ topics }: ImageDelta): void {

@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timer, Timers } from '@moldau/core';
+import { type Clock, instantAfter, type Timer, type Timers } from '@moldau/core';
 
 /**
  * The longest time that a request is held. It usually suffices: most coordinator partitions have nothing to load, and
@@ -25,7 +25,7 @@ export class PendingCalls {
   /** `call` runs when the shard is ready or the wait ends, so it must check the shard's state itself. */
   add(call: () => void): void {
     this.#calls.push(call);
-    this.#timer ??= this.#timers.at((this.#clock.now() + WAIT_MS) as Instant, () => this.release());
+    this.#timer ??= this.#timers.at(instantAfter(this.#clock.now(), WAIT_MS), () => this.release());
   }
 
   /** Runs the held calls in arrival order. */

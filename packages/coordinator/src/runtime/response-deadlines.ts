@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timer, Timers } from '@moldau/core';
+import { type Clock, type Instant, instantAfter, type Timer, type Timers } from '@moldau/core';
 import type { Caller } from './coordinator-shard.ts';
 
 /** Responses that wait together for records to be committed, or for a check that this broker still leads. */
@@ -35,7 +35,7 @@ export class ResponseDeadlines {
 
   add(callers: readonly Caller[]): PendingResponses {
     const { clock, commitTimeoutMs } = this.#options;
-    const pending: PendingResponses = { until: (clock.now() + commitTimeoutMs) as Instant, callers, state: 'waiting' };
+    const pending: PendingResponses = { until: instantAfter(clock.now(), commitTimeoutMs), callers, state: 'waiting' };
     this.#pending.push(pending);
     this.#timer ??= this.#schedule();
     return pending;

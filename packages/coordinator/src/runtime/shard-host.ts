@@ -3,6 +3,7 @@ import {
   type ErrorCode,
   Errors,
   type Instant,
+  instantAfter,
   type Logger,
   type Offset,
   ReplicatedMachineHost,
@@ -216,7 +217,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
         return decision;
       },
       () => {
-        this.#noTickBefore = (this.#environment.clock.now() + RETRY_MS) as Instant;
+        this.#noTickBefore = instantAfter(this.#environment.clock.now(), RETRY_MS);
       },
       (error) =>
         this.#fail('a coordinator failed, and rejects all requests until another broker leads its partition', error),

@@ -2,6 +2,7 @@ import {
   defaultConfiguration,
   Errors,
   type Instant,
+  instantAfter,
   invariant,
   type LeaderEpoch,
   NO_PRODUCER,
@@ -201,7 +202,7 @@ export class ConsumerGroupHarness {
   }
 
   advance(ms: number): void {
-    this.#now = (this.#now + ms) as Instant;
+    this.#now = instantAfter(this.#now, ms);
     for (const coordinator of [this.#leader, this.#deposed]) if (coordinator !== undefined) this.#tick(coordinator);
   }
 

@@ -2,6 +2,7 @@ import {
   type Configuration,
   defaultConfiguration,
   type Instant,
+  instantAfter,
   type LeaderEpoch,
   NO_PRODUCER,
   type Offset,
@@ -105,7 +106,7 @@ export class GroupShardHarness {
 
   /** Advances the clock and ticks the shard at each of its deadlines. */
   advance(ms: number): void {
-    const end = (this.now + ms) as Instant;
+    const end = instantAfter(this.now, ms);
     const wake = () => {
       const earliest = this.rejectsAppends ? this.now + RETRY_MS : this.now;
       return Math.max(this.shard.nextDeadline() ?? Number.POSITIVE_INFINITY, earliest) as Instant;

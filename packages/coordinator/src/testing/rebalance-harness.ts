@@ -2,6 +2,7 @@ import {
   defaultConfiguration,
   Errors,
   type Instant,
+  instantAfter,
   invariant,
   type LeaderEpoch,
   NO_PRODUCER,
@@ -179,7 +180,7 @@ export class RebalanceHarness {
   }
 
   advance(ms: number): void {
-    this.#now = (this.#now + ms) as Instant;
+    this.#now = instantAfter(this.#now, ms);
     this.#tick();
   }
 

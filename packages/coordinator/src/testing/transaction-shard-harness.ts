@@ -3,6 +3,7 @@ import {
   defaultConfiguration,
   Errors,
   type Instant,
+  instantAfter,
   type LeaderEpoch,
   NO_PRODUCER,
   type Offset,
@@ -84,7 +85,7 @@ export class TransactionShardHarness {
   }
 
   advance(ms: number): void {
-    const end = (this.now + ms) as Instant;
+    const end = instantAfter(this.now, ms);
     for (let next = this.shard.nextDeadline(); next !== undefined && next <= end; next = this.shard.nextDeadline()) {
       this.now = Math.max(next, this.now) as Instant;
       this.#perform(this.shard.tick(this.#moment));

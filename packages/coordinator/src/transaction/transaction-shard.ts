@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, instantAfter } from '@moldau/core';
 import type { TransactionRecord } from '@moldau/kafka-protocol';
 import type { CoordinatorShard, Moment, ShardEntry } from '../runtime/coordinator-shard.ts';
 import { DeadlineQueue } from '../runtime/deadline-queue.ts';
@@ -62,7 +62,7 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
         const aborted = abortOpen(id, known, known.producerEpoch, this.#ports, at);
         if (aborted !== undefined)
           return { ...aborted, whenCommitted: [...aborted.whenCommitted, timedOut(id, known)] };
-        this.#deadlines.set(id, (at.now + RETRY_MS) as Instant);
+        this.#deadlines.set(id, instantAfter(at.now, RETRY_MS));
       }
       this.#deadlineQueue.cancel(id);
       const next = this.#deadlines.get(id);
@@ -97,7 +97,7 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
   }
 
   #startTimeout(transactionalId: string, { transactionTimeoutMs }: Transaction, { now }: Moment): void {
-    const deadline = (now + transactionTimeoutMs) as Instant;
+    const deadline = instantAfter(now, transactionTimeoutMs);
     this.#deadlines.set(transactionalId, deadline);
     this.#deadlineQueue.schedule(transactionalId, deadline);
   }

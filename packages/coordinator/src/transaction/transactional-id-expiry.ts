@@ -1,4 +1,4 @@
-import type { Configuration, Instant } from '@moldau/core';
+import { type Configuration, type Instant, instantAfter } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
 import type { Moment } from '../runtime/coordinator-shard.ts';
 import { isPrepared, Status, type Transaction } from './transaction.ts';
@@ -22,7 +22,7 @@ export class TransactionalIdExpiry {
 
   lead({ now }: Moment): void {
     const pause = this.#configuration['transaction.remove.expired.transaction.cleanup.interval.ms'];
-    this.#nextSearch = (now + pause) as Instant;
+    this.#nextSearch = instantAfter(now, pause);
   }
 
   nextDeadline(): Instant | undefined {

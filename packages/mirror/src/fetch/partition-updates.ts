@@ -1,4 +1,4 @@
-import { type DeadlineScheduler, Errors, type Instant, type IterationTask, type NodeId } from '@moldau/core';
+import { type DeadlineScheduler, Errors, type IterationTask, type NodeId } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 
 type Update = messages.peer.MirrorPartitionUpdate;
@@ -47,7 +47,7 @@ export class PartitionUpdates implements IterationTask {
     this.#send({ brokerId: this.#brokerId, partitions: sent.map(({ update }) => update) }, (response) => {
       if (response?.error !== Errors.NONE) {
         this.#queued = [...sent, ...this.#queued];
-        this.#scheduler.at((this.#scheduler.now() + RETRY_MS) as Instant, { expired: () => this.#sendNext() });
+        this.#scheduler.after(RETRY_MS, { expired: () => this.#sendNext() });
         return;
       }
       for (const [index, pending] of sent.entries())

@@ -4,6 +4,7 @@ import {
   Errors,
   errorFields,
   type Instant,
+  instantAfter,
   type LeaderEpoch,
   type Logger,
   NO_EPOCH,
@@ -114,7 +115,7 @@ export class SourceFetcher implements BrokerFetcherHost {
     const now = this.clock.now();
     const isRepeated = now - this.#routedAt < BACKOFF_MS_MAX;
     this.#backoffMs = isRepeated ? Math.min(Math.max(2 * this.#backoffMs, BACKOFF_MS), BACKOFF_MS_MAX) : 0;
-    this.#timer = this.#ports.timers.at((now + this.#backoffMs) as Instant, () => void this.#route());
+    this.#timer = this.#ports.timers.at(instantAfter(now, this.#backoffMs), () => void this.#route());
   }
 
   async #route(): Promise<void> {

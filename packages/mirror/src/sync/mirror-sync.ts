@@ -1,4 +1,4 @@
-import { Errors, errorFields, type Instant, minOf, type Timer, type TopicId } from '@moldau/core';
+import { Errors, errorFields, minOf, runAfter, type Timer, type TopicId } from '@moldau/core';
 import { KafkaClientError } from '@moldau/kafka-client';
 import type { Mirror } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
@@ -143,7 +143,7 @@ export class MirrorSync {
 
   /** Runs the task at intervals, measured from the end of its previous run. A new problem is logged once. */
   #repeat(subject: string, intervalMs: number, task: Task): void {
-    const { clock, timers, image, logger } = this.#host;
+    const { image, logger } = this.#host;
     const failed = (error: unknown) => {
       if (error instanceof KafkaClientError && error.kind === 'closed') return [];
       if (error instanceof KafkaClientError || error instanceof MirrorError)
@@ -151,7 +151,7 @@ export class MirrorSync {
       logger.error(`following ${subject} failed with an internal error`, { ...errorFields(error), mirror: this.#name });
       return [];
     };
-    const timer = timers.at((clock.now() + intervalMs) as Instant, async () => {
+    const timer = runAfter(this.#host, intervalMs, async () => {
       this.#timers.delete(timer);
       const mirror = image.mirrors.all.get(this.#name);
       const problems = mirror === undefined ? [] : (await task(mirror).catch(failed)).slice(0, PROBLEMS_MAX);

@@ -1,4 +1,4 @@
-import { Errors, type Instant, type Offset, type Timer, uuidToBytes } from '@moldau/core';
+import { Errors, type Offset, runAfter, type Timer, uuidToBytes } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import { MirrorError } from '../mirror-error.ts';
 import { callController, type MirrorHost } from '../mirror-host.ts';
@@ -77,14 +77,13 @@ export class LeaderChecks {
   }
 
   async #step(key: string, session: Session): Promise<VerificationProgress> {
-    const { clock, timers } = this.#host;
+    const { clock } = this.#host;
     const pauseAt = clock.now() + STEP_MS;
     session.expiry?.cancel();
     try {
       const progress = await (await session.verification).step(() => clock.now() >= pauseAt);
       if (progress.isDone) this.#end(key);
-      else if (this.#sessions.has(key))
-        session.expiry = timers.at((clock.now() + IDLE_MS) as Instant, () => this.#end(key));
+      else if (this.#sessions.has(key)) session.expiry = runAfter(this.#host, IDLE_MS, () => this.#end(key));
       return progress;
     } catch (error) {
       this.#end(key);

@@ -1,4 +1,12 @@
-import { type Instant, type LeaderEpoch, type NodeId, type Offset, type Uuid, ZERO_UUID } from '@moldau/core';
+import {
+  type Instant,
+  instantAfter,
+  type LeaderEpoch,
+  type NodeId,
+  type Offset,
+  type Uuid,
+  ZERO_UUID,
+} from '@moldau/core';
 import { SeededRandom, silentLogger, VirtualTime } from '@moldau/test-kit';
 import type { VoterChange, VoterChangeProblem } from '../membership/voter-change.ts';
 import type { VoterKey, VoterSet } from '../membership/voter-set.ts';
@@ -66,7 +74,7 @@ export class QuorumHarness {
    * Advances time until the condition is true. Throws if that takes longer than `ms`, or if an invariant is violated.
    */
   until(condition: () => boolean, ms: number, what = String(condition)): void {
-    const end = (this.time.now() + ms) as Instant;
+    const end = instantAfter(this.time.now(), ms);
     while (!condition()) {
       if (!this.time.step(end)) throw new Error(`not within ${ms} ms: ${what}`);
       this.check();
@@ -74,7 +82,7 @@ export class QuorumHarness {
   }
 
   run(ms: number): void {
-    const end = (this.time.now() + ms) as Instant;
+    const end = instantAfter(this.time.now(), ms);
     while (this.time.step(end)) this.check();
   }
 
@@ -239,7 +247,7 @@ export class HarnessNode implements NodeView {
     this.crash();
     this.#disk = new MemoryDisk(`${this.#disk.id}'`);
     this.#wasEmptied = true;
-    this.#absentUntil = (this.#quorum.time.now() + ABSENCE_MS) as Instant;
+    this.#absentUntil = instantAfter(this.#quorum.time.now(), ABSENCE_MS);
     this.#mount();
   }
 
@@ -305,7 +313,7 @@ export class HarnessNode implements NodeView {
 
   /** Pauses the process. Afterwards its timers fire before it reads what its peers sent. */
   pause(ms: number): void {
-    this.#pausedUntil = (this.#quorum.time.now() + ms) as Instant;
+    this.#pausedUntil = instantAfter(this.#quorum.time.now(), ms);
   }
 
   #awake(replica: QuorumReplica, callback: () => void): void {
@@ -325,7 +333,7 @@ export class HarnessNode implements NodeView {
         const finish = (response: RaftResponse | undefined) => {
           if (isDone) return;
           if (time.now() < this.#pausedUntil) {
-            time.at((this.#pausedUntil + 1) as Instant, () => finish(response));
+            time.at(instantAfter(this.#pausedUntil, 1), () => finish(response));
             return;
           }
           isDone = true;
@@ -350,7 +358,7 @@ export class HarnessNode implements NodeView {
   #receive(from: NodeId, request: RaftRequest, finish: (response: RaftResponse | undefined) => void): void {
     const quorum = this.#quorum;
     if (quorum.time.now() < this.#pausedUntil) {
-      quorum.time.at((this.#pausedUntil + 1) as Instant, () => this.#receive(from, request, finish));
+      quorum.time.at(instantAfter(this.#pausedUntil, 1), () => this.#receive(from, request, finish));
       return;
     }
     const respond = (response: RaftResponse | undefined) => {

@@ -1,10 +1,13 @@
-import type { DeadlineScheduler, IterationTask, WheelEntry } from '@moldau/core';
 import {
   type BrokerEpoch,
+  type DeadlineScheduler,
   type ErrorCode,
   Errors,
   errorInfo,
+  exponentialBackoffMs,
   type Instant,
+  type IterationTask,
+  instantAfter,
   type LeaderEpoch,
   type Logger,
   NO_EPOCH,
@@ -12,6 +15,7 @@ import {
   type Offset,
   type Transport,
   uuidToBytes,
+  type WheelEntry,
 } from '@moldau/core';
 import { type messages, methods, openStream, type TypedStream } from '@moldau/rpc';
 import { type Durability, durabilityOf } from '../durability-codes.ts';
@@ -177,7 +181,7 @@ export class ReplicaFetcher implements IterationTask {
     this.#stream = stream;
     this.#received = this.#acked = 0;
     this.#lastActivityAt = now;
-    this.#timeout = scheduler.at((now + responseTimeoutMs) as Instant, {
+    this.#timeout = scheduler.at(instantAfter(now, responseTimeoutMs), {
       expired: (later) => this.#checkTimeout(later),
     });
     for (const fetched of this.#fetched.values()) if (fetched.pause === undefined) this.#changed.add(fetched);
@@ -353,15 +357,15 @@ export class ReplicaFetcher implements IterationTask {
 
   #checkTimeout(now: Instant): void {
     const { scheduler, responseTimeoutMs } = this.#options;
-    const deadline = (this.#lastActivityAt + responseTimeoutMs) as Instant;
+    const deadline = instantAfter(this.#lastActivityAt, responseTimeoutMs);
     this.#timeout = undefined;
     if (now >= deadline) this.#reconnectLater();
     else this.#timeout = scheduler.at(deadline, { expired: (later) => this.#checkTimeout(later) });
   }
 
   #backoff(failures: number): Instant {
-    const ms = Math.min(BACKOFF_FIRST_MS * 2 ** Math.min(failures, 10), BACKOFF_MAX_MS);
-    return (this.#options.scheduler.now() + ms) as Instant;
+    const ms = exponentialBackoffMs(BACKOFF_FIRST_MS, BACKOFF_MAX_MS, failures + 1);
+    return instantAfter(this.#options.scheduler.now(), ms);
   }
 
   #cancel(entry: WheelEntry | undefined): undefined {

@@ -1,4 +1,4 @@
-import type { DeadlineScheduler, Instant } from '@moldau/core';
+import type { DeadlineScheduler } from '@moldau/core';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 
 /** The longest wait for the flush. A reader then gets what is committed, so that a stalled disk cannot block it. */
@@ -23,6 +23,6 @@ export function awaitAcknowledged(partition: Partition, scheduler: DeadlineSched
       if (partition.highWatermark >= acknowledgedEnd || partition.role !== role) finish();
     },
   };
-  const timeout = scheduler.at((scheduler.now() + TIMEOUT_MS) as Instant, { expired: finish });
+  const timeout = scheduler.after(TIMEOUT_MS, { expired: finish });
   partition.watch(watcher);
 }

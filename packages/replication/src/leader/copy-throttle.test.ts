@@ -1,4 +1,4 @@
-import { type Instant, MiB } from '@moldau/core';
+import { type Instant, instantAfter, MiB } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { ReplicationQuota } from '../replication-quota.ts';
 import { CopyThrottle } from './copy-throttle.ts';
@@ -14,7 +14,7 @@ test.each([1, 8, 17, 64])('a copy catches up within its limit if the batches hav
   const throttle = new CopyThrottle({ allCopies, bytesPerSecondPerCopy: RATE }, 0);
   const unsent = Array.from({ length: 100 }, () => MiB);
   let [produced, sent, excess] = [0, 0, 0];
-  for (let now = 0 as Instant; unsent.length > 0 && now < 600_000; now = (now + STEP_MS) as Instant) {
+  for (let now = 0 as Instant; unsent.length > 0 && now < 600_000; now = instantAfter(now, STEP_MS)) {
     if (now % 1000 === 0) {
       unsent.push(batchBytes);
       produced += batchBytes;

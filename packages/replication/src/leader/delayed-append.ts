@@ -1,5 +1,5 @@
 import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
-import { type ErrorCode, Errors, errorInfo, type Instant, type Timestamp, type TopicId } from '@moldau/core';
+import { type ErrorCode, Errors, errorInfo, type Timestamp, type TopicId } from '@moldau/core';
 import { HEADER_BYTES, isTransactional } from '@moldau/records';
 import type { BatchInspection } from '@moldau/storage';
 import type { Partition } from '../partition.ts';
@@ -69,7 +69,7 @@ export class DelayedAppend implements AppendWaiter, Expiring {
       if (partition?.handover === undefined || !this.#hold(partition.handover, request, slot, target, wall))
         this.#append(partition, request, slot, target, wall);
     }
-    if (this.#open > 1) this.#timeout = this.#scheduler.at((this.#scheduler.now() + timeoutMs) as Instant, this);
+    if (this.#open > 1) this.#timeout = this.#scheduler.after(timeoutMs, this);
     this.#close();
   }
 

@@ -1,5 +1,5 @@
 import type { DeadlineScheduler, Expiring, WheelEntry } from '@moldau/core';
-import { type ErrorCode, Errors, type Instant, type Offset } from '@moldau/core';
+import { type ErrorCode, Errors, type Offset } from '@moldau/core';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 
 /** Waits until all in-sync replicas have deleted the records below an offset, the leadership ends, or time runs out. */
@@ -20,7 +20,7 @@ export class DelayedDeletion implements PartitionWatcher, Expiring {
     this.#offset = offset;
     this.#scheduler = scheduler;
     this.#done = done;
-    this.#timeout = scheduler.at((scheduler.now() + timeoutMs) as Instant, this);
+    this.#timeout = scheduler.after(timeoutMs, this);
     partition.watch(this);
     this.partitionChanged();
   }

@@ -1,5 +1,16 @@
-import type { CoalescedTask, DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
-import { Errors, type Instant, type Offset, releaseAll, type TopicId } from '@moldau/core';
+import {
+  type CoalescedTask,
+  type DeadlineScheduler,
+  Errors,
+  type Expiring,
+  type Instant,
+  type IterationTask,
+  instantAfter,
+  type Offset,
+  releaseAll,
+  type TopicId,
+  type WheelEntry,
+} from '@moldau/core';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 import type { PartitionEvent } from '../partition-watchers.ts';
 import { awaitAcknowledged } from './await-acknowledged.ts';
@@ -87,14 +98,14 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     this.#broker = broker;
     this.#scheduler = scheduler;
     this.#done = done;
-    this.#coalescesUntil = (scheduler.now() + Math.min(gatherMs, request.maxWaitMs)) as Instant;
+    this.#coalescesUntil = instantAfter(scheduler.now(), Math.min(gatherMs, request.maxWaitMs));
     this.#mayWait = request.maxWaitMs > 0 && partitions.length > 0;
   }
 
   start(): void {
     this.#read();
     if (this.isFinished || !this.#mayWait) return;
-    this.#timeout = this.#scheduler.at((this.#scheduler.now() + this.#request.maxWaitMs) as Instant, this);
+    this.#timeout = this.#scheduler.after(this.#request.maxWaitMs, this);
     this.#isWatching = true;
     for (const partition of this.#partitions) partition?.watch(this);
   }

@@ -1,4 +1,4 @@
-import type { DeadlineScheduler, Expiring, Instant, IterationTask, NodeId, Offset, WheelEntry } from '@moldau/core';
+import type { DeadlineScheduler, Expiring, IterationTask, NodeId, Offset, WheelEntry } from '@moldau/core';
 import type { Partition, PartitionHost, PartitionWatcher } from '../partition.ts';
 import type { Leadership } from './leadership.ts';
 import type { WriteHold } from './write-hold.ts';
@@ -150,7 +150,7 @@ export class Handover implements WriteHold, PartitionWatcher, IterationTask, Exp
   #restartTimer(): void {
     const { scheduler } = this.#host;
     this.#cancelTimer();
-    this.#timer = scheduler.at((scheduler.now() + this.#terms.timeoutMs) as Instant, this);
+    this.#timer = scheduler.after(this.#terms.timeoutMs, this);
   }
 
   #cancelTimer(): void {

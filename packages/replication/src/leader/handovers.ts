@@ -2,6 +2,7 @@ import {
   type DeadlineScheduler,
   type Instant,
   type IterationTask,
+  instantAfter,
   type Logger,
   type NodeId,
   type StreamAcceptor,
@@ -57,7 +58,7 @@ export class Handovers implements HandoverHost, IterationTask {
   }
 
   request({ partitions, timeoutMs }: messages.peer.HandOverRequest): void {
-    const until = (this.scheduler.now() + QUEUED_MAX_MS) as Instant;
+    const until = instantAfter(this.scheduler.now(), QUEUED_MAX_MS);
     for (const entry of partitions) {
       const topicId = uuidFromBytes(entry.topicId) as TopicId;
       const requested = { ...entry, topicId, successors: entry.successors as NodeId[], timeoutMs, until };

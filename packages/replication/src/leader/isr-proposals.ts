@@ -1,5 +1,15 @@
-import type { DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
-import { type ErrorCode, Errors, type Instant, type NodeId, uuidToBytes } from '@moldau/core';
+import {
+  type DeadlineScheduler,
+  type ErrorCode,
+  Errors,
+  type Expiring,
+  type Instant,
+  type IterationTask,
+  instantAfter,
+  type NodeId,
+  uuidToBytes,
+  type WheelEntry,
+} from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { Partition } from '../partition.ts';
 import type { IsrProposal } from './leadership.ts';
@@ -96,7 +106,7 @@ export class IsrProposals implements IterationTask, Expiring {
     now: Instant,
   ): void {
     this.#inFlight = false;
-    const holdUntil = (now + RETRY_MS) as Instant;
+    const holdUntil = instantAfter(now, RETRY_MS);
     if (response?.error === (Errors.NONE satisfies ErrorCode) && response.partitions.length === sent.length) {
       for (const [i, [partition, proposal]] of sent.entries()) {
         const result = response.partitions[i]!;

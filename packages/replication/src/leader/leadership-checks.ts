@@ -1,5 +1,5 @@
 import type { DeadlineScheduler, IterationTask } from '@moldau/core';
-import { Errors, type Instant, NO_EPOCH, type NodeId, uuidToBytes } from '@moldau/core';
+import { Errors, NO_EPOCH, type NodeId, uuidToBytes } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { Partition } from '../partition.ts';
 import type { ReplicaRole } from '../replica-role.ts';
@@ -67,8 +67,8 @@ export class LeadershipChecks implements IterationTask {
       scheduler.atIterationEnd(this);
     };
     const check = { partition, role, finish };
-    const timeout = scheduler.at((scheduler.now() + TIMEOUT_MS) as Instant, { expired: () => finish(false) });
-    const fallback = scheduler.at((scheduler.now() + FOLLOWERS_MS) as Instant, { expired: queryController });
+    const timeout = scheduler.after(TIMEOUT_MS, { expired: () => finish(false) });
+    const fallback = scheduler.after(FOLLOWERS_MS, { expired: queryController });
     this.#broker.prove(partition, (leads) => (leads ? finish(true) : queryController()));
   }
 

@@ -1,4 +1,4 @@
-import { type Instant, type ProducerId, type TopicId, ZERO_UUID } from '@moldau/core';
+import { type Instant, instantAfter, type ProducerId, type TopicId, ZERO_UUID } from '@moldau/core';
 import { baseSequenceOf, HEADER_BYTES, producerEpochOf, producerIdOf } from '@moldau/records';
 
 /** A batch's destination. For a topic unknown to this broker, the id is ZERO_UUID or the name is empty. */
@@ -52,7 +52,7 @@ export class RejectedBatches {
     const now = this.#clock.now();
     const key = keysOf(batch, destination)[0]!;
     this.#first.delete(key); // Move the key to the end of the eviction order.
-    const until = (now + REMEMBERED_MS) as Instant;
+    const until = instantAfter(now, REMEMBERED_MS);
     this.#first.set(key, { epoch: producerEpochOf(batch), sequence: baseSequenceOf(batch), until });
     for (const [oldest, rejected] of this.#first) {
       if (rejected.until > now && this.#first.size <= this.#batchesMax) break;

@@ -1,15 +1,19 @@
-import type { DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
 import {
   type BrokerEpoch,
+  type DeadlineScheduler,
   Errors,
+  type Expiring,
   type Hold,
   type Instant,
+  type IterationTask,
+  instantAfter,
   type LeaderEpoch,
   type NodeId,
   type Offset,
   pushAll,
   type TopicId,
   uuidFromBytes,
+  type WheelEntry,
 } from '@moldau/core';
 import type { messages, TypedHandler, TypedStream } from '@moldau/rpc';
 import type { Partition } from '../partition.ts';
@@ -102,7 +106,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
     for (const partition of request.partitions) this.#handlePartition(partition, this.#follower, now);
     if (request.acked === this.#responses) this.#acknowledged();
     if (this.#acked === this.#responses)
-      this.#heartbeat ??= this.#scheduler.at((now + this.#waitMaxMs) as Instant, this);
+      this.#heartbeat ??= this.#scheduler.at(instantAfter(now, this.#waitMaxMs), this);
     this.#scheduler.atIterationEnd(this);
   }
 

@@ -1,3 +1,4 @@
+import { exponentialBackoffMs } from '@moldau/core';
 import { describeSetupTimeout, type GrpcConnection, type SetupFailure } from './grpc-connection.ts';
 
 export interface SetupOptions {
@@ -66,7 +67,7 @@ export class ConnectionSlot {
 
   #setupTimeoutMs(): number {
     const { setupTimeoutMs = SETUP_TIMEOUT_MS, setupTimeoutMaxMs = SETUP_TIMEOUT_MAX_MS } = this.#options;
-    return Math.min(setupTimeoutMs * 2 ** this.#timeouts, setupTimeoutMaxMs, TIMER_MAX_MS);
+    return exponentialBackoffMs(setupTimeoutMs, Math.min(setupTimeoutMaxMs, TIMER_MAX_MS), this.#timeouts + 1);
   }
 
   #settled(connection: GrpcConnection, isEstablished: boolean): void {

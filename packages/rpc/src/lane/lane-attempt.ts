@@ -1,4 +1,4 @@
-import type { ByteStream, Instant, StreamEnd, Traffic, Transport } from '@moldau/core';
+import { type ByteStream, runAfter, type StreamEnd, type Traffic, type Transport } from '@moldau/core';
 import { Lanes } from '../methods.ts';
 import { openStream, type TypedStream } from '../typed-stream.ts';
 import { Greeting } from './greeting.ts';
@@ -70,9 +70,9 @@ export class LaneAttempt {
   #greet(ticket: Buffer): void {
     if (this.#state !== 'requesting') return;
     this.#state = 'greeting';
-    const { clock, timers, dial } = this.#options;
+    const { dial } = this.#options;
     const bytes = dial(this.#address);
-    const timeout = timers.at((clock.now() + HANDSHAKE_TIMEOUT_MS) as Instant, () => {
+    const timeout = runAfter(this.#options, HANDSHAKE_TIMEOUT_MS, () => {
       this.#listener.handshakeTimedOut();
       bytes.destroy();
       this.#fallBack(`the handshake timed out after ${HANDSHAKE_TIMEOUT_MS} ms`);

@@ -1,4 +1,12 @@
-import type { ByteStream, Instant, Logger, Metrics, Peer, Services, StreamAcceptor, Timer } from '@moldau/core';
+import {
+  type ByteStream,
+  type Logger,
+  type Metrics,
+  type Peer,
+  runAfter,
+  type Services,
+  type StreamAcceptor,
+} from '@moldau/core';
 import { methodPath } from '../history-path.ts';
 import { Lanes } from '../methods.ts';
 import { serveStream, type TypedHandler, type TypedStream } from '../typed-stream.ts';
@@ -58,7 +66,7 @@ export class LaneServer {
       return undefined;
     };
     const timeoutMs = idleMs < 0 ? TICKET_MS : Math.min(idleMs, TICKET_MS);
-    const timeout = this.#after(timeoutMs, () => reject('but presented no ticket'));
+    const timeout = runAfter(this.#options, timeoutMs, () => reject('but presented no ticket'));
     const greeted = (greeting: Buffer) => {
       timeout.cancel();
       const admit = this.#tickets.get(greeting.toString('hex', LANE_PREFACE.length));
@@ -101,7 +109,7 @@ export class LaneServer {
       expiry.cancel();
       this.#tickets.delete(key);
     };
-    const expiry = this.#after(TICKET_MS, () => {
+    const expiry = runAfter(this.#options, TICKET_MS, () => {
       withdraw();
       call.end();
     });
@@ -118,10 +126,5 @@ export class LaneServer {
       this.#options.metrics.count('record_streams', 1, { method, way });
       accept(stream, peer);
     };
-  }
-
-  #after(ms: number, callback: () => void): Timer {
-    const { clock, timers } = this.#options;
-    return timers.at((clock.now() + ms) as Instant, callback);
   }
 }

@@ -5,9 +5,9 @@ import {
   type FrameMemory,
   FrameReader,
   type Hold,
-  type Instant,
   type MessageStream,
   type Part,
+  runAfter,
   type StreamEnd,
   type StreamHandler,
   type Timer,
@@ -69,7 +69,7 @@ export class Lane implements MessageStream, ByteReceiver {
 
   receive(handler: StreamHandler): void {
     this.#handler = handler;
-    if (this.#end) this.#after(0, () => this.#notifyClosed());
+    if (this.#end) runAfter(this.#options, 0, () => this.#notifyClosed());
     else this.#resumeDelivery();
   }
 
@@ -156,7 +156,7 @@ export class Lane implements MessageStream, ByteReceiver {
   #resumeDelivery(): void {
     if (!this.#isDelivering) return;
     if (this.#waiting.length === 0) this.#bytes.resume();
-    else this.#after(0, () => this.#deliverWaiting());
+    else runAfter(this.#options, 0, () => this.#deliverWaiting());
   }
 
   #deliverWaiting(): void {
@@ -184,7 +184,7 @@ export class Lane implements MessageStream, ByteReceiver {
 
   #abort(end: StreamEnd, reason: string | undefined): void {
     if (this.#end) return;
-    this.#linger = this.#after(LINGER_MS, () => this.#bytes.destroy());
+    this.#linger = runAfter(this.#options, LINGER_MS, () => this.#bytes.destroy());
     this.#call.cancel(reason);
     this.#detach(end);
   }
@@ -193,7 +193,7 @@ export class Lane implements MessageStream, ByteReceiver {
   #detach(end: StreamEnd): void {
     this.#end = end;
     this.#bytes.resume();
-    this.#after(0, () => this.#notifyClosed());
+    runAfter(this.#options, 0, () => this.#notifyClosed());
   }
 
   /**
@@ -211,10 +211,5 @@ export class Lane implements MessageStream, ByteReceiver {
     const handler = this.#handler;
     this.#handler = undefined;
     handler?.closed(this.#end!);
-  }
-
-  #after(ms: number, callback: () => void): Timer {
-    const { clock, timers } = this.#options;
-    return timers.at((clock.now() + ms) as Instant, callback);
   }
 }

@@ -1,9 +1,9 @@
 import {
   type Clock,
   Errors,
-  type Instant,
   type MessageStream,
   MoldauError,
+  runAfter,
   type StreamEnd,
   type Timer,
   type Timers,
@@ -67,7 +67,8 @@ export class ConnectionAuthenticator {
 
   open(method: string): MessageStream {
     if (this.#session !== undefined) return this.#openAuthenticated(method);
-    const abandon = () => this.#waiting.delete(stream) && this.#after(0, () => stream.close({ kind: 'cancelled' }));
+    const abandon = () =>
+      this.#waiting.delete(stream) && runAfter(this.#options, 0, () => stream.close({ kind: 'cancelled' }));
     const stream: PendingStream = new PendingStream(abandon, this.#options);
     this.#waiting.set(stream, method);
     this.#authenticate();
@@ -83,7 +84,7 @@ export class ConnectionAuthenticator {
   close(message: string): void {
     this.#renewal?.cancel();
     const abort = this.#abort;
-    if (abort !== undefined) this.#after(0, () => abort({ kind: 'unreachable', message }));
+    if (abort !== undefined) runAfter(this.#options, 0, () => abort({ kind: 'unreachable', message }));
   }
 
   /**
@@ -112,7 +113,7 @@ export class ConnectionAuthenticator {
       else this.#failed(outcome);
     };
     const unreachable = (message: string) => finish({ kind: 'unreachable', message });
-    const timeout = this.#after(AUTHENTICATION_TIMEOUT_MS, () =>
+    const timeout = runAfter(this.#options, AUTHENTICATION_TIMEOUT_MS, () =>
       unreachable(`authentication did not finish within ${AUTHENTICATION_TIMEOUT_MS} ms`),
     );
     this.#abort = finish;
@@ -165,7 +166,7 @@ export class ConnectionAuthenticator {
   #accepted(lifetimeMs: number): void {
     this.#session ??= {};
     const renewalMs = lifetimeMs * RENEWAL_SHARE;
-    if (renewalMs >= RENEWAL_PAUSE_MS) this.#renewal = this.#after(renewalMs, () => this.#authenticate());
+    if (renewalMs >= RENEWAL_PAUSE_MS) this.#renewal = runAfter(this.#options, renewalMs, () => this.#authenticate());
     for (const [stream, method] of this.#takeWaiting()) stream.become(this.#openAuthenticated(method));
   }
 
@@ -178,10 +179,5 @@ export class ConnectionAuthenticator {
     const waiting = [...this.#waiting];
     this.#waiting.clear();
     return waiting;
-  }
-
-  #after(ms: number, callback: () => void): Timer {
-    const { clock, timers } = this.#options;
-    return timers.at((clock.now() + ms) as Instant, callback);
   }
 }

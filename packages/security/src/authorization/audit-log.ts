@@ -1,4 +1,4 @@
-import type { Clock, Instant, Logger, Timestamp } from '@moldau/core';
+import { type Clock, type Instant, instantAfter, type Logger, type Timestamp } from '@moldau/core';
 import { AclResource, entryText, Operation, wordOf } from './acl.ts';
 import type { Permissions } from './authorizer.ts';
 import { clientHost } from './client-host.ts';
@@ -129,7 +129,7 @@ export class AuditLog {
     }
     const duplicate = this.#recent.get(line.text);
     if (duplicate !== undefined) duplicate.line.count++;
-    else this.#recent.set(line.text, { line, until: (now + DEDUPLICATION_MS) as Instant });
+    else this.#recent.set(line.text, { line, until: instantAfter(now, DEDUPLICATION_MS) });
     return duplicate !== undefined;
   }
 }

@@ -1,4 +1,4 @@
-import { type Instant, minOf, type Ports, type Secret, type Timer } from '@moldau/core';
+import { minOf, type Ports, runAfter, type Secret, type Timer } from '@moldau/core';
 import type { FailedAuthentication } from '../authorization/audit-log.ts';
 import { bearerServer, type ValidateToken } from './bearer-server.ts';
 import {
@@ -200,8 +200,7 @@ export class ListenerAuthenticator {
   }
 
   after(ms: number, callback: () => void): Timer {
-    const { clock, timers } = this.#options;
-    return timers.at((clock.now() + ms) as Instant, callback);
+    return runAfter(this.#options, ms, callback);
   }
 
   /** The error message for a client that has not tried to authenticate. */

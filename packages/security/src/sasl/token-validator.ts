@@ -1,5 +1,14 @@
 // The entry point `@moldau/security/tokens`. It is separate so that only a node with OAUTHBEARER loads jose.
-import type { Clock, Instant, Logger, Secret, Timer, Timers, Timestamp } from '@moldau/core';
+import {
+  type Clock,
+  exponentialBackoffMs,
+  type Logger,
+  runAfter,
+  type Secret,
+  type Timer,
+  type Timers,
+  type Timestamp,
+} from '@moldau/core';
 import {
   createLocalJWKSet,
   decodeProtectedHeader,
@@ -82,7 +91,7 @@ export class TokenValidator {
   }
 
   async #read(): Promise<string | undefined> {
-    const { readKeys, refreshMs, clock, timers, logger } = this.#options;
+    const { readKeys, refreshMs, logger } = this.#options;
     this.#next?.cancel();
     let problem: string | undefined;
     try {
@@ -97,12 +106,9 @@ export class TokenValidator {
     if (problem !== undefined && this.#failures === 0)
       logger.warn(`cannot read the JWKS of the token issuer: ${problem}; ${outcome}`);
     this.#failures = problem === undefined ? 0 : this.#failures + 1;
-    const backoffMs = RETRY_MS * 2 ** (this.#failures - 1);
-    const retryMs = this.#keys === undefined ? RETRY_MS : Math.min(backoffMs, refreshMs, UNKNOWN_KEY_PAUSE_MS);
-    this.#next = timers.at(
-      (clock.now() + (this.#failures > 0 ? retryMs : refreshMs)) as Instant,
-      () => void this.refresh(),
-    );
+    const backoffMs = exponentialBackoffMs(RETRY_MS, Math.min(refreshMs, UNKNOWN_KEY_PAUSE_MS), this.#failures);
+    const retryMs = this.#keys === undefined ? RETRY_MS : backoffMs;
+    this.#next = runAfter(this.#options, this.#failures > 0 ? retryMs : refreshMs, () => void this.refresh());
     return problem;
   }
 

@@ -1,4 +1,4 @@
-import { Errors, type Instant, type NodeId, TemporaryStartFailure, type Uuid } from '@moldau/core';
+import { Errors, type NodeId, sleep, TemporaryStartFailure, type Uuid } from '@moldau/core';
 import { call, type messages, methods } from '@moldau/rpc';
 import { nameSeeds, type RespondingSeed } from './founding-view.ts';
 import type { CallPorts } from './seed-poller.ts';
@@ -27,6 +27,6 @@ export async function requestNodeId(
       `${nameSeeds([leader])} cannot assign a node id: ${response.message}`,
       'then start this node again, or set node.id',
     );
-  await new Promise<void>((resolve) => timers.at((clock.now() + RETRY_MS) as Instant, resolve));
+  await sleep(ports, RETRY_MS);
   return undefined;
 }

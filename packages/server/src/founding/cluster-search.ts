@@ -1,4 +1,4 @@
-import { type Instant, type Ports, StartRefused, type Timer } from '@moldau/core';
+import { type Instant, type Ports, runAfter, StartRefused, type Timer } from '@moldau/core';
 import type { NodeOptions } from '../node-options.ts';
 import { type FounderList, founderList } from './founder-list.ts';
 import { foundingStep } from './founding-rule.ts';
@@ -84,8 +84,8 @@ export class ClusterSearch {
   }
 
   #remind(): void {
-    const { clock, timers, logger } = this.#ports;
-    this.#timer = timers.at((clock.now() + LOG_INTERVAL_MS) as Instant, () => {
+    const { logger } = this.#ports;
+    this.#timer = runAfter(this.#ports, LOG_INTERVAL_MS, () => {
       logger.warn(this.#reason);
       this.#remind();
       if (!this.#isResolving) void this.#resolveSeeds();

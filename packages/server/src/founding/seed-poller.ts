@@ -1,4 +1,4 @@
-import type { Instant, Ports, Timer } from '@moldau/core';
+import { type Ports, runAfter, type Timer } from '@moldau/core';
 import { call, methods } from '@moldau/rpc';
 import type { Seed, SeedState } from './founding-view.ts';
 
@@ -71,7 +71,6 @@ export class SeedPoller {
   }
 
   #call(poll: Poll): void {
-    const { clock, timers } = this.#ports;
     const { address } = poll.seed;
     poll.timer?.cancel();
     poll.timer = undefined;
@@ -81,7 +80,7 @@ export class SeedPoller {
       poll.seed = { ...poll.seed, state };
       if (poll.isStale) this.#call(poll);
       else {
-        poll.timer = timers.at((clock.now() + poll.delayMs) as Instant, () => this.#call(poll));
+        poll.timer = runAfter(this.#ports, poll.delayMs, () => this.#call(poll));
         poll.delayMs = Math.min(2 * poll.delayMs, RETRY_MAX_MS);
       }
       this.#changed();

@@ -1,4 +1,4 @@
-import { type Instant, type Ports, StartRefused, type Timer } from '@moldau/core';
+import { type Ports, runAfter, StartRefused, type Timer } from '@moldau/core';
 import type { QuorumReplica } from '@moldau/raft';
 import type { Established } from './establish-identity.ts';
 import { founderList } from './founder-list.ts';
@@ -68,8 +68,7 @@ export class SeedWatch {
   }
 
   #checkLater(): void {
-    const { clock, timers } = this.#ports;
-    this.#timer = timers.at((clock.now() + EMPTY_CHECK_MS) as Instant, () => void this.#check());
+    this.#timer = runAfter(this.#ports, EMPTY_CHECK_MS, () => void this.#check());
   }
 
   /** The founder may have lost its disk before this node fetched, or two nodes may have drawn a quorum id at once. */

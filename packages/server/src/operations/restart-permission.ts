@@ -1,5 +1,5 @@
 import type { ControllerChannel } from '@moldau/broker';
-import { Errors, errorInfo, type Instant, type NodeId, type Ports } from '@moldau/core';
+import { Errors, errorInfo, instantAfter, type NodeId, type Ports, runAfter } from '@moldau/core';
 import { messages, methods } from '@moldau/rpc';
 
 type Response = messages.peer.RestartResponse;
@@ -50,8 +50,7 @@ export class RestartPermission {
    * time runs out or `endWait` is called first.
    */
   wait(timeoutMs: number): Promise<boolean> {
-    const { clock, timers, logger } = this.#ports;
-    const after = (ms: number, run: () => void) => timers.at((clock.now() + ms) as Instant, run);
+    const { clock, logger } = this.#ports;
     return new Promise((resolve) => {
       let last = blocked('the active controller has not responded');
       let step: { cancel(): void };
@@ -72,13 +71,13 @@ export class RestartPermission {
           const isDone = response.mayStop && (response.hasHandedOver || clock.now() >= handoverEnds!);
           if (isDone || response.error === Errors.UNSUPPORTED_VERSION) return finish();
           if (!response.mayStop && clock.now() >= quietUntil) {
-            quietUntil = (clock.now() + LOG_INTERVAL_MS) as Instant;
+            quietUntil = instantAfter(clock.now(), LOG_INTERVAL_MS);
             logger.info('waiting until stopping is safe; SIGINT ends the wait', { reasons: response.blockers });
           }
-          step = after(POLL_MS, poll);
+          step = runAfter(this.#ports, POLL_MS, poll);
         });
       };
-      const deadline = after(timeoutMs, finish);
+      const deadline = runAfter(this.#ports, timeoutMs, finish);
       this.#waits.add(finish);
       poll();
     });

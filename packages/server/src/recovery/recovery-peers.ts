@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { sleep } from '@moldau/core';
 import { messages, methods } from '@moldau/rpc';
 import { type CallPorts, callPeer } from '../peer-call.ts';
 import type { Step } from './recovery-steps.ts';
@@ -32,7 +32,7 @@ const RETRY_MS = 100;
 
 /** Reaches the nodes at their peer ports. */
 export function recoveryPeers(ports: CallPorts): RecoveryPeers {
-  const { clock, timers } = ports;
+  const { clock } = ports;
   const { Inspect, Preview, Advance } = methods.Recovery;
   return {
     async inspect(address, withContents) {
@@ -54,7 +54,7 @@ export function recoveryPeers(ports: CallPorts): RecoveryPeers {
       for (;;) {
         const result = await attempt();
         if (result !== undefined || clock.now() >= deadline) return result;
-        await new Promise<void>((resolve) => timers.at((clock.now() + RETRY_MS) as Instant, resolve));
+        await sleep(ports, RETRY_MS);
       }
     },
   };

@@ -1,5 +1,5 @@
 import { type ClusterGroups, type ClusterOffsets, type GroupStatsQuery, StatsCollector } from '@moldau/broker';
-import type { DiskSpace, Instant, NodeId, Ports, StreamAcceptor } from '@moldau/core';
+import { type DiskSpace, type NodeId, type Ports, runAfter, type StreamAcceptor } from '@moldau/core';
 import { type MetadataLoader, peerAddress } from '@moldau/metadata';
 import { call, type messages, methods, serveUnary } from '@moldau/rpc';
 import { nodeStats, type StatsSource } from './node-stats.ts';
@@ -64,7 +64,7 @@ export class ClusterStats {
 
   /** Reports the disk space of this node, or undefined if the query times out. */
   disk(done: (space: DiskSpace | undefined) => void): void {
-    const { files, clock, timers } = this.#ports;
+    const { files } = this.#ports;
     const isQueryPending = this.#diskWaiters !== undefined;
     this.#diskWaiters ??= new Set();
     const waiters = this.#diskWaiters;
@@ -73,7 +73,7 @@ export class ClusterStats {
       waiters.delete(report);
       done(space);
     };
-    const timer = timers.at((clock.now() + DISK_TIMEOUT_MS) as Instant, () => report(undefined));
+    const timer = runAfter(this.#ports, DISK_TIMEOUT_MS, () => report(undefined));
     waiters.add(report);
     if (isQueryPending) return;
     files.space(this.#node.directory, (_error, space) => {

@@ -1,5 +1,4 @@
-import type { Clock, Expiring, Instant, Logger, WheelEntry } from '@moldau/core';
-import { Errors, errorInfo } from '@moldau/core';
+import { type Clock, Errors, type Expiring, errorInfo, instantAfter, type Logger, type WheelEntry } from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
 import { encodeBatch, type RecordToEncode, recordBytes } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
@@ -205,7 +204,7 @@ export class DeadLetterWriter implements Expiring {
     if (error !== undefined && error !== this.error)
       logger.warn(`the dead letters of share group '${groupId}' for ${topicName}-${partition} must wait: ${error}`);
     this.error = error;
-    this.#timer = scheduler.at((scheduler.now() + this.#retryMs) as Instant, this);
+    this.#timer = scheduler.at(instantAfter(scheduler.now(), this.#retryMs), this);
     this.#retryMs = Math.min(this.#retryMs * 2, RETRY_MAX_MS);
   }
 }

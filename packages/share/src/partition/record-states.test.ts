@@ -1,5 +1,5 @@
 import { RecordState } from '@moldau/coordinator';
-import type { Instant, Timestamp } from '@moldau/core';
+import { type Instant, instantAfter, type Timestamp } from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { RecordStates } from './record-states.ts';
@@ -53,6 +53,6 @@ test('no delay exceeds twelve hours', () => {
   const states = empty();
   states.acquire(0, 0, 1, slow!, NOW);
   states.acknowledge(slow!, [{ firstOffset: 0, lastOffset: 0, type: 'release', delayMs: 100 * HOUR }], NOW);
-  states.expire((NOW + 12 * HOUR) as Instant);
+  states.expire(instantAfter(NOW, 12 * HOUR));
   expect(states.counts).toMatchObject({ available: 1, delayed: 0 });
 });

@@ -7,7 +7,16 @@ import {
   type StoredRange,
   suspectThreshold,
 } from '@moldau/coordinator';
-import { backoffDelay, Errors, type Instant, type Random, SHARE_DELAY_MS_MAX, type Timestamp } from '@moldau/core';
+import {
+  backoffDelay,
+  Errors,
+  type Instant,
+  instantAfter,
+  NEVER,
+  type Random,
+  SHARE_DELAY_MS_MAX,
+  type Timestamp,
+} from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
 import type { Acknowledgement, HeldRange, ShareError, ShareEvent } from '../share-interface.ts';
 
@@ -45,7 +54,6 @@ export interface Delivered {
   readonly deliveryCount: number;
 }
 
-const NEVER = Number.POSITIVE_INFINITY as Instant;
 /**
  * Suspects are isolated: a member holds one set of them at a time. These are the sizes of a suspect's first set, and of
  * its sets after further lost deliveries. So the healthy jobs of a killed worker run together, and a poisonous one ends alone.
@@ -304,7 +312,7 @@ export class RecordStates {
   }
 
   #locked(record: Unfinished, holder: Holder, now: Instant): Unfinished {
-    const deadline = (now + this.#host.settings.lockDurationMs) as Instant;
+    const deadline = instantAfter(now, this.#host.settings.lockDurationMs);
     return { ...record, state: 'acquired', holder, deadline, acquiredAt: Math.min(record.acquiredAt, now) as Instant };
   }
 
@@ -413,7 +421,7 @@ function storedForm({ firstOffset, lastOffset, value }: OffsetRange<Unfinished>,
 /** The record without a lock, available after `waitMs`. */
 function waiting({ deliveryCount, lostDeliveries }: Unfinished, now: Instant, waitMs: number): Unfinished {
   const record = { ...NEW, deliveryCount, lostDeliveries };
-  return waitMs > 0 ? { ...record, state: 'delayed', deadline: (now + waitMs) as Instant } : record;
+  return waitMs > 0 ? { ...record, state: 'delayed', deadline: instantAfter(now, waitMs) } : record;
 }
 
 /** Copies the text, because a slice would keep all of it in memory. */

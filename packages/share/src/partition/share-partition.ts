@@ -6,8 +6,10 @@ import {
   type Expiring,
   type Instant,
   type IterationTask,
+  instantAfter,
   type LeaderEpoch,
   type Logger,
+  NEVER,
   type Random,
   releaseAll,
   type Timestamp,
@@ -68,7 +70,6 @@ interface PendingAcknowledgement {
 const LOAD_BYTES = 1024 * 1024;
 /** A share-partition that has had nothing to do for this long is unloaded. */
 const IDLE_MS = 60_000;
-const NEVER = Number.POSITIVE_INFINITY as Instant;
 const NOT_LEADER = shareError(Errors.NOT_LEADER_OR_FOLLOWER);
 const NOT_COMMITTED = shareError(
   Errors.COORDINATOR_NOT_AVAILABLE,
@@ -196,7 +197,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     };
     const pending = { apply, finish };
     this.#usedAt = scheduler.now();
-    const timeout = scheduler.at((this.#usedAt + commitTimeoutMs) as Instant, { expired: () => finish(NOT_COMMITTED) });
+    const timeout = scheduler.at(instantAfter(this.#usedAt, commitTimeoutMs), { expired: () => finish(NOT_COMMITTED) });
     this.#pending.add(pending);
     if (this.#phase === 'open') apply();
   }
@@ -205,7 +206,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   releaseAll(memberId: string, isLost: boolean, graceMs: number): void {
     if (!this.#states?.counts.acquired) return;
     const now = this.#owner.scheduler.now();
-    if (graceMs > 0) this.#states.shortenLocks(memberId, (now + graceMs) as Instant);
+    if (graceMs > 0) this.#states.shortenLocks(memberId, instantAfter(now, graceMs));
     else this.#states.releaseAll(memberId, isLost, now);
     this.#changed();
   }

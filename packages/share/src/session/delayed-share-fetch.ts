@@ -1,4 +1,4 @@
-import type { DeadlineScheduler, Expiring, Instant, IterationTask, WheelEntry } from '@moldau/core';
+import type { DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
 import type { Holder } from '../partition/record-states.ts';
 import { type RecordWaiter, SharePartition } from '../partition/share-partition.ts';
 import type { ShareError, ShareFetchRequest, ShareFetchResult, TopicIdPartition } from '../share-interface.ts';
@@ -42,8 +42,7 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
   start(): void {
     const { scheduler } = this.#source;
     this.retry();
-    if (this.#done !== undefined && this.#mayWait)
-      this.#timeout = scheduler.at((scheduler.now() + this.#request.maxWaitMs) as Instant, this);
+    if (this.#done !== undefined && this.#mayWait) this.#timeout = scheduler.after(this.#request.maxWaitMs, this);
   }
 
   retry(): void {

@@ -1,5 +1,5 @@
 import type { ShareOpening, ShareOperation, ShareProgress, ShareResult } from '@moldau/coordinator';
-import { type ErrorCode, Errors, type Instant, type Uuid } from '@moldau/core';
+import { type ErrorCode, Errors, type Instant, instantAfter, type Uuid } from '@moldau/core';
 import type { TopicIdPartition } from '../share-interface.ts';
 import type { StateClient, StateWriter } from './state-writer.ts';
 
@@ -52,7 +52,7 @@ export class StateLease implements StateClient {
   }
 
   get renewAt(): Instant {
-    return (this.#confirmed.at + RENEW_AFTER_MS) as Instant;
+    return instantAfter(this.#confirmed.at, RENEW_AFTER_MS);
   }
 
   get isStored(): boolean {

@@ -1,5 +1,12 @@
 import type { ShareOperation, ShareResult } from '@moldau/coordinator';
-import type { DeadlineScheduler, Expiring, Instant, IterationTask, WheelEntry } from '@moldau/core';
+import {
+  type DeadlineScheduler,
+  type Expiring,
+  type Instant,
+  type IterationTask,
+  instantAfter,
+  type WheelEntry,
+} from '@moldau/core';
 
 /** One share-partition's side of the calls to the coordinator. */
 export interface StateClient {
@@ -53,7 +60,7 @@ export class StateWriter implements IterationTask, Expiring {
     const { scheduler } = this.#options;
     if (this.#state !== 'idle' || this.#due.size === 0) return;
     if (this.#isUrgent) scheduler.atIterationEnd(this);
-    else this.#timer ??= scheduler.at((scheduler.now() + LINGER_MS) as Instant, this);
+    else this.#timer ??= scheduler.at(instantAfter(scheduler.now(), LINGER_MS), this);
   }
 
   #call(): void {
@@ -69,7 +76,7 @@ export class StateWriter implements IterationTask, Expiring {
       if (results?.length !== operations.length) {
         this.#due = new Set([...clients, ...this.#due]);
         this.#state = 'backing-off';
-        this.#timer = scheduler.at((scheduler.now() + RETRY_MS) as Instant, this);
+        this.#timer = scheduler.at(instantAfter(scheduler.now(), RETRY_MS), this);
         return;
       }
       if (operations.some(({ write }) => write !== undefined)) written(scheduler.now() - began);

@@ -1,4 +1,4 @@
-import { type Instant, type Ports, ZERO_UUID } from '@moldau/core';
+import { type Ports, runAfter, ZERO_UUID } from '@moldau/core';
 import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import { ResourceType } from '@moldau/metadata';
 import { AclResource, isDenial, Operation, Pattern, Permission } from '@moldau/security';
@@ -58,8 +58,8 @@ export class AclWorkload implements Party {
   }
 
   #repeat(pauseMs: number, work: () => void): void {
-    const { clock, timers, random } = this.#ports;
-    timers.at((clock.now() + random.next() * 2 * pauseMs) as Instant, () => {
+    const { random } = this.#ports;
+    runAfter(this.#ports, random.next() * 2 * pauseMs, () => {
       work();
       this.#repeat(pauseMs, work);
     });

@@ -1,5 +1,4 @@
-import type { Instant, Ports, TopicId } from '@moldau/core';
-import { uuidFromBytes } from '@moldau/core';
+import { type Ports, runAfter, type TopicId, uuidFromBytes } from '@moldau/core';
 import { type CallOptions, call, type Method, methods, type Sendable } from '@moldau/rpc';
 
 export interface SimulatedTopic {
@@ -24,8 +23,7 @@ export class ClusterClient {
   }
 
   after(ms: number, run: () => void): void {
-    const { timers, clock } = this.ports;
-    timers.at((clock.now() + ms) as Instant, run);
+    runAfter(this.ports, ms, run);
   }
 
   /** Sends the request to random brokers until `accepts` is true for a response. */

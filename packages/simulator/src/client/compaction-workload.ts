@@ -1,5 +1,5 @@
 import { Cluster, type Consumer, type Producer } from '@moldau/client';
-import type { Instant, Ports } from '@moldau/core';
+import { type Ports, runAfter } from '@moldau/core';
 import { ViolationError } from '../checks/violation.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { type KeyedRecord, NewestOfEachKey } from '../history/newest-of-each-key.ts';
@@ -104,7 +104,7 @@ export class CompactionWorkload implements Party {
 
   #pause(): void {
     const { clock, timers, random } = this.#ports!;
-    timers.at((clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant, () => {
+    runAfter({ clock, timers }, random.next() * 2 * this.#options.pauseMs, () => {
       if (this.#isStopped) return;
       for (let left = 1 + random.integer(BURST_MAX); left > 0; left--) this.#update();
       this.#pause();

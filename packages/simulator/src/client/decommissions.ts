@@ -1,5 +1,5 @@
 import { Cluster } from '@moldau/client';
-import type { NodeId, Ports } from '@moldau/core';
+import { type NodeId, type Ports, sleep } from '@moldau/core';
 import { type ClusterImage, type ImageDelta, isDataLossAccepted } from '@moldau/metadata';
 import { DecommissionWatch, decommission } from '@moldau/operations';
 import { uncleanElection } from '../checks/image/clean-elections.ts';
@@ -8,7 +8,6 @@ import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { attempt } from './attempt.ts';
 import { EXPENDABLE_TOPIC } from './expendable-topic.ts';
-import { sleep } from './sleep.ts';
 
 const CALL_MS = 4000;
 const POLL_MS = 500;

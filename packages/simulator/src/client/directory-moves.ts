@@ -1,5 +1,5 @@
 import { Cluster } from '@moldau/client';
-import type { Instant, Ports } from '@moldau/core';
+import { type Ports, runAfter, sleep } from '@moldau/core';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { logDirsOf } from '../cluster/node-options.ts';
 import { FAULTS_END } from '../run/party.ts';
@@ -13,19 +13,19 @@ const REQUEST_TIMEOUT_MS = 1000;
  */
 export function startMoves(world: ClusterWorld, pauseMs: number): void {
   world.addClient().start((ports) => {
-    const { timers, clock, random } = ports;
+    const { random } = ports;
     const cluster = new Cluster({ bootstrap: world.addresses, defaultApiTimeoutMs: REQUEST_TIMEOUT_MS }, ports);
     const next = () => {
       if (world.scheduler.now >= FAULTS_END) return;
       void attempt(moveOne(world, cluster, ports, logDirsOf(world.options)));
-      timers.at((clock.now() + random.next() * 2 * pauseMs) as Instant, next);
+      runAfter(ports, random.next() * 2 * pauseMs, next);
     };
     next();
   });
 }
 
 async function moveOne(world: ClusterWorld, { admin }: Cluster, ports: Ports, paths: readonly string[]): Promise<void> {
-  const { timers, clock, random } = ports;
+  const { random } = ports;
   const pick = <Item>(items: readonly Item[]) => items[random.integer(items.length)]!;
   if (world.image.topics.size === 0) return;
   const { name: topic, partitions } = pick([...world.image.topics.values()]);
@@ -35,6 +35,6 @@ async function moveOne(world: ClusterWorld, { admin }: Cluster, ports: Ports, pa
   const source = log?.directory;
   await admin.alterReplicaLogDir({ broker, topic, partition, path: pick(paths) });
   if (random.next() < 0.1) await admin.describeLogDirs({ replicas: true });
-  await new Promise<void>((resolve) => timers.at((clock.now() + REQUEST_TIMEOUT_MS) as Instant, resolve));
+  await sleep(ports, REQUEST_TIMEOUT_MS);
   if (log?.directory !== source) world.observed('replica moved');
 }

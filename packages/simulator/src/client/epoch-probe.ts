@@ -1,4 +1,4 @@
-import { type Instant, NO_EPOCH, type Ports } from '@moldau/core';
+import { NO_EPOCH, type Ports, runAfter } from '@moldau/core';
 import { call, methods } from '@moldau/rpc';
 import { ViolationError } from '../checks/violation.ts';
 
@@ -22,8 +22,7 @@ export class EpochProbe {
   }
 
   #pause(): void {
-    const { timers, clock } = this.#ports;
-    timers.at((clock.now() + PAUSE_MS) as Instant, () => this.#probe());
+    runAfter(this.#ports, PAUSE_MS, () => this.#probe());
   }
 
   #probe(): void {

@@ -1,5 +1,4 @@
-import type { Instant, MessageStream, Ports, TopicId } from '@moldau/core';
-import { ZERO_UUID } from '@moldau/core';
+import { type MessageStream, type Ports, runAfter, type TopicId, ZERO_UUID } from '@moldau/core';
 import {
   type Api,
   type ApiName,
@@ -88,8 +87,8 @@ export class KafkaApiWorkload {
   }
 
   #pause(): void {
-    const { timers, clock, random } = this.#ports;
-    timers.at((clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant, () => {
+    const { random } = this.#ports;
+    runAfter(this.#ports, random.next() * 2 * this.#options.pauseMs, () => {
       if (this.#stopped) return;
       if (random.integer(DISCONNECTS_EVERY) === 0) this.#disconnect();
       for (let left = 1 + random.integer(3); left > 0; left--) this.#send(names[random.integer(names.length)]!);

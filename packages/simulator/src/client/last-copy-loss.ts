@@ -1,5 +1,5 @@
 import { Cluster } from '@moldau/client';
-import { NO_LEADER, type Ports } from '@moldau/core';
+import { NO_LEADER, type Ports, sleep } from '@moldau/core';
 import { hasOperations, mayReceiveReplicas } from '@moldau/metadata';
 import { LOG_DIRECTORY, OTHER_LOG_DIRECTORIES } from '../checks/stored-batches.ts';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
@@ -9,7 +9,6 @@ import { FAULTS_END } from '../run/party.ts';
 import { attempt } from './attempt.ts';
 import type { Decommissions } from './decommissions.ts';
 import { EXPENDABLE_TOPIC } from './expendable-topic.ts';
-import { sleep } from './sleep.ts';
 
 export interface LastCopyOptions {
   readonly fromMs: number;

@@ -1,4 +1,4 @@
-import type { Instant, Timer } from '@moldau/core';
+import { runAfter, type Timer } from '@moldau/core';
 import { type Method, openStream, type Sendable, type TypedStream } from '@moldau/rpc';
 import type { ClusterClient, SimulatedTopic } from './cluster-client.ts';
 
@@ -30,9 +30,8 @@ export class LeaderStream<Request, Response> {
       });
       return;
     }
-    const { timers, clock } = this.#client.ports;
     this.#waiting = done;
-    this.#timer = timers.at((clock.now() + timeoutMs) as Instant, () => this.leave());
+    this.#timer = runAfter(this.#client.ports, timeoutMs, () => this.leave());
     this.#stream.send(request);
   }
 

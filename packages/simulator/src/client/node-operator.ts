@@ -1,5 +1,5 @@
 import { type Admin, Cluster } from '@moldau/client';
-import type { Instant, Ports } from '@moldau/core';
+import { type Ports, runAfter } from '@moldau/core';
 import { attempt } from './attempt.ts';
 import type { Decommissions } from './decommissions.ts';
 
@@ -60,11 +60,11 @@ export class NodeOperator {
   }
 
   #pause(): void {
-    const { timers, clock, random } = this.#ports;
+    const { random } = this.#ports;
     const { changesVoters, changesBrokers } = this.#options;
     const tasks = [...(changesVoters ? this.#voterTasks : []), ...(changesBrokers ? this.#brokerTasks : [])];
     if (this.#stopped || tasks.length === 0) return;
-    timers.at((clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant, () => {
+    runAfter(this.#ports, random.next() * 2 * this.#options.pauseMs, () => {
       if (!this.#stopped) this.run(this.#pick(tasks));
     });
   }

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { runAfter } from '@moldau/core';
 import { hasOperations, isDecommissioning, mayReceiveReplicas, ResourceType } from '@moldau/metadata';
 import { unmetGoal } from '../checks/goals-at-rest.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
@@ -68,7 +68,7 @@ export class OperationsWorkload implements Party {
         const poll = () => {
           const task = this.#isStopped && !operator.isBusy ? this.#finalTask(operator) : undefined;
           if (task !== undefined) operator.run(task);
-          ports.timers.at((ports.clock.now() + POLL_MS) as Instant, poll);
+          runAfter(ports, POLL_MS, poll);
         };
         if (index === 0) poll();
       });

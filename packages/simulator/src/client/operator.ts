@@ -1,5 +1,5 @@
 import { type Admin, Cluster, type NewTopic } from '@moldau/client';
-import type { Instant, Ports } from '@moldau/core';
+import { type Ports, runAfter } from '@moldau/core';
 import { attempt } from './attempt.ts';
 
 export interface OperatorOptions {
@@ -63,8 +63,8 @@ export class Operator {
 
   /** Runs a random task after a pause. */
   #pause(): void {
-    const { timers, clock, random } = this.#ports;
-    timers.at((clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant, () => {
+    const { random } = this.#ports;
+    runAfter(this.#ports, random.next() * 2 * this.#options.pauseMs, () => {
       if (this.#stopped) return;
       const what = this.#pick(Object.keys(this.#tasks));
       this.#work(what, this.#tasks[what]!);

@@ -1,5 +1,5 @@
 import { Cluster, type Producer } from '@moldau/client';
-import type { Instant, Ports } from '@moldau/core';
+import { type Ports, runAfter } from '@moldau/core';
 import type { ClientHistory, Send } from '../history/client-history.ts';
 import { encodeValue } from './record-value.ts';
 
@@ -53,8 +53,8 @@ export class SimulatedProducer {
   }
 
   #pause(): void {
-    const { timers, clock, random } = this.#ports;
-    timers.at((clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant, () => this.#burst());
+    const { random } = this.#ports;
+    runAfter(this.#ports, random.next() * 2 * this.#options.pauseMs, () => this.#burst());
   }
 
   #burst(): void {

@@ -1,5 +1,5 @@
 import { Cluster, type Consumer } from '@moldau/client';
-import type { Instant, Ports } from '@moldau/core';
+import { instantAfter, type Ports } from '@moldau/core';
 import type { ClientHistory } from '../history/client-history.ts';
 import { OUTLAST_OUTAGES } from './outlast-outages.ts';
 import { decodeValue } from './record-value.ts';
@@ -58,7 +58,7 @@ export class SlowConsumer {
 
   #pause(): Promise<void> {
     const { timers, clock, random } = this.#ports;
-    const end = (clock.now() + random.next() * 2 * this.#options.pauseMs) as Instant;
+    const end = instantAfter(clock.now(), random.next() * 2 * this.#options.pauseMs);
     return new Promise((resolve) => void timers.at(end, resolve));
   }
 }

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { sleep } from '@moldau/core';
 import { drillRows, QuorumRecovery, recoveryPeers, restoredRows, surveyNodes } from '@moldau/server';
 import { expect, test, vi } from 'vitest';
 import { PEER_PORT } from './node-options.ts';
@@ -36,7 +36,7 @@ async function copiedCluster(settings = {}): Promise<{ nodes: ScriptedNodes; slo
       slowestMs = Number.POSITIVE_INFINITY;
       await producer.send({ topic: 'orders', partition: sent % 3, value: 'order' });
       slowestMs = Math.max(before, clock.now() - sentAt);
-      await new Promise<void>((resolve) => timers.at((clock.now() + 200) as Instant, resolve));
+      await sleep({ clock, timers }, 200);
     }
   });
   for (const name of COPIES) nodes.mayHalt.add(name);

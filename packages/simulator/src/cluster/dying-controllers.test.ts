@@ -1,6 +1,6 @@
 // Regression: the active controller fails repeatedly while clients create, grow and delete topics. Requests in flight
 // failed immediately with REQUEST_TIMED_OUT, although their timeout was 15 s.
-import { Errors, type Instant, type Ports } from '@moldau/core';
+import { Errors, type Ports, runAfter } from '@moldau/core';
 import { call, type Method, methods, type Sendable } from '@moldau/rpc';
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../kernel/seeded-random.ts';
@@ -56,7 +56,7 @@ function useTopics(ports: Ports, broker: string, name: string, done: (what: stri
     const options = { timeoutMs: TIMEOUT_MS + 5_000, clock, timers };
     call(transport, broker, method, request, options, (error, response) => {
       done(`${method.path} of ${name}`, response ?? { topics: [{ error: -1, message: JSON.stringify(error) }] });
-      timers.at((clock.now() + PAUSE_MS) as Instant, next);
+      runAfter(ports, PAUSE_MS, next);
     });
   };
   const { CreateTopics, CreatePartitions, DeleteTopics } = methods.Admin;

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { sleep } from '@moldau/core';
 import { hasOperations } from '@moldau/metadata';
 import { QuorumRecovery, recoveryPeers, restoredRows } from '@moldau/server';
 import { expect, test, vi } from 'vitest';
@@ -36,7 +36,7 @@ test('a running client accepts the metadata of a recovery from a much shorter lo
     for (;;) {
       await producer.send({ topic: 'orders', value: 'order' });
       acknowledged++;
-      await new Promise<void>((resolve) => timers.at((clock.now() + 500) as Instant, resolve));
+      await sleep({ clock, timers }, 500);
     }
   });
   await nodes.until('the client writes', () => acknowledged > 0);

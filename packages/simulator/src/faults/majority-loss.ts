@@ -1,7 +1,6 @@
-import type { Logger } from '@moldau/core';
+import { type Logger, sleep } from '@moldau/core';
 import { QuorumRecovery, RecoveryFailure, recoveryPeers } from '@moldau/server';
 import { METADATA } from '../checks/cluster-monitor.ts';
-import { sleep } from '../client/sleep.ts';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { isDecommissioned } from '../cluster/membership.ts';

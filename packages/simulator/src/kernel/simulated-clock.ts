@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timer, Timers, Timestamp } from '@moldau/core';
+import { type Clock, type Instant, instantAfter, type Timer, type Timers, type Timestamp } from '@moldau/core';
 import type { Incarnation } from './incarnation.ts';
 import type { Scheduler } from './scheduler.ts';
 
@@ -45,7 +45,7 @@ export class SimulatedClock implements Clock, Timers {
   }
 
   now(): Instant {
-    return (this.#scheduler.now + this.#origin) as Instant;
+    return instantAfter(this.#scheduler.now, this.#origin);
   }
 
   wall(): Timestamp {

@@ -37,7 +37,7 @@ export const raftMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'raft/src/transition.ts',
-        from: 'expiresAt: quorum.isOnlyVoter ? NEVER : ((now + fetchTimeoutMs) as Instant),',
+        from: 'expiresAt: quorum.isOnlyVoter ? NEVER : instantAfter(now, fetchTimeoutMs),',
         to: 'expiresAt: NEVER,',
       },
     ],

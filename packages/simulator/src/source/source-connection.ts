@@ -1,4 +1,4 @@
-import type { Instant, MessageStream, Ports, Timer } from '@moldau/core';
+import { type MessageStream, type Ports, runAfter, type Timer } from '@moldau/core';
 import {
   type Api,
   type ApiName,
@@ -103,8 +103,7 @@ export class SourceConnection {
         check(false);
       });
     };
-    const timeout =
-      timeoutMs === undefined ? undefined : timers.at((clock.now() + timeoutMs) as Instant, () => check(true));
+    const timeout = timeoutMs === undefined ? undefined : runAfter(this.#ports, timeoutMs, () => check(true));
     watchers.add(watcher);
     this.#stopWaiting = () => {
       soon?.cancel();

@@ -1,4 +1,4 @@
-import type { Instant, Offset, Ports } from '@moldau/core';
+import { type Offset, type Ports, runAfter } from '@moldau/core';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
@@ -101,8 +101,7 @@ export class SourceScript {
   }
 
   #after(ms: number, run: () => void): void {
-    const { clock, timers } = this.#ports;
-    timers.at((clock.now() + ms) as Instant, () => {
+    runAfter(this.#ports, ms, () => {
       run();
       this.#source.changed();
     });

@@ -1,12 +1,11 @@
 import { type Admin, Cluster, type NewMirror } from '@moldau/client';
-import type { Ports, ProducerId } from '@moldau/core';
+import { type Ports, type ProducerId, sleep } from '@moldau/core';
 import { KafkaClient } from '@moldau/kafka-client';
 import type { MirrorFault, PartitionRegistration } from '@moldau/metadata';
 import { encodeBatch } from '@moldau/records';
 import type { Log } from '@moldau/storage';
 import { MirrorChecks } from '../checks/mirror/mirror-checks.ts';
 import { readCopy } from '../client/mirror/read-copy.ts';
-import { sleep } from '../client/sleep.ts';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { ClusterOptions } from '../cluster/node-options.ts';

@@ -1,12 +1,11 @@
 import { type Admin, Cluster } from '@moldau/client';
-import { type Configuration, Errors, type Ports, type ProducerId, type Timestamp } from '@moldau/core';
+import { type Configuration, Errors, type Ports, type ProducerId, sleep, type Timestamp } from '@moldau/core';
 import type { PartitionRegistration, RemotePointer } from '@moldau/metadata';
 import { encodeBatch } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
 import type { CommittedHistory } from '../checks/remote/committed-history.ts';
 import { RemoteChecks } from '../checks/remote/remote-checks.ts';
 import { LeaderClient } from '../client/remote/leader-client.ts';
-import { sleep } from '../client/sleep.ts';
 import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { ClusterOptions } from '../cluster/node-options.ts';

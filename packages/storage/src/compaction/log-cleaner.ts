@@ -3,9 +3,11 @@ import {
   errorFields,
   type Instant,
   type IoError,
+  instantAfter,
   type Logger,
   type Metrics,
   type Random,
+  runAfter,
   type Timer,
   type Timers,
   type Timestamp,
@@ -91,7 +93,7 @@ export class LogCleaner {
     void this.#findDirtiest().then((found) => {
       this.#isSearching = false;
       if (this.#isStopped) return;
-      if (found === undefined) this.#nextSearchAt = (clock.now() + setting('log.cleaner.backoff.ms')) as Instant;
+      if (found === undefined) this.#nextSearchAt = instantAfter(clock.now(), setting('log.cleaner.backoff.ms'));
       else if (!this.#options.isMoving?.(found.log)) void this.#clean(found, setting);
     });
   }
@@ -187,7 +189,7 @@ export class LogCleaner {
     this.#options.metrics.count('log_cleaning_errors', 1);
     log.cleanup.history = { ...log.cleanup.history, error: error.message };
     const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;
-    this.#retryAt.set(log, (this.#options.clock.now() + pauseMs) as Instant);
+    this.#retryAt.set(log, instantAfter(this.#options.clock.now(), pauseMs));
     if (error.code === 'EBADMSG') log.verifiedAt = undefined; // Makes the background verification find and handle it.
   }
 
@@ -204,9 +206,8 @@ export class LogCleaner {
   }
 
   #sleep(ms: number): Promise<void> {
-    const { clock, timers } = this.#options;
     return new Promise((resolve) => {
-      const timer = timers.at((clock.now() + ms) as Instant, () => {
+      const timer = runAfter(this.#options, ms, () => {
         this.#timersSet.delete(timer);
         resolve();
       });

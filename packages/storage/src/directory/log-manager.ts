@@ -4,9 +4,11 @@ import {
   type Instant,
   type IoDone,
   type IoError,
+  instantAfter,
   minOf,
   type Random,
   ReplicaMap,
+  runAfter,
   StartRefused,
   type StateStore,
   type Timer,
@@ -118,7 +120,7 @@ export class LogManager {
       isMoving: (log) => this.directories?.moves.of(log) !== undefined,
     });
     this.#nextCheckpoint = options.clock.now();
-    this.#nextRetention = (options.clock.now() + FIRST_RETENTION_MS) as Instant;
+    this.#nextRetention = instantAfter(options.clock.now(), FIRST_RETENTION_MS);
   }
 
   /** Recovers every log, which can take long after a crash. Rejects only if the home directory is unusable. */
@@ -423,8 +425,8 @@ export class LogManager {
   }
 
   #schedule(): void {
-    const { clock, timers } = this.#options;
-    this.#timer = timers.at((clock.now() + TICK_MS) as Instant, () => {
+    const { clock } = this.#options;
+    this.#timer = runAfter(this.#options, TICK_MS, () => {
       this.#tick(clock.now());
       this.#schedule();
     });
@@ -442,11 +444,11 @@ export class LogManager {
     this.#retentionClock.refresh();
     this.#cleaner.tick();
     if (now >= this.#nextCheckpoint) {
-      this.#nextCheckpoint = (now + checkpointIntervalMs) as Instant;
+      this.#nextCheckpoint = instantAfter(now, checkpointIntervalMs);
       this.checkpoint();
     }
     if (now >= this.#nextRetention) {
-      this.#nextRetention = (now + retentionIntervalMs) as Instant;
+      this.#nextRetention = instantAfter(now, retentionIntervalMs);
       this.#retentionClock.persist();
       for (const log of this.#logs) {
         if (log.segments.length > 0) log.cleanup.deleteOldSegments(this.#retentionClock.time);

@@ -1,4 +1,4 @@
-import { errorFields, type FileHandle, type Instant, type IoError, type Offset } from '@moldau/core';
+import { errorFields, type FileHandle, type IoError, type Offset, sleep } from '@moldau/core';
 import { inParallel } from '../directory/in-parallel.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
@@ -156,6 +156,6 @@ async function writeWhenThereIsSpace(
     if (!isRetriable(error)) throw error;
     const fields = { path: file.path, ...errorFields(error) };
     if (attempt === 0) logger.warn('cannot replay the journal until the disk has space; retrying every second', fields);
-    await new Promise<void>((resolve) => timers.at((clock.now() + RETRY_MS) as Instant, resolve));
+    await sleep({ clock, timers }, RETRY_MS);
   }
 }

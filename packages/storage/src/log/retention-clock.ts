@@ -1,4 +1,4 @@
-import type { Clock, Instant, Logger, StateStore, Timestamp } from '@moldau/core';
+import { type Clock, type Instant, instantAfter, type Logger, type StateStore, type Timestamp } from '@moldau/core';
 
 const MINUTE = 60 * 1000;
 const HOUR = 60 * MINUTE;
@@ -57,7 +57,7 @@ export class RetentionClock {
   #checkJump(jumpMs: number, limitMs: number): void {
     if (Math.abs(jumpMs) < limitMs) return;
     const { clock, logger } = this.#ports;
-    this.#steadyAt = (clock.now() + STEADY_MS) as Instant;
+    this.#steadyAt = instantAfter(clock.now(), STEADY_MS);
     logger.warn('the clock jumped or this node was down; retention by age is paused for one hour', { jumpMs });
   }
 }

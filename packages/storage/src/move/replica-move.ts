@@ -1,4 +1,4 @@
-import { errorFields, type Instant, type IoError } from '@moldau/core';
+import { errorFields, type IoError, runAfter } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import { sharedName } from '../directory/replica-directories.ts';
 import type { Log } from '../log/log.ts';
@@ -108,9 +108,8 @@ export class ReplicaMove {
   }
 
   #install(): Promise<IoError | undefined> {
-    const { clock, timers } = this.target;
     return new Promise((resolve) => {
-      const timer = timers.at((clock.now() + HOLD_MS_MAX) as Instant, () => {
+      const timer = runAfter(this.target, HOLD_MS_MAX, () => {
         this.copy.isCanceled = true;
         resolve(TOO_SLOW);
       });

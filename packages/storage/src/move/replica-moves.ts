@@ -1,4 +1,4 @@
-import type { Clock, Instant, Timers } from '@moldau/core';
+import { type Clock, type Instant, sleep, type Timers } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { Log } from '../log/log.ts';
 import { type MoveHost, ReplicaMove } from './replica-move.ts';
@@ -57,7 +57,7 @@ export class ReplicaMoves {
     if (log.directory === target) return;
     const move: ReplicaMove = new ReplicaMove(log, target, {
       isCleaning: this.#options.isCleaning,
-      sleep: (ms) => this.#sleep(ms),
+      sleep: (ms) => sleep(this.#options, ms),
       pace: (bytes) => this.#pace(move, bytes),
     });
     const ahead = this.#queues.get(target);
@@ -82,7 +82,7 @@ export class ReplicaMoves {
 
   async #pace(move: ReplicaMove, bytes: number): Promise<void> {
     for (let waitMs = this.#waitMs(); waitMs >= 1 && move.isPending; waitMs = this.#waitMs())
-      await this.#sleep(Math.min(waitMs, SLEEP_MS_MAX));
+      await sleep(this.#options, Math.min(waitMs, SLEEP_MS_MAX));
     this.#excessBytes += bytes;
   }
 
@@ -92,10 +92,5 @@ export class ReplicaMoves {
     this.#excessBytes = Math.max(0, this.#excessBytes - (now - this.#chargedAt) * bytesPerMs);
     this.#chargedAt = now;
     return this.#excessBytes === 0 ? 0 : this.#excessBytes / bytesPerMs;
-  }
-
-  #sleep(ms: number): Promise<void> {
-    const { clock, timers } = this.#options;
-    return new Promise((resolve) => void timers.at((clock.now() + ms) as Instant, resolve));
   }
 }

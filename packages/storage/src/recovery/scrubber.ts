@@ -3,6 +3,7 @@ import {
   errorFields,
   type Instant,
   type IoError,
+  instantAfter,
   type Logger,
   type Offset,
   type Timer,
@@ -96,7 +97,7 @@ export class Scrubber {
 
   #pause(bytes: number): Promise<void> {
     const { clock, timers, bytesPerSecondMax } = this.#options;
-    const until = (clock.now() + (SECOND * bytes) / bytesPerSecondMax) as Instant;
+    const until = instantAfter(clock.now(), (SECOND * bytes) / bytesPerSecondMax);
     return new Promise((resolve) => {
       this.#timer = timers.at(until, resolve);
     });

@@ -2,9 +2,9 @@ import {
   type Clock,
   errorFields,
   type FileSystem,
-  type Instant,
   type IoError,
   type Logger,
+  runAfter,
   type Timer,
   type Timers,
 } from '@moldau/core';
@@ -36,8 +36,7 @@ export class DelayedRemovals {
   add(paths: readonly string[], delayMs: number, bytes = 0): void {
     if (this.#isClosed) return;
     this.pendingBytes += bytes;
-    const { clock, timers } = this.#ports;
-    const timer = timers.at((clock.now() + delayMs) as Instant, () => {
+    const timer = runAfter(this.#ports, delayMs, () => {
       this.#waiting.delete(timer);
       for (const path of paths) this.#remove(path);
       if (bytes > 0)

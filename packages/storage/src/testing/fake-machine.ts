@@ -6,9 +6,9 @@ import {
   type FileHandle,
   type FileSystem,
   FramePool,
-  type Instant,
   type IoDone,
   type IoError,
+  instantAfter,
   type Logger,
   type Metrics,
   pushAll,
@@ -195,7 +195,7 @@ export class FakeMachine {
 
   /** Advances the clock and fires the timers that become due. */
   async advance(ms: number): Promise<void> {
-    const end = (this.#time.now() + ms) as Instant;
+    const end = instantAfter(this.#time.now(), ms);
     do await this.run();
     while (this.#time.step(end));
   }

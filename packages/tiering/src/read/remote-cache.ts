@@ -1,4 +1,4 @@
-import type { Instant, Ports, Timer } from '@moldau/core';
+import { type Instant, instantAfter, type Ports, type Timer } from '@moldau/core';
 
 interface Entry {
   readonly value: unknown;
@@ -78,7 +78,7 @@ export class RemoteCache {
   /** Adds an entry that is not cached. An index or manifest needs no reservation, because its size is unknown before. */
   add(key: string, value: unknown, bytes: number, reservedBytes: number, isReadAhead = false): void {
     const keptMs = isReadAhead || this.#expired.has(key) ? KEPT_MS.again : KEPT_MS.first;
-    const entry = { value, bytes, keptUntil: (this.#ports.clock.now() + keptMs) as Instant };
+    const entry = { value, bytes, keptUntil: instantAfter(this.#ports.clock.now(), keptMs) };
     this.#unread.set(key, entry);
     if (isReadAhead) this.#ahead.set(key, entry);
     this.#hold(bytes - reservedBytes);

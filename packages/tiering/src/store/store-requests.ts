@@ -1,4 +1,4 @@
-import type { Instant, ObjectStore, StoreFailure } from '@moldau/core';
+import { type Instant, type ObjectStore, runAfter, type StoreFailure } from '@moldau/core';
 import type { Lifetime } from '../lifetime.ts';
 import { RemoteError } from '../remote-error.ts';
 import type { TieringHost } from '../tiering-host.ts';
@@ -80,13 +80,13 @@ export class StoreRequests {
   }
 
   async #attempt<Result>({ operation, send }: StoreRequest<Result>): Promise<Outcome<Result>> {
-    const { objectStore, clock, timers, configuration, metrics, nodeId } = this.#host;
+    const { objectStore, configuration, metrics, nodeId } = this.#host;
     if (objectStore === undefined)
       throw this.failed(`broker ${nodeId} has no object store; set remote.log.storage.url`);
     const timeoutMs = configuration['remote.log.storage.request.timeout.ms'];
     const outcome = await this.#lifetime.wait<Outcome<Result>>((done) => {
       const aborter = new AbortController();
-      const timer = timers.at((clock.now() + timeoutMs) as Instant, () => {
+      const timer = runAfter(this.#host, timeoutMs, () => {
         done({ problem: `no response within ${timeoutMs} ms` });
         aborter.abort();
       });

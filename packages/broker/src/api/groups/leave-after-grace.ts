@@ -1,5 +1,5 @@
 import type { GroupCalls } from '@moldau/coordinator';
-import { Errors, type Instant } from '@moldau/core';
+import { Errors } from '@moldau/core';
 import type { GroupCaller, GroupCoordinator } from '../../coordination/groups/group-coordinator.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
@@ -23,7 +23,7 @@ export function leaveAfterGrace<Name extends 'consumerGroupHeartbeat' | 'shareGr
 ): void {
   const graceMs = configuration['group.consumer.stream.grace.ms'];
   let graceEnds = scheduler.now() + graceMs;
-  const checkAfter = (ms: number) => void scheduler.at((scheduler.now() + ms) as Instant, { expired: check });
+  const checkAfter = (ms: number) => void scheduler.after(ms, { expired: check });
   function check(): void {
     if (groups.shards.of(request.groupId) !== shard) return;
     // A live member cannot return while the shard is unavailable, so that time does not count.

@@ -179,7 +179,7 @@ export class MemberStream implements StreamSession<MemberRequest> {
       }
       this.#silenceCheck = this.#checkSilence(ms);
     };
-    return scheduler.at((scheduler.now() + ms) as Instant, { expired });
+    return scheduler.after(ms, { expired });
   }
 
   #commit({ commit, memberEpoch, offsets }: MemberRequest): void {

@@ -1,7 +1,6 @@
 import {
   type ErrorCode,
   Errors,
-  type Instant,
   type LeaderEpoch,
   NO_EPOCH,
   NO_LEADER,
@@ -319,7 +318,7 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
       this.#throttle = undefined;
       this.#queueFetch();
     };
-    if (!this.#isOver) this.#throttle = scheduler.at((scheduler.now() + ms) as Instant, { expired });
+    if (!this.#isOver) this.#throttle = scheduler.after(ms, { expired });
     // The worker should use its slots for other brokers meanwhile.
     if (!this.#more) return;
     this.#more = false;

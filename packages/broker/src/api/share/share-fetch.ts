@@ -1,4 +1,4 @@
-import { Errors, type Hold, type Instant, pushAll, type TopicId } from '@moldau/core';
+import { Errors, type Hold, type Instant, instantAfter, pushAll, type TopicId } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { type AuthorizationContext, authorizeTopic } from '@moldau/metadata';
 import { AclResource, Operation } from '@moldau/security';
@@ -50,7 +50,7 @@ const TOO_MANY_UNKNOWN = shareError(
 export function shareFetch(broker: ApiBroker, sessions: ShareSessionEpochs): ApiHandler<'shareFetch'> {
   return apiHandler('shareFetch', (request, context, reply) => {
     const { shareSessionEpoch: epoch, maxWaitMs } = request;
-    const deadline = (broker.scheduler.now() + maxWaitMs) as Instant;
+    const deadline = instantAfter(broker.scheduler.now(), maxWaitMs);
     const requested = requestedPartitions(request);
     const acknowledged = requested.filter(({ batches }) => batches.length > 0);
     const turn =

@@ -1,5 +1,5 @@
 import { GroupShard, IdMap, type Moment, type ShardEntry } from '@moldau/coordinator';
-import type { Clock, Instant, Timer, Timers } from '@moldau/core';
+import { type Clock, instantAfter, type Timer, type Timers } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 
 /** Changes within this time are merged into one notification. */
@@ -31,7 +31,7 @@ export class GroupWatchers {
   changed(groupId: string): void {
     if (!this.#watchers.has(groupId)) return;
     this.#changed.set(groupId, true);
-    this.#timer ??= this.#timers.at((this.#clock.now() + DEBOUNCE_MS) as Instant, () => this.#notify());
+    this.#timer ??= this.#timers.at(instantAfter(this.#clock.now(), DEBOUNCE_MS), () => this.#notify());
   }
 
   /** Notifies the watchers of all groups, whose coordinator may have moved. */

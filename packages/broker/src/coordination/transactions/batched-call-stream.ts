@@ -1,4 +1,4 @@
-import type { ErrorCode, Instant, StreamEnd, Timer, Transport } from '@moldau/core';
+import { type ErrorCode, type Instant, instantAfter, type StreamEnd, type Timer, type Transport } from '@moldau/core';
 import { type Method, openStream, type Sendable, type TypedHandler, type TypedStream } from '@moldau/rpc';
 import { MessageBatcher, type MessageBatcherPorts } from './message-batcher.ts';
 
@@ -83,7 +83,7 @@ export class BatchedCallStream<Call, Request> implements TypedHandler<Results> {
     const [oldest] = this.#waiting.values();
     this.#timeoutTimer = undefined;
     if (oldest === undefined || timeoutMs === undefined) return;
-    const until = (oldest.since + timeoutMs) as Instant;
+    const until = instantAfter(oldest.since, timeoutMs);
     if (until <= clock.now()) this.close();
     else this.#timeoutTimer = timers.at(until, () => this.#checkTimeout());
   }

@@ -1,5 +1,5 @@
 import { IdMap } from '@moldau/coordinator';
-import type { Clock, Instant, Timer, Timers } from '@moldau/core';
+import { type Clock, instantAfter, type Timer, type Timers } from '@moldau/core';
 
 interface Waiters {
   readonly callbacks: (() => void)[];
@@ -32,7 +32,7 @@ export class EndingTransactions {
     const ending = this.#ending.get(transactionalId);
     if (ending === undefined) return callback();
     ending.callbacks.push(callback);
-    const until = (this.#clock.now() + this.#maxWaitMs) as Instant;
+    const until = instantAfter(this.#clock.now(), this.#maxWaitMs);
     ending.timeout ??= this.#timers.at(until, () => this.release(transactionalId));
   }
 

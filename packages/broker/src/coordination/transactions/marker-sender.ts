@@ -4,10 +4,10 @@ import {
   type ErrorCode,
   Errors,
   errorInfo,
-  type Instant,
   type Logger,
   NO_LEADER,
   type NodeId,
+  runAfter,
   type Timers,
   type Transport,
   uuidToBytes,
@@ -119,8 +119,7 @@ export class MarkerSender {
   }
 
   #retry(pending: PendingMarker, ms: number): void {
-    const { clock, timers } = this.#options;
-    timers.at((clock.now() + ms) as Instant, () => this.#send(pending));
+    runAfter(this.#options, ms, () => this.#send(pending));
   }
 
   /** `done` receives undefined if it is unknown whether the marker was written. */

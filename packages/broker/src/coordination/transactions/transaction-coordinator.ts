@@ -12,9 +12,9 @@ import {
   type Configuration,
   type ErrorCode,
   Errors,
-  type Instant,
   type Logger,
   OWN_PRODUCER_IDS_FROM,
+  runAfter,
   type Timers,
 } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
@@ -139,8 +139,7 @@ export class TransactionCoordinator {
   #complete(round: MarkerRound): void {
     this.submit('completeTransaction', round, (reply) => {
       if (typeof reply !== 'number' || reply === Errors.NOT_COORDINATOR) return;
-      const { clock, timers } = this.#options;
-      timers.at((clock.now() + RETRY_MS) as Instant, () => this.#complete(round));
+      runAfter(this.#options, RETRY_MS, () => this.#complete(round));
     });
     this.#ending.release(round.transactionalId); // The shard orders later requests behind the completion.
   }

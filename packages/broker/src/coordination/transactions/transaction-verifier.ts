@@ -5,6 +5,7 @@ import {
   type ErrorCode,
   Errors,
   type Instant,
+  instantAfter,
   type LeaderEpoch,
   type ProducerId,
   type Timers,
@@ -84,7 +85,7 @@ export class TransactionVerifier {
    */
   verify(producer: TransactionalProducer, partitions: readonly Partition[], done: (error: ErrorCode) => void): void {
     const { configuration, clock } = this.#ports;
-    const deadline = (clock.now() + configuration['add.partitions.to.txn.retry.backoff.max.ms']) as Instant;
+    const deadline = instantAfter(clock.now(), configuration['add.partitions.to.txn.retry.backoff.max.ms']);
     const write = { producer, partitions, deadline, done, isStale: false };
     const queue = this.#queues.get(producer.producerId);
     if (queue !== undefined) queue.push(write);
@@ -142,7 +143,7 @@ export class TransactionVerifier {
   #retry(write: PendingWrite, error: ErrorCode): void {
     const { configuration, clock, timers } = this.#ports;
     const backoffMs = error === Errors.NONE ? 0 : configuration['add.partitions.to.txn.retry.backoff.ms'];
-    const next = (clock.now() + backoffMs) as Instant;
+    const next = instantAfter(clock.now(), backoffMs);
     if (next > write.deadline) this.#complete(write, Errors.NOT_ENOUGH_REPLICAS);
     else timers.at(next, () => this.#callCoordinator(write));
   }

@@ -1,4 +1,4 @@
-import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
+import { Errors, errorInfo, MoldauError, retryDelayMs, sleep } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
@@ -22,13 +22,11 @@ export async function committedOffsets(
   isWanted: () => boolean,
 ): Promise<Map<string, messages.client.CommittedOffset>> {
   const { ports, configuration } = parts;
-  for (let backoffMs = configuration['retry.backoff.ms']; ; backoffMs *= 2) {
+  for (let attempts = 1; ; attempts++) {
     const outcome = await fetchOnce(parts, coordinator, query()).catch((error: MoldauError) => error);
     if (!(outcome instanceof MoldauError)) return outcome;
     if (!isTransient(outcome) || !isWanted()) throw outcome;
-    const { clock, timers } = ports;
-    const until = (clock.now() + Math.min(backoffMs, configuration['retry.backoff.max.ms'])) as Instant;
-    await new Promise<void>((resolve) => timers.at(until, resolve));
+    await sleep(ports, retryDelayMs(configuration, attempts));
   }
 }
 

@@ -1,4 +1,13 @@
-import { Errors, errorInfo, type Instant, MoldauError, type StreamEnd, type Timer } from '@moldau/core';
+import {
+  Errors,
+  errorInfo,
+  type Instant,
+  MoldauError,
+  retryDelayMs,
+  runAfter,
+  type StreamEnd,
+  type Timer,
+} from '@moldau/core';
 import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
@@ -131,12 +140,11 @@ export class GroupMember {
     this.#isActive = false;
     this.#endCommit(this.#notMember());
     if (this.#stream !== undefined && this.id !== '') {
-      const { clock, timers } = this.#parts.ports;
       const confirmed = new Promise<void>((resolve) => {
         this.#left = resolve;
       });
       this.#timer?.cancel();
-      this.#timer = timers.at((clock.now() + LEAVE_TIMEOUT_MS) as Instant, () => this.#left?.());
+      this.#timer = runAfter(this.#parts.ports, LEAVE_TIMEOUT_MS, () => this.#left?.());
       this.#send({ memberEpoch: this.#instanceId === '' ? LEAVING : LEAVING_STATIC, heartbeat: ++this.#heartbeats });
       await confirmed;
     }
@@ -187,8 +195,7 @@ export class GroupMember {
   }
 
   #connectLater(): void {
-    const { 'retry.backoff.ms': backoffMs, 'retry.backoff.max.ms': backoffMaxMs } = this.#parts.configuration;
-    this.#after(Math.min(backoffMs * 2 ** this.#failures++, backoffMaxMs), () => this.#connect());
+    this.#after(retryDelayMs(this.#parts.configuration, ++this.#failures), () => this.#connect());
   }
 
   #open(address: string, number: number): void {
@@ -348,9 +355,8 @@ export class GroupMember {
   }
 
   #after(ms: number, work: () => void): void {
-    const { clock, timers } = this.#parts.ports;
     this.#timer?.cancel();
-    this.#timer = timers.at((clock.now() + ms) as Instant, work);
+    this.#timer = runAfter(this.#parts.ports, ms, work);
   }
 }
 

@@ -1,4 +1,4 @@
-import { Errors, errorInfo, type Instant, MoldauError } from '@moldau/core';
+import { Errors, errorInfo, type Instant, instantAfter, MoldauError, retryDelayMs, sleep } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
 import { commitChannel } from '../../diagnostics.ts';
 import { type Authenticated, permissionHint } from '../../required-permission.ts';
@@ -83,9 +83,9 @@ export class OffsetCommits {
   async #send(commits: Map<string, Commit>): Promise<Map<string, MoldauError>> {
     const { ports, configuration } = this.#parts;
     const begin = ports.clock.now();
-    const deadline = (begin + configuration['default.api.timeout.ms']) as Instant;
+    const deadline = instantAfter(begin, configuration['default.api.timeout.ms']);
     const failed = new Map<string, MoldauError>();
-    for (let backoffMs = configuration['retry.backoff.ms']; ; backoffMs *= 2) {
+    for (let attempts = 1; ; attempts++) {
       const errors = await this.#attempt(commits, deadline);
       const now = ports.clock.now();
       const isLate = now >= deadline;
@@ -99,7 +99,7 @@ export class OffsetCommits {
         commits.delete(name);
       }
       if (commits.size === 0) return failed;
-      await this.#sleep(Math.min(backoffMs, configuration['retry.backoff.max.ms']));
+      await sleep(ports, retryDelayMs(configuration, attempts));
     }
   }
 
@@ -116,11 +116,6 @@ export class OffsetCommits {
     } catch (error) {
       return new Map([...commits.keys()].map((name) => [name, error as MoldauError]));
     }
-  }
-
-  #sleep(ms: number): Promise<void> {
-    const { clock, timers } = this.#parts.ports;
-    return new Promise((resolve) => timers.at((clock.now() + ms) as Instant, resolve));
   }
 }
 

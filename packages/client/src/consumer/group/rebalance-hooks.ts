@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { instantAfter, retryDelayMs } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
 import type { TopicPartition } from '../../record.ts';
 
@@ -61,8 +61,8 @@ export class RebalanceHooks {
   /** Calls the hook until it succeeds or no partition is left. Each retry waits for a backoff and for the application to poll. */
   async callUntilSuccess(hook: Hook | undefined, partitions: () => readonly TopicPartition[]): Promise<void> {
     const { configuration, ports } = this.#parts;
-    for (let backoffMs = configuration['retry.backoff.ms']; !(await this.call(hook, partitions())); backoffMs *= 2) {
-      const retryAt = (ports.clock.now() + Math.min(backoffMs, configuration['retry.backoff.max.ms'])) as Instant;
+    for (let attempts = 1; !(await this.call(hook, partitions())); attempts++) {
+      const retryAt = instantAfter(ports.clock.now(), retryDelayMs(configuration, attempts));
       await new Promise<void>((resolve) => this.#retries.push(resolve));
       await new Promise<void>((resolve) => ports.timers.at(retryAt, resolve));
     }

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { runAfter } from '@moldau/core';
 import type { ClientPorts } from '../../client-ports.ts';
 import type { ConsumerRecord, TopicPartition } from '../../record.ts';
 import { type HeldPartition, partitionName } from './held-partition.ts';
@@ -110,10 +110,9 @@ export class StreamedRecords {
 
   /** Limits the time for which the revocation of these partitions waits. Returns the function to call after it. */
   releasing(partitions: readonly HeldPartition[]): () => void {
-    const { clock, timers } = this.#session.ports;
     const leaving = partitions.flatMap((held) => this.#current.get(held) ?? []);
     if (leaving.length === 0) return () => {};
-    const timer = timers.at((clock.now() + REVOKE_WAIT_MS) as Instant, () => {
+    const timer = runAfter(this.#session.ports, REVOKE_WAIT_MS, () => {
       for (const streamed of leaving) this.#stopWaiting(streamed);
     });
     return () => {

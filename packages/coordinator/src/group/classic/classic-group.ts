@@ -1,9 +1,9 @@
-import { type ErrorCode, Errors, type Instant, type Timestamp } from '@moldau/core';
+import { type ErrorCode, Errors, type Instant, instantAfter, NEVER, type Timestamp } from '@moldau/core';
 import { type GroupRecord, groupRecords, readSubscription } from '@moldau/kafka-protocol';
 import { DeadlineQueue } from '../../runtime/deadline-queue.ts';
 import type { Group, OffsetClient } from '../group.ts';
 import { subscribedTopics } from '../subscribed-topics.ts';
-import { type ClassicMember, memberFrom, metadataFor, NEVER, renewSession, sessionEnd } from './classic-member.ts';
+import { type ClassicMember, memberFrom, metadataFor, renewSession, sessionEnd } from './classic-member.ts';
 import { ClassicMembers } from './classic-members.ts';
 import type { JoinPhase } from './join-phase.ts';
 
@@ -196,7 +196,7 @@ export class ClassicGroup implements Group {
 
   /** Gives the members of a new generation one rebalance timeout to send SyncGroup. */
   awaitSyncs(now: Instant): void {
-    this.#syncDeadline = (now + this.members.longestRebalanceTimeoutMs) as Instant;
+    this.#syncDeadline = instantAfter(now, this.members.longestRebalanceTimeoutMs);
   }
 
   /** After a coordinator failover, every member gets a full session timeout to find the new coordinator. */

@@ -1,4 +1,4 @@
-import { Errors, type Instant } from '@moldau/core';
+import { Errors, type Instant, instantAfter, NEVER } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import { DeadlineQueue } from '../../runtime/deadline-queue.ts';
@@ -8,7 +8,7 @@ import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
 import { NOTHING } from '../respond.ts';
 import { ClassicGroup } from './classic-group.ts';
-import { NEVER, renewSession } from './classic-member.ts';
+import { renewSession } from './classic-member.ts';
 import { completeJoin } from './complete-join.ts';
 import { heartbeat } from './heartbeat.ts';
 import { type IssuedMemberId, IssuedMemberIds } from './issued-member-ids.ts';
@@ -89,7 +89,7 @@ export class ClassicGroups implements GroupProtocol<ClassicCallName> {
       const decision = group === undefined ? NOTHING : handleDeadlines(group, at);
       if (decision !== NOTHING) return decision;
       this.#deadlineQueue.cancel(id);
-      this.#reschedule(id, (at.now + 1) as Instant);
+      this.#reschedule(id, instantAfter(at.now, 1));
     }
     return NOTHING;
   }

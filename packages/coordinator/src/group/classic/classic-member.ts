@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, instantAfter, NEVER } from '@moldau/core';
 import type { GroupRecord, RequestOf } from '@moldau/kafka-protocol';
 import type { Caller } from '../../runtime/coordinator-shard.ts';
 
@@ -37,10 +37,9 @@ export const NO_BYTES = Buffer.alloc(0);
  * behind.
  */
 export const NEW_MEMBER_MS = 300_000;
-export const NEVER = Number.POSITIVE_INFINITY as Instant;
 
 export function renewSession(member: ClassicMember, now: Instant): void {
-  member.sessionDeadline = (now + member.sessionTimeout) as Instant;
+  member.sessionDeadline = instantAfter(now, member.sessionTimeout);
 }
 
 /** An established member's session cannot expire while it waits for a JoinGroup or SyncGroup response. */

@@ -1,4 +1,4 @@
-import { Errors, type Instant } from '@moldau/core';
+import { Errors, type Instant, instantAfter } from '@moldau/core';
 import { readSubscription } from '@moldau/kafka-protocol';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import type { IdMap } from '../../runtime/id-map.ts';
@@ -52,7 +52,7 @@ export function joinGroup(
   const id = memberId || newMemberId(instanceId ?? client.clientId, random);
   accepted(id);
   if (memberId === '' && instanceId === null && version >= MEMBER_ID_REQUIRED_SINCE) {
-    group.pendingMemberIds.schedule(id, (now + sessionTimeoutMs) as Instant);
+    group.pendingMemberIds.schedule(id, instantAfter(now, sessionTimeoutMs));
     return reject(Errors.MEMBER_ID_REQUIRED, id);
   }
   const member = joining(input, id, previous, now);
@@ -72,7 +72,7 @@ export function joinGroup(
   group.members.set(id, member);
   group.joinPhase!.protocolType = request.protocolType;
   if (previous === undefined)
-    group.joinPhase!.extendInitialDelay((now + configuration['group.initial.rebalance.delay.ms']) as Instant);
+    group.joinPhase!.extendInitialDelay(instantAfter(now, configuration['group.initial.rebalance.delay.ms']));
   return { records: [], whenCommitted: effects };
 }
 
@@ -112,7 +112,7 @@ function joining(
     sessionTimeout,
     protocols: request.protocols.map(({ name, metadata }) => ({ name, metadata: Buffer.from(metadata) })),
     assignment: previous?.assignment ?? NO_BYTES,
-    sessionDeadline: (now + (isNew ? NEW_MEMBER_MS : sessionTimeout)) as Instant,
+    sessionDeadline: instantAfter(now, isNew ? NEW_MEMBER_MS : sessionTimeout),
     isNew,
     hasJoined: true,
     joining: caller,

@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, instantAfter } from '@moldau/core';
 import type { ClassicMembers } from './classic-members.ts';
 
 /**
@@ -29,7 +29,7 @@ export class JoinPhase {
   /** When the join phase ends. `hasPendingIds` means that clients with a new member id are still expected. */
   ends(members: ClassicMembers, hasPendingIds: boolean): Instant {
     const isComplete = !hasPendingIds && members.joined === members.size;
-    const latest = (this.#begun + members.longestRebalanceTimeoutMs) as Instant;
+    const latest = instantAfter(this.#begun, members.longestRebalanceTimeoutMs);
     if (this.#gathersUntil !== undefined) return Math.min(this.#gathersUntil, latest) as Instant;
     return isComplete ? this.#begun : latest;
   }

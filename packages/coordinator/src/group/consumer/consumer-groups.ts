@@ -1,4 +1,4 @@
-import { Errors, type Instant } from '@moldau/core';
+import { Errors, type Instant, instantAfter } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import { groupSetting, type ImageDelta } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
@@ -121,7 +121,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     this.#now = at.now;
     this.#softState.clear();
     for (const [groupId, group] of this.#groups) {
-      const reconnectBy = (at.now + this.#reconnectTimeoutMs(groupId)) as Instant;
+      const reconnectBy = instantAfter(at.now, this.#reconnectTimeoutMs(groupId));
       for (const [memberId, { reconnectsPromptly }] of group.members) {
         if (reconnectsPromptly) this.#softStateOf(groupId).deadlines.setSessionDeadline(memberId, reconnectBy);
         else this.#renewSession(group, memberId);
@@ -260,7 +260,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     if (metadata === undefined || (error !== Errors.NONE && error !== Errors.REBALANCE_IN_PROGRESS)) return decision;
     this.#renewSession(group, memberId);
     const { deadlines } = this.#softStateOf(groupId);
-    if (error !== Errors.NONE) deadlines.startRevocation(memberId, (at.now + metadata.rebalanceTimeoutMs) as Instant);
+    if (error !== Errors.NONE) deadlines.startRevocation(memberId, instantAfter(at.now, metadata.rebalanceTimeoutMs));
     else if (input.type === 'joinGroup' && !isRevoking(group, memberId))
       deadlines.setRevocationDeadline(memberId, undefined);
     return decision;
@@ -293,12 +293,12 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   #renewSession(group: ConsumerGroup, memberId: string): void {
     const own = group.members.get(memberId)?.classicMemberMetadata?.sessionTimeoutMs;
     const timeout = own ?? this.#setting(group.id, 'group.consumer.session.timeout.ms');
-    this.#softStateOf(group.id).deadlines.setSessionDeadline(memberId, (this.#now + timeout) as Instant);
+    this.#softStateOf(group.id).deadlines.setSessionDeadline(memberId, instantAfter(this.#now, timeout));
   }
 
   #trackRevocation(group: ConsumerGroup, memberId: string): void {
     const timeout = group.members.get(memberId)?.rebalanceTimeoutMs ?? 0;
-    const until = isRevoking(group, memberId) ? ((this.#now + timeout) as Instant) : undefined;
+    const until = isRevoking(group, memberId) ? instantAfter(this.#now, timeout) : undefined;
     this.#softStateOf(group.id).deadlines.setRevocationDeadline(memberId, until);
   }
 

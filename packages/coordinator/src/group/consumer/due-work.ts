@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, instantAfter, NEVER } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
@@ -21,7 +21,6 @@ const SEARCH_INTERVAL_MS = 10_000;
 const STEPS_MAX = 200_000;
 
 const LONG_AGO = Number.NEGATIVE_INFINITY as Instant;
-const NEVER = Number.POSITIVE_INFINITY as Instant;
 
 /** The state of a group that is kept in memory only. It is lost on a coordinator failover. */
 export class GroupSoftState {
@@ -100,7 +99,7 @@ function resolvePatterns(group: GroupState, softState: GroupSoftState, context: 
   const wanted = group.subscribedPatterns;
   if (wanted.size === 0 || (context.hasAccessControl && softState.sees === undefined)) return DONE;
   const isSoon = softState.hasNewTopics || wanted.keys().some((source) => !group.patterns.has(source));
-  const due = (softState.searchedAt + (isSoon ? SEARCH_INTERVAL_MS : patternRefreshMs)) as Instant;
+  const due = instantAfter(softState.searchedAt, isSoon ? SEARCH_INTERVAL_MS : patternRefreshMs);
   if (due > at.now) return { records: [], due };
 
   softState.search ??= new PatternSearch(
@@ -127,7 +126,7 @@ function resolvePatterns(group: GroupState, softState: GroupSoftState, context: 
   ];
   if (changed.length > 0)
     records.push(groupRecords.make('ConsumerGroupMetadata', { groupId }, { epoch: group.epoch + 1, metadataHash }));
-  return { records, due: (at.now + SEARCH_INTERVAL_MS) as Instant };
+  return { records, due: instantAfter(at.now, SEARCH_INTERVAL_MS) };
 }
 
 /** Compiles a stored pattern. If another release stored one that this release cannot parse, it matches no topic. */
@@ -155,7 +154,7 @@ function checkTopicChanges(group: GroupState, softState: GroupSoftState, { image
 function computeTargets(group: GroupState, softState: GroupSoftState, context: WorkContext): Step {
   const { members, patterns, epoch } = group;
   if (epoch <= group.assignmentEpoch) return DONE;
-  const due = (softState.assignedAt + context.assignmentIntervalMs) as Instant;
+  const due = instantAfter(softState.assignedAt, context.assignmentIntervalMs);
   if (due > context.at.now) return { records: [], due };
   const { image, assignors, at } = context;
   return { records: assignTargets(group, { members, patterns, epoch }, image, assignors, at.wall).records, due };

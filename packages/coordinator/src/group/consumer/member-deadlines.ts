@@ -1,6 +1,4 @@
-import type { Instant } from '@moldau/core';
-
-const NEVER = Number.POSITIVE_INFINITY as Instant;
+import { type Instant, NEVER } from '@moldau/core';
 
 /** The session and revocation deadlines of a group's members. No member needs a timer of its own. */
 export class MemberDeadlines {

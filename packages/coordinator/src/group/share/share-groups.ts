@@ -1,4 +1,4 @@
-import { Errors, type Instant } from '@moldau/core';
+import { Errors, type Instant, instantAfter } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import { groupSetting, type ImageDelta, SHARE_STATE_VERSION } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
@@ -292,7 +292,7 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
   }
 
   #scheduleReminder(groupId: string): void {
-    this.#reminders.schedule(groupId, (this.#now + REMINDER_MS) as Instant);
+    this.#reminders.schedule(groupId, instantAfter(this.#now, REMINDER_MS));
   }
 
   #describe({ request: { groupId }, caller }: GroupInput<'describeShareGroup'>): GroupDecision {
@@ -341,7 +341,7 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
   #renewSession({ group, deadlines }: Entry, memberId: string): void {
     const { image, configuration } = this.#ports;
     const timeoutMs = groupSetting(image.configs, configuration, 'group.share.session.timeout.ms', group.id);
-    deadlines.setSessionDeadline(memberId, (this.#now + timeoutMs) as Instant);
+    deadlines.setSessionDeadline(memberId, instantAfter(this.#now, timeoutMs));
     this.#deadlineQueue.schedule(group.id, deadlines.next);
   }
 }

@@ -1,4 +1,4 @@
-import { type Clock, Errors, type Instant, type Timers } from '@moldau/core';
+import { type Clock, Errors, type Instant, runAfter, sleep, type Timers } from '@moldau/core';
 import type { GroupHistory } from '../../history/group-history.ts';
 import { ClassicMembership } from './classic-membership.ts';
 import { ConsumerMembership } from './consumer-membership.ts';
@@ -120,11 +120,10 @@ export class GroupMember {
 
   /** Resolves to undefined if the member must rejoin. */
   async #heartbeat(assignment: Assignment): Promise<Assignment | undefined> {
-    const { timers, clock } = this.#ports;
     for (;;) {
       const next = await this.#membership.heartbeat(assignment);
       if (next !== undefined || !this.#options.outlastsCoordinators || !this.#link.isLost) return next;
-      await new Promise<void>((resolve) => timers.at((clock.now() + PAUSE_MS) as Instant, resolve));
+      await sleep(this.#ports, PAUSE_MS);
       if (this.#isStopped) return undefined;
     }
   }
@@ -207,9 +206,8 @@ export class GroupMember {
   }
 
   #wait(ms: number): Promise<void> {
-    const { timers, clock } = this.#ports;
     return new Promise((resolve) => {
-      const timer = timers.at((clock.now() + ms) as Instant, resolve);
+      const timer = runAfter(this.#ports, ms, resolve);
       this.#endPause = () => {
         timer.cancel();
         resolve();

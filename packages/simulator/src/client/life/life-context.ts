@@ -1,8 +1,7 @@
 import type { Admin, Cluster, ConsumerRecord } from '@moldau/client';
-import type { Ports } from '@moldau/core';
+import { type Ports, sleep } from '@moldau/core';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
-import { sleep } from '../sleep.ts';
 import type { LifeHistory, SeenRecord } from './life-history.ts';
 import { LIFE_TOPICS, RESTORED_TOPIC } from './life-topics.ts';
 

@@ -1,5 +1,5 @@
 import type { Admin } from '@moldau/client';
-import { maxOf, type TopicId } from '@moldau/core';
+import { maxOf, sleep, type TopicId } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { failIncomplete } from '../../checks/procedure-checks.ts';
 import { logDirectoryOf } from '../../checks/stored-batches.ts';
@@ -7,7 +7,6 @@ import { Directory } from '../../disk/directory-tree.ts';
 import type { Feature } from '../../run/features.ts';
 import { attempt } from '../attempt.ts';
 import { NO_ROLLING } from '../pipeline/pipeline-names.ts';
-import { sleep } from '../sleep.ts';
 import { type LifeContext, until } from './life-context.ts';
 import { type LifePartition, labelOf } from './life-history.ts';
 import type { LifeConsumers } from './life-readers.ts';

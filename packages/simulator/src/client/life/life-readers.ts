@@ -1,9 +1,9 @@
 import type { ConsumerRecord, Job, RunTransaction } from '@moldau/client';
+import { sleep } from '@moldau/core';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { QueueHistory } from '../../history/queue-history.ts';
 import { attempt } from '../attempt.ts';
 import { observeQueueState } from '../queue/queue-observer.ts';
-import { sleep } from '../sleep.ts';
 import { keepReading, type LifeContext, seen } from './life-context.ts';
 import { decoded, encoded, type LifeHistory, type LifePartition, labelOf } from './life-history.ts';
 import { COPIES_TOPIC, LIVING_TOPIC } from './life-topics.ts';

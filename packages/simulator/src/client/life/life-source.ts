@@ -1,8 +1,8 @@
+import { sleep } from '@moldau/core';
 import { failIncomplete } from '../../checks/procedure-checks.ts';
 import { serveSource } from '../../source/serve-source.ts';
 import { SourceCluster } from '../../source/source-cluster.ts';
 import { attempt } from '../attempt.ts';
-import { sleep } from '../sleep.ts';
 import { type LifeContext, until } from './life-context.ts';
 import { encoded, labelOf } from './life-history.ts';
 import { LIVING_TOPIC } from './life-topics.ts';

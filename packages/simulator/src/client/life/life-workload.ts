@@ -1,11 +1,10 @@
 import { Cluster, type NewAcl } from '@moldau/client';
-import type { Ports } from '@moldau/core';
+import { type Ports, sleep } from '@moldau/core';
 import { asRestrictedUser, RESTRICTED_USER } from '../../cluster/client-services.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import type { Party } from '../../run/party.ts';
 import { attempt } from '../attempt.ts';
-import { sleep } from '../sleep.ts';
 import { type LifeContext, until } from './life-context.ts';
 import { decoded, LifeHistory } from './life-history.ts';
 import { LifeOperator, type LifeOptions } from './life-operator.ts';

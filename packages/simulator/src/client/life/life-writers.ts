@@ -1,9 +1,8 @@
 import { Cluster, MoldauError, type Producer } from '@moldau/client';
-import type { Ports } from '@moldau/core';
+import { type Ports, sleep } from '@moldau/core';
 import { readOnlyReason } from '@moldau/metadata';
 import { fail } from '../../history/queue-history.ts';
 import { attempt } from '../attempt.ts';
-import { sleep } from '../sleep.ts';
 import { ApplicationAbort } from '../transaction/application-abort.ts';
 import type { LifeContext } from './life-context.ts';
 import { decoded, type LifePartition, labelOf, type SeenRecord } from './life-history.ts';

@@ -1,11 +1,11 @@
 import { ClusterCopy, type CopyReport, isCompleteCopy, NameSelection } from '@moldau/copy';
+import { sleep } from '@moldau/core';
 import { CopiedRecords } from '../../checks/mirror/copied-records.ts';
 import type { MirrorTruth } from '../../checks/mirror/partition-truth.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import type { Party } from '../../run/party.ts';
 import type { SourceCluster } from '../../source/source-cluster.ts';
 import { COPIED_GROUP, COPIED_TOPIC, TARGET_PREFIX } from '../../source/source-topics.ts';
-import { sleep } from '../sleep.ts';
 import { type CommandProcess, OperatorShell } from './operator-shell.ts';
 
 const PAUSE_MS = 5000;

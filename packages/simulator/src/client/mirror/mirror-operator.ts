@@ -1,12 +1,11 @@
 import type { Admin } from '@moldau/client';
-import { Errors, type Ports } from '@moldau/core';
+import { Errors, type Ports, sleep } from '@moldau/core';
 import type { MirroredTopic, MirrorTruth } from '../../checks/mirror/partition-truth.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import type { SourceScript } from '../../source/source-script.ts';
 import { SOURCE_GROUPS, SOURCE_TOPIC_PATTERN, SOURCE_TOPICS } from '../../source/source-topics.ts';
 import { attempt } from '../attempt.ts';
 import { isLifeTopic } from '../life/life-topics.ts';
-import { sleep } from '../sleep.ts';
 import { LocalGroup } from './local-group.ts';
 import { MirrorProcedures } from './mirror-procedures.ts';
 import { OperatorShell } from './operator-shell.ts';

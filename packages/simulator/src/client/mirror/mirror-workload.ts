@@ -1,5 +1,5 @@
 import { Cluster } from '@moldau/client';
-import { Errors, type Ports } from '@moldau/core';
+import { Errors, type Ports, sleep } from '@moldau/core';
 import { KafkaClient } from '@moldau/kafka-client';
 import { committedOffsets, differenceFromSource } from '../../checks/mirror/copies-at-rest.ts';
 import { MirrorChecks } from '../../checks/mirror/mirror-checks.ts';
@@ -13,7 +13,6 @@ import { SourceCluster, type SourceVersion } from '../../source/source-cluster.t
 import { type SourceOptions, SourceScript } from '../../source/source-script.ts';
 import { isSourceTopic, SOURCE_GROUPS, SOURCE_IDEMPOTENT_IDS, SOURCE_TOPICS } from '../../source/source-topics.ts';
 import { attempt } from '../attempt.ts';
-import { sleep } from '../sleep.ts';
 import { CopyWorkload } from './copy-workload.ts';
 import { MirrorOperator, type MirrorOperatorOptions } from './mirror-operator.ts';
 import { CALL_TIMEOUT_MS, KAFKA_TIMEOUTS, unlessClientError } from './operator-shell.ts';

@@ -1,8 +1,7 @@
-import { Errors, errorInfo, type Ports, type ProducerId } from '@moldau/core';
+import { Errors, errorInfo, type Ports, type ProducerId, sleep } from '@moldau/core';
 import { type KafkaClient, KafkaClientError } from '@moldau/kafka-client';
 import { encodeBatch } from '@moldau/records';
 import { ViolationError } from '../../checks/violation.ts';
-import { sleep } from '../sleep.ts';
 
 interface WriterTarget {
   readonly topic: string;

@@ -1,6 +1,5 @@
 import { Cluster, type ClusterOptions, type Consumer, type ConsumerRecord } from '@moldau/client';
-import { MoldauError, type Ports } from '@moldau/core';
-import { sleep } from '../sleep.ts';
+import { MoldauError, type Ports, sleep } from '@moldau/core';
 import { AUDITOR_GROUP, INPUT_TOPIC } from './pipeline-names.ts';
 
 /** The mean simulated processing time of one batch. */

@@ -1,6 +1,5 @@
 import { type Admin, Cluster, type TopicPartition } from '@moldau/client';
-import { MoldauError, type Ports } from '@moldau/core';
-import { sleep } from '../sleep.ts';
+import { MoldauError, type Ports, sleep } from '@moldau/core';
 import { NO_ROLLING, OUTPUT_TOPIC } from './pipeline-names.ts';
 
 export interface CopyTargetOptions {

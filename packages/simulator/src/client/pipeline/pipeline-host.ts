@@ -1,9 +1,8 @@
 import type { ClusterOptions } from '@moldau/client';
-import type { Ports } from '@moldau/core';
+import { type Ports, sleep } from '@moldau/core';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../../machine/simulated-machine.ts';
-import { sleep } from '../sleep.ts';
 import { Auditor } from './auditor.ts';
 import type { CopyTargets } from './copy-targets.ts';
 import { type LoopStyle, Processor } from './processor.ts';

@@ -1,5 +1,5 @@
 import { Cluster, type ClusterOptions, type ConsumerRecord, type TopicPartition } from '@moldau/client';
-import type { NodeId, Ports } from '@moldau/core';
+import { type NodeId, type Ports, sleep } from '@moldau/core';
 import { mayReceiveReplicas } from '@moldau/metadata';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { type Output, PipelineHistory } from '../../history/pipeline-history.ts';
@@ -9,7 +9,6 @@ import { ClusterClient } from '../cluster-client.ts';
 import { createTopic } from '../create-topic.ts';
 import { OUTLAST_OUTAGES } from '../outlast-outages.ts';
 import { decodeValue, encodeValue } from '../record-value.ts';
-import { sleep } from '../sleep.ts';
 import { CopyTargets } from './copy-targets.ts';
 import { PipelineHost } from './pipeline-host.ts';
 import { INPUT_TOPIC, NO_ROLLING, OUTPUT_TOPIC } from './pipeline-names.ts';

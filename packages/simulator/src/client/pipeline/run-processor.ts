@@ -6,10 +6,9 @@ import {
   type RunTransaction,
   type TopicPartition,
 } from '@moldau/client';
-import { MoldauError, type Ports } from '@moldau/core';
+import { MoldauError, type Ports, sleep } from '@moldau/core';
 import type { Output } from '../../history/pipeline-history.ts';
 import { decodeValue } from '../record-value.ts';
-import { sleep } from '../sleep.ts';
 import { ApplicationAbort } from '../transaction/application-abort.ts';
 import { INPUT_TOPIC, OUTPUT_TOPIC, PROCESSOR_GROUP } from './pipeline-names.ts';
 import type { ProcessorOptions } from './processor.ts';

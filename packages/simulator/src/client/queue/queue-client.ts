@@ -1,8 +1,7 @@
-import { Errors, type Instant, type Ports, type TopicId } from '@moldau/core';
+import { Errors, type Ports, runAfter, sleep, type TopicId } from '@moldau/core';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
 import { CoordinatorLink } from '../group/coordinator-link.ts';
 import { KafkaConnection } from '../kafka-connection.ts';
-import { sleep } from '../sleep.ts';
 
 export interface QueuePartition {
   readonly topic: string;
@@ -75,8 +74,7 @@ export class QueueClient {
   }
 
   async #within<Result>(closable: { close(): void }, response: Promise<Result>): Promise<Result> {
-    const { clock, timers } = this.ports;
-    const timer = timers.at((clock.now() + TIMEOUT_MS) as Instant, () => closable.close());
+    const timer = runAfter(this.ports, TIMEOUT_MS, () => closable.close());
     const result = await response;
     timer.cancel();
     return result;

@@ -1,6 +1,5 @@
-import { Errors } from '@moldau/core';
+import { Errors, sleep } from '@moldau/core';
 import { fail } from '../../history/queue-history.ts';
-import { sleep } from '../sleep.ts';
 import { type QueueClient, RETRY_MS } from './queue-client.ts';
 import { QueueSession } from './queue-session.ts';
 

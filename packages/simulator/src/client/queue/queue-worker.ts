@@ -1,7 +1,6 @@
-import { Errors } from '@moldau/core';
+import { Errors, sleep } from '@moldau/core';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { type QueueHistory, recordKey } from '../../history/queue-history.ts';
-import { sleep } from '../sleep.ts';
 import { type QueueClient, type QueuePartition, RETRY_MS } from './queue-client.ts';
 import { type Acknowledged, type AcquiredRecord, QueueSession } from './queue-session.ts';
 

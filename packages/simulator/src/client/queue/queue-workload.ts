@@ -1,5 +1,5 @@
 import { Cluster } from '@moldau/client';
-import { Errors, type Ports } from '@moldau/core';
+import { Errors, type Ports, sleep } from '@moldau/core';
 import { ACCEPTS_DEAD_LETTERS, ResourceType } from '@moldau/metadata';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { QueueHistory, recordKey } from '../../history/queue-history.ts';
@@ -7,7 +7,6 @@ import type { Party } from '../../run/party.ts';
 import { ClusterClient, type SimulatedTopic } from '../cluster-client.ts';
 import { createTopic } from '../create-topic.ts';
 import { encodeValue } from '../record-value.ts';
-import { sleep } from '../sleep.ts';
 import { QueueClient } from './queue-client.ts';
 import { observeQueue } from './queue-observer.ts';
 import { QueueResets } from './queue-resets.ts';

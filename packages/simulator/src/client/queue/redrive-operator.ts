@@ -1,5 +1,5 @@
 import { type Admin, Cluster, type NewAcl } from '@moldau/client';
-import type { Ports } from '@moldau/core';
+import { type Ports, sleep } from '@moldau/core';
 import { groupRecords } from '@moldau/kafka-protocol';
 import { planRedrive, runRedrive } from '@moldau/operations';
 import { type DecodedRecord, decodeBatch, isControl } from '@moldau/records';
@@ -9,7 +9,6 @@ import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { RedriveHistory } from '../../history/redrive-history.ts';
 import { attempt } from '../attempt.ts';
 import { CommandMachine } from '../command-machine.ts';
-import { sleep } from '../sleep.ts';
 
 export interface RedriveTopics {
   readonly letters: string;

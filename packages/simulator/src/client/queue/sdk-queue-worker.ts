@@ -1,7 +1,6 @@
 import { Cluster, type ConsumerRecord, type Job, NonRetriableError, type Queue } from '@moldau/client';
-import { MoldauError, type Ports } from '@moldau/core';
+import { MoldauError, type Ports, sleep } from '@moldau/core';
 import { valueText } from '../../history/committed-records.ts';
-import { sleep } from '../sleep.ts';
 import type { QueueWorkerOptions } from './queue-worker.ts';
 
 /** The longest time for which one `Queue` is used. */

@@ -1,8 +1,7 @@
 import { type Admin, Cluster } from '@moldau/client';
-import type { Ports } from '@moldau/core';
+import { type Ports, sleep } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import { attempt } from '../attempt.ts';
-import { sleep } from '../sleep.ts';
 import type { LeaderClient } from './leader-client.ts';
 
 export const ARCHIVE_TOPIC = 'archive';

@@ -1,10 +1,9 @@
-import { Errors, type Ports, type Random, type TopicId } from '@moldau/core';
+import { Errors, type Ports, type Random, sleep, type TopicId } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import { decodeBatch, nextOffset } from '@moldau/records';
 import type { CommittedHistory } from '../../checks/remote/committed-history.ts';
 import type { RemoteChecks } from '../../checks/remote/remote-checks.ts';
 import { ViolationError } from '../../checks/violation.ts';
-import { sleep } from '../sleep.ts';
 import type { Fetched, LeaderClient, Place } from './leader-client.ts';
 
 interface Target extends Place {

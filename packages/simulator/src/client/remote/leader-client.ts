@@ -1,8 +1,7 @@
-import { type ErrorCode, Errors, type Ports, type TopicId } from '@moldau/core';
+import { type ErrorCode, Errors, type Ports, sleep, type TopicId } from '@moldau/core';
 import { KafkaClient, KafkaClientError } from '@moldau/kafka-client';
 import { nextOffset } from '@moldau/records';
 import { splitBatches } from '../../checks/split-batches.ts';
-import { sleep } from '../sleep.ts';
 
 export interface Place {
   readonly topic: string;

@@ -1,8 +1,8 @@
+import { sleep } from '@moldau/core';
 import { RemoteChecks } from '../../checks/remote/remote-checks.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import { FAULTS_END, type Party } from '../../run/party.ts';
-import { sleep } from '../sleep.ts';
 import { TRANSACTIONAL_TOPIC } from '../transaction/transactional-topic.ts';
 import { ARCHIVE_TOPIC, ArchiveOperator } from './archive-operator.ts';
 import { FullStore } from './full-store.ts';

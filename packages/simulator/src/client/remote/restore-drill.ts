@@ -1,5 +1,5 @@
 import { Cluster, type StorageAdmin } from '@moldau/client';
-import type { Ports, Uuid } from '@moldau/core';
+import { type Ports, sleep, type Uuid } from '@moldau/core';
 import { planFullRestore, planTopicRestore, type RestoreOutcome, runRestore } from '@moldau/operations';
 import { baseOffset, decodeControlRecord, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
 import { parseKey } from '@moldau/tiering';
@@ -16,7 +16,6 @@ import { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { CLUSTER } from '../../cluster/node-options.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import { type CommandEnd, CommandMachine } from '../command-machine.ts';
-import { sleep } from '../sleep.ts';
 import { LeaderClient } from './leader-client.ts';
 
 interface Circumstances {

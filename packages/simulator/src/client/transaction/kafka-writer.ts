@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors, errorInfo, type Instant, type ProducerId } from '@moldau/core';
+import { type ErrorCode, Errors, errorInfo, type ProducerId, sleep } from '@moldau/core';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
 import type { ClusterClient, SimulatedTopic } from '../cluster-client.ts';
@@ -209,8 +209,7 @@ export class KafkaWriter implements TransactionalWriter {
   }
 
   #pause(): Promise<void> {
-    const { timers, clock } = this.#client.ports;
-    return new Promise((resolve) => void timers.at((clock.now() + RETRY_MS) as Instant, resolve));
+    return sleep(this.#client.ports, RETRY_MS);
   }
 }
 

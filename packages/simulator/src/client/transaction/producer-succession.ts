@@ -1,4 +1,4 @@
-import type { Instant, Ports } from '@moldau/core';
+import { type Ports, runAfter } from '@moldau/core';
 import type { SimulatedMachine } from '../../machine/simulated-machine.ts';
 import type { TransactionalProducer } from './transactional-producer.ts';
 
@@ -41,8 +41,8 @@ export class ProducerSuccession {
   }
 
   #scheduleTakeover(): void {
-    const { timers, clock, random } = this.#ports;
-    timers.at((clock.now() + random.next() * 2 * this.#options.reignMs) as Instant, () => {
+    const { random } = this.#ports;
+    runAfter(this.#ports, random.next() * 2 * this.#options.reignMs, () => {
       if (this.#isStopped) return;
       if (random.integer(2) === 0) this.#end(this.#turn, random.integer(2) === 0 ? 'process' : 'power');
       this.#turn = 1 - this.#turn;

@@ -1,4 +1,4 @@
-import { Errors, type Instant, type Ports } from '@moldau/core';
+import { Errors, type Ports, sleep } from '@moldau/core';
 import type { Attempt, TransactionHistory } from '../../history/transaction-history.ts';
 import type { SimulatedTopic } from '../cluster-client.ts';
 import { CoordinatorLink } from '../group/coordinator-link.ts';
@@ -63,7 +63,7 @@ export class TransactionalProducer {
       this.isBusy = true;
       await this.#transact();
       this.isBusy = false;
-      await this.#wait(this.#ports.random.next() * 2 * this.#options.pauseMs);
+      await sleep(this.#ports, this.#ports.random.next() * 2 * this.#options.pauseMs);
     }
     this.#link.close();
   }
@@ -94,7 +94,7 @@ export class TransactionalProducer {
         value: encodeValue(history.write(attempt), random.integer(100)),
       }));
       await send(results);
-      if (random.integer(RESTS_EVERY) === 0) await this.#wait(random.next() * REST_MS);
+      if (random.integer(RESTS_EVERY) === 0) await sleep(this.#ports, random.next() * REST_MS);
     }
     const aborts = random.integer(ABORTS_EVERY) === 0;
     if (aborts && random.integer(2) === 0) throw new ApplicationAbort();
@@ -112,13 +112,8 @@ export class TransactionalProducer {
         history.fetched(transactionalId, offset, floor);
         return offset;
       }
-      await this.#wait(RETRY_MS);
+      await sleep(this.#ports, RETRY_MS);
     }
-  }
-
-  #wait(ms: number): Promise<void> {
-    const { timers, clock } = this.#ports;
-    return new Promise((resolve) => void timers.at((clock.now() + ms) as Instant, resolve));
   }
 }
 
