@@ -140,7 +140,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     this.#reporter = new ConsumerReporter(this as EventEmitter, parts);
     const { ports, metadata, configuration, assignment } = parts;
     this.#decoder = parts.typedTopics && new RecordDecoder(parts, parts.typedTopics, () => this.#wake());
-    this.#machine = new ConsumerMachine(configuration, assignment);
+    this.#machine = new ConsumerMachine(configuration, assignment, ports.random);
     this.#host = new MachineHost<ConsumerInput, ConsumerEffect>(this.#machine, ports, (effect) =>
       this.#perform(effect),
     );

@@ -80,7 +80,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
       lost: () => {}, // The leaders keep the locks, and the member rejoins by itself.
       failed: (error) => this.#loop?.end({ error }),
     });
-    this.#machine = new QueueMachine(configuration, { group, topics, memberId: this.#member.id });
+    this.#machine = new QueueMachine(configuration, { group, topics, memberId: this.#member.id }, ports.random);
     this.#host = new MachineHost<QueueInput, QueueEffect>(this.#machine, ports, (effect) => this.#perform(effect));
     this.#streams = new BrokerStreams(ports.transport, methods.Queues.Consume, (event) => {
       if (event.type === 'response') metadata.noteResponse(event.message);

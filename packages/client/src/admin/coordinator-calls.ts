@@ -36,7 +36,6 @@ export interface CoordinatorReply<Reply> {
   readonly repeated: boolean;
 }
 
-const RETRY_BACKOFF_MS = 50;
 const HEDGE_AFTER_MS = 100;
 
 /** Sends requests to the coordinators of groups or of transactional ids. */
@@ -108,8 +107,11 @@ export class CoordinatorCalls {
   ): Promise<void> {
     const { clock } = this.#ports;
     const end = clock.now() + timeoutMs;
-    while (!(await attempt(Math.max(end - clock.now(), 1))) && clock.now() + RETRY_BACKOFF_MS < end)
-      await this.#pause();
+    for (let attempts = 1; !(await attempt(Math.max(end - clock.now(), 1))); attempts++) {
+      const delayMs = this.#brokers.retryDelayMs(attempts, end - clock.now());
+      if (delayMs === undefined) return;
+      await sleep(this.#ports, delayMs);
+    }
   }
 
   /** Finds the coordinator of each group. Groups that currently have none are omitted. */
@@ -156,10 +158,6 @@ export class CoordinatorCalls {
         detail: failed.message,
       });
     return { coordinators: found, failure };
-  }
-
-  #pause(): Promise<void> {
-    return sleep(this.#ports, RETRY_BACKOFF_MS);
   }
 }
 

@@ -53,6 +53,9 @@ export type CallDone<Response> = (
   repeated: boolean,
 ) => void;
 
+/** A backoff is shortened so that the last attempt has this much time. */
+const LAST_ATTEMPT_MS = 50;
+
 /** Sends unary requests that any broker can serve, and fails over to the next broker when one is unavailable. */
 export class AnyBroker {
   readonly #ports: ClientPorts;
@@ -67,6 +70,17 @@ export class AnyBroker {
   constructor(ports: ClientPorts, options: AnyBrokerOptions) {
     this.#ports = ports;
     this.#options = options;
+  }
+
+  /**
+   * Returns the delay after this many failed attempts of a call that has `leftMs` left, or undefined if there is no time
+   * for another attempt.
+   */
+  retryDelayMs(attempts: number, leftMs: number): number | undefined {
+    const { retryBackoffMs, retryBackoffMaxMs } = this.#options;
+    return leftMs > LAST_ATTEMPT_MS
+      ? exponentialBackoffMs(retryBackoffMs, Math.min(retryBackoffMaxMs, leftMs - LAST_ATTEMPT_MS), attempts)
+      : undefined;
   }
 
   /** Aborts when the client closes. */

@@ -1,4 +1,4 @@
-import { type ClientConfiguration, exponentialBackoffMs, type Instant, instantAfter } from '@moldau/core';
+import { backoffDelay, type ClientConfiguration, type Instant, instantAfter, type Random } from '@moldau/core';
 
 export interface Connected {
   /** The stream's id. Ids are never reused, so late messages of an earlier stream can be ignored. */
@@ -14,6 +14,7 @@ export interface BrokerLinkState extends Connected {
 
 export interface BrokerConnectionsOptions<Link> {
   readonly configuration: ClientConfiguration;
+  readonly random: Pick<Random, 'next'>;
   readonly make: (connected: Connected) => Link;
   readonly connect: (connection: number, address: string) => void;
   readonly disconnect: (connection: number) => void;
@@ -117,11 +118,11 @@ export class BrokerConnections<Link extends BrokerLinkState> {
   }
 
   #failed({ node }: Link, now: Instant): void {
-    const { configuration } = this.#options;
+    const { configuration, random } = this.#options;
     const previous = this.#failures.get(node);
     const count = previous !== undefined && now < previous.until + BACKOFF_RESET_MS ? previous.count + 1 : 1;
     const { 'reconnect.backoff.ms': initialMs, 'reconnect.backoff.max.ms': maxMs } = configuration;
-    const until = instantAfter(now, exponentialBackoffMs(initialMs, maxMs, count));
+    const until = instantAfter(now, backoffDelay({ initialMs, maxMs }, count, random));
     this.#failures.set(node, { count, until });
   }
 }

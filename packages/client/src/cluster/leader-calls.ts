@@ -18,7 +18,6 @@ interface PartitionResult extends TopicPartition {
 /** Sends a request about some partitions to their leader. The results are in the same order. */
 type SendToLeader<Query, Reply> = (queries: readonly Query[], address: string, timeoutMs: number) => Promise<Reply[]>;
 
-const RETRY_BACKOFF_MS = 50;
 const HEDGE_AFTER_MS = 100;
 /**
  * Metadata reaches brokers with a delay, so a topic counts as missing only when no broker has known it for this long.
@@ -66,7 +65,7 @@ export class LeaderCalls {
     const results = new Map<Query, Reply | PartitionResult>();
     /** When a broker last knew each partition. */
     const knownAt = new Map<Query, Instant>();
-    for (let remaining = queries; ; await this.#backOff()) {
+    for (let remaining = queries, attempts = 1; ; attempts++) {
       const leftMs = Math.max(begin + timeoutMs - clock.now(), 1);
       const round = this.#round(remaining, sendToLeader, { timeoutMs: leftMs, signal });
       // The errors of an earlier round are more informative than a timeout.
@@ -76,12 +75,12 @@ export class LeaderCalls {
         results.set(query, result);
         if (result.error !== Errors.UNKNOWN_TOPIC_OR_PARTITION) knownAt.set(query, now);
       }
-      const elapsedMs = now - begin;
       remaining = remaining.filter((query) =>
         shouldRetry(results.get(query)!.error, now - (knownAt.get(query) ?? begin)),
       );
-      if (remaining.length === 0 || elapsedMs + RETRY_BACKOFF_MS >= timeoutMs)
-        return queries.map((query) => results.get(query)!);
+      const delayMs = this.#brokers.retryDelayMs(attempts, begin + timeoutMs - now);
+      if (remaining.length === 0 || delayMs === undefined) return queries.map((query) => results.get(query)!);
+      await sleep(this.#ports, delayMs);
     }
   }
 
@@ -118,10 +117,6 @@ export class LeaderCalls {
       .finally(() => this.#views.delete(key));
     this.#views.set(key, { signal: options.signal, view });
     return view;
-  }
-
-  #backOff(): Promise<void> {
-    return sleep(this.#ports, RETRY_BACKOFF_MS);
   }
 }
 

@@ -1,11 +1,10 @@
-import { Errors, MoldauError, sleep } from '@moldau/core';
+import { Errors, MoldauError, retryDelayMs, sleep } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { callBroker } from '../cluster/call-broker.ts';
 
 /** Metadata reaches brokers with a delay, so a topic counts as missing only after this long. */
 const MISSING_TOPIC_GRACE_MS = 2000;
-const RETRY_BACKOFF_MS = 100;
 
 /** The topics that a consumer reads. */
 export interface Subscription {
@@ -64,7 +63,7 @@ async function checkExists(
   const request = { topics: [topic], topicIds: [], allTopics: false, createMissing: false, internal: false };
   const options = { timeoutMs: configuration['default.api.timeout.ms'], signal };
   const missingAt = clock.now() + MISSING_TOPIC_GRACE_MS;
-  while (!signal.aborted) {
+  for (let attempts = 1; !signal.aborted; attempts++) {
     const result = await callBroker(brokers, methods.Admin.Metadata, request, options).catch(() => undefined);
     const error = result?.response.topics[0]?.error;
     if (error === Errors.INVALID_TOPIC_EXCEPTION)
@@ -74,6 +73,6 @@ async function checkExists(
       const hint = `create it: moldau topics create ${topic}`;
       throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `deadLetterTopic '${topic}'`, { hint });
     }
-    await sleep(ports, RETRY_BACKOFF_MS);
+    await sleep(ports, retryDelayMs(configuration, attempts));
   }
 }

@@ -7,6 +7,7 @@ import {
   type Machine,
   MoldauError,
   type Offset,
+  type Random,
 } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
@@ -44,12 +45,13 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   #deadline: Instant | undefined;
   #now = 0 as Instant;
 
-  constructor(configuration: ClientConfiguration, options: AssignmentOptions) {
+  constructor(configuration: ClientConfiguration, options: AssignmentOptions, random: Pick<Random, 'next'>) {
     this.#configuration = configuration;
     this.assignment = new Assignment(options, configuration['auto.offset.reset']);
     this.#search = new LeaderSearch(configuration['retry.backoff.max.ms']);
     this.#links = new BrokerConnections({
       configuration,
+      random,
       make: (connected) => new FetchLink(connected),
       connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
       disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),

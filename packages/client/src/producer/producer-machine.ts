@@ -99,6 +99,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     const send = (link: ProduceLink, batches: BatchAttempt[]) => this.#send(link, batches);
     this.#links = new BrokerConnections({
       configuration,
+      random,
       make: (connected) => new ProduceLink(connected, limits, send),
       connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
       disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),

@@ -27,11 +27,15 @@ type Effect<Type> = Extract<QueueEffect, { type: Type }>;
 
 /** A worker's machine whose brokers are scripted. Broker N leads partition N, and responds to empty requests by itself. */
 class Worker {
-  readonly machine = new QueueMachine(clientConfiguration({ bootstrapServers: ['a:1'] }, []), {
-    group: 'mail',
-    memberId: 'm',
-    topics: ['orders'],
-  });
+  readonly machine = new QueueMachine(
+    clientConfiguration({ bootstrapServers: ['a:1'] }, []),
+    {
+      group: 'mail',
+      memberId: 'm',
+      topics: ['orders'],
+    },
+    { next: () => 0.5 },
+  );
   readonly effects: QueueEffect[] = [];
   readonly silent = new Set<number>();
   readonly #connections = new Map<number, number>();

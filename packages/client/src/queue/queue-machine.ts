@@ -6,6 +6,7 @@ import {
   instantAfter,
   type Machine,
   MoldauError,
+  type Random,
 } from '@moldau/core';
 import { messages, type Sendable } from '@moldau/rpc';
 import { BrokerConnections } from '../cluster/broker-connections.ts';
@@ -73,7 +74,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
   #deadline: Instant | undefined;
   #now = 0 as Instant;
 
-  constructor(configuration: ClientConfiguration, options: QueueMachineOptions) {
+  constructor(configuration: ClientConfiguration, options: QueueMachineOptions, random: Pick<Random, 'next'>) {
     this.#configuration = configuration;
     this.#options = options;
     this.#search = new LeaderSearch(configuration['retry.backoff.max.ms']);
@@ -95,6 +96,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
     });
     this.#links = new BrokerConnections({
       configuration,
+      random,
       make: (connected) => new QueueLink(connected),
       connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
       disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),

@@ -25,7 +25,7 @@ export const clientSettings = {
   'retry.backoff.max.ms': { type: 'long', default: SECOND, min: 0,
     meaning: 'Maximum delay between retries.' },
   'reconnect.backoff.ms': { type: 'long', default: 50, min: 0,
-    meaning: 'Delay before reconnecting to a broker. It doubles with each consecutive failure.' },
+    meaning: 'Delay before reconnecting to a broker. It doubles with each consecutive failure, and varies by up to 20%.' },
   'reconnect.backoff.max.ms': { type: 'long', default: SECOND, min: 0,
     meaning: 'Maximum delay between attempts to reconnect.' },
   ...connectionSetupSettings,

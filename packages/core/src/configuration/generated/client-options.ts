@@ -22,7 +22,7 @@ export interface ClientOptions {
   readonly retryBackoffMs?: Value<'retry.backoff.ms'>;
   /** Maximum delay between retries. Default: `1000`. */
   readonly retryBackoffMaxMs?: Value<'retry.backoff.max.ms'>;
-  /** Delay before reconnecting to a broker. It doubles with each consecutive failure. Default: `50`. */
+  /** Delay before reconnecting to a broker. It doubles with each consecutive failure, and varies by up to 20%. Default: `50`. */
   readonly reconnectBackoffMs?: Value<'reconnect.backoff.ms'>;
   /** Maximum delay between attempts to reconnect. Default: `1000`. */
   readonly reconnectBackoffMaxMs?: Value<'reconnect.backoff.max.ms'>;
