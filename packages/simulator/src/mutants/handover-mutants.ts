@@ -8,7 +8,7 @@ export const handoverMutants: readonly Mutant[] = [
     id: 470,
     name: 'a leader proposes a successor that has not reached the log end',
     edits: [{ file: handover, from: 'role.position(id) >= this.#goal', to: 'role.position(id) >= 0' }],
-    test: 'simulator/src/cluster/handover.slow.test.ts',
+    test: 'simulator/src/scenarios/handover/handover.slow.test.ts',
   },
   {
     id: 471,

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-const test = 'simulator/src/source/mirror-resync.test.ts';
+const test = 'simulator/src/scenarios/mirrors/mirror-resync.test.ts';
 
 /** Bugs in the cuts of a mirror partition, and in what else keeps two histories apart. */
 export const mirrorResyncMutants: readonly Mutant[] = [
@@ -80,7 +80,7 @@ export const mirrorResyncMutants: readonly Mutant[] = [
     id: 318,
     name: 'a stalled partition holds up the others of its fetcher',
     edits: [{ file: 'mirror/src/fetch/backlog-limits.ts', from: 'backlog.waitedMs < STALLED_AFTER_MS', to: 'true' }],
-    test: 'simulator/src/source/mirror-copying.test.ts',
+    test: 'simulator/src/scenarios/mirrors/mirror-copying.test.ts',
   },
   {
     id: 490,

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-const FOLLOWING_TEST = 'simulator/src/source/mirror-following.test.ts';
+const FOLLOWING_TEST = 'simulator/src/scenarios/mirrors/mirror-following.test.ts';
 const OFFSETS_TEST = 'coordinator/src/group/copy-offsets.test.ts';
 const COPY_OFFSETS = 'coordinator/src/group/copy-offsets.ts';
 const PROMOTE_TOPICS = 'mirror/src/admin/promote-topics.ts';

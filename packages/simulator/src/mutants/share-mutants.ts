@@ -11,12 +11,12 @@ const store = 'coordinator/src/group/share/store-share-state.ts';
 
 const model = { model: 'shares' } as const;
 const seeds = { profile: 'queue' } as const;
-const fetchTest = { test: 'broker/src/api/share/share-fetch.test.ts' };
-const failoverTest = { test: 'broker/src/api/share/share-failover.test.ts' };
+const fetchTest = { test: 'simulator/src/scenarios/share-groups/share-fetch.test.ts' };
+const failoverTest = { test: 'simulator/src/scenarios/share-groups/share-failover.test.ts' };
 const accessTest = { test: 'broker/src/api/share/share-access.test.ts' };
-const lettersTest = { test: 'broker/src/api/share/dead-letters.test.ts' };
+const lettersTest = { test: 'simulator/src/scenarios/share-groups/dead-letters.test.ts' };
 const groupsTest = { test: 'coordinator/src/group/share/share-groups.test.ts' };
-const tieredTest = { test: 'simulator/src/store/tiered-queue.test.ts' };
+const tieredTest = { test: 'simulator/src/scenarios/tiering/tiered-queue.test.ts' };
 const logTest = { test: 'coordinator/src/group/share/share-partition-log.test.ts' };
 const statesTest = { test: 'share/src/partition/record-states.test.ts' };
 

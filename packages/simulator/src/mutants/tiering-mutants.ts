@@ -1,12 +1,12 @@
 import type { Mutant } from './mutant.ts';
 
-const READS_TEST = 'simulator/src/store/tiered-reads.test.ts';
-const REPLICAS_TEST = 'simulator/src/store/tiered-replicas.test.ts';
-const DELETION_TEST = 'simulator/src/store/tiered-deletion.test.ts';
-const RESTORE_TEST = 'simulator/src/store/tiered-restore.test.ts';
-const TAKE_OVER_TEST = 'simulator/src/store/tiered-take-over.test.ts';
-const SWEEPS_TEST = 'simulator/src/store/tiered-sweeps.test.ts';
-const UPLOADS_TEST = 'simulator/src/store/tiered-uploads.test.ts';
+const READS_TEST = 'simulator/src/scenarios/tiering/tiered-reads.test.ts';
+const REPLICAS_TEST = 'simulator/src/scenarios/tiering/tiered-replicas.test.ts';
+const DELETION_TEST = 'simulator/src/scenarios/tiering/tiered-deletion.test.ts';
+const RESTORE_TEST = 'simulator/src/scenarios/tiering/tiered-restore.test.ts';
+const TAKE_OVER_TEST = 'simulator/src/scenarios/tiering/tiered-take-over.test.ts';
+const SWEEPS_TEST = 'simulator/src/scenarios/tiering/tiered-sweeps.test.ts';
+const UPLOADS_TEST = 'simulator/src/scenarios/tiering/tiered-uploads.test.ts';
 const CONTROLLER_TEST = 'controller/src/remote/remote-control.test.ts';
 const CACHE_TEST = 'tiering/src/read/remote-cache.test.ts';
 

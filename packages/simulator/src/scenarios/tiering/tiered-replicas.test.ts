@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
 import { decodeControlRecord } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
 const THREE = { nodes: 3 };
 const ONE_IN_SYNC = { 'min.insync.replicas': '1' };

@@ -1,7 +1,7 @@
 // Planned leader changes under continuous writes with acks=1 (P29).
 import { expect, test } from 'vitest';
-import { type HandoverScenario, runHandoverScenario } from '../testing/handover-scenario.ts';
-import { WEB } from '../testing/tiered-scenario.ts';
+import { type HandoverScenario, runHandoverScenario } from '../../testing/handover-scenario.ts';
+import { WEB } from '../../testing/tiered-scenario.ts';
 
 const INTACT = { lost: 0, doubled: 0, failed: 0 };
 

@@ -1,7 +1,7 @@
+import { Ack, acquiredIn, GROUP, JOBS, OFFSETS, offsetsIn, ShareCluster } from '@moldau/broker/testing';
 import { Errors, type Offset, type Timestamp } from '@moldau/core';
 import { type Compression, encodeBatch } from '@moldau/records';
 import { describe, expect, test, vi } from 'vitest';
-import { Ack, acquiredIn, GROUP, JOBS, OFFSETS, offsetsIn, ShareCluster } from '../../testing/share-cluster.ts';
 
 const { ACCEPT, RELEASE, REJECT, RENEW, GAP } = Ack;
 const { NONE, INVALID_REQUEST, INVALID_RECORD_STATE } = Errors;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
 const storedBytes = ({ store }: TieredScenario) =>
   [...store.objects.values()].reduce((sum, { length }) => sum + length, 0);

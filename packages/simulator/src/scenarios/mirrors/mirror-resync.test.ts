@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { expect, test } from 'vitest';
-import { COMPACTED, MIRROR, type MirrorScenario, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
+import { COMPACTED, MIRROR, type MirrorScenario, PLAIN, runScenario } from '../../testing/mirror-scenario.ts';
 
 const WRITER = { producerId: 7, producerEpoch: 0 };
 /** The source's timestamps are old, so with a shorter retention a gap after a cut may hide deletions. */

@@ -1,10 +1,10 @@
 import type { Offset } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { copyUntilEnd } from '../client/mirror/copy-workload.ts';
-import { OperatorShell } from '../client/mirror/operator-shell.ts';
-import { SeededRandom } from '../kernel/seeded-random.ts';
-import { MIRROR, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
-import { COPIED_GROUP, COPIED_TOPIC, TARGET_TOPIC } from './source-topics.ts';
+import { copyUntilEnd } from '../../client/mirror/copy-workload.ts';
+import { OperatorShell } from '../../client/mirror/operator-shell.ts';
+import { SeededRandom } from '../../kernel/seeded-random.ts';
+import { COPIED_GROUP, COPIED_TOPIC, TARGET_TOPIC } from '../../source/source-topics.ts';
+import { MIRROR, PLAIN, runScenario } from '../../testing/mirror-scenario.ts';
 
 test("a copy accepts its own earlier translation after the source's retention, but not an offset beyond it", () =>
   runScenario('ids', async (s) => {

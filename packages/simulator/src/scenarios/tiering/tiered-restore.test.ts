@@ -3,8 +3,8 @@ import { Errors, type ProducerId } from '@moldau/core';
 import { decodeControlRecord, encodeBatch } from '@moldau/records';
 import { QuorumRecovery, recoveryPeers } from '@moldau/server';
 import { beforeAll, expect, test } from 'vitest';
-import { peerAddress } from '../cluster/node-options.ts';
-import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+import { peerAddress } from '../../cluster/node-options.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
 /** What a lost cluster has left: six plain records, one of producer 0, and one of a transaction without its marker. */
 let lost: { objects: Map<string, Buffer>; remoteId: string; batches: Buffer[]; epoch: number };

@@ -1,8 +1,8 @@
 import type { Job, Queue } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { QueueClient } from '../client/queue/queue-client.ts';
-import { type AcquiredRecord, QueueSession } from '../client/queue/queue-session.ts';
-import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+import { QueueClient } from '../../client/queue/queue-client.ts';
+import { type AcquiredRecord, QueueSession } from '../../client/queue/queue-session.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
 const QUEUE = { group: 'mail', topics: [TOPIC] };
 

@@ -1,8 +1,8 @@
 import { Errors } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { LeaderClient } from '../client/remote/leader-client.ts';
-import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
-import type { StoreRequest } from './simulated-store.ts';
+import { LeaderClient } from '../../client/remote/leader-client.ts';
+import type { StoreRequest } from '../../store/simulated-store.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
 const emptied = (s: TieredScenario) => s.until('the store is empty', () => s.keys().length === 0);
 

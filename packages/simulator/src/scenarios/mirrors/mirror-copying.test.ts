@@ -2,9 +2,9 @@ import type { Offset } from '@moldau/core';
 import { maxTimestamp } from '@moldau/records';
 import { methods } from '@moldau/rpc';
 import { expect, test } from 'vitest';
-import { COMPACTED, MIRROR, type MirrorScenario, OTHER, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
-import { compactSource } from './compact-source.ts';
-import type { SourceLog } from './source-log.ts';
+import { compactSource } from '../../source/compact-source.ts';
+import type { SourceLog } from '../../source/source-log.ts';
+import { COMPACTED, MIRROR, type MirrorScenario, OTHER, PLAIN, runScenario } from '../../testing/mirror-scenario.ts';
 
 const WRITER = { producerId: 7, producerEpoch: 0 };
 /** The source's timestamps are old, so with a shorter retention a gap after a cut may hide deletions. */

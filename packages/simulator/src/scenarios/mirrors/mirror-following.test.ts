@@ -1,6 +1,6 @@
 // What a mirror does besides copying records: it follows topics, configs and group offsets, and guards a promotion.
 import { expect, test } from 'vitest';
-import { MIRROR, type MirrorScenario, OTHER, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
+import { MIRROR, type MirrorScenario, OTHER, PLAIN, runScenario } from '../../testing/mirror-scenario.ts';
 
 const GROUP = 'readers';
 const WRITER = { producerId: 7, producerEpoch: 0 };

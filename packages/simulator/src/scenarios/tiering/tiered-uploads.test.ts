@@ -2,7 +2,7 @@ import { Errors, type Offset } from '@moldau/core';
 import { baseOffset } from '@moldau/records';
 import type { Log } from '@moldau/storage';
 import { expect, test, vi } from 'vitest';
-import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
 test('a PUT that fails is repeated alone, so a segment of many parts passes a store that rejects some', () =>
   runScenario({}, async (s) => {

@@ -1,9 +1,9 @@
+import { Ack, GROUP, JOBS, OFFSETS, ShareCluster } from '@moldau/broker/testing';
 import { type Configuration, Errors, type Timestamp, type TopicId } from '@moldau/core';
 import { apis, decodeRequest } from '@moldau/kafka-protocol';
 import { ResourceType, SHARE_VERSION } from '@moldau/metadata';
 import { encodeBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import { Ack, GROUP, JOBS, OFFSETS, ShareCluster } from '../../testing/share-cluster.ts';
 
 const { ACCEPT, RELEASE, REJECT } = Ack;
 const LETTERS = 'AAAAAAAAAAAAAAAAAAAADA' as TopicId;

@@ -1,9 +1,9 @@
+import { Ack, acquiredIn, GROUP, JOBS, OFFSETS, ShareCluster } from '@moldau/broker/testing';
 import { Errors, type Offset } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { changeToRecord } from '@moldau/metadata';
 import type { Acknowledgement, ShareError, ShareFetchResult, ShareSession } from '@moldau/share';
 import { describe, expect, test } from 'vitest';
-import { Ack, acquiredIn, GROUP, JOBS, OFFSETS, ShareCluster } from '../../testing/share-cluster.ts';
 
 const { ACCEPT, RELEASE } = Ack;
 const { NONE } = Errors;

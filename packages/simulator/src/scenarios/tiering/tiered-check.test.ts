@@ -1,6 +1,6 @@
 import { LogTiering } from '@moldau/storage';
 import { expect, test, vi } from 'vitest';
-import { runScenario, type TieredScenario, WEB } from '../testing/tiered-scenario.ts';
+import { runScenario, type TieredScenario, WEB } from '../../testing/tiered-scenario.ts';
 
 /** Uploads a committed transaction, and one with a record at offset 2 and an abort marker at offset 3. */
 async function uploadTransactions(s: TieredScenario, isSplit: boolean): Promise<void> {

@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
 import { baseOffset, nextOffset } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
 const gets = ({ store }: TieredScenario, suffix: string) =>
   store.requests.filter(({ operation, key }) => operation === 'get' && key.endsWith(suffix)).length;

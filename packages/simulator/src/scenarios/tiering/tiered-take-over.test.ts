@@ -1,7 +1,7 @@
 import { QuorumRecovery, recoveryPeers } from '@moldau/server';
 import { beforeAll, expect, test } from 'vitest';
-import { peerAddress } from '../cluster/node-options.ts';
-import { runScenario, type TieredScenario, TOPIC, WEB } from '../testing/tiered-scenario.ts';
+import { peerAddress } from '../../cluster/node-options.ts';
+import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
 /** What a lost cluster has left: three segments in partition 0, one in partition 1, and no record in partition 2. */
 let lost: { objects: Map<string, Buffer>; remoteId: string };

@@ -1,6 +1,6 @@
 import { Errors } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { MIRROR, OTHER, PLAIN, runScenario } from '../testing/mirror-scenario.ts';
+import { MIRROR, OTHER, PLAIN, runScenario } from '../../testing/mirror-scenario.ts';
 
 const WRITER = { producerId: 7, producerEpoch: 0 };
 
