@@ -45,7 +45,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     preset('everything', 2, 50),
     preset('disaster', 2, 50),
     // The swarm has these features too, but each only in half of its seeds.
-    ...size([], ['operations', 'transactional-run']).map((profile) => preset(profile, 0, 100)),
+    ...size([], ['resizing', 'transactional-run']).map((profile) => preset(profile, 0, 100)),
     ...size([], ['log-dirs', 'mirror', 'queue', 'tiered']).map((profile) => preset(profile, 0, 50)),
     part('mutants', `sim:mutants ${size(`--sample 20 --start ${freshSeed}`, '')}`),
     ...size([], [part('mutants', 'models --mutants'), part('mutants', 'costs:plants')]),

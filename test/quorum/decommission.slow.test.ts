@@ -66,8 +66,8 @@ test('a decommissioned node is idle, and returns after a recommission without a 
   await client.admin.createTopic({ name: 'web', assignment: [[2]] });
   await send(client, 'web', 'a');
   await client.admin.decommissionNodes([2]);
-  await until('node 2 is idle', () => cluster.node(2).operations.isDecommissioned && !cluster.node(2).isReady);
-  expect(await cluster.node(2).operations.waitUntilSafeToStop()).toBe(true);
+  await until('node 2 is idle', () => cluster.node(2).maintenance.isDecommissioned && !cluster.node(2).isReady);
+  expect(await cluster.node(2).maintenance.waitUntilSafeToStop()).toBe(true);
 
   await client.admin.recommissionNodes([2]);
   await reaches(client, 2, 'active');

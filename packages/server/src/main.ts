@@ -76,10 +76,10 @@ function stopOnSignal(server: () => Server | undefined, configuration: Configura
   const stop = async (signal: string) => {
     const onlyReloads = server()?.hasCertificates || !configuration['shutdown.on.sighup'];
     if (signal === 'SIGHUP' && onlyReloads) return server()?.reloadCertificates();
-    if (stopping) return server()?.node.operations.endWait();
+    if (stopping) return server()?.node.maintenance.endWait();
     stopping = true;
     logger.info('stopping', { signal });
-    if (signal === 'SIGTERM') await server()?.node.operations.waitUntilSafeToStop();
+    if (signal === 'SIGTERM') await server()?.node.maintenance.waitUntilSafeToStop();
     setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();
     await server()?.stop(); // it is safe to exit during startup, as in a crash
     process.exit(0);

@@ -36,6 +36,7 @@ import {
 } from './founding/quorum-membership.ts';
 import { checkLoneNodeSeeds, SeedWatch } from './founding/seed-watch.ts';
 import { LiveIdentity } from './live-identity.ts';
+import { NodeMaintenance } from './maintenance/node-maintenance.ts';
 import {
   markMirrors,
   markSafeguards,
@@ -47,7 +48,6 @@ import {
 } from './node-identity.ts';
 import type { NodeOptions } from './node-options.ts';
 import { openLogs } from './open-logs.ts';
-import { NodeOperations } from './operations/node-operations.ts';
 import { checkOriginalIsGone } from './original-process.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
@@ -112,7 +112,7 @@ export class MoldauNode {
   readonly access: Access;
   readonly quorumChannel: QuorumChannelCounts;
   readonly stats: ClusterStats;
-  readonly operations: NodeOperations;
+  readonly maintenance: NodeMaintenance;
   /** The services of the peer port. */
   readonly peerServices: Services;
   /** How a caller in this process, such as the console, reaches the other nodes of this history, and this one. */
@@ -144,7 +144,7 @@ export class MoldauNode {
     );
     const leaderOf = leaderFinder(options);
     const activeController = () => leaderOf(parts.quorum.status());
-    this.operations = new NodeOperations(parts, { ...options, activeController }, ports);
+    this.maintenance = new NodeMaintenance(parts, { ...options, activeController }, ports);
     this.#ports = ports;
     const versions = new NodeVersions(this.loader.image, ports.logger, (id, levels) =>
       this.controller?.announced(id, levels),
@@ -162,7 +162,7 @@ export class MoldauNode {
       ...quorumService(this.quorum, versions, this.controller, history),
       ...(this.controller === undefined ? [] : controllerServices(this.controller)),
       ...(this.broker?.peerServices() ?? []),
-      ...this.operations.peerServices(),
+      ...this.maintenance.peerServices(),
       watchService(this, ports),
       auditService(this.access.audit),
     ]);
@@ -242,7 +242,7 @@ export class MoldauNode {
   get isReady(): boolean {
     if (this.#options.recovery.stoppedReason !== undefined) return false;
     if (this.broker !== undefined) return this.broker.state === 'active';
-    return this.quorum.status().leader >= 0 && !this.operations.isDecommissioned && !this.operations.isSuperseded;
+    return this.quorum.status().leader >= 0 && !this.maintenance.isDecommissioned && !this.maintenance.isSuperseded;
   }
 
   /** Returns the gRPC services of a client listener. */
@@ -298,7 +298,7 @@ export class MoldauNode {
 
   #closeRoles(): void {
     this.#seedWatch.close();
-    this.operations.endWait();
+    this.maintenance.endWait();
     this.loader.close();
     this.broker?.close();
     this.controller?.close();

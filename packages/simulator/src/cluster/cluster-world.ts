@@ -256,7 +256,7 @@ export class ClusterWorld implements FaultContext {
     const running = this.members.find((each) => each.machine === machine)?.running;
     if (!running?.incarnation.alive) return;
     this.scheduler.after(0, running.incarnation, 'SIGTERM', () => {
-      void running.node.operations.waitUntilSafeToStop().then(() => this.restart(machine));
+      void running.node.maintenance.waitUntilSafeToStop().then(() => this.restart(machine));
     });
   }
 

@@ -19,7 +19,7 @@ export function withDirectories(run: RunOptions, random: SeededRandom): RunOptio
       home: random.pick(['shared', 'shared', 'metadata'] as const),
       settings: {
         ...run.cluster.settings,
-        ...(run.operations && { 'balancer.node.lost.ms': random.pick([2000, 6000]) }),
+        ...(run.resizing && { 'balancer.node.lost.ms': random.pick([2000, 6000]) }),
         'log.dir.failure.timeout.ms': random.pick([1000, 30_000]),
         'replica.alter.log.dirs.io.max.bytes.per.second': random.pick([100_000, Number.MAX_SAFE_INTEGER]),
       },

@@ -31,7 +31,7 @@ type Odds = Partial<Record<Feature | 'static' | 'disaster' | 'calm', number>>;
 const SWARM: Odds = { ...Object.fromEntries(features.map((feature) => [feature, 0.5])), static: 0.06 };
 const COMMON: Odds = { compaction: 1, transactions: 1, ACLs: 1 / 3 };
 const STATIC: Odds = { ...COMMON, static: 1 };
-const OPERATIONS: Odds = { ...COMMON, voters: 1, balancer: 1 };
+const RESIZING: Odds = { ...COMMON, voters: 1, balancer: 1 };
 
 /** The presets of the draw. The first is the default. */
 const presets = {
@@ -39,10 +39,10 @@ const presets = {
   everything: Object.fromEntries(features.map((feature) => [feature, 1])),
   static: STATIC,
   calm: { ...SWARM, calm: 1 },
-  operations: OPERATIONS,
-  disaster: { ...OPERATIONS, disaster: 1 },
+  resizing: RESIZING,
+  disaster: { ...RESIZING, disaster: 1 },
   'transactional-run': { ...STATIC, 'transactional run': 1 },
-  'log-dirs': { ...OPERATIONS, static: 2 / 3, directories: 1 },
+  'log-dirs': { ...RESIZING, static: 2 / 3, directories: 1 },
   mirror: { ...STATIC, mirrors: 1 },
   queue: { ...STATIC, queues: 1, tiering: 0.5 },
   tiered: { ...STATIC, tiering: 1 },
@@ -55,8 +55,8 @@ export const profiles = Object.keys(presets) as [Profile, ...Profile[]];
 export function drawFeatures(random: SeededRandom, profile: Profile, only?: readonly Feature[]): Draw {
   const odds: Odds = presets[profile];
   const isDrawn = (part: keyof Odds) => random.fork(part).chance(odds[part] ?? 0);
-  const needsOperations = (feature: Feature) => feature === 'voters' || feature === 'balancer';
-  const isStatic = isDrawn('static') && !only?.some(needsOperations);
-  const drawn = only ?? features.filter((feature) => isDrawn(feature) && !(isStatic && needsOperations(feature)));
+  const needsResizing = (feature: Feature) => feature === 'voters' || feature === 'balancer';
+  const isStatic = isDrawn('static') && !only?.some(needsResizing);
+  const drawn = only ?? features.filter((feature) => isDrawn(feature) && !(isStatic && needsResizing(feature)));
   return { features: new Set(drawn), isStatic, hasFaults: !isDrawn('calm'), hasDisaster: isDrawn('disaster') };
 }

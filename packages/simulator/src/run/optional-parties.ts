@@ -3,10 +3,10 @@ import { CompactionWorkload } from '../client/compaction-workload.ts';
 import { startMoves } from '../client/directory-moves.ts';
 import { LifeWorkload } from '../client/life/life-workload.ts';
 import { MirrorWorkload } from '../client/mirror/mirror-workload.ts';
-import { OperationsWorkload } from '../client/operations-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
 import { QueueWorkload } from '../client/queue/queue-workload.ts';
 import { RemoteWorkload } from '../client/remote/remote-workload.ts';
+import { ResizingWorkload } from '../client/resizing-workload.ts';
 import { TransactionWorkload } from '../client/transaction/transaction-workload.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
@@ -20,7 +20,7 @@ export function optionalParties(world: ClusterWorld, random: SeededRandom, optio
   const transactions = options.transactions && new TransactionWorkload(world, options.transactions);
   if (transactions !== undefined) transactions.wholeLog = remote?.transactionalLog;
   const parties: (Party | undefined)[] = [
-    options.operations && new OperationsWorkload(world, random.fork('operators'), options.operations),
+    options.resizing && new ResizingWorkload(world, random.fork('operators'), options.resizing),
     movePauseMs === undefined ? undefined : { start: () => startMoves(world, movePauseMs) },
     options.features.includes('ACLs') ? new AclWorkload(world) : undefined,
     options.mirror && new MirrorWorkload(world, random.fork('mirror'), options.mirror),

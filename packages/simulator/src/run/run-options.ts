@@ -2,10 +2,10 @@ import type { NodeOptions } from '@moldau/server';
 import type { BackgroundOptions } from '../client/background-clients.ts';
 import type { KeyedOptions } from '../client/compaction-workload.ts';
 import type { MirrorOptions } from '../client/mirror/mirror-workload.ts';
-import type { OperationsOptions } from '../client/operations-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
 import type { QueueOptions } from '../client/queue/queue-workload.ts';
 import type { RemoteOptions } from '../client/remote/remote-workload.ts';
+import type { ResizingOptions } from '../client/resizing-workload.ts';
 import type { TransactionOptions } from '../client/transaction/transaction-workload.ts';
 import type { WorkloadOptions } from '../client/workload.ts';
 import type { ClusterOptions } from '../cluster/node-options.ts';
@@ -26,7 +26,7 @@ export interface RunOptions {
   readonly pipeline: PipelineOptions | undefined;
   readonly neighbours: BackgroundOptions;
   /** Set unless the voters are static. */
-  readonly operations?: OperationsOptions;
+  readonly resizing?: ResizingOptions;
   /** The mean pause between two moves of replicas between log directories, if the nodes have several. */
   readonly movePauseMs?: number;
   /** Set if the cluster mirrors a scripted source. */

@@ -128,17 +128,17 @@ export class HttpPages {
       isReady ? 200 : 503,
       [isReady ? 'ready' : 'not ready', ...notes, ''].join('\n'),
     ];
-    if (purpose === null && running?.node.operations.isDecommissioned)
+    if (purpose === null && running?.node.maintenance.isDecommissioned)
       return page(false, ['the node is decommissioned']);
     if (purpose === null) return page(running?.node.isReady);
     if (purpose !== 'restart' && purpose !== 'rollout') return [400, 'the parameter for must be restart or rollout\n'];
     if (running === undefined) return page(false, ['the node is starting']);
-    const { operations } = running.node;
+    const { maintenance } = running.node;
     if (purpose === 'rollout') {
-      const { isReady, notes } = operations.readinessForRollout();
+      const { isReady, notes } = maintenance.readinessForRollout();
       return page(isReady, notes);
     }
-    const { isReady, notes } = await operations.readinessForRestart();
+    const { isReady, notes } = await maintenance.readinessForRestart();
     // The reasons name topics, so they need the same permission as the metrics.
     const mayRead = notes.length === 0 || (await this.#authorizeScraper(request, running)) === undefined;
     return page(isReady, mayRead ? notes : ['the reasons need Describe on the cluster']);

@@ -6,14 +6,14 @@ import { serveUnary } from '@moldau/rpc';
 import { RestartPermission } from './restart-permission.ts';
 import { RolloutReadiness } from './rollout-readiness.ts';
 
-export interface OperatedNode {
+export interface MaintainedNode {
   readonly identity: { readonly nodeId: NodeId; readonly directoryId: Uuid };
   readonly loader: MetadataLoader;
   readonly quorum: Pick<QuorumReplica, 'status'>;
   readonly broker: Broker | undefined;
 }
 
-export interface NodeOperationsOptions {
+export interface NodeMaintenanceOptions {
   readonly configuration: Configuration;
   readonly activeController: () => { readonly id: NodeId; readonly address: string } | undefined;
 }
@@ -25,14 +25,14 @@ export interface Readiness {
 }
 
 /** A node's own part in restarts and decommissions: its probes, its wait before a shutdown, and `--as-node`. */
-export class NodeOperations {
-  readonly #node: OperatedNode;
+export class NodeMaintenance {
+  readonly #node: MaintainedNode;
   readonly #safeWaitMs: number;
   readonly #relay: OperationsRelay;
   readonly #restart: RestartPermission;
   readonly #rollout: RolloutReadiness;
 
-  constructor(node: OperatedNode, { configuration, activeController }: NodeOperationsOptions, ports: Ports) {
+  constructor(node: MaintainedNode, { configuration, activeController }: NodeMaintenanceOptions, ports: Ports) {
     const { identity, loader, broker } = node;
     const controller = new ControllerChannel({ ...ports, activeController });
     const brokerEpoch = () => broker?.lifecycle.brokerEpoch ?? -1;

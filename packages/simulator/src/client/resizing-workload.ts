@@ -12,7 +12,7 @@ import { EXPENDABLE_TOPIC } from './expendable-topic.ts';
 import { LastCopyLoss, type LastCopyOptions } from './last-copy-loss.ts';
 import { NodeOperator } from './node-operator.ts';
 
-export interface OperationsOptions {
+export interface ResizingOptions {
   /** Whether operators resize the quorum, and whether they set goals for brokers. */
   readonly changesVoters: boolean;
   readonly changesBrokers: boolean;
@@ -37,19 +37,19 @@ const STABLE_MS = 65_000;
 const WITHOUT_MOVES_MS = 30_000;
 
 /** Two operators change the cluster at once. At the end one of them removes what would rightly block the controller. */
-export class OperationsWorkload implements Party {
+export class ResizingWorkload implements Party {
   /** A cluster that has changed must also heal, even its load, and then stay at rest. */
   readonly settlingMs = 240_000;
   readonly #world: ClusterWorld;
   readonly #random: SeededRandom;
-  readonly #options: OperationsOptions;
+  readonly #options: ResizingOptions;
   readonly #operators: NodeOperator[] = [];
   readonly #decommissions: Decommissions;
   #isStopped = false;
   #brokerChangedAt = 0;
   #replicaMovedAt = 0;
 
-  constructor(world: ClusterWorld, random: SeededRandom, options: OperationsOptions) {
+  constructor(world: ClusterWorld, random: SeededRandom, options: ResizingOptions) {
     this.#random = random;
     this.#world = world;
     this.#options = options;

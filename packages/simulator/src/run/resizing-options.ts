@@ -11,7 +11,7 @@ const BALANCER_FAULTS: readonly FaultName[] = ['node joins', 'node lost', 'node 
  * Founds the cluster as this version does, or upgrades it. Operators change its voters and its brokers if the run has
  * those features. All topics get three replicas, so that any one machine can be lost.
  */
-export function withOperations(run: RunOptions, random: SeededRandom, { features, hasDisaster }: Draw): RunOptions {
+export function withResizing(run: RunOptions, random: SeededRandom, { features, hasDisaster }: Draw): RunOptions {
   const [changesVoters, changesBrokers] = [features.has('voters'), features.has('balancer')];
   const founding = random.pick(['voters', 'seeds', 'alone', 'upgrade'] as const);
   const first = founding === 'upgrade' ? 3 : random.pick([3, 3, 3, 4, 5]);
@@ -38,7 +38,7 @@ export function withOperations(run: RunOptions, random: SeededRandom, { features
     workload: { ...run.workload, replicationFactor: 3, minInsyncReplicas: 2 },
     pipeline: run.pipeline && { ...run.pipeline, copyReplicas: 3 },
     neighbours: { ...run.neighbours, needsThreeReplicas: true },
-    operations: {
+    resizing: {
       changesVoters,
       changesBrokers,
       pauseMs: random.pick([1500, 4000]),
