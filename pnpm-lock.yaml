@@ -235,9 +235,6 @@ importers:
 
   packages/copy:
     dependencies:
-      '@moldau/coordinator':
-        specifier: workspace:*
-        version: link:../coordinator
       '@moldau/core':
         specifier: workspace:*
         version: link:../core

@@ -21,7 +21,7 @@ export const mayImport: Readonly<Record<string, string>> = {
   share: 'core records metadata rpc replication coordinator',
   tiering: 'core records metadata storage rpc replication',
   broker: 'core records kafka-protocol metadata storage rpc replication coordinator security mirror share tiering',
-  copy: 'core records kafka-protocol kafka-client coordinator',
+  copy: 'core records kafka-protocol kafka-client',
   client: 'core records rpc security',
   placement: '',
   operations: 'core metadata security client placement',

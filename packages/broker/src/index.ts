@@ -1,4 +1,4 @@
-export { NamePattern, PatternSyntaxError } from '@moldau/coordinator';
+export { NamePattern, PatternSyntaxError } from '@moldau/core';
 export type { TrafficCounts } from './api/client-traffic.ts';
 export { OperationsRelay } from './api/cluster/operations-relay.ts';
 export { Broker, type BrokerOptions } from './broker.ts';

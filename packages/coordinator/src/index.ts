@@ -1,3 +1,4 @@
+export { NamePattern, PatternSyntaxError } from '@moldau/core';
 export type { Group, GroupProtocol, OffsetClient } from './group/group.ts';
 export type {
   CopiedOffset,
@@ -35,8 +36,6 @@ export type {
   ShardMarker,
 } from './runtime/coordinator-shard.ts';
 export { distinctIds, IdMap } from './runtime/id-map.ts';
-export { NamePattern } from './runtime/name-pattern.ts';
-export { PatternSyntaxError } from './runtime/pattern-syntax.ts';
 export type { ShardEnvironment, ShardHost } from './runtime/shard-host.ts';
 export type { ShardLog, ShardRead } from './runtime/shard-log.ts';
 export { shardOf } from './runtime/shard-of.ts';

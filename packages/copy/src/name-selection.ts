@@ -1,4 +1,4 @@
-import { NamePattern, PatternSyntaxError } from '@moldau/coordinator';
+import { NamePattern, PatternSyntaxError } from '@moldau/core';
 import { CopyError } from './copy-error.ts';
 
 /** Selects the names that match one of the included patterns as a whole, and none of the excluded ones. */

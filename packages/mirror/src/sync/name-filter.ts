@@ -1,5 +1,4 @@
-import { NamePattern, PatternSyntaxError } from '@moldau/coordinator';
-import { Errors } from '@moldau/core';
+import { Errors, NamePattern, PatternSyntaxError } from '@moldau/core';
 import { MirrorError } from '../mirror-error.ts';
 
 /** Accepts the names that match one of the included patterns and none of the excluded ones. */

@@ -1,5 +1,4 @@
-import { NamePattern, PatternSyntaxError } from '@moldau/broker';
-import type { Yield } from '@moldau/core';
+import { NamePattern, PatternSyntaxError, type Yield } from '@moldau/core';
 import { LABEL_LENGTH_MAX } from './exposition.ts';
 
 /** Together with the maximum length of a label, this bounds the time to match one name. */

@@ -1,5 +1,5 @@
-import { NamePattern, PatternSyntaxError, stateNames, type TransactionCalls } from '@moldau/coordinator';
-import { type ErrorCode, Errors, type ProducerId } from '@moldau/core';
+import { stateNames, type TransactionCalls } from '@moldau/coordinator';
+import { type ErrorCode, Errors, NamePattern, PatternSyntaxError, type ProducerId } from '@moldau/core';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { RepeatLimit } from '../repeat-limit.ts';

@@ -1,10 +1,8 @@
-import { type Instant, instantAfter, NEVER } from '@moldau/core';
+import { type Instant, instantAfter, NamePattern, NEVER, PatternSyntaxError } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import { IdMap } from '../../runtime/id-map.ts';
-import { NamePattern } from '../../runtime/name-pattern.ts';
-import { PatternSyntaxError } from '../../runtime/pattern-syntax.ts';
 import type { GroupClient, GroupDecision, GroupEffect } from '../group-calls.ts';
 import { patternRecord } from './consumer-records.ts';
 import type { GroupState } from './group-state.ts';

@@ -1,9 +1,7 @@
-import { Errors } from '@moldau/core';
+import { Errors, NamePattern, PatternSyntaxError } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import { isInternalTopic } from '@moldau/metadata';
 import { IdMap } from '../../runtime/id-map.ts';
-import { NamePattern } from '../../runtime/name-pattern.ts';
-import { PatternSyntaxError } from '../../runtime/pattern-syntax.ts';
 import type { GroupClient } from '../group-calls.ts';
 import {
   checkEpoch,

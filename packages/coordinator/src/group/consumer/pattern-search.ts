@@ -1,6 +1,6 @@
+import type { NamePattern } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import { IdMap } from '../../runtime/id-map.ts';
-import type { NamePattern } from '../../runtime/name-pattern.ts';
 import type { GroupClient } from '../group-calls.ts';
 
 /** Finds the topics that match a set of patterns, incrementally. */

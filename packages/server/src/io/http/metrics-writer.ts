@@ -1,6 +1,5 @@
 import { setImmediate as pause } from 'node:timers/promises';
-import { PatternSyntaxError } from '@moldau/broker';
-import type { DiskSpace } from '@moldau/core';
+import { type DiskSpace, PatternSyntaxError } from '@moldau/core';
 import { brokerFamilies } from '../../metrics/broker-families.ts';
 import { clusterFamilies, reportingBroker } from '../../metrics/cluster-families.ts';
 import { CONTENT_TYPE, slicesOf } from '../../metrics/exposition.ts';

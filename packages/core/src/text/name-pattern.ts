@@ -1,4 +1,4 @@
-import { pushAll } from '@moldau/core';
+import { pushAll } from '../long-lists.ts';
 import { inAlphabet, type PatternNode, PatternSyntaxError, parsePattern, WORD } from './pattern-syntax.ts';
 
 type Char = string | undefined;

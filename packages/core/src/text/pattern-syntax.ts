@@ -1,4 +1,4 @@
-import { maxOf, pushAll } from '@moldau/core';
+import { maxOf, pushAll } from '../long-lists.ts';
 
 /** A node of a pattern's syntax tree. `chars` holds characters of the reduced alphabet; see `inAlphabet`. */
 export type PatternNode =
