@@ -1,10 +1,10 @@
 // `moldau copy` between two Moldau clusters. Each test has topics and a `--name` of its own, so they run at the same time.
 import type { Cluster, ConsumerRecord } from '@moldau/client';
-import type { Dial } from '@moldau/core';
+import { type Dial, NameFilter } from '@moldau/core';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { kafkaClientPorts, openKafkaClient } from '../../packages/cli/src/client/open-kafka-client.ts';
-import { ClusterCopy, NameSelection } from '../../packages/copy/src/index.ts';
+import { ClusterCopy } from '../../packages/copy/src/index.ts';
 import { KafkaClient } from '../../packages/kafka-client/src/index.ts';
 import { SeededRandom } from '../../packages/test-kit/src/index.ts';
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
@@ -163,7 +163,7 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
         ...clients,
         ...kafkaClientPorts,
         name: 'lossy',
-        topics: new NameSelection(['lossy'], []),
+        topics: new NameFilter(['lossy'], []),
         groups: undefined,
       },
       ...{

@@ -1,6 +1,5 @@
-import type { Clock, Random } from '@moldau/core';
+import type { Clock, NameFilter, Random } from '@moldau/core';
 import type { KafkaClient } from '@moldau/kafka-client';
-import type { NameSelection } from './name-selection.ts';
 
 /** A topic of the source that a mirror once copied from the target, with the same offsets. */
 export interface PromotedTopic {
@@ -19,9 +18,9 @@ export interface CopyOptions {
   readonly random: Pick<Random, 'uuid'>;
   /** Distinguishes several copies between the same two clusters. */
   readonly name: string;
-  readonly topics: NameSelection;
+  readonly topics: NameFilter;
   /** Undefined if no group offsets are translated. */
-  readonly groups: NameSelection | undefined;
+  readonly groups: NameFilter | undefined;
   /** Precedes the name of each topic on the target. */
   readonly prefix: string;
   /** Of new topics. Undefined stands for the target's default. */

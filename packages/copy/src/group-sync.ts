@@ -86,7 +86,7 @@ export class GroupSync {
     if (groups === undefined) return [];
     const listed = await source.retrying(round.retryMs, () => listGroups(source));
     const waiting = listed.filter(
-      (group) => groups.includes(group.groupId) && (commitsOffsets(group) || isShareGroup(group)),
+      (group) => groups.accepts(group.groupId) && (commitsOffsets(group) || isShareGroup(group)),
     );
     const previous = this.#translated;
     this.#translated = new Map();

@@ -42,10 +42,10 @@ interface TopicState {
 }
 
 /** Returns the topics of the source that the copy selects. */
-export async function selectedTopics({ source, topics: selection }: CopyOptions): Promise<TopicMetadata[]> {
+export async function selectedTopics({ source, topics: filter }: CopyOptions): Promise<TopicMetadata[]> {
   const { topics } = await source.metadata(null);
   return [...topics.values()].filter(
-    ({ name, isInternal }) => !isInternal && name !== CHECKPOINT_TOPIC && selection.includes(name),
+    ({ name, isInternal }) => !isInternal && name !== CHECKPOINT_TOPIC && filter.accepts(name),
   );
 }
 

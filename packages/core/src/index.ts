@@ -22,6 +22,7 @@ export * from './replicated-machine.ts';
 export { Secret } from './secret.ts';
 export * from './start-refused.ts';
 export { type DecodedText, decodeText } from './text/decode-text.ts';
+export { NameFilter } from './text/name-filter.ts';
 export { NamePattern } from './text/name-pattern.ts';
 export { PatternSyntaxError } from './text/pattern-syntax.ts';
 export { instantAfter, NEVER, runAfter, sleep, type TimePorts } from './time.ts';

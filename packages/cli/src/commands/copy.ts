@@ -1,4 +1,5 @@
-import { ClusterCopy, CopyError, type CopyReport, isCompleteCopy, NameSelection } from '@moldau/copy';
+import { ClusterCopy, CopyError, type CopyReport, isCompleteCopy } from '@moldau/copy';
+import { NameFilter, PatternSyntaxError } from '@moldau/core';
 import type { KafkaClientSettings } from '@moldau/kafka-client';
 import { readKafkaClientFile } from '../client/kafka-client-file.ts';
 import { kafkaClientPorts, openKafkaClient } from '../client/open-kafka-client.ts';
@@ -86,8 +87,8 @@ export async function run(args: Copy): Promise<number> {
     const copy = new ClusterCopy({
       ...{ source, target, untilEnd, clock: kafkaClientPorts.clock, random: kafkaClientPorts.random },
       ...{ name: args.name, prefix: args.prefix ?? '', replicationFactor: args.replicationFactor },
-      topics: new NameSelection(parsePatterns(args.topics ?? []), parsePatterns(args.exclude ?? ['__.*'])),
-      groups: args.groups && new NameSelection(parsePatterns(args.groups), parsePatterns(args.excludeGroups ?? [])),
+      topics: new NameFilter(parsePatterns(args.topics ?? []), parsePatterns(args.exclude ?? ['__.*'])),
+      groups: args.groups && new NameFilter(parsePatterns(args.groups), parsePatterns(args.excludeGroups ?? [])),
       mayAppend: args.append,
       mayMissDeletions: args.acceptMissedDeletions,
       findPromoted: args.afterPromotion ? (clusterId) => promotedTopics(from, clusterId) : undefined,
@@ -108,6 +109,7 @@ export async function run(args: Copy): Promise<number> {
     else printReport(report);
     return exitCodeOf(report, args.untilEnd, isInterrupted);
   } catch (error) {
+    if (error instanceof PatternSyntaxError) throw new CommandFailure('rejected', error.message);
     throw error instanceof CopyError
       ? new CommandFailure(error.isRejection ? 'rejected' : 'failed', error.message)
       : error;

@@ -1,5 +1,13 @@
 // Creates and alters mirrors. Nothing is stored before this broker has reached every broker of the source.
-import { Errors, mapConcurrently, type Secret, type Uuid, uuidToBytes } from '@moldau/core';
+import {
+  Errors,
+  mapConcurrently,
+  NameFilter,
+  PatternSyntaxError,
+  type Secret,
+  type Uuid,
+  uuidToBytes,
+} from '@moldau/core';
 import {
   EARLIEST,
   isShareGroup,
@@ -20,7 +28,6 @@ import { PROMPT_TIMEOUTS } from '../source/mirror-sources.ts';
 import { fetchOnce } from '../source/source-partitions.ts';
 import { splitSecurity } from '../source/stored-security.ts';
 import { matchingGroups } from '../sync/group-sync.ts';
-import { NameFilter } from '../sync/name-filter.ts';
 import { invalidDeadLetterName, unreadConfigs } from '../sync/share-configs.ts';
 import { applyTopics, type PlannedTopic, planTopics, topicProblem } from '../sync/topic-sync.ts';
 
@@ -98,7 +105,7 @@ function definitionOf({ image, random }: MirrorHost, request: Request, existing:
   if (options.bootstrapServers.length === 0) throw invalid('the mirror has no source address');
   if (given.includes('replicationFactor') && options.replicationFactor > image.brokers.size)
     throw invalid(`the replication factor ${options.replicationFactor} exceeds the ${image.brokers.size} brokers`);
-  new NameFilter([...options.topics, ...exclude, ...options.groups, ...excludeGroups]);
+  validatePatterns([...options.topics, ...exclude, ...options.groups, ...excludeGroups]);
   return {
     ...options,
     ...{ name, id, excludedTopics: exclude, excludedGroups: excludeGroups, maxBytesPerSecond: maxRate },
@@ -186,14 +193,22 @@ async function probeShareGroups(
   return warnings.flat();
 }
 
+function validatePatterns(patterns: readonly string[]): void {
+  try {
+    new NameFilter(patterns);
+  } catch (error) {
+    throw error instanceof PatternSyntaxError ? new MirrorError(Errors.INVALID_REQUEST, error.message) : error;
+  }
+}
+
 /** Returns a warning for each pattern that matches none of the names. */
 function unmatched(kind: 'topic' | 'group', patterns: readonly string[], names: readonly string[]): string[] {
-  return patterns.flatMap((pattern) => {
-    const filter = new NameFilter([pattern]);
-    return names.some((name) => filter.accepts(name))
-      ? []
-      : `no ${kind} matches '${pattern}' so far; a pattern is a regular expression for the whole name, and the source hides the ${kind}s for which it denies Describe`;
-  });
+  return new NameFilter(patterns)
+    .unmatched(names)
+    .map(
+      (pattern) =>
+        `no ${kind} matches '${pattern}' so far; a pattern is a regular expression for the whole name, and the source hides the ${kind}s for which it denies Describe`,
+    );
 }
 
 /** Reads the first batch of each topic's first partition. A failure that may pass is left to the fetchers. */

@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, NameFilter } from '@moldau/core';
 import { brokerError } from '@moldau/kafka-client';
 import type { Mirror } from '@moldau/metadata';
 import {
@@ -14,7 +14,6 @@ import {
 import { MirrorError } from '../mirror-error.ts';
 import { type MirrorHost, topicsOf } from '../mirror-host.ts';
 import { matchingGroups } from '../sync/group-sync.ts';
-import { NameFilter } from '../sync/name-filter.ts';
 
 type Resource = Pick<AclEntry, 'resourceType' | 'resourceName' | 'patternType'>;
 

@@ -1,7 +1,7 @@
 // Copies the offsets of the source's consumer groups and share groups.
 // Each broker copies those of the groups that it coordinates.
 import type { CopiedOffset, CopyResponse } from '@moldau/coordinator';
-import { type ErrorCode, Errors, errorInfo, mapConcurrently, NO_OFFSET, pushAll } from '@moldau/core';
+import { type ErrorCode, Errors, errorInfo, mapConcurrently, NameFilter, NO_OFFSET, pushAll } from '@moldau/core';
 import {
   commitsOffsets,
   committedOffsets,
@@ -21,7 +21,6 @@ import type { Mirror } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import { expected, MirrorError } from '../mirror-error.ts';
 import { type LocalTopic, type MirrorHost, topicsOf } from '../mirror-host.ts';
-import { NameFilter } from './name-filter.ts';
 import { copyShareConfigs } from './share-configs.ts';
 
 type GroupReport = messages.peer.MirrorGroupReport;

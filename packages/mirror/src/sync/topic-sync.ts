@@ -1,5 +1,5 @@
 // Finds the topics that a mirror copies, and has the controller create them, add partitions and copy their configs.
-import { Errors, uuidToBytes } from '@moldau/core';
+import { Errors, NameFilter, uuidToBytes } from '@moldau/core';
 import {
   brokerError,
   COPY_CHECKPOINT_TOPIC,
@@ -19,7 +19,6 @@ import { type messages, methods } from '@moldau/rpc';
 import { expected } from '../mirror-error.ts';
 import { callController, type MirrorHost } from '../mirror-host.ts';
 import { sourceTopicProblem } from '../source/source-partitions.ts';
-import { NameFilter } from './name-filter.ts';
 
 export type PlannedTopic = messages.client.PlannedMirrorTopic & {
   /** What the controller must apply, or undefined if the topic is skipped or up to date. */

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LABEL_LENGTH_MAX, labelValue, slicesOf } from './exposition.ts';
 import { family, type Sample } from './family.ts';
+import { LabelFilter } from './label-filter.ts';
 import { MetricsRegistry, quantileOf } from './metrics-registry.ts';
-import { NameFilter } from './name-filter.ts';
 import { RecentWindow } from './recent-window.ts';
 
 const linesOf = (metrics: MetricsRegistry) => [...slicesOf(metrics.families())].join('').split('\n');
@@ -88,14 +88,14 @@ test('long or unprintable names are truncated, and stay distinct', () => {
 });
 
 test('a filter matches any part of a name, in bounded time', async () => {
-  const select = (source: string, names: string[]) => new NameFilter(source).select(names, String, async () => {});
+  const select = (source: string, names: string[]) => new LabelFilter(source).select(names, String, async () => {});
   expect(await select('^or|log$', ['orders', 'more', 'weblog', 'logs', 'a\nlog'])).toEqual([
     'orders',
     'weblog',
     'a\nlog',
   ]);
   expect(await select('(a+)+b', ['a'.repeat(30_000)])).toEqual([]);
-  for (const source of ['(', 'a)(b', 'a{1000}']) expect(() => new NameFilter(source)).toThrow();
+  for (const source of ['(', 'a)(b', 'a{1000}']) expect(() => new LabelFilter(source)).toThrow();
 });
 
 test('frequent reads do not shorten the window', () => {

@@ -4,7 +4,7 @@ import { brokerFamilies } from '../../metrics/broker-families.ts';
 import { clusterFamilies, reportingBroker } from '../../metrics/cluster-families.ts';
 import { CONTENT_TYPE, slicesOf } from '../../metrics/exposition.ts';
 import { type Family, family } from '../../metrics/family.ts';
-import { NameFilter } from '../../metrics/name-filter.ts';
+import { LabelFilter } from '../../metrics/label-filter.ts';
 import { controllerFamilies, type QuorumRates, quorumFamilies, quorumRates } from '../../metrics/quorum-families.ts';
 import { withReplacements } from '../../metrics/renamed-families.ts';
 import type { MoldauNode } from '../../node.ts';
@@ -64,12 +64,12 @@ export class MetricsWriter {
 }
 
 /** Returns the filters, or an error message. */
-function filtersOf(query: URLSearchParams): Record<'topic' | 'group', NameFilter> | string {
-  const filters = { topic: new NameFilter(null), group: new NameFilter(null) };
+function filtersOf(query: URLSearchParams): Record<'topic' | 'group', LabelFilter> | string {
+  const filters = { topic: new LabelFilter(null), group: new LabelFilter(null) };
   for (const name of ['topic', 'group'] as const) {
     if (query.getAll(name).length > 1) return `?${name}= is given twice; join the patterns with |`;
     try {
-      filters[name] = new NameFilter(query.get(name));
+      filters[name] = new LabelFilter(query.get(name));
     } catch (error) {
       if (!(error instanceof PatternSyntaxError)) throw error;
       return `?${name}= cannot be used: ${error.message}; give a pattern in RE2's syntax, such as ^orders`;

@@ -1,5 +1,5 @@
-import { ClusterCopy, type CopyReport, isCompleteCopy, NameSelection } from '@moldau/copy';
-import { sleep } from '@moldau/core';
+import { ClusterCopy, type CopyReport, isCompleteCopy } from '@moldau/copy';
+import { NameFilter, sleep } from '@moldau/core';
 import { CopiedRecords } from '../../checks/mirror/copied-records.ts';
 import type { MirrorTruth } from '../../checks/mirror/partition-truth.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
@@ -59,7 +59,7 @@ export function copyUntilEnd({ ports, client }: CommandProcess, { addresses }: S
   return new ClusterCopy({
     ...{ source: client(addresses), target: client(), clock: ports.clock, random: ports.random, untilEnd: UNTIL_END },
     ...{ name: 'default', prefix: TARGET_PREFIX, replicationFactor: 3, mayAppend: false, notify() {} },
-    topics: new NameSelection([COPIED_TOPIC], []),
-    groups: new NameSelection([COPIED_GROUP], []),
+    topics: new NameFilter([COPIED_TOPIC], []),
+    groups: new NameFilter([COPIED_GROUP], []),
   }).run();
 }

@@ -7,7 +7,7 @@ const STATES_MAX = 500;
 const STEPS_PER_ITERATION = 20_000;
 
 /** The pattern of `?topic=` or `?group=`, in RE2 syntax. As in kafka_exporter, it may match any part of a name. */
-export class NameFilter {
+export class LabelFilter {
   readonly #pattern: NamePattern | undefined;
 
   /** Without a pattern every name matches. Throws a PatternSyntaxError for an invalid pattern. */

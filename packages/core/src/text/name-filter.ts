@@ -1,18 +1,18 @@
-import { NamePattern, PatternSyntaxError } from '@moldau/core';
-import { CopyError } from './copy-error.ts';
+import { NamePattern } from './name-pattern.ts';
+import { PatternSyntaxError } from './pattern-syntax.ts';
 
-/** Selects the names that match one of the included patterns as a whole, and none of the excluded ones. */
-export class NameSelection {
+/** Accepts the names that match one of the included patterns as a whole, and none of the excluded ones. */
+export class NameFilter {
   readonly #included: ReadonlyMap<string, NamePattern>;
   readonly #excluded: readonly NamePattern[];
 
-  /** Throws a CopyError for an invalid pattern. */
-  constructor(included: readonly string[], excluded: readonly string[]) {
+  /** Throws a PatternSyntaxError that names the first invalid pattern. */
+  constructor(included: readonly string[], excluded: readonly string[] = []) {
     this.#included = new Map(included.map((pattern) => [pattern, compile(pattern)]));
     this.#excluded = excluded.map(compile);
   }
 
-  includes(name: string): boolean {
+  accepts(name: string): boolean {
     const matches = (pattern: NamePattern) => pattern.matches(name);
     return this.#included.values().some(matches) && !this.#excluded.some(matches);
   }
@@ -29,6 +29,6 @@ function compile(pattern: string): NamePattern {
   } catch (error) {
     if (!(error instanceof PatternSyntaxError)) throw error;
     const hint = pattern.startsWith('*') ? `; write '.${pattern}' to match any characters` : '';
-    throw new CopyError('rejected', `'${pattern}' is not a valid pattern: ${error.message}${hint}`);
+    throw new PatternSyntaxError(`'${pattern}' is not a valid pattern: ${error.message}${hint}`);
   }
 }
