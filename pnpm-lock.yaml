@@ -333,6 +333,9 @@ importers:
       '@moldau/placement':
         specifier: workspace:*
         version: link:../placement
+      '@moldau/rpc':
+        specifier: workspace:*
+        version: link:../rpc
       '@moldau/security':
         specifier: workspace:*
         version: link:../security
@@ -428,6 +431,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/operations':
+        specifier: workspace:*
+        version: link:../operations
       '@moldau/raft':
         specifier: workspace:*
         version: link:../raft

@@ -24,10 +24,10 @@ export const mayImport: Readonly<Record<string, string>> = {
   copy: 'core records kafka-protocol kafka-client',
   client: 'core records rpc security',
   placement: '',
-  operations: 'core metadata security client placement',
+  operations: 'core metadata rpc security client placement',
   console: 'core records kafka-protocol metadata security rpc client operations',
   server:
-    'core records kafka-protocol raft metadata storage rpc controller replication broker security console kafka-client tiering',
+    'core records kafka-protocol raft metadata storage rpc controller replication broker security operations console kafka-client tiering',
   cli: 'core client server records metadata rpc security operations console kafka-client copy',
   simulator:
     'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client copy share tiering',

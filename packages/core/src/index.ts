@@ -5,6 +5,7 @@ export { errorFields } from './error-fields.ts';
 export * from './errors.ts';
 export { FramePool, type FramePoolOptions, releaseAll } from './frame-pool.ts';
 export { type FrameError, FrameReader, type FrameTaker } from './frame-reader.ts';
+export { hostAndPort } from './host-and-port.ts';
 export * from './identity.ts';
 export * from './ids.ts';
 export * from './invariant.ts';

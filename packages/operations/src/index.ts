@@ -20,8 +20,15 @@ export {
   type Observations,
 } from './findings/findings.ts';
 export { mirrorFindings, mirrorRemedy } from './findings/mirror-findings.ts';
+export { cordonWithoutEffect, noEffectFindings } from './findings/no-effect-findings.ts';
+export type * from './findings/node-report.ts';
 export { PartitionSurvey, surveyTopics } from './findings/partition-survey.ts';
+export { type Findings, hasLeader, quorumFindings } from './findings/quorum-findings.ts';
+export { type ExaminedBroker, listenersIn, securityFindings } from './findings/security-findings.ts';
+export { settingsFindings } from './findings/settings-findings.ts';
+export { singleReplicaFindings } from './findings/single-replica-findings.ts';
 export { storageFindings } from './findings/storage-findings.ts';
+export { transactionMinIsrFindings } from './findings/transaction-min-isr-findings.ts';
 export {
   aclProblem,
   aclWarning,
@@ -30,6 +37,7 @@ export {
   quotaProblem,
   quotaWarning,
 } from './findings/unmatchable.ts';
+export { unmatchableFindings } from './findings/unmatchable-findings.ts';
 export { voterFindings } from './findings/voter-findings.ts';
 export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.ts';
 export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-layout.ts';

@@ -1,5 +1,5 @@
 export { OPERATIONS_SETTING, supportsOperations } from '@moldau/metadata';
-export type { NodeReport, Survey, SurveyedNode } from './diagnostics/node-report.ts';
+export type { NodeReport, Survey, SurveyedNode } from '@moldau/operations';
 export { surveyNodes } from './diagnostics/survey-nodes.ts';
 export * as founding from './founding/index.ts';
 export { httpRequiresAuthentication, nodeListeners } from './listeners.ts';

@@ -1,8 +1,8 @@
 import type { Configuration, NodeId, Services, Uuid } from '@moldau/core';
 import type { UserCredential } from '@moldau/metadata';
+import type { ProcessDetails } from '@moldau/operations';
 import type { JournalOptions } from '@moldau/storage';
 import type { TieringLimits } from '@moldau/tiering';
-import type { ProcessDetails } from './diagnostics/node-report.ts';
 import type { ProcessStats } from './stats/node-stats.ts';
 
 export interface NodeEndpoint {

@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { hostAndPort } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
 import type { Cluster } from './cluster-file.ts';
-import { hostAndPort } from './host-and-port.ts';
 import type { CommonSettings } from './node-process.ts';
 import type { Layout, SettingsPlan, UserSettings } from './plan-settings.ts';
 import { mirrorSecretFile } from './security-files.ts';

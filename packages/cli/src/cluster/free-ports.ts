@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
+import { hostAndPort } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
-import { hostAndPort } from './host-and-port.ts';
 
 /** Ports are chosen below the ephemeral range, so that an outgoing connection cannot occupy one later. */
 const FIRST = 20_000;

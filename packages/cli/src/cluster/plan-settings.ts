@@ -4,6 +4,7 @@ import {
   chooseClientListener,
   type GivenSetting,
   givenSettings,
+  hostAndPort,
   isPeerPortSecured,
   overriddenSettings,
   resolveConfiguration,
@@ -14,7 +15,6 @@ import { supportsOperations } from '@moldau/metadata';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
 import type { Cluster } from './cluster-file.ts';
-import { hostAndPort } from './host-and-port.ts';
 import { requiresAuthentication } from './security-files.ts';
 
 type Given = ReadonlyMap<string, GivenSetting>;

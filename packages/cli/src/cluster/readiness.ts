@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import { hostAndPort } from './host-and-port.ts';
+import { hostAndPort } from '@moldau/core';
 
 const POLL_MS = 10;
 /** With TLS each probe costs the node a handshake, so probes are less frequent. */

@@ -1,7 +1,6 @@
-import { isLoopback } from '@moldau/core';
+import { hostAndPort, isLoopback } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import type { ClusterNode, Voters } from './cluster-file.ts';
-import { hostAndPort } from './host-and-port.ts';
 
 const WILDCARD = /^(?:0\.0\.0\.0|::|)$/;
 

@@ -1,10 +1,10 @@
+import { type Findings, hasLeader, quorumFindings } from '@moldau/operations';
 import type { Survey } from '@moldau/server';
 import { asNodeOption, openAsNode } from '../client/as-node.ts';
 import { connectionOptions, connectOptions, connectWith } from '../client/connect-options.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { clientFindings } from '../doctor/client-findings.ts';
-import { type Findings, hasLeader, quorumFindings } from '../doctor/quorum-findings.ts';
 import { writeBundle } from '../doctor/support-bundle.ts';
 import { type Surveyor, stalledLeader, surveyorAsClient, surveyorAsNode } from '../doctor/take-survey.ts';
 import { printJson, printLine, printNotice } from '../terminal/print.ts';

@@ -2,27 +2,27 @@ import type { Cluster } from '@moldau/client';
 import { pushAll } from '@moldau/core';
 import {
   balancerFindings,
+  type Findings,
   findingLine,
   findingsOf,
   hasLeaderImbalance,
   leaderImbalanceFinding,
   mirrorFindings,
   mirrorRow,
+  noEffectFindings,
+  securityFindings,
+  settingsFindings,
+  singleReplicaFindings,
   storageFindings,
   surveyTopics,
   throttledTopics,
+  transactionMinIsrFindings,
+  unmatchableFindings,
   voterFindings,
 } from '@moldau/operations';
 import { hasQuorum } from '../client/has-quorum.ts';
 import { unreachableBrokers } from '../client/unreachable-brokers.ts';
 import { examineBroker } from './examine-broker.ts';
-import { noEffectFindings } from './no-effect-findings.ts';
-import type { Findings } from './quorum-findings.ts';
-import { securityFindings } from './security-findings.ts';
-import { settingsFindings } from './settings-findings.ts';
-import { singleReplicaFindings } from './single-replicas.ts';
-import { transactionMinIsrFindings } from './transaction-min-isr.ts';
-import { unmatchableFindings } from './unmatchable-findings.ts';
 
 /** The timeout of each check. It is long enough for a controller election to finish. */
 const TIMEOUT_MS = 5000;

@@ -1,7 +1,7 @@
 import type { Cluster, ClusterDescription } from '@moldau/client';
 import { hasTls } from '@moldau/core';
+import { type ExaminedBroker, listenersIn } from '@moldau/operations';
 import { shownCertificate } from '../secure/shown-certificate.ts';
-import { type ExaminedBroker, listenersIn } from './security-findings.ts';
 
 /**
  * Fetches a broker's settings, and the expiry dates of the certificates that its client listeners present. Returns

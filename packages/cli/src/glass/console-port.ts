@@ -1,6 +1,6 @@
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { hostAndPort } from '@moldau/core';
 import type { Cluster } from '../cluster/cluster-file.ts';
-import { hostAndPort } from '../cluster/host-and-port.ts';
 import type { ConsoleServer } from './console-server.ts';
 
 /** The console's port is the first node's client port plus 3, just after that node's peer and HTTP ports. */

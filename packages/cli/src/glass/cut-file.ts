@@ -1,7 +1,7 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import type { Cut } from '@moldau/console';
+import { hostAndPort } from '@moldau/core';
 import type { ClusterNode } from '../cluster/cluster-file.ts';
-import { hostAndPort } from '../cluster/host-and-port.ts';
 import { cutFileOf, signalNode } from '../cluster/node-process.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { type ClientRequest, type RequestOptions, request } from 'node:http';
 import { request as requestOverTls } from 'node:https';
 import { isIP, isIPv4 } from 'node:net';
+import { hostAndPort } from '@moldau/core';
 import type { ClusterNode } from '../cluster/cluster-file.ts';
-import { hostAndPort } from '../cluster/host-and-port.ts';
 import { httpAuthority } from '../cluster/security-files.ts';
 
 /**

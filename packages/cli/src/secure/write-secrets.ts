@@ -12,8 +12,8 @@ import {
 } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { dirname } from 'node:path';
+import { hostAndPort } from '@moldau/core';
 import type { ClusterNode } from '../cluster/cluster-file.ts';
-import { hostAndPort } from '../cluster/host-and-port.ts';
 import { ADMIN, type SecurityStage, securityFiles } from '../cluster/security-files.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { type KeyAndCertificate, newAuthority, newCertificate } from './certificates.ts';

@@ -8,9 +8,3 @@ export function noteWithoutEffect(settings: Readonly<Record<string, string>>): v
     if (reason !== undefined) printNotice(`${name}=${value} has no effect: ${reason}`);
   }
 }
-
-/** Why `cordoned.log.dirs` has no effect in a cluster with these finalized features, or undefined if it has one. */
-export function cordonWithoutEffect(features: Readonly<Record<string, number>>): string | undefined {
-  if ((features['operations.version'] ?? 0) > 0) return undefined;
-  return 'a cordon needs the feature operations.version, which this cluster has not raised';
-}

@@ -1,5 +1,6 @@
 import { ANONYMOUS, type Configuration, type DiskSpace, Errors, isLoopback, type StreamAcceptor } from '@moldau/core';
 import { type ClusterImage, isSuperseded, peerAddress as peerAddressOf } from '@moldau/metadata';
+import type { NodeDetails, NodeReport, ProcessDetails, Rival } from '@moldau/operations';
 import type { QuorumReplica } from '@moldau/raft';
 import { type messages, methods, serveUnary } from '@moldau/rpc';
 import { type Access, AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
@@ -9,7 +10,6 @@ import { type CallPorts, callPeer } from '../peer-call.ts';
 import type { DrillIsolation } from '../recovery/drill-isolation.ts';
 import { knownNodes, type LogEndImage } from '../recovery/log-contents.ts';
 import { ignoredSettings } from './ignored-settings.ts';
-import type { NodeDetails, NodeReport, ProcessDetails, Rival } from './node-report.ts';
 import { surveyNodes } from './survey-nodes.ts';
 import { shownImage, shownSettings } from './without-secrets.ts';
 

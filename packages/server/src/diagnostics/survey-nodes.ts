@@ -1,6 +1,6 @@
+import type { NodeReport, Survey, SurveyedNode } from '@moldau/operations';
 import { messages, methods } from '@moldau/rpc';
 import { type CallPorts, callPeer } from '../peer-call.ts';
-import type { NodeReport, Survey, SurveyedNode } from './node-report.ts';
 
 export interface SurveyOptions {
   /** The peer addresses to begin with. */

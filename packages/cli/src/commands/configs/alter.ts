@@ -1,8 +1,9 @@
 import { groupOwnSettings, nodeSettings, ownNameOf, topicSettings } from '@moldau/core';
+import { cordonWithoutEffect } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { cordonWithoutEffect, noteWithoutEffect } from '../../terminal/note-without-effect.ts';
+import { noteWithoutEffect } from '../../terminal/note-without-effect.ts';
 import { parseSettings } from '../../terminal/parse-settings.ts';
 import { printNotice } from '../../terminal/print.ts';
 import { configResource } from './config-resource.ts';

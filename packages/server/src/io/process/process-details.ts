@@ -1,6 +1,6 @@
 import { availableParallelism, release, totalmem } from 'node:os';
 import type { Logger } from '@moldau/core';
-import type { ProcessDetails } from '../../diagnostics/node-report.ts';
+import type { ProcessDetails } from '@moldau/operations';
 import type { MoldauNode } from '../../node.ts';
 import { descriptorLimit } from './descriptor-limit.ts';
 import { outputOf } from './pino-logger.ts';

@@ -1,6 +1,5 @@
 import { formatSetting, idleListenerRow, idleSettings, nodeSettings } from '@moldau/core';
 import { CORDONED_LOG_DIRS } from '@moldau/metadata';
-import { cordonWithoutEffect } from '../terminal/note-without-effect.ts';
 import type { ExaminedBroker } from './security-findings.ts';
 
 /** Kafka features that UpdateFeatures accepts for compatibility, each with the kind of group that Moldau lacks. */
@@ -33,4 +32,10 @@ export function noEffectFindings(
     ([name, all]) => `${name} is set on broker ${all.map(({ id }) => id).join(', ')}. ${all[0]!.meaning}`,
   );
   return [...ofFeatures, ...ofSettings];
+}
+
+/** Why `cordoned.log.dirs` has no effect in a cluster with these finalized features, or undefined if it has one. */
+export function cordonWithoutEffect(features: Readonly<Record<string, number>>): string | undefined {
+  if ((features['operations.version'] ?? 0) > 0) return undefined;
+  return 'a cordon needs the feature operations.version, which this cluster has not raised';
 }

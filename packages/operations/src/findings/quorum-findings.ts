@@ -1,6 +1,6 @@
 import { isDrill, supersededAdvice } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
-import type { NodeReport, Survey } from '@moldau/server';
+import type { NodeReport, Survey } from './node-report.ts';
 
 /** Problems make `doctor` fail. Warnings describe a cluster that works, and may be as its operator wants it. */
 export interface Findings {

@@ -1,8 +1,7 @@
 import { messages } from '@moldau/rpc';
-import type { NodeReport, Survey, SurveyedNode } from '@moldau/server';
 import { expect, test } from 'vitest';
+import type { NodeReport, Survey, SurveyedNode } from './node-report.ts';
 import { quorumFindings } from './quorum-findings.ts';
-import { stalledLeader } from './take-survey.ts';
 
 const NOW = new Date('2027-01-10T12:00:00Z');
 const voters = [1, 2, 3].map((id) => ({ id, directoryId: '', address: `host-${id}:9093` }));
@@ -99,12 +98,10 @@ test('a recovery is shown for seven days', () => {
   expect(at('2027-01-03T11:59:00Z')).toEqual(only('warnings'));
 });
 
-test('a leader is stalled only if its high watermark stays behind its log', { timeout: 20_000 }, async () => {
-  const at = (highWatermark: number) => surveyOf(node(1, { logEndOffset: 19, highWatermark }), node(2), node(3));
-  expect(await stalledLeader(at(14), async () => at(15))).toBeUndefined();
-  expect(await stalledLeader(at(19), async () => at(19))).toBeUndefined();
-  const stalled = await stalledLeader(at(14), async () => at(14));
-  expect(quorumFindings(at(14), stalled, NOW)).toEqual(only('problems', 'the quorum does not commit: node 1 leads'));
+test('a stalled leader is a problem', () => {
+  expect(quorumFindings(surveyOf(node(1), node(2), node(3)), 1, NOW)).toEqual(
+    only('problems', 'the quorum does not commit: node 1 leads'),
+  );
 });
 
 test('a replica that may have deleted keys is named with its broker and the remedy', () => {

@@ -1,5 +1,12 @@
-import { hasSasl, hasTls, isLoopback, listenerKey, listenerProtocol, type SecurityProtocol } from '@moldau/core';
-import { hostAndPort } from '../cluster/host-and-port.ts';
+import {
+  hasSasl,
+  hasTls,
+  hostAndPort,
+  isLoopback,
+  listenerKey,
+  listenerProtocol,
+  type SecurityProtocol,
+} from '@moldau/core';
 
 /** A broker's settings, from DescribeConfigs. */
 export type BrokerSettings = ReadonlyMap<string, string>;

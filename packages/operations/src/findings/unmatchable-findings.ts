@@ -1,8 +1,10 @@
 import type { Cluster } from '@moldau/client';
 import { MoldauError, PRINCIPAL_SETTINGS, principalRemarks } from '@moldau/core';
-import { aclAsOptions, aclProblem, aclWarning, quotaProblem, quotaWarning, shellWord } from '@moldau/operations';
 import type { Acl, QuotaEntity } from '@moldau/security';
+import { aclAsOptions } from '../describe/describe-access.ts';
+import { shellWord } from '../text/shell-word.ts';
 import type { ExaminedBroker } from './security-findings.ts';
+import { aclProblem, aclWarning, quotaProblem, quotaWarning } from './unmatchable.ts';
 
 /** The resource types for which `moldau acls remove` has an option. */
 const TYPES_WITH_OPTIONS = ['topic', 'group', 'transactional-id', 'cluster'];
