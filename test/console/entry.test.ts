@@ -105,7 +105,7 @@ test('a console that is read-only offers no change', async () => {
   expect(await offered(visit.page)).toEqual(['Live', 'Save 1', 'Search']);
   for (const [fragment, table] of [
     ['#/topics', 'Topics'],
-    ['#/brokers', 'Brokers'],
+    ['#/brokers', 'Nodes'],
     ['#/brokers/1', 'Partitions'],
   ] as const) {
     await visit.open(fragment);

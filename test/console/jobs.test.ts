@@ -189,7 +189,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
   // This runs last, because it changes every replica assignment.
   test('7: drain broker 2', async () => {
     await goTo('Brokers');
-    await use(link(rows(page, 'Brokers'), '2'));
+    await use(link(rows(page, 'Nodes'), '2'));
     await use(link(page, 'Drain'));
     await shows(page, '2 hosts nothing');
     await use(ready(page, 'Run'));

@@ -5,16 +5,19 @@ import { visitConsole } from './visit.ts';
 
 const SOON = { timeout: 30_000 };
 
-test('the nodes page explains an unsafe restart, a blocked repair and the move that follows', async () => {
+test('the brokers page has two addresses, and explains an unsafe restart, a blocked repair and the move that follows', async () => {
   await using shop = await openEmptyShop(3, {
     'balancer.node.lost.ms': 1000,
     'balancer.disk.max.percent': 100,
   });
   await shop.client.admin.createTopic({ name: 'web', partitions: 1, replicationFactor: 3 });
-  await using visit = await visitConsole(shop.address);
+  await using visit = await visitConsole(`${shop.address}#/nodes/2/settings`);
   const { page } = visit;
   const list = (name: string) => page.getByRole('list', { name, exact: true });
-  await visit.click(link(page.getByRole('navigation', { name: 'Pages' }), 'Nodes'));
+  await page.getByRole('heading', { name: 'Broker 2' }).waitFor();
+  await visit.open('#/nodes?sort=-node');
+  await expect.poll(() => rows(page, 'Load').getByRole('link').allInnerTexts(), SOON).toEqual(['3', '2', '1']);
+  await visit.click(link(page, 'Brokers').and(page.locator('[aria-current]')));
   const safety = async () => (await cells(rows(page, 'Nodes'))).map((row) => row[3]);
   await expect.poll(safety, SOON).toEqual(['yes', 'yes', 'yes']);
 

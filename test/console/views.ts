@@ -60,7 +60,7 @@ export const views: readonly View[] = [
     act: press('Reset offsets', '2026-03-01 10:00'),
     sign: table('Planned offsets'),
   },
-  { name: 'brokers', fragment: '#/brokers', sign: table('Brokers', 'MB') },
+  { name: 'brokers', fragment: '#/brokers', sign: table('Load', 'MB') },
   { name: 'broker', fragment: '#/brokers/2', sign: table('Partitions') },
   { name: 'reassignments', fragment: '#/moves', sign: text('No reassignment is running') },
   { name: 'new-reassignment', fragment: '#/moves/new?what=drain&broker=2', sign: table('Plan') },

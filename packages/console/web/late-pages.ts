@@ -2,6 +2,5 @@
 // would need a request for each.
 export { Glass } from './pages/glass/glass.tsx';
 export { Mirrors } from './pages/mirrors.tsx';
-export { Nodes } from './pages/nodes.tsx';
 export { Reassignments } from './pages/reassignments/reassignments.tsx';
 export { Security } from './pages/security/security.tsx';

@@ -14,7 +14,6 @@ export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
   topics: () => Topics,
   groups: () => Groups,
   brokers: () => Brokers,
-  nodes: () => import('./late-pages.ts').then(({ Nodes }) => Nodes),
   moves: () => import('./late-pages.ts').then(({ Reassignments }) => Reassignments),
   mirrors: () => import('./late-pages.ts').then(({ Mirrors }) => Mirrors),
   glass: () => import('./late-pages.ts').then(({ Glass }) => Glass),

@@ -55,7 +55,9 @@ export function replaceView(fragment: string): void {
 
 function routeOf(fragment: string): Route {
   const [, path = '', query = ''] = /^#?\/?([^?]*)\??(.*)$/s.exec(fragment) ?? [];
-  return { path: path.split('/').filter(Boolean).map(decoded), query: new URLSearchParams(query) };
+  const segments = path.split('/').filter(Boolean).map(decoded);
+  if (segments[0] === 'nodes') segments[0] = 'brokers'; // one page has both addresses
+  return { path: segments, query: new URLSearchParams(query) };
 }
 
 function encoded(part: string | number): string {

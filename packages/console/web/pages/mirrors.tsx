@@ -1,6 +1,7 @@
 import type { MirrorList, MirrorRow, MirrorTopicRow } from '@moldau/operations/shapes';
 import { count, counted, duration, visible } from '../format.ts';
 import { Heading } from '../parts/heading.tsx';
+import { Notes } from '../parts/notes.tsx';
 import { Loaded } from '../parts/problem.tsx';
 import { State } from '../parts/state.tsx';
 import { type Column, Table } from '../parts/table.tsx';
@@ -38,13 +39,7 @@ function Mirror({
       <h2>{visible(name)}</h2>
       <p>{visible(`Cluster ${sourceClusterId} at ${source.join(', ')} (${securityProtocol})`)}</p>
       <Table label={`Topics of ${name}`} rows={topics} keyOf={(topic) => topic.name} order="topic" columns={columns} />
-      {notes.length > 0 && (
-        <ul aria-label={`Notes on ${name}`}>
-          {notes.map((note) => (
-            <li key={note}>{visible(note)}</li>
-          ))}
-        </ul>
-      )}
+      <Notes label={`Notes on ${name}`} notes={notes} />
     </>
   );
 }

@@ -18,7 +18,9 @@ export function useCommonKeys(): void {
     paused.value = !paused.value;
   });
   useLayoutEffect(() => {
-    const ends = openSections().map(({ key, path }) => bindKey(`g ${key}`, () => go([path])));
+    const ends = openSections().flatMap(({ keys, path }) =>
+      [...keys].map((key) => bindKey(`g ${key}`, () => go([path]))),
+    );
     return () => {
       for (const end of ends) end();
     };
@@ -28,7 +30,7 @@ export function useCommonKeys(): void {
 export function KeyList({ onClose }: { onClose: () => void }) {
   const keys = [
     ['/', 'find a topic, group or broker by name'],
-    ...openSections().map(({ key, name }) => [`g ${key}`, `go to ${name}`]),
+    ...openSections().map(({ keys, name }) => [`g ${keys[0]}`, `go to ${name}`]),
     ['j k', 'next or previous row; the arrow keys also work in a table'],
     ['Enter', 'open the row'],
     ['Esc', 'close, or go up one level'],

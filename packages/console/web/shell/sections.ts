@@ -4,23 +4,22 @@ import { may, mayListGroups, session } from '../session.ts';
 export interface Section {
   readonly path: string;
   readonly name: string;
-  /** The second key of the section's shortcut: `t` means `g t`. */
-  readonly key: string;
+  /** The second keys of the section's shortcuts: `t` means `g t`. The list of shortcuts shows the first. */
+  readonly keys: string;
   /** By default, a section needs Describe on the cluster. */
   readonly isOpen?: () => boolean;
 }
 
 const places: readonly Section[] = [
-  { path: '', name: 'Overview', key: 'o' },
-  { path: 'topics', name: 'Topics', key: 't', isOpen: () => true },
-  { path: 'groups', name: 'Groups', key: 'g', isOpen: mayListGroups },
-  { path: 'brokers', name: 'Brokers', key: 'b' },
-  { path: 'nodes', name: 'Nodes', key: 'n', isOpen: () => may('describe') && session.value?.nodeOperations === true },
-  { path: 'moves', name: 'Reassignments', key: 'm' },
-  { path: 'mirrors', name: 'Mirrors', key: 'i', isOpen: () => may('describe') && session.value?.hasMirrors === true },
-  { path: 'glass', name: 'Glass (replication)', key: 'l' },
-  { path: 'clients', name: 'Connections', key: 'c' },
-  { path: 'security', name: 'Security', key: 's' },
+  { path: '', name: 'Overview', keys: 'o' },
+  { path: 'topics', name: 'Topics', keys: 't', isOpen: () => true },
+  { path: 'groups', name: 'Groups', keys: 'g', isOpen: mayListGroups },
+  { path: 'brokers', name: 'Brokers', keys: 'bn' },
+  { path: 'moves', name: 'Reassignments', keys: 'm' },
+  { path: 'mirrors', name: 'Mirrors', keys: 'i', isOpen: () => may('describe') && session.value?.hasMirrors === true },
+  { path: 'glass', name: 'Glass (replication)', keys: 'l' },
+  { path: 'clients', name: 'Connections', keys: 'c' },
+  { path: 'security', name: 'Security', keys: 's' },
 ];
 
 /** Returns the sections that the user may open. */

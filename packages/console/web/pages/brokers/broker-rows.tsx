@@ -47,10 +47,10 @@ export function greatest(values: readonly Known[]): number | null {
 
 function numberColumn(
   name: string,
-  of: (row: Broker) => Known,
+  of: (row: Partial<Broker>) => Known,
   written: (value: Known) => string,
   title = '',
-): Column<Broker> {
+): Column<Partial<Broker>> {
   return { name, cell: (row) => written(of(row)), sort: of, is: 'number', ...(title && { title }) };
 }
 
