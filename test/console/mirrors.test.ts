@@ -5,18 +5,21 @@ import { openEmptyShop } from './shop.ts';
 import { visitConsole } from './visit.ts';
 
 const SOON = { timeout: 30_000 };
+const TOKEN = 'a-token-for-the-mirrors-page';
 
 test('the mirrors page shows the lag, a pause and a lost source', async () => {
   await using source = await startCluster({ brokers: 1 });
-  await using shop = await openEmptyShop(1);
+  await using shop = await openEmptyShop(1, { 'console.access': 'token', 'console.token': TOKEN });
   await (await source.client()).admin.createTopic({ name: 'orders', partitions: 2 });
   const { admin } = shop.client;
   await admin.createMirror({ name: 'old', bootstrapServers: [source.bootstrap], topics: ['orders'] });
-  await using visit = await visitConsole(shop.address);
+  await using visit = await visitConsole(`${shop.address}#token=${TOKEN}`, { width: 1300 });
   const { page } = visit;
   await visit.click(link(page.getByRole('navigation', { name: 'Pages' }), 'Mirrors'));
   const row = async () => (await cells(rows(page, 'Topics of old')))[0]?.slice(0, 4);
   await expect.poll(row, SOON).toEqual(['orders', 'mirroring', '2', '0']);
+  // With Mirrors and Log out, the header is at its fullest. One line is 49 px high.
+  expect((await page.getByRole('banner').boundingBox())!.height).toBeLessThan(60);
 
   await source.kill(1);
   await shows(page.getByRole('list', { name: 'Notes on old' }), /orders-\d: .*127\.0\.0\.1/);

@@ -31,7 +31,7 @@ try {
 }
 
 async function pictureForReadme({ address, client }: Shop): Promise<void> {
-  await using visit = await visitConsole(address, { width: 1380, height: 600 });
+  await using visit = await visitConsole(address, { width: 1300, height: 600 });
   const reading = client.consumer({ group: 'shipping', topics: ['orders'], from: 'beginning' });
   const curve = visit.page.locator('.sparkline polyline').first();
   for (let turn = 0; ((await curve.getAttribute('points')) ?? '').split(' ').length < READINGS; turn++) {

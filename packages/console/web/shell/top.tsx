@@ -24,6 +24,8 @@ export function Top() {
   useKey('?', () => setOpen('keys'));
   useCommonKeys();
   const { principal, access, readOnly } = session.value!;
+  const user = (readOnly ? 'read-only, ' : '') + visible(principal);
+  const otherTheme = theme.value === 'dark' ? 'Light' : 'Dark';
   const here = route.value.path[0] ?? openSections()[0]!.path;
   const tabs = openSections().map(({ name, path }) => ({ name, href: href([path]), isOpen: path === here }));
   return (
@@ -38,13 +40,27 @@ export function Top() {
           <button type="button" class="plain" onClick={() => setOpen('find')}>
             Find <kbd class="roomy">/</kbd>
           </button>
-          <button type="button" class="plain roomy" onClick={() => setOpen('keys')}>
-            Shortcuts
+          <button
+            type="button"
+            class="plain roomy"
+            aria-label="Shortcuts"
+            title="Shortcuts"
+            onClick={() => setOpen('keys')}
+          >
+            <kbd>?</kbd>
           </button>
-          <button type="button" class="plain" onClick={switchTheme}>
-            <span aria-hidden="true">◐</span> {theme.value === 'dark' ? 'Light' : 'Dark'}
+          <button
+            type="button"
+            class="plain"
+            aria-label={otherTheme}
+            title={`${otherTheme} theme`}
+            onClick={switchTheme}
+          >
+            ◐
           </button>
-          <span class="quiet roomy">{visible(principal) + (readOnly ? ', read-only' : '')}</span>
+          <span class="principal quiet roomy" title={user}>
+            {user}
+          </span>
           {['login', 'token'].includes(access) && (
             <button
               type="button"
