@@ -29,11 +29,13 @@ describe.each(looks.slice(0, isWhole ? 4 : 2))('$theme, $width px', (look) => {
   afterAll(() => visit?.[Symbol.asyncDispose]());
 
   const seen = views.filter((_, index) => isWhole || index % 2 === looks.indexOf(look));
-  test.each(seen)('$name: axe-core finds nothing, and nothing sticks out', async (view) => {
+  test.each(seen)('$name: axe-core finds nothing, nothing sticks out, and numbers have one font', async (view) => {
     await show(visit, view);
     expect(await visit.axe()).toEqual([]);
     const sticksOut = `[document.documentElement, ...document.querySelectorAll('dialog')].some((each) => each.scrollWidth > each.clientWidth)`;
     expect(await visit.page.evaluate(sticksOut)).toBe(false);
+    const fonts = `new Set([...document.querySelectorAll('body, td.number')].map((each) => getComputedStyle(each).fontFamily)).size`;
+    expect(await visit.page.evaluate(fonts)).toBe(1);
     expect(visit.complaints).toEqual([]);
   });
 });

@@ -36,7 +36,7 @@ const columns: Column<SettingRow>[] = [
   },
   { name: 'value', cell: (row) => <Value row={row} /> },
   { name: 'comes from', cell: ({ source }) => sources[source] ?? <span class="quiet">{source}</span>, sort: nearness },
-  textColumn('default', (row) => row.default, 'mono quiet'),
+  textColumn('default', (row) => row.default, 'quiet'),
 ];
 
 /** Values stay strings throughout, so that no 64-bit number is rounded. */
@@ -83,8 +83,7 @@ function Value({ row: { name, value, source, sensitive } }: { row: SettingRow })
   const text = visible(value.slice(0, CELL_CHARACTERS_MAX)) || UNKNOWN;
   return (
     <>
-      <code>{source === 'default' ? text : <strong>{text}</strong>}</code>{' '}
-      <span class="aside">{inWords(name, value)}</span>
+      {source === 'default' ? text : <strong>{text}</strong>} <span class="aside">{inWords(name, value)}</span>
     </>
   );
 }

@@ -9,7 +9,7 @@ export interface Column<Row> {
   readonly cell: (row: Row) => ComponentChildren;
   /** Makes the column sortable. Numbers sort descending first, and unknown values come last. */
   readonly sort?: (row: Row) => number | string | null | undefined;
-  /** CSS classes of the cells: `number`, `mono`, `rest` to fill the remaining width, or `wraps` in short tables. */
+  /** CSS classes of the cells: `number`, `mono` (never for numbers), `rest` to fill the width, `wraps` in short tables. */
   readonly is?: string;
   /** The tooltip of the column header. */
   readonly title?: string;

@@ -129,9 +129,9 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
     {
       name: 'committed',
       cell: (row) => count(row.currentOffset) + (row.outside ? ` (${row.outside.replace('-', ' the ')})` : ''),
-      is: 'number mono',
+      is: 'number',
     },
-    { name: 'log end', cell: (row) => count(row.logEndOffset), is: 'number mono' },
+    { name: 'log end', cell: (row) => count(row.logEndOffset), is: 'number' },
     textColumn('member', (row) => (row.consumerId ? `${row.clientId || row.consumerId} (${row.host})` : '')),
     { name: 'last commit', cell: (row) => <span>{ago(trendOf(row)?.committedAt)}</span>, is: 'number' },
   ];

@@ -40,8 +40,8 @@ const partitionColumns: Column<QueueRow>[] = [
     ...numberColumn('oldest', (row: QueueRow) => row.oldestAgeMs, duration),
     title: 'The age of the oldest unfinished record',
   },
-  { name: 'start', cell: (row) => count(row.startOffset), is: 'number mono' },
-  { name: 'log end', cell: (row) => count(row.highWatermark), is: 'number mono' },
+  { name: 'start', cell: (row) => count(row.startOffset), is: 'number' },
+  { name: 'log end', cell: (row) => count(row.highWatermark), is: 'number' },
   textColumn('held back by', (row) => (row.deadLetterFault ? 'dead letters' : (row.stall?.replace('-', ' ') ?? ''))),
 ];
 
@@ -51,7 +51,7 @@ const inflightColumns: Column<InflightRow>[] = [
     name: 'offset',
     cell: (row) => recordLink(row, row.offset, count(row.offset)),
     sort: (row) => row.offset,
-    is: 'number mono',
+    is: 'number',
   },
   numberColumn('attempt', (row) => row.attempt),
   numberColumn('held for', (row) => row.heldMs, duration),

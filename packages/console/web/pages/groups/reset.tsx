@@ -57,8 +57,8 @@ const partitionName = ({ topic, partition }: ResetRow) => `${topic}-${partition}
 
 const columns: Column<ResetRow>[] = [
   { name: 'partition', cell: (row) => visible(partitionName(row)) },
-  { name: 'now', cell: ({ before }) => count(before), is: 'number mono' },
-  { name: 'then', cell: ({ offset }) => count(offset), is: 'number mono' },
+  { name: 'now', cell: ({ before }) => count(before), is: 'number' },
+  { name: 'then', cell: ({ offset }) => count(offset), is: 'number' },
   { name: 'records', cell: (row) => visible([effect(row), row.note].filter(Boolean).join('; ')), is: 'wraps' },
 ];
 

@@ -102,7 +102,7 @@ function columnsFor({ as, keyAs }: Search): Column<RecordLine>[] {
       sort: (row) => row.timestamp,
     },
     { name: 'partition', cell: (row) => row.partition, sort: (row) => row.partition, is: 'number' },
-    { name: 'offset', cell: (row) => count(row.offset), sort: (row) => row.offset, is: 'number mono' },
+    { name: 'offset', cell: (row) => count(row.offset), sort: (row) => row.offset, is: 'number' },
     { name: 'key', cell: (row) => beginning(row.decodedKey ?? row.key, keyAs === 'hex'), is: 'mono short' },
     { name: 'value', cell: (row) => beginning(row.decoded ?? row.value, as === 'hex'), is: 'mono rest' },
     { name: 'size', cell: (row) => bytes(sizeOf(row)), is: 'number quiet' },

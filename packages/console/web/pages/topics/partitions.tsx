@@ -65,12 +65,12 @@ export function Partitions(props: Props) {
     { name: 'epoch', cell: (row) => row.leaderEpoch, sort: (row) => row.leaderEpoch, is: 'number' },
     { name: 'replicas', cell: (row) => row.replicas.map((id) => withMove(row, id)).join(' ') },
     { name: 'in sync', cell: (row) => row.isr.toSorted((a, b) => a - b).join(' '), sort: (row) => row.isr.length },
-    { name: 'first', cell: (row) => offset(row.logStartOffset), sort: (row) => row.logStartOffset, is: 'number mono' },
+    { name: 'first', cell: (row) => offset(row.logStartOffset), sort: (row) => row.logStartOffset, is: 'number' },
     {
       name: 'high watermark',
       cell: (row) => offset(row.highWatermark),
       sort: (row) => row.highWatermark,
-      is: 'number mono',
+      is: 'number',
     },
     { name: isTiered ? 'local size' : 'size', cell: (row) => bytes(sizeOf(row)), sort: sizeOf, is: 'number' },
     ...(isTiered ? remoteColumns : []),
@@ -131,9 +131,9 @@ function Partition({
       cell: ({ id, inSync }) =>
         id === row.leader ? 'leader' : inSync ? 'in sync' : <State is="warn">not in sync</State>,
     },
-    { name: 'log end', cell: (replica) => offset(replica.logEndOffset), is: 'number mono' },
-    { name: 'written', cell: (replica) => offset(replica.writtenOffset), is: 'number mono' },
-    { name: 'flushed', cell: (replica) => offset(replica.flushedOffset), is: 'number mono' },
+    { name: 'log end', cell: (replica) => offset(replica.logEndOffset), is: 'number' },
+    { name: 'written', cell: (replica) => offset(replica.writtenOffset), is: 'number' },
+    { name: 'flushed', cell: (replica) => offset(replica.flushedOffset), is: 'number' },
     {
       name: 'caught up',
       cell: ({ caughtUpMsAgo: ms, inSync, logEndOffset }) =>
@@ -198,7 +198,7 @@ function Epochs({ view }: { view: string }) {
   });
   const columns: Column<ReplicaFrame['epochs'][number]>[] = [
     { name: 'leader epoch', cell: ({ epoch }) => epoch },
-    { name: 'start offset', cell: ({ startOffset }) => offset(startOffset), is: 'number mono' },
+    { name: 'start offset', cell: ({ startOffset }) => offset(startOffset), is: 'number' },
   ];
   if (epochs.length === 0) return null;
   return (
