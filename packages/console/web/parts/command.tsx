@@ -7,12 +7,15 @@ import { Copy } from './copy.tsx';
 
 /** The CLI's default bootstrap address. */
 const USUAL = /^(?:127\.0\.0\.1|localhost):9092$/;
+/** A line must not break at the hyphens of a flag. */
+const FLAG = /(?<= )(--[a-z-]{1,32})/;
 
 /** A shell command with a copy button. */
 export function Command({ text }: { text: string }) {
+  const parts = visible(text).split(FLAG);
   return (
     <div class="command">
-      <code>{visible(text)}</code>
+      <code>{parts.map((part, index) => (index % 2 === 0 ? part : <span key={index}>{part}</span>))}</code>
       <Copy text={text} />
     </div>
   );

@@ -63,6 +63,8 @@ export function Loaded<T>({ result: { value, error, retry }, what, children }: L
 /** Turns a CLI message into a sentence. Names and commands keep their case and get no period. */
 export function sentence(text: string | null | undefined): string {
   if (!text) return '';
-  const begun = /^(?!moldau )[a-z]+[ ,:]/.test(text) ? text[0]!.toUpperCase() + text.slice(1) : text;
+  const begun = /^(?!moldau )(?:[a-z]+|under-replicated)[ ,:]/.test(text)
+    ? text[0]!.toUpperCase() + text.slice(1)
+    : text;
   return visible(/[.?!…]$|(?:^|: )moldau [^`]*$/.test(begun) ? begun : `${begun}.`, true);
 }

@@ -74,7 +74,7 @@ export function LiveGlass({ path: [, named, index = '0'], chooser, problem }: Pr
           buttons={faults.state && ((id) => <NodeButtons id={id} faults={faults} ways={ways} />)}
           tools={
             faults.state && (
-              <Choice label="Cut off" value={ways} options={WAYS} onChange={(to) => setWays(to as Ways)} />
+              <Choice label="cut off" value={ways} options={WAYS} onChange={(to) => setWays(to as Ways)} />
             )
           }
           absent={<Absent name={name!} canWrite={faults.state !== undefined && topic === GLASS_TOPIC} />}
@@ -135,8 +135,8 @@ function PartitionChoice({ topics, topic, index }: { topics: readonly TopicRow[]
   const shown = (values: readonly string[]) => values.map((value) => [value, visible(value)] as const);
   return (
     <>
-      <Choice label="Topic" value={topic} options={shown(names)} onChange={(to) => go(['glass', to, 0])} />
-      <Choice label="Partition" value={index} options={shown(indexes)} onChange={(to) => go(['glass', topic, to])} />
+      <Choice label="topic" value={topic} options={shown(names)} onChange={(to) => go(['glass', to, 0])} />
+      <Choice label="partition" value={index} options={shown(indexes)} onChange={(to) => go(['glass', topic, to])} />
     </>
   );
 }

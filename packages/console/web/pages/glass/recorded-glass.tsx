@@ -50,10 +50,10 @@ export function RecordedGlass({ recording, chooser, problem, onClose }: Props) {
         {...playing}
         facts={[]}
         absent="The topic does not exist yet."
-        tools={<Choice label="Speed" value={speed} options={SPEEDS} onChange={setSpeed} />}
+        tools={<Choice label="speed" value={speed} options={SPEEDS} onChange={setSpeed} />}
       >
         <Choice
-          label="Partition"
+          label="partition"
           value={String(recording.reels.indexOf(reel))}
           options={reels}
           onChange={(to) => setChosen(Number(to))}

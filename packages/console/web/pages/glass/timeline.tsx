@@ -62,13 +62,7 @@ export function Timeline({ history, at, until, timeText, toggleWord, onToggle, o
       </div>
       <div class="glass-timeline">
         <Phases history={history} range={range} until={until} />
-        <div class="glass-times" aria-hidden="true">
-          {roundNumbers(range, 8).map((time) => (
-            <span key={time} style={{ left: percent(time, range) }}>
-              {timeText(time).replace('.000', '')}
-            </span>
-          ))}
-        </div>
+        <Times range={range} timeText={timeText} />
         <div class="glass-scrub">
           <span class="glass-cursor" style={{ left: percent(at, range) }} />
           <input
@@ -84,6 +78,20 @@ export function Timeline({ history, at, until, timeText, toggleWord, onToggle, o
         </div>
       </div>
     </>
+  );
+}
+
+function Times({ range, timeText }: { range: Range } & Pick<Playing, 'timeText'>) {
+  const last = range.to - (range.to - range.from) / 12; // a later label would be clipped
+  const ticks = roundNumbers(range, 8).filter((time) => time <= last);
+  return (
+    <div class="glass-times" aria-hidden="true">
+      {ticks.map((time) => (
+        <span key={time} style={{ left: percent(time, range) }}>
+          {timeText(time).replace('.000', '')}
+        </span>
+      ))}
+    </div>
   );
 }
 
