@@ -29,7 +29,7 @@ test('a number is never rounded or guessed', () => {
 });
 
 test('sizes and durations have their units', () => {
-  expect(['20 MB', '20MiB', '1.5 kB/s', '1000'].map(typedSize)).toEqual([20e6, 20 * 2 ** 20, 1500, 1000]);
+  expect(['20 MB', '20MiB', '1.5 kB/s', '1000', '1TB'].map(typedSize)).toEqual([20e6, 20 * 2 ** 20, 1500, 1000, 1e12]);
   expect(['7 d', '15 min', '90s'].map(typedDuration)).toEqual([604_800_000, 900_000, 90_000]);
   expect(() => typedDuration('7')).toThrow('write 30 s');
 });

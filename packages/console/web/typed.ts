@@ -1,17 +1,10 @@
 // Parses form input. Each function throws an Error that describes the accepted format.
 
+import { byteSizeOf } from '@moldau/operations/terminal';
+
 const TIME =
   /^(?:(\d{4})-(\d\d)-(\d\d))?(?:(?:^|[T ])(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?)? ?(Z|UTC|[+-]\d\d:\d\d)?$/i;
 
-const SIZE_UNITS: Readonly<Record<string, number>> = {
-  '': 1,
-  k: 1e3,
-  m: 1e6,
-  g: 1e9,
-  ki: 2 ** 10,
-  mi: 2 ** 20,
-  gi: 2 ** 30,
-};
 const DURATION_UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1e3, m: 6e4, min: 6e4, h: 36e5, d: 864e5 };
 
 /** Returns the time as ISO 8601 in UTC. `14:03` means today, and a time without a zone is in the browser's zone. */
@@ -40,9 +33,9 @@ export function typedNumber(text: string, what: string, least = 0): number {
 
 /** Parses `20 MB`, `20MiB` or a number of bytes. */
 export function typedSize(text: string): number {
-  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?([kmg]i?)?b?(?:\/s)?$/.exec(text.trim().toLowerCase()) ?? [];
-  if (amount === undefined) throw new Error(`"${text}" is not a valid size: write 20 MB, 500 kB or a number of bytes`);
-  return Math.round(Number(amount) * SIZE_UNITS[unit]!);
+  const bytes = byteSizeOf(text);
+  if (bytes === undefined) throw new Error(`"${text}" is not a valid size: write 20 MB, 500 kB or a number of bytes`);
+  return bytes;
 }
 
 /** Parses a duration such as `7 d` or `90s` into milliseconds. */

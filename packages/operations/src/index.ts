@@ -86,7 +86,7 @@ export { planRedrive, type RedrivePlan, runRedrive } from './redrive/plan-redriv
 export { RedriveStopped } from './redrive/redrive-stopped.ts';
 export type { RedriveOutcome } from './redrive/send-back.ts';
 export type * from './shapes/index.ts';
-export { formatByteSize } from './text/byte-size.ts';
+export { byteSizeOf, formatByteSize } from './text/byte-size.ts';
 export { durationOf, formatDuration } from './text/duration.ts';
 export { findJson } from './text/find-json.ts';
 export { printable } from './text/printable.ts';

@@ -63,7 +63,7 @@ export async function mirrorChanges(args: MirrorArguments): Promise<MirrorChange
     ...(bootstrapServers.length > 0 && { bootstrapServers }),
     ...(file !== undefined && { security: securityOf(file) }),
     ...(replicationFactor !== undefined && { replicationFactor }),
-    ...(maxRate !== undefined && { maxRate: parseByteSize('max-rate', maxRate.replace(/\/s$/i, '')) }),
+    ...(maxRate !== undefined && { maxRate: parseByteSize('max-rate', maxRate) }),
     ...(start !== undefined && { start: parseStart(start) }),
   };
 }

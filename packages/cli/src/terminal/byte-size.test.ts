@@ -5,14 +5,19 @@ test.each([
   ['20MB', 20_000_000],
   ['20MiB', 20_971_520],
   ['1.5g', 1_500_000_000],
+  ['1 TiB/s', 2 ** 40],
   ['512', 512],
   ['7kb', 7000],
 ])('%s is %d bytes', (text, bytes) => {
   expect(parseByteSize('throttle', text)).toBe(bytes);
 });
 
-test.each(['', 'MB', '-1', '20 MB', '5iB', '3 apples'])("'%s' is rejected", (text) => {
+test.each(['', 'MB', '-1', '20 M B', '5iB', '3 apples'])("'%s' is rejected", (text) => {
   expect(() => parseByteSize('throttle', text)).toThrow('expected a size such as 20MB');
+});
+
+test('a rate is checked for a thousands separator too', () => {
+  expect(() => parseByteSize('max-rate', '1.000/s')).toThrow('thousands separator');
 });
 
 test('sizes are shown in the unit that fits', () => {
