@@ -3,7 +3,7 @@ import type { ArgumentsCamelCase, InferredOptionTypes, Options as YargsOption } 
 export type Options = Readonly<Record<string, YargsOption & { readonly max?: number }>>;
 
 /** The protocol has 32 bits for a partition count and 16 for a replication factor. Larger values would be truncated. */
-export const INT32_MAX = 2 ** 31 - 1;
+export { INT32_MAX } from '@moldau/core';
 export const INT16_MAX = 2 ** 15 - 1;
 
 /** The argument of a command's `run`: its options in camel case, and its positional arguments (`Words`). */

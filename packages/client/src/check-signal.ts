@@ -1,4 +1,4 @@
-import { MoldauError } from '@moldau/core';
+import { invalidConfig } from '@moldau/core';
 
 export function isSignal(given: unknown): given is AbortSignal {
   return typeof (given as AbortSignal | null | undefined)?.addEventListener === 'function';
@@ -7,7 +7,6 @@ export function isSignal(given: unknown): given is AbortSignal {
 /** Throws INVALID_CONFIG if the `signal` option of this call is not a signal, or a signal stands in for the options. */
 export function checkSignal(options: { readonly signal?: AbortSignal | undefined }, call: string): void {
   if (options.signal !== undefined && !isSignal(options.signal))
-    throw new MoldauError('INVALID_CONFIG', `the \`signal\` of ${call}`, { hint: 'pass an AbortSignal' });
-  if (isSignal(options))
-    throw new MoldauError('INVALID_CONFIG', `an AbortSignal as the options of ${call}`, { hint: 'write { signal }' });
+    throw invalidConfig(`the \`signal\` of ${call}`, 'pass an AbortSignal');
+  if (isSignal(options)) throw invalidConfig(`an AbortSignal as the options of ${call}`, 'write { signal }');
 }

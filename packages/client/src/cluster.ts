@@ -3,7 +3,7 @@ import {
   type ClientOptions,
   checkAreOptions,
   clientConfiguration,
-  MoldauError,
+  invalidConfig,
 } from '@moldau/core';
 import { Admin } from './admin.ts';
 import type { ClientParts } from './client-parts.ts';
@@ -209,5 +209,5 @@ function resolveIdempotence(options: ClientOptions): ClientOptions {
   if (enableIdempotence !== true) return { ...options, enableIdempotence: false };
   const why = all ? `maxInFlightRequestsPerConnection=${maxInFlightRequestsPerConnection}` : `acks=${acks}`;
   const hint = 'idempotence needs acks=all and at most 5 requests in flight';
-  throw new MoldauError('INVALID_CONFIG', `enableIdempotence with ${why}`, { hint });
+  throw invalidConfig(`enableIdempotence with ${why}`, hint);
 }

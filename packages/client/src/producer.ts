@@ -5,6 +5,7 @@ import {
   checkOptions,
   Errors,
   instantAfter,
+  invalidConfig,
   MachineHost,
   MoldauError,
   type Offset,
@@ -579,7 +580,7 @@ function checkTransactionalSettings(configuration: ProducerParts['configuration'
   if (isIdempotent && acks === 'all') return;
   const setting = acks === 'all' ? 'enableIdempotence: false' : `acks: '${acks}'`;
   const hint = 'remove either this option or the transactionalId';
-  throw new MoldauError('INVALID_CONFIG', `${setting} cannot be combined with a transactionalId`, { hint });
+  throw invalidConfig(`${setting} cannot be combined with a transactionalId`, hint);
 }
 
 /**

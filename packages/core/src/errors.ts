@@ -255,6 +255,11 @@ export class MoldauError extends Error {
   }
 }
 
+/** The INVALID_CONFIG of an option or a setting, with its remedy. */
+export function invalidConfig(what: string, hint: string): MoldauError {
+  return new MoldauError('INVALID_CONFIG', what, { hint });
+}
+
 /** The INVALID_REQUEST of a call that a client rejects before it sends anything. */
 export function invalidCall(what: string, options: { hint?: string; cause?: unknown } = {}): MoldauError {
   return new MoldauError('INVALID_REQUEST', what, { ...options, isLocal: true });

@@ -28,6 +28,9 @@ export type Instant = Branded<number, 'Instant'>;
 /** Milliseconds since 1970 by the wall clock: for timestamps of records only. */
 export type Timestamp = Branded<number, 'Timestamp'>;
 
+/** The largest int32 of the protocols, which is also the longest delay of `setTimeout`. */
+export const INT32_MAX = 2 ** 31 - 1;
+
 export const NO_OFFSET = -1 as Offset;
 export const NO_EPOCH = -1 as LeaderEpoch;
 export const NO_LEADER = -1 as NodeId;

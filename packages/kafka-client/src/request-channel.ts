@@ -3,6 +3,7 @@ import {
   type FrameMemory,
   FrameReader,
   type Hold,
+  INT32_MAX,
   type Instant,
   type OutgoingStream,
   type Timer,
@@ -22,7 +23,6 @@ const FIRST_RESPONSE_BYTES_MAX = 1024 * 1024;
 const RESPONSE_ITEMS_MAX = 2_000_000;
 const IN_FLIGHT_MAX = 5;
 const THROTTLE_MS_MAX = 5 * 60_000;
-const CORRELATION_ID_MAX = 2 ** 31 - 1;
 const TLS_ALERT = 0x15;
 
 /** Even a response that the pool does not take gets its whole buffer at once, which saves the copies of a growing one. */
@@ -99,7 +99,7 @@ export class RequestChannel {
     return new Promise((resolve, reject) => {
       if (this.#cause !== undefined) return reject(this.#cause);
       const correlationId = this.#correlationId;
-      this.#correlationId = (correlationId + 1) % CORRELATION_ID_MAX;
+      this.#correlationId = (correlationId + 1) % INT32_MAX;
       const header = { apiVersion: version, correlationId, clientId: this.#settings.clientId ?? DEFAULT_CLIENT_ID };
       const frame = requestFrame(api, header, request as never);
       this.#waiting.push({ api, version, correlationId, timeoutMs, frame, resolve, reject });

@@ -1,10 +1,11 @@
+import { INT32_MAX } from '@moldau/core';
 import type { Field, Fields } from './schema.ts';
 
 const bounds: Readonly<Record<string, readonly [min: number, max: number]>> = {
   int8: [-128, 127],
   int16: [-(2 ** 15), 2 ** 15 - 1],
   uint16: [0, 2 ** 16 - 1],
-  int32: [-(2 ** 31), 2 ** 31 - 1],
+  int32: [-(2 ** 31), INT32_MAX],
 };
 
 /** Describes the first number in a message that is out of range for its field. Returns undefined if all fit. */

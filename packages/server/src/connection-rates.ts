@@ -1,9 +1,8 @@
-import { type Configuration, type Instant, listenerSetting, listenerSettingName } from '@moldau/core';
+import { type Configuration, INT32_MAX, type Instant, listenerSetting, listenerSettingName } from '@moldau/core';
 import { type ClusterImage, nodeSetting } from '@moldau/metadata';
 import { QuotaAccount } from '@moldau/security';
 
 const SETTING = 'max.connection.creation.rate';
-const UNLIMITED = 2 ** 31 - 1;
 
 /** The part of the metadata image that holds dynamic broker settings. */
 type DynamicSettings = { readonly configs: Pick<ClusterImage['configs'], 'of'> };
@@ -31,7 +30,7 @@ export class ConnectionRates {
   }
 
   #wait(name: string, limit: number, now: Instant): number {
-    if (limit >= UNLIMITED) return 0;
+    if (limit >= INT32_MAX) return 0;
     const window = {
       samples: this.#configuration['quota.window.num'],
       sampleMs: this.#configuration['quota.window.size.seconds'] * 1000,

@@ -2,6 +2,7 @@ import {
   type ClientConfiguration,
   type ClientTls,
   hasSasl,
+  invalidConfig,
   MoldauError,
   resolveClientConfiguration,
   Secret,
@@ -50,9 +51,10 @@ function saslOf(configuration: ClientConfiguration): SaslSettings | undefined {
   const usesToken =
     configuration['sasl.mechanism'] === 'OAUTHBEARER' || configuration['sasl.oauthbearer.token.file'] !== null;
   if (usesToken && hasSasl(configuration['security.protocol']))
-    throw new MoldauError('INVALID_CONFIG', 'OAUTHBEARER is not supported for this connection', {
-      hint: 'use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or a client certificate',
-    });
+    throw invalidConfig(
+      'OAUTHBEARER is not supported for this connection',
+      'use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or a client certificate',
+    );
   return passwordLogin(configuration);
 }
 

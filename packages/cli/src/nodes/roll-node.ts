@@ -1,5 +1,5 @@
 import type { Cluster, NodeDescription } from '@moldau/client';
-import { pushAll } from '@moldau/core';
+import { INT32_MAX, pushAll } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { formatDuration } from '../terminal/parse-duration.ts';
 import { printNotice } from '../terminal/print.ts';
@@ -109,7 +109,7 @@ function restartInTime(
     const interrupt = () => fail('interrupted');
     if (signal?.aborted) return interrupt();
     const timeout = () => fail(`it is not back after ${formatDuration(timeoutMs)}`);
-    const timer = setTimeout(timeout, Math.min(timeoutMs, 2 ** 31 - 1));
+    const timer = setTimeout(timeout, Math.min(timeoutMs, INT32_MAX));
     signal?.addEventListener('abort', interrupt);
     method
       .restart(node)

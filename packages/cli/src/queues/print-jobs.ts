@@ -1,4 +1,5 @@
 import type { Cluster, MoldauError } from '@moldau/client';
+import { INT32_MAX } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { type PrintOptions, write } from '../records/print-records.ts';
 import { printNotice } from '../terminal/print.ts';
@@ -101,7 +102,7 @@ class IdleTimer {
         this.hasExpired = true;
         this.#expired();
       },
-      Math.min(ms, 2 ** 31 - 1),
+      Math.min(ms, INT32_MAX),
     );
     this.#timer = timer;
   }

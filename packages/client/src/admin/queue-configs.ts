@@ -1,4 +1,4 @@
-import { checkOptions, MoldauError } from '@moldau/core';
+import { checkOptions, invalidConfig } from '@moldau/core';
 import { checkDelay } from '../queue/queue-options.ts';
 import type { NewQueue } from './queue-contract.ts';
 
@@ -11,7 +11,7 @@ export function checkNewQueue(queue: NewQueue): void {
   checkOptions(queue, { group: true, topics: true, deadLetterTopic: true, ...settings });
   const { from = 'end', isolation = 'read_committed', deadLetterTopic = null, backoff = {} } = queue;
   const invalid = (option: keyof NewQueue, hint: string) =>
-    new MoldauError('INVALID_CONFIG', `createQueue() with ${option}=${JSON.stringify(queue[option])}`, { hint });
+    invalidConfig(`createQueue() with ${option}=${JSON.stringify(queue[option])}`, hint);
   if (from !== 'beginning' && from !== 'end')
     throw invalid('from', "use 'beginning' or 'end'; admin.resetQueue() sets other offsets");
   if (isolation !== 'read_committed' && isolation !== 'read_uncommitted')
@@ -23,9 +23,7 @@ export function checkNewQueue(queue: NewQueue): void {
   checkOptions(backoff, { initialMs: true, maxMs: true, jitter: true });
   const { jitter = 0 } = backoff;
   if (!(Number.isFinite(jitter) && jitter >= 0 && jitter <= 1))
-    throw new MoldauError('INVALID_CONFIG', `createQueue() with backoff.jitter=${jitter}`, {
-      hint: 'use a number from 0 to 1',
-    });
+    throw invalidConfig(`createQueue() with backoff.jitter=${jitter}`, 'use a number from 0 to 1');
   checkDelay(backoff.initialMs, 'createQueue() with backoff.initialMs');
   checkDelay(backoff.maxMs, 'createQueue() with backoff.maxMs');
 }

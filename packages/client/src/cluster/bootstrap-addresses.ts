@@ -1,4 +1,4 @@
-import { MoldauError } from '@moldau/core';
+import { invalidConfig } from '@moldau/core';
 
 /**
  * Parses bootstrap servers into a list of `host:port` addresses. It ignores spaces, extra commas and a `PLAINTEXT://`
@@ -14,7 +14,7 @@ export function bootstrapAddresses(given: string | readonly string[]): string[] 
   const addresses = parts.filter((part) => part !== '');
   const invalid = addresses.length === 0 ? '' : addresses.find((address) => !isAddress(address));
   if (invalid === undefined) return addresses;
-  throw new MoldauError('INVALID_CONFIG', `bootstrap '${invalid}'`, { hint: 'write it as HOST:PORT,HOST:PORT' });
+  throw invalidConfig(`bootstrap '${invalid}'`, 'write it as HOST:PORT,HOST:PORT');
 }
 
 function isAddress(text: string): boolean {

@@ -1,4 +1,4 @@
-import { type ClientOptions, MoldauError } from '@moldau/core';
+import { type ClientOptions, invalidConfig } from '@moldau/core';
 
 const connectionOption = /^(?:securityProtocol$|ssl|sasl|socketConnectionSetup|username$|password$)/;
 
@@ -10,7 +10,5 @@ export function checkConnectionOptions(clientOptions: ClientOptions, own: object
   const given: Readonly<Record<string, unknown>> = { securityProtocol: 'PLAINTEXT', ...clientOptions };
   for (const [option, value] of Object.entries(own))
     if (value !== undefined && connectionOption.test(option) && String(value) !== String(given[option]))
-      throw new MoldauError('INVALID_CONFIG', `${option} applies to all connections of a client`, {
-        hint: 'pass it to connect()',
-      });
+      throw invalidConfig(`${option} applies to all connections of a client`, 'pass it to connect()');
 }

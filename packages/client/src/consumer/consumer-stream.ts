@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { checkOptions, MoldauError, sleep } from '@moldau/core';
+import { checkOptions, invalidConfig, MoldauError, sleep } from '@moldau/core';
 import { checkSignal } from '../check-signal.ts';
 import type { ClientPorts } from '../client-ports.ts';
 import type { ConsumerRecord } from '../record.ts';
@@ -50,12 +50,10 @@ export function checkStreamOptions(options: StreamOptions): void {
   checkOptions(options, { highWaterMark: true, signal: true, onUndecodable: true });
   const { highWaterMark = HIGH_WATER_MARK, onUndecodable = () => {} } = options;
   if (!Number.isInteger(highWaterMark) || highWaterMark < 1)
-    throw new MoldauError('INVALID_CONFIG', `stream() with highWaterMark=${highWaterMark}`, {
-      hint: 'use an integer of at least 1',
-    });
+    throw invalidConfig(`stream() with highWaterMark=${highWaterMark}`, 'use an integer of at least 1');
   checkSignal(options, 'stream()');
   if (typeof onUndecodable !== 'function')
-    throw new MoldauError('INVALID_CONFIG', 'the `onUndecodable` option of stream()', { hint: 'pass a function' });
+    throw invalidConfig('the `onUndecodable` option of stream()', 'pass a function');
 }
 
 /** Returns a stream that polls only while its buffer has space. */

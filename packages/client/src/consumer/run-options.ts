@@ -1,4 +1,4 @@
-import { checkOptions, MoldauError } from '@moldau/core';
+import { checkOptions, invalidConfig } from '@moldau/core';
 import { checkSignal } from '../check-signal.ts';
 import type { ProducerOptions } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
@@ -183,8 +183,4 @@ export function checkBackoff(backoff: Backoff): void {
       `use a number ${isFraction ? 'from 0 to 1' : 'of at least 0'}`,
     );
   }
-}
-
-function invalidConfig(what: string, hint: string): MoldauError {
-  return new MoldauError('INVALID_CONFIG', what, { hint });
 }

@@ -1,4 +1,4 @@
-import { MoldauError } from '@moldau/core';
+import { invalidConfig } from '@moldau/core';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import { isTopic, type Topic } from '../topic/topic.ts';
 
@@ -95,8 +95,4 @@ export function checkStart(start: StartingPoint): void {
     `the position ${JSON.stringify(start)} in seek() or the \`from\` option`,
     "write 'beginning', 'end', { offset: 5 } or { timestamp: Date.now() }",
   );
-}
-
-function invalidConfig(what: string, hint: string): MoldauError {
-  return new MoldauError('INVALID_CONFIG', what, { hint });
 }

@@ -1,8 +1,6 @@
 import { randomBytes, randomInt } from 'node:crypto';
-import { type Clock, type Instant, type Random, type Timer, type Timers, uuidFromBytes } from '@moldau/core';
+import { type Clock, INT32_MAX, type Instant, type Random, type Timer, type Timers, uuidFromBytes } from '@moldau/core';
 
-/** The longest delay that setTimeout accepts. It would run a longer one at once. */
-const TIMEOUT_MAX_MS = 2 ** 31 - 1;
 const RANDOM_RANGE = 2 ** 47;
 
 export const systemClock: Clock = {
@@ -27,7 +25,7 @@ export const systemTimers: Timers = {
         const immediate = setImmediate(callback);
         cancel = () => clearImmediate(immediate);
       } else {
-        const timeout = setTimeout(ms > TIMEOUT_MAX_MS ? wait : callback, Math.min(Math.ceil(ms), TIMEOUT_MAX_MS));
+        const timeout = setTimeout(ms > INT32_MAX ? wait : callback, Math.min(Math.ceil(ms), INT32_MAX));
         cancel = () => clearTimeout(timeout);
       }
     };

@@ -1,5 +1,5 @@
 import { Writable } from 'node:stream';
-import { checkOptions, MoldauError } from '@moldau/core';
+import { checkOptions, invalidConfig } from '@moldau/core';
 import { isPromise } from '../maybe-promise.ts';
 import type { Delivery, RecordMetadata } from '../record.ts';
 
@@ -24,7 +24,7 @@ export function producerStream<Sent>(producer: StreamProducer<Sent>, options: Wr
   checkOptions(options, { onAcknowledged: true });
   const { onAcknowledged = () => {} } = options;
   if (typeof onAcknowledged !== 'function')
-    throw new MoldauError('INVALID_CONFIG', 'the `onAcknowledged` option of writable()', { hint: 'pass a function' });
+    throw invalidConfig('the `onAcknowledged` option of writable()', 'pass a function');
   const callbacks = new Set<Promise<unknown>>();
   const track = (callback: PromiseLike<unknown>) => {
     const ended: Promise<unknown> = Promise.resolve(callback).then(

@@ -1,11 +1,10 @@
-import type { Random } from '@moldau/core';
+import { INT32_MAX, type Random } from '@moldau/core';
 import { murmur2 } from '@moldau/records';
 import type { PartitionQueue } from './partition-queue.ts';
 import type { PendingRecord } from './pending-record.ts';
 import type { Partitioner } from './producer-contract.ts';
 import { withBuffers } from './with-buffers.ts';
 
-const INT_MAX = 0x7fffffff;
 /** A scratch buffer for string keys. Allocating one per key would cost more than the hash. */
 const keyBytes = Buffer.alloc(1024);
 /** The maximum number of UTF-8 bytes per UTF-16 code unit. */
@@ -34,7 +33,7 @@ export class RecordPartitioner {
       return this.#current;
     }
     const { key = null } = record;
-    if (key !== null) return (hashOf(key) & INT_MAX) % partitions.length;
+    if (key !== null) return (hashOf(key) & INT32_MAX) % partitions.length;
     return this.#sticky(bytes, partitions);
   }
 

@@ -1,4 +1,4 @@
-import { checkOptions, MoldauError, runAfter } from '@moldau/core';
+import { checkOptions, invalidConfig, MoldauError, runAfter } from '@moldau/core';
 import { checkSignal, isSignal } from '../check-signal.ts';
 import type { ClientPorts } from '../client-ports.ts';
 
@@ -34,9 +34,7 @@ export function checkSendOptions(options: SendOptions): void {
   checkOptions(options, { signal: true, timeoutMs: true });
   const { timeoutMs = 0 } = options;
   if (typeof timeoutMs !== 'number' || !(timeoutMs >= 0))
-    throw new MoldauError('INVALID_CONFIG', `send() with timeoutMs=${timeoutMs}`, {
-      hint: 'use a number of at least 0',
-    });
+    throw invalidConfig(`send() with timeoutMs=${timeoutMs}`, 'use a number of at least 0');
   checkSignal(options, 'send()');
 }
 

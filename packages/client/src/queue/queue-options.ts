@@ -1,4 +1,4 @@
-import { checkOptions, MoldauError } from '@moldau/core';
+import { checkOptions, invalidConfig } from '@moldau/core';
 import { checkSignal } from '../check-signal.ts';
 import { checkBackoff } from '../consumer/run-options.ts';
 import type { QueueOptions, QueueRunOptions } from './queue-contract.ts';
@@ -86,8 +86,4 @@ function checkTimeout({ timeoutMs = 1 }: { readonly timeoutMs?: number | undefin
 function checkPlaces(options: object, call: string): void {
   for (const [name, hint] of Object.entries(misplaced))
     if (Object(options)[name] !== undefined) throw invalidConfig(`the \`${name}\` option of a queue's ${call}`, hint);
-}
-
-function invalidConfig(what: string, hint: string): MoldauError {
-  return new MoldauError('INVALID_CONFIG', what, { hint });
 }

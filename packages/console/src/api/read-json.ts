@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer';
+import { INT32_MAX } from '@moldau/core';
 import { invalidRequest } from '@moldau/operations';
 
 /** Validates and types a value from a request. Throws an HttpError that refers to the value as `name`. */
@@ -8,7 +9,6 @@ type Read<Readers> = { readonly [Name in keyof Readers]: Readers[Name] extends R
 
 /** The Kafka protocol encodes the length of a string in 16 bits. */
 const TEXT_BYTES_MAX = 2 ** 15 - 1;
-export const INT32_MAX = 2 ** 31 - 1;
 
 function wrong(value: unknown, name: string, form: string): Error {
   return invalidRequest(value === undefined ? `${name} is missing` : `${name} is not ${form}`, `give ${form}`);

@@ -1,11 +1,10 @@
-import { Errors, maxOf, type NodeId, type Uuid, ZERO_UUID } from '@moldau/core';
+import { Errors, INT32_MAX, maxOf, type NodeId, type Uuid, ZERO_UUID } from '@moldau/core';
 import { type ClusterImage, usedNodeIdRecord } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import type { FeatureGate } from '../configuration/feature-gate.ts';
 import { type Decision, respond } from '../decision.ts';
 
 const Response = messages.peer.AssignNodeIdResponse;
-const ID_MAX = 2 ** 31 - 1;
 
 interface AssigningCluster {
   readonly clusterId: Uuid;
@@ -32,7 +31,7 @@ export function assignNodeId(
     ...ids.keys(),
   ]);
   const nodeId = (maxOf([...known, ...voters], 0) + 1) as NodeId;
-  if (nodeId > ID_MAX)
-    return respond(Response.create({ error: Errors.INVALID_REQUEST, message: `node id ${ID_MAX} is in use` }));
+  if (nodeId > INT32_MAX)
+    return respond(Response.create({ error: Errors.INVALID_REQUEST, message: `node id ${INT32_MAX} is in use` }));
   return respond(Response.create({ nodeId }), gate.outcome([usedNodeIdRecord(nodeId, directoryId)]));
 }

@@ -1,4 +1,4 @@
-import { NO_LEADER, type NodeId } from '@moldau/core';
+import { counted, NO_LEADER, type NodeId } from '@moldau/core';
 import {
   type ClusterImage,
   goalsOf,
@@ -10,7 +10,7 @@ import {
 } from '@moldau/metadata';
 import type { ClusterNodes } from './cluster-nodes.ts';
 import { type BrokerStates, isRunning, losesRecords } from './last-copies.ts';
-import { counted, nodeList, partitionList } from './node-sentences.ts';
+import { nodeList, partitionList } from './node-sentences.ts';
 
 /** The nodes that are being decommissioned, and those of `ids`. */
 export function leavingNodes(image: ClusterImage, ids: readonly NodeId[] = []): Set<NodeId> {

@@ -1,4 +1,4 @@
-import { Errors, type NodeId, type Uuid } from '@moldau/core';
+import { counted, Errors, type NodeId, type Uuid } from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
@@ -25,7 +25,7 @@ import {
   voterShortage,
 } from './decommission-checks.ts';
 import { acceptedLossesOf, acceptsLoss } from './last-copies.ts';
-import { counted, nodeList, partitionList, partitionName } from './node-sentences.ts';
+import { nodeList, partitionList, partitionName } from './node-sentences.ts';
 
 type Request = messages.client.DecommissionNodesRequest;
 type LastCopies = ReadonlyMap<NodeId, readonly PartitionRegistration[]>;

@@ -18,7 +18,3 @@ export function nodeList(ids: Iterable<number>): string {
   const sorted = [...new Set(ids)].sort((a, b) => a - b);
   return `${sorted.length === 1 ? 'node' : 'nodes'} ${sorted.join(', ')}`;
 }
-
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}

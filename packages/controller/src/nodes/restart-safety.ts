@@ -1,8 +1,8 @@
-import type { NodeId } from '@moldau/core';
+import { counted, type NodeId } from '@moldau/core';
 import { effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
 import { isReassigning, targetReplicas } from '../partitions/reassignment.ts';
 import type { ClusterNodes } from './cluster-nodes.ts';
-import { counted, nodeList, partitionList } from './node-sentences.ts';
+import { nodeList, partitionList } from './node-sentences.ts';
 
 export interface RestartSafety {
   /** Why the node must not stop now. Stopping is safe if there are none. */

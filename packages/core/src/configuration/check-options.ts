@@ -1,4 +1,4 @@
-import { invalidCall, MoldauError } from '../errors.ts';
+import { invalidCall, invalidConfig, MoldauError } from '../errors.ts';
 import { nearestName } from './nearest-name.ts';
 
 /** Maps option names of other Kafka libraries to their equivalents here. */
@@ -45,9 +45,7 @@ export function checkOptions<Options extends object>(
 /** Throws INVALID_CONFIG unless `options` is a plain object. `form` shows the expected syntax. */
 export function checkAreOptions(options: unknown, form: string): void {
   if (typeof options === 'object' && options !== null && !Array.isArray(options)) return;
-  throw new MoldauError('INVALID_CONFIG', `options must be an object, but got ${formOf(options)}`, {
-    hint: `write ${form}`,
-  });
+  throw invalidConfig(`options must be an object, but got ${formOf(options)}`, `write ${form}`);
 }
 
 /**
@@ -64,7 +62,7 @@ export function checkIsList(given: unknown, form: string): void {
  */
 export function unknownOption(option: string, names: readonly string[], all: readonly string[] = []): MoldauError {
   const advice = names.includes('securityProtocol') ? clientHints.get(option) : undefined;
-  if (advice !== undefined) return new MoldauError('INVALID_CONFIG', `unknown option '${option}'`, { hint: advice });
+  if (advice !== undefined) return invalidConfig(`unknown option '${option}'`, advice);
   const other = Object.hasOwn(foreignOptions, option) ? foreignOptions[option] : undefined;
   const isHere = other !== undefined && names.includes(other.replace(/:.*/, ''));
   const suggestion = isHere ? other : nearestName(option, names);

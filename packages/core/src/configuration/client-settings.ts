@@ -1,6 +1,7 @@
+import { INT32_MAX } from '../ids.ts';
 import { connectionSetupSettings } from './connection-setup-settings.ts';
 import { clientSaslSettings } from './sasl-settings.ts';
-import { INT_MAX, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
+import { KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
 import { commonTlsSettings } from './tls-settings.ts';
 
 /**
@@ -18,7 +19,7 @@ export const clientSettings = {
     meaning: 'Maximum time to wait for a response. After that the request fails and may be retried.' },
   'default.api.timeout.ms': { type: 'int', default: MINUTE, min: 0,
     meaning: 'Default timeout of admin and consumer calls, including retries.' },
-  'retries': { type: 'int', default: INT_MAX, min: 0,
+  'retries': { type: 'int', default: INT32_MAX, min: 0,
     meaning: 'Maximum number of retries of a failed request. Retries also stop when delivery.timeout.ms expires.' },
   'retry.backoff.ms': { type: 'long', default: 100, min: 0,
     meaning: 'Delay before the first retry. It doubles with each further retry.' },

@@ -1,4 +1,5 @@
-import { DAY, INT_MAX, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
+import { INT32_MAX } from '../ids.ts';
+import { DAY, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
 
 const SEVEN_DAYS_IN_MINUTES = (7 * DAY) / MINUTE;
 
@@ -35,7 +36,7 @@ export const groupSettings = {
     meaning: 'Maximum session timeout that a member of a classic group may request.' },
   'group.initial.rebalance.delay.ms': { type: 'int', default: 3 * SECOND, min: 0,
     meaning: 'Time that a new classic group waits for more members before its first rebalance. `moldau up` and `startCluster` default to 0.' },
-  'group.max.size': { type: 'int', default: INT_MAX, min: 1,
+  'group.max.size': { type: 'int', default: INT32_MAX, min: 1,
     meaning: 'Maximum number of members in a classic group.' },
   'group.coordinator.rebalance.protocols': { type: 'list', default: ['classic', 'consumer', 'streams'], allowed: ['classic', 'consumer', 'share', 'streams'],
     meaning: 'Rebalance protocols that the broker enables.' },
@@ -61,7 +62,7 @@ export const groupSettings = {
     meaning: 'Maximum consumer.assignment.interval.ms that a group may set.' },
   'group.consumer.stream.grace.ms': { type: 'int', default: 5 * SECOND, min: 0, moldauOnly: true,
     meaning: 'Time that an SDK consumer has to reconnect after its membership stream breaks. After that it is removed from its group.' },
-  'group.consumer.max.size': { type: 'int', default: INT_MAX, min: 1,
+  'group.consumer.max.size': { type: 'int', default: INT32_MAX, min: 1,
     meaning: 'Maximum number of members in a group (consumer protocol).' },
   'group.consumer.assignors': { type: 'list', default: ['uniform', 'range'], allowed: ['uniform', 'range'], spellings: assignorClasses,
     meaning: 'Server-side partition assignors that members may choose. The first is the default.' },

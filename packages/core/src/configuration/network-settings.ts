@@ -1,5 +1,6 @@
+import { INT32_MAX } from '../ids.ts';
 import { connectionSetupSettings } from './connection-setup-settings.ts';
-import { INT_MAX, KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
+import { KiB, MINUTE, MiB, SECOND, type Settings } from './setting.ts';
 
 /** Listeners, connections, request limits and quotas. */
 // biome-ignore format: one line of properties and one line of description per setting
@@ -22,17 +23,17 @@ export const networkSettings = {
     meaning: 'Maximum size of a request. A larger request closes the connection.' },
   'socket.listen.backlog.size': { type: 'int', default: 4096, min: 1,
     meaning: 'Maximum number of connections waiting to be accepted. The default is high because the clients of a failed broker all reconnect at once.' },
-  'max.connections': { type: 'int', default: INT_MAX, min: 1, scope: 'per-broker',
+  'max.connections': { type: 'int', default: INT32_MAX, min: 1, scope: 'per-broker',
     meaning: 'Maximum number of connections to all client listeners together. The share of ulimit -n that is left for clients also limits them.' },
   'peer.max.connections': { type: 'int', default: null, min: 1, moldauOnly: true,
     meaning: 'Maximum number of connections to the peer port. If unset, it is an eighth of ulimit -n, up to 4096. At the limit, a new connection replaces one that has made no call.' },
   'http.max.connections': { type: 'int', default: null, min: 1, moldauOnly: true,
     meaning: 'Maximum number of connections to the HTTP port. If unset, it is a sixteenth of ulimit -n, up to 1024. At the limit, a new connection replaces the oldest idle one.' },
-  'max.connections.per.ip': { type: 'int', default: INT_MAX, min: 0, scope: 'per-broker',
+  'max.connections.per.ip': { type: 'int', default: INT32_MAX, min: 0, scope: 'per-broker',
     meaning: 'Maximum number of connections from one IP address.' },
   'max.connections.per.ip.overrides': { type: 'list', default: [], scope: 'per-broker',
     meaning: 'Per-address overrides of max.connections.per.ip, as address:count.' },
-  'max.connection.creation.rate': { type: 'int', default: INT_MAX, min: 1, scope: 'per-broker', per: 'listener',
+  'max.connection.creation.rate': { type: 'int', default: INT32_MAX, min: 1, scope: 'per-broker', per: 'listener',
     meaning: 'Maximum number of new connections per second. Further connections are delayed.' },
   'connections.max.idle.ms': { type: 'long', default: 10 * MINUTE, min: -1,
     meaning: 'Time after which the broker closes an idle connection.' },

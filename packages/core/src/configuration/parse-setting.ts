@@ -1,3 +1,4 @@
+import { INT32_MAX } from '../ids.ts';
 import { Secret } from '../secret.ts';
 import { doubtAbout } from './doubtful-value.ts';
 import { nodeSettings } from './node-settings.ts';
@@ -85,7 +86,7 @@ function parseNumber(type: 'int' | 'long' | 'double', text: string): number | un
 }
 
 function outOfBounds(setting: Setting, value: number): string | undefined {
-  const { min = -UNBOUNDED, max = setting.type === 'int' ? 2 ** 31 - 1 : UNBOUNDED } = setting;
+  const { min = -UNBOUNDED, max = setting.type === 'int' ? INT32_MAX : UNBOUNDED } = setting;
   if (value < min) return `must be at least ${min}`;
   if (value > max) return `must be at most ${max}`;
   return undefined;

@@ -46,7 +46,6 @@ export type SettingValue = Setting['default'] | Secret;
 
 /** Represents Java's Long.MAX_VALUE, which means "no limit" in Kafka. Sums and comparisons with it still work. */
 export const UNBOUNDED = Number.MAX_SAFE_INTEGER;
-export const INT_MAX = 2 ** 31 - 1;
 
 export const KiB = 1024;
 export const MiB = 1024 * KiB;

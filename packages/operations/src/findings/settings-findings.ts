@@ -1,3 +1,4 @@
+import { counted } from '@moldau/core';
 import type { ExaminedBroker } from './security-findings.ts';
 
 type Broker = Pick<ExaminedBroker, 'id' | 'settings'>;
@@ -17,7 +18,7 @@ function impossibleTopics(brokers: readonly Broker[], registered: number, topics
   return internalTopics.flatMap(({ name, usedBy, setting }) => {
     const affected = brokers.filter(({ settings }) => Number(settings.get(setting)) > registered);
     if (affected.length === 0 || topics.includes(name)) return [];
-    const cause = `${setting} is ${valuesOf(affected, setting)}, but the cluster has ${registered} broker${registered === 1 ? '' : 's'}`;
+    const cause = `${setting} is ${valuesOf(affected, setting)}, but the cluster has ${counted(registered, 'broker')}`;
     return `${usedBy} cannot work, because ${name} cannot be created: ${cause}; start more brokers, or restart with ${setting}=${registered}`;
   });
 }

@@ -1,4 +1,4 @@
-import { exponentialBackoffMs } from '@moldau/core';
+import { exponentialBackoffMs, INT32_MAX } from '@moldau/core';
 import { describeSetupTimeout, type GrpcConnection, type SetupFailure } from './grpc-connection.ts';
 
 export interface SetupOptions {
@@ -25,8 +25,6 @@ export interface SlotOwner {
 const CONNECT_TIMEOUT_MS = 2000;
 const SETUP_TIMEOUT_MS = 10_000;
 const SETUP_TIMEOUT_MAX_MS = 30_000;
-/** The longest delay that `setTimeout` supports. With a longer one it fires at once. */
-const TIMER_MAX_MS = 2 ** 31 - 1;
 
 /**
  * The connection for one address and kind of traffic. A dead peer and a slow one look the same at first. So streams give up on an
@@ -67,7 +65,7 @@ export class ConnectionSlot {
 
   #setupTimeoutMs(): number {
     const { setupTimeoutMs = SETUP_TIMEOUT_MS, setupTimeoutMaxMs = SETUP_TIMEOUT_MAX_MS } = this.#options;
-    return exponentialBackoffMs(setupTimeoutMs, Math.min(setupTimeoutMaxMs, TIMER_MAX_MS), this.#timeouts + 1);
+    return exponentialBackoffMs(setupTimeoutMs, Math.min(setupTimeoutMaxMs, INT32_MAX), this.#timeouts + 1);
   }
 
   #settled(connection: GrpcConnection, isEstablished: boolean): void {

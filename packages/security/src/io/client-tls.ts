@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { type ClientConfiguration, MoldauError, Secret } from '@moldau/core';
+import { type ClientConfiguration, invalidConfig, type MoldauError, Secret } from '@moldau/core';
 import { rejectPlaceholder } from '../sasl/client-authenticator.ts';
 import { startTls } from './start-tls.ts';
 import { type TlsContext, tlsContext } from './tls-context.ts';
@@ -37,5 +37,5 @@ function contextOf(source: TlsSource): TlsContext {
 }
 
 function asError({ what, hint }: TlsFault): MoldauError {
-  return new MoldauError('INVALID_CONFIG', what, { hint });
+  return invalidConfig(what, hint);
 }

@@ -1,4 +1,4 @@
-import { nearestName } from '@moldau/core';
+import { INT32_MAX, nearestName } from '@moldau/core';
 import type { QuotaEntity } from './quota-entity.ts';
 
 /** The quota keys, by Kafka's names. `max` is set if the limit must be an integer. */
@@ -7,7 +7,7 @@ const keys = {
   consumer_byte_rate: { isIpQuota: false, max: 2 ** 63 },
   request_percentage: { isIpQuota: false, max: undefined },
   controller_mutation_rate: { isIpQuota: false, max: undefined },
-  connection_creation_rate: { isIpQuota: true, max: 2 ** 31 - 1 },
+  connection_creation_rate: { isIpQuota: true, max: INT32_MAX },
 } as const;
 
 /** Kafka's name for a kind of quota. */

@@ -3,7 +3,8 @@ import {
   type Clock,
   decodeText,
   hasSasl,
-  MoldauError,
+  invalidConfig,
+  type MoldauError,
   placeholderInClientValue,
   type Random,
   Secret,
@@ -80,7 +81,7 @@ function exchangeFactoryOf(
   if (hasSasl(protocol) && (token !== undefined || mechanism === 'OAUTHBEARER')) {
     jaasOf(configuration['sasl.jaas.config']);
     if (mechanism === null || mechanism === 'OAUTHBEARER') return tokenExchangeFactory(token);
-    throw invalid(`a token is set, but sasl.mechanism is ${mechanism}`, 'tokens need OAUTHBEARER');
+    throw invalidConfig(`a token is set, but sasl.mechanism is ${mechanism}`, 'tokens need OAUTHBEARER');
   }
   const login = passwordLogin(configuration);
   if (login === undefined) return undefined;
@@ -114,13 +115,14 @@ export function passwordLogin(configuration: ClientConfiguration): PasswordLogin
   }
   const jaas = jaasOf(configuration['sasl.jaas.config']);
   const mechanism = configuration['sasl.mechanism'] ?? (jaas?.isPlain ? 'PLAIN' : 'SCRAM-SHA-512');
-  if (mechanism === 'OAUTHBEARER') throw invalid('sasl.mechanism is OAUTHBEARER', 'passwords need PLAIN or SCRAM');
+  if (mechanism === 'OAUTHBEARER')
+    throw invalidConfig('sasl.mechanism is OAUTHBEARER', 'passwords need PLAIN or SCRAM');
   const { user = username, password = given } = (username === null && jaas?.own) || {
     user: undefined,
     password: undefined,
   };
   if (!user || !password)
-    throw invalid(
+    throw invalidConfig(
       `sasl.mechanism is ${mechanism}, but no credentials are set`,
       'set username and password, or sasl.jaas.config',
     );
@@ -131,7 +133,7 @@ export function passwordLogin(configuration: ClientConfiguration): PasswordLogin
 }
 
 function credentialsWithoutSasl(protocol: string): MoldauError {
-  return invalid(
+  return invalidConfig(
     `credentials are set, but security.protocol=${protocol} does not use SASL`,
     'set it to SASL_SSL, or to SASL_PLAINTEXT without TLS',
   );
@@ -139,7 +141,7 @@ function credentialsWithoutSasl(protocol: string): MoldauError {
 
 function tokenExchangeFactory(source: TokenSource | undefined): ExchangeFactory {
   if (typeof source !== 'function' && (typeof source !== 'string' || source === ''))
-    throw invalid(
+    throw invalidConfig(
       'sasl.mechanism is OAUTHBEARER, but no token is set',
       'pass the `token` option, as a string or a function, or set sasl.oauthbearer.token.file',
     );
@@ -161,7 +163,7 @@ function jaasOf(text: Secret | null) {
     return { own: jaasLogins(module!).own, isPlain: module!.className.endsWith('.PlainLoginModule') };
   } catch (error) {
     if (!(error instanceof JaasError)) throw error;
-    throw invalid(`sasl.jaas.config: ${error.message}`, 'write CLASS required username="…" password="…";');
+    throw invalidConfig(`sasl.jaas.config: ${error.message}`, 'write CLASS required username="…" password="…";');
   }
 }
 
@@ -169,12 +171,8 @@ function jaasOf(text: Secret | null) {
 export function rejectPlaceholder(setting: string, value: string | Secret | null): void {
   const placeholder = placeholderInClientValue(value);
   if (placeholder !== undefined)
-    throw invalid(
+    throw invalidConfig(
       `${setting} contains ${placeholder}, which is not expanded`,
       'write the value itself; the command line also takes a SASL password from --user NAME with MOLDAU_PASSWORD',
     );
-}
-
-function invalid(what: string, hint: string): MoldauError {
-  return new MoldauError('INVALID_CONFIG', what, { hint });
 }

@@ -1,4 +1,4 @@
-import { Errors, type Instant, NO_OFFSET } from '@moldau/core';
+import { Errors, INT32_MAX, type Instant, NO_OFFSET } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
 import { type FetchedPartition, type RequestedPartition, topicKey } from './requested-partitions.ts';
 
@@ -13,7 +13,6 @@ interface CachedPartition extends RequestedPartition {
 }
 
 const FIRST_EPOCH = 1;
-const LAST_EPOCH = 2 ** 31 - 1;
 
 /** Caches a consumer's partitions, so that fetch requests and responses contain only what has changed (KIP-227). */
 export class FetchSession {
@@ -90,7 +89,7 @@ export class FetchSession {
 
   advance(now: Instant): void {
     this.usedAt = now;
-    this.epoch = this.epoch === LAST_EPOCH ? FIRST_EPOCH : this.epoch + 1;
+    this.epoch = this.epoch === INT32_MAX ? FIRST_EPOCH : this.epoch + 1;
   }
 
   /**

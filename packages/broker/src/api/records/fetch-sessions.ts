@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors, type Instant, type Random } from '@moldau/core';
+import { type ErrorCode, Errors, INT32_MAX, type Instant, type Random } from '@moldau/core';
 import type { RequestOf } from '@moldau/kafka-protocol';
 import { FetchSession } from './fetch-session.ts';
 import { type FetchedPartition, type RequestedPartition, requestedPartitions } from './requested-partitions.ts';
@@ -23,7 +23,6 @@ export interface FetchOutcome {
 const INITIAL_EPOCH = 0;
 const FINAL_EPOCH = -1;
 const NO_SESSION = 0;
-const ID_MAX = 2 ** 31 - 1;
 /** A session may be evicted when it has been unused for this long, or by a larger one once it is this old. */
 const EVICTION_MS = 120_000;
 /** The limit on the partitions of all sessions together. Each takes about 500 bytes of memory. */
@@ -122,7 +121,7 @@ export class FetchSessions {
   }
 
   #freeId(): number {
-    const id = 1 + this.#random.integer(ID_MAX);
+    const id = 1 + this.#random.integer(INT32_MAX);
     return this.#sessions.has(id) ? this.#freeId() : id;
   }
 }

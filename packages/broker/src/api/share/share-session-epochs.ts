@@ -1,10 +1,9 @@
-import { Errors } from '@moldau/core';
+import { Errors, INT32_MAX } from '@moldau/core';
 import { type ShareError, type ShareManager, type ShareSession, shareError } from '@moldau/share';
 import type { RequestContext } from '../../requests/api-handler.ts';
 
 export const OPEN_EPOCH = 0;
 export const CLOSE_EPOCH = -1;
-const EPOCH_MAX = 2 ** 31 - 1;
 
 export interface SessionRequest {
   readonly groupId: string | null;
@@ -64,7 +63,7 @@ export class ShareSessionEpochs {
       return shareError(Errors.SHARE_SESSION_NOT_FOUND);
     if (epoch !== CLOSE_EPOCH && epoch !== tracked.nextEpoch)
       return shareError(Errors.INVALID_SHARE_SESSION_EPOCH, `the next epoch is ${tracked.nextEpoch}, not ${epoch}`);
-    tracked.nextEpoch = (tracked.nextEpoch % EPOCH_MAX) + 1;
+    tracked.nextEpoch = (tracked.nextEpoch % INT32_MAX) + 1;
     const turn = turnOf(session, tracked);
     session.completeFetch();
     return turn;

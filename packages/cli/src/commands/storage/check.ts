@@ -1,9 +1,9 @@
 import type { CheckedPartition } from '@moldau/client';
+import { counted } from '@moldau/core';
 import { formatByteSize } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
-import { counted } from '../../storage/counted.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 import { ProgressBar } from '../../terminal/progress-bar.ts';

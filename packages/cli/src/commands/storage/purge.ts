@@ -1,8 +1,8 @@
+import { counted } from '@moldau/core';
 import { formatByteSize } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { counted } from '../../storage/counted.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 import { ProgressBar } from '../../terminal/progress-bar.ts';

@@ -1,9 +1,9 @@
 import type { RestoredTopic, RestoreOptions } from '@moldau/client';
+import { counted } from '@moldau/core';
 import { formatByteSize, planFullRestore, planTopicRestore, runRestore } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT16_MAX } from '../../command.ts';
 import { CommandFailure, isRejection } from '../../command-failure.ts';
-import { counted } from '../../storage/counted.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
 import { printJson, printLine, printNotice } from '../../terminal/print.ts';
 import { ProgressBar } from '../../terminal/progress-bar.ts';

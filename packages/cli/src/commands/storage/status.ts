@@ -1,9 +1,9 @@
 import type { BrokerStorageStatus } from '@moldau/client';
+import { counted } from '@moldau/core';
 import { formatByteSize, formatDuration, storageFindings } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
-import { counted } from '../../storage/counted.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
 export const options = {

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
+import { INT32_MAX } from '@moldau/core';
 import { LANE_PREFACE } from '@moldau/rpc';
 import { peekBuffered } from '@moldau/rpc/grpc';
-import { LONGEST_MS } from '../process/timers.ts';
 
 const HTTP2_PREFACE = 'PRI ';
 
@@ -26,7 +26,7 @@ export function detectProtocol(
     else if (preface === LANE_PREFACE) accept.lane(socket);
     else accept.kafka(socket);
   };
-  const timer = idleMs < 0 ? undefined : setTimeout(() => socket.destroy(), Math.min(idleMs, LONGEST_MS));
+  const timer = idleMs < 0 ? undefined : setTimeout(() => socket.destroy(), Math.min(idleMs, INT32_MAX));
   socket.once('close', () => clearTimeout(timer));
   socket.on('readable', check);
 }

@@ -1,7 +1,5 @@
-import type { Clock, Instant, Timer, Timers } from '@moldau/core';
+import { type Clock, INT32_MAX, type Instant, type Timer, type Timers } from '@moldau/core';
 
-/** The longest delay that setTimeout supports. It runs a timer with a longer one at once. */
-export const LONGEST_MS = 2 ** 31 - 1;
 /** A timer that is later than this shows that the event loop was blocked, so messages may be waiting in the sockets. */
 const LATE_MS = 20;
 
@@ -41,7 +39,7 @@ class SystemTimer implements Timer {
     const ms = Math.ceil(this.#deadline - this.#clock.now());
     // A timer that is already due runs at the end of this iteration. setTimeout would wait at least 1 ms.
     if (ms <= 0) this.#immediate = setImmediate(this.#callback);
-    else this.#timeout = setTimeout(() => this.#elapsed(), Math.min(ms, LONGEST_MS));
+    else this.#timeout = setTimeout(() => this.#elapsed(), Math.min(ms, INT32_MAX));
   }
 
   #elapsed(): void {
