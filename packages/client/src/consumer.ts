@@ -7,6 +7,7 @@ import {
   invalidCall,
   MachineHost,
   MoldauError,
+  partitionName,
 } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from './client-parts.ts';
@@ -456,7 +457,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     const deadline = ports.clock.now() + configuration['default.api.timeout.ms'];
     const isWanted = () => ports.clock.now() < deadline && !this.#closing.signal.aborted;
     const offsets = await this.#requireGroup('committed').committed(partitions, isWanted);
-    return partitions.map(({ topic, partition }) => offsets.get(`${topic}-${partition}`)?.offset);
+    return partitions.map((each) => offsets.get(partitionName(each))?.offset);
   }
 
   /**

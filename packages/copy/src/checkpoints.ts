@@ -1,6 +1,6 @@
 // The records of the checkpoint topic on the target. Keys and values are JSON, so that any console consumer shows them.
 // Each key begins with the id of its copy, which is also its transactional id.
-import type { Uuid } from '@moldau/core';
+import { partitionName, type Uuid } from '@moldau/core';
 import { COPY_CHECKPOINT_TOPIC, type KafkaClient, LATEST, listOffsets } from '@moldau/kafka-client';
 import { decodeBatch, type RecordContent } from '@moldau/records';
 import { CopyError } from './copy-error.ts';
@@ -47,10 +47,6 @@ export interface StoredCopy {
   readonly partitions: Map<string, StoredPartition>;
 }
 
-export function partitionName(topic: string, partition: number): string {
-  return `${topic}-${partition}`;
-}
-
 export function ownerRecord(copyId: string, owner: string): RecordContent {
   return record([copyId], { owner });
 }
@@ -95,7 +91,7 @@ function apply(stored: StoredCopy, key: Buffer, value: Buffer | null, offset: nu
     stored.owner = fields.owner;
     return;
   }
-  const name = partitionName(topic, partition);
+  const name = partitionName({ topic, partition });
   const found = stored.partitions.get(name) ?? { position: undefined, history: new Map() };
   stored.partitions.set(name, found);
   // An earlier version did not store `syncedAt`.

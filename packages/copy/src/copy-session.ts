@@ -1,7 +1,7 @@
-import { Errors, ZERO_UUID } from '@moldau/core';
+import { Errors, partitionName, ZERO_UUID } from '@moldau/core';
 import { KafkaClientError, type TopicMetadata } from '@moldau/kafka-client';
 import { isControl, producerIdOf, type RecordContent, recordCountOf } from '@moldau/records';
-import { CHECKPOINT_PARTITION, ownerRecord, partitionName, type StoredCopy } from './checkpoints.ts';
+import { CHECKPOINT_PARTITION, ownerRecord, type StoredCopy } from './checkpoints.ts';
 import { BatchEncoder } from './convert-batches.ts';
 import { CopyError, SessionLost } from './copy-error.ts';
 import type { CopyState } from './copy-state.ts';
@@ -129,9 +129,9 @@ export class CopySession {
     const selected = await source.retrying(retryMs, () => selectedTopics(this.#options));
     const isNew = ({ name, partitions }: TopicMetadata) =>
       !state.isTopicStopped(name) &&
-      partitions.some(({ partition }) => !this.copies.has(partitionName(name, partition)));
+      partitions.some(({ partition }) => !this.copies.has(partitionName({ topic: name, partition })));
     const isInScope = ({ name }: TopicMetadata) =>
-      untilEnd === undefined || !state.hasStarted || state.ends.has(partitionName(name, 0));
+      untilEnd === undefined || !state.hasStarted || state.ends.has(partitionName({ topic: name, partition: 0 }));
     let topics = selected.filter((topic) => isNew(topic) && isInScope(topic));
     if (topics.length === 0) return;
     await target.retrying(RETRY_MS, async () => {
@@ -161,7 +161,7 @@ export class CopySession {
       if (!plan.isStored) copy.update({ producerId: this.#session.writer.producerId });
       this.copies.set(copy.name, copy);
       // When the topic grows, its next survey must not take this copy's records for those of another producer.
-      const name = partitionName(plan.target.topic, plan.target.partition);
+      const name = partitionName(plan.target);
       this.#session.stored.partitions.set(name, { position: plan.position, history: new Map() });
       if (this.#options.untilEnd !== undefined && !state.ends.has(copy.name)) state.ends.set(copy.name, plan.sourceEnd);
     }
@@ -202,7 +202,7 @@ export class CopySession {
     }
     if (isShared) return;
     const own = [producerId, this.#session.writer.producerId];
-    const name = partitionName(copy.plan.target.topic, copy.plan.target.partition);
+    const name = partitionName(copy.plan.target);
     const from = Math.max(targetOffset, this.#state.abortedBelow.get(name) ?? 0);
     for await (const { bytes } of scanLog(target, copy.plan.target, from, offset, 'read_uncommitted')) {
       if (isControl(bytes) || recordCountOf(bytes) === 0 || own.includes(producerIdOf(bytes))) continue;
@@ -220,7 +220,7 @@ export class CopySession {
    */
   async #yieldPartition(copy: PartitionCopy, from: number, end: number): Promise<never> {
     const { source, target } = copy.plan;
-    const name = partitionName(target.topic, target.partition);
+    const name = partitionName(target);
     await this.#session.writer.abort();
     for await (const { bytes, isVisible } of scanLog(this.#options.target, target, from, end, 'read_committed')) {
       if (!isVisible || recordCountOf(bytes) === 0) continue;

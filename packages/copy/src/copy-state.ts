@@ -1,5 +1,4 @@
-import type { TopicPartition } from '@moldau/kafka-client';
-import { partitionName } from './checkpoints.ts';
+import { partitionName, type TopicPartition } from '@moldau/core';
 import type { CopyOptions } from './copy-options.ts';
 import type { GroupResult } from './group-sync.ts';
 import { TransactionSize } from './transaction-size.ts';
@@ -59,7 +58,7 @@ export class CopyState {
 
   /** Stops the copy of a partition before the batch at `offset`. */
   stopPartition({ topic, partition }: TopicPartition, offset: number, message: string): void {
-    const name = partitionName(topic, partition);
+    const name = partitionName({ topic, partition });
     if (!this.#stopOffsets.has(name)) this.#report(message);
     this.#stopOffsets.set(name, offset);
   }
@@ -67,12 +66,12 @@ export class CopyState {
   /** Returns the offset from which a fault keeps a partition from being copied, or infinity. */
   stopOffsetOf({ topic, partition }: TopicPartition): number {
     if (this.#stoppedTopics.has(topic)) return 0;
-    return this.#stopOffsets.get(partitionName(topic, partition)) ?? Number.POSITIVE_INFINITY;
+    return this.#stopOffsets.get(partitionName({ topic, partition })) ?? Number.POSITIVE_INFINITY;
   }
 
   /** Returns the offset at which the copy of a partition ends, because of a fault or `untilEnd`. */
   limitOf(source: TopicPartition): number {
-    const end = this.ends.get(partitionName(source.topic, source.partition)) ?? Number.POSITIVE_INFINITY;
+    const end = this.ends.get(partitionName(source)) ?? Number.POSITIVE_INFINITY;
     return Math.min(end, this.stopOffsetOf(source));
   }
 

@@ -1,6 +1,5 @@
-import { Errors } from '@moldau/core';
+import { byTopic, Errors, partitionName } from '@moldau/core';
 import {
-  byTopic,
   type CommittedOffset,
   commitsOffsets,
   committedOffsets,
@@ -17,7 +16,6 @@ import {
 } from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { recordCountOf } from '@moldau/records';
-import { partitionName } from './checkpoints.ts';
 import type { CopyOptions } from './copy-options.ts';
 import type { PartitionCopy } from './partition-copy.ts';
 import { scanLog } from './scan-log.ts';
@@ -155,7 +153,8 @@ export class GroupSync {
 
   async #syncShareGroup(group: string, previous: Translations, round: Round): Promise<GroupResult> {
     const { source, target } = this.#options;
-    const targetTopicOf = (topic: string) => this.#copies.get(partitionName(topic, 0))?.plan.target.topic;
+    const targetTopicOf = (topic: string) =>
+      this.#copies.get(partitionName({ topic, partition: 0 }))?.plan.target.topic;
     const state = await readShareGroup(source, group, (topic) => targetTopicOf(topic) !== undefined);
     if (state === undefined) return { group, partitions: 0, problem: null };
     if ((await target.coordinator('group', group)).versionOf('alterShareGroupOffsets') === undefined)
@@ -187,10 +186,10 @@ export class GroupSync {
     const wanted: Translation[] = [];
     let problem: string | null = null;
     for (const { topic, partition, offset, metadata } of offsets) {
-      const copy = this.#copies.get(partitionName(topic, partition));
+      const copy = this.#copies.get(partitionName({ topic, partition }));
       if (copy?.committed === undefined) continue;
       if (copy.committed.isShared) {
-        problem = `another producer writes to ${partitionName(copy.plan.target.topic, partition)} on the target`;
+        problem = `another producer writes to ${partitionName({ topic: copy.plan.target.topic, partition })} on the target`;
         continue;
       }
       if (offset > copy.committed.sourceOffset && !copy.isDrained)
@@ -199,10 +198,8 @@ export class GroupSync {
       wanted.push({ ...copy.plan.target, offset: translated, metadata, copy, sourceOffset: offset });
     }
     if (wanted.length === 0) return { group, partitions: 0, problem };
-    const present = new Map(
-      (await store.read()).map((each) => [partitionName(each.topic, each.partition), each.offset]),
-    );
-    const presentOf = ({ topic, partition }: Translation) => present.get(partitionName(topic, partition)) ?? -1;
+    const present = new Map((await store.read()).map((each) => [partitionName(each), each.offset]));
+    const presentOf = ({ topic, partition }: Translation) => present.get(partitionName({ topic, partition })) ?? -1;
     const forward = wanted.filter((each) => each.offset > presentOf(each));
     if (forward.length > 0) await store.write(forward);
     for (const each of isLast ? wanted : []) problem ??= await this.#explainSkip(each, presentOf(each));
@@ -220,7 +217,7 @@ export class GroupSync {
     if (from < end && (await keepsLaterRecords(this.#options, copy, { sourceOffset, targetOffset: end }))) return null;
     for await (const { bytes, isVisible } of scanLog(this.#options.target, target, from, end, 'read_committed'))
       if (isVisible && recordCountOf(bytes) > 0)
-        return `it is at offset ${present} of ${partitionName(target.topic, target.partition)} on the target, beyond the translated offset ${offset}`;
+        return `it is at offset ${present} of ${partitionName(target)} on the target, beyond the translated offset ${offset}`;
     return null;
   }
 

@@ -1,6 +1,6 @@
-import type { TopicPartition } from '@moldau/kafka-client';
+import { partitionName, type TopicPartition } from '@moldau/core';
 import type { RecordContent } from '@moldau/records';
-import { type Checkpoint, checkpointRecord, type Position, partitionName, positionRecord } from './checkpoints.ts';
+import { type Checkpoint, checkpointRecord, type Position, positionRecord } from './checkpoints.ts';
 import type { ConvertedBatch } from './convert-batches.ts';
 
 /** The distance between stored checkpoints. It bounds what the translation of one offset reads on each side. */
@@ -62,7 +62,7 @@ export class PartitionCopy {
 
   constructor(plan: PartitionPlan) {
     const { source, position, history, isStored } = plan;
-    this.name = partitionName(source.topic, source.partition);
+    this.name = partitionName(source);
     this.plan = plan;
     this.position = position;
     this.sourceEnd = plan.sourceEnd;

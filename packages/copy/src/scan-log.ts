@@ -1,12 +1,5 @@
-import { Errors } from '@moldau/core';
-import {
-  brokerError,
-  EARLIEST,
-  type KafkaClient,
-  KafkaClientError,
-  listOffsets,
-  type TopicPartition,
-} from '@moldau/kafka-client';
+import { Errors, type TopicPartition } from '@moldau/core';
+import { brokerError, EARLIEST, type KafkaClient, KafkaClientError, listOffsets } from '@moldau/kafka-client';
 import { baseOffset, nextOffset } from '@moldau/records';
 import { type FetchedBatch, fetchedBatches } from './fetched-batches.ts';
 

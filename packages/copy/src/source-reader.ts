@@ -1,7 +1,6 @@
-import { Errors, MoldauError, ZERO_UUID } from '@moldau/core';
+import { byTopic, Errors, MoldauError, partitionName, ZERO_UUID } from '@moldau/core';
 import {
   brokerError,
-  byTopic,
   EARLIEST,
   type KafkaClient,
   KafkaClientError,
@@ -11,7 +10,6 @@ import {
 } from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { baseOffset, leaderEpochOf, nextOffset, recordCountOf } from '@moldau/records';
-import { partitionName } from './checkpoints.ts';
 import { type ConvertedBatch, convertBatches } from './convert-batches.ts';
 import type { CopyOptions } from './copy-options.ts';
 import type { CopyState } from './copy-state.ts';
@@ -199,7 +197,7 @@ export class SourceReader {
         : await connection.request('offsetForLeaderEpoch', { replicaId: -1, topics });
     const results = new Map(
       response.topics.flatMap(({ topic, partitions }) =>
-        partitions.map((result) => [partitionName(topic, result.partition), result] as const),
+        partitions.map((result) => [partitionName({ topic, partition: result.partition }), result] as const),
       ),
     );
     return () => {
@@ -343,7 +341,7 @@ function matchPartitions(led: readonly Reading[], response: ResponseOf<'fetch'>)
   const waiting = new Map(led.map(({ copy }) => [copy.name, copy]));
   return response.responses.flatMap(({ topic, topicId, partitions }) =>
     partitions.flatMap((fetched) => {
-      const name = partitionName(topic || (names.get(topicId) ?? ''), fetched.partitionIndex);
+      const name = partitionName({ topic: topic || (names.get(topicId) ?? ''), partition: fetched.partitionIndex });
       const copy = waiting.get(name);
       waiting.delete(name);
       return copy === undefined ? [] : [[copy, fetched] as const];

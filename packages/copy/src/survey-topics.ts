@@ -1,5 +1,5 @@
 // Decides, without changing anything, where the copy of each partition begins or continues.
-import { Errors, ZERO_UUID } from '@moldau/core';
+import { Errors, partitionName, type TopicPartition, ZERO_UUID } from '@moldau/core';
 import {
   brokerError,
   EARLIEST,
@@ -8,10 +8,9 @@ import {
   LATEST,
   listOffsets,
   type TopicMetadata,
-  type TopicPartition,
   topicConfigs,
 } from '@moldau/kafka-client';
-import { CHECKPOINT_TOPIC, type Position, partitionName, type StoredCopy } from './checkpoints.ts';
+import { CHECKPOINT_TOPIC, type Position, type StoredCopy } from './checkpoints.ts';
 import type { CopyOptions, PromotedTopic } from './copy-options.ts';
 import { configsOfCopy, type MissingTopic } from './create-topics.ts';
 import type { PartitionPlan } from './partition-copy.ts';
@@ -107,7 +106,7 @@ function planPartition(
   partition: number,
   stored: StoredCopy,
 ): PartitionPlan | Problem {
-  const found = stored.partitions.get(partitionName(target.metadata.name, partition));
+  const found = stored.partitions.get(partitionName({ topic: target.metadata.name, partition }));
   const isSame = (one: string, other: string) => one === other || one === ZERO_UUID || other === ZERO_UUID;
   // The checkpoints of a deleted target topic are obsolete.
   let last =
@@ -149,7 +148,7 @@ function firstPosition(
   target: TopicState,
   partition: number,
 ): Position | Problem {
-  const name = partitionName(target.metadata.name, partition);
+  const name = partitionName({ topic: target.metadata.name, partition });
   const { start, end } = target.ranges[partition]!;
   const promotionOffset = options.promoted.get(source.metadata.name)?.offsets?.get(partition);
   const isShared = promotionOffset === undefined ? end > start : end > promotionOffset;

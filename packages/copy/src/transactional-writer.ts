@@ -1,15 +1,7 @@
-import { Errors, type ProducerId } from '@moldau/core';
-import {
-  brokerError,
-  byLeader,
-  byTopic,
-  type KafkaClient,
-  KafkaClientError,
-  type TopicPartition,
-} from '@moldau/kafka-client';
+import { byTopic, Errors, type ProducerId, partitionName, type TopicPartition } from '@moldau/core';
+import { brokerError, byLeader, type KafkaClient, KafkaClientError } from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { recordCountOf, stampTransactional } from '@moldau/records';
-import { partitionName } from './checkpoints.ts';
 import { SessionLost } from './copy-error.ts';
 import { TRANSACTION_TIMEOUT_MS } from './transaction-size.ts';
 
@@ -81,14 +73,14 @@ export class TransactionalWriter {
 
   /** Writes the batches in the open transaction, or in a new one. Returns the base offset of each. */
   async send(batches: readonly OutgoingBatch[]): Promise<Map<OutgoingBatch, number>> {
-    const queues = [...Map.groupBy(batches, nameOf).values()].map(
+    const queues = [...Map.groupBy(batches, partitionName).values()].map(
       (list): Queue => ({ topic: list[0]!.topic, partition: list[0]!.partition, batches: list }),
     );
-    await this.#addPartitions(queues.filter((queue) => !this.#added.has(nameOf(queue))));
+    await this.#addPartitions(queues.filter((queue) => !this.#added.has(partitionName(queue))));
     for (const batch of batches) {
-      const sequence = this.#sequences.get(nameOf(batch)) ?? 0;
+      const sequence = this.#sequences.get(partitionName(batch)) ?? 0;
       stampTransactional(batch.bytes, this.producerId, this.#epoch, sequence);
-      this.#sequences.set(nameOf(batch), (sequence + recordCountOf(batch.bytes)) % 2 ** 31);
+      this.#sequences.set(partitionName(batch), (sequence + recordCountOf(batch.bytes)) % 2 ** 31);
     }
     const offsets = new Map<OutgoingBatch, number>();
     let attempts = 0;
@@ -148,7 +140,7 @@ export class TransactionalWriter {
         maxVersion: newest.addPartitionsToTxn,
       }),
     );
-    for (const queue of queues) this.#added.add(nameOf(queue));
+    for (const queue of queues) this.#added.add(partitionName(queue));
   }
 
   /** Sends the batches of one leader, several requests at a time. A batch leaves its queue when it is acknowledged. */
@@ -165,11 +157,11 @@ export class TransactionalWriter {
       for (const [index, batches] of requests.entries()) {
         const results = resultsOf(responses[index]!);
         // After a partition's first error, its later batches are out of sequence.
-        for (const batch of batches.filter((sent) => !errors.has(nameOf(sent)))) {
-          const result = results.get(nameOf(batch));
+        for (const batch of batches.filter((sent) => !errors.has(partitionName(sent)))) {
+          const result = results.get(partitionName(batch));
           const code = result?.errorCode ?? Errors.UNKNOWN_SERVER_ERROR;
           if (code === Errors.NONE) offsets.set(batch, result!.baseOffset);
-          else errors.set(nameOf(batch), produceError(batch, code, result?.errorMessage ?? null));
+          else errors.set(partitionName(batch), produceError(batch, code, result?.errorMessage ?? null));
         }
       }
       for (const { batches } of queues) while (batches.length > 0 && offsets.has(batches[0]!)) batches.shift();
@@ -203,23 +195,19 @@ function nextRequests(queues: readonly Queue[]): OutgoingBatch[][] {
 function resultsOf({ responses }: ResponseOf<'produce'>) {
   return new Map(
     responses.flatMap(({ name, partitionResponses }) =>
-      partitionResponses.map((result) => [partitionName(name, result.index), result] as const),
+      partitionResponses.map((result) => [partitionName({ topic: name, partition: result.index }), result] as const),
     ),
   );
 }
 
 function produceError(batch: OutgoingBatch, code: number, detail: string | null): Error {
-  const error = brokerError(code, `cannot write to ${nameOf(batch)} on the target`, detail);
+  const error = brokerError(code, `cannot write to ${partitionName(batch)} on the target`, detail);
   return batchErrors.has(code) ? new BatchRejected(batch, error) : error;
 }
 
 /** Throws an error that a retry cannot fix if there is one, and otherwise the first. */
 function throwWorst(errors: readonly unknown[]): void {
   if (errors.length > 0) throw errors.find((error) => !(error as KafkaClientError).retriable) ?? errors[0];
-}
-
-function nameOf({ topic, partition }: TopicPartition): string {
-  return partitionName(topic, partition);
 }
 
 function errorCodeOf({ errorCode }: { readonly errorCode: number }): number {

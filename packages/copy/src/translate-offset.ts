@@ -1,4 +1,5 @@
-import type { KafkaClient, TopicPartition } from '@moldau/kafka-client';
+import type { TopicPartition } from '@moldau/core';
+import type { KafkaClient } from '@moldau/kafka-client';
 import { baseOffset, type DecodedRecord, decodeBatch, nextOffset, recordCountOf, scanRecords } from '@moldau/records';
 import type { Checkpoint } from './checkpoints.ts';
 import type { PartitionCopy } from './partition-copy.ts';

@@ -29,3 +29,4 @@ export { NamePattern } from './text/name-pattern.ts';
 export { PatternSyntaxError } from './text/pattern-syntax.ts';
 export { instantAfter, NEVER, runAfter, sleep, type TimePorts } from './time.ts';
 export type { Expiring, WheelEntry } from './timing-wheel.ts';
+export * from './topic-partitions.ts';

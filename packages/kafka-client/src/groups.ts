@@ -1,8 +1,7 @@
-import { Errors } from '@moldau/core';
+import { Errors, type TopicPartition } from '@moldau/core';
 import { type ResponseOf, readSubscription } from '@moldau/kafka-protocol';
 import type { KafkaClient } from './kafka-client.ts';
 import { brokerError } from './kafka-client-error.ts';
-import type { TopicPartition } from './partition-lists.ts';
 
 export interface ListedGroup {
   readonly groupId: string;

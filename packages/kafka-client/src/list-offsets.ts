@@ -1,7 +1,7 @@
-import { Errors } from '@moldau/core';
+import { byTopic, Errors, type TopicPartition } from '@moldau/core';
 import type { KafkaClient } from './kafka-client.ts';
 import { brokerError, KafkaClientError } from './kafka-client-error.ts';
-import { byLeader, byTopic, type TopicPartition } from './partition-lists.ts';
+import { byLeader } from './partition-lists.ts';
 
 /** The timestamp that stands for the log start offset. */
 export const EARLIEST = -2;

@@ -1,10 +1,9 @@
 // Reads and writes what another cluster needs to continue a share group (KIP-932): its start offsets and its configs.
-import { Errors } from '@moldau/core';
+import { byTopic, Errors, partitionName, type TopicPartition } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import type { KafkaClient } from './kafka-client.ts';
 import { brokerError, KafkaClientError } from './kafka-client-error.ts';
 import { EARLIEST, LATEST, listOffsets } from './list-offsets.ts';
-import { byTopic, type TopicPartition } from './partition-lists.ts';
 
 export interface ShareStart extends TopicPartition {
   /** All records below it are finished. It is -1 if the group has stored none. */
@@ -79,16 +78,15 @@ async function withDrainedAtEnd(
   group: string,
   reported: readonly ShareProgress[],
 ): Promise<ShareStart[]> {
-  const nameOf = ({ topic, partition }: TopicPartition) => `${topic}-${partition}`;
   const drained = reported.filter(({ offset, lag }) => offset >= 0 && lag === 0);
   const offsets = await listOffsets(client, drained, LATEST);
   const ends = new Map(
-    drained.flatMap((each, at) => (offsets[at]! > each.offset ? [[nameOf(each), offsets[at]!]] : [])),
+    drained.flatMap((each, at) => (offsets[at]! > each.offset ? [[partitionName(each), offsets[at]!]] : [])),
   );
   const again = ends.size === 0 ? [] : await shareStarts(client, group);
-  const confirmed = new Set(again.filter(({ lag }) => lag === 0).map(nameOf));
+  const confirmed = new Set(again.filter(({ lag }) => lag === 0).map(partitionName));
   return reported.map(({ lag: _, ...each }) =>
-    confirmed.has(nameOf(each)) ? { ...each, offset: ends.get(nameOf(each)) ?? each.offset } : each,
+    confirmed.has(partitionName(each)) ? { ...each, offset: ends.get(partitionName(each)) ?? each.offset } : each,
   );
 }
 

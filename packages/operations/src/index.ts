@@ -54,7 +54,7 @@ export {
   recordsBelowSource,
 } from './plan/plan-adoption.ts';
 export { type PlanRequest, planRequest } from './plan/plan-request.ts';
-export { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from './plan/plan-reset.ts';
+export { type PlannedReset, planReset, type ResetTarget } from './plan/plan-reset.ts';
 export {
   type LeftOutTopic,
   planFullRestore,

@@ -1,4 +1,4 @@
-import { type Clock, type Instant, type Logger, type TopicId, uuidToBytes } from '@moldau/core';
+import { type Clock, type Instant, type Logger, partitionsByTopicId, type TopicId } from '@moldau/core';
 import type { ReplicaManager } from '@moldau/replication';
 import type { messages } from '@moldau/rpc';
 import type { DirectorySet } from '@moldau/storage';
@@ -37,7 +37,7 @@ export class DirectoryReport {
     const keyOf = ({ topicId, partition }: Replica) => `${topicId}/${partition}`;
     const isLost = new Set(lost.map(keyOf));
     const offline = replicas.offline.all.filter((replica) => !isLost.has(keyOf(replica)));
-    return { offline: byTopic(offline), logDirs: directories.forReplicas.map(({ path }) => path) };
+    return { offline: partitionsByTopicId(offline), logDirs: directories.forReplicas.map(({ path }) => path) };
   }
 
   /**
@@ -54,8 +54,8 @@ export class DirectoryReport {
       logger.error(`this broker requests to be fenced: ${reason}`);
     this.#fenceReason = reason;
     return {
-      offline: byTopic(unmarked),
-      stalled: byTopic([...replicas.stalledPartitions()]),
+      offline: partitionsByTopicId(unmarked),
+      stalled: partitionsByTopicId([...replicas.stalledPartitions()]),
       wantFence: reason !== undefined || (isFenced && unmarked.length > 0),
       wantLogDirs: !directories.isEnabled,
     };
@@ -71,11 +71,4 @@ export class DirectoryReport {
       this.#options.logger.warn(`new replicas go only to ${directories.home.path} for now: ${reason}`);
     this.#waitReason = reason;
   }
-}
-
-function byTopic(replicas: readonly Replica[]): messages.peer.TopicPartitions[] {
-  return Array.from(
-    Map.groupBy(replicas, ({ topicId }) => topicId),
-    ([topicId, its]) => ({ topicId: uuidToBytes(topicId), partitions: its.map(({ partition }) => partition) }),
-  );
 }

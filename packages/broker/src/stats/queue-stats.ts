@@ -1,4 +1,5 @@
 import { type GroupSurvey, RecordState } from '@moldau/coordinator';
+import { byTopic } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { ClusterOffsets } from './leader-offsets.ts';
@@ -40,28 +41,25 @@ export function queueStats(
   stored: readonly Progress[],
   { offsets, ages }: { readonly offsets: ClusterOffsets; readonly ages: OffsetAges },
 ): messages.peer.QueueTopicFigures[] {
-  return Array.from(
-    Map.groupBy(stored, ({ topic }) => topic),
-    ([name, partitions]) => {
-      const sums = { name, lag: UNKNOWN, ready: 0, acquired: 0, delayed: 0, archiving: 0, oldestAgeMs: 0 };
-      for (const { partition, startOffset, endOffset, available, acquired, delayed, archiving } of partitions) {
-        sums.acquired += acquired;
-        sums.delayed += delayed;
-        sums.archiving += archiving;
-        const highWatermark = offsets.get(name)?.highWatermarks[partition] ?? UNKNOWN;
-        const logStartOffset = offsets.get(name)?.logStartOffsets[partition] ?? 0;
-        const ageMs = ages.observe(
-          `${name}-${partition} ${groupId}`,
-          Math.max(startOffset, logStartOffset),
-          highWatermark,
-        );
-        sums.oldestAgeMs = Math.max(sums.oldestAgeMs, ageMs);
-        if (highWatermark === UNKNOWN) continue;
-        const ready = Math.max(highWatermark - Math.max(endOffset, logStartOffset), 0) + available;
-        sums.ready += ready;
-        sums.lag = Math.max(sums.lag, 0) + ready + acquired + delayed + archiving;
-      }
-      return sums;
-    },
-  );
+  return byTopic(stored).map(([name, partitions]) => {
+    const sums = { name, lag: UNKNOWN, ready: 0, acquired: 0, delayed: 0, archiving: 0, oldestAgeMs: 0 };
+    for (const { partition, startOffset, endOffset, available, acquired, delayed, archiving } of partitions) {
+      sums.acquired += acquired;
+      sums.delayed += delayed;
+      sums.archiving += archiving;
+      const highWatermark = offsets.get(name)?.highWatermarks[partition] ?? UNKNOWN;
+      const logStartOffset = offsets.get(name)?.logStartOffsets[partition] ?? 0;
+      const ageMs = ages.observe(
+        `${name}-${partition} ${groupId}`,
+        Math.max(startOffset, logStartOffset),
+        highWatermark,
+      );
+      sums.oldestAgeMs = Math.max(sums.oldestAgeMs, ageMs);
+      if (highWatermark === UNKNOWN) continue;
+      const ready = Math.max(highWatermark - Math.max(endOffset, logStartOffset), 0) + available;
+      sums.ready += ready;
+      sums.lag = Math.max(sums.lag, 0) + ready + acquired + delayed + archiving;
+    }
+    return sums;
+  });
 }

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import { copyProgress, type Reassignment } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { formatByteSize } from '../terminal/byte-size.ts';
@@ -28,7 +29,7 @@ export async function awaitReassignments(cluster: Cluster, moves: readonly Reass
     const isListed = (move: Reassignment) => listed.some((other) => isSamePartition(move, other));
     lost = open.some(isListed) ? 0 : lost + 1;
     if (lost < UNLISTED_POLLS_MAX) continue;
-    const names = open.map(({ topic, partition }) => `${topic}-${partition}`).join(', ');
+    const names = open.map(partitionName).join(', ');
     throw new CommandFailure('failed', `the reassignment of ${names} was canceled or replaced by another client`);
   }
 }

@@ -1,6 +1,7 @@
 import { fstatSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Admin, Consumer, ConsumerRecord } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 
 export interface PrintOptions {
@@ -88,7 +89,7 @@ async function awaitingStore(consumer: Consumer, admin: PrintOptions['admin']): 
       ({ topic, partition, remote }) =>
         (consumer.position({ topic, partition }) ?? 0) < (remote?.localStartOffset ?? 0),
     )
-    .map(({ topic, partition }) => `${topic}-${partition}`);
+    .map(partitionName);
 }
 
 function notDownloaded(names: readonly string[]): CommandFailure {
@@ -99,7 +100,7 @@ function notDownloaded(names: readonly string[]): CommandFailure {
 }
 
 function unserved(consumer: Consumer): CommandFailure {
-  const names = consumer.unserved.map(({ topic, partition }) => `${topic}-${partition}`).join(', ');
+  const names = consumer.unserved.map(partitionName).join(', ');
   return new CommandFailure(
     'failed',
     `no leader is reachable for ${names || 'the topic'}, so the output may be incomplete; run moldau doctor`,

@@ -1,4 +1,4 @@
-import { NO_EPOCH, NO_OFFSET } from '@moldau/core';
+import { NO_EPOCH, NO_OFFSET, partitionName } from '@moldau/core';
 import type { ClientPorts } from '../client-ports.ts';
 import type { LeaderCalls } from '../cluster/leader-calls.ts';
 import { listOffsets } from '../cluster/list-offsets.ts';
@@ -28,17 +28,19 @@ interface LagParts {
  */
 export async function measureLag(groups: readonly GroupState[], parts: LagParts): Promise<PartitionLag[][]> {
   const partitionsByGroup = groups.map(partitionsOf);
-  const distinct = new Map(partitionsByGroup.flat().map((entry) => [nameOf(entry), entry]));
+  const distinct = new Map(partitionsByGroup.flat().map((entry) => [partitionName(entry), entry]));
   const find = async (at: 'beginning' | 'end') => {
     const queries = Array.from(distinct.values(), ({ topic, partition }) => ({ topic, partition, at }));
     const found = await listOffsets(parts.leaders, queries, false, parts);
-    return new Map(found.map((offset) => [nameOf(offset), offset]));
+    return new Map(found.map((offset) => [partitionName(offset), offset]));
   };
   const starts = distinct.size === 0 ? new Map<string, OffsetResult>() : await find('beginning');
   const ends = distinct.size === 0 ? new Map<string, OffsetResult>() : await find('end');
   return Promise.all(
     partitionsByGroup.map((partitions) => {
-      const lags = partitions.map((entry) => lagOf(entry, starts.get(nameOf(entry))!, ends.get(nameOf(entry))!));
+      const lags = partitions.map((entry) =>
+        lagOf(entry, starts.get(partitionName(entry))!, ends.get(partitionName(entry))!),
+      );
       return parts.ages ? withAges(lags, parts) : lags;
     }),
   );
@@ -49,16 +51,14 @@ export function byTopicPartition(one: TopicPartition, other: TopicPartition): nu
   return one.partition - other.partition;
 }
 
-function nameOf({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
-}
-
 /** Returns the partitions that have a committed offset or are assigned to a member. */
 function partitionsOf({ members, offsets }: GroupState): (GroupOffset & { readonly member: string })[] {
-  const readers = new Map(members.flatMap(({ id, assignment }) => assignment.map((entry) => [nameOf(entry), id])));
+  const readers = new Map(
+    members.flatMap(({ id, assignment }) => assignment.map((entry) => [partitionName(entry), id])),
+  );
   const none = { offset: NO_OFFSET, leaderEpoch: NO_EPOCH, metadata: '' };
   const assigned = members.flatMap(({ assignment }) => assignment.map((entry) => ({ ...entry, ...none })));
-  const all = new Map([...assigned, ...offsets].map((entry) => [nameOf(entry), entry]));
+  const all = new Map([...assigned, ...offsets].map((entry) => [partitionName(entry), entry]));
   return Array.from(all, ([name, entry]) => ({ ...entry, member: readers.get(name) ?? '' })).sort(byTopicPartition);
 }
 

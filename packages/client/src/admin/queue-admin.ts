@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, Errors, errorInfo, invalidCall, MoldauError } from '@moldau/core';
+import { checkIsList, checkOptions, Errors, errorInfo, invalidCall, MoldauError, partitionName } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import { checkGroupAndTopics } from '../queue/queue-options.ts';
 import type { TopicPartition } from '../record.ts';
@@ -340,6 +340,6 @@ function withoutError(found: OffsetResult): OffsetResult {
 }
 
 function without(partitions: readonly TopicPartition[], others: readonly TopicPartition[]): TopicPartition[] {
-  const names = new Set(others.map(({ topic, partition }) => `${topic}-${partition}`));
-  return partitions.filter(({ topic, partition }) => !names.has(`${topic}-${partition}`));
+  const names = new Set(others.map(partitionName));
+  return partitions.filter((each) => !names.has(partitionName(each)));
 }

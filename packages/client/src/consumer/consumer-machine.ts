@@ -7,6 +7,7 @@ import {
   type Machine,
   MoldauError,
   type Offset,
+  partitionName,
   type Random,
 } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
@@ -340,7 +341,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         reader,
         new MoldauError(
           name,
-          `${reader.topic}-${reader.partition}`,
+          partitionName(reader),
           permissionHint(error, ['READ', 'topic', reader.topic], this.#view),
         ),
       );

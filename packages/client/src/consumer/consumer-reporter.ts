@@ -1,10 +1,9 @@
 import type { EventEmitter } from 'node:events';
-import type { MoldauError } from '@moldau/core';
+import { type MoldauError, partitionName } from '@moldau/core';
 import { callGuarded } from '../client-logger.ts';
 import type { ClientParts } from '../client-parts.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { describeFailure } from './describe-failure.ts';
-import { partitionName } from './group/held-partition.ts';
 
 /** A record that a handler of `run` has failed to process. */
 export interface RecordFailure {

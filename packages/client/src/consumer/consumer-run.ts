@@ -1,12 +1,11 @@
 import { setMaxListeners } from 'node:events';
-import { MoldauError } from '@moldau/core';
+import { MoldauError, partitionName } from '@moldau/core';
 import { withinShutdown } from '../deadlines.ts';
 import { andThen } from '../maybe-promise.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import { checkDeadLetterTopic } from './check-dead-letter-topic.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
-import { partitionName } from './group/held-partition.ts';
 import type { TrackedRecord } from './group/unfinished-records.ts';
 import { ParallelRun, type WorkSource } from './parallel-run.ts';
 import { Retrier } from './retrier.ts';

@@ -1,7 +1,7 @@
+import { partitionName } from '@moldau/core';
 import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
-import { partitionName } from './group/held-partition.ts';
 import type { TrackedRecord } from './group/unfinished-records.ts';
 import { type BacklogLimits, PartitionBacklog } from './partition-backlog.ts';
 import { PartitionMap } from './partition-map.ts';

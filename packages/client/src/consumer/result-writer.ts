@@ -1,11 +1,10 @@
-import { type ErrorName, isRecordError, MoldauError } from '@moldau/core';
+import { type ErrorName, isRecordError, MoldauError, partitionName } from '@moldau/core';
 import { isOversizedBatch } from '../producer/produce-errors.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { Output } from './collected-output.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
 import type { GroupSession } from './group/group-session.ts';
-import { partitionName } from './group/held-partition.ts';
 
 /** Consecutive input records, and what must be committed together with their offsets. */
 export interface Result {

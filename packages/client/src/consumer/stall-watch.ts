@@ -1,10 +1,9 @@
 import type { EventEmitter } from 'node:events';
-import { type Instant, MoldauError, runAfter, type Timer } from '@moldau/core';
+import { type Instant, MoldauError, partitionName, runAfter, type Timer } from '@moldau/core';
 import type { ClientPorts } from '../client-ports.ts';
 import { DIAGNOSIS_HINT } from '../producer/stall-detector.ts';
 import type { TopicPartition } from '../record.ts';
 import type { ConsumerReporter } from './consumer-reporter.ts';
-import { partitionName } from './group/held-partition.ts';
 
 const CHECK_EVERY_MS = 500;
 /** Checks are counted instead of time, so that a blocked event loop does not look like a stall. */

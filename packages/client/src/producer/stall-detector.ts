@@ -1,4 +1,4 @@
-import { type ErrorName, type Instant, instantAfter, MoldauError } from '@moldau/core';
+import { type ErrorName, type Instant, instantAfter, MoldauError, partitionName } from '@moldau/core';
 import type { PartitionQueue } from './partition-queue.ts';
 
 /** The hint for errors that have none of their own. */
@@ -31,7 +31,7 @@ export class StallDetector {
     if (now < since + stallMs) return instantAfter(since, stallMs);
     this.#reported.set(partition, cause);
     if (lastError?.hint !== undefined) return lastError;
-    const what = `${partition.topic}-${partition.partition}`;
+    const what = partitionName(partition);
     return new MoldauError(cause, what, { hint: DIAGNOSIS_HINT, cause: lastError });
   }
 }

@@ -1,8 +1,7 @@
 import type { EventEmitter } from 'node:events';
-import type { MoldauError } from '@moldau/core';
+import { type MoldauError, partitionName } from '@moldau/core';
 import type { ClientPorts } from '../client-ports.ts';
 import { emitToAll, fieldsOf } from '../consumer/consumer-reporter.ts';
-import { partitionName } from '../consumer/group/held-partition.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { JobFailure, QueueEvents } from './queue-contract.ts';
 

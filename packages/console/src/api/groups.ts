@@ -1,5 +1,5 @@
 import type { Cluster, GroupMember, TopicPartition } from '@moldau/client';
-import { type MoldauError, maxOf } from '@moldau/core';
+import { type MoldauError, maxOf, partitionName } from '@moldau/core';
 import type { DescribedGroup, GroupList, GroupRow, GroupTrend, LagStatus, ResetResult } from '@moldau/operations';
 import {
   describedGroup,
@@ -10,7 +10,6 @@ import {
   type ResetTarget,
   rowError,
   shellWord,
-  topicPartitionName,
 } from '@moldau/operations';
 import type { messages } from '@moldau/rpc';
 import { groupStatsOf, known } from '../cache/node-stats.ts';
@@ -157,19 +156,19 @@ async function reset(context: RequestContext): Promise<ResetResult> {
   const committed = await cluster.admin.groupOffsets(group);
   const offered = target.kind === 'each' ? target.offsets : undefined;
   const scope = topics.length > 0 ? await partitionsNamed(cluster, topics) : (offered ?? committed);
-  const theirs = offered && new Set(offered.map(topicPartitionName));
-  const partitions = scope.filter((place) => theirs?.has(topicPartitionName(place)) ?? true);
+  const theirs = offered && new Set(offered.map(partitionName));
+  const partitions = scope.filter((place) => theirs?.has(partitionName(place)) ?? true);
   if (partitions.length === 0)
     throw new HttpError(409, 'NO_OFFSET', 'no offsets to reset', '', 'name the topics for which to set offsets');
   for (const topic of new Set(partitions.map((place) => place.topic))) user.authorize('read', 'topic', topic);
-  const before = new Map(committed.map((place) => [topicPartitionName(place), place.offset]));
+  const before = new Map(committed.map((place) => [partitionName(place), place.offset]));
   const planned = await planReset(cluster, partitions, before, target);
   if (dryRun) return { group, partitions: planned };
   const results = await cluster.admin.alterGroupOffsets(group, planned).catch((error: MoldauError) => {
     throw explained(group, error);
   });
-  const errors = new Map(results.map((result) => [topicPartitionName(result), result.error]));
-  return { group, partitions: planned.map((row) => ({ ...row, ...rowError(errors.get(topicPartitionName(row))) })) };
+  const errors = new Map(results.map((result) => [partitionName(result), result.error]));
+  return { group, partitions: planned.map((row) => ({ ...row, ...rowError(errors.get(partitionName(row))) })) };
 }
 
 async function readTarget({ node, cluster, user }: RequestContext, to: string): Promise<ResetTarget> {
@@ -203,7 +202,7 @@ async function partitionsNamed(cluster: Cluster, texts: readonly string[]): Prom
     const count = (await findTopic(cluster, topic)).partitions.length;
     for (const partition of numbers?.split(',').map(Number) ?? Array(count).keys()) {
       if (partition >= count) throw invalidRequest(`${topic} has no partition ${partition}, only 0 to ${count - 1}`);
-      places.set(topicPartitionName({ topic, partition }), { topic, partition });
+      places.set(partitionName({ topic, partition }), { topic, partition });
     }
   }
   return [...places.values()];

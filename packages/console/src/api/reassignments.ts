@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { type NodeId, pushAll } from '@moldau/core';
+import { type NodeId, partitionName, pushAll } from '@moldau/core';
 import { effectiveMinInsyncReplicas, mayReceiveReplicas, ResourceType } from '@moldau/metadata';
 import type { ClusterLayout, PlanRequest, ReassignmentResults, ReassignmentRow, Throttle } from '@moldau/operations';
 import {
@@ -20,7 +20,6 @@ import {
   THROTTLE_RATE_SETTINGS,
   THROTTLE_REPLICA_SETTINGS,
   throttle,
-  topicPartitionName,
 } from '@moldau/operations';
 import { Rates } from '../cache/rates.ts';
 import { brokersOf, topicNamed, visibleCluster } from '../cache/visible-cluster.ts';
@@ -76,7 +75,7 @@ export async function reassignmentRows({ node, cluster }: UserContext): Promise<
     const progress = await copyProgress(cluster, part);
     return part.map((move, index) => {
       const its = progress[index];
-      const rate = its && copyRatesOf(node).of(topicPartitionName(move), { at: node.clock.now(), value: its.copied });
+      const rate = its && copyRatesOf(node).of(partitionName(move), { at: node.clock.now(), value: its.copied });
       return { ...move, bytesLeft: its?.left ?? null, rate: Math.round(rate ?? 0) };
     });
   });
@@ -170,7 +169,7 @@ async function check(
     const current = node.image.topicNamed(move.topic)?.partitions[move.partition];
     const minInSync = new Map(current && [[move.topic, effectiveMinInsyncReplicas(node.image, move.topic, current)]]);
     const problem = reassignmentProblem(move, current, { brokers, cordoned, tiering, minInSync });
-    if (problem !== undefined) problems.push(`${topicPartitionName(move)}: ${problem}`);
+    if (problem !== undefined) problems.push(`${partitionName(move)}: ${problem}`);
   });
   rejectProblems(problems);
 }
@@ -198,7 +197,7 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
   const wanted = given.reassignments.map(({ topic, partition, replicas, removing = [] }) => {
     return { topic, partition, target: replicas.filter((id) => !removing.includes(id)) };
   });
-  if (new Set(wanted.map(topicPartitionName)).size < wanted.length)
+  if (new Set(wanted.map(partitionName)).size < wanted.length)
     throw invalidRequest('a partition is listed twice in the reassignments');
   const topics = new Set(wanted.map(({ topic }) => topic));
   for (const topic of topics) user.authorize('describe', 'topic', topic);
@@ -230,13 +229,11 @@ function namedInPlace(
   { topic: topics = [], file }: { topic: string[] | undefined; file: string | undefined },
 ): PlanRequest {
   const listed = [...rows, ...(file === undefined ? [] : parseAssignments('file', file))];
-  const indexes = new Set(listed.map(topicPartitionName));
+  const indexes = new Set(listed.map(partitionName));
   const assignments = [...new Set([...topics, ...listed.map(({ topic }) => topic)])].flatMap((topic) => {
     user.authorize('describe', 'topic', topic);
     return topicNamed(node, topic)
-      .partitions.filter(
-        ({ partition }) => topics.includes(topic) || indexes.has(topicPartitionName({ topic, partition })),
-      )
+      .partitions.filter(({ partition }) => topics.includes(topic) || indexes.has(partitionName({ topic, partition })))
       .filter(({ adding, removing }) => adding.length + removing.length === 0)
       .map(({ partition, replicas }) => ({ topic, partition, replicas }));
   });

@@ -1,3 +1,4 @@
+import { partitionName } from '@moldau/core';
 import type { Views } from '@moldau/operations';
 import { brokerRows, clusterSummary } from '../api/cluster.ts';
 import { authorizeAnyGroup, groupRows } from '../api/groups.ts';
@@ -20,6 +21,6 @@ export const views: readonly View[] = [
   sampled('figures', { needs: 'describe', everyMs: 1000, keyOf: ({ id }) => String(id), rows: ({ node }) => brokerStats(node) }),
   sampled('topics', { needs: 'own', everyMs: 250, keyOf: ({ name }) => name, rows: async (context) => (await visibleCluster(context)).topics }),
   sampled('groups', { needs: 'own', admit: authorizeAnyGroup, everyMs: 2000, keyOf: ({ group }) => group, rows: (context) => groupRows(context).then(({ groups, silent }) => ({ rows: groups, silent })) }),
-  sampled('reassignments', { needs: 'describe', everyMs: 1000, keyOf: ({ topic, partition }) => `${topic}-${partition}`, rows: reassignmentRows }),
+  sampled('reassignments', { needs: 'describe', everyMs: 1000, keyOf: partitionName, rows: reassignmentRows }),
   glassView,
 ];

@@ -1,3 +1,4 @@
+import { partitionName } from '@moldau/core';
 import type { BalanceReason, BalanceWait, WaitCause } from '@moldau/placement';
 
 const NAMES_MAX = 100;
@@ -52,7 +53,7 @@ export class WaitList {
     this.#groups.set(key, group);
     group.remainingMs = Math.ceil(Math.max(group.remainingMs, remainingMs));
     if (waiting === undefined) return;
-    if (group.partitionCount++ < NAMES_MAX) group.partitions.push(`${waiting.topic}-${waiting.partition}`);
+    if (group.partitionCount++ < NAMES_MAX) group.partitions.push(partitionName(waiting));
     if (isBlocked && healingReasons.includes(reason)) this.#blocked.add(waiting);
   }
 }

@@ -4,9 +4,9 @@ import {
   type Instant,
   type NodeId,
   type Offset,
+  partitionsByTopicId,
   type TopicId,
   uuidFromBytes,
-  uuidToBytes,
 } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import {
@@ -70,7 +70,7 @@ export class BrokerControl {
         metadataOffset: this.#image.endOffset,
         fenced: shouldShutDown || after.fenced,
         shouldShutDown,
-        positionsWanted: byTopic(wanted),
+        positionsWanted: partitionsByTopicId(wanted),
         sizesWanted: this.#balancer.heartbeat(request, now),
         logDirsWait: (request.wantLogDirs && this.#logDirsGate.unsupportedReason()) || '',
       }),
@@ -194,14 +194,4 @@ export function registrationChange(
     cordonedLogDirs: null,
     ...change,
   };
-}
-
-function byTopic(partitions: readonly PartitionRegistration[]): messages.peer.TopicPartitions[] {
-  const topics = new Map<TopicId, number[]>();
-  for (const { topicId, partition } of partitions) {
-    const numbers = topics.get(topicId);
-    if (numbers === undefined) topics.set(topicId, [partition]);
-    else numbers.push(partition);
-  }
-  return [...topics].map(([topicId, numbers]) => ({ topicId: uuidToBytes(topicId), partitions: numbers }));
 }

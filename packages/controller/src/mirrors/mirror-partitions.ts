@@ -3,6 +3,7 @@ import {
   Errors,
   type LeaderEpoch,
   type Offset,
+  partitionName,
   type Timestamp,
   type TopicId,
   uuidFromBytes,
@@ -99,7 +100,7 @@ export function cutMirrorPartitions(
     if (partition === undefined || image.mirrors.topic(partition.topicId)?.mirror !== name)
       return apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, `mirror '${name}' has no such partition`);
     const fields = { ...logFields(image, partition), offset: cut.offset };
-    const label = `${fields.topic}-${fields.partition}`;
+    const label = partitionName(fields);
     const mirror = partition.mirror!;
     if (cut.offset < 0 || seen.has(partition))
       return apiError(Errors.INVALID_REQUEST, `the cut of ${label} is invalid`);

@@ -44,20 +44,20 @@ export function verifyPartitions(
 }
 
 function hasAll(known: readonly TopicPartitions[], wanted: readonly TopicPartitions[]): boolean {
-  const present = byTopic(known);
+  const present = partitionSets(known);
   return wanted.every(({ topic, partitionIds }) =>
     partitionIds.every((partition) => present.get(topic)?.has(partition)),
   );
 }
 
 function merged(known: readonly TopicPartitions[], added: readonly TopicPartitions[]) {
-  return Array.from(byTopic([...known, ...added]), ([topic, partitionIds]) => ({
+  return Array.from(partitionSets([...known, ...added]), ([topic, partitionIds]) => ({
     topic,
     partitionIds: [...partitionIds],
   }));
 }
 
-function byTopic(topics: readonly TopicPartitions[]): Map<string, Set<number>> {
+function partitionSets(topics: readonly TopicPartitions[]): Map<string, Set<number>> {
   const all = new Map<string, Set<number>>();
   for (const { topic, partitionIds } of topics) {
     const partitions = all.get(topic) ?? new Set();

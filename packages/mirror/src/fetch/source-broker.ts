@@ -1,5 +1,5 @@
-import { Errors, type LeaderEpoch, NO_EPOCH, type Offset, type Uuid, ZERO_UUID } from '@moldau/core';
-import { brokerError, byTopic, KafkaClientError, type KafkaConnection } from '@moldau/kafka-client';
+import { byTopic, Errors, type LeaderEpoch, NO_EPOCH, type Offset, type Uuid, ZERO_UUID } from '@moldau/core';
+import { brokerError, KafkaClientError, type KafkaConnection } from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 
 /** A partition on the source, and the epoch in which the broker is expected to lead it. */

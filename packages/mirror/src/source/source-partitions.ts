@@ -1,11 +1,5 @@
-import { Errors, ZERO_UUID } from '@moldau/core';
-import {
-  brokerError,
-  type ClusterMetadata,
-  type KafkaClient,
-  KafkaClientError,
-  type TopicPartition,
-} from '@moldau/kafka-client';
+import { Errors, type TopicPartition, ZERO_UUID } from '@moldau/core';
+import { brokerError, type ClusterMetadata, type KafkaClient, KafkaClientError } from '@moldau/kafka-client';
 import type { MirrorTopic } from '@moldau/metadata';
 
 /** The last version of Fetch that names topics. The callers compare the topic id themselves. */

@@ -1,4 +1,5 @@
 import type { BalancerDescription, BalancerMove, EndedBalancerMove, RunningBalancerMove } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import { brokerList, reasonOf, waitSentence } from '@moldau/placement';
 import type { BalanceReport } from '../shapes/balance.ts';
 import { formatByteSize } from '../text/byte-size.ts';
@@ -26,7 +27,7 @@ function summaryOf({ mode, isPlanned, moves, waits, bytesLeft }: BalancerDescrip
 
 function moveSentence(move: RunningBalancerMove): string {
   const left = move.bytesLeft < 0 ? '' : `; ${formatByteSize(move.bytesLeft)} to copy`;
-  return `${nameOf(move)} ${move.removing.length > 0 ? 'moves' : 'is copied'} ${routeOf(move)}: ${reasonOf(move.reason, move.removing)}${left}`;
+  return `${partitionName(move)} ${move.removing.length > 0 ? 'moves' : 'is copied'} ${routeOf(move)}: ${reasonOf(move.reason, move.removing)}${left}`;
 }
 
 function endedSentence(move: EndedBalancerMove): string {
@@ -34,12 +35,8 @@ function endedSentence(move: EndedBalancerMove): string {
   const ago = `${formatDuration(move.endedMsAgo)} ago`;
   const reason = reasonOf(move.reason, move.removing, 'was');
   return move.isComplete
-    ? `${nameOf(move)} ${verb} ${routeOf(move)} ${ago}: ${reason}`
-    : `the move of ${nameOf(move)} ${routeOf(move)} was canceled or replaced ${ago}`;
-}
-
-function nameOf({ topic, partition }: BalancerMove): string {
-  return `${topic}-${partition}`;
+    ? `${partitionName(move)} ${verb} ${routeOf(move)} ${ago}: ${reason}`
+    : `the move of ${partitionName(move)} ${routeOf(move)} was canceled or replaced ${ago}`;
 }
 
 function routeOf({ adding, removing }: BalancerMove): string {

@@ -1,5 +1,5 @@
 import type { GroupMember, InflightRecord, QueueDescription } from '@moldau/client';
-import { counted, maxOf } from '@moldau/core';
+import { counted, maxOf, partitionName } from '@moldau/core';
 import { rowError } from '../http-error.ts';
 import type { DescribedQueue, InflightList, QueueCounts, QueueRow } from '../shapes/index.ts';
 import { shellWord } from '../text/shell-word.ts';
@@ -105,6 +105,6 @@ function activityOf({ members, lag, ready, inflight, delayed, partitions }: Summ
 const NAMED_MAX = 3;
 
 function namesOf(rows: readonly QueueRow[]): string {
-  const names = rows.slice(0, NAMED_MAX).map(({ topic, partition }) => `${topic}-${partition}`);
+  const names = rows.slice(0, NAMED_MAX).map(partitionName);
   return `${names.join(', ')}${rows.length > NAMED_MAX ? ` and ${rows.length - NAMED_MAX} more` : ''}`;
 }

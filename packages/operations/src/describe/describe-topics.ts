@@ -1,4 +1,5 @@
 import type { Cluster, ReplicasDescription, TopicDescription } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import type { DescribedTopic, DescribedTopics, TopicOffsets } from '../shapes/index.ts';
 
 export type TopicWithStates = DescribedTopic & { readonly states: readonly ReplicasDescription[] };
@@ -15,7 +16,7 @@ export async function describeTopics(
     cluster.admin.describeReplicas(led),
     cluster.admin.describeConfigs(topics.map(({ name }) => ({ type: 'topic', name }))),
   ]);
-  const stateOf = new Map(states.map((state) => [`${state.topic}-${state.partition}`, state]));
+  const stateOf = new Map(states.map((state) => [partitionName(state), state]));
   return topics.map(({ name, id, partitions }, index) => {
     const inOrder = [...partitions].sort((one, other) => one.partition - other.partition);
     return {

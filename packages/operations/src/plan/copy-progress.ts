@@ -1,4 +1,5 @@
 import type { Cluster, ReplicasDescription } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import type { Reassignment } from '@moldau/placement';
 import type { ReassignmentRow } from '../shapes/index.ts';
 
@@ -27,7 +28,7 @@ export async function copyProgress(
       partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => `${name}-${partition}`),
     ),
   );
-  const places = reassignments.filter(({ topic, partition }) => led.has(`${topic}-${partition}`));
+  const places = reassignments.filter((each) => led.has(partitionName(each)));
   const states = await cluster.admin.describeReplicas(places.map(({ topic, partition }) => ({ topic, partition })));
   const known = new Map(places.map((reassignment, index) => [reassignment, states[index]!]));
   return reassignments.map((reassignment) => {

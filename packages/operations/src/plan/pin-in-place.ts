@@ -1,4 +1,5 @@
 import type { Cluster } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import type { Reassignment } from '@moldau/placement';
 import type { ClusterLayout } from './cluster-layout.ts';
 import { hasBalancer } from './has-balancer.ts';
@@ -16,10 +17,10 @@ export async function pinInPlace(
 ): Promise<void> {
   if (request.kind !== 'topics' && request.kind !== 'assign') return;
   const named = request.kind === 'assign' ? request.assignments : partitions;
-  const moving = new Set(moves.map(({ topic, partition }) => `${topic}-${partition}`));
+  const moving = new Set(moves.map(partitionName));
   const inPlace = named
     .filter(({ topic }) => request.kind === 'assign' || request.topics.includes(topic))
-    .filter(({ topic, partition }) => !moving.has(`${topic}-${partition}`))
+    .filter((each) => !moving.has(partitionName(each)))
     .map(({ topic, partition, replicas }) => ({ topic, partition, replicas }));
   if (inPlace.length === 0 || !(await hasBalancer(cluster))) return;
   const results = await cluster.admin.alterPartitionReassignments(inPlace, { pin: true });

@@ -1,3 +1,4 @@
+import { partitionName } from '@moldau/core';
 import {
   type CurrentPartition,
   PlacementError,
@@ -70,7 +71,7 @@ function assigned(
   { partitions }: ClusterLayout,
   { source, assignments }: Extract<PlanRequest, { kind: 'assign' }>,
 ): Reassignment[] {
-  const byName = new Map(partitions.map((current) => [`${current.topic}-${current.partition}`, current]));
+  const byName = new Map(partitions.map((current) => [partitionName(current), current]));
   return assignments.flatMap(({ topic, partition, replicas }) => {
     const current = byName.get(`${topic}-${partition}`);
     if (current !== undefined) return reassignmentTo(replicas, current) ?? [];

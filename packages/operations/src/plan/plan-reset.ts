@@ -1,4 +1,5 @@
 import type { Cluster, NewGroupOffset, OffsetResult, StartingPoint, TopicPartition } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import { HttpError } from '../http-error.ts';
 
 /**
@@ -44,20 +45,16 @@ export async function planReset(
   const found = target.kind === 'place' ? await find(target.at) : [];
   const ends = await find('end');
   const each = new Map(
-    target.kind === 'each' ? target.offsets.map((given) => [topicPartitionName(given), given.offset]) : [],
+    target.kind === 'each' ? target.offsets.map((given) => [partitionName(given), given.offset]) : [],
   );
   return partitions.map(({ topic, partition }, index) => {
     const place = { topic, partition };
     const log = { start: starts[index]!, end: ends[index]! };
-    const before = committed.get(topicPartitionName(place)) ?? null;
-    if (target.kind === 'each') return { ...place, before, ...within(log, each.get(topicPartitionName(place))!) };
+    const before = committed.get(partitionName(place)) ?? null;
+    if (target.kind === 'each') return { ...place, before, ...within(log, each.get(partitionName(place))!) };
     const wanted = target.kind === 'place' ? found[index]! : wantedOffset(target, place, before);
     return { ...place, before, ...within(log, wanted) };
   });
-}
-
-export function topicPartitionName({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
 }
 
 function offsetOf({ error, offset }: OffsetResult): number {
@@ -81,7 +78,7 @@ function wantedOffset(
       throw new HttpError(
         409,
         'NO_OFFSET',
-        `${topicPartitionName(place)} has no committed offset to shift`,
+        `${partitionName(place)} has no committed offset to shift`,
         '',
         'set one with --to-earliest or --to-latest, or select other partitions with --topic',
       );

@@ -1,4 +1,5 @@
 import type { Cluster } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import type { Reassignment } from '@moldau/placement';
 import { HttpError } from '../http-error.ts';
 import { type ClusterLayout, lacksStore, nodesIfVisible, type Tiering } from './cluster-layout.ts';
@@ -50,7 +51,7 @@ export async function validateReassignments(
     topics.flatMap(({ name, partitions }) => partitions.map((current) => [`${name}-${current.partition}`, current])),
   );
   const problems = reassignments.flatMap((reassignment) => {
-    const name = `${reassignment.topic}-${reassignment.partition}`;
+    const name = partitionName(reassignment);
     const problem = reassignmentProblem(reassignment, partitions.get(name), rules);
     return problem === undefined ? [] : [`${name}: ${problem}`];
   });

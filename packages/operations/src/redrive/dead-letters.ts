@@ -1,4 +1,5 @@
 import type { Cluster, Consumer, ConsumerRecord, TopicDescription, TopicPartition } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import { RedriveStopped } from './redrive-stopped.ts';
 
 /** The poll timeout. It is short, because a read ends only after a poll that returns no wanted record. */
@@ -98,7 +99,7 @@ async function checkReachable(
 }
 
 function stalled(unread: readonly TopicPartition[]): RedriveStopped {
-  const names = unread.map(({ topic, partition }) => `${topic}-${partition}`).join(', ') || 'the topic';
+  const names = unread.map(partitionName).join(', ') || 'the topic';
   const seconds = (EMPTY_POLLS_MAX * POLL_MS) / 1000;
   return new RedriveStopped(`no record arrived from ${names} for ${seconds} s; run moldau doctor`);
 }

@@ -1,5 +1,5 @@
 import { type PartitionFate, survivingPartitions } from '@moldau/controller';
-import type { NodeId, Ports, StreamAcceptor, Uuid } from '@moldau/core';
+import { byTopic, type NodeId, type Ports, type StreamAcceptor, type Uuid } from '@moldau/core';
 import { type ClusterImage, isBanned, isDrill, OPERATIONS_SETTING } from '@moldau/metadata';
 import type { QuorumReplica, RaftLogView } from '@moldau/raft';
 import { type Method, messages, methods, type Sendable, serveUnary } from '@moldau/rpc';
@@ -92,8 +92,7 @@ export class RecoveryService {
 
   async #preview(survivors: readonly messages.peer.SurvivorCopies[]): Promise<messages.peer.PreviewResponse> {
     const image = await this.#node.logEndImage.read();
-    const byTopic = Map.groupBy(survivingPartitions(image, survivors), ({ topic }) => topic);
-    const topics = Array.from(byTopic, ([name, partitions]) => {
+    const topics = byTopic(survivingPartitions(image, survivors)).map(([name, partitions]) => {
       const of = (wanted: PartitionFate) =>
         partitions.filter(({ fate }) => fate === wanted).map(({ partition }) => partition.partition);
       return {

@@ -1,3 +1,4 @@
+import { byTopic } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 
@@ -8,16 +9,13 @@ export function reassignmentMethods(clients: ClientMethods): ServedMethod[] {
   const { AlterPartitionReassignments, ListPartitionReassignments } = methods.Admin;
   return [
     clients.unary(AlterPartitionReassignments, (request, client, reply) => {
-      const topics = Array.from(
-        Map.groupBy(request.partitions, ({ topic }) => topic),
-        ([name, wanted]) => ({
-          name,
-          partitions: wanted.map(({ partition: partitionIndex, replicas, cancel }) => ({
-            partitionIndex,
-            replicas: cancel ? null : replicas,
-          })),
-        }),
-      );
+      const topics = byTopic(request.partitions).map(([name, wanted]) => ({
+        name,
+        partitions: wanted.map(({ partition: partitionIndex, replicas, cancel }) => ({
+          partitionIndex,
+          replicas: cancel ? null : replicas,
+        })),
+      }));
       const timeoutMs = request.timeoutMs || DEFAULT_TIMEOUT_MS;
       client.call('alterPartitionReassignments', { topics, timeoutMs, withoutPin: request.withoutPin }, (response) => {
         const partitions = response.responses.flatMap(({ name: topic, partitions }) =>

@@ -1,5 +1,5 @@
 import { IdMap } from '@moldau/coordinator';
-import { Errors, errorInfo } from '@moldau/core';
+import { byTopic, Errors, errorInfo } from '@moldau/core';
 import { type ResponseOf, readAssignment } from '@moldau/kafka-protocol';
 import { messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
@@ -8,7 +8,6 @@ import type { ApiBroker } from '../api-broker.ts';
 import { hasTooFewBrokersFor } from '../create-internal-topic.ts';
 
 type DescribedGroup = Sendable<messages.client.DescribedGroup>;
-type TopicPartition = messages.client.TopicPartition;
 
 /** The key types of FindCoordinator. */
 const KeyType = { GROUP: 0, TRANSACTION: 1 } as const;
@@ -79,16 +78,22 @@ function offsetMethods(clients: ClientMethods): ServedMethod[] {
       });
     }),
     clients.unary(Groups.CommitOffsets, ({ group, offsets, retentionMs }, client, reply) => {
-      const topics = byTopic(offsets, ({ partition, offset, metadata }) => {
-        return { partitionIndex: partition, committedOffset: offset, committedMetadata: metadata };
-      });
+      const topics = byTopic(offsets).map(([name, its]) => ({
+        name,
+        partitions: its.map(({ partition, offset, metadata }) => {
+          return { partitionIndex: partition, committedOffset: offset, committedMetadata: metadata };
+        }),
+      }));
       const retentionTimeMs = retentionMs > 0 ? retentionMs : -1;
       client.call('offsetCommit', { groupId: group, memberId: '', retentionTimeMs, topics }, (response) => {
         reply({ error: Errors.NONE, partitions: response.topics.flatMap(offsetResults) });
       });
     }),
     clients.unary(Groups.DeleteOffsets, ({ group, partitions }, client, reply) => {
-      const topics = byTopic(partitions, ({ partition }) => ({ partitionIndex: partition }));
+      const topics = byTopic(partitions).map(([name, its]) => ({
+        name,
+        partitions: its.map(({ partition }) => ({ partitionIndex: partition })),
+      }));
       client.call('offsetDelete', { groupId: group, topics }, (response) => {
         reply({ error: response.errorCode, partitions: response.topics.flatMap(offsetResults) });
       });
@@ -210,14 +215,6 @@ function groupOffsets({
     })),
   );
   return { group: groupId, error: errorCode, offsets };
-}
-
-function byTopic<Item extends TopicPartition, Partition>(
-  items: readonly Item[],
-  partition: (item: Item) => Partition,
-): { readonly name: string; readonly partitions: Partition[] }[] {
-  const grouped = Map.groupBy(items, ({ topic }) => topic);
-  return Array.from(grouped, ([name, inTopic]) => ({ name, partitions: inTopic.map(partition) }));
 }
 
 function offsetResults({

@@ -16,7 +16,7 @@ import { missingPartitionError, type RequestedTopic, resolveTopicId } from '../r
 import { authorizeRead, deniedRead, mayRead } from './fetch-authorization.ts';
 import type { FetchContext } from './fetch-sessions.ts';
 import { LeaderHints } from './leader-hints.ts';
-import { byTopic, type FetchedPartition, type RequestedPartition } from './requested-partitions.ts';
+import { type FetchedPartition, type RequestedPartition, topicResponses } from './requested-partitions.ts';
 
 const READ_COMMITTED = 1;
 
@@ -86,7 +86,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
         return { topic, response: { ...response, ...hint }, idleResult: undefined };
       });
       const { errorCode, sessionId, fetched } = fetchContext.complete(all, broker.scheduler.now());
-      const response = { throttleTimeMs: 0, errorCode, sessionId, responses: byTopic(fetched) };
+      const response = { throttleTimeMs: 0, errorCode, sessionId, responses: topicResponses(fetched) };
       const { nodeEndpoints } = leaders;
       if (holds.length > 0) context.releaseWhenSent?.(holds);
       reply(nodeEndpoints === undefined ? response : { ...response, nodeEndpoints });

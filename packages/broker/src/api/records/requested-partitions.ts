@@ -50,7 +50,7 @@ export function topicKey({ name, topicId }: RequestedTopic): string {
 }
 
 /** Groups consecutive partitions by topic, keeping their order. */
-export function byTopic(fetched: readonly FetchedPartition[]): TopicResponse[] {
+export function topicResponses(fetched: readonly FetchedPartition[]): TopicResponse[] {
   const topics: TopicResponse[] = [];
   let key: string | undefined;
   let partitions: PartitionResponse[] = [];

@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { byTopic, Errors } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -22,13 +22,10 @@ export function queuesService(
       reply(describeInflight(broker, request, client.requester)),
     ),
     clients.unary(Queues.Reset, ({ group: groupId, offsets, keepsStarts }, client, reply) => {
-      const topics = Array.from(
-        Map.groupBy(offsets, ({ topic }) => topic),
-        ([topicName, its]) => ({
-          topicName,
-          partitions: its.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
-        }),
-      );
+      const topics = byTopic(offsets).map(([topicName, its]) => ({
+        topicName,
+        partitions: its.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
+      }));
       const request = { groupId, topics, keepsStarts };
       client.callDirect('alterShareGroupOffsets', request, ({ errorCode, errorMessage, responses }) => {
         const results = responses.flatMap(({ topicName: topic, partitions }) =>

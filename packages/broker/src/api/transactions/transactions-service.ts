@@ -1,4 +1,4 @@
-import { Errors, uuidFromBytes } from '@moldau/core';
+import { byTopic, Errors, uuidFromBytes } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -81,10 +81,10 @@ function partitionMethods(clients: ClientMethods): ServedMethod[] {
   const { Transactions } = methods;
   return [
     clients.unary(Transactions.Open, ({ partitions: requested }, client, reply) => {
-      const topics = Array.from(
-        Map.groupBy(requested, ({ topic }) => topic),
-        ([name, some]) => ({ name, partitionIndexes: some.map(({ partition }) => partition) }),
-      );
+      const topics = byTopic(requested).map(([name, some]) => ({
+        name,
+        partitionIndexes: some.map(({ partition }) => partition),
+      }));
       client.call('describeProducers', { topics }, (response) => {
         const responses = new Map(
           response.topics.flatMap(({ name, partitions }) =>

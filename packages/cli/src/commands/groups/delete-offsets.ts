@@ -1,4 +1,4 @@
-import { topicPartitionName } from '@moldau/operations';
+import { partitionName } from '@moldau/core';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
@@ -22,15 +22,13 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   const partitions = await findPartitions(cluster, named);
   const [described] = await cluster.admin.describeGroups([group]).catch(throwExplained(group));
   if (described!.type === 'share') throw isQueue(group, 'delete-offsets');
-  const committed = new Set((await cluster.admin.groupOffsets(group)).map(topicPartitionName));
+  const committed = new Set((await cluster.admin.groupOffsets(group)).map(partitionName));
   const results = await cluster.admin.deleteGroupOffsets(group, partitions).catch(throwExplained(group));
   const failed = results.flatMap(({ error }) => error ?? []);
   for (const problem of new Set(failed.map((error) => explainGroupError(group, error))))
     printNotice(`moldau: ${problem}`);
   if (failed.length === results.length) return Exit.rejected;
-  const deleted = results.filter(
-    (entry) => entry.error === undefined && committed.has(topicPartitionName(entry)),
-  ).length;
+  const deleted = results.filter((entry) => entry.error === undefined && committed.has(partitionName(entry))).length;
   printLine(
     deleted === 0
       ? `group '${group}' had no offsets for these partitions`

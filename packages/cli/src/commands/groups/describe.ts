@@ -1,9 +1,10 @@
-import type { GroupLag, GroupMember, PartitionLag, TopicPartition } from '@moldau/client';
+import type { GroupLag, GroupMember, PartitionLag } from '@moldau/client';
 import { describedGroup, shellWord } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { throwExplained } from '../../groups/explain-group-error.ts';
+import { formatPartitions } from '../../terminal/format-partitions.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine, printNotice, printTable } from '../../terminal/print.ts';
 
@@ -83,10 +84,4 @@ function printLag({ partitions, members }: GroupLag): void {
 function noteOf({ outside, logStartOffset }: PartitionLag): string {
   if (outside === 'below-start') return `below the start of the log, ${logStartOffset}: records are lost to this group`;
   return outside === 'above-end' ? 'above the end of the log' : '';
-}
-
-/** Formats partitions as `web:0,1 logs:3`. */
-function formatPartitions(topicPartitions: readonly TopicPartition[]): string {
-  const byTopic = Map.groupBy(topicPartitions, ({ topic }) => topic);
-  return Array.from(byTopic, ([topic, its]) => `${topic}:${its.map(({ partition }) => partition).join(',')}`).join(' ');
 }

@@ -1,5 +1,6 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
-import { type PlannedReset, planReset, type ResetTarget, topicPartitionName } from '@moldau/operations';
+import { byTopic, partitionName } from '@moldau/core';
+import { type PlannedReset, planReset, type ResetTarget } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
@@ -95,9 +96,7 @@ export async function run(args: Reset): Promise<number> {
 async function plan(cluster: Cluster, group: string, target: ResetTarget, args: Reset): Promise<PlannedReset[]> {
   const named = args.topic.map(parseTopic);
   const isNew = await checkUnused(cluster, group);
-  const committed = new Map(
-    (await cluster.admin.groupOffsets(group)).map((entry) => [topicPartitionName(entry), entry]),
-  );
+  const committed = new Map((await cluster.admin.groupOffsets(group)).map((entry) => [partitionName(entry), entry]));
   const scope = named.length > 0 ? await findPartitions(cluster, named) : [...committed.values()];
   const partitions = target.kind === 'each' ? await inFile(cluster, target.offsets, named.length > 0 && scope) : scope;
   if (partitions.length === 0)
@@ -117,10 +116,10 @@ async function execute(cluster: Cluster, plans: readonly GroupPlan[], args: Rese
   try {
     for (const { group, planned } of plans) {
       const results = await cluster.admin.alterGroupOffsets(group, planned).catch(throwExplained(group));
-      const failed = new Set(results.filter(({ error }) => error !== undefined).map(topicPartitionName));
+      const failed = new Set(results.filter(({ error }) => error !== undefined).map(partitionName));
       for (const { error } of results)
         if (error !== undefined) printNotice(`moldau: ${explainGroupError(group, error)}`);
-      done.push({ group, planned: planned.filter((entry) => !failed.has(topicPartitionName(entry))) });
+      done.push({ group, planned: planned.filter((entry) => !failed.has(partitionName(entry))) });
     }
   } finally {
     // Report the groups that were reset even if a later one failed, for example because a consumer has just joined it.
@@ -160,11 +159,10 @@ async function inFile(
   offsets: readonly TopicPartition[],
   scope: readonly TopicPartition[] | false,
 ): Promise<TopicPartition[]> {
-  const byTopic = Map.groupBy(offsets, ({ topic }) => topic);
-  const named = Array.from(byTopic, ([topic, its]) => ({ topic, partitions: its.map(({ partition }) => partition) }));
+  const named = byTopic(offsets).map(([topic, its]) => ({ topic, partitions: its.map(({ partition }) => partition) }));
   const known = await findPartitions(cluster, named);
-  const wanted = scope === false ? undefined : new Set(scope.map(topicPartitionName));
-  return known.filter((entry) => wanted?.has(topicPartitionName(entry)) ?? true);
+  const wanted = scope === false ? undefined : new Set(scope.map(partitionName));
+  return known.filter((entry) => wanted?.has(partitionName(entry)) ?? true);
 }
 
 /** Parses the option that says where to reset to, such as `--to-earliest`. Exactly one must be given. */

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ReplicaLogDir, TopicPartition } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import { isSamePath } from '@moldau/metadata';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
@@ -71,7 +72,7 @@ async function refresh(cluster: Cluster, broker: number, moves: readonly Move[])
   const target = dirs.find(({ path, error }) => error === undefined && isSamePath(running[0]!.path, path));
   const there = new Map(target?.replicas.map(({ topic, partition, future }) => [`${topic}-${partition}`, future]));
   for (const move of running) {
-    const name = `${move.topic}-${move.partition}`;
+    const name = partitionName(move);
     if (there.get(name) === false) move.state = 'moved';
     if (there.has(name)) continue;
     move.state = 'failed';

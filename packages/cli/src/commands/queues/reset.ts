@@ -1,4 +1,5 @@
-import { planReset, type ResetTarget, topicPartitionName } from '@moldau/operations';
+import { partitionName } from '@moldau/core';
+import { planReset, type ResetTarget } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
@@ -54,12 +55,12 @@ export async function run(args: Reset): Promise<number> {
   const partitions = args.allTopics ? queue.partitions : await findPartitions(cluster, named);
   if (partitions.length === 0)
     throw new CommandFailure('rejected', `queue '${group}' has no progress yet; select a topic with --topic TOPIC`);
-  const before = new Map(queue.partitions.map((each) => [topicPartitionName(each), each.startOffset]));
+  const before = new Map(queue.partitions.map((each) => [partitionName(each), each.startOffset]));
   const planned = await planReset(cluster, partitions, before, target);
   const results = args.execute ? await cluster.admin.resetQueue(group, planned).catch(explained) : [];
   for (const { error } of results) if (error !== undefined) printNotice(`moldau: ${error.message}`);
-  const failed = new Set(results.filter(({ error }) => error !== undefined).map(topicPartitionName));
-  const done = planned.filter((row) => !failed.has(topicPartitionName(row)));
+  const failed = new Set(results.filter(({ error }) => error !== undefined).map(partitionName));
+  const done = planned.filter((row) => !failed.has(partitionName(row)));
   if (args.json) printJson({ group, partitions: done });
   else {
     const rows = done.map(({ topic, partition, before, offset, note }) => [

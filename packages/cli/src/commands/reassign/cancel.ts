@@ -1,3 +1,4 @@
+import { partitionName } from '@moldau/core';
 import { drainedAmong } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
@@ -18,7 +19,7 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
   await using cluster = await connectCluster(args);
   const moves = await cluster.admin.listPartitionReassignments();
   const isNamed = (name: string) => (move: (typeof moves)[number]) =>
-    name === move.topic || name === `${move.topic}-${move.partition}`;
+    name === move.topic || name === partitionName(move);
   const idle = names.find((name) => !moves.some(isNamed(name)));
   if (idle !== undefined)
     throw new CommandFailure('rejected', `${idle} has no reassignment in progress; see moldau reassign list`);

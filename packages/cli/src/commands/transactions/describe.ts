@@ -1,6 +1,7 @@
-import type { TopicPartition, TransactionDescription } from '@moldau/client';
+import type { TransactionDescription } from '@moldau/client';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
+import { formatPartitions } from '../../terminal/format-partitions.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 import { throwExplained } from '../../transactions/throw-explained.ts';
@@ -29,10 +30,4 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
     : '';
   printLine(`${args.id}  ${state}${age}, producer ${producerId} epoch ${producerEpoch}, coordinator ${coordinator}`);
   if (partitions.length > 0) printLine(`${formatPartitions(partitions)}`);
-}
-
-/** Formats partitions as `web:0,1 logs:3`. */
-function formatPartitions(topicPartitions: readonly TopicPartition[]): string {
-  const byTopic = Map.groupBy(topicPartitions, ({ topic }) => topic);
-  return Array.from(byTopic, ([topic, its]) => `${topic}:${its.map(({ partition }) => partition).join(',')}`).join(' ');
 }

@@ -1,6 +1,5 @@
-import { MoldauError } from '@moldau/core';
+import { MoldauError, partitionName } from '@moldau/core';
 import type { TopicPartition } from '../../record.ts';
-import { partitionName } from './held-partition.ts';
 
 export function notHeld(
   partition: TopicPartition,

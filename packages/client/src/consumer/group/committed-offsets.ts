@@ -1,9 +1,9 @@
-import { Errors, errorInfo, MoldauError, retryDelayMs, sleep } from '@moldau/core';
+import { Errors, errorInfo, MoldauError, partitionName, retryDelayMs, sleep } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
 import { permissionHint } from '../../required-permission.ts';
-import { type GroupPartition, partitionName } from './held-partition.ts';
+import type { GroupPartition } from './held-partition.ts';
 
 export interface CommittedQuery {
   readonly partitions: readonly GroupPartition[];

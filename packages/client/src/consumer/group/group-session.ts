@@ -1,4 +1,4 @@
-import { type Instant, invalidCall, type MoldauError, type Timer } from '@moldau/core';
+import { type Instant, invalidCall, type MoldauError, partitionName, type Timer } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
@@ -8,7 +8,7 @@ import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record
 import { assignmentLost, notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { GroupMember } from './group-member.ts';
-import { type HeldPartition, NO_TOPIC_ID, partitionName } from './held-partition.ts';
+import { type HeldPartition, NO_TOPIC_ID } from './held-partition.ts';
 import { HeldPartitions } from './held-partitions.ts';
 import { NamedPartitions } from './named-partitions.ts';
 import { type Commit, OffsetCommits } from './offset-commits.ts';

@@ -63,7 +63,3 @@ export class HeldPartition implements GroupPartition {
     if (this.doneTo > offset) this.doneTo = -1;
   }
 }
-
-export function partitionName({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
-}

@@ -1,6 +1,7 @@
+import { partitionName } from '@moldau/core';
 import type { TopicPartition } from '../../record.ts';
 import { PartitionMap } from '../partition-map.ts';
-import { type GroupPartition, HeldPartition, partitionName } from './held-partition.ts';
+import { type GroupPartition, HeldPartition } from './held-partition.ts';
 
 export interface HeldPartitionsOptions {
   /**

@@ -1,9 +1,18 @@
-import { Errors, errorInfo, type Instant, instantAfter, MoldauError, retryDelayMs, sleep } from '@moldau/core';
+import {
+  Errors,
+  errorInfo,
+  type Instant,
+  instantAfter,
+  MoldauError,
+  partitionName,
+  retryDelayMs,
+  sleep,
+} from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
 import { commitChannel } from '../../diagnostics.ts';
 import { type Authenticated, permissionHint } from '../../required-permission.ts';
 import type { GroupMember, OffsetError } from './group-member.ts';
-import { type HeldPartition, partitionName } from './held-partition.ts';
+import type { HeldPartition } from './held-partition.ts';
 
 export interface Commit {
   readonly partition: HeldPartition;

@@ -1,7 +1,7 @@
-import { runAfter } from '@moldau/core';
+import { partitionName, runAfter } from '@moldau/core';
 import type { ClientPorts } from '../../client-ports.ts';
 import type { ConsumerRecord, TopicPartition } from '../../record.ts';
-import { type HeldPartition, partitionName } from './held-partition.ts';
+import type { HeldPartition } from './held-partition.ts';
 import type { HeldPartitions } from './held-partitions.ts';
 import { RecordOrigin } from './record-origin.ts';
 import type { UnfinishedRecords } from './unfinished-records.ts';

@@ -1,10 +1,10 @@
-import { MoldauError } from '@moldau/core';
+import { MoldauError, partitionName } from '@moldau/core';
 import type { Claim, HandedOver } from '../../producer/transaction.ts';
 import { TransactionScope } from '../../producer/transaction-scope.ts';
 import type { ConsumerRecord, TopicPartition } from '../../record.ts';
 import { assignmentLost, notHeld } from './assignment-errors.ts';
 import type { DeliveredRecords, Generation, OffsetRange } from './delivered-records.ts';
-import { type HeldPartition, partitionName } from './held-partition.ts';
+import type { HeldPartition } from './held-partition.ts';
 import type { HeldPartitions } from './held-partitions.ts';
 import type { Commit } from './offset-commits.ts';
 import { RecordOrigin } from './record-origin.ts';

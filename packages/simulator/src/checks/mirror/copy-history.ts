@@ -1,4 +1,4 @@
-import { type LeaderEpoch, NO_EPOCH, type Offset } from '@moldau/core';
+import { type LeaderEpoch, NO_EPOCH, type Offset, partitionName } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import type { SourceBatch } from '../../source/source-log.ts';
 
@@ -43,7 +43,7 @@ export class CopyHistory {
   }
 
   get label(): string {
-    return `${this.topic}-${this.partition}`;
+    return partitionName(this);
   }
 
   get wasPromoted(): boolean {

@@ -1,5 +1,5 @@
 import type { Admin } from '@moldau/client';
-import { maxOf, sleep, type TopicId } from '@moldau/core';
+import { maxOf, partitionName, sleep, type TopicId } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { failIncomplete } from '../../checks/procedure-checks.ts';
 import { logDirectoryOf } from '../../checks/stored-batches.ts';
@@ -250,7 +250,7 @@ export class LifeOperator {
   /** Whether the leader's cleaner is writing the copy of a segment. */
   #isCopying(each: LifePartition): boolean {
     const { machine } = this.#leaderOf(each) ?? {};
-    const name = `${each.topic}-${each.partition}`;
+    const name = partitionName(each);
     const directory = machine && logDirectoryOf(machine, name)?.entries.get(name);
     return directory instanceof Directory && directory.entries.keys().some((file) => file.endsWith('.cleaned'));
   }

@@ -1,5 +1,5 @@
-import { Errors, type Random } from '@moldau/core';
-import { brokerError, EARLIEST, type KafkaClient, listOffsets, type TopicPartition } from '@moldau/kafka-client';
+import { Errors, type Random, type TopicPartition } from '@moldau/core';
+import { brokerError, EARLIEST, type KafkaClient, listOffsets } from '@moldau/kafka-client';
 import {
   batchBytes,
   decodeBatch,

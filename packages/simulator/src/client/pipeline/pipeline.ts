@@ -1,5 +1,5 @@
 import { Cluster, type ClusterOptions, type ConsumerRecord, type TopicPartition } from '@moldau/client';
-import { type NodeId, type Ports, sleep } from '@moldau/core';
+import { type NodeId, type Ports, partitionName, sleep } from '@moldau/core';
 import { mayReceiveReplicas } from '@moldau/metadata';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { type Output, PipelineHistory } from '../../history/pipeline-history.ts';
@@ -166,7 +166,7 @@ export class Pipeline implements Party {
     const copies: Output[] = [];
     while ((consumer.position(target) ?? 0) < endOffset)
       for (const record of await consumer.poll({ timeoutMs: POLL_MS })) copies.push(outputIn(record));
-    this.#history.checkCopies(`${target.topic}-${target.partition}`, copies);
+    this.#history.checkCopies(partitionName(target), copies);
     this.#unreadTargets!--;
   }
 }

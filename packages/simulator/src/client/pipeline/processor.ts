@@ -7,7 +7,7 @@ import {
   type TopicPartition,
   type Transaction,
 } from '@moldau/client';
-import { MoldauError, type Ports, sleep } from '@moldau/core';
+import { MoldauError, type Ports, partitionName, sleep } from '@moldau/core';
 import type { Output } from '../../history/pipeline-history.ts';
 import { decodeValue } from '../record-value.ts';
 import { ApplicationAbort } from '../transaction/application-abort.ts';
@@ -156,7 +156,7 @@ export class Processor {
     };
     const stallsAt = misbehaves && random.integer(STALLS_EVERY) === 0 ? random.integer(3) : undefined;
     const awaitsSends = random.integer(4) === 0;
-    const copiedTo = target && `${target.topic}-${target.partition}`;
+    const copiedTo = target && partitionName(target);
     if (stallsAt === 0) await this.#options.stall();
     reach('before the first send');
     for (const [index, record] of records.entries()) {

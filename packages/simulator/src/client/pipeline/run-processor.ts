@@ -6,7 +6,7 @@ import {
   type RunTransaction,
   type TopicPartition,
 } from '@moldau/client';
-import { MoldauError, type Ports, sleep } from '@moldau/core';
+import { MoldauError, type Ports, partitionName, sleep } from '@moldau/core';
 import type { Output } from '../../history/pipeline-history.ts';
 import { decodeValue } from '../record-value.ts';
 import { ApplicationAbort } from '../transaction/application-abort.ts';
@@ -79,7 +79,7 @@ export class RunProcessor {
     const target: TopicPartition | undefined = random.integer(2) === 0 ? targets.created.at(-1) : undefined;
     for (const { partition, value: input } of records) {
       const sequence = decodeValue(input);
-      const output: Output = { partition, sequence, copiedTo: target && `${target.topic}-${target.partition}` };
+      const output: Output = { partition, sequence, copiedTo: target && partitionName(target) };
       const value = JSON.stringify(output);
       tx.send({ topic: OUTPUT_TOPIC, partition: 0, value });
       if (target !== undefined) tx.send({ ...target, value });
