@@ -1,11 +1,12 @@
+export { isAddress, joinAddress, splitAddress } from './address.ts';
 export { backoffDelay, exponentialBackoffMs, retryDelayMs } from './backoff-delay.ts';
 export * from './configuration/index.ts';
 export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './deadline-scheduler.ts';
+export { distinctBy } from './distinct-by.ts';
 export { errorFields } from './error-fields.ts';
 export * from './errors.ts';
 export { FramePool, type FramePoolOptions, releaseAll } from './frame-pool.ts';
 export { type FrameError, FrameReader, type FrameTaker } from './frame-reader.ts';
-export { hostAndPort } from './host-and-port.ts';
 export * from './identity.ts';
 export * from './ids.ts';
 export * from './invariant.ts';

@@ -1,4 +1,4 @@
-import { Errors, type TopicPartition } from '@moldau/core';
+import { distinctBy, Errors, type TopicPartition } from '@moldau/core';
 import { type ResponseOf, readSubscription } from '@moldau/kafka-protocol';
 import type { KafkaClient } from './kafka-client.ts';
 import { brokerError } from './kafka-client-error.ts';
@@ -43,7 +43,7 @@ async function listOnEachBroker(client: KafkaClient): Promise<ListedGroup[]> {
     return groups.map(({ groupId, protocolType, groupState }) => ({ groupId, protocolType, state: groupState }));
   });
   // While a coordinator moves, two brokers may list the same group.
-  return [...new Map((await Promise.all(lists)).flat().map((group) => [group.groupId, group])).values()];
+  return distinctBy((await Promise.all(lists)).flat(), (group) => group.groupId);
 }
 
 /** Returns the number of members of a group of either protocol. An unknown group has none. */

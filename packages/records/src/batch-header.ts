@@ -157,3 +157,11 @@ export function checksum(batch: Buffer, at: number): number {
   const bytes = Math.min(batchBytes(batch, at), batch.length - at) - Field.attributes;
   return crc32c(new BufferView(batch.buffer, batch.byteOffset + at + Field.attributes, Math.max(bytes, 0)));
 }
+
+/** Returns a view of each batch. All batches must be whole. */
+export function splitBatches(bytes: Buffer): Buffer[] {
+  const batches: Buffer[] = [];
+  for (let at = 0; at < bytes.length; at += batchBytes(bytes, at))
+    batches.push(bytes.subarray(at, at + batchBytes(bytes, at)));
+  return batches;
+}

@@ -25,6 +25,7 @@ export {
   producerIdOf,
   recordCountOf,
   sealBatch,
+  splitBatches,
   stampAppendTime,
   stampBatch,
   stampMaxTimestamp,

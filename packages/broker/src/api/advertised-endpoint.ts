@@ -1,4 +1,4 @@
-import { isLoopback, type NodeId } from '@moldau/core';
+import { isLoopback, type NodeId, splitAddress } from '@moldau/core';
 import type { BrokerRegistration, ClusterImage } from '@moldau/metadata';
 import type { Requester } from '../requests/requester.ts';
 
@@ -23,14 +23,9 @@ export function advertisedEndpoint(
   if (host !== '') return { host, port };
   const isElsewhere = broker.id !== nodeId && endpointOf(image.brokers.get(nodeId), requester.listener)?.port === port;
   const peerHost = isElsewhere ? endpointOf(broker, 'PEER')?.host : undefined;
-  return { host: peerHost && !isLoopback(peerHost) ? peerHost : hostOf(requester.localAddress), port };
+  return { host: peerHost && !isLoopback(peerHost) ? peerHost : splitAddress(requester.localAddress).host, port };
 }
 
 function endpointOf(broker: BrokerRegistration | undefined, listener: string): AdvertisedEndpoint | undefined {
   return broker?.endpoints.find(({ name }) => name === listener);
-}
-
-/** For example, returns `::1` for `[::1]:9092`. */
-function hostOf(address: string): string {
-  return address.slice(0, address.lastIndexOf(':')).replace(/^\[(.*)\]$/, '$1');
 }

@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
-import { type ClientOptions, jaasFileIn, type MoldauError } from '@moldau/core';
-import { hostResolver, splitAddress } from '@moldau/core/host-resolver';
+import { type ClientOptions, jaasFileIn, type MoldauError, splitAddress } from '@moldau/core';
+import { hostResolver } from '@moldau/core/host-resolver';
 import { bootstrapServers } from './bootstrap-servers.ts';
 import type { SettingsSource } from './client-settings.ts';
 import { checkAdvertisedListeners } from './unreachable-brokers.ts';

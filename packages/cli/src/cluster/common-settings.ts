@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { hostAndPort } from '@moldau/core';
+import { splitAddress } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
 import type { Cluster } from './cluster-file.ts';
@@ -112,7 +112,7 @@ function createDirectories(path: string): void {
 export async function readCommonSettings(directory: string, { nodes, voters }: Cluster): Promise<CommonSettings> {
   const stored = storedSettings(directory);
   const environment = { ...stored.environment, ...process.env };
-  const layout = { host: hostAndPort(nodes[0]!.client).host, nodes, voters };
+  const layout = { host: splitAddress(nodes[0]!.client).host, nodes, voters };
   const plan = await planUnlessPlain(directory, { ...stored, environment }, layout);
   return { file: join(directory, FILE), sets: stored.sets, environment, plan };
 }

@@ -1,5 +1,5 @@
 import { createServer } from 'node:net';
-import { hostAndPort } from '@moldau/core';
+import { splitAddress } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 
 /** Ports are chosen below the ephemeral range, so that an outgoing connection cannot occupy one later. */
@@ -49,6 +49,6 @@ function isTaken(address: string): Promise<boolean> {
         new CommandFailure('rejected', `cannot listen on ${address} (${message}); choose another --host or --port`),
       );
     });
-    server.listen({ ...hostAndPort(address), exclusive: true }, () => server.close(() => resolve(false)));
+    server.listen({ ...splitAddress(address), exclusive: true }, () => server.close(() => resolve(false)));
   });
 }

@@ -4,11 +4,11 @@ import {
   chooseClientListener,
   type GivenSetting,
   givenSettings,
-  hostAndPort,
   isPeerPortSecured,
   overriddenSettings,
   resolveConfiguration,
   settingLabel,
+  splitAddress,
 } from '@moldau/core';
 import { advertisedAddress, advertisedListeners } from '@moldau/core/advertised-address';
 import { supportsOperations } from '@moldau/metadata';
@@ -90,7 +90,7 @@ export async function planSettings(directory: string, user: UserSettings, layout
     listenerSets: (client) => [
       `listeners=${listener.name}://${client}`,
       ...(given.has('advertised.listeners')
-        ? [`advertised.listeners=${advertisedListeners(listener.name, advertised, hostAndPort(client).port)}`]
+        ? [`advertised.listeners=${advertisedListeners(listener.name, advertised, splitAddress(client).port)}`]
         : []),
       ...shared,
     ],

@@ -1,5 +1,5 @@
 import { connect } from 'node:net';
-import { hostAndPort } from '@moldau/core';
+import { splitAddress } from '@moldau/core';
 
 const POLL_MS = 10;
 /** With TLS each probe costs the node a handshake, so probes are less frequent. */
@@ -28,8 +28,8 @@ export async function waitUntilReady(http: string, signal: AbortSignal, hasTls =
 function probeReadiness(http: string, withTls: boolean): Promise<string | undefined> {
   return new Promise((resolve) => {
     const socket = withTls
-      ? process.getBuiltinModule('node:tls').connect({ ...hostAndPort(http), rejectUnauthorized: false })
-      : connect(hostAndPort(http));
+      ? process.getBuiltinModule('node:tls').connect({ ...splitAddress(http), rejectUnauthorized: false })
+      : connect(splitAddress(http));
     socket.once('connect', () => socket.write(`GET /readyz HTTP/1.1\r\nHost: ${http}\r\nConnection: close\r\n\r\n`));
     socket.once('data', (response: Buffer) => {
       const text = response.toString('latin1');

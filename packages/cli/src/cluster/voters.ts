@@ -1,4 +1,4 @@
-import { hostAndPort, isLoopback } from '@moldau/core';
+import { isLoopback, splitAddress } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import type { ClusterNode, Voters } from './cluster-file.ts';
 
@@ -30,9 +30,9 @@ export function checkVoterAddresses(
   nodes: readonly Pick<ClusterNode, 'id' | 'peer'>[],
   voters: readonly string[],
 ): void {
-  const { host } = hostAndPort(nodes[0]!.peer);
+  const { host } = splitAddress(nodes[0]!.peer);
   const addressOf = (voter: string) => voter.slice(voter.indexOf('@') + 1);
-  const isElsewhere = voters.some((voter) => !isLoopback(hostAndPort(addressOf(voter)).host));
+  const isElsewhere = voters.some((voter) => !isLoopback(splitAddress(addressOf(voter)).host));
   if (WILDCARD.test(host) || (isElsewhere && isLoopback(host)))
     throw new CommandFailure(
       'rejected',

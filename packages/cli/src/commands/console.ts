@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { type Configuration, hasTls, resolveConfiguration } from '@moldau/core';
+import { type Configuration, hasTls, joinAddress, resolveConfiguration } from '@moldau/core';
 import { httpRequiresAuthentication, nodeListeners } from '@moldau/server';
 import { configurationSources, ownToken } from '@moldau/server/io';
 import { findCluster } from '../cluster/cluster-file.ts';
@@ -56,7 +56,7 @@ async function linkTo(configuration: Configuration, dir: string): Promise<string
   const host = ['', '0.0.0.0', '::'].includes(http.host)
     ? (configuration['console.hosts'][0] ?? '127.0.0.1')
     : http.host;
-  const page = `${hasTls(httpProtocol) ? 'https' : 'http'}://${host.includes(':') ? `[${host}]` : host}:${http.port}/`;
+  const page = `${hasTls(httpProtocol) ? 'https' : 'http'}://${joinAddress(host, http.port)}/`;
   if (access === 'open' || httpRequiresAuthentication(configuration, { clients })) return page;
   return `${page}#token=${encodeURIComponent(configuration['console.token']?.reveal() || (await ownToken(directory)))}`;
 }

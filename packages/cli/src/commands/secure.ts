@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hostAndPort, resolveConfiguration } from '@moldau/core';
+import { resolveConfiguration, splitAddress } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
 import { type Cluster, type ClusterNode, readCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
@@ -88,7 +88,7 @@ async function renew(directory: string, nodes: readonly ClusterNode[], report: (
     const { raw, validTo } = new X509Certificate(readFileSync(securityFiles(directory).keystore(node.id)));
     signalNode(node, 'SIGHUP');
     const end = performance.now() + RENEW_MS;
-    while (isRunning(node) && !(await shownCertificate(hostAndPort(node.http)))?.raw.equals(raw)) {
+    while (isRunning(node) && !(await shownCertificate(splitAddress(node.http)))?.raw.equals(raw)) {
       if (performance.now() > end)
         throw new CommandFailure(
           'failed',

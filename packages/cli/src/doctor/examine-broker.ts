@@ -1,5 +1,5 @@
 import type { Cluster, ClusterDescription } from '@moldau/client';
-import { hasTls } from '@moldau/core';
+import { distinctBy, hasTls } from '@moldau/core';
 import { type ExaminedBroker, listenersIn } from '@moldau/operations';
 import { shownCertificate } from '../secure/shown-certificate.ts';
 
@@ -20,7 +20,7 @@ export async function examineBroker(
     description.entries.flatMap(({ name, value }) => (typeof value === 'string' ? [[name, value] as const] : [])),
   );
   const listeners = ['listeners', 'advertised.listeners'].flatMap((setting) => listenersIn(settings, setting));
-  const reached = [...new Map(listeners.map((listener) => [listener.name, listener])).values()];
+  const reached = distinctBy(listeners, (listener) => listener.name);
   const certificates = await Promise.all(
     reached
       .filter(({ protocol }) => hasTls(protocol))

@@ -1,5 +1,5 @@
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { hostAndPort } from '@moldau/core';
+import { splitAddress } from '@moldau/core';
 import type { Cluster } from '../cluster/cluster-file.ts';
 import type { ConsoleServer } from './console-server.ts';
 
@@ -17,7 +17,7 @@ export interface ConsolePort {
  * ones. The HTTP server is loaded on the first connection.
  */
 export async function openConsolePort(directory: string, { nodes }: Cluster): Promise<ConsolePort> {
-  const first = hostAndPort(nodes[0]!.client);
+  const first = splitAddress(nodes[0]!.client);
   const host = /^127(?:\.\d+){3}$/.test(first.host) ? first.host : '127.0.0.1';
   let loaded: Promise<ConsoleServer> | undefined;
   const accept = async (socket: Socket) => {

@@ -1,6 +1,6 @@
 import { renameSync, rmSync, writeFileSync } from 'node:fs';
 import type { Cut } from '@moldau/console';
-import { hostAndPort } from '@moldau/core';
+import { splitAddress } from '@moldau/core';
 import type { ClusterNode } from '../cluster/cluster-file.ts';
 import { cutFileOf, signalNode } from '../cluster/node-process.ts';
 
@@ -14,7 +14,7 @@ export function publishCuts(nodes: readonly ClusterNode[], cuts: readonly Cut[])
     const others = nodes.filter(({ id }) => cuts.some(({ from, to }) => from === node.id && to === id));
     if (others.length === 0) rmSync(file, { force: true });
     else {
-      const ports = others.map(({ peer }) => hostAndPort(peer).port);
+      const ports = others.map(({ peer }) => splitAddress(peer).port);
       writeFileSync(`${file}.next`, JSON.stringify({ pid: process.pid, ports }));
       renameSync(`${file}.next`, file);
     }

@@ -1,5 +1,5 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
-import { partitionName } from '@moldau/core';
+import { distinctBy, partitionName } from '@moldau/core';
 import { findTopic } from '@moldau/operations';
 import { checkPartition } from '../client/check-position.ts';
 import { CommandFailure } from '../command-failure.ts';
@@ -35,5 +35,5 @@ export async function findPartitions(cluster: Cluster, topics: readonly Named[])
     }),
   );
   // Remove duplicates.
-  return [...new Map(found.flat().map((entry) => [partitionName(entry), entry])).values()];
+  return distinctBy(found.flat(), partitionName);
 }

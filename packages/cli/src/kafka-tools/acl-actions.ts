@@ -1,5 +1,6 @@
 // The actions of `kafka-acls.sh`. They are not translated to `moldau acls`, which applies every operation and host to
 // every resource and principal, and so cannot express `--producer` or `--allow-host`.
+import { distinctBy } from '@moldau/core';
 import { operationProblem } from '@moldau/operations';
 import { type AclFilterWords, aclFromWords, aclInWords, CLUSTER_NAME, type NewAcl } from '@moldau/security';
 import { parseOperation, parsePrincipal, storedPrincipal } from '../acls/acl-options.ts';
@@ -55,7 +56,8 @@ export async function list(connection: Connection, given: KafkaOptions): Promise
   const filters = combined(resources.length > 0 ? resources : [{}], principals.length > 0 ? principals : [{}]);
   await using cluster = await connectCluster(connection);
   const found = await Promise.all(filters.map((filter) => cluster.admin.listAcls(filter)));
-  printAcls(distinct(found.flat()), { json: false });
+  const acls = distinctBy(found.flat(), (acl) => JSON.stringify(acl));
+  printAcls(acls, { json: false });
 }
 
 /** The allowed and the denied principals, each with its own hosts. */
@@ -124,9 +126,6 @@ function patternOf(given: KafkaOptions): string {
 }
 
 function combined(some: readonly AclFilterWords[], others: readonly AclFilterWords[]): AclFilterWords[] {
-  return distinct(some.flatMap((one) => others.map((other) => ({ ...one, ...other }))));
-}
-
-function distinct<Item>(items: readonly Item[]): Item[] {
-  return [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
+  const filters = some.flatMap((one) => others.map((other) => ({ ...one, ...other })));
+  return distinctBy(filters, (filter) => JSON.stringify(filter));
 }

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { NodeDescription } from '@moldau/client';
-import { splitAddress } from '@moldau/core/host-resolver';
+import { splitAddress } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
 import { markStopped } from '../cluster/cluster-file.ts';
 import { namedNode } from '../cluster/named-node.ts';

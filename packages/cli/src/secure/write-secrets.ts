@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { dirname } from 'node:path';
-import { hostAndPort } from '@moldau/core';
+import { splitAddress } from '@moldau/core';
 import type { ClusterNode } from '../cluster/cluster-file.ts';
 import { ADMIN, type SecurityStage, securityFiles } from '../cluster/security-files.ts';
 import { CommandFailure } from '../command-failure.ts';
@@ -77,7 +77,7 @@ function authorityOf(directory: string, nodes: readonly ClusterNode[]): KeyAndCe
 }
 
 function hostsOf({ client, peer, http }: ClusterNode): string[] {
-  const named = [client, peer, http].map((address) => hostAndPort(address).host);
+  const named = [client, peer, http].map((address) => splitAddress(address).host);
   const isEverywhere = named.some((host) => host === '0.0.0.0' || host === '::');
   const machine = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
   return [...named, 'localhost', '127.0.0.1', ...(isEverywhere ? [hostname(), ...machine] : [])];

@@ -1,6 +1,5 @@
-import { checkOptions, MoldauError, uuidFromBytes } from '@moldau/core';
+import { checkOptions, joinAddress, MoldauError, uuidFromBytes } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
-import { addressOf } from '../cluster/cluster-view.ts';
 import type { TopicPartition } from '../record.ts';
 import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
@@ -190,7 +189,7 @@ export class ClusterAdmin {
     const found = brokers.find(({ id, state }) => id === broker && state === 'active');
     if (found === undefined)
       throw new MoldauError('BROKER_NOT_AVAILABLE', what, { detail: 'no such broker is running' });
-    const atBroker = { ...options, address: addressOf(found.host, found.port) };
+    const atBroker = { ...options, address: joinAddress(found.host, found.port) };
     const request = { topic, partition, path };
     const { response } = await sendRequest(this.#parts, methods.Admin.AlterReplicaLogDir, request, atBroker);
     const failure = errorOf(response.error, what, response.message, ['ALTER', 'the cluster'], this.#parts.brokers);
@@ -203,7 +202,7 @@ export class ClusterAdmin {
     const { brokers } = await this.metadata({ ...options, topics: [] });
     const active = brokers.filter(({ state }) => state === 'active');
     const described = active.map(async ({ id: broker, host, port }): Promise<LogDirDescription[]> => {
-      const atBroker = { ...options, address: addressOf(host, port) };
+      const atBroker = { ...options, address: joinAddress(host, port) };
       try {
         const { response } = await sendRequest(this.#parts, methods.Admin.DescribeLogDirs, { withReplicas }, atBroker);
         const failure = errorOf(
@@ -238,7 +237,7 @@ export class ClusterAdmin {
   async #addressOf(id: string, options: CallOptions): Promise<string | undefined> {
     const { brokers } = await this.metadata({ ...options, topics: [] });
     const broker = brokers.find((one) => String(one.id) === id);
-    return broker && addressOf(broker.host, broker.port);
+    return broker && joinAddress(broker.host, broker.port);
   }
 
   #timeout({ timeoutMs = this.#parts.timeoutMs }: CallOptions): number {

@@ -1,9 +1,8 @@
-import { Errors, errorInfo, MoldauError, sleep } from '@moldau/core';
+import { Errors, errorInfo, joinAddress, MoldauError, sleep } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
 import { callBroker } from '../cluster/call-broker.ts';
-import { addressOf } from '../cluster/cluster-view.ts';
 import { isAuthorizationError, permissionHint } from '../required-permission.ts';
 
 export interface CoordinatorCallOptions {
@@ -145,7 +144,7 @@ export class CoordinatorCalls {
     const known = response.coordinators.filter(({ error }) => error === Errors.NONE);
     for (const [broker, entries] of Map.groupBy(known, ({ broker }) => broker)) {
       const { host, port } = entries[0]!;
-      const coordinator = { broker, address: addressOf(host, port) };
+      const coordinator = { broker, address: joinAddress(host, port) };
       found.set(
         coordinator,
         entries.map(({ group }) => group),

@@ -1,8 +1,7 @@
-import { Errors, MoldauError } from '@moldau/core';
+import { Errors, joinAddress, MoldauError } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { AnyBroker } from '../cluster/any-broker.ts';
 import { callBroker } from '../cluster/call-broker.ts';
-import { addressOf } from '../cluster/cluster-view.ts';
 import { errorOf } from './admin-responses.ts';
 import { type CoordinatorCallOptions, type CoordinatorCalls, isUnreachable } from './coordinator-calls.ts';
 
@@ -111,7 +110,7 @@ async function findRespondents(
   if (topic === undefined || topic.error === Errors.UNKNOWN_TOPIC_OR_PARTITION) return { respondents: [] };
   const respondentOf = ({ id, host, port }: (typeof response.brokers)[number]) => ({
     id,
-    address: addressOf(host, port),
+    address: joinAddress(host, port),
   });
   // A client that may not describe the topic cannot find the coordinators, so it queries every broker.
   if (topic.error === Errors.TOPIC_AUTHORIZATION_FAILED) {

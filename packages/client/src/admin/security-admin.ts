@@ -1,4 +1,13 @@
-import { checkIsList, checkOptions, Errors, invalidCall, MoldauError, type Offload, Secret } from '@moldau/core';
+import {
+  checkIsList,
+  checkOptions,
+  Errors,
+  invalidCall,
+  joinAddress,
+  MoldauError,
+  type Offload,
+  Secret,
+} from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import {
   type Acl,
@@ -23,7 +32,6 @@ import {
   scramMechanisms,
 } from '@moldau/security';
 import { type BrokerCallResult, callBroker } from '../cluster/call-broker.ts';
-import { addressOf } from '../cluster/cluster-view.ts';
 import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
 import { errorOf, isTransient } from './admin-responses.ts';
@@ -231,7 +239,7 @@ export class SecurityAdmin {
     const { brokers } = (await this.#send(methods.Admin.Metadata, noTopics, options, () => [])).response;
     const active = brokers.filter(({ state }) => state === 'active');
     const usage = active.map(async ({ id: broker, host, port }) => {
-      const atBroker = { timeoutMs, signal, address: addressOf(host, port) };
+      const atBroker = { timeoutMs, signal, address: joinAddress(host, port) };
       const result = await callBroker(this.#parts.brokers, methods.Admin.DescribeQuotaUse, {}, atBroker).catch(
         (error) => {
           if (!(error instanceof MoldauError)) throw error;

@@ -1,4 +1,4 @@
-import { invalidConfig } from '@moldau/core';
+import { invalidConfig, isAddress } from '@moldau/core';
 
 /**
  * Parses bootstrap servers into a list of `host:port` addresses. It ignores spaces, extra commas and a `PLAINTEXT://`
@@ -15,9 +15,4 @@ export function bootstrapAddresses(given: string | readonly string[]): string[] 
   const invalid = addresses.length === 0 ? '' : addresses.find((address) => !isAddress(address));
   if (invalid === undefined) return addresses;
   throw invalidConfig(`bootstrap '${invalid}'`, 'write it as HOST:PORT,HOST:PORT');
-}
-
-function isAddress(text: string): boolean {
-  const port = Number(/^(?:\[[0-9a-f:.]+\]|[\w.-]+):(\d{1,5})$/i.exec(text)?.[1]);
-  return port > 0 && port < 65_536;
 }

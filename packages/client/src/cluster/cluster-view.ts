@@ -1,4 +1,4 @@
-import { Errors, MoldauError } from '@moldau/core';
+import { Errors, joinAddress, MoldauError } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import { permissionHint } from '../required-permission.ts';
 
@@ -51,7 +51,7 @@ export function updatedView(view: ClusterView, response: messages.client.Metadat
   }
   if (isStale) return { ...before, topics };
   const reachable = response.brokers.filter(({ port }) => port > 0);
-  const brokers = new Map(reachable.map(({ id, host, port }) => [id, addressOf(host, port)]));
+  const brokers = new Map(reachable.map(({ id, host, port }) => [id, joinAddress(host, port)]));
   return {
     clusterId: response.clusterId,
     offset: response.metadataOffset,
@@ -78,8 +78,4 @@ export function unusableTopic(view: ClusterView, name: string, operation: 'READ'
       permissionHint(Errors.TOPIC_AUTHORIZATION_FAILED, [operation, 'topic', name], view),
     );
   return new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', name, { hint: `create it: moldau topics create ${name}` });
-}
-
-export function addressOf(host: string, port: number): string {
-  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

@@ -1,9 +1,8 @@
-import { Errors, errorInfo, MoldauError } from '@moldau/core';
+import { Errors, errorInfo, joinAddress, MoldauError } from '@moldau/core';
 import { type Method, messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { permissionHint } from '../required-permission.ts';
 import { callBroker } from './call-broker.ts';
-import { addressOf } from './cluster-view.ts';
 
 const HEDGE_AFTER_MS = 500;
 
@@ -96,7 +95,7 @@ export class Coordinator {
         ...permissionHint(error, ['READ', 'group', this.name], ['WRITE', 'transactional id', this.name], this),
       });
     }
-    const named = addressOf(host, port);
+    const named = joinAddress(host, port);
     this.#lastFound = named === this.#lastFound ? await this.#successorOf(named) : named;
     return this.#lastFound;
   }
@@ -112,7 +111,7 @@ export class Coordinator {
       const options = { address, timeoutMs: HEDGE_AFTER_MS };
       const { response } = await callBroker(brokers, methods.Groups.FindCoordinators, this.#findRequest, options);
       const [found] = response.coordinators;
-      const named = found?.error === Errors.NONE ? addressOf(found.host, found.port) : failed;
+      const named = found?.error === Errors.NONE ? joinAddress(found.host, found.port) : failed;
       if (named === failed)
         throw new MoldauError(
           'COORDINATOR_NOT_AVAILABLE',

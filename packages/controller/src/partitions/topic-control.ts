@@ -1,4 +1,13 @@
-import { type Configuration, Errors, type NodeId, pushAll, type Random, type TopicId, ZERO_UUID } from '@moldau/core';
+import {
+  type Configuration,
+  distinctBy,
+  Errors,
+  type NodeId,
+  pushAll,
+  type Random,
+  type TopicId,
+  ZERO_UUID,
+} from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
@@ -293,7 +302,7 @@ const DUPLICATE_ERROR = apiError(Errors.INVALID_REQUEST, 'the request lists this
 
 /** Keeps one entry per topic name, because the response has one result per name. */
 function distinct<Topic extends { readonly name: string }>(topics: readonly Topic[]): Topic[] {
-  return [...new Map(topics.map((topic) => [topic.name, topic])).values()];
+  return distinctBy(topics, ({ name }) => name);
 }
 
 function findDuplicateNames(topics: readonly { readonly name: string }[]): ReadonlySet<string> {

@@ -1,5 +1,6 @@
 import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { joinAddress } from '../address.ts';
 import { type ClientListenerChoice, isLoopback } from '../index.ts';
 import { hostResolver } from './host-resolver.ts';
 
@@ -41,7 +42,7 @@ export async function advertisedAddress(
 
 /** The value of `advertised.listeners` for the node that serves listener `name` on `ownPort`. */
 export function advertisedListeners(name: string, { host, port }: AdvertisedAddress, ownPort: number): string {
-  return host === undefined ? '' : `${name}://${host.includes(':') ? `[${host}]` : host}:${port ?? ownPort}`;
+  return host === undefined ? '' : `${name}://${joinAddress(host, port ?? ownPort)}`;
 }
 
 async function resolvesTo(host: string, boundHost: string): Promise<boolean> {

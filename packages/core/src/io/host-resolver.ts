@@ -70,9 +70,3 @@ export class HostResolver {
 
 /** Shared by all connections of the process, as the thread pool is. */
 export const hostResolver = new HostResolver();
-
-/** Splits `host:port`. An IPv6 address loses its brackets. */
-export function splitAddress(address: string): { readonly host: string; readonly port: number } {
-  const colon = address.lastIndexOf(':');
-  return { host: address.slice(0, colon).replace(/^\[|\]$/g, ''), port: Number(address.slice(colon + 1)) };
-}

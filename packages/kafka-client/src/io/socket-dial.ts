@@ -7,8 +7,9 @@ import {
   defaultClientConfiguration,
   type OutgoingStream,
   Secret,
+  splitAddress,
 } from '@moldau/core';
-import { hostResolver, splitAddress } from '@moldau/core/host-resolver';
+import { hostResolver } from '@moldau/core/host-resolver';
 import { startTls, type TlsContext, TlsFault, tlsContext } from '@moldau/security/tls';
 
 /** Keeps firewalls from dropping an idle connection. */

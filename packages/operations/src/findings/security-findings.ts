@@ -1,11 +1,11 @@
 import {
   hasSasl,
   hasTls,
-  hostAndPort,
   isLoopback,
   listenerKey,
   listenerProtocol,
   type SecurityProtocol,
+  splitAddress,
 } from '@moldau/core';
 
 /** A broker's settings, from DescribeConfigs. */
@@ -45,7 +45,9 @@ export function listenersIn(settings: BrokerSettings, setting: string): Listener
   return words(settings.get(setting)).flatMap((listener) => {
     const [typed = '', address = ''] = listener.split('://');
     const name = typed.toUpperCase();
-    return ofControllers.includes(name) ? [] : { name, protocol: listenerProtocol(map, name), ...hostAndPort(address) };
+    return ofControllers.includes(name)
+      ? []
+      : { name, protocol: listenerProtocol(map, name), ...splitAddress(address) };
   });
 }
 

@@ -1,3 +1,4 @@
+import { distinctBy } from '@moldau/core';
 import { invalidRequest } from '../http-error.ts';
 import { findJson } from '../text/find-json.ts';
 
@@ -53,7 +54,7 @@ function planIn(text: string, wrong: (what: string) => Error): unknown {
     throw wrong(`no plan follows the heading on line ${text.slice(0, end + dangling).split('\n').length}`);
   const candidates = proposals.length > 0 ? proposals : found;
   if (candidates.length === 1) return candidates[0]!.value;
-  const plans = [...new Map(candidates.map((plan) => [JSON.stringify(plan.value), plan])).values()];
+  const plans = distinctBy(candidates, (plan) => JSON.stringify(plan.value));
   if (plans.length === 1) return plans[0]!.value;
   const lines = plans.slice(0, LINES_NAMED).map(({ line }) => line);
   throw wrong(`it has ${plans.length} different plans, on lines ${lines.join(', ')}; keep only the one that you mean`);

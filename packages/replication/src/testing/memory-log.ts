@@ -8,7 +8,7 @@ import {
   type TopicConfiguration,
   type TopicId,
 } from '@moldau/core';
-import { baseOffset, batchBytes, decodeBatch, leaderEpochOf, nextOffset, stampBatch } from '@moldau/records';
+import { baseOffset, decodeBatch, leaderEpochOf, nextOffset, splitBatches, stampBatch } from '@moldau/records';
 import { type BatchInspection, LeaderEpochCache, ProducerState } from '@moldau/storage';
 import { rejectedAppend } from '../leader/rejected-append.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog, ReplicaLogs } from '../replica-log.ts';
@@ -119,9 +119,7 @@ export class MemoryLog implements ReplicaLog {
     const isEmpty = this.startOffset === this.endOffset;
     if (!isEmpty && baseOffset(batches) !== this.endOffset) return { error: Errors.OFFSET_OUT_OF_RANGE };
     this.#epochs.truncateFromEnd(this.endOffset);
-    for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
-      this.#append(batches.subarray(at, at + batchBytes(batches, at)));
-    }
+    for (const batch of splitBatches(batches)) this.#append(batch);
     return { error: Errors.NONE };
   }
 

@@ -1,6 +1,6 @@
 import type { LookupAddress } from 'node:dns';
 import { type ChannelOptions, experimental, status } from '@grpc/grpc-js';
-import { splitAddress } from '@moldau/core/host-resolver';
+import { splitAddress } from '@moldau/core';
 
 const SCHEME = 'moldau';
 const RESOLVE_OPTION = 'moldau.resolve';

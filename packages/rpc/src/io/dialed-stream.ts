@@ -1,6 +1,6 @@
 import { connect, type OnReadOpts, type Socket } from 'node:net';
-import type { ByteReceiver, ByteStream } from '@moldau/core';
-import { hostResolver, splitAddress } from '@moldau/core/host-resolver';
+import { type ByteReceiver, type ByteStream, splitAddress } from '@moldau/core';
+import { hostResolver } from '@moldau/core/host-resolver';
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import { socketAddress } from './socket-address.ts';
 

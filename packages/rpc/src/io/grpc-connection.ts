@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
 import type { Socket } from 'node:net';
 import { type ChannelOptions, Client, connectivityState } from '@grpc/grpc-js';
-import type { StreamEnd } from '@moldau/core';
-import { type HostResolver, splitAddress } from '@moldau/core/host-resolver';
+import { type StreamEnd, splitAddress } from '@moldau/core';
+import type { HostResolver } from '@moldau/core/host-resolver';
 import { channelCredentials, type Secure } from './channel-credentials.ts';
 import { resolvedBy } from './channel-resolver.ts';
 

@@ -1,5 +1,5 @@
 import { status } from '@grpc/grpc-js';
-import type { MessageStream, StreamEnd, Traffic, Transport } from '@moldau/core';
+import { isAddress, type MessageStream, type StreamEnd, type Traffic, type Transport } from '@moldau/core';
 import { type HostResolver, hostResolver } from '@moldau/core/host-resolver';
 import {
   ConnectionAuthenticator,
@@ -134,9 +134,4 @@ export class GrpcTransport implements Transport {
     this.#authenticators.get(connection)?.close('the connection was closed before it authenticated');
     connection.close();
   }
-}
-
-function isAddress(address: string): boolean {
-  const port = Number(/^(?:\[[0-9a-f:.]+\]|[\w.-]+):(\d{1,5})$/i.exec(address)?.[1]);
-  return port > 0 && port < 65_536;
 }

@@ -1,6 +1,7 @@
 import {
   type Configuration,
   isLoopback,
+  joinAddress,
   type NodeId,
   type Peer,
   type Services,
@@ -67,7 +68,7 @@ export function describeSettings({ configuration, endpoints }: DescribedNode): D
   const { host, port } = endpoints.find(({ name }) => name === 'PEER')!;
   return messages.peer.DiscoverResponse.create({
     roles,
-    peerAddress: host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`,
+    peerAddress: joinAddress(host, port),
     supportsOperations: supportsOperations(configuration),
     joinsQuorum: roles.includes('controller') && configuration['controller.quorum.auto.join.enable'],
     leaderId: -1,

@@ -1,3 +1,4 @@
+import { distinctBy } from '@moldau/core';
 import {
   type Discovered,
   type FoundingStep,
@@ -92,5 +93,5 @@ function founderConflict({ own }: FoundingView, founders: readonly RespondingSee
 
 /** A node may be reachable at several addresses of the seeds. */
 function distinct(seeds: readonly RespondingSeed[]): RespondingSeed[] {
-  return [...new Map(seeds.map((seed) => [`${seed.id} ${seed.state.directoryId}`, seed])).values()];
+  return distinctBy(seeds, ({ id, state }) => `${id} ${state.directoryId}`);
 }

@@ -1,7 +1,6 @@
 import type { NodeId, TopicId } from '@moldau/core';
 import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
-import { nextOffset } from '@moldau/records';
-import { splitBatches } from '../checks/split-batches.ts';
+import { nextOffset, splitBatches } from '@moldau/records';
 import { type StoredSegment, storedLog, storedSegments } from '../checks/stored-batches.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import type { SimulatedFile } from '../disk/simulated-file.ts';

@@ -1,5 +1,5 @@
 import { type ErrorCode, errorInfo, type IoError, MoldauError, type Offset } from '@moldau/core';
-import { batchBytes } from '@moldau/records';
+import { splitBatches } from '@moldau/records';
 
 /** The reads that `readBatches` needs. */
 export interface ReadableLog {
@@ -31,11 +31,4 @@ export async function readBatches(log: ReadableLog, from: Offset, bytesMax: numb
     const error = await new Promise<IoError | null>((resolve) => log.reader.load(from, bytesMax, resolve));
     if (error !== null) throw new MoldauError('KAFKA_STORAGE_ERROR', error.message);
   }
-}
-
-function splitBatches(bytes: Buffer): Buffer[] {
-  const batches: Buffer[] = [];
-  for (let at = 0; at < bytes.length; at += batchBytes(bytes, at))
-    batches.push(bytes.subarray(at, at + batchBytes(bytes, at)));
-  return batches;
 }

@@ -1,7 +1,6 @@
 // Test support: writes a random history to a compacted log, and computes what a consumer reads from it.
 import type { LeaderEpoch, Offset, ProducerId } from '@moldau/core';
 import {
-  batchBytes,
   type Compression,
   decodeBatch,
   decodeControlRecord,
@@ -11,6 +10,7 @@ import {
   isTransactional,
   nextOffset,
   producerIdOf,
+  splitBatches,
 } from '@moldau/records';
 import type { Log } from '../log/log.ts';
 import type { FakeMachine } from './fake-machine.ts';
@@ -144,11 +144,7 @@ export async function batchesOf(machine: FakeMachine, log: Log, from = log.start
       continue;
     }
     next = read.next;
-    for (const bytes of read.batches) {
-      for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) {
-        found.push(Buffer.from(bytes.subarray(at, at + batchBytes(bytes, at))));
-      }
-    }
+    for (const batch of read.batches.flatMap(splitBatches)) found.push(Buffer.from(batch));
   }
   return found;
 }

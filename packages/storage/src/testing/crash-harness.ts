@@ -1,7 +1,7 @@
 // Test support: runs random operations and crashes on a log, and checks the log after recovery.
 import { isDeepStrictEqual } from 'node:util';
 import { type LeaderEpoch, maxOf, type Offset, pushAll, type Timestamp, type TopicId } from '@moldau/core';
-import { baseOffset, batchBytes, decodeBatch, leaderEpochOf, nextOffset, producerIdOf } from '@moldau/records';
+import { baseOffset, decodeBatch, leaderEpochOf, nextOffset, producerIdOf, splitBatches } from '@moldau/records';
 import { expect } from 'vitest';
 import { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
@@ -30,13 +30,7 @@ async function contents(machine: FakeMachine, log: Log): Promise<Buffer[]> {
 }
 
 function separate(buffers: readonly Buffer[]): Buffer[] {
-  return buffers.flatMap((bytes) => {
-    const batches: Buffer[] = [];
-    for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) {
-      batches.push(Buffer.from(bytes.subarray(at, at + batchBytes(bytes, at))));
-    }
-    return batches;
-  });
+  return buffers.flatMap(splitBatches).map((batch) => Buffer.from(batch));
 }
 
 const isPrefix = (part: readonly Buffer[], whole: readonly Buffer[]) =>

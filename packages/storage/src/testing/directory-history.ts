@@ -1,7 +1,7 @@
 // Test support: runs random operations, disk faults and restarts on several logs that share a journal. With several
 // log directories, the logs also move between them, and single directories fail.
 import { defaultConfiguration, type Offset, type TopicConfiguration, type TopicId } from '@moldau/core';
-import { batchBytes, decodeBatch, encodeBatch } from '@moldau/records';
+import { decodeBatch, encodeBatch, splitBatches } from '@moldau/records';
 import { expect } from 'vitest';
 import { LogManager, type LogManagerOptions } from '../directory/log-manager.ts';
 import type { OffsetRange } from '../directory/replica-checkpoints.ts';
@@ -322,10 +322,8 @@ export class DirectoryHistory {
         expect(read.kind === 'error' ? read.error : await load(this.#machine, log, next)).toBeNull();
         continue;
       }
-      const bytes = Buffer.concat(read.batches);
-      for (let position = 0; position < bytes.length; position += batchBytes(bytes, position))
-        for (const { offset, value } of decodeBatch(bytes.subarray(position, position + batchBytes(bytes, position))))
-          found.set(offset, String(value).trimEnd());
+      for (const batch of splitBatches(Buffer.concat(read.batches)))
+        for (const { offset, value } of decodeBatch(batch)) found.set(offset, String(value).trimEnd());
       next = read.next;
     }
     return found;

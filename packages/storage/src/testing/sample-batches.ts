@@ -3,12 +3,12 @@ import {
   type BatchToEncode,
   ByteWriter,
   baseOffset,
-  batchBytes,
   encodeBatch,
   HEADER_BYTES,
   nextOffset,
   recompressBatch,
   sealBatch,
+  splitBatches,
 } from '@moldau/records';
 
 /** A producer's batch with `count` records, each with a value of `bytes` bytes. */
@@ -31,12 +31,7 @@ export function idempotent(producerId: number, baseSequence: number, count = 1, 
 
 /** The base offset and next offset of each batch. */
 export function offsetsOf(buffers: readonly Buffer[]): [Offset, Offset][] {
-  return buffers.flatMap((bytes) => {
-    const offsets: [Offset, Offset][] = [];
-    for (let at = 0; at < bytes.length; at += batchBytes(bytes, at))
-      offsets.push([baseOffset(bytes, at), nextOffset(bytes, at)]);
-    return offsets;
-  });
+  return buffers.flatMap(splitBatches).map((batch) => [baseOffset(batch), nextOffset(batch)]);
 }
 
 const BATCH_LENGTH_AT = 8;

@@ -2,7 +2,6 @@
 import { type LeaderEpoch, minOf, type Offset, type ProducerId, pushAll, type Timestamp } from '@moldau/core';
 import {
   baseOffset,
-  batchBytes,
   decodeBatch,
   decodeControlRecord,
   encodeBatch,
@@ -12,6 +11,7 @@ import {
   lastOffset,
   nextOffset,
   producerIdOf,
+  splitBatches,
 } from '@moldau/records';
 import type { Log } from '../log/log.ts';
 import type { AbortedTransaction } from '../producers/transaction-index.ts';
@@ -142,7 +142,7 @@ export async function readCommitted(machine: FakeMachine, log: Log, from: Offset
       if (error !== null) throw new Error(JSON.stringify(error));
       continue;
     }
-    const batches = read.batches.flatMap(split);
+    const batches = read.batches.flatMap(splitBatches);
     pushAll(seen, withoutAborted(batches, read.aborted ?? []).flatMap(recordsOf));
     next = read.next;
   }
@@ -158,13 +158,6 @@ function withoutAborted(batches: readonly Buffer[], aborted: readonly AbortedTra
     if (isControl(batch) && decodeControlRecord(batch)?.type === 'abort') begun.delete(producerIdOf(batch));
     return !isControl(batch) && !(isTransactional(batch) && begun.has(producerIdOf(batch)));
   });
-}
-
-function split(bytes: Buffer): Buffer[] {
-  const batches: Buffer[] = [];
-  for (let at = 0; at < bytes.length; at += batchBytes(bytes, at))
-    batches.push(bytes.subarray(at, at + batchBytes(bytes, at)));
-  return batches;
 }
 
 function recordsOf(batch: Buffer): SeenRecord[] {

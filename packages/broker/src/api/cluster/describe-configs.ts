@@ -1,4 +1,5 @@
 import {
+  distinctBy,
   Errors,
   errorInfo,
   groupOwnSettings,
@@ -59,8 +60,7 @@ export function describeConfigs(broker: ApiBroker): ApiHandler<'describeConfigs'
 
 /** Removes duplicate resources, each of which would add hundreds of configs to the response. */
 function distinct({ resources }: Request): readonly Request['resources'][number][] {
-  const byKey = resources.map((resource) => [`${resource.resourceType}:${resource.resourceName}`, resource] as const);
-  return [...new Map(byKey).values()];
+  return distinctBy(resources, ({ resourceType, resourceName }) => `${resourceType}:${resourceName}`);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { Errors, errorInfo, NO_LEADER, type NodeId, type TopicId, ZERO_UUID } from '@moldau/core';
+import { distinctBy, Errors, errorInfo, NO_LEADER, type NodeId, type TopicId, ZERO_UUID } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
@@ -117,9 +117,7 @@ function* describe(
 
 /** Removes duplicate topics, because describing one costs time for each of its partitions. */
 function distinct(topics: readonly RequestedTopic[]): readonly RequestedTopic[] {
-  const key = ({ topicId, name }: RequestedTopic) =>
-    topicId === ZERO_UUID && name !== null ? `name ${name}` : topicId;
-  return [...new Map(topics.map((requested) => [key(requested), requested])).values()];
+  return distinctBy(topics, ({ topicId, name }) => (topicId === ZERO_UUID && name !== null ? `name ${name}` : topicId));
 }
 
 /** Puts existing topics first, as Kafka does. Clients that read only the first topic rely on that. */

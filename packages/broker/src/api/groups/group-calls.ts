@@ -1,5 +1,5 @@
 import type { GroupCallName, GroupCalls } from '@moldau/coordinator';
-import { type ErrorCode, Errors } from '@moldau/core';
+import { type ErrorCode, Errors, splitAddress } from '@moldau/core';
 import { mayDescribe } from '@moldau/metadata';
 import type { GroupCaller } from '../../coordination/groups/group-coordinator.ts';
 import type { RequestContext } from '../../requests/api-handler.ts';
@@ -14,7 +14,7 @@ export function groupCaller({
   apiVersion,
   auth,
 }: Pick<RequestContext, 'requester' | 'apiVersion' | 'auth'>): GroupCaller {
-  const host = requester.remoteAddress.slice(0, requester.remoteAddress.lastIndexOf(':')).replace(/^\[(.*)\]$/, '$1');
+  const { host } = splitAddress(requester.remoteAddress);
   const sees = auth && ((topic: string) => mayDescribe(auth, topic));
   const client = {
     clientId: requester.clientId ?? '',

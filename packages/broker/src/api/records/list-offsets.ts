@@ -1,4 +1,5 @@
 import {
+  distinctBy,
   type ErrorCode,
   Errors,
   type LeaderEpoch,
@@ -48,7 +49,7 @@ export function listOffsets(broker: ApiBroker): ApiHandler<'listOffsets'> {
     const topics = named.map(({ name, partitions }) => ({
       name,
       partitions: [] as PartitionResult[],
-      requested: [...new Map(partitions.map((requested) => [requested.partitionIndex, requested])).values()],
+      requested: distinctBy(partitions, (requested) => requested.partitionIndex),
     }));
     let pending = 1;
     const done = () => {

@@ -1,3 +1,4 @@
+import { distinctBy } from '@moldau/core';
 import { aclCombinations, filterOptions } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
@@ -21,5 +22,6 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const filters = aclCombinations(args).map((filter) => ({ pattern: 'match', ...filter }));
   await using cluster = await connectCluster(args);
   const found = await Promise.all(filters.map((filter) => cluster.admin.listAcls(filter)));
-  printAcls([...new Map(found.flat().map((acl) => [JSON.stringify(acl), acl])).values()], args);
+  const acls = distinctBy(found.flat(), (acl) => JSON.stringify(acl));
+  printAcls(acls, args);
 }

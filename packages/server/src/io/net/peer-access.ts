@@ -1,4 +1,4 @@
-import { type Configuration, type Logger, type Metrics, StartRefused, type Transport } from '@moldau/core';
+import { type Configuration, joinAddress, type Logger, type Metrics, StartRefused, type Transport } from '@moldau/core';
 import { NetworkTransport } from '@moldau/rpc/grpc';
 import { nodeListeners, wildcards } from '../../listeners.ts';
 import { isSecured } from '../../port-security.ts';
@@ -27,7 +27,7 @@ export class PeerAccess {
     const local = wildcards.has(host) ? '127.0.0.1' : host;
     const transport = new NetworkTransport({ clock: this.clock, timers: this.timers, secure: security.secure });
     this.configuration = configuration;
-    this.address = `${local.includes(':') ? `[${local}]` : local}:${port}`;
+    this.address = joinAddress(local, port);
     this.transport = transport;
     this.close = () => {
       transport.close();

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { ByteReceiver, ByteStream, Part } from '@moldau/core';
+import { type ByteReceiver, type ByteStream, joinAddress, type Part } from '@moldau/core';
 import { deliver, readBuffered } from '@moldau/rpc/grpc';
 import { RegionSender } from '../../region-sender.ts';
 import { directReads, readPlaintextInto } from '../native/direct-reads.ts';
@@ -83,5 +83,5 @@ export class SocketStream implements ByteStream {
 /** Formats an address. An IPv4-mapped IPv6 address is shown as IPv4. */
 function address(host = '', port = 0): string {
   const plain = host.replace(/^::ffff:(?=\d+\.)/, '');
-  return plain.includes(':') ? `[${plain}]:${port}` : `${plain}:${port}`;
+  return joinAddress(plain, port);
 }

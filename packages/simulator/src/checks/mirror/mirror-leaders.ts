@@ -1,12 +1,12 @@
 import type { LeaderEpoch, ProducerId } from '@moldau/core';
 import {
   baseOffset,
-  batchBytes,
   isControl,
   isTransactional,
   leaderEpochOf,
   nextOffset,
   producerIdOf,
+  splitBatches,
 } from '@moldau/records';
 import type { Commit } from '../partition/commit.ts';
 import type { PartitionCheck, Replica } from '../partition/partition-check.ts';
@@ -36,7 +36,7 @@ export class MirrorLeaders implements PartitionCheck {
     this.compared++;
     const { startOffset, writtenOffset } = leader.memory;
     const batches = stored
-      .flatMap((segment) => split(segment.batches))
+      .flatMap((segment) => splitBatches(segment.batches))
       .filter((batch) => nextOffset(batch) > startOffset && nextOffset(batch) <= writtenOffset);
     const problem =
       this.#missingRecords(leader, epoch) ??
@@ -84,11 +84,4 @@ function unknownTransaction({ memory }: Replica, batches: readonly Buffer[]): st
       return `it does not know that producer ${id} has a transaction open since ${firstOffset}`;
   }
   return undefined;
-}
-
-function split(batches: Buffer): Buffer[] {
-  const parts: Buffer[] = [];
-  for (let at = 0; at < batches.length; at += batchBytes(batches, at))
-    parts.push(batches.subarray(at, at + batchBytes(batches, at)));
-  return parts;
 }

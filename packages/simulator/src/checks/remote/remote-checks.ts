@@ -1,12 +1,11 @@
 import { NO_EPOCH, ReplicaMap, type TopicId } from '@moldau/core';
 import { type ClusterImage, hasRemoteRecords, type ImageDelta, ownedIds } from '@moldau/metadata';
-import { nextOffset } from '@moldau/records';
+import { nextOffset, splitBatches } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
 import { parseKey } from '@moldau/tiering';
 import type { FaultContext } from '../../faults/fault-context.ts';
 import type { ClusterMonitor } from '../cluster-monitor.ts';
 import type { PartitionCheck } from '../partition/partition-check.ts';
-import { splitBatches } from '../split-batches.ts';
 import { ViolationError } from '../violation.ts';
 import { CommittedHistory } from './committed-history.ts';
 import { CommittedManifests } from './committed-manifests.ts';
@@ -100,7 +99,9 @@ export class RemoteChecks {
   lostTopics(): LostTopic[] {
     const { image, store } = this.#world;
     const storedBatches = (keys: readonly string[]) =>
-      keys.filter((key) => key.endsWith('.log')).flatMap((key) => splitBatches(store.objects.get(key)));
+      keys
+        .filter((key) => key.endsWith('.log'))
+        .flatMap((key) => splitBatches(store.objects.get(key) ?? Buffer.alloc(0)));
     return Array.from(image.remote.topics.values(), ({ topicId, remoteId }) => {
       const { name, partitions } = image.topics.get(topicId)!;
       const lost = partitions.map(({ partition }) => {

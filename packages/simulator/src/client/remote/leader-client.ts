@@ -1,7 +1,6 @@
 import { type ErrorCode, Errors, type Ports, sleep, type TopicId } from '@moldau/core';
 import { KafkaClient, KafkaClientError } from '@moldau/kafka-client';
-import { nextOffset } from '@moldau/records';
-import { splitBatches } from '../../checks/split-batches.ts';
+import { nextOffset, splitBatches } from '@moldau/records';
 
 export interface Place {
   readonly topic: string;
