@@ -22,6 +22,7 @@ export * from './regions.ts';
 export * from './replica-map.ts';
 export * from './replicated-machine.ts';
 export { Secret } from './secret.ts';
+export { noMetrics, silentLogger } from './silent-ports.ts';
 export * from './start-refused.ts';
 export { counted } from './text/counted.ts';
 export { type DecodedText, decodeText } from './text/decode-text.ts';

@@ -1,3 +1,3 @@
+export { noMetrics, silentLogger } from '@moldau/core';
 export { SeededRandom } from './seeded-random.ts';
-export { noMetrics, silentLogger } from './silent-ports.ts';
 export { VirtualTime } from './virtual-time.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect } from '@moldau/client';
-import type { Logger } from '@moldau/core';
+import { silentLogger } from '@moldau/core';
 import { Server } from '@moldau/server/io';
 import { afterAll, expect, test, vi } from 'vitest';
 import { freePorts } from './free-ports.ts';
@@ -10,12 +10,11 @@ import { nodeConfigurations, portsFor } from './node-configurations.ts';
 
 vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
 const ports = await freePorts(portsFor(3));
 const configurations = nodeConfigurations(3, ports, directory, { 'offsets.topic.num.partitions': 3 });
 const servers = await Promise.all(
-  configurations.map((configuration) => Server.start({ configuration, logger: silent })),
+  configurations.map((configuration) => Server.start({ configuration, logger: silentLogger })),
 );
 await vi.waitUntil(() => servers.every(({ isReady }) => isReady), 30_000);
 const client = await connect({ bootstrap: `127.0.0.1:${ports[0]}` });

@@ -1,7 +1,7 @@
 import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Logger } from '@moldau/core';
+import { silentLogger } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { freePorts } from './free-ports.ts';
 import { nodeConfigurations, portsFor } from './node-configurations.ts';
@@ -10,7 +10,6 @@ import { TestNode } from './test-node.ts';
 
 vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 /** More than fits in a node's cache. */
 const ROUND = 40;
 
@@ -25,7 +24,7 @@ test('once their caches are full, leader and follower reuse memory for large rec
   const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
   const ports = await freePorts(portsFor(2));
   const configurations = nodeConfigurations(2, ports, directory, { 'min.insync.replicas': 2 });
-  const nodes = configurations.map((configuration) => new TestNode(configuration, silent));
+  const nodes = configurations.map((configuration) => new TestNode(configuration, silentLogger));
   await using cluster = new TestCluster(`127.0.0.1:${ports[0]}`, nodes, directory);
   await Promise.all(nodes.map((node) => node.start()));
   await Promise.all(nodes.map((node) => node.ready()));

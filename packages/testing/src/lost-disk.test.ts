@@ -1,15 +1,13 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Logger } from '@moldau/core';
+import { silentLogger } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { freePorts } from './free-ports.ts';
 import { nodeConfigurations, portsFor } from './node-configurations.ts';
 import { TestNode } from './test-node.ts';
 
 vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
-
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
 test.for([true, false])(
   'a voter without its metadata log does not start; with an emptied directory it copies everything (R13; changing voters: %s)',
@@ -18,7 +16,7 @@ test.for([true, false])(
     const configurations = nodeConfigurations(3, await freePorts(portsFor(3)), directory, {
       'operations.version.enable': canChange,
     });
-    const nodes = configurations.map((configuration) => new TestNode(configuration, silent));
+    const nodes = configurations.map((configuration) => new TestNode(configuration, silentLogger));
     const lost = nodes[2]!;
     const disk = join(directory, '3');
     try {
@@ -26,7 +24,7 @@ test.for([true, false])(
       await Promise.all(nodes.map((node) => node.ready()));
       await lost.end('stop');
 
-      const alone = new TestNode({ ...configurations[2]!, 'controller.quorum.voters': [] }, silent);
+      const alone = new TestNode({ ...configurations[2]!, 'controller.quorum.voters': [] }, silentLogger);
       // Where voters can change, the metadata log says who they are, and the list is not needed.
       if (!canChange)
         await expect(alone.start()).rejects.toThrow('belongs to a metadata quorum of the voters 1, 2, 3, not of 3;');

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Logger, pushAll, StartRefused } from '@moldau/core';
+import { type Logger, pushAll, StartRefused, silentLogger } from '@moldau/core';
 import type { InProcessRegistry } from '@moldau/server/io';
 import { freePorts } from './free-ports.ts';
 import {
@@ -53,12 +53,13 @@ export async function startCluster(options: TestClusterOptions = {}): Promise<Te
 }
 
 async function tryToStart({ brokers = 3, settings = {}, logger: given }: TestClusterOptions): Promise<TestCluster> {
-  const logger = given === undefined ? silent : nodeLogger(given);
+  const logger = given === undefined ? silentLogger : nodeLogger(given);
   const directory = await temporaryDirectory();
   const nodes: TestNode[] = [];
   try {
     const advertised = await advertisedAddressOf(brokers, settings);
-    const warn = (text: string) => (logger === silent ? process.emitWarning(text, 'MoldauWarning') : logger.warn(text));
+    const warn = (text: string) =>
+      logger === silentLogger ? process.emitWarning(text, 'MoldauWarning') : logger.warn(text);
     const ports = await freePorts(portsFor(brokers));
     const configurations = nodeConfigurations(brokers, ports, directory, settings, advertised, warn);
     const inProcess: InProcessRegistry = new Map();
@@ -125,5 +126,3 @@ async function temporaryDirectory(): Promise<string> {
     throw new StartRefused(what, 'set TMPDIR to one that this process may write', cause);
   }
 }
-
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };

@@ -7,6 +7,7 @@ import {
   type Metrics,
   NO_LEADER,
   type NodeId,
+  noMetrics,
   type Random,
   type TopicId,
   type Uuid,
@@ -34,7 +35,6 @@ type ForwardResponse = messages.peer.ForwardResponse;
 export const CLUSTER_ID = 'AAAAAAAAAAAAAAAAAAAAQQ' as Uuid;
 /** The broker epoch that each broker's last clean shutdown recorded. */
 export const LAST_EPOCH = 3 as BrokerEpoch;
-const NO_METRICS: Metrics = { count() {}, gauge: () => () => {}, duration() {} };
 
 /** Real brokers 1, 2, … in virtual time, with a fake controller for registration, heartbeats and ISR changes. */
 export class BrokerCluster {
@@ -47,7 +47,7 @@ export class BrokerCluster {
   /** While this is false, the brokers know no active controller. */
   hasController = true;
 
-  constructor({ brokers = 1, configuration = {} as Configured, knowsForwardOnce = true, metrics = NO_METRICS } = {}) {
+  constructor({ brokers = 1, configuration = {} as Configured, knowsForwardOnce = true, metrics = noMetrics } = {}) {
     this.metrics = metrics;
     const { Controller } = methods;
     this.world.listen(

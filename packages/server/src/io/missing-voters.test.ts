@@ -3,14 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { defaultConfiguration, type Halt, type Logger, type NodeId } from '@moldau/core';
+import { defaultConfiguration, type Halt, type NodeId, silentLogger } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { Server } from './server.ts';
 
 vi.setConfig({ testTimeout: 60_000 }); // starts real nodes, possibly on a slow machine
 
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const ids = [1, 2, 3];
 
 async function freePort(): Promise<number> {
@@ -39,7 +38,7 @@ test('voters remember what they had committed, and halt rather than follow a vot
       'peer.listener': `127.0.0.1:${peers[id - 1]}`,
       'http.listener': '127.0.0.1:0',
     });
-    return Server.start({ configuration, logger: silent, halt: ((reason) => halted.push(reason)) as Halt });
+    return Server.start({ configuration, logger: silentLogger, halt: ((reason) => halted.push(reason)) as Halt });
   };
   /** Starts the node as an older version would have allowed, in an epoch that the others have not reached. */
   const persuade = async (id: number, voters: number[], epoch: number) => {

@@ -3,15 +3,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { defaultConfiguration, type Logger } from '@moldau/core';
+import { defaultConfiguration, type Logger, silentLogger } from '@moldau/core';
 import { methods, openStream } from '@moldau/rpc';
 import { NetworkTransport } from '@moldau/rpc/grpc';
 import { expect, test, vi } from 'vitest';
 import { systemClock } from './process/clock.ts';
 import { SystemTimers } from './process/timers.ts';
 import { Server } from './server.ts';
-
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
 test('a single node becomes ready, whatever address it advertises', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
@@ -21,7 +19,7 @@ test('a single node becomes ready, whatever address it advertises', async () => 
     'http.listener': '127.0.0.1:0',
     'advertised.listeners': ['PLAINTEXT://127.0.0.9:9092'],
   });
-  const server = await Server.start({ configuration, logger: silent });
+  const server = await Server.start({ configuration, logger: silentLogger });
   await vi.waitUntil(() => server.isReady, 30_000);
   await server.stop();
   rmSync(directory, { recursive: true });
@@ -62,7 +60,7 @@ test('the peer port closes a connection with neither preface, and survives inval
     listeners: ['PLAINTEXT://127.0.0.1:0'],
     'http.listener': '127.0.0.1:0',
   });
-  const server = await Server.start({ configuration, logger: { ...silent, info } });
+  const server = await Server.start({ configuration, logger: { ...silentLogger, info } });
   const bytesInResponseTo = async (request: string) => {
     const socket = connect(ports.peers, '127.0.0.1').resume();
     socket.on('error', () => {}).write(request);
@@ -86,11 +84,11 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
     'http.listener': '127.0.0.1:0',
     'max.connections': 2,
   });
-  const server = await Server.start({ configuration, logger: { ...silent, info } });
+  const server = await Server.start({ configuration, logger: { ...silentLogger, info } });
   await vi.waitUntil(() => server.isReady, 30_000);
   const warn = vi.fn();
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
-  const transport = new NetworkTransport({ ...time, logger: { ...silent, warn } });
+  const transport = new NetworkTransport({ ...time, logger: { ...silentLogger, warn } });
   const { Fetch } = methods.Data;
   for (const correlation of [1, 2, 3]) {
     const response = await new Promise((message, closed) => {

@@ -1,14 +1,13 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { defaultConfiguration, type Logger } from '@moldau/core';
+import { defaultConfiguration, silentLogger } from '@moldau/core';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { Server } from './server.ts';
 
 vi.setConfig({ testTimeout: 60_000 }); // starts real nodes, possibly on a slow machine
 
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 const three = ['1@127.0.0.1:1', '2@127.0.0.1:2', '3@127.0.0.1:3'];
 const rejection = (ours: string, theirs: string) =>
   `belongs to a metadata quorum of the voters ${ours}, not of ${theirs}; `;
@@ -27,7 +26,7 @@ function start(voters: string[]): Promise<Server> {
     'controller.quorum.voters': voters,
     'operations.version.enable': false, // These rules are those of static voters.
   });
-  return Server.start({ configuration, logger: silent });
+  return Server.start({ configuration, logger: silentLogger });
 }
 
 /** Leaves the directory as a version that stored no voters would have. */

@@ -1,7 +1,7 @@
 import type { Identity, Offset } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import { type AclEntry, AclResource, CLUSTER_NAME, Operation, Pattern, Permission } from '@moldau/security';
-import { ViolationError } from './violation.ts';
+import { fail } from './violation.ts';
 
 const { ALL, READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS } = Operation;
 
@@ -58,10 +58,7 @@ export class AclHistory {
     if (this.#states.slice(first).some(({ entries }) => allows([...entries.values()], user, required) === allowed))
       return;
     const decision = `${user.principal} was ${allowed ? 'allowed' : 'denied'} ${what} of ${required.name}`;
-    throw new ViolationError({
-      check: this.newest.name,
-      what: `${decision}, contrary to the ACLs ${JSON.stringify(this.entries)}`,
-    });
+    fail(this.newest, `${decision}, contrary to the ACLs ${JSON.stringify(this.entries)}`);
   }
 
   #created(name: string, operation: number, type: number): void {
@@ -71,10 +68,7 @@ export class AclHistory {
     const onCluster = { operation, type: AclResource.CLUSTER, name: CLUSTER_NAME };
     if (allows(this.entries, user, { operation, type, name })) return;
     if (operation === CREATE && allows(this.entries, user, onCluster)) return;
-    throw new ViolationError({
-      check: this.unchanged.name,
-      what: `${user.principal} created or changed ${name} without permission`,
-    });
+    fail(this.unchanged, `${user.principal} created or changed ${name} without permission`);
   }
 }
 

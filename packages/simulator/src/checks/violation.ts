@@ -15,3 +15,8 @@ export class ViolationError extends Error {
     this.violation = violation;
   }
 }
+
+/** Ends the run with a violation of the check, which is given by itself or by its name. */
+export function fail(check: string | { readonly name: string }, what: string): never {
+  throw new ViolationError({ check: typeof check === 'string' ? check : check.name, what });
+}

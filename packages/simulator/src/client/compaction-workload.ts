@@ -1,6 +1,6 @@
 import { Cluster, type Consumer, type Producer } from '@moldau/client';
 import { type Ports, runAfter } from '@moldau/core';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { type KeyedRecord, NewestOfEachKey } from '../history/newest-of-each-key.ts';
 import type { Party } from '../run/party.ts';
@@ -147,7 +147,7 @@ export class CompactionWorkload implements Party {
   }
 
   #fail(what: string): never {
-    throw new ViolationError({ check: this.#history.name, what });
+    fail(this.#history, what);
   }
 }
 

@@ -1,6 +1,6 @@
 import { NO_EPOCH, type Ports, runAfter } from '@moldau/core';
 import { call, methods } from '@moldau/rpc';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 
 const PAUSE_MS = 1000;
 const CALL_MS = 1000;
@@ -54,7 +54,7 @@ export class EpochProbe {
       this.compared++;
       if (response.partitions[0]?.error !== 0) return;
       const what = `${broker} leads epoch ${target.leaderEpoch} of partition ${target.partition} but served a fetch of the previous epoch`;
-      throw new ViolationError({ check: this.name, what });
+      fail(this, what);
     });
   }
 }

@@ -10,7 +10,7 @@ import {
   readResponseHeader,
   requestFrame,
 } from '@moldau/kafka-protocol';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 import { KAFKA_METHOD } from '../network/simulated-socket.ts';
 import { kafkaRequests, type RequestTarget, readOnlyApis } from './kafka-requests.ts';
 
@@ -196,7 +196,7 @@ export class KafkaApiWorkload {
   }
 
   #fail(what: string): void {
-    throw new ViolationError({ check: this.name, what });
+    fail(this, what);
   }
 }
 

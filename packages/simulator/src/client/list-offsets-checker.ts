@@ -1,6 +1,6 @@
 import { Errors } from '@moldau/core';
 import { call, methods } from '@moldau/rpc';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 import { EARLIEST, expectedOffset, LATEST, NEWEST, type TimedRecord } from '../history/expected-offset.ts';
 import type { ClusterClient, SimulatedTopic } from './cluster-client.ts';
 
@@ -57,9 +57,6 @@ export class ListOffsetsChecker {
     const [actualText, expectedText] = [result, expected].map(
       ({ offset, timestamp }) => `offset ${offset} with timestamp ${timestamp}`,
     );
-    throw new ViolationError({
-      check: this.name,
-      what: `ListOffsets for ${queried} returned ${actualText}; expected ${expectedText}`,
-    });
+    fail(this, `ListOffsets for ${queried} returned ${actualText}; expected ${expectedText}`);
   }
 }

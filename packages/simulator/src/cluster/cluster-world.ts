@@ -6,7 +6,7 @@ import { falseCorruption } from '../checks/false-corruption.ts';
 import { FeaturePairs } from '../checks/feature-pairs.ts';
 import { isWithoutCopy } from '../checks/image/clean-elections.ts';
 import { checkPlannedChanges } from '../checks/partition/planned-changes.ts';
-import { ViolationError } from '../checks/violation.ts';
+import { fail, ViolationError } from '../checks/violation.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import { INPUT_TOPIC } from '../client/pipeline/pipeline-names.ts';
 import { DiskFaultPolicy } from '../faults/disk-fault-policy.ts';
@@ -107,7 +107,7 @@ export class ClusterWorld implements FaultContext {
       // A node must halt when it cannot write its metadata log. The simulated operator repairs the disk and restarts
       // it.
       if (/check the disk|EIO/.test(what)) return this.#startLater(machine);
-      throw new ViolationError({ check: 'R a node never stops itself', what: `${incarnation.name}: ${what}` });
+      fail('R a node never stops itself', `${incarnation.name}: ${what}`);
     };
     const onError = (message: string, fields?: LogFields) => {
       const violation = falseCorruption(machine, message, fields);

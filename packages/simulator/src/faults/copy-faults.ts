@@ -1,6 +1,6 @@
 import { NO_LEADER, type NodeId, type Uuid } from '@moldau/core';
 import { type ClusterImage, isSuperseded, peerAddress } from '@moldau/metadata';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 import { currentMembers } from '../cluster/membership.ts';
 import type { NodeCopy } from '../cluster/node-copy.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
@@ -59,7 +59,7 @@ function cloneSteps(context: FaultContext, random: SeededRandom, id: NodeId, clo
     const addresses = addressesOf(context.image, id);
     if (addresses.some((address) => address?.startsWith(machine.name))) {
       const what = `node ${id} still runs, but its broker, controller and voter are at ${addresses}`;
-      throw new ViolationError({ check: 'R37 a copy does not displace its original', what });
+      fail('R37 a copy does not displace its original', what);
     }
     if (leadership(context) !== before.leadership) return false;
     if (scheduler.now < startAt) return true;
@@ -119,11 +119,7 @@ export const replacedMachineReturns: Fault = (context, random, target) => {
     const { image, scheduler } = context;
     const role = roleOfDirectory(image, id, directoryId);
     if (startedAt !== undefined) {
-      if (role !== undefined)
-        throw new ViolationError({
-          check: 'R38 a replaced directory stays out',
-          what: `that of node ${id} is ${role} again`,
-        });
+      if (role !== undefined) fail('R38 a replaced directory stays out', `that of node ${id} is ${role} again`);
       // The end of a decommission turns the mark into a ban, which any recommission lifts.
       return isSuperseded(image, id, directoryId) && !(isInPlace && scheduler.now > startedAt + FORMER_IN_PLACE_MS);
     }

@@ -1,5 +1,5 @@
 import { minOf } from '@moldau/core';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 
 /** Checks the assignments and offsets that the members of one group observe. */
 export class GroupHistory {
@@ -87,8 +87,4 @@ export class GroupHistory {
         `${member} fetched offset ${offset} for partition ${partition}; expected ${floor} to ${highest}`,
       );
   }
-}
-
-function fail(check: string, what: string): never {
-  throw new ViolationError({ check, what });
 }

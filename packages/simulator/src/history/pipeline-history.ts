@@ -1,4 +1,4 @@
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 
 /** What a transaction writes for one input record: once to the output topic, and once more to the partition `copiedTo`. */
 export interface Output {
@@ -48,7 +48,7 @@ export class PipelineHistory {
     if (sequence === expected) return;
     const verb = sequence < expected ? 'repeats' : 'skips to';
     const what = `the output ${verb} record ${sequence} of input partition ${partition} where record ${expected} is next`;
-    throw new ViolationError({ check: this.#exactlyOnce.name, what });
+    fail(this.#exactlyOnce, what);
   }
 
   /** Describes input that has no output yet, or returns undefined. */
@@ -71,7 +71,7 @@ export class PipelineHistory {
     for (let index = 0; index < Math.max(expected.length, found.length); index++) {
       if (expected[index] === found[index]) continue;
       const what = `${name} has the copy of input ${found[index] ?? 'none'} where that of ${expected[index] ?? 'none'} belongs`;
-      throw new ViolationError({ check: this.#atomic.name, what });
+      fail(this.#atomic, what);
     }
   }
 }

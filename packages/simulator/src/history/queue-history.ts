@@ -1,5 +1,5 @@
 import { isCompacted } from '../checks/compacted-topics.ts';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 import { CommittedRecords } from './committed-records.ts';
 import { StoredProgress, type Transition } from './stored-progress.ts';
 
@@ -150,8 +150,4 @@ export class QueueHistory {
       });
     return this.#partitions.get(label)!;
   }
-}
-
-export function fail({ name }: { readonly name: string }, what: string): never {
-  throw new ViolationError({ check: name, what });
 }

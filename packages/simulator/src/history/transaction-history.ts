@@ -1,5 +1,5 @@
 import { maxOf } from '@moldau/core';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 import type { Outcome } from '../client/transaction/transactional-writer.ts';
 
 /** One transaction of a producer that processes numbered inputs. */
@@ -125,8 +125,4 @@ export class TransactionHistory {
 
 function describe({ transactionalId, from, to }: Attempt): string {
   return `the transaction of ${transactionalId} over inputs ${from} to ${to - 1}`;
-}
-
-function fail(check: string, what: string): never {
-  throw new ViolationError({ check, what });
 }

@@ -8,7 +8,7 @@ import {
   readRequestHeader,
   responseFrame,
 } from '@moldau/kafka-protocol';
-import { ViolationError } from '../checks/violation.ts';
+import { fail } from '../checks/violation.ts';
 import type { SourceCluster } from './source-cluster.ts';
 import { type Responder, readSource, sourceHandlers, THROTTLE_MS } from './source-responses.ts';
 
@@ -65,8 +65,7 @@ export class SourceConnection {
       void this.#stream.send(Buffer.concat(responseFrame(api, version, correlationId, response as never)));
     if (name === 'fetch') return this.#fetch(request as RequestOf<'fetch'>, at, respond);
     const handler = sourceHandlers[name];
-    if (handler === undefined)
-      throw new ViolationError({ check: 'a mirror never writes to its source', what: `it sent ${api.name}` });
+    if (handler === undefined) fail('a mirror never writes to its source', `it sent ${api.name}`);
     const { isThrottling, limitsRequests } = this.#source;
     respond({
       ...handler(request as never, at),

@@ -1,4 +1,4 @@
-import { type Configuration, joinAddress, type Logger, type Metrics, StartRefused, type Transport } from '@moldau/core';
+import { type Configuration, joinAddress, type Logger, noMetrics, StartRefused, type Transport } from '@moldau/core';
 import { NetworkTransport } from '@moldau/rpc/grpc';
 import { nodeListeners, wildcards } from '../../listeners.ts';
 import { isSecured } from '../../port-security.ts';
@@ -6,8 +6,6 @@ import { openPortSecurity } from '../authentication/open-port-security.ts';
 import { systemClock } from '../process/clock.ts';
 import { systemRandom } from '../process/random.ts';
 import { SystemTimers } from '../process/timers.ts';
-
-const NO_METRICS: Metrics = { count() {}, gauge: () => () => {}, duration() {} };
 
 /** Lets a process other than the node, such as a command, call peer ports with the node's certificate or password. */
 export class PeerAccess {
@@ -44,7 +42,7 @@ export class PeerAccess {
         'the peer port of this secured node has no credentials, so it accepts only the node itself',
         'set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT, and restart the node',
       );
-    const security = await openPortSecurity({ configuration, logger }, listeners, NO_METRICS);
+    const security = await openPortSecurity({ configuration, logger }, listeners, noMetrics);
     return new PeerAccess(configuration, security);
   }
 

@@ -2,7 +2,7 @@ import { maxOf, minOf, NO_LEADER, type NodeId } from '@moldau/core';
 import type { ImageDelta, PartitionRegistration } from '@moldau/metadata';
 import type { ClusterMember } from '../../cluster/cluster-member.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
-import { ViolationError } from '../violation.ts';
+import { fail } from '../violation.ts';
 
 interface Sample {
   readonly usedBytes: number;
@@ -59,10 +59,10 @@ export class FittingMoves {
       this.#world.observed('move to a small disk');
       if (usedBytes + copiedBytes <= this.#limitBytes + TOLERANCE_BYTES) continue;
       const name = `${image.topics.get(after.topicId)!.name}-${after.partition}`;
-      throw new ViolationError({
-        check: 'O5 no move fills a disk beyond its limit',
-        what: `the balancer moves ${name} to broker ${id} (${after.moveReason}), which uses ${usedBytes} of ${this.#limitBytes} allowed bytes, and has yet to copy ${copiedBytes}`,
-      });
+      fail(
+        'O5 no move fills a disk beyond its limit',
+        `the balancer moves ${name} to broker ${id} (${after.moveReason}), which uses ${usedBytes} of ${this.#limitBytes} allowed bytes, and has yet to copy ${copiedBytes}`,
+      );
     }
   }
 

@@ -4,7 +4,7 @@ import { decodeMetadataBatch, type ImageDelta, MetadataLoader, type PartitionReg
 import { baseOffset, batchBytes, isControl } from '@moldau/records';
 import type { MoldauNode } from '@moldau/server';
 import type { InspectedLog } from '../observed-log.ts';
-import { ViolationError } from '../violation.ts';
+import { fail } from '../violation.ts';
 import { CleanElections } from './clean-elections.ts';
 import { CompleteReassignments } from './complete-reassignments.ts';
 import { CompleteSnapshots } from './complete-snapshots.ts';
@@ -40,7 +40,7 @@ export class ImageMonitor {
         if (after !== undefined) agreed(image.topics.get(after.topicId)!.name, after);
       for (const check of this.#deltaChecks) {
         const what = check.changed(image, delta);
-        if (what !== undefined) throw new ViolationError({ check: check.name, what });
+        if (what !== undefined) fail(check, what);
       }
     });
   }
@@ -64,7 +64,7 @@ export class ImageMonitor {
   inspect(node: MoldauNode, log: InspectedLog, stored: () => Buffer): void {
     this.#follow(node, log, stored);
     const what = this.#snapshots.inspect(node, this.#loader);
-    if (what !== undefined) throw new ViolationError({ check: this.#snapshots.name, what });
+    if (what !== undefined) fail(this.#snapshots, what);
   }
 
   #load(batch: Buffer): void {
@@ -79,8 +79,7 @@ export class ImageMonitor {
       const cached = from < log.startOffset ? undefined : log.read(from, 1 << 20);
       const batches = cached?.length ? cached : batchesFrom(stored(), from);
       // The first node to load a batch must have it in its log. Skipping it would leave the checks with a stale image.
-      if (batches.length === 0)
-        throw new ViolationError({ check: 'the checks follow the metadata log', what: `no batch at offset ${from}` });
+      if (batches.length === 0) fail('the checks follow the metadata log', `no batch at offset ${from}`);
       for (let at = 0; at < batches.length && this.#loader.loadedOffset < loader.loadedOffset; ) {
         const next = at + batchBytes(batches, at);
         this.#load(batches.subarray(at, next));

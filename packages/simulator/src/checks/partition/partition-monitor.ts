@@ -9,7 +9,7 @@ import { isCompacted } from '../compacted-topics.ts';
 import { LogView } from '../log-view.ts';
 import { Digests, ObservedLog } from '../observed-log.ts';
 import { isSwapping, storedBatches, storedLog } from '../stored-batches.ts';
-import { ViolationError } from '../violation.ts';
+import { fail } from '../violation.ts';
 import { gatherCommits } from './commit.ts';
 import { OffsetsNeverFall } from './offsets-never-fall.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
@@ -67,7 +67,7 @@ export class PartitionMonitor {
     for (const check of this.#whileLeading) {
       if (this.#mayLose && check.needsFlush) continue;
       const what = check.leading!(replica, this.#replicas);
-      if (what !== undefined) throw new ViolationError({ check: check.name, what });
+      if (what !== undefined) fail(check, what);
     }
   }
 
@@ -98,7 +98,7 @@ export class PartitionMonitor {
     for (const check of this.checks) {
       if (this.#mayLose && check.needsFlush) continue;
       const what = call(check);
-      if (what !== undefined) throw new ViolationError({ check: check.name, what });
+      if (what !== undefined) fail(check, what);
     }
   }
 }

@@ -1,7 +1,7 @@
 import type { Uuid } from '@moldau/core';
 import { quorumIdOrigin } from '@moldau/raft';
 import { Digests } from '../observed-log.ts';
-import { ViolationError } from '../violation.ts';
+import { fail } from '../violation.ts';
 import type { QuorumCheck, QuorumMember } from './quorum-check.ts';
 import { quorumChecks } from './quorum-checks.ts';
 
@@ -27,7 +27,7 @@ export class QuorumHistory {
   notify(call: (check: QuorumCheck) => string | undefined, checks: readonly QuorumCheck[] = this.checks): void {
     for (const check of checks) {
       const what = call(check);
-      if (what !== undefined) throw new ViolationError({ check: check.name, what });
+      if (what !== undefined) fail(check, what);
     }
   }
 

@@ -6,7 +6,7 @@ import { parseKey } from '@moldau/tiering';
 import type { FaultContext } from '../../faults/fault-context.ts';
 import type { ClusterMonitor } from '../cluster-monitor.ts';
 import type { PartitionCheck } from '../partition/partition-check.ts';
-import { ViolationError } from '../violation.ts';
+import { fail } from '../violation.ts';
 import { CommittedHistory } from './committed-history.ts';
 import { CommittedManifests } from './committed-manifests.ts';
 import { ElectionsNeedNoStore, OnlyUploadedIsDeleted, ProducersBelowLocalStart } from './replica-checks.ts';
@@ -48,7 +48,7 @@ export class RemoteChecks {
     world.monitor.addChecks(ofImage, (partition) => (isFollowed(partition.topicName) ? this.#checksOf(partition) : []));
     world.store.onChange = (key, bytes) => {
       const what = bytes === undefined ? this.#checkDeletion(key) : this.#checkWrite(key, bytes);
-      if (what !== undefined) throw new ViolationError({ check: this.name, what });
+      if (what !== undefined) fail(this, what);
     };
   }
 

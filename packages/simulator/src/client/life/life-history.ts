@@ -3,9 +3,9 @@ import { type ImageDelta, type RemotePointer, ResourceType } from '@moldau/metad
 import { nextOffset } from '@moldau/records';
 import { parseKey } from '@moldau/tiering';
 import { CommittedBatches } from '../../checks/partition/committed-batches.ts';
+import { fail } from '../../checks/violation.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { type CommittedRecord, CommittedRecords, valueText } from '../../history/committed-records.ts';
-import { fail } from '../../history/queue-history.ts';
 import { COPIES_TOPIC, isLifeTopic, LIVING_TOPIC, RESTORED_TOPIC } from './life-topics.ts';
 
 /** One partition of one topic id, with all that it has ever committed. */

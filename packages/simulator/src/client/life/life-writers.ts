@@ -1,7 +1,7 @@
 import { Cluster, MoldauError, type Producer } from '@moldau/client';
 import { type Ports, sleep } from '@moldau/core';
 import { readOnlyReason } from '@moldau/metadata';
-import { fail } from '../../history/queue-history.ts';
+import { fail } from '../../checks/violation.ts';
 import { attempt } from '../attempt.ts';
 import { ApplicationAbort } from '../transaction/application-abort.ts';
 import type { LifeContext } from './life-context.ts';

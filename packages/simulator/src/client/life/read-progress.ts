@@ -1,4 +1,4 @@
-import { fail } from '../../history/queue-history.ts';
+import { fail } from '../../checks/violation.ts';
 import { decoded, type LifeHistory, type LifePartition, labelOf, type SeenRecord } from './life-history.ts';
 
 /** Checks that one reader gets the visible records of each partition once and in order, from the beginning. */

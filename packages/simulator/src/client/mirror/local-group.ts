@@ -1,5 +1,5 @@
 import { type MirroredTopic, type MirrorTruth, truthOf } from '../../checks/mirror/partition-truth.ts';
-import { ViolationError } from '../../checks/violation.ts';
+import { fail } from '../../checks/violation.ts';
 import type { CommandProcess, OperatorShell } from './operator-shell.ts';
 import { readCopy } from './read-copy.ts';
 
@@ -53,7 +53,7 @@ export class LocalGroup {
         if (offset >= position) earlier.set(offset, value);
         if ((earlier.get(offset) ?? value) === value) continue;
         const what = `group '${group}' continues at offset ${position} of ${topic}-${partition}, and never gets the record that a cut has put at offset ${offset}`;
-        throw new ViolationError({ check: 'MI7 a group skips no record', what });
+        fail('MI7 a group skips no record', what);
       }
       this.#read.set(`${topicId} ${partition}`, earlier);
       if (values.size > 0) ends.push({ topic, partition, offset: endOffset });

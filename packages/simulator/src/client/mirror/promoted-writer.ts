@@ -1,7 +1,7 @@
 import { Errors, errorInfo, type Ports, type ProducerId, sleep } from '@moldau/core';
 import { type KafkaClient, KafkaClientError } from '@moldau/kafka-client';
 import { encodeBatch } from '@moldau/records';
-import { ViolationError } from '../../checks/violation.ts';
+import { fail } from '../../checks/violation.ts';
 
 interface WriterTarget {
   readonly topic: string;
@@ -48,13 +48,12 @@ export class PromotedWriter {
       const { errorCode, baseOffset } = await this.#produce(encodeBatch({ records, ...producer }));
       if (errorCode === Errors.NONE) {
         const what = `${topic}-${partition} acknowledged '${acknowledged.get(baseOffset)}' and '${value}' at offset ${baseOffset}`;
-        if (acknowledged.has(baseOffset) && !this.#isStopped)
-          throw new ViolationError({ check: 'I6 no producer loses records to another', what });
+        if (acknowledged.has(baseOffset) && !this.#isStopped) fail('I6 no producer loses records to another', what);
         acknowledged.set(baseOffset, value);
         sequence++;
       } else if (errorCode !== Errors.POLICY_VIOLATION && !errorInfo(errorCode).retriable && !this.#isStopped) {
         const what = `${topic}-${partition} rejects batch ${value} with ${errorInfo(errorCode).name}`;
-        throw new ViolationError({ check: 'MI6 the producers of the source are forgotten', what });
+        fail('MI6 the producers of the source are forgotten', what);
       }
       await sleep(this.#ports, random.next() * 2 * PAUSE_MS);
     }

@@ -11,7 +11,7 @@ import {
   producerIdOf,
   recordCountOf,
 } from '@moldau/records';
-import { ViolationError } from '../../checks/violation.ts';
+import { fail } from '../../checks/violation.ts';
 
 export interface CopyContents {
   /** The value of each record that a `read_committed` consumer gets, by offset. */
@@ -55,7 +55,7 @@ export async function readCopy(
     }
     if (count === 0 && records.length > 0 && fetchOffset < result.lastStableOffset) {
       const what = `${topic}-${partition} returned only empty batches before offset ${fetchOffset}`;
-      throw new ViolationError({ check: 'MI1 a consumer gets past fillers', what });
+      fail('MI1 a consumer gets past fillers', what);
     }
   }
 }

@@ -1,5 +1,5 @@
 import { Errors, sleep } from '@moldau/core';
-import { fail } from '../../history/queue-history.ts';
+import { fail } from '../../checks/violation.ts';
 import { type QueueClient, RETRY_MS } from './queue-client.ts';
 import { QueueSession } from './queue-session.ts';
 

@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { baseOffset, batchBytes, decodeBatch, isControl, lastOffset, recordCountOf } from '@moldau/records';
-import { ViolationError } from '../../checks/violation.ts';
+import { fail } from '../../checks/violation.ts';
 import { valueText } from '../../history/committed-records.ts';
 import { KafkaConnection } from '../kafka-connection.ts';
 import type { QueueClient, QueuePartition } from './queue-client.ts';
@@ -137,7 +137,7 @@ function acquiredIn(target: QueuePartition, result: FetchedPartition | undefined
     Array.from({ length: lastOffset - firstOffset + 1 }, (_, index) => {
       const offset = firstOffset + index;
       const what = `offset ${offset} of ${target.topic}-${target.partition} is acquired without a batch of records`;
-      if (!values.has(offset)) throw new ViolationError({ check: 'Q1 only records are delivered', what });
+      if (!values.has(offset)) fail('Q1 only records are delivered', what);
       return { ...target, offset, value: values.get(offset) };
     }),
   );

@@ -1,5 +1,5 @@
 import type { RemoteChecks } from '../../checks/remote/remote-checks.ts';
-import { ViolationError } from '../../checks/violation.ts';
+import { fail } from '../../checks/violation.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import { fillStore } from '../../faults/store-faults.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
@@ -39,10 +39,7 @@ export class FullStore {
     const look = () => {
       const left = expired.find((key) => this.#world.store.objects.has(key) && this.#checks.mayDelete(key));
       if (left !== undefined && scheduler.now >= deadline)
-        throw new ViolationError({
-          check: 'TS4 deletions go on while the store is full',
-          what: `the store still has ${left}`,
-        });
+        fail('TS4 deletions go on while the store is full', `the store still has ${left}`);
       if (left !== undefined) return void scheduler.after(LOOK_MS, scheduler.world, 'look at the full store', look);
       if (expired.length > 0) this.#world.observed('deletions in a full store');
       this.#makeRoom?.();

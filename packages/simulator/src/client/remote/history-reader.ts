@@ -3,7 +3,7 @@ import type { ClusterImage } from '@moldau/metadata';
 import { decodeBatch, nextOffset } from '@moldau/records';
 import type { CommittedHistory } from '../../checks/remote/committed-history.ts';
 import type { RemoteChecks } from '../../checks/remote/remote-checks.ts';
-import { ViolationError } from '../../checks/violation.ts';
+import { fail } from '../../checks/violation.ts';
 import type { Fetched, LeaderClient, Place } from './leader-client.ts';
 
 interface Target extends Place {
@@ -121,8 +121,4 @@ function difference(
     String(all.map(({ producerId, firstOffset }) => `${producerId}@${Math.max(firstOffset, from)}`).sort());
   const [given, logged] = [describe(fetched.aborted), describe(aborted)];
   return given === logged ? undefined : `lists the aborted transactions [${given}] instead of [${logged}]`;
-}
-
-function fail({ name }: { readonly name: string }, what: string): never {
-  throw new ViolationError({ check: name, what });
 }

@@ -1,6 +1,6 @@
 import { batchBytes, decodeBatch, nextOffset } from '@moldau/records';
 import { readTransactions } from '../../checks/transaction-log.ts';
-import { ViolationError } from '../../checks/violation.ts';
+import { fail } from '../../checks/violation.ts';
 import type { TransactionHistory } from '../../history/transaction-history.ts';
 import { decodeValue } from '../record-value.ts';
 
@@ -58,7 +58,7 @@ export class TransactionChecker {
       );
       if (index === undefined) continue;
       const what = `partition ${partition} has the committed record ${numbers[index]} where the consumer read ${read[index]}`;
-      throw new ViolationError({ check: this.#asRead.name, what });
+      fail(this.#asRead, what);
     }
   }
 
@@ -68,8 +68,7 @@ export class TransactionChecker {
       this.#ownEnd.compared++;
       return this.#hasOwnEpochs(this.#history.writerOf(numbersIn(at)[0]!)!.transactionalId);
     });
-    if (problem !== undefined)
-      throw new ViolationError({ check: this.#ownEnd.name, what: `in partition ${partition} ${problem}` });
+    if (problem !== undefined) fail(this.#ownEnd, `in partition ${partition} ${problem}`);
     let end = 0;
     for (let at = 0; at < log.length; at += batchBytes(log, at)) end = nextOffset(log, at);
     return { numbers: counted.flatMap(numbersIn), end };

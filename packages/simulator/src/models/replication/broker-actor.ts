@@ -3,10 +3,10 @@ import {
   defaultConfiguration,
   type Errors,
   type LeaderEpoch,
-  type Logger,
   type MessageStream,
   type Offset,
   type StreamHandler,
+  silentLogger,
   type Timestamp,
   type Transport,
 } from '@moldau/core';
@@ -35,7 +35,6 @@ const LAG_MS = 30_000;
 /** Longer than any retry backoff. */
 const PAUSE_MS = 300;
 const configuration = defaultConfiguration({ 'replica.lag.time.max.ms': LAG_MS });
-const QUIET: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => QUIET };
 const OK = 0 satisfies typeof Errors.NONE;
 
 /** The production ReplicaManager with one partition. Every fetch uses a new stream. */
@@ -74,7 +73,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
       },
       transport: this.#transport(),
       scheduler: new DeadlineScheduler({ clock: this.#clock, timers: this.#clock }),
-      logger: QUIET,
+      logger: silentLogger,
       lost: () => {},
     });
   }

@@ -1,6 +1,13 @@
 import type { ShareOperation, ShareResult } from '@moldau/coordinator';
-import type { WheelEntry } from '@moldau/core';
-import { Errors, type Expiring, type Instant, type IterationTask, type Logger, type Timestamp } from '@moldau/core';
+import {
+  Errors,
+  type Expiring,
+  type Instant,
+  type IterationTask,
+  silentLogger,
+  type Timestamp,
+  type WheelEntry,
+} from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
 import { decodeBatch, encodeBatch } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
@@ -38,7 +45,6 @@ const settings: ShareGroupSettings = {
   ...{ deadLetterTopic: 'dlq.workers', copiesRecord: false, backoffJitter: null },
 };
 const batch = encodeBatch({ records: Array(RECORDS).fill({ timestamp: 0 as Timestamp, value: null }) });
-const silent: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silent };
 
 /**
  * The production share-partition with its state writer, on a log of one batch. No time passes, so the lease never ends
@@ -177,7 +183,7 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
       this.#outputs.push({ type: 'letter', offsets });
     };
     return {
-      ...{ groupId: GROUP, settings, commitTimeoutMs: 1000, writer, deadLetters: { append }, logger: silent },
+      ...{ groupId: GROUP, settings, commitTimeoutMs: 1000, writer, deadLetters: { append }, logger: silentLogger },
       scheduler: { now, atIterationEnd, at: (_, target) => ({ target }) as WheelEntry, cancel() {} },
       clock: { wall: () => 0 as Timestamp },
       nextNumber: (floor) => (floor === undefined ? this.#start.writerEpoch : floor + 1),

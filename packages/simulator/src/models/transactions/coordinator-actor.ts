@@ -12,11 +12,11 @@ import {
   Errors,
   type Instant,
   type LeaderEpoch,
-  type Logger,
   NO_PRODUCER,
   type NodeId,
   type Offset,
   type ProducerId,
+  silentLogger,
   type Timestamp,
 } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
@@ -73,7 +73,6 @@ const TOPIC = 'topic';
 const HERE = 1 as NodeId;
 const LATER = 1e9 as Instant;
 const configuration = defaultConfiguration();
-export const QUIET: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => QUIET };
 
 /** The production coordinator of one transactional id with its marker sender. Records are committed immediately. */
 export class CoordinatorActor implements Actor<CoordinatorEvent, Message, CoordinatorView> {
@@ -105,7 +104,7 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
       transport: undefined as never,
       clock: this.#timers,
       timers: this.#timers,
-      logger: QUIET,
+      logger: silentLogger,
     });
     this.#shard = new TransactionShard({
       configuration,

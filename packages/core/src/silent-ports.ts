@@ -1,4 +1,4 @@
-import type { Logger, Metrics } from '@moldau/core';
+import type { Logger, Metrics } from './ports.ts';
 
 export const silentLogger: Logger = { debug() {}, info() {}, warn() {}, error() {}, child: () => silentLogger };
 
