@@ -21,4 +21,5 @@ export { FAILOVER_COORDINATOR_EPOCH } from './producers/promotion.ts';
 export type { ServedBatches } from './read/batch-cache.ts';
 export type { TimestampFound } from './read/cold-read.ts';
 export type { LogRead } from './read/log-read.ts';
+export { nothingAt } from './read/log-read.ts';
 export { readBatches } from './read/read-batches.ts';

@@ -1,6 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { blameCommandLine, type ClientOptions, resolveClientConfiguration, type SettingValue } from '@moldau/core';
+import {
+  blameCommandLine,
+  type ClientOptions,
+  optionName,
+  resolveClientConfiguration,
+  type SettingValue,
+} from '@moldau/core';
 import { readCluster } from '../cluster/cluster-file.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
@@ -40,7 +46,7 @@ function settingsOf(args: SettingsSource, sets: readonly string[]): ClientOption
   if (errors.length > 0) throw new CommandFailure(blameCommandLine(errors) ? 'usage' : 'rejected', errors.join('; '));
   for (const note of notes) printNotice(note);
   const values = configuration as Readonly<Record<string, SettingValue>>;
-  const options = Object.fromEntries([...given].map((name) => [camelCase(name), values[name]]));
+  const options = Object.fromEntries([...given].map((name) => [optionName(name), values[name]]));
   read.set(args, options);
   return options;
 }
@@ -66,8 +72,4 @@ function propertiesOf({ config, commandConfig, dir }: SettingsSource): string {
 /** Distinguishes a file name from a `name=value` setting, for a `--config` option that takes both. */
 export function isFileName(word: string): boolean {
   return !word.includes('=') && existsSync(word);
-}
-
-function camelCase(name: string): string {
-  return name.replace(/\.(.)/g, (_, letter: string) => letter.toUpperCase());
 }

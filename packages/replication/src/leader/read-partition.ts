@@ -7,6 +7,7 @@ import {
   type NodeId,
   type Offset,
 } from '@moldau/core';
+import { nothingAt } from '@moldau/storage';
 import { divergence } from '../divergence.ts';
 import type { EmptyBatches } from '../mirror/empty-batches.ts';
 import type { RemoteLog } from '../remote/remote-log.ts';
@@ -105,10 +106,6 @@ export function tieredDivergence(
   if (typeof shared === 'number') return fetchOffset === log.startOffset ? undefined : shared;
   const whole = { startOffset, endOffset: log.endOffset, endOffsetForEpoch: () => shared };
   return divergence(whole, fetchOffset, lastFetchedEpoch);
-}
-
-function nothingAt(offset: Offset): LogRead {
-  return { kind: 'served', batches: [], bytes: 0, next: offset };
 }
 
 export function isOutOfRange(log: ReplicaLog, offset: Offset): boolean {

@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors } from '@moldau/core';
+import { type ErrorCode, Errors, type Offset } from '@moldau/core';
 import type { AbortedTransaction } from '../producers/transaction-index.ts';
 import type { ServedBatches } from './batch-cache.ts';
 
@@ -16,3 +16,7 @@ export type LogRead<Piece = Buffer> =
 export const COLD = { kind: 'cold' } as const;
 export const OUT_OF_RANGE = { kind: 'error', error: Errors.OFFSET_OUT_OF_RANGE } as const;
 export const STORAGE_ERROR = { kind: 'error', error: Errors.KAFKA_STORAGE_ERROR } as const;
+
+export function nothingAt(offset: Offset): LogRead {
+  return { kind: 'served', batches: [], bytes: 0, next: offset };
+}

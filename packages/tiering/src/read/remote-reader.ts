@@ -2,6 +2,7 @@ import { Errors, type Offset, type Uuid } from '@moldau/core';
 import type { RemotePointer } from '@moldau/metadata';
 import { batchBytes, nextOffset } from '@moldau/records';
 import type { LogRead } from '@moldau/replication';
+import { nothingAt } from '@moldau/storage';
 import type { Manifest, RemoteSegment } from '../format/manifest.ts';
 import { indexKey, partKey } from '../format/object-keys.ts';
 import { type Chunk, chunkAt, type SegmentIndex } from '../format/segment-index.ts';
@@ -111,10 +112,6 @@ export class RemoteReader {
     const read = () => downloadThrottle.admit(bytes, lifetime).then(() => readChunks(store, segment, chunks));
     downloads.run<Buffer>(wanted, read, ({ length }) => length);
   }
-}
-
-export function nothingAt(offset: Offset): LogRead {
-  return { kind: 'served', batches: [], bytes: 0, next: offset };
 }
 
 function missed({ error }: Miss, from: Offset): LogRead {

@@ -1,10 +1,10 @@
 import { type ErrorCode, Errors, type LeaderEpoch, NO_EPOCH, type Offset, type Timestamp } from '@moldau/core';
 import { hasRemoteRecords, type RemotePointer, type RemoteTopic } from '@moldau/metadata';
 import type { EpochEnd, LogRead, Partition, RemoteLog, ReplicaLog, TimedOffset } from '@moldau/replication';
-import type { LogTiering } from '@moldau/storage';
+import { type LogTiering, nothingAt } from '@moldau/storage';
 import { LeaderTask } from '../leader/leader-task.ts';
 import { Miss } from '../read/downloads.ts';
-import { nothingAt, RemoteReader } from '../read/remote-reader.ts';
+import { RemoteReader } from '../read/remote-reader.ts';
 import { TimeSearch } from '../read/time-search.ts';
 import { expected } from '../remote-error.ts';
 import type { Tier } from '../tier.ts';

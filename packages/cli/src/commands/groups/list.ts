@@ -1,6 +1,6 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { CommandFailure } from '../../command-failure.ts';
+import { parseStates } from '../../terminal/parse-states.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
 export const options = {
@@ -26,18 +26,10 @@ export const help: Help = {
 const STATES = ['Empty', 'PreparingRebalance', 'CompletingRebalance', 'Assigning', 'Reconciling', 'Stable', 'Dead'];
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  const states = args.state.flatMap((text) => text.replace(/,\s*$/, '').split(',')).map(parseState);
+  const states = parseStates(args.state, STATES);
   await using cluster = await connectCluster(args);
   const groups = await cluster.admin.listGroups({ states, types: args.type === undefined ? [] : [args.type] });
   if (args.json) return printJson({ groups });
   if (groups.length > 0)
     printTable([['group', 'type', 'state'], ...groups.map(({ group, type, state }) => [group, type, state])]);
-}
-
-/** Ignores letter case and separators, so `preparing-rebalance` is accepted. */
-function parseState(text: string): string {
-  const letters = (state: string) => state.replace(/\W|_/g, '').toLowerCase();
-  const state = STATES.find((each) => letters(each) === letters(text));
-  if (state === undefined) throw new CommandFailure('usage', `--state ${text}: expected one of ${STATES.join(', ')}`);
-  return state;
 }

@@ -1,7 +1,7 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { CommandFailure } from '../../command-failure.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
+import { parseStates } from '../../terminal/parse-states.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
 export const options = {
@@ -26,7 +26,7 @@ export const help: Help = {
 const STATES = ['Empty', 'Ongoing', 'PrepareCommit', 'PrepareAbort', 'CompleteCommit', 'CompleteAbort'];
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  const states = args.state.flatMap((text) => text.replace(/,\s*$/, '').split(',')).map(parseState);
+  const states = parseStates(args.state, STATES);
   const longerThan = args['longer-than'];
   const longerThanMs = longerThan === undefined ? 0 : parseDuration('longer-than', longerThan);
   await using cluster = await connectCluster(args);
@@ -37,12 +37,4 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
       ['transactional id', 'producer', 'state'],
       ...transactions.map(({ transactionalId, producerId, state }) => [transactionalId, producerId, state]),
     ]);
-}
-
-/** Ignores letter case and separators, so `prepare-commit` is accepted. */
-function parseState(text: string): string {
-  const letters = (state: string) => state.replace(/\W|_/g, '').toLowerCase();
-  const state = STATES.find((each) => letters(each) === letters(text));
-  if (state === undefined) throw new CommandFailure('usage', `--state ${text}: expected one of ${STATES.join(', ')}`);
-  return state;
 }

@@ -2,7 +2,7 @@ import { type ErrorCode, Errors } from '@moldau/core';
 import { commonProtocols } from '../classic/choose-protocol.ts';
 import type { ClassicCallName } from '../classic/classic-groups.ts';
 import { newMemberId } from '../classic/member-id.ts';
-import { rejectJoin, rejectSync } from '../classic/replies.ts';
+import { only, rejectJoin, rejectSync } from '../classic/replies.ts';
 import type { GroupDecision, GroupEffect, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
 import { respond, responseEffect } from '../respond.ts';
@@ -44,7 +44,7 @@ function joinGroup(input: GroupInput<'joinGroup'>, context: ClassicContext): Gro
   const { request, client, caller, version } = input;
   const { group, ports, image } = context;
   const { groupInstanceId: instanceId, sessionTimeoutMs: sessionTimeout, rebalanceTimeoutMs, protocols } = request;
-  const reject = (error: ErrorCode, memberId = request.memberId) => decided(rejectJoin(caller, error, memberId));
+  const reject = (error: ErrorCode, memberId = request.memberId) => only(rejectJoin(caller, error, memberId));
   const rebalanceTimeout = rebalanceTimeoutMs < 0 ? sessionTimeout : rebalanceTimeoutMs;
   const identity = { groupInstanceId: instanceId, clientId: client.clientId, clientHost: client.host };
   const metadata = metadataOfClassic({ ...identity, rebalanceTimeout, sessionTimeout, protocols });
@@ -92,10 +92,10 @@ function syncGroup({ request, caller }: GroupInput<'syncGroup'>, { group, image 
     checkGeneration(group, request) ||
     (isForeign ? Errors.INCONSISTENT_GROUP_PROTOCOL : Errors.NONE) ||
     (hasNewTarget(group, memberId) ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE);
-  if (error !== Errors.NONE || metadata === undefined) return decided(rejectSync(caller, error));
+  if (error !== Errors.NONE || metadata === undefined) return only(rejectSync(caller, error));
   const assignment = assignmentBytes(group.assignments.get(memberId)?.assigned ?? NO_PARTITIONS, metadata, image);
   const reply = { errorCode: Errors.NONE, protocolType: CONSUMER, protocolName: protocolName ?? names[0]!, assignment };
-  return decided(proven(responseEffect(caller, reply)));
+  return only(proven(responseEffect(caller, reply)));
 }
 
 function leaveGroup({ request, caller }: GroupInput<'leaveGroup'>, { group, at }: ClassicContext): GroupDecision {
@@ -148,10 +148,6 @@ function checkRebalance(group: GroupState, memberId: string): ErrorCode {
   );
   const shouldRejoin = isFree || state === MemberState.UNREVOKED_PARTITIONS || hasNewTarget(group, memberId);
   return shouldRejoin ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
-}
-
-function decided(effect: GroupEffect): GroupDecision {
-  return { records: [], whenCommitted: [effect] };
 }
 
 /**
