@@ -19,12 +19,6 @@ function assign(harness: ControllerHarness, brokerIds: number[]) {
   return harness.create('web', { numPartitions: -1, replicationFactor: -1, assignments });
 }
 
-function reassign(harness: ControllerHarness, replicas: number[]) {
-  const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
-  const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange: true, topics };
-  return harness.call('alterPartitionReassignments', request).responses[0]!.partitions[0]!;
-}
-
 function electUnclean(harness: ControllerHarness): void {
   harness.call('electLeaders', { electionType: 1, topicPartitions: null, timeoutMs: 1_000 });
 }
@@ -75,9 +69,9 @@ describe('a cordoned broker (O1)', () => {
     setGoals(harness, 4, { decommissioning: true });
     expect(assign(harness, [1, 4]).errorCode).toBe(Errors.INVALID_REPLICA_ASSIGNMENT);
     assign(harness, [1, 3]);
-    expect(reassign(harness, [1, 4]).errorMessage).toContain('broker 4 is being decommissioned');
+    expect(harness.reassign([1, 4]).errorMessage).toContain('broker 4 is being decommissioned');
     setGoals(harness, 3, { decommissioning: true });
-    expect(reassign(harness, [2, 3]).errorCode).toBe(Errors.NONE);
+    expect(harness.reassign([2, 3]).errorCode).toBe(Errors.NONE);
   });
 });
 
@@ -96,7 +90,7 @@ test.each([true, false])('an explicit assignment pins a partition only at level 
   const harness = cluster(isEnabled);
   harness.create('web');
   expect(harness.partition().pinned).toBe(false);
-  reassign(harness, [4, 3, 2]);
+  harness.reassign([4, 3, 2]);
   const assignments = [{ partitionIndex: 0, brokerIds: [1] }];
   harness.create('manual', { numPartitions: -1, replicationFactor: -1, assignments });
   expect([harness.partition().pinned, harness.partition('manual').pinned]).toEqual([isEnabled, isEnabled]);
@@ -107,7 +101,7 @@ describe('an unclean election during a reassignment', () => {
     const harness = cluster(isEnabled);
     assign(harness, [1, 2]);
     harness.propose([1]);
-    reassign(harness, [3, 4]);
+    harness.reassign([3, 4]);
     harness.kill(1);
     return harness;
   }

@@ -12,20 +12,13 @@ function cluster(...replicas: number[]): ControllerHarness {
   return harness;
 }
 
-function reassign(harness: ControllerHarness, replicas: number[] | null, allowReplicationFactorChange = true) {
-  const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
-  const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange, topics };
-  const [topic] = harness.call('alterPartitionReassignments', request).responses;
-  return topic!.partitions[0]!.errorCode;
-}
-
 const ongoing = (harness: ControllerHarness) =>
   harness.call('listPartitionReassignments', { timeoutMs: 1_000, topics: null }).topics[0]?.partitions[0];
 
 describe('reassigning a partition', () => {
   test('the original replicas stay until all new ones are in sync', () => {
     const harness = cluster(1, 2, 3);
-    expect(reassign(harness, [4, 5, 3])).toBe(Errors.NONE);
+    expect(harness.reassign([4, 5, 3]).errorCode).toBe(Errors.NONE);
     expect(harness.partition()).toMatchObject({ replicas: ids(4, 5, 3, 1, 2), isr: ids(1, 2, 3), leader: 1 });
     expect(ongoing(harness)).toMatchObject({ addingReplicas: [4, 5], removingReplicas: [1, 2] });
     harness.propose([1, 2, 3, 4]);
@@ -41,7 +34,7 @@ describe('reassigning a partition', () => {
   test('it also waits for retained replicas that lag', () => {
     const harness = cluster(1, 2, 3);
     harness.propose([1, 3]);
-    reassign(harness, [1, 2, 4]);
+    harness.reassign([1, 2, 4]);
     harness.propose([1, 3, 4]);
     expect(harness.partition().removing).toEqual(ids(3));
     harness.propose([1, 2, 3, 4]);
@@ -50,8 +43,8 @@ describe('reassigning a partition', () => {
 
   test('raising the replication factor raises the minimum ISR only on completion', () => {
     const harness = cluster(1);
-    expect(reassign(harness, [1, 2, 3], false)).toBe(Errors.INVALID_REPLICATION_FACTOR);
-    reassign(harness, [1, 2, 3]);
+    expect(harness.reassign([1, 2, 3], 'web', 0, false).errorCode).toBe(Errors.INVALID_REPLICATION_FACTOR);
+    harness.reassign([1, 2, 3]);
     const { partitionEpoch } = harness.partition();
     const result = harness.propose([1, 2, 3]);
     expect(harness.partition()).toMatchObject({ replicas: ids(1, 2, 3), adding: [], leader: 1 });
@@ -63,20 +56,20 @@ describe('reassigning a partition', () => {
   test('fewer replicas, or another order, take effect at once', () => {
     const harness = cluster(1, 2, 3);
     const { leaderEpoch } = harness.partition();
-    reassign(harness, [3, 2, 1]);
+    harness.reassign([3, 2, 1]);
     expect(harness.partition()).toMatchObject({ replicas: ids(3, 2, 1), leader: 1, leaderEpoch });
-    reassign(harness, [3, 2]);
+    harness.reassign([3, 2]);
     expect(harness.partition()).toMatchObject({ replicas: ids(3, 2), isr: ids(2, 3), removing: [], leader: 3 });
-    reassign(harness, [2]);
+    harness.reassign([2]);
     expect(harness.partition()).toMatchObject({ replicas: ids(2), isr: ids(2), leader: 2 });
   });
 
   test('removing a replica bumps the leader epoch, because it may return empty', () => {
     const harness = cluster(1, 2, 3);
     const { leaderEpoch } = harness.partition();
-    reassign(harness, [1, 2]);
+    harness.reassign([1, 2]);
     expect(harness.partition()).toMatchObject({ leader: 1, leaderEpoch: leaderEpoch + 1 });
-    reassign(harness, [1, 2, 3]);
+    harness.reassign([1, 2, 3]);
     expect(harness.partition()).toMatchObject({ adding: ids(3), leaderEpoch: leaderEpoch + 1 });
   });
 
@@ -99,29 +92,29 @@ describe('reassigning a partition', () => {
 
   test('canceling restores the original replicas', () => {
     const harness = cluster(1, 2, 3);
-    expect(reassign(harness, null)).toBe(Errors.NO_REASSIGNMENT_IN_PROGRESS);
-    reassign(harness, [1, 4, 5]);
+    expect(harness.reassign(null).errorCode).toBe(Errors.NO_REASSIGNMENT_IN_PROGRESS);
+    harness.reassign([1, 4, 5]);
     harness.propose([1, 2, 3, 4]);
-    expect(reassign(harness, null)).toBe(Errors.NONE);
+    expect(harness.reassign(null).errorCode).toBe(Errors.NONE);
     expect(harness.partition()).toMatchObject({ replicas: ids(1, 2, 3), isr: ids(1, 2, 3), adding: [], removing: [] });
   });
 
   test('it cannot be canceled while a new replica holds records that the others lack', () => {
     const harness = cluster(1, 2, 3);
-    reassign(harness, [1, 4, 5]);
+    harness.reassign([1, 4, 5]);
     harness.propose([1, 2, 3, 4]);
     harness.propose([1, 4]);
-    expect(reassign(harness, null)).toBe(Errors.INVALID_REPLICA_ASSIGNMENT);
+    expect(harness.reassign(null).errorCode).toBe(Errors.INVALID_REPLICA_ASSIGNMENT);
     harness.kill(1);
     harness.kill(4);
     expect(harness.partition()).toMatchObject({ leader: -1 });
-    expect(reassign(harness, null)).toBe(Errors.INVALID_REPLICA_ASSIGNMENT);
+    expect(harness.reassign(null).errorCode).toBe(Errors.INVALID_REPLICA_ASSIGNMENT);
   });
 
   test('a new target replaces the one in progress', () => {
     const harness = cluster(1, 2, 3);
-    reassign(harness, [1, 2, 4]);
-    reassign(harness, [1, 2, 5]);
+    harness.reassign([1, 2, 4]);
+    harness.reassign([1, 2, 5]);
     expect(harness.partition()).toMatchObject({ replicas: ids(1, 2, 5, 3), adding: ids(5), removing: ids(3) });
     harness.propose([1, 2, 3, 5]);
     expect(harness.partition().replicas).toEqual(ids(1, 2, 5));
@@ -129,7 +122,7 @@ describe('reassigning a partition', () => {
 
   test('it survives a controller failover and the loss of the leader', () => {
     const harness = cluster(1, 2, 3);
-    reassign(harness, [4, 5, 1]);
+    harness.reassign([4, 5, 1]);
     harness.kill(1);
     harness.failOver();
     for (const id of [2, 3, 4, 5]) harness.heartbeat(id);
@@ -143,9 +136,11 @@ describe('reassigning a partition', () => {
 
   test('unknown brokers, duplicates and an empty list are rejected', () => {
     const harness = cluster(1, 2, 3);
-    expect([reassign(harness, []), reassign(harness, [1, 1]), reassign(harness, [1, 9])]).toEqual(
-      Array(3).fill(Errors.INVALID_REPLICA_ASSIGNMENT),
-    );
+    expect([
+      harness.reassign([]).errorCode,
+      harness.reassign([1, 1]).errorCode,
+      harness.reassign([1, 9]).errorCode,
+    ]).toEqual(Array(3).fill(Errors.INVALID_REPLICA_ASSIGNMENT));
     expect(harness.partition().partitionEpoch).toBe(0);
   });
 });

@@ -31,15 +31,9 @@ function propose(harness: ControllerHarness, id: number): number {
   return harness.propose([...harness.partition().isr], { successor }).error;
 }
 
-function reassign(harness: ControllerHarness, replicas: number[]): void {
-  const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
-  const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange: true, topics };
-  harness.call('alterPartitionReassignments', request);
-}
-
 test('a new controller continues a reassignment that waits for its leader, and completes it in one change', () => {
   const harness = started();
-  reassign(harness, [3, 2]);
+  harness.reassign([3, 2]);
   harness.failOver();
   expect(requests(harness)).toMatchObject([{ leader: 1, request: { partitions: [{ successors: [3, 2] }] } }]);
   expect(propose(harness, 2)).toBe(Errors.NONE);
@@ -48,7 +42,7 @@ test('a new controller continues a reassignment that waits for its leader, and c
 
 test('a controller rejects a successor that it did not request', () => {
   const harness = started();
-  reassign(harness, [2, 1, 3]);
+  harness.reassign([2, 1, 3]);
   harness.call('electLeaders', { electionType: 0, topicPartitions: null, timeoutMs: 1_000 });
   expect(propose(harness, 3)).toBe(Errors.INELIGIBLE_REPLICA);
   harness.failOver();
@@ -88,7 +82,7 @@ test('a shutdown requests the handover of many partitions in parts, and moves th
 
 test('a leader that must go gets longer holds after repeated failures', () => {
   const harness = started();
-  reassign(harness, [3, 2]);
+  harness.reassign([3, 2]);
   const timeouts: number[] = [];
   for (let left = 400; left > 0; left--) {
     for (const { request } of requests(harness)) timeouts.push(request.timeoutMs);

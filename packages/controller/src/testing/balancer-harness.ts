@@ -65,12 +65,6 @@ export class BalancerHarness extends ControllerHarness {
     this.create(name, { numPartitions: -1, replicationFactor: -1, assignments });
   }
 
-  reassign(replicas: number[] | null, name = 'web', partitionIndex = 0) {
-    const topics = [{ name, partitions: [{ partitionIndex, replicas }] }];
-    const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange: true, topics };
-    return this.call('alterPartitionReassignments', request).responses[0]!.partitions[0]!;
-  }
-
   set(name: string, value: string | number) {
     const configs = [{ name, configOperation: 0, value: String(value) }];
     const resources = [{ resourceType: ResourceType.BROKER, resourceName: '', configs }];

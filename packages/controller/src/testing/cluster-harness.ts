@@ -194,11 +194,11 @@ export class ClusterHarness {
   toggleReplica(id: number): void {
     const { replicas, removing } = this.partition;
     const target: number[] = replicas.filter((replica) => !removing.includes(replica));
-    this.#reassign(target.includes(id) ? target.filter((replica) => replica !== id) : [id, ...target]);
+    this.harness.reassign(target.includes(id) ? target.filter((replica) => replica !== id) : [id, ...target]);
   }
 
   cancelReassignment(): void {
-    this.#reassign(null);
+    this.harness.reassign(null);
   }
 
   /** Sets `min.insync.replicas`. With 'both', one request sets the cluster default and deletes the topic's override. */
@@ -214,12 +214,6 @@ export class ClusterHarness {
       both: [cluster, { ...topic, configs: setTo(null) }],
     };
     this.harness.call('incrementalAlterConfigs', { resources: resources[where], validateOnly: false });
-  }
-
-  #reassign(replicas: number[] | null): void {
-    const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, replicas }] }];
-    const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange: true, topics };
-    this.harness.call('alterPartitionReassignments', request);
   }
 
   /** Runs after every step: sends the heartbeats of the connected brokers and asserts the invariants. */

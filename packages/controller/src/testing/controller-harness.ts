@@ -234,6 +234,12 @@ export class ControllerHarness {
     return this.call('alterPartition', request).partitions[0]!;
   }
 
+  reassign(replicas: number[] | null, name = 'web', partitionIndex = 0, allowReplicationFactorChange = true) {
+    const topics = [{ name, partitions: [{ partitionIndex, replicas }] }];
+    const request = { timeoutMs: 1_000, withoutPin: false, allowReplicationFactorChange, topics };
+    return this.call('alterPartitionReassignments', request).responses[0]!.partitions[0]!;
+  }
+
   #activate(image: ClusterImage): QuorumController {
     const random = { uuid: () => this.#uuid() };
     const clock = { now: () => this.now, wall: () => 0 as Timestamp };

@@ -18,6 +18,7 @@ import type { GroupCallName, GroupCalls, GroupDecision, GroupInput, GroupReply }
 import { GroupShard } from '../group/group-shard.ts';
 import type { Caller, Moment } from '../runtime/coordinator-shard.ts';
 import { FakeConsumerClient } from './fake-consumer-client.ts';
+import { compacted } from './rebalance-harness.ts';
 
 /** One coordinator leadership. It keeps running for a while after it is deposed. */
 interface Coordinator {
@@ -359,12 +360,4 @@ function isTarget(records: readonly GroupRecord[]): boolean {
   return (
     records.at(-1)?.type === 'ConsumerGroupTargetAssignmentMetadata' && records.every(({ value }) => value !== null)
   );
-}
-
-/** Compacts the first `part` of the log: keeps the last record of each key, unless it is a tombstone. */
-function compacted(log: readonly GroupRecord[], part: number): GroupRecord[] {
-  const end = Math.ceil(part * log.length);
-  const last = new Map(log.slice(0, end).map((record, offset) => [JSON.stringify([record.type, record.key]), offset]));
-  const kept = new Set(last.values());
-  return log.filter((record, offset) => offset >= end || (kept.has(offset) && record.value !== null));
 }

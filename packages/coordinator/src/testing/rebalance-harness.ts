@@ -331,7 +331,7 @@ function generationIn(input: GroupInput, reply: GroupReply): { generation?: numb
 }
 
 /** Compacts the first `part` of the log: keeps the last record of each key, unless it is a tombstone. */
-function compacted(log: readonly GroupRecord[], part: number): GroupRecord[] {
+export function compacted(log: readonly GroupRecord[], part: number): GroupRecord[] {
   const end = Math.ceil(part * log.length);
   const last = new Map(log.slice(0, end).map((record, offset) => [JSON.stringify([record.type, record.key]), offset]));
   const kept = new Set(last.values());

@@ -5,7 +5,7 @@ import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
 import { batchesOf, CompactionHistory, lastValues } from '../testing/compaction-history.ts';
 import { FakeMachine, type Survival } from '../testing/fake-machine.ts';
-import { at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/sample-log.ts';
+import { at, createRiver, inEpoch, RIVER_PATH, reopened } from '../testing/sample-log.ts';
 import { readCommitted } from '../testing/transaction-history.ts';
 import type { CleanerSetting, CleanerSettings } from './log-cleaner.ts';
 
@@ -50,13 +50,6 @@ async function commit(log: Log, machine: FakeMachine): Promise<void> {
   await machine.run();
   log.setHighWatermark(log.endOffset);
   log.allHave = log.flushedOffset;
-}
-
-/** Returns the recovered log, configured with the topic's settings. */
-function reopened(manager: LogManager, machine: FakeMachine): Log {
-  const log = manager.get(RIVER.topicId, 0)!;
-  log.configure(machine.settings);
-  return log;
 }
 
 test('the last value of each key is retained at its offset, also after a restart', async () => {

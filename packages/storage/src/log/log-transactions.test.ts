@@ -1,25 +1,17 @@
 import type { Offset } from '@moldau/core';
 import { nextOffset } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import type { LogManager } from '../directory/log-manager.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
-import { createRiver, RIVER, RIVER_PATH } from '../testing/sample-log.ts';
+import { createRiver, RIVER_PATH, reopened } from '../testing/sample-log.ts';
 import {
   committedRecords,
   readCommitted,
   type SeenRecord,
   TransactionHistory,
 } from '../testing/transaction-history.ts';
-import type { Log } from './log.ts';
 
 const LONG_MS = 60_000;
 const SMALL = { 'segment.bytes': 1500, 'file.delete.delay.ms': 0 } as const;
-
-function reopened(manager: LogManager, machine: FakeMachine): Log {
-  const log = manager.get(RIVER.topicId, 0)!;
-  log.configure(machine.settings);
-  return log;
-}
 
 /** Corrupts transaction indexes, which the log must then rebuild. */
 function corruptIndexes(machine: FakeMachine): void {

@@ -6,7 +6,7 @@ import { flushed, type ReplicaCheckpoint } from '../directory/replica-checkpoint
 import type { Log } from '../log/log.ts';
 import { batchesOf, lastValues } from '../testing/compaction-history.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
-import { at, createRiver, inEpoch, RIVER, RIVER_PATH } from '../testing/sample-log.ts';
+import { at, createRiver, inEpoch, RIVER, RIVER_PATH, reopened } from '../testing/sample-log.ts';
 import { readCommitted } from '../testing/transaction-history.ts';
 
 const KEY = `replica/${RIVER.topicId}/0`;
@@ -32,8 +32,7 @@ async function leaveAsFormer(
 }
 
 function riverOf(logs: LogManager, machine: FakeMachine): Log {
-  const log = logs.get(RIVER.topicId, 0)!;
-  log.configure(machine.settings);
+  const log = reopened(logs, machine);
   log.setHighWatermark(log.endOffset);
   return log;
 }

@@ -49,3 +49,10 @@ export async function readAll(machine: FakeMachine, log: Log, from = log.startOf
   }
   return found;
 }
+
+/** The log of `river-0` after a restart. */
+export function reopened(manager: LogManager, machine: FakeMachine): Log {
+  const log = manager.get(RIVER.topicId, 0)!;
+  log.configure(machine.settings);
+  return log;
+}
