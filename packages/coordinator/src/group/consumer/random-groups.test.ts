@@ -1,76 +1,43 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { test } from 'vitest';
 import { CLIENTS, ConsumerGroupHarness } from '../../testing/consumer-group-harness.ts';
-
-/** The number of histories per seed. */
-const RUNS = Number(process.env.GROUP_RUNS ?? 200);
-/** A fixed seed runs first, and then a fresh one if the environment provides it. */
-const { MOLDAU_FRESH_SEED } = process.env;
-const seeds = [1, ...(MOLDAU_FRESH_SEED === undefined ? [] : [Number(MOLDAU_FRESH_SEED)])];
-
-type Step = readonly [what: string, run: (group: ConsumerGroupHarness) => void];
+import { type StepKind, testHistories } from '../../testing/random-histories.ts';
 
 const client = fc.constantFrom(...CLIENTS);
 const few = fc.nat(3);
 
-/** Generates steps that call the harness method of this name with random arguments. */
-function step<Name extends keyof ConsumerGroupHarness>(name: Name, weight: number, ...args: fc.Arbitrary<unknown>[]) {
-  const arbitrary = fc
-    .tuple(...args)
-    .map(
-      (given): Step => [
-        `${name}(${given.join(' ')})`,
-        (group) => (group[name] as (...given: unknown[]) => void)(...given),
-      ],
-    );
-  return { arbitrary, weight };
-}
-
-const steps = [
-  step('start', 4, client),
-  step('exchange', 20, client),
-  step('sendNext', 20, client, fc.boolean()),
-  step('deliver', 20, few),
-  step('replicate', 20, fc.integer({ min: 1, max: 20 })),
-  step('deliverResponse', 20, few),
-  step('release', 10, client),
-  step('commit', 10, client, few),
-  step('advance', 5, fc.constantFrom(10, 1_000, 5_000)),
-  step('loseConnection', 5, client, fc.boolean()),
-  step('loseResponse', 5, client),
-  step('failOver', 3, few, fc.nat(10)),
-  step('subscribe', 3, client, fc.subarray(['t', 'u'], { minLength: 1 })),
-  step('leave', 2, client),
-  step('die', 1, client),
-  step('grow', 1, fc.constantFrom('t', 'u')),
-  step('advance', 1, fc.constant(46_000)),
+const steps: readonly StepKind<ConsumerGroupHarness>[] = [
+  ['start', 4, client],
+  ['exchange', 20, client],
+  ['sendNext', 20, client, fc.boolean()],
+  ['deliver', 20, few],
+  ['replicate', 20, fc.integer({ min: 1, max: 20 })],
+  ['deliverResponse', 20, few],
+  ['release', 10, client],
+  ['commit', 10, client, few],
+  ['advance', 5, fc.constantFrom(10, 1_000, 5_000)],
+  ['loseConnection', 5, client, fc.boolean()],
+  ['loseResponse', 5, client],
+  ['failOver', 3, few, fc.nat(10)],
+  ['subscribe', 3, client, fc.subarray(['t', 'u'], { minLength: 1 })],
+  ['leave', 2, client],
+  ['die', 1, client],
+  ['grow', 1, fc.constantFrom('t', 'u')],
+  ['advance', 1, fc.constant(46_000)],
 ];
-const histories = fc.array(fc.oneof(...steps), { maxLength: 200, size: 'max' });
 
-test(
+testHistories(
   'no history assigns a partition twice, fences a healthy member, or leaves a partition without an owner',
-  () => {
-    let commits = 0;
-    const property = fc.property(histories, (history) => {
-      const group = new ConsumerGroupHarness();
-      for (const [, run] of history) {
-        run(group);
-        group.check();
-      }
-      group.converge();
-      commits += group.commits;
-    });
-    for (const seed of seeds) {
-      try {
-        fc.assert(property, { numRuns: RUNS, seed });
-      } catch (error) {
-        const rerun = `MOLDAU_FRESH_SEED=${seed} GROUP_RUNS=${RUNS} npm test -- random-groups`;
-        throw new Error(`${(error as Error).message}\nagain: ${rerun}`, { cause: error });
-      }
+  { file: 'random-groups', runs: 200, steps, env: process.env },
+  (history) => {
+    const group = new ConsumerGroupHarness();
+    for (const [, run] of history) {
+      run(group);
+      group.check();
     }
-    expect(commits / RUNS / seeds.length).toBeGreaterThan(0.5); // Otherwise the test proves too little.
+    group.converge();
+    return group.commits;
   },
-  RUNS * seeds.length * 1_000,
 );
 
 test('a deposed coordinator does not return partitions that a member has since revoked', () => {
