@@ -23,6 +23,7 @@ const longFiles: Readonly<Record<string, string>> = {
   'packages/client/src/consumer.ts': 'The reference documentation of the public methods makes up the excess.',
   'packages/client/src/producer.ts': 'The reference documentation of the public methods makes up the excess.',
   'packages/storage/src/log/log.ts': 'Its methods share the offsets of one log, which no other file may change.',
+  'packages/replication/src/replica-manager.ts': 'Requests, image changes and log events act on one set of replicas.',
   'packages/replication/src/partition.ts': "A replica's role, high watermark and waiting appends change together.",
 };
 

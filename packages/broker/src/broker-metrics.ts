@@ -1,9 +1,8 @@
 import type { Metrics } from '@moldau/core';
 import type { ReplicaManager } from '@moldau/replication';
-import type { Shares } from '@moldau/share';
+import type { ShareEvent, ShareObserver, Shares } from '@moldau/share';
 import type { ClientTraffic } from './api/client-traffic.ts';
 import type { QuorumView } from './quorum-view.ts';
-import { shareCounters } from './stats/share-counters.ts';
 
 interface MetricSources {
   readonly replicas: Pick<ReplicaManager, 'counts' | 'stallTimes'>;
@@ -47,5 +46,21 @@ export function registerBrokerMetrics(broker: MetricSources, metrics: Metrics): 
   const removals = Object.entries(readings).map(([name, read]) => metrics.gauge(name, read));
   return () => {
     for (const remove of removals) remove();
+  };
+}
+
+/** Counts the events of the share-partitions that a broker leads. */
+function shareCounters(metrics: Metrics): ShareObserver {
+  return {
+    counted(group, topic, event, records) {
+      // Prometheus sees the first increase only if the series existed before it, so every event counts 0 for the rare ones.
+      const recordsOf = (rare: ShareEvent) => (event === rare ? records : 0);
+      metrics.count('share_locks_expired_total', recordsOf('lock-expired'), { group, topic });
+      metrics.count('share_dead_letters_total', recordsOf('dead-letter'), { group, topic });
+      metrics.count('share_lost_to_retention_total', recordsOf('lost-to-retention'), { group, topic });
+      if (event === 'lock-expired' || event === 'dead-letter' || event === 'lost-to-retention') return;
+      metrics.count('share_acknowledgements_total', records, { group, topic, type: event });
+    },
+    stateWritten: (ms) => metrics.duration('share_state_write_seconds', ms),
   };
 }

@@ -9,7 +9,6 @@ import { Admin } from './admin.ts';
 import type { ClientParts } from './client-parts.ts';
 import type { ClientPorts } from './client-ports.ts';
 import { AnyBroker } from './cluster/any-broker.ts';
-import { checkConnectionOptions } from './cluster/check-connection-options.ts';
 import { clientName } from './cluster/client-name.ts';
 import { HistoryTransport } from './cluster/history-transport.ts';
 import { LeaderCalls } from './cluster/leader-calls.ts';
@@ -24,6 +23,8 @@ import { checkQueueOptions } from './queue/queue-options.ts';
 import { Queue } from './queue.ts';
 import type { ConsumerRecord } from './record.ts';
 import type { AnyConsumerRecord, RecordOf, Topic } from './topic/topic.ts';
+
+const connectionOption = /^(?:securityProtocol$|ssl|sasl|socketConnectionSetup|username$|password$)/;
 
 /** Client settings by their Kafka names in camel case. Producers and consumers inherit them, and can override most. */
 export interface ClusterOptions extends ClientOptions {
@@ -210,4 +211,15 @@ function resolveIdempotence(options: ClientOptions): ClientOptions {
   const why = all ? `maxInFlightRequestsPerConnection=${maxInFlightRequestsPerConnection}` : `acks=${acks}`;
   const hint = 'idempotence needs acks=all and at most 5 requests in flight';
   throw invalidConfig(`enableIdempotence with ${why}`, hint);
+}
+
+/**
+ * Throws INVALID_CONFIG if a producer or consumer sets a connection option that differs from its client's. It shares
+ * the client's connections, so the option would have no effect.
+ */
+function checkConnectionOptions(clientOptions: ClientOptions, own: object): void {
+  const given: Readonly<Record<string, unknown>> = { securityProtocol: 'PLAINTEXT', ...clientOptions };
+  for (const [option, value] of Object.entries(own))
+    if (value !== undefined && connectionOption.test(option) && String(value) !== String(given[option]))
+      throw invalidConfig(`${option} applies to all connections of a client`, 'pass it to connect()');
 }

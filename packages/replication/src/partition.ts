@@ -18,14 +18,20 @@ import type { BatchInspection } from '@moldau/storage';
 import { divergence } from './divergence.ts';
 import type { Durability } from './durability-codes.ts';
 import { FanOutDetector } from './leader/fan-out-detector.ts';
-import { type IsrProposal, type IsrResult, Leadership } from './leader/leadership.ts';
+import { type IsrProposal, type IsrResult, Leadership, type ReplicaPeers } from './leader/leadership.ts';
 import { type Acks, type AppendWaiter, ParkedAppends } from './leader/parked-appends.ts';
-import { isOutOfRange, type PartitionFetch, type PartitionRead, readPartition } from './leader/read-partition.ts';
+import {
+  isOutOfRange,
+  type OtherReplicas,
+  type PartitionFetch,
+  type PartitionRead,
+  readPartition,
+} from './leader/read-partition.ts';
 import { rejectedAppend } from './leader/rejected-append.ts';
+import type { RejectedBatches } from './leader/rejected-batches.ts';
 import type { FollowerReport } from './leader/replica-progress.ts';
 import type { WriteHold } from './leader/write-hold.ts';
 import type { MirrorReplica } from './mirror/mirror-replica.ts';
-import type { HostOf } from './partition-host.ts';
 import { type PartitionEvent, PartitionWatchers, type Watcher } from './partition-watchers.ts';
 import type { RemoteLog } from './remote/remote-log.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.ts';
@@ -33,8 +39,22 @@ import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
 
+/** What a partition needs from its broker. */
+export interface PartitionHost extends OtherReplicas {
+  readonly peers: ReplicaPeers;
+  readonly nodeId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+  /** The value of `replica.lag.time.max.ms`. */
+  readonly lagMaxMs: number;
+  /** The rejected batches of idempotent producers, shared by all partitions. */
+  readonly rejectedBatches: RejectedBatches;
+  /** Queues the partition's pending ISR change for the next AlterPartition request. */
+  scheduleIsrProposal(partition: Partition): void;
+  /** Called when this broker gains or loses the leadership of the partition. */
+  onLeadershipChange(partition: Partition): void;
+}
+
 export type PartitionWatcher = Watcher<Partition>;
-export type PartitionHost = HostOf<Partition>;
 
 /**
  * A partition's replica on this broker: its role, its high watermark and the requests that wait for it. The time is

@@ -35,8 +35,6 @@ import {
 } from '@moldau/metadata';
 import { methods, serveStream } from '@moldau/rpc';
 import { ReplicaFetchers } from './follower/replica-fetchers.ts';
-import { forEachInChunks } from './for-each-in-chunks.ts';
-import { hasOtherCopy } from './has-other-copy.ts';
 import { awaitAcknowledged } from './leader/await-acknowledged.ts';
 import { type AppendRequest, type AppendTarget, DelayedAppend } from './leader/delayed-append.ts';
 import { DelayedFetch, type FetchRequest, type PartitionFetchResult } from './leader/delayed-fetch.ts';
@@ -45,18 +43,18 @@ import { Handovers } from './leader/handovers.ts';
 import { type IsrController, IsrProposals } from './leader/isr-proposals.ts';
 import type { Leadership } from './leader/leadership.ts';
 import { LeadershipChecks } from './leader/leadership-checks.ts';
-import { preferredReadReplica } from './leader/preferred-read-replica.ts';
 import { type FollowerStream, proveLeadership } from './leader/prove-leadership.ts';
 import { RejectedBatches } from './leader/rejected-batches.ts';
 import { ReplicaFetchSession, type ReplicaSource } from './leader/replica-fetch-session.ts';
-import { logSettings } from './log-settings.ts';
-import { MirrorRoles } from './mirror/mirror-roles.ts';
+import { MirrorRoles, withoutOwnRetention } from './mirror/mirror-roles.ts';
 import { OfflineReplicas } from './offline-replicas.ts';
 import { Partition, type PartitionHost } from './partition.ts';
 import { PeerBrokers } from './peer-brokers.ts';
+import { withoutOwnCleanup } from './remote/remote-log.ts';
 import { countReplicas, type ReplicaCounts } from './replica-counts.ts';
 import type { LeaderAppend, ReplicaLog, ReplicaLogs } from './replica-log.ts';
 import { ReplicationThrottle } from './replication-throttle.ts';
+import { topicConfiguration } from './topic-configuration.ts';
 
 export interface ReplicaManagerOptions {
   readonly nodeId: NodeId;
@@ -90,6 +88,10 @@ type PartitionId = Pick<PartitionRegistration, 'topicId' | 'partition'>;
 const LAG_CHECKS = 4;
 /** The lower bound for a follower's response timeout. It allows for slow links and busy brokers. */
 const RESPONSE_TIMEOUT_MIN_MS = 1000;
+/** How many partitions are checked or reconfigured per event-loop iteration, which takes a few milliseconds. */
+const PARTITIONS_PER_ITERATION = 1000;
+/** The error code for a corrupt log, as opposed to a failed disk. */
+const CORRUPT = 'EBADMSG';
 
 /** Manages the replicas on this broker: applies their roles from the metadata image, and serves appends and fetches. */
 export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSource, Expiring {
@@ -298,8 +300,19 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return this.#brokerEpoch;
   }
 
-  preferredReadReplica(leadership: Leadership, rack: string, offset: Offset): NodeId | undefined {
-    return preferredReadReplica(this.#options.image, this.nodeId, leadership, rack, offset);
+  /**
+   * The in-sync follower in the consumer's rack that has `offset` and the longest log (KIP-392). Returns undefined if
+   * there is none, or if the leader is in that rack.
+   */
+  preferredReadReplica({ isr, replicas }: Leadership, rack: string, offset: Offset): NodeId | undefined {
+    const { image, nodeId } = this.#options;
+    if (image.brokers.get(nodeId)?.rack === rack) return undefined;
+    const candidates = replicas.filter(({ id, logStartOffset, logEndOffset }) => {
+      const broker = image.brokers.get(id);
+      const isCandidate = id !== nodeId && broker?.rack === rack && !broker.fenced && isr.isr.includes(id);
+      return isCandidate && logStartOffset <= offset && offset <= logEndOffset;
+    });
+    return candidates.sort((a, b) => b.logEndOffset - a.logEndOffset)[0]?.id;
   }
 
   scheduleIsrProposal(partition: Partition): void {
@@ -317,7 +330,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   /** The periodic lag check of all partitions. */
   expired(now: Instant): void {
-    forEachInChunks(this.#options.scheduler, this.#partitions, (partition, at) => partition.reviewIsr(at), now);
+    this.#forEachInChunks(this.#partitions, (partition, at) => partition.reviewIsr(at), now);
     this.#options.scheduler.at(instantAfter(now, this.lagMaxMs / LAG_CHECKS), this);
   }
 
@@ -400,9 +413,17 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     onAdvanced: (log) => this.#logAdvanced(log),
     onDiskFull: (log) => this.#partitionOf(log)?.onDiskFull(),
     onFailed: (log, error) => this.#logFailed(log, error),
-    hasOtherCopy: ({ topicId, partition: index }) =>
-      hasOtherCopy(this.nodeId, this.#options.image.partition(topicId, index), this.partition(topicId, index)?.role),
+    hasOtherCopy: (log) => this.#hasOtherCopy(log),
   };
+
+  /** Whether another replica is known to have all committed records. One that shut down uncleanly may lack some. */
+  #hasOtherCopy({ topicId, partition: index }: PartitionId): boolean {
+    const { isr = [], elr = [], inDoubt = [] } = this.#options.image.partition(topicId, index) ?? {};
+    const role = this.partition(topicId, index)?.role;
+    // The leader may know a newer ISR than the image does.
+    const inSync = role?.kind === 'leader' ? role.isr.isr : isr;
+    return [...inSync, ...elr].some((id) => id !== this.nodeId && !inDoubt.includes(id));
+  }
 
   #logAdvanced(log: ReplicaLog): void {
     const partition = this.#partitionOf(log);
@@ -472,11 +493,10 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const { image } = this.#options;
     if (type === ResourceType.BROKER) {
       this.throttle.configure(image);
-      forEachInChunks(this.#options.scheduler, this.#partitions, this.#reconfigure, now);
+      this.#forEachInChunks(this.#partitions, this.#reconfigure, now);
     } else if (type === ResourceType.TOPIC) {
       const topic = image.topicNamed(name);
-      if (topic !== undefined)
-        forEachInChunks(this.#options.scheduler, this.#partitions.of(topic.id), this.#reconfigure, now);
+      if (topic !== undefined) this.#forEachInChunks(this.#partitions.of(topic.id), this.#reconfigure, now);
     }
   }
 
@@ -488,13 +508,32 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     if (this.#isCurrent) this.#apply(registration, now);
   };
 
+  /** Runs `work` for each partition, spread over several event-loop iterations. The first chunk runs immediately. */
+  #forEachInChunks(
+    partitions: Iterable<Partition>,
+    work: (partition: Partition, now: Instant) => void,
+    start: Instant,
+  ): void {
+    const left = partitions[Symbol.iterator]();
+    const runChunk = (now: Instant) => {
+      for (let remaining = PARTITIONS_PER_ITERATION; remaining > 0; remaining--) {
+        const next = left.next();
+        if (next.done) return;
+        work(next.value, now);
+      }
+      this.#options.scheduler.at(now, { expired: runChunk });
+    };
+    runChunk(start);
+  }
+
+  /** The config of a topic's logs: the topic's own, without what a mirror or tiered storage does in their place. */
   #settings(topicName: string): TopicConfiguration {
+    const known = this.#settingsByTopic.get(topicName);
+    if (known !== undefined) return known;
     const { image, nodeId, configuration } = this.#options;
-    const settings = this.#settingsByTopic.get(topicName) ?? logSettings(image, nodeId, configuration, topicName);
+    const own = topicConfiguration(image, nodeId, configuration, topicName);
+    const settings = withoutOwnCleanup(withoutOwnRetention(own, image, topicName), image, topicName);
     this.#settingsByTopic.set(topicName, settings);
     return settings;
   }
 }
-
-/** The error code for a corrupt log, as opposed to a failed disk. */
-const CORRUPT = 'EBADMSG';

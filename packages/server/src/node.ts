@@ -8,15 +8,16 @@ import {
   resolveTopicConfiguration,
   runAfter,
   type Services,
+  type StreamAcceptor,
   type TopicConfiguration,
   type TopicId,
   type Transport,
 } from '@moldau/core';
 import { imageAuthorizer, isDrill, MetadataLoader, supportsOperations } from '@moldau/metadata';
 import { type MembershipOptions, QuorumReplica } from '@moldau/raft';
+import { methods, serveUnary } from '@moldau/rpc';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
 import { type Log, type LogManager, LogTiering } from '@moldau/storage';
-import { auditService } from './audit-service.ts';
 import { logIgnoredSettings } from './diagnostics/ignored-settings.ts';
 import {
   clientPortDiscovery,
@@ -458,4 +459,10 @@ function openRoles(
   );
   loader.listen((_image, delta) => broker.imageChanged(delta));
   return { broker, controller, access };
+}
+
+/** Serves `Broker.Audit`. Every node has this service, because a controller audits the changes that it makes. */
+function auditService(audit: AuditLog): [path: string, acceptor: StreamAcceptor] {
+  const { Audit } = methods.Broker;
+  return [Audit.path, serveUnary(Audit, ({ count }, _peer, reply) => reply({ lines: audit.newest(count) }))];
 }

@@ -6,7 +6,6 @@ import { availableParallelism } from 'node:os';
 import { onThreads, type RunSeed } from './io/seed-threads.ts';
 import { RunRecorder } from './recording/run-recorder.ts';
 import { type Options, readOptions, USAGE } from './run/command-line.ts';
-import { describeFailure } from './run/describe-failure.ts';
 import { type PairCounts, pairCounts } from './run/pair-table.ts';
 import { runSeed, type SeedOptions } from './run/run-seed.ts';
 import type { SeedResult } from './run/seed-result.ts';
@@ -122,4 +121,17 @@ async function shrinkFaults({ seed, outcome, planned }: SeedResult, run: SeedOpt
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`);
+}
+
+/** Describes a seed that is not clean. The last line is the command that reproduces it. */
+function describeFailure(result: SeedResult, { profile, features }: Options['run']): string {
+  const { seed, outcome, problem, options, onlyFaults, trace } = result;
+  const faults = onlyFaults === undefined ? '' : ` --faults ${onlyFaults.join()}`;
+  const chosen = features === undefined ? '' : ` --features '${features.join()}'`;
+  return [
+    ...trace,
+    `seed ${seed} ${outcome}: ${problem}`,
+    `options ${options}`,
+    `again: npm run sim -- --seed ${seed} --profile ${profile}${chosen}${faults}`,
+  ].join('\n');
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeInvalidFrame } from './invalid-frame.ts';
+import { describeInvalidFrame } from './kafka-connection.ts';
 
 test.each([
   ['a frame of impossible size', Buffer.from([0xff, 0xff, 0xff, 0xff, 1])],

@@ -33,7 +33,6 @@ import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { RequestQueue } from '../requests/request-queue.ts';
 import type { Requester } from '../requests/requester.ts';
 import { runInSteps } from '../requests/run-in-steps.ts';
-import { describeInvalidFrame } from './invalid-frame.ts';
 import { ResponseOrder, type ResponseSlot } from './response-order.ts';
 import { SaslAuthenticator } from './sasl-authenticator.ts';
 
@@ -312,4 +311,11 @@ function regionsIn({ responses }: ResponseInputOf<'fetch'>): FileRegion[] {
 /** The name and version of the client library. Empty before ApiVersions v3, which added them. */
 function softwareOf({ clientSoftwareName, clientSoftwareVersion }: RequestOf<'apiVersions'>): string {
   return `${clientSoftwareName} ${clientSoftwareVersion}`.trim();
+}
+
+/** Describes, for the log, what a client probably sent when the first bytes are not a valid Kafka frame. */
+export function describeInvalidFrame(start: Buffer): string {
+  if (/^(GET|HEAD|POST|PUT|DELE|OPTI|PATC|CONN|PRI )/.test(start.toString('latin1'))) return 'an HTTP request';
+  if (start[0] === 0x16 && start[1] === 0x03) return 'a TLS hello';
+  return 'a frame of impossible size';
 }

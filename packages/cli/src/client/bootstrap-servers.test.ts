@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { bootstrapServers } from './bootstrap-servers.ts';
+import { bootstrapServers } from './connect-options.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tally } from './tally.ts';
+import { tally } from './glass-writer.ts';
 
 const log = (...numbers: number[]) => numbers.map((number, offset) => ({ number, offset }));
 

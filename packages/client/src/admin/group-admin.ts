@@ -1,5 +1,6 @@
 import { checkIsList, checkOptions, type ErrorCode, Errors, invalidCall, MoldauError } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
+import { callBroker } from '../cluster/call-broker.ts';
 import type { TopicPartition } from '../record.ts';
 import type { Authenticated } from '../required-permission.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
@@ -19,8 +20,8 @@ import type {
   NewGroupOffset,
 } from './group-contract.ts';
 import { DEAD_LETTERS_WAIT, groupError } from './group-error.ts';
-import { listGroups } from './list-groups.ts';
 import { byTopicPartition, measureLag } from './measure-lag.ts';
+import { queryAllCoordinators } from './query-all-coordinators.ts';
 
 /** Implements the methods of `Admin` for consumer groups of both rebalance protocols. */
 export class GroupAdmin {
@@ -32,10 +33,24 @@ export class GroupAdmin {
     this.#coordinators = new CoordinatorCalls(parts.ports, parts.brokers, 'groups');
   }
 
+  /** Lists the groups of all coordinators, sorted by id. */
   async listGroups(options: ListGroupsOptions): Promise<ListedGroup[]> {
     checkOptions(options, { ...callOptions, states: true, types: true });
     const { states = [], types = [] } = options;
-    return listGroups(this.#parts.brokers, this.#coordinators, { states, types }, this.#limits(options));
+    const { brokers } = this.#parts;
+    const listed = await queryAllCoordinators(
+      brokers,
+      this.#coordinators,
+      '__consumer_offsets',
+      this.#limits(options),
+      async (atCoordinator) => {
+        const { response } = await callBroker(brokers, methods.Groups.List, { states, types }, atCoordinator);
+        return { ...response, items: response.groups };
+      },
+    );
+    // While a coordinator changes, the old and the new one may both report a group.
+    const byName = new Map(listed.map((group) => [group.group, group as ListedGroup]));
+    return [...byName.values()].sort((one, other) => (one.group < other.group ? -1 : 1));
   }
 
   async describeGroups(groups: readonly string[], options: CallOptions): Promise<GroupDescription[]> {

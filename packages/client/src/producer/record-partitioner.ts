@@ -1,9 +1,11 @@
 import { INT32_MAX, type Random } from '@moldau/core';
 import { murmur2 } from '@moldau/records';
+import type { AnyProducerRecord, ProducerRecord } from '../record.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import type { PendingRecord } from './pending-record.ts';
 import type { Partitioner } from './producer-contract.ts';
-import { withBuffers } from './with-buffers.ts';
+
+type Content = AnyProducerRecord['key'];
 
 /** A scratch buffer for string keys. Allocating one per key would cost more than the hash. */
 const keyBytes = Buffer.alloc(1024);
@@ -65,4 +67,25 @@ function hashOf(key: string | Uint8Array): number {
 
 function load({ leader, waiting, inFlight }: PartitionQueue): number {
   return leader < 0 ? Number.POSITIVE_INFINITY : waiting.length + inFlight.length;
+}
+
+/** The record with a Buffer over the same memory in place of each Uint8Array; the record itself if it has none. */
+function withBuffers(record: AnyProducerRecord): ProducerRecord {
+  const { key, value, headers } = record;
+  if (!isPlain(key) && !isPlain(value) && !headers?.some(([, content]) => isPlain(content)))
+    return record as ProducerRecord;
+  return {
+    ...record,
+    ...(key !== undefined && { key: toBuffer(key) }),
+    value: toBuffer(value),
+    ...(headers && { headers: headers.map(([name, content]) => [name, toBuffer(content)]) }),
+  } as ProducerRecord;
+}
+
+function isPlain(content: Content): content is Uint8Array {
+  return ArrayBuffer.isView(content) && !Buffer.isBuffer(content);
+}
+
+function toBuffer(content: Content): Content {
+  return isPlain(content) ? Buffer.from(content.buffer, content.byteOffset, content.length) : content;
 }

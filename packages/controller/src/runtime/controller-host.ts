@@ -3,7 +3,7 @@ import { metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/ka
 import { encodeMetadataBatch, type FeatureLevels, type MetadataLoader, type UserCredential } from '@moldau/metadata';
 import { newQuorumId, type QuorumReplica } from '@moldau/raft';
 import type { AuditLog } from '@moldau/security';
-import { registerBalancerMetrics } from '../balancer/balancer-metrics.ts';
+import type { Balancer } from '../balancer/balancer.ts';
 import { PeerPings } from '../brokers/peer-pings.ts';
 import type { VoterFeatures } from '../configuration/feature-gate.ts';
 import { QuorumController } from '../quorum-controller.ts';
@@ -16,6 +16,8 @@ import { VoterWaits } from '../voters/voter-waits.ts';
 import { ActiveController, type ActiveControllerPorts, type Reply } from './active-controller.ts';
 import type { CallName, ControllerCalls, ControllerInput, Requester, StreamHeartbeat } from './controller-calls.ts';
 import { describeQuorum } from './describe-quorum.ts';
+
+const MOVE_REASONS = ['decommission', 'lost', 'replication-factor', 'rack', 'disk', 'replica-count'] as const;
 
 export interface ControllerHostOptions {
   readonly nodeId: NodeId;
@@ -237,4 +239,14 @@ export class ControllerHost {
     previous?.close();
     for (const reject of this.#pendingRequests.splice(0)) reject(undefined);
   }
+}
+
+/** Registers the gauges of the balancer, and returns the functions that remove them. They are 0 without `active`. */
+function registerBalancerMetrics(metrics: Metrics, active: () => Balancer | undefined): (() => void)[] {
+  const moves = (reason: string) => active()?.summary.moves.filter((move) => move.reason === reason).length ?? 0;
+  return [
+    ...MOVE_REASONS.map((reason) => metrics.gauge('balancer_moves', () => moves(reason), { reason })),
+    metrics.gauge('balancer_remaining_bytes', () => active()?.summary.bytesLeft ?? 0),
+    metrics.gauge('balancer_blocked_partitions', () => active()?.summary.blockedPartitions ?? 0),
+  ];
 }

@@ -1,9 +1,24 @@
 import { type Clock, type ErrorCode, Errors, NO_PRODUCER, type Offset, type ReplicatedLog } from '@moldau/core';
 import { type Compression, encodeBatch } from '@moldau/records';
 import type { ShardEntry, TransactionalProducer } from './coordinator-shard.ts';
-import { coordinatorError } from './shard-errors.ts';
 import type { RecordFormat } from './shard-loader.ts';
 import type { ShardLog } from './shard-log.ts';
+
+/** Maps append errors to the errors that make a client find the coordinator again or retry later. */
+const clientErrors = new Map<ErrorCode, ErrorCode>([
+  [Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.COORDINATOR_NOT_AVAILABLE],
+  [Errors.REQUEST_TIMED_OUT, Errors.COORDINATOR_NOT_AVAILABLE],
+  [Errors.NOT_ENOUGH_REPLICAS, Errors.COORDINATOR_NOT_AVAILABLE],
+  [Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND, Errors.COORDINATOR_NOT_AVAILABLE],
+  [Errors.NOT_LEADER_OR_FOLLOWER, Errors.NOT_COORDINATOR],
+  [Errors.FENCED_LEADER_EPOCH, Errors.NOT_COORDINATOR],
+  [Errors.KAFKA_STORAGE_ERROR, Errors.NOT_COORDINATOR],
+  // For transactional records: the producer is fenced, its transaction has ended, or the previous one is still
+  // completing.
+  [Errors.INVALID_PRODUCER_EPOCH, Errors.INVALID_PRODUCER_EPOCH],
+  [Errors.INVALID_TXN_STATE, Errors.INVALID_TXN_STATE],
+  [Errors.CONCURRENT_TRANSACTIONS, Errors.COORDINATOR_LOAD_IN_PROGRESS],
+]);
 
 interface Encoded<Entry> {
   readonly record: Entry;
@@ -84,4 +99,8 @@ export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
       });
     return 'written';
   }
+}
+
+function coordinatorError(appendError: ErrorCode): ErrorCode {
+  return clientErrors.get(appendError) ?? Errors.UNKNOWN_SERVER_ERROR;
 }

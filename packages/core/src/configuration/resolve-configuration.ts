@@ -3,7 +3,6 @@ import { remoteStorageErrors, remoteStorageNotes } from './check-remote-storage.
 import { type ClientConfiguration, defaultClientConfiguration } from './client-configuration.ts';
 import { clientSettings } from './client-settings.ts';
 import { type Configuration, defaultConfiguration } from './configuration.ts';
-import { disabledSettingNotes, oneDirectoryNotes } from './disabled-settings.ts';
 import { settingsFromEnvironment } from './environment.ts';
 import type { GivenSetting } from './given-setting.ts';
 import { withoutLibrdkafkaNames } from './librdkafka-names.ts';
@@ -22,6 +21,18 @@ import {
 } from './security-checks.ts';
 import { aliasNames, legacyAddressNames, toCanonicalName, withCanonicalNames } from './setting-aliases.ts';
 import { type SettingNames, settingNames, typoOf, withCanonicalSpelling } from './setting-names.ts';
+
+const OPERATIONS_SWITCH = 'operations.version.enable';
+
+/** The settings of a node's file that only a node with the feature operations.version uses. */
+const operationsNames =
+  /^(?:balancer\..+|cordoned\.log\.dirs|controller\.quorum\.(?:size|founding|bootstrap\.servers|auto\.join\.enable))$/;
+
+/** Why these settings have no effect on a node with one log directory. */
+const withOneDirectory: Readonly<Record<string, string>> = {
+  'log.dir.failure.timeout.ms': 'a node stops immediately when its directory fails',
+  'replica.alter.log.dirs.io.max.bytes.per.second': 'replicas are not moved between log directories',
+};
 
 export interface ConfigurationSources {
   /** The contents of an installation's default `.properties` file. Every other source overrides it. */
@@ -184,4 +195,20 @@ function impliedFlushes(configuration: Configuration, given: Given): string[] {
       ? []
       : `${setting.origin}: no effect, because log.durability=fsync flushes every write before it is acknowledged`;
   });
+}
+
+/** Returns a warning for each given setting that has no effect because operations.version is disabled. */
+function disabledSettingNotes(configuration: Configuration, given: ReadonlyMap<string, GivenSetting>): string[] {
+  if (configuration[OPERATIONS_SWITCH]) return [];
+  return [...given]
+    .filter(([name]) => operationsNames.test(name) && Object.hasOwn(configuration, name))
+    .map(([, { origin }]) => `${origin}: no effect with ${OPERATIONS_SWITCH}=false`);
+}
+
+/** Returns a warning for each given setting that only a node with several log directories uses. */
+function oneDirectoryNotes(configuration: Configuration, given: ReadonlyMap<string, GivenSetting>): string[] {
+  if (configuration['log.dirs'].length > 1) return [];
+  return Object.entries(withOneDirectory).flatMap(([name, reason]) =>
+    given.has(name) ? `${given.get(name)!.origin}: ${reason}` : [],
+  );
 }

@@ -1,5 +1,12 @@
 import { status } from '@grpc/grpc-js';
-import { isAddress, type MessageStream, type StreamEnd, type Traffic, type Transport } from '@moldau/core';
+import {
+  isAddress,
+  type MessageStream,
+  type StreamEnd,
+  type StreamHandler,
+  type Traffic,
+  type Transport,
+} from '@moldau/core';
 import { type HostResolver, hostResolver } from '@moldau/core/host-resolver';
 import {
   ConnectionAuthenticator,
@@ -9,7 +16,6 @@ import {
 import { CREDIT_BYTES } from '../stream-limits.ts';
 import type { Secure } from './channel-credentials.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
-import { ClosedStream } from './closed-stream.ts';
 import { ConnectionSlot, type SetupOptions } from './connection-slot.ts';
 import { GrpcClientStream } from './grpc-client-stream.ts';
 import { GrpcConnection } from './grpc-connection.ts';
@@ -134,4 +140,26 @@ export class GrpcTransport implements Transport {
     this.#authenticators.get(connection)?.close('the connection was closed before it authenticated');
     connection.close();
   }
+}
+
+/** A stream that fails as `unreachable` without an attempt to connect. */
+class ClosedStream implements MessageStream {
+  readonly #reason: string;
+
+  constructor(reason: string) {
+    this.#reason = reason;
+  }
+
+  receive(handler: StreamHandler): void {
+    setImmediate(() => handler.closed({ kind: 'unreachable', message: this.#reason }));
+  }
+
+  send(): boolean {
+    return true;
+  }
+
+  end(): void {}
+  cancel(): void {}
+  pause(): void {}
+  resume(): void {}
 }

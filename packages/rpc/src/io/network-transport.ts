@@ -1,9 +1,21 @@
-import type { ByteStream, MessageStream, Traffic, Transport } from '@moldau/core';
-import { freshFrames } from '../lane/fresh-frames.ts';
+import type { ByteStream, FrameMemory, MessageStream, Traffic, Transport } from '@moldau/core';
 import { LaneTransport, type LaneTransportOptions } from '../lane/lane-transport.ts';
 import { DialedSecuredStream } from './dialed-secured-stream.ts';
 import { DialedStream } from './dialed-stream.ts';
 import { type CutRule, GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
+
+/** A shorter frame usually arrives in one read. */
+const FRESH_FRAME_BYTES_MIN = 64 * 1024;
+
+/**
+ * Frame memory for a process that cannot pool, because the application keeps the records. A large frame is allocated in
+ * full once enough of it has arrived, so it is not copied as it grows. The memory is never reused.
+ */
+const freshFrames: FrameMemory = {
+  take: (bytes) =>
+    bytes < FRESH_FRAME_BYTES_MIN ? undefined : { bytes: Buffer.allocUnsafeSlow(bytes), finish() {}, release() {} },
+  hold: () => undefined,
+};
 
 export type NetworkTransportOptions = GrpcTransportOptions & Omit<LaneTransportOptions, 'grpc' | 'dial'>;
 

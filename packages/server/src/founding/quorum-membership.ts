@@ -3,10 +3,14 @@ import { type ClusterImage, supportsOperations } from '@moldau/metadata';
 import { type MembershipOptions, NO_QUORUM_ID, type QuorumReplica, type QuorumStatus } from '@moldau/raft';
 import type { LiveIdentity } from '../live-identity.ts';
 import { hasStaticVoters } from '../node-identity.ts';
-import { leaderAddress, type NodeAddress } from '../quorum/leader-address.ts';
 import { describeSettings, registeredNodes } from './discovery-service.ts';
 import type { Established } from './establish-identity.ts';
 import { founderList, hasVoterList } from './founder-list.ts';
+
+interface NodeAddress {
+  readonly id: NodeId;
+  readonly address: string;
+}
 
 /** The nodes that vote until the metadata log holds a voter set. */
 export function staticVoterIds({ identity, voters }: Established): readonly NodeId[] {
@@ -92,4 +96,16 @@ export function logOutdatedVoterList(node: Established, quorum: Pick<QuorumRepli
     logger.info(
       `controller.quorum.voters lists ${listed.join(', ')}, but the metadata log has the voters ${actual.ids.join(', ')}; the list serves only to find them`,
     );
+}
+
+/**
+ * The quorum leader with its peer address, if this node knows both. The configured addresses apply only while the
+ * voters are static; afterwards the log and the leader's own messages say where it is (R22).
+ */
+function leaderAddress(
+  { leader: id, leaderAddress: address, hasVoterRecord }: QuorumStatus,
+  configured: readonly NodeAddress[],
+): NodeAddress | undefined {
+  const fixed = hasVoterRecord ? undefined : configured.find((voter) => voter.id === id);
+  return fixed ?? (address === undefined ? undefined : { id, address });
 }

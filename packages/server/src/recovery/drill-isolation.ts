@@ -2,16 +2,17 @@ import {
   type ByteReceiver,
   isLoopback,
   type MessageStream,
+  type ObjectStore,
   type OutgoingStream,
   type Ports,
   StartRefused,
 } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { RaftLogView } from '@moldau/raft';
+import { STORES_PREFIX } from '@moldau/tiering';
 import { type AddressFilter, describeSettings, hostOf, registeredNodes } from '../founding/discovery-service.ts';
 import type { Established } from '../founding/establish-identity.ts';
 import { wildcards } from '../listeners.ts';
-import { drillStore } from './drill-store.ts';
 import { knownNodes, type LogEndImage } from './log-contents.ts';
 import { type StoredRecovery, storedRecovery } from './stored-recovery.ts';
 
@@ -136,5 +137,32 @@ function unreachableConnection(remoteAddress: string, { clock, timers }: TimePor
     resume() {},
     end() {},
     destroy() {},
+  };
+}
+
+/**
+ * The object store as a restore drill may use it: it reads everything, and changes only the objects of its own remote ids
+ * and a marker that it has proposed itself (R39). The second part of every key is such an id.
+ */
+function drillStore(store: ObjectStore, owns: (remoteId: string) => boolean): ObjectStore {
+  const markers = new Set<string>();
+  const check = (key: string) => {
+    if (!markers.has(key) && !owns(key.split('/')[1] ?? ''))
+      throw Object.assign(new Error(`a restore drill changes only its own objects, and ${key} is not one of them`), {
+        isPermanent: true,
+      });
+  };
+  return {
+    get: (...request) => store.get(...request),
+    list: (...request) => store.list(...request),
+    async put(key, bytes, signal) {
+      if (key.startsWith(STORES_PREFIX)) markers.add(key);
+      check(key);
+      await store.put(key, bytes, signal);
+    },
+    async delete(key, signal) {
+      check(key);
+      await store.delete(key, signal);
+    },
   };
 }

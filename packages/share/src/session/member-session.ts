@@ -1,5 +1,4 @@
-import type { DeadlineScheduler } from '@moldau/core';
-import { checkAcknowledgements } from '../partition/check-acknowledgements.ts';
+import { type DeadlineScheduler, Errors } from '@moldau/core';
 import type { Holder } from '../partition/record-states.ts';
 import type { SharePartition } from '../partition/share-partition.ts';
 import type {
@@ -114,4 +113,21 @@ export class MemberSession implements ShareSession {
     for (const result of results)
       if ('acquired' in result && this.#partitions.delete(`${result.topicId}${result.partition}`)) this.add(result);
   }
+}
+
+/** Checks that the ranges of one partition ascend without overlap. */
+function checkAcknowledgements(acknowledgements: readonly Acknowledgement[]): ShareError | undefined {
+  let previous = -1;
+  for (const { firstOffset, lastOffset } of acknowledgements) {
+    if (firstOffset < 0 || lastOffset < firstOffset)
+      return invalid(`offsets ${firstOffset} to ${lastOffset} are not a valid range`);
+    if (firstOffset <= previous)
+      return invalid(`the range from offset ${firstOffset} overlaps or precedes the one before it`);
+    previous = lastOffset;
+  }
+  return undefined;
+}
+
+function invalid(errorMessage: string): ShareError {
+  return { errorCode: Errors.INVALID_REQUEST, errorMessage };
 }

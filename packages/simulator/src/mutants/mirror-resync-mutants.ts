@@ -91,7 +91,9 @@ export const mirrorResyncMutants: readonly Mutant[] = [
   {
     id: 491,
     name: 'verify passes a copy that a fault has stopped',
-    edits: [{ file: 'mirror/src/verify/uncompared.ts', from: 'if (fault !== undefined)', to: 'if (false)' }],
+    edits: [
+      { file: 'mirror/src/verify/partition-verification.ts', from: 'if (fault !== undefined)', to: 'if (false)' },
+    ],
     profile: 'mirror',
   },
   {

@@ -1,6 +1,5 @@
-import { type FileHandle, NO_EPOCH, type Offset } from '@moldau/core';
+import { type FileHandle, NO_EPOCH, type Offset, type Yield } from '@moldau/core';
 import { baseOffset, checkBatch, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
-import { rewriteRange } from '../append/rewrite-range.ts';
 import { isCompactionGap } from '../compaction/is-compaction-gap.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
@@ -16,6 +15,8 @@ import { type BatchVisitor, readAt, scanBatches } from '../segment/scan-batches.
 import { repairReplica } from './repair-replica.ts';
 import { restoreRecentBatches } from './restore-recent-batches.ts';
 import { isTornWrite, validBatchFollows } from './torn-write.ts';
+
+const REWRITE_BLOCK_BYTES = 1024 * 1024;
 
 /** The reason why a replica's files cannot be used. */
 export interface Corruption {
@@ -236,5 +237,20 @@ class Recovery {
       bytes: to - end,
     });
     return undefined;
+  }
+}
+
+/**
+ * Rewrites a range of a file with its own contents. After a failed flush the kernel marks the pages clean although they
+ * never reached the disk, and the next process sees no error. Only writing the pages again makes the next flush include
+ * them.
+ */
+async function rewriteRange(file: FileHandle, from: number, to: number, pause: Yield): Promise<void> {
+  for (let position = from; position < to; position += REWRITE_BLOCK_BYTES) {
+    await pause();
+    const bytes = await readAt(file, position, Math.min(REWRITE_BLOCK_BYTES, to - position));
+    await new Promise<void>((resolve, reject) =>
+      file.writev([bytes], position, (error) => (error ? reject(error) : resolve())),
+    );
   }
 }

@@ -1,4 +1,4 @@
-import { type Instant, invalidCall, type MoldauError, partitionName, type Timer } from '@moldau/core';
+import { invalidCall, type MoldauError, partitionName, runAfter, type Timer } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
@@ -402,7 +402,7 @@ export class GroupSession {
     this.#consumer.handle({ type: 'withhold', partitions });
     let timer: Timer | undefined;
     const timeIsUp = new Promise<void>((resolve) => {
-      timer = this.#wakeAt(this.#parts.ports.clock.now() + this.#pollTimer.intervalMs, resolve);
+      timer = runAfter(this.#parts.ports, this.#pollTimer.intervalMs, resolve);
     });
     const streamsReleased = this.streamed.releasing(partitions);
     await Promise.race([timeIsUp, this.#finished(partitions).then(() => this.#revoke(partitions))]);
@@ -455,7 +455,7 @@ export class GroupSession {
   #scheduleAutoCommit(): void {
     const interval = Math.max(this.#parts.configuration['auto.commit.interval.ms'], COMMIT_INTERVAL_MIN_MS);
     this.#commitTimer?.cancel();
-    this.#commitTimer = this.#wakeAt(this.#parts.ports.clock.now() + interval, () => {
+    this.#commitTimer = runAfter(this.#parts.ports, interval, () => {
       if (!this.#member.isActive) return;
       this.#autoCommit();
       this.#scheduleAutoCommit();
@@ -492,9 +492,5 @@ export class GroupSession {
     if (waiting.length === 0) return;
     this.#waiting = [];
     for (const resolve of waiting) resolve();
-  }
-
-  #wakeAt(at: number, work: () => void): Timer {
-    return this.#parts.ports.timers.at(at as Instant, work);
   }
 }
