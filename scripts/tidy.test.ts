@@ -45,6 +45,12 @@ describe('each finding includes the remedy', () => {
       expect(untidy(path, code), code).toEqual([]);
   });
 
+  test('an object literal is not spread into another', () => {
+    expect(untidy('test/a.test.ts', 'send({', '  ...{ topic, partition },', '});')).toEqual([
+      expect.stringContaining('list its properties instead'),
+    ]);
+  });
+
   test('an Error is not spread into a log line', () => {
     const path = 'packages/storage/src/log/log.ts';
     expect(untidy(path, "this.#logger.warn('failed', {", '  topic,', '  ...error,', '});')).toEqual([

@@ -74,6 +74,7 @@ const checks = [
   names,
   secrets,
   spreads,
+  literalSpreads,
   simulatorRunsTheRealThing,
 ];
 
@@ -239,6 +240,12 @@ function spreads({ path, text }: SourceFile): Finding[] {
     if (opener !== '(' || isShort || `${lines[line - 2]}${lines[line - 1]}`.includes('// bounded: ')) return [];
     return `${path}:${line}: a long list overflows the stack when it is spread into a call: use pushAll, maxOf, minOf or a loop, or add '// bounded: why'`;
   });
+}
+
+/** A spread object literal only keeps the formatter from adding lines, and it hides unknown properties from the compiler. */
+function literalSpreads({ path, text }: SourceFile): Finding[] {
+  const isFound = path.endsWith('.ts') && /^\s*\.\.\.\{/m.test(codeIn(text));
+  return isFound ? [`${path}: an object literal is spread into another: list its properties instead`] : [];
 }
 
 interface Spread {

@@ -54,7 +54,11 @@ async function acquire(peer: Peer, member: Omit<ShareFixture, 'epoch'>, { topicI
   await until(`the member of ${member.groupId} in ${peer.name} holds records`, async () => {
     const { responses } = await peer.request('shareFetch', {
       ...member,
-      ...{ shareSessionEpoch: epoch++, maxWaitMs: 500, minBytes: 1, maxRecords: 5, batchSize: 5 },
+      shareSessionEpoch: epoch++,
+      maxWaitMs: 500,
+      minBytes: 1,
+      maxRecords: 5,
+      batchSize: 5,
       topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: [] }] }],
       forgottenTopicsData: [],
     });

@@ -58,8 +58,14 @@ export class ShareGroupClient {
   acquire(memberId: string, topicId: TopicId): Promise<string[]> {
     return this.#atAnyBroker('served', async (peer) => {
       const { responses } = await peer.request('shareFetch', {
-        ...{ groupId: this.groupId, memberId, shareSessionEpoch: 0, forgottenTopicsData: [] },
-        ...{ maxWaitMs: 5000, minBytes: 1, maxRecords: 1000, batchSize: 1000 },
+        groupId: this.groupId,
+        memberId,
+        shareSessionEpoch: 0,
+        forgottenTopicsData: [],
+        maxWaitMs: 5000,
+        minBytes: 1,
+        maxRecords: 1000,
+        batchSize: 1000,
         topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: [] }] }],
       });
       const ranges = responses[0]?.partitions[0]?.acquiredRecords ?? [];

@@ -40,7 +40,10 @@ test('a mirror needs Alter on the cluster, is audited, and offers ACLs', { timeo
     { ...read, resourceType: 'group', resourceName: 'billing' },
   ]);
   const mirror = (password: string) => ({
-    ...{ name: 'old', bootstrapServers: [source.bootstrap], topics: ['orders'], prefix: 'eu.' },
+    name: 'old',
+    bootstrapServers: [source.bootstrap],
+    topics: ['orders'],
+    prefix: 'eu.',
     security: { sasl: { mechanism: 'PLAIN', username: 'root', password } as const },
   });
   await expect(root.createMirror(mirror('hunter3'))).rejects.toThrow(/authentication/i);

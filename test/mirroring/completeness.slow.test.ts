@@ -247,8 +247,10 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
 
   it('does not revive a deleted key on the way back', async () => {
     const configs = {
-      ...{ 'cleanup.policy': 'compact', 'delete.retention.ms': '100' },
-      ...{ 'segment.ms': '100', 'min.cleanable.dirty.ratio': '0' },
+      'cleanup.policy': 'compact',
+      'delete.retention.ms': '100',
+      'segment.ms': '100',
+      'min.cleanable.dirty.ratio': '0',
     };
     await to.admin.createTopic({ name: 'keys', partitions: 1, configs });
     await using before = to.producer();

@@ -159,21 +159,16 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
       new KafkaClient({ ...kafkaClientPorts, dial }, { bootstrapServers: [bootstrap] });
     const clients = { source: open(source), target: open(target) };
     const running: ClusterCopy = new ClusterCopy({
-      ...{
-        ...clients,
-        ...kafkaClientPorts,
-        name: 'lossy',
-        topics: new NameFilter(['lossy'], []),
-        groups: undefined,
-      },
-      ...{
-        prefix: '',
-        replicationFactor: undefined,
-        mayAppend: false,
-
-        untilEnd: undefined,
-        notify() {},
-      },
+      ...clients,
+      ...kafkaClientPorts,
+      name: 'lossy',
+      topics: new NameFilter(['lossy'], []),
+      groups: undefined,
+      prefix: '',
+      replicationFactor: undefined,
+      mayAppend: false,
+      untilEnd: undefined,
+      notify() {},
     });
     const ended = running.run().then(() => 'stopped', String);
     let written = 0;

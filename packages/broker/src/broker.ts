@@ -219,7 +219,15 @@ export class Broker implements ApiBroker {
     const { nodeId, clusterId, configuration, image, controller, replicas, lifecycle } = this;
     return new TieredStorage({
       ...ports,
-      ...{ nodeId, clusterId, configuration, image, controller, replicas, lifecycle, logs, limits },
+      nodeId,
+      clusterId,
+      configuration,
+      image,
+      controller,
+      replicas,
+      lifecycle,
+      logs,
+      limits,
       diskSpace: () => new Promise((resolve) => measureDisks(this, resolve)),
     });
   }
@@ -227,7 +235,14 @@ export class Broker implements ApiBroker {
   #mirrorFetchers(sources: MirrorSources, { metrics }: BrokerPorts): MirrorFetchers {
     const { nodeId, configuration, image, scheduler, clock, timers, logger } = this;
     return new MirrorFetchers({
-      ...{ nodeId, configuration, image, scheduler, clock, timers, logger, metrics },
+      nodeId,
+      configuration,
+      image,
+      scheduler,
+      clock,
+      timers,
+      logger,
+      metrics,
       openSource: (mirror) => sources.open(mirror),
       alterMirrorPartitions: (request, done) =>
         this.controller.call(methods.Controller.AlterMirrorPartitions, request, MIRROR_UPDATE, (_, response) =>

@@ -133,7 +133,12 @@ export class ConsoleApi {
     let cluster: Cluster | undefined;
     const close = () => void cluster?.close({ timeoutMs: 0 });
     const context: RequestContext = {
-      ...{ node, user, params, query, body, signal },
+      node,
+      user,
+      params,
+      query,
+      body,
+      signal,
       get cluster() {
         if (!changes) signal.throwIfAborted();
         cluster ??= connectAs(node, user);

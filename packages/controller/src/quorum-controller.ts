@@ -290,7 +290,11 @@ function nodeControl(
   activatedAt: Instant,
 ): NodeControl {
   return new NodeControl({
-    ...{ image, configuration, clusterId, sessions, activatedAt },
+    image,
+    configuration,
+    clusterId,
+    sessions,
+    activatedAt,
     gate: gates[OPERATIONS_VERSION],
     quorum: quorumProgress ?? (() => ({ leader: NO_LEADER, highWatermark: 0 as Offset, voters: [], observers: [] })),
     wall: wall ?? (() => 0 as Timestamp),

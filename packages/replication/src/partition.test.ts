@@ -20,8 +20,11 @@ test("a consumer beyond a new leader's log end gets the diverging epoch, not OFF
   const { partition } = cluster.broker(3);
   const read = (fetchOffset: number, lastFetchedEpoch: number) =>
     partition.read({
-      ...{ fetchOffset: fetchOffset as Offset, lastFetchedEpoch: lastFetchedEpoch as LeaderEpoch },
-      ...{ leaderEpoch: partition.leaderEpoch, maxBytes: 1000, atLeastOne: true },
+      fetchOffset: fetchOffset as Offset,
+      lastFetchedEpoch: lastFetchedEpoch as LeaderEpoch,
+      leaderEpoch: partition.leaderEpoch,
+      maxBytes: 1000,
+      atLeastOne: true,
     });
   expect(read(3, 1)).toEqual({ kind: 'diverging', end: { epoch: 1, endOffset: 1 } });
   expect(read(3, -1)).toMatchObject({ kind: 'error' }); // The consumer sends no last fetched epoch.

@@ -22,7 +22,14 @@ function row(id: string, metric: string, ours: readonly number[], theirs: readon
   const [moldau, kafka] = [spread(ours), spread(theirs)];
   return {
     ...metrics.find((one) => one.metric === metric)!,
-    ...{ id, what, notes, moldau, kafka, ratio: moldau.median / kafka.median, rival: 'Kafka', rivals: {} },
+    id,
+    what,
+    notes,
+    moldau,
+    kafka,
+    ratio: moldau.median / kafka.median,
+    rival: 'Kafka',
+    rivals: {},
     conditions: { machine: 'an abacus', calibration: 'slow', seconds: 3, warmSeconds: 20, stealPercent: 0 },
   };
 }

@@ -361,8 +361,10 @@ function initProducer(): Promise<SourceProducer> {
 async function beginTransaction(name: string): Promise<SourceProducer> {
   const producer = await initProducer();
   const request = {
-    ...{ v3AndBelowTransactionalId: 'writer', v3AndBelowTopics: [{ name, partitions: [0] }] },
-    ...{ v3AndBelowProducerId: producer.producerId, v3AndBelowProducerEpoch: producer.producerEpoch },
+    v3AndBelowTransactionalId: 'writer',
+    v3AndBelowTopics: [{ name, partitions: [0] }],
+    v3AndBelowProducerId: producer.producerId,
+    v3AndBelowProducerEpoch: producer.producerEpoch,
   };
   await onKafka((client) => client.request('addPartitionsToTxn', request, { maxVersion: 3 }));
   return producer;

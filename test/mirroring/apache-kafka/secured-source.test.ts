@@ -24,8 +24,13 @@ test('credentials and ACLs of a secured Kafka', async () => {
   );
   await produceLines(kafka.bootstrap, 'orders', ['a', 'b']);
   const allow = (resourceType: number, resourceName: string, operation: number) => ({
-    ...{ resourceType, resourceName, operation, resourcePatternType: 3 },
-    ...{ principal: `User:${KAFKA_USER.username}`, host: '*', permissionType: 3 },
+    resourceType,
+    resourceName,
+    operation,
+    resourcePatternType: 3,
+    principal: `User:${KAFKA_USER.username}`,
+    host: '*',
+    permissionType: 3,
   });
   const creations = [
     ...[allow(TOPIC, 'orders', READ), allow(TOPIC, 'orders', DESCRIBE_CONFIGS)],

@@ -30,7 +30,10 @@ export async function withClient<Result>(bootstrap: string, use: (client: KafkaC
 /** Resolves when every partition has a leader that serves it. */
 export async function createTopics(bootstrap: string, wanted: readonly NewTopic[]): Promise<void> {
   const topics = wanted.map(({ name, partitions, configs = {} }) => ({
-    ...{ name, numPartitions: partitions, replicationFactor: -1, assignments: [] },
+    name,
+    numPartitions: partitions,
+    replicationFactor: -1,
+    assignments: [],
     configs: Object.entries(configs).map(([name, value]) => ({ name, value })),
   }));
   const response = await withClient(bootstrap, (client) =>

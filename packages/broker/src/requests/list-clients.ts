@@ -24,7 +24,9 @@ export function listClients(...kinds: readonly Iterable<ConnectedClient>[]): mes
       const key = `${listener} ${address} ${protocol === 'kafka' ? connection : ''}`;
       const previous = rows.get(key);
       rows.set(key, {
-        ...{ protocol, listener, address },
+        protocol,
+        listener,
+        address,
         connection: previous?.connection ?? connection,
         principal: requester.identity.principal,
         clientId: previous?.clientId || (requester.clientId ?? '').slice(0, NAME_LENGTH_MAX),

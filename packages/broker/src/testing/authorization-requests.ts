@@ -121,7 +121,11 @@ export const authorizationRequests: RequestBuilders = {
   shareGroupDescribe: ({ group }) => ({ groupIds: [group], includeAuthorizedOperations: true }),
   shareFetch: (resources) => ({
     ...shareSession(resources),
-    ...{ maxWaitMs: 0, minBytes: 0, maxRecords: 1, batchSize: 1, forgottenTopicsData: [] },
+    maxWaitMs: 0,
+    minBytes: 0,
+    maxRecords: 1,
+    batchSize: 1,
+    forgottenTopicsData: [],
   }),
   shareAcknowledge: shareSession,
   describeShareGroupOffsets: ({ group: groupId, topic }) => ({

@@ -85,8 +85,14 @@ export async function run(args: Copy): Promise<number> {
   let isInterrupted = false;
   try {
     const copy = new ClusterCopy({
-      ...{ source, target, untilEnd, clock: kafkaClientPorts.clock, random: kafkaClientPorts.random },
-      ...{ name: args.name, prefix: args.prefix ?? '', replicationFactor: args.replicationFactor },
+      source,
+      target,
+      untilEnd,
+      clock: kafkaClientPorts.clock,
+      random: kafkaClientPorts.random,
+      name: args.name,
+      prefix: args.prefix ?? '',
+      replicationFactor: args.replicationFactor,
       topics: new NameFilter(parsePatterns(args.topics ?? []), parsePatterns(args.exclude ?? ['__.*'])),
       groups: args.groups && new NameFilter(parsePatterns(args.groups), parsePatterns(args.excludeGroups ?? [])),
       mayAppend: args.append,

@@ -22,8 +22,15 @@ const { Mirrors } = methods;
 const [EARLIEST, LATEST] = [-2, -1];
 
 const NO_OPTIONS: MirrorOptions = {
-  ...{ bootstrapServers: [], topics: [], exclude: [], groups: [], excludeGroups: [] },
-  ...{ prefix: '', replicationFactor: -1, maxRate: 0, start: 'earliest' },
+  bootstrapServers: [],
+  topics: [],
+  exclude: [],
+  groups: [],
+  excludeGroups: [],
+  prefix: '',
+  replicationFactor: -1,
+  maxRate: 0,
+  start: 'earliest',
 };
 const changeFields = {
   ...({ bootstrapServers: true, topics: true, exclude: true, groups: true, excludeGroups: true } as const),

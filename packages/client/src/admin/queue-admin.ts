@@ -104,7 +104,13 @@ export class QueueAdmin {
     const partitions = stored.map((progress, index) => this.#partition(group, progress, atLeaders[index]!));
     const { state, coordinator, members } = described;
     return {
-      ...{ group, state, coordinator, members, maxAttempts, lockMs, deadLetters },
+      group,
+      state,
+      coordinator,
+      members,
+      maxAttempts,
+      lockMs,
+      deadLetters,
       deadLetterTopic: deadLetterTopic || null,
       partitions: (ages ? await this.#withAges(partitions, options) : partitions).sort(byTopicPartition),
     };
@@ -246,7 +252,13 @@ export class QueueAdmin {
     const ready = newUpTo(readableOffset) + available;
     const isHeldBack = ready === 0 && newUpTo(highWatermark) > 0;
     return {
-      ...{ ...counts, logStartOffset, highWatermark, lag, ready, oldestAgeMs: lag === 0 ? 0 : -1, error: undefined },
+      ...counts,
+      logStartOffset,
+      highWatermark,
+      lag,
+      ready,
+      oldestAgeMs: lag === 0 ? 0 : -1,
+      error: undefined,
       stall: (leader.stall as QueuePartitionDescription['stall']) || (isHeldBack ? 'open-transaction' : null),
       deadLetterFault: leader.deadLetterFault || null,
     };

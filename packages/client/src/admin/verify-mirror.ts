@@ -56,8 +56,15 @@ export async function verifyMirror(
 /** The results for partitions that only the source has. */
 function missing(topic: string, from: number, upTo: number, incomplete: string): MirrorVerification[] {
   return Array.from({ length: Math.max(upTo - from, 0) }, (_, index) => ({
-    ...{ topic, partition: from + index, fromOffset: -1, toOffset: -1, bytes: 0 },
-    ...{ difference: '', differenceOffset: -1, note: '', incomplete },
+    topic,
+    partition: from + index,
+    fromOffset: -1,
+    toOffset: -1,
+    bytes: 0,
+    difference: '',
+    differenceOffset: -1,
+    note: '',
+    incomplete,
   }));
 }
 

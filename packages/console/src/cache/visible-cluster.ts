@@ -154,7 +154,11 @@ function rowOf(node: ConsoleNode, topic: TopicImage, activeBrokers: number): Top
     partitionCount: partitions.length,
     replicationFactor: replicationFactor(partitions),
     leaderless: partitions.reduce((sum, { leader }) => sum + (leader < 0 ? 1 : 0), 0),
-    ...{ underReplicated, skew, leaderSkew, spread, preferred },
+    underReplicated,
+    skew,
+    leaderSkew,
+    spread,
+    preferred,
   };
   const previous = rowsOf(node).get(topic);
   const fields = Object.keys(row) as (keyof TopicRow)[];

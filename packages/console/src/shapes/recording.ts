@@ -66,11 +66,18 @@ function fields(validators: Readonly<Record<string, Validator>>): Validator {
 const ids = list(whole, 0, 64);
 const ends = { logEndOffset: whole, highWatermark: whole };
 const replica = fields({
-  ...{ role: text, leaderEpoch: whole, epochs: list(fields({ epoch: whole, startOffset: whole }), 0, 64) },
-  ...{ logStartOffset: whole, flushedOffset: whole, writtenOffset: whole, ...ends },
+  role: text,
+  leaderEpoch: whole,
+  epochs: list(fields({ epoch: whole, startOffset: whole }), 0, 64),
+  logStartOffset: whole,
+  flushedOffset: whole,
+  writtenOffset: whole,
+  ...ends,
 });
 const node = fields({
-  ...{ id: whole, state: oneOf('heard', 'awaited', 'silent', 'gone', 'older'), votes: oneOf(true, false) },
+  id: whole,
+  state: oneOf('heard', 'awaited', 'silent', 'gone', 'older'),
+  votes: oneOf(true, false),
   replica: orNull(replica),
   member: orNull(fields({ role: text, epoch: whole, leader: whole, votedFor: whole, ...ends })),
 });
@@ -78,8 +85,10 @@ const agreed = fields({ leader: whole, leaderEpoch: whole, replicas: ids, isr: i
 const frame = fields({ time: whole, agreed: orNull(agreed), nodes: list(node, 0, 64) });
 const mark = fields({ time: whole, source: oneOf('fault', 'decision', 'seen'), text });
 const reel = fields({
-  ...{ topic: text, partition: whole },
-  ...{ frames: inOrder(list(frame, 1, 100_000)), marks: inOrder(list(mark, 0, 10_000)) },
+  topic: text,
+  partition: whole,
+  frames: inOrder(list(frame, 1, 100_000)),
+  marks: inOrder(list(mark, 0, 10_000)),
 });
 const recording = fields({ title: text, reels: list(reel, 1, 100) });
 

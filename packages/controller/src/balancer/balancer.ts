@@ -60,8 +60,14 @@ export class Balancer implements PeriodicTask {
   #earliest: Instant;
   #hasChanged = false;
   #summary: Summary = {
-    ...{ isPlanned: false, plannedOffset: 0, moves: [], waits: [] },
-    ...{ changes: 0, bytesLeft: 0, blockedPartitions: 0, pinnedPartitions: 0 },
+    isPlanned: false,
+    plannedOffset: 0,
+    moves: [],
+    waits: [],
+    changes: 0,
+    bytesLeft: 0,
+    blockedPartitions: 0,
+    pinnedPartitions: 0,
   };
 
   constructor(image: ClusterImage, configuration: Configuration, partitions: PartitionControl, now: Instant) {

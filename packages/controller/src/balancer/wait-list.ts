@@ -46,7 +46,12 @@ export class WaitList {
     const [brokers, awaited] = [sorted(wait.brokers), sorted(wait.awaited)];
     const key = `${reason}/${brokers}/${cause}/${awaited}/${isBlocked}`;
     const group = this.#groups.get(key) ?? {
-      ...{ reason, brokers, cause, awaited, remainingMs, isBlocked },
+      reason,
+      brokers,
+      cause,
+      awaited,
+      remainingMs,
+      isBlocked,
       partitionCount: 0,
       partitions: [],
     };

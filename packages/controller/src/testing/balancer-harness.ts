@@ -106,7 +106,11 @@ export class BalancerHarness extends ControllerHarness {
     if (leader === NO_LEADER || (isSame && leaderRecoveryState === 'recovered')) return;
     const epochOf = (id: number) => this.image.brokers.get(id as NodeId)!.epoch;
     const proposal = {
-      ...{ topicId: uuidToBytes(topicId), partition, leaderEpoch, partitionEpoch, recovered: true },
+      topicId: uuidToBytes(topicId),
+      partition,
+      leaderEpoch,
+      partitionEpoch,
+      recovered: true,
       isr: isr.map((brokerId) => ({ brokerId, brokerEpoch: epochOf(brokerId) })),
     };
     this.call('alterPartition', { brokerId: leader, brokerEpoch: epochOf(leader), partitions: [proposal] });

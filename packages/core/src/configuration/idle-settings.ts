@@ -61,7 +61,9 @@ const unsafeToIgnore: ReadonlySet<string> = new Set([
 export const idleSettings: Settings = Object.fromEntries(
   Object.entries(rows).map(([name, [type, defaultValue, min = 1]]) => {
     const setting: Setting = {
-      ...{ type, default: defaultValue, scope: 'per-broker' },
+      type,
+      default: defaultValue,
+      scope: 'per-broker',
       ...(typeof defaultValue === 'number' && { min }),
       ...(brokerOnly.test(name) && { brokerOnly: true }),
       // Computed on first use, because the first lookup compiles many regular expressions.

@@ -41,16 +41,29 @@ const MAGIC_END = 17;
 const LEADERS_RETRY_MS = 10_000;
 
 const defaults: Options = {
-  ...{ bootstrapServers: [], topics: [], exclude: ['__.*'], groups: ['.*'], excludeGroups: [] },
-  ...{ prefix: '', replicationFactor: -1, maxRate: 0, start: MirrorStart.EARLIEST },
+  bootstrapServers: [],
+  topics: [],
+  exclude: ['__.*'],
+  groups: ['.*'],
+  excludeGroups: [],
+  prefix: '',
+  replicationFactor: -1,
+  maxRate: 0,
+  start: MirrorStart.EARLIEST,
 };
 
 export function optionsOf(mirror: Mirror): Options {
   const { prefix, replicationFactor, start, maxBytesPerSecond: maxRate } = mirror;
   return {
-    ...{ prefix, replicationFactor, start, maxRate, bootstrapServers: [...mirror.bootstrapServers] },
-    ...{ topics: [...mirror.topics], exclude: [...mirror.excludedTopics] },
-    ...{ groups: [...mirror.groups], excludeGroups: [...mirror.excludedGroups] },
+    prefix,
+    replicationFactor,
+    start,
+    maxRate,
+    bootstrapServers: [...mirror.bootstrapServers],
+    topics: [...mirror.topics],
+    exclude: [...mirror.excludedTopics],
+    groups: [...mirror.groups],
+    excludeGroups: [...mirror.excludedGroups],
   };
 }
 
@@ -108,8 +121,14 @@ function definitionOf({ image, random }: MirrorHost, request: Request, existing:
   validatePatterns([...options.topics, ...exclude, ...options.groups, ...excludeGroups]);
   return {
     ...options,
-    ...{ name, id, excludedTopics: exclude, excludedGroups: excludeGroups, maxBytesPerSecond: maxRate },
-    ...{ sourceClusterId: existing?.sourceClusterId ?? '', settings: [], sealedSecrets: Buffer.alloc(0) },
+    name,
+    id,
+    excludedTopics: exclude,
+    excludedGroups: excludeGroups,
+    maxBytesPerSecond: maxRate,
+    sourceClusterId: existing?.sourceClusterId ?? '',
+    settings: [],
+    sealedSecrets: Buffer.alloc(0),
   };
 }
 

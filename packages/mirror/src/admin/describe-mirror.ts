@@ -19,13 +19,19 @@ export async function describeMirror(
   const reports = await collectReports(host, own, { mirror: name, withPartitions: true, withGroups }, TIMEOUT_MS);
   const leaders = leaderReports(host, reports);
   const topics = topicsOf(host.image, name).map(({ topicId, name, sourceName, state, partitions }) => ({
-    ...{ name, sourceName, state },
+    name,
+    sourceName,
+    state,
     partitions: partitions.map((each) => partitionStatus(each, state === 'promoted', leaders(topicId, each.partition))),
   }));
   // Two brokers report a group for a moment after its coordinator has moved.
   const groups = new Map(reports.flatMap((report) => report.groups).map((row) => [`${row.group}\0${row.topic}`, row]));
   return {
-    ...{ name, sourceClusterId, topics, options: optionsOf(mirror), securityProtocol: securityProtocolOf(mirror) },
+    name,
+    sourceClusterId,
+    topics,
+    options: optionsOf(mirror),
+    securityProtocol: securityProtocolOf(mirror),
     groups: [...groups.keys()].sort().map((key) => groups.get(key)!),
     problems: [...new Set(reports.flatMap(({ problems }) => problems))],
   };

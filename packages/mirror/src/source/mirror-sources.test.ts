@@ -12,7 +12,10 @@ const tls = messages.client.MirrorTls.create({ certificateChain: 'chain', key: '
 function sourcesWith(file: { text?: string }, path: string | null = '/keys') {
   const time = new VirtualTime();
   return new MirrorSources({
-    ...{ nodeId: 2 as NodeId, clock: time, timers: time, random: new SeededRandom(1) },
+    nodeId: 2 as NodeId,
+    clock: time,
+    timers: time,
+    random: new SeededRandom(1),
     image: new ClusterImage(),
     configuration: defaultConfiguration({ 'mirror.secret.file': path }),
     files: { readFile: async () => (file.text === undefined ? undefined : Buffer.from(file.text)) },

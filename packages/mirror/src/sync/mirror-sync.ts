@@ -76,7 +76,11 @@ export class MirrorSync {
     const watched = isCopying ? undefined : this.#watchedEnds.get(topicId);
     const watchedEnd = typeof watched === 'object' ? (watched[partition] ?? -1) : -1;
     return {
-      ...{ topicId, partition, leaderEpoch, lagMs: Math.round(lagMs), openTransactions },
+      topicId,
+      partition,
+      leaderEpoch,
+      lagMs: Math.round(lagMs),
+      openTransactions,
       startOffset: status.logStartOffset,
       highWatermark: latest.offset,
       replicatedOffset: isCopying && status.isChecked && isSettled ? status.committedOffset : -1,

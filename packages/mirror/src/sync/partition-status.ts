@@ -13,7 +13,12 @@ export function partitionStatus(
   const beyond = (offset: number) => (offset < 0 || sourceEndOffset < 0 ? -1 : Math.max(0, sourceEndOffset - offset));
   const failure = report === undefined ? 'no leader reports on the partition' : report.message;
   return {
-    ...{ partition, leader, startOffset, endOffset, sourceEndOffset, promotedOffset },
+    partition,
+    leader,
+    startOffset,
+    endOffset,
+    sourceEndOffset,
+    promotedOffset,
     lagRecords: isPromoted ? -1 : beyond(endOffset),
     lagMs: isPromoted ? -1 : lagMs,
     syncedAt: mirror === undefined || mirror.syncedAt === GAPS_ACCEPTED ? -1 : mirror.syncedAt,

@@ -73,8 +73,11 @@ export async function planTopics(
     const [own, found] = [ownOf(source.name), configs.get(source.name)];
     const name = mirror.prefix + source.name;
     const topic = {
-      ...{ name, sourceName: source.name, partitions: source.partitions.length },
-      ...{ omittedConfigs: [], sourceStartOffsets: [] },
+      name,
+      sourceName: source.name,
+      partitions: source.partitions.length,
+      omittedConfigs: [],
+      sourceStartOffsets: [],
     };
     // The leaders report a topic that was created again as a fault.
     if (found === undefined || (own !== undefined && sourceTopicProblem(metadata, own) !== undefined))
@@ -85,8 +88,12 @@ export async function planTopics(
     if (conflict !== undefined) return { ...topic, action: 'skip', reason: conflict };
     if (typeof found === 'string') return { ...topic, action: own === undefined ? 'skip' : 'keep', reason: found };
     const change = {
-      ...{ sourceName: source.name, sourceTopicId: uuidToBytes(source.topicId) },
-      ...{ partitions: topic.partitions, configs: found.copied, adopt, isDiscovered: earlier.accepts(source.name) },
+      sourceName: source.name,
+      sourceTopicId: uuidToBytes(source.topicId),
+      partitions: topic.partitions,
+      configs: found.copied,
+      adopt,
+      isDiscovered: earlier.accepts(source.name),
     };
     const described = {
       ...topic,

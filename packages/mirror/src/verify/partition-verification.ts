@@ -27,8 +27,16 @@ export class PartitionVerification {
   /** Undefined before the first step, and after a log's start has passed the position. */
   #pass: { readonly bounds: Bounds; readonly comparison: LogComparison; readonly keys?: UnmatchedKeys } | undefined;
   #progress: VerificationProgress = {
-    ...{ isDone: false, fromOffset: -1, toOffset: -1, position: -1, bytes: 0 },
-    ...{ difference: '', differenceOffset: -1, note: '', incomplete: '', sourcePartitions: 0 },
+    isDone: false,
+    fromOffset: -1,
+    toOffset: -1,
+    position: -1,
+    bytes: 0,
+    difference: '',
+    differenceOffset: -1,
+    note: '',
+    incomplete: '',
+    sourcePartitions: 0,
   };
   #earlierBytes = 0;
   #failures = 0;

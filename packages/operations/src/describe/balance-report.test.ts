@@ -3,12 +3,27 @@ import { expect, test } from 'vitest';
 import { balanceReport } from './balance-report.ts';
 
 const idle: BalancerDescription = {
-  ...{ mode: 'full', isPlanned: true, plannedOffset: 0, changedOffset: 0, changes: 0 },
-  ...{ moves: [], waits: [], bytesLeft: 0, blockedPartitions: 0, pinnedPartitions: 0, endedMoves: [] },
+  mode: 'full',
+  isPlanned: true,
+  plannedOffset: 0,
+  changedOffset: 0,
+  changes: 0,
+  moves: [],
+  waits: [],
+  bytesLeft: 0,
+  blockedPartitions: 0,
+  pinnedPartitions: 0,
+  endedMoves: [],
 };
 const wait: BalancerWait = {
-  ...{ reason: 'lost', brokers: [4], cause: 'no-broker', awaited: [], remainingMs: 0, isBlocked: true },
-  ...{ partitionCount: 1, partitions: ['web-3'] },
+  reason: 'lost',
+  brokers: [4],
+  cause: 'no-broker',
+  awaited: [],
+  remainingMs: 0,
+  isBlocked: true,
+  partitionCount: 1,
+  partitions: ['web-3'],
 };
 
 test.each<[Partial<BalancerWait>, string]>([

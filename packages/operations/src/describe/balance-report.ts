@@ -9,7 +9,11 @@ import { formatDuration } from '../text/duration.ts';
 export function balanceReport(description: BalancerDescription): BalanceReport {
   const { mode, bytesLeft, blockedPartitions, pinnedPartitions } = description;
   return {
-    ...{ mode, summary: summaryOf(description), bytesLeft, blockedPartitions, pinnedPartitions },
+    mode,
+    summary: summaryOf(description),
+    bytesLeft,
+    blockedPartitions,
+    pinnedPartitions,
     moves: description.moves.map((move) => ({ ...move, sentence: moveSentence(move) })),
     waits: description.waits.map((wait) => ({ ...wait, sentence: waitSentence(wait, formatDuration) })),
     endedMoves: description.endedMoves.map((move) => ({ ...move, sentence: endedSentence(move) })),

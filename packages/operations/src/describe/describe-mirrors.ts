@@ -14,7 +14,10 @@ export function mirrorTopicRow({ name, sourceName, state, partitions }: MirrorTo
   const faulty = partitions.filter(({ fault }) => fault !== '');
   const shown = faulty[0] ?? partitions.find(({ message }) => message !== '');
   return {
-    ...{ name, sourceName, state, partitions: partitions.length },
+    name,
+    sourceName,
+    state,
+    partitions: partitions.length,
     lagRecords: known(partitions.map(({ lagRecords }) => lagRecords))?.reduce((sum, lag) => sum + lag, 0) ?? null,
     lagMs: lagMs === undefined ? null : maxOf(lagMs, 0),
     lateRecords: partitions.reduce((sum, { lateRecords }) => sum + Math.max(0, lateRecords), 0),

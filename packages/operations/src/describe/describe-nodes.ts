@@ -25,10 +25,17 @@ export function nodeRow(node: NodeDescription): NodeRow {
   const { diskTotalBytes: totalBytes, diskUsableBytes: usableBytes } = node;
   const usedPercent = Math.round(100 * (1 - usableBytes / totalBytes));
   return {
-    ...{ id, address: node.peerAddress || null, rack: node.rack || null, roles, quorumRole, state },
+    id,
+    address: node.peerAddress || null,
+    rack: node.rack || null,
+    roles,
+    quorumRole,
+    state,
     ...(node.hasDroppedBrokerRole && { hasDroppedBrokerRole: true }),
     goals: goalsOf(node),
-    ...{ version: node.version || null, replicas, leaders },
+    version: node.version || null,
+    replicas,
+    leaders,
     disk: totalBytes > 0 ? { totalBytes, usableBytes, usedPercent } : null,
     decommission: node.decommission ?? null,
     maintenance: maintenance

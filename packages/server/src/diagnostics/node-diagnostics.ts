@@ -88,7 +88,10 @@ export class NodeDiagnostics {
       configuration['controller.quorum.voters'].some((voter) => !voter.startsWith(`${nodeId}@`)) ||
       configuration['controller.quorum.bootstrap.servers'].some((seed) => !isOwn(seed, peerAddress));
     return {
-      ...{ role: quorum.status().role, stoppedReason, hasSeeds, unreachedVoters },
+      role: quorum.status().role,
+      stoppedReason,
+      hasSeeds,
+      unreachedVoters,
       hasLiveLeader: quorum.own().hasLiveLeader,
       isPeerPortOpen: peerSecurity.protocol === 'PLAINTEXT' && !isLoopback(peer.host),
       knownNodes: this.#node.drill?.hide(knownNodes(image)) ?? knownNodes(image),

@@ -33,7 +33,13 @@ export function shownImage(image: ClusterImage): object {
     ),
   }));
   return {
-    ...{ endOffset, lastEpoch, nextProducerId, voters, quorum, recovery, settings },
+    endOffset,
+    lastEpoch,
+    nextProducerId,
+    voters,
+    quorum,
+    recovery,
+    settings,
     features: Object.fromEntries(image.features),
     brokers: [...image.brokers.values()],
     controllers: [...image.controllers.values()],

@@ -84,7 +84,12 @@ export function describeIdentity(identity: NodeIdentity, node: DescribedNode): D
     id === nodeId ? own.peerAddress : node.voters.find((voter) => voter.id === id)?.address;
   return {
     ...own,
-    ...{ isMember: true, nodeId, directoryId, clusterId, quorumId, operationsVersion },
+    isMember: true,
+    nodeId,
+    directoryId,
+    clusterId,
+    quorumId,
+    operationsVersion,
     voters: ids.map((id) => ({ id, directoryId: '', address: addressOf(id) ?? '' })),
     hasSeenCluster: operationsVersion > 0 || node.mayFound === false,
   };

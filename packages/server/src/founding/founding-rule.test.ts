@@ -6,8 +6,14 @@ import type { Discovered, FoundingView, SeedState } from './founding-view.ts';
 
 const empty = (nodeId: number, fields: Partial<Discovered> = {}) =>
   messages.peer.DiscoverResponse.create({
-    ...{ nodeId, directoryId: `directory-${nodeId}`, peerAddress: `host-${nodeId}:9093`, leaderId: -1 },
-    ...{ roles: ['broker', 'controller'], joinsQuorum: true, supportsOperations: true, founders: ['a', 'b'] },
+    nodeId,
+    directoryId: `directory-${nodeId}`,
+    peerAddress: `host-${nodeId}:9093`,
+    leaderId: -1,
+    roles: ['broker', 'controller'],
+    joinsQuorum: true,
+    supportsOperations: true,
+    founders: ['a', 'b'],
     ...fields,
   });
 

@@ -77,7 +77,13 @@ export class RecoveryService {
     const { epoch, highWatermark } = quorum.status();
     const known = knownNodes(atEnd ?? image);
     return {
-      ...{ nodeId, directoryId, clusterId, quorumId, peerAddress, supportsOperations, voters },
+      nodeId,
+      directoryId,
+      clusterId,
+      quorumId,
+      peerAddress,
+      supportsOperations,
+      voters,
       isController: roles.includes('controller'),
       hasLiveLeader: !isStopped && quorum.own().hasLiveLeader,
       isStopped,

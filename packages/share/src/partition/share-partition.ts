@@ -224,7 +224,13 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     const { topicId, topicName, partition, highWatermark } = this.partition;
     const { startOffset, endOffset, counts } = states;
     return {
-      ...{ groupId: this.#owner.groupId, topicId, topicName, partition, startOffset, endOffset, highWatermark },
+      groupId: this.#owner.groupId,
+      topicId,
+      topicName,
+      partition,
+      startOffset,
+      endOffset,
+      highWatermark,
       stateId: this.#lease.stateId,
       records: { ...counts },
       suspects: states.suspects,

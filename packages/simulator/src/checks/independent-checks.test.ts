@@ -178,7 +178,10 @@ const SAME_INCARNATION = { name: 'node-1' };
 /** One batch of producer 5 on disk, for the checks of in-memory log state. Only its header matters. */
 const written = encodeBatch({
   records: [{ timestamp: 9 as Timestamp, key: null, value: null }],
-  ...{ producerId: 5 as ProducerId, producerEpoch: 0, baseSequence: 3, leaderEpoch: epoch(1) },
+  producerId: 5 as ProducerId,
+  producerEpoch: 0,
+  baseSequence: 3,
+  leaderEpoch: epoch(1),
 });
 const stored = [{ baseOffset: 0, batches: written }];
 

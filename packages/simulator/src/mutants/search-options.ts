@@ -22,8 +22,14 @@ const RANGES_MAX = 100;
 export function readSearchOptions(args: readonly string[], mutants: readonly Mutant[], cores: number): SearchOptions {
   const text = { type: 'string' } as const;
   const options = {
-    ...{ start: text, ranges: text, only: text, parallel: text },
-    ...{ profile: text, features: text, seeds: text, sample: text },
+    start: text,
+    ranges: text,
+    only: text,
+    parallel: text,
+    profile: text,
+    features: text,
+    seeds: text,
+    sample: text,
   };
   const { values } = parseArgs({ args: [...args], options });
   const number = (name: keyof typeof options, min: number, max: number) => {

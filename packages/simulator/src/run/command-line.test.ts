@@ -3,7 +3,8 @@ import { readOptions } from './command-line.ts';
 
 test('the debugging options need a single seed, and invalid values are rejected', () => {
   expect(readOptions(['--seed', '7', '--faults', '3,12', '--until', '500'])).toMatchObject({
-    ...{ start: 7, seeds: 1 },
+    start: 7,
+    seeds: 1,
     run: { profile: 'swarm', onlyFaults: [3, 12], until: 500 },
   });
   expect(readOptions(['--start', '5', '--minutes', '2'])).toMatchObject({ start: 5, minutes: 2, run: {} });

@@ -42,9 +42,22 @@ export interface Options {
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean', default: false } as const;
 const flags = {
-  ...{ seeds: text, start: text, seed: text, profile: text, minutes: text, json: flag },
-  ...{ hashes: text, accept: flag, features: text, pairs: text },
-  ...{ trace: flag, until: text, shrink: flag, faults: text, record: text, film: text },
+  seeds: text,
+  start: text,
+  seed: text,
+  profile: text,
+  minutes: text,
+  json: flag,
+  hashes: text,
+  accept: flag,
+  features: text,
+  pairs: text,
+  trace: flag,
+  until: text,
+  shrink: flag,
+  faults: text,
+  record: text,
+  film: text,
 };
 
 /** Parses the command line. Throws an Error that names the invalid argument. */
@@ -70,7 +83,14 @@ export function readOptions(args: readonly string[]): Options {
   return {
     start: one ?? wholeNumber('start', values.start),
     seeds: one === undefined ? many : 1,
-    ...{ minutes, json, trace, shrink, hashes, accept, recording, pairs },
+    minutes,
+    json,
+    trace,
+    shrink,
+    hashes,
+    accept,
+    recording,
+    pairs,
     run: {
       profile,
       ...(values.features !== undefined && { features: readFeatures(values.features) }),

@@ -16,20 +16,21 @@ const counts = {
   acknowledged: 1000,
 };
 const clean: SeedResult = {
-  ...{
-    seed: 1,
-    outcome: 'clean',
-    problem: '',
-    counts,
-    faults: { pause: 2 },
-    effects: {},
-    features: [],
-    pairs: [],
-    planned: 2,
-    onlyFaults: undefined,
-    compared: { order: 5 },
-  },
-  ...{ events: 10, hash: '', options: '', trace: [] },
+  seed: 1,
+  outcome: 'clean',
+  problem: '',
+  counts,
+  faults: { pause: 2 },
+  effects: {},
+  features: [],
+  pairs: [],
+  planned: 2,
+  onlyFaults: undefined,
+  compared: { order: 5 },
+  events: 10,
+  hash: '',
+  options: '',
+  trace: [],
 };
 
 function exitCodeOf(...results: readonly SeedResult[]): number {

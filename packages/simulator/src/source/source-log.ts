@@ -179,9 +179,16 @@ export class SourceLog {
 
   #add(timestamp: Timestamp, stored: Buffer): void {
     const batch: SourceBatch = {
-      ...{ log: this, parent: this.batches.at(-1), index: this.batches.length, epoch: this.leaderEpoch },
-      ...{ baseOffset: this.endOffset, nextOffset: nextOffset(stored), stored, checksums: new Set([crcOf(stored)]) },
-      ...{ isCommitted: false, cleanedAt: undefined },
+      log: this,
+      parent: this.batches.at(-1),
+      index: this.batches.length,
+      epoch: this.leaderEpoch,
+      baseOffset: this.endOffset,
+      nextOffset: nextOffset(stored),
+      stored,
+      checksums: new Set([crcOf(stored)]),
+      isCommitted: false,
+      cleanedAt: undefined,
     };
     this.batches.push(batch);
     this.#openAfter.push(new Map(this.open));

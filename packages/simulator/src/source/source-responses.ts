@@ -91,7 +91,10 @@ export const sourceHandlers: Handlers = {
     topics: Array.from(source.groups.get(groupId) ?? [], ([name, offsets]) => ({
       name,
       partitions: offsets.map((committedOffset, partitionIndex) => ({
-        ...{ partitionIndex, committedOffset, metadata: '', errorCode: Errors.NONE },
+        partitionIndex,
+        committedOffset,
+        metadata: '',
+        errorCode: Errors.NONE,
         committedLeaderEpoch: source.log(name, partitionIndex)?.leaderEpoch ?? -1,
       })),
     })),
@@ -109,8 +112,12 @@ function describeTopics(request: RequestOf<'metadata'>, { source }: Responder): 
       const topic = source.topics.get(name);
       if (topic === undefined) return { name, errorCode: Errors.UNKNOWN_TOPIC_OR_PARTITION, partitions: [] };
       const partitions = topic.partitions.map(({ leader, leaderEpoch }, partitionIndex) => ({
-        ...{ errorCode: Errors.NONE, partitionIndex, leaderId: leader, leaderEpoch },
-        ...{ replicaNodes: [0, 1], isrNodes: [0, 1] },
+        errorCode: Errors.NONE,
+        partitionIndex,
+        leaderId: leader,
+        leaderEpoch,
+        replicaNodes: [0, 1],
+        isrNodes: [0, 1],
       }));
       return { name, topicId: topic.id, errorCode: Errors.NONE, partitions };
     }),

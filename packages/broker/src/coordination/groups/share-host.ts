@@ -12,7 +12,16 @@ const CREATION_TIMEOUT_MS = 5000;
 export function shareHost(broker: ApiBroker, transport: Transport): ShareHost {
   const { nodeId, image, configuration, replicas, groups, scheduler, clock, timers, random, logger } = broker;
   return {
-    ...{ nodeId, image, configuration, replicas, scheduler, clock, timers, random, transport, logger },
+    nodeId,
+    image,
+    configuration,
+    replicas,
+    scheduler,
+    clock,
+    timers,
+    random,
+    transport,
+    logger,
     groups: {
       exist: () => image.topicNamed(OFFSETS_TOPIC) !== undefined,
       topicsOf: (groupId, done) =>

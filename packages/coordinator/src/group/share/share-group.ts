@@ -13,8 +13,15 @@ export type KnownTopic = NonNullable<
 >['initializedTopics'][number];
 
 const UNOPENED = {
-  ...{ stateId: '' as Uuid, leaderEpoch: NO_EPOCH, copiedInEpoch: NO_EPOCH, resetInEpoch: NO_EPOCH, sequence: 0 },
-  ...{ startOffset: 0, endOffset: 0, endEpoch: NO_EPOCH, ranges: [] },
+  stateId: '' as Uuid,
+  leaderEpoch: NO_EPOCH,
+  copiedInEpoch: NO_EPOCH,
+  resetInEpoch: NO_EPOCH,
+  sequence: 0,
+  startOffset: 0,
+  endOffset: 0,
+  endEpoch: NO_EPOCH,
+  ranges: [],
 };
 
 export function isShareRecord(record: GroupRecord): record is ShareRecord {

@@ -10,8 +10,13 @@ type Record = GroupRecord<'ShareSnapshot' | 'ShareUpdate'>;
 const key = { groupId: 'g', topicId: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId, partition: 0 };
 const END = 200;
 const single = (offset: number, state: number, deliveryCount = 1): StoredRange => ({
-  ...{ firstOffset: offset, lastOffset: offset, state, deliveryCount },
-  ...{ lostDeliveries: 0, dueTime: 0, delayMs: 0 },
+  firstOffset: offset,
+  lastOffset: offset,
+  state,
+  deliveryCount,
+  lostDeliveries: 0,
+  dueTime: 0,
+  delayMs: 0,
 });
 
 /** A state with 100 ranges, so that its changes are written as updates. */

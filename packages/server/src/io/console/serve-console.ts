@@ -60,7 +60,11 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
     const { method = '', url = '', headers, socket } = request;
     const remoteHost = socket.remoteAddress ?? '';
     const reply = await api.handle({
-      ...{ method, url, headers, remoteHost, certificate },
+      method,
+      url,
+      headers,
+      remoteHost,
+      certificate,
       remoteAddress: `${remoteHost.replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]')}:${socket.remotePort}`,
       isEncrypted: 'encrypted' in socket,
       signal: over.signal,

@@ -92,7 +92,9 @@ export class WorkerProcess implements ConsoleWorker {
     const thread = new Worker(this.#programs.thread, {
       workerData: { program: this.#programs.worker, registryUrl: this.#registryUrl } satisfies ThreadData,
       env: { ...(NODE_EXTRA_CA_CERTS && { NODE_EXTRA_CA_CERTS }), ...(SystemRoot && { SystemRoot }) },
-      ...{ execArgv: [], stdout: true, stderr: true },
+      execArgv: [],
+      stdout: true,
+      stderr: true,
     });
     thread.on('message', (message: FromThread) => thread === this.#thread && this.#onMessage(message));
     thread.on(

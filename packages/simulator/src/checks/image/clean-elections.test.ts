@@ -14,10 +14,22 @@ const [one, three] = [1 as NodeId, 3 as NodeId];
 
 /** Node 3 leads and is being removed. Node 1 has restarted after a crash and may lack records. */
 const moving: PartitionRegistration = {
-  ...{ topicId: 'vfwZdbXctF05SRLg8v6gEA' as TopicId, partition: 0 },
-  ...{ replicas: [one, three], isr: [three], elr: [one], lastKnownElr: [], inDoubt: [one], leader: three },
-  ...{ leaderRecoveryState: 'recovered' as const, leaderEpoch: 1 as LeaderEpoch, partitionEpoch: 7 as PartitionEpoch },
-  ...{ adding: [], removing: [three], pinned: false, offline: [], moveReason: 'none' as const },
+  topicId: 'vfwZdbXctF05SRLg8v6gEA' as TopicId,
+  partition: 0,
+  replicas: [one, three],
+  isr: [three],
+  elr: [one],
+  lastKnownElr: [],
+  inDoubt: [one],
+  leader: three,
+  leaderRecoveryState: 'recovered' as const,
+  leaderEpoch: 1 as LeaderEpoch,
+  partitionEpoch: 7 as PartitionEpoch,
+  adding: [],
+  removing: [three],
+  pinned: false,
+  offline: [],
+  moveReason: 'none' as const,
 };
 
 function check(...changes: PartitionChange[]): string | undefined {

@@ -57,8 +57,16 @@ export class CopyWorkload implements Party {
 
 export function copyUntilEnd({ ports, client }: CommandProcess, { addresses }: SourceCluster): Promise<CopyReport> {
   return new ClusterCopy({
-    ...{ source: client(addresses), target: client(), clock: ports.clock, random: ports.random, untilEnd: UNTIL_END },
-    ...{ name: 'default', prefix: TARGET_PREFIX, replicationFactor: 3, mayAppend: false, notify() {} },
+    source: client(addresses),
+    target: client(),
+    clock: ports.clock,
+    random: ports.random,
+    untilEnd: UNTIL_END,
+    name: 'default',
+    prefix: TARGET_PREFIX,
+    replicationFactor: 3,
+    mayAppend: false,
+    notify() {},
     topics: new NameFilter([COPIED_TOPIC], []),
     groups: new NameFilter([COPIED_GROUP], []),
   }).run();

@@ -59,7 +59,10 @@ export class QueueSession {
     this.#partitions = partitions;
     const response = await this.#client.send(this.connection, 'shareFetch', {
       ...this.#request(added, acks),
-      ...{ maxWaitMs: 700, minBytes, batchSize: 100, shareAcquireMode: random.integer(2) },
+      maxWaitMs: 700,
+      minBytes,
+      batchSize: 100,
+      shareAcquireMode: random.integer(2),
       maxRecords: [1, 5, 100][random.integer(3)]!,
       maxBytes: [500, 1 << 20][random.integer(2)]!,
       forgottenTopicsData: forgotten.map(({ topicId, partition }) => ({ topicId, partitions: [partition] })),

@@ -40,9 +40,18 @@ export interface LeaderView extends LeaderStart {
 }
 
 const settings: ShareGroupSettings = {
-  ...{ lockDurationMs: 1000, deliveryLimit: DELIVERY_LIMIT, lockLimit: RECORDS, waitingLimit: RECORDS },
-  ...{ allowsRenewal: true, offsetReset: 'earliest', isReadCommitted: false, backoffMs: 0, backoffMaxMs: 0 },
-  ...{ deadLetterTopic: 'dlq.workers', copiesRecord: false, backoffJitter: null },
+  lockDurationMs: 1000,
+  deliveryLimit: DELIVERY_LIMIT,
+  lockLimit: RECORDS,
+  waitingLimit: RECORDS,
+  allowsRenewal: true,
+  offsetReset: 'earliest',
+  isReadCommitted: false,
+  backoffMs: 0,
+  backoffMaxMs: 0,
+  deadLetterTopic: 'dlq.workers',
+  copiesRecord: false,
+  backoffJitter: null,
 };
 const batch = encodeBatch({ records: Array(RECORDS).fill({ timestamp: 0 as Timestamp, value: null }) });
 
@@ -90,8 +99,12 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
     return {
       ...this.#start,
       phase: this.#isClosed ? 'closed' : this.#stateId === '' ? 'opening' : 'open',
-      ...{ stateId: this.#stateId, records: this.#records, changed: this.#changed, sequence: this.#sequence },
-      ...{ operation: this.#operation, isCalling: this.#reply !== undefined },
+      stateId: this.#stateId,
+      records: this.#records,
+      changed: this.#changed,
+      sequence: this.#sequence,
+      operation: this.#operation,
+      isCalling: this.#reply !== undefined,
       hasTimer: this.#timer !== undefined && !this.#isClosed,
       pending: Array.from(this.#pending, ({ text }) => text),
       nextLetters: this.#nextLetters,
@@ -183,7 +196,12 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
       this.#outputs.push({ type: 'letter', offsets });
     };
     return {
-      ...{ groupId: GROUP, settings, commitTimeoutMs: 1000, writer, deadLetters: { append }, logger: silentLogger },
+      groupId: GROUP,
+      settings,
+      commitTimeoutMs: 1000,
+      writer,
+      deadLetters: { append },
+      logger: silentLogger,
       scheduler: { now, atIterationEnd, at: (_, target) => ({ target }) as WheelEntry, cancel() {} },
       clock: { wall: () => 0 as Timestamp },
       nextNumber: (floor) => (floor === undefined ? this.#start.writerEpoch : floor + 1),
@@ -205,7 +223,10 @@ function holderOf(memberId: string) {
 /** A partition whose records were committed before any leader of the model began. */
 function partitionOf(leaderEpoch: number): Partition {
   const log = {
-    ...{ startOffset: 0, endOffset: RECORDS, highWatermark: RECORDS, lastStableOffset: RECORDS },
+    startOffset: 0,
+    endOffset: RECORDS,
+    highWatermark: RECORDS,
+    lastStableOffset: RECORDS,
     epochAt: () => 0,
     endOffsetForEpoch: () => ({ epoch: 0, endOffset: RECORDS }),
     reader: { read: () => ({ kind: 'served', batches: [batch], bytes: batch.length, next: RECORDS }) },
