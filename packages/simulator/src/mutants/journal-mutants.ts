@@ -45,7 +45,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     id: 133,
     name: 'a truncation voids journal entries that the segments lack',
-    edits: [{ file: log, from: 'await durability.flushSegments();\n    this.journalTag', to: 'this.journalTag' }],
+    edits: [{ file: log, from: 'await durability.flushSegments();\n    this.#journalTag', to: 'this.#journalTag' }],
     test,
   },
   {

@@ -327,9 +327,7 @@ export const mirrorFetchMutants: readonly Mutant[] = [
   {
     id: 288,
     name: "where a promoted log's own producers begin is kept in memory only",
-    edits: [
-      { file: 'storage/src/log/checkpoint-of.ts', from: 'log.producers.promotion !== undefined &&', to: 'false &&' },
-    ],
+    edits: [{ file: 'storage/src/log/log.ts', from: 'promotion !== undefined &&', to: 'false &&' }],
     test: PROMOTION_TEST,
   },
   {
@@ -371,7 +369,7 @@ export const mirrorFetchMutants: readonly Mutant[] = [
   {
     id: 292,
     name: 'a replica applies a cut again after a restart',
-    edits: [{ file: 'storage/src/log/checkpoint-of.ts', from: 'log.cutEpoch !== undefined &&', to: 'false &&' }],
+    edits: [{ file: 'storage/src/log/log.ts', from: 'this.#cutEpoch !== undefined &&', to: 'false &&' }],
     test: PROMOTION_TEST,
   },
   {

@@ -222,7 +222,7 @@ export const tieringMutants: readonly Mutant[] = [
     name: "a replica's start at the remote end is durable before its producers are",
     edits: [
       {
-        file: 'storage/src/log/checkpoint-of.ts',
+        file: 'storage/src/log/log.ts',
         from: 'resetting ? UNSEEDED : { pendingMarkers }',
         to: '{ pendingMarkers }',
       },

@@ -190,7 +190,7 @@ export class LogCleaner {
     log.cleanup.history = { ...log.cleanup.history, error: error.message };
     const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;
     this.#retryAt.set(log, instantAfter(this.#options.clock.now(), pauseMs));
-    if (error.code === 'EBADMSG') log.verifiedAt = undefined; // Makes the background verification find and handle it.
+    if (error.code === 'EBADMSG') log.markVerified(undefined); // Makes the background verification find and handle it.
   }
 
   /** Returns a throttle that sleeps as long as the pass has worked, or longer if the rate limit requires it. */

@@ -194,7 +194,7 @@ export class LogManager {
     if (existing !== undefined) return existing;
     const state = newLogState(replica, directory.checkpoints.newJournalTag());
     const log = this.#add(new Log(directory, settings, { ...state, createsFiles }));
-    log.verifiedAt = this.#options.clock.now();
+    log.markVerified(this.#options.clock.now());
     this.checkpointLogs([log]);
     return log;
   }
@@ -233,7 +233,7 @@ export class LogManager {
   delete(log: Log): void {
     if (!this.#remove(log)) return;
     this.#deleting.add(log);
-    log.isDeleting = true;
+    log.markDeleting();
     const { bytes, directory } = log;
     const { checkpoints, removals, replicas } = directory;
     const { leaving } = replicas;

@@ -1,7 +1,6 @@
 import { errorFields, type LeaderEpoch, type Offset } from '@moldau/core';
 import { baseOffset, nextOffset } from '@moldau/records';
 import type { LogDirectory } from '../directory/log-directory.ts';
-import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { ProducerState } from '../producers/producer-state.ts';
 import { type ReadableLog, readBatches } from '../read/read-batches.ts';
@@ -21,15 +20,14 @@ export interface CutLog extends ReadableLog {
   readonly producers: ProducerState;
   /** Undefined if the log has never had a transaction. The producer state forgets that when their producers expire. */
   readonly transactions: object | undefined;
-  readonly checkpoint: ReplicaCheckpoint;
   readonly startOffset: Offset;
   readonly gapsBelow: Offset;
   readonly failure: unknown;
-  cutEpoch: LeaderEpoch | undefined;
+  readonly cutEpoch: LeaderEpoch | undefined;
   pinned: number;
   truncateTo(offset: Offset): void;
   resetTo(offset: Offset): void;
-  runExclusive(work: () => Promise<void>): Promise<void>;
+  markCut(epoch: LeaderEpoch): Promise<void>;
 }
 
 const READ_BYTES = 1024 * 1024;

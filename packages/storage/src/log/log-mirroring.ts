@@ -29,12 +29,8 @@ export class LogMirroring {
    * stops before the checkpoint has the cut's epoch, it applies the cut again, which changes nothing.
    */
   async cut(cut: Cut): Promise<void> {
-    const log = this.#log;
-    await cutLog(log, cut);
-    await log.runExclusive(() => {
-      log.cutEpoch = cut.leaderEpoch;
-      return log.directory.checkpoints.flush(log.checkpoint);
-    });
+    await cutLog(this.#log, cut);
+    await this.#log.markCut(cut.leaderEpoch);
   }
 
   /** Called before the replica leads or follows in `epoch` or later: the producers of earlier epochs are the source's. */

@@ -4,8 +4,7 @@ import type { ProducerState } from '../producers/producer-state.ts';
 import type { ProducerStateEntry } from '../producers/producer-state-entry.ts';
 import type { AbortedTransaction } from '../producers/transaction-index.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
-import type { Log } from './log.ts';
-import type { ProducerSeed } from './producer-seed.ts';
+import type { Log, ProducerSeed } from './log.ts';
 import { retentionStartOffset, warnFutureTimestamp } from './retention.ts';
 
 export type LocalSegment = Readonly<

@@ -31,20 +31,27 @@ import {
   type ReplicaCheckpoint,
 } from '../directory/replica-checkpoints.ts';
 import { ReplicaFiles } from '../directory/replica-files.ts';
+import type { PendingMarker } from '../producers/pending-marker.ts';
 import type { ProducerState } from '../producers/producer-state.ts';
 import { LogReader, type LogReaderHost } from '../read/log-reader.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
-import { checkpointOf } from './checkpoint-of.ts';
-import type { EpochEnd, LeaderEpochCache } from './leader-epoch-cache.ts';
+import { type EpochEnd, LeaderEpochCache } from './leader-epoch-cache.ts';
 import { LogCleanup, type LogCleanupHost } from './log-cleanup.ts';
 import { LogMirroring } from './log-mirroring.ts';
 import type { LogOwner } from './log-owner.ts';
 import type { LogState } from './log-state.ts';
 import { LogTransactions, type LogTransactionsHost } from './log-transactions.ts';
-import { type ProducerSeed, plantSeed } from './producer-seed.ts';
 import { type Sidecars, sidecarsOf } from './sidecars.ts';
 
+/** What a log that starts at the remote end must know about the records below it (TS5). */
+export interface ProducerSeed {
+  readonly producers: ProducerState;
+  readonly markers: readonly PendingMarker[];
+}
+
 const NO_OWNER: LogOwner<Log> = {};
+/** A crash before the seed is on disk leaves a log that is empty at offset 0, not one that lacks producers (TS5). */
+const UNSEEDED = { recoveryPoint: 0 as Offset, highWatermark: 0 as Offset, logStartOffset: 0 as Offset };
 
 /**
  * The log of one replica. Appends, truncations and reads near the end run synchronously in memory. The files follow,
@@ -54,33 +61,30 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   readonly topicId: TopicId;
   readonly topicName: string;
   readonly partition: number;
-  settings: TopicConfiguration;
   owner = NO_OWNER;
   /** Counts the readers, such as a loading coordinator, for whose sake the cleaner must replace no segments. */
   pinned = 0;
   /** Every replica has flushed the log below this offset, so tombstones there may go. Undefined prevents compaction. */
   allHave: Offset | undefined;
-  /** When the background verification of checksums last began on this log. */
-  verifiedAt: Instant | undefined;
-  journalTag: number | undefined;
-  /** Whether the checkpoint records that the replica has a directory. */
-  isMaterialized: boolean;
-  isDeleting = false;
-  /** The leader epoch of the last cut that this replica of a mirror partition has applied. */
-  cutEpoch: LeaderEpoch | undefined;
-  directory: LogDirectory;
+  #settings: TopicConfiguration;
+  #verifiedAt: Instant | undefined;
+  #journalTag: number | undefined;
+  #isMaterialized: boolean;
+  #isDeleting = false;
+  #cutEpoch: LeaderEpoch | undefined;
+  #directory: LogDirectory;
   /** The following parts are created on first use, so that an unused replica takes little memory and has no files. */
   #lazyFiles: ReplicaFiles | undefined;
   #lazyWriter: LogWriter | undefined;
   #lazyReader: LogReader | undefined;
   #lazyCleanup: LogCleanup | undefined;
+  #lazyMirroring: LogMirroring | undefined;
   #transactions: LogTransactions | undefined;
   #fileChanges = 0;
   readonly #epochs: LeaderEpochCache;
   readonly producers: ProducerState;
   #startOffset: Offset;
-  /** The log start offset in the state store. Segments above it must not be deleted. */
-  durableStartOffset: Offset;
+  #durableStartOffset: Offset;
   #endOffset: Offset;
   #highWatermark: Offset;
   #failure: IoError | undefined;
@@ -91,18 +95,18 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.topicId = checkpoint.topicId;
     this.topicName = checkpoint.topicName;
     this.partition = checkpoint.partition;
-    this.settings = settings;
-    this.journalTag = checkpoint.journalTag;
-    this.cutEpoch = checkpoint.cutEpoch;
-    this.directory = directory;
+    this.#settings = settings;
+    this.#journalTag = checkpoint.journalTag;
+    this.#cutEpoch = checkpoint.cutEpoch;
+    this.#directory = directory;
     this.#lazyFiles = files;
     this.#epochs = state.epochs;
     this.producers = state.producers;
     this.#startOffset = checkpoint.logStartOffset;
-    this.durableStartOffset = checkpoint.logStartOffset;
+    this.#durableStartOffset = checkpoint.logStartOffset;
     this.#endOffset = endOffset;
     this.#highWatermark = checkpoint.highWatermark;
-    this.isMaterialized = checkpoint.materialised;
+    this.#isMaterialized = checkpoint.materialised;
     if (state.unsavedBytes > 0) this.#writer.unsavedBytes = state.unsavedBytes;
     if (files?.transactionsFrom !== undefined) this.#transactions = new LogTransactions(directory, files, this);
     if (checkpoint.gapsBelow || checkpoint.cleanedTo || checkpoint.formerCleanedTo)
@@ -111,13 +115,44 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     if (state.createsFiles) this.#writer.begin();
   }
 
+  get settings(): TopicConfiguration {
+    return this.#settings;
+  }
+
+  get directory(): LogDirectory {
+    return this.#directory;
+  }
+
+  /** When the background verification of checksums last began on this log. */
+  get verifiedAt(): Instant | undefined {
+    return this.#verifiedAt;
+  }
+
+  get journalTag(): number | undefined {
+    return this.#journalTag;
+  }
+
+  /** Whether the checkpoint records that the replica has a directory. */
+  get isMaterialized(): boolean {
+    return this.#isMaterialized;
+  }
+
+  get isDeleting(): boolean {
+    return this.#isDeleting;
+  }
+
+  /** The leader epoch of the last cut that this replica of a mirror partition has applied. */
+  get cutEpoch(): LeaderEpoch | undefined {
+    return this.#cutEpoch;
+  }
+
   /** Whether the replica has a directory on disk. */
   get hasFiles(): boolean {
     return this.#lazyFiles?.exists ?? false;
   }
 
   get files(): ReplicaFiles {
-    this.#lazyFiles ??= new ReplicaFiles(this.directory, this);
+    this.#lazyFiles ??= new ReplicaFiles(this.#directory, this);
     return this.#lazyFiles;
   }
 
@@ -126,12 +161,12 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
    * everything below that offset is written and flushed.
    */
   get #writer(): LogWriter {
-    this.#lazyWriter ??= new LogWriter(this.directory, this.files, this, this.#endOffset);
+    this.#lazyWriter ??= new LogWriter(this.#directory, this.files, this, this.#endOffset);
     return this.#lazyWriter;
   }
 
   get reader(): LogReader {
-    this.#lazyReader ??= new LogReader(this.directory, this);
+    this.#lazyReader ??= new LogReader(this.#directory, this);
     return this.#lazyReader;
   }
 
@@ -151,7 +186,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   }
 
   get mirroring(): LogMirroring {
-    return new LogMirroring(this);
+    this.#lazyMirroring ??= new LogMirroring(this);
+    return this.#lazyMirroring;
   }
 
   /** Increases on each truncation (in memory, and again on disk), reset, close, and swap of cleaned segments. */
@@ -161,6 +197,11 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   get startOffset(): Offset {
     return this.#startOffset;
+  }
+
+  /** The log start offset in the state store. Segments above it must not be deleted. */
+  get durableStartOffset(): Offset {
+    return this.#durableStartOffset;
   }
 
   /** The log end offset. The last records may be in memory only. */
@@ -216,12 +257,34 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return this.#lazyFiles?.bytes ?? 0;
   }
 
+  /** Each checkpoint replaces the previous one, so it must record all work that is in progress. */
   get checkpoint(): ReplicaCheckpoint {
+    const { flushedOffset, cleaned } = this;
+    const { pendingMarkers, promotion } = this.producers;
     const transactionsFrom = this.#transactions && this.files.transactionsFrom;
     const resetting = this.#lazyWriter?.isResetting ?? false;
-    const segmentsFlushedOffset = this.#lazyWriter?.durability.segmentsFlushedOffset;
+    const segmentsFlushedOffset = this.#lazyWriter?.durability.segmentsFlushedOffset ?? flushedOffset;
     const swap = this.#lazyCleanup?.swapping;
-    return checkpointOf(this, { resetting, swap, transactionsFrom, segmentsFlushedOffset });
+    return {
+      topicId: this.topicId,
+      topicName: this.topicName,
+      partition: this.partition,
+      materialised: this.#isMaterialized,
+      recoveryPoint: flushedOffset,
+      highWatermark: this.#highWatermark,
+      logStartOffset: this.#startOffset,
+      ...(transactionsFrom !== undefined && { transactionsFrom }),
+      resetting,
+      ...(this.#isDeleting && { deleting: true }),
+      ...(swap !== undefined && { swap }),
+      ...(this.#journalTag !== undefined && { journalTag: this.#journalTag }),
+      ...(segmentsFlushedOffset < flushedOffset && { journaledFrom: segmentsFlushedOffset }),
+      ...(this.#cutEpoch !== undefined && { cutEpoch: this.#cutEpoch }),
+      ...(promotion !== undefined && { promotion }),
+      ...(cleaned !== NEVER_CLEANED && cleaned),
+      ...((cleaned !== NEVER_CLEANED || transactionsFrom !== undefined) && { repaired: true }),
+      ...(pendingMarkers !== undefined && (resetting ? UNSEEDED : { pendingMarkers })),
+    };
   }
 
   /**
@@ -247,14 +310,14 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     const appendError = this.#failure ?? this.#writer.appendError(origin);
     if (appendError !== undefined)
       return rejectAppend({ error: Errors.KAFKA_STORAGE_ERROR, message: appendError.message });
-    const append = stampAppend(prepared, this.#endOffset, epoch, wall, this.settings);
+    const append = stampAppend(prepared, this.#endOffset, epoch, wall, this.#settings);
     this.#epochs.assign(epoch, this.#endOffset);
     this.#append(prepared, append.nextOffset);
     return append;
   }
 
   inspect(batch: Buffer, meter: DecompressionMeter): BatchInspection {
-    return inspectProducedBatch(batch, this.settings, meter);
+    return inspectProducedBatch(batch, this.#settings, meter);
   }
 
   /** Called on a follower if the leader's log is compacted: that log has gaps, and may lack tombstones and markers. */
@@ -306,10 +369,10 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     writer.truncateTo(offset, async () => {
       await this.leaveJournal();
       // Lower the recovery point first: recovery treats files that end below it as corrupt.
-      await this.directory.checkpoints.flush(this.checkpoint);
-      await this.files.truncateTo(offset, this.settings['index.interval.bytes']);
+      await this.#flushCheckpoint();
+      await this.files.truncateTo(offset, this.#settings['index.interval.bytes']);
       this.#fileChanges++;
-      if (this.files.transactionsFrom === offset) await this.directory.checkpoints.flush(this.checkpoint);
+      if (this.files.transactionsFrom === offset) await this.#flushCheckpoint();
     });
   }
 
@@ -317,13 +380,13 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   resetTo(offset: Offset, seed?: ProducerSeed): void {
     const writer = this.#writer;
     this.#truncateInMemory(0 as Offset);
-    const resetFiles = plantSeed(this, offset, seed);
+    const resetFiles = this.#plantSeed(offset, seed);
     this.#startOffset = offset;
-    this.durableStartOffset = 0 as Offset;
+    this.#durableStartOffset = 0 as Offset;
     this.#endOffset = offset;
     this.#highWatermark = offset;
     if (this.#lazyCleanup !== undefined) this.#lazyCleanup.cleaned = NEVER_CLEANED;
-    const persist = () => this.directory.checkpoints.flush(this.checkpoint);
+    const persist = () => this.#flushCheckpoint();
     writer.resetTo(offset, persist, () => this.leaveJournal().then(resetFiles));
   }
 
@@ -334,10 +397,10 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#startOffset = offset;
     if (this.#highWatermark < offset) this.#highWatermark = offset;
     this.#writer.run(async () => {
-      await this.directory.checkpoints.flush(this.checkpoint);
+      await this.#flushCheckpoint();
       if (offset > this.#startOffset) return;
       // Drop older segments and epochs only after the flush: until then, a crash restores the old start offset.
-      this.durableStartOffset = offset;
+      this.#durableStartOffset = offset;
       this.#epochs.truncateFromStart(offset);
       this.advanced();
     });
@@ -352,7 +415,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   }
 
   configure(settings: TopicConfiguration): void {
-    this.settings = settings;
+    this.#settings = settings;
     this.#lazyWriter?.durability.request();
   }
 
@@ -388,7 +451,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#lazyReader?.evictAll();
     this.#moved ??= this.#writer.finish(async () => {
       // A quarantined directory is kept, and a replay of the journal does not reach it.
-      if (!this.isDeleting && this.#writer.durability.hasEntries) await this.flushSegments();
+      if (!this.#isDeleting && this.#writer.durability.hasEntries) await this.flushSegments();
       await this.files.moveTo(path);
     });
     return this.#moved;
@@ -423,19 +486,37 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** Continues with the copy of the files that a `ReplicaMove` has made. Reads and compactions in progress start over. */
   relocate(directory: LogDirectory): void {
     this.#writer.relocate(directory);
-    this.directory.replicaCount--;
+    this.#directory.replicaCount--;
     directory.replicaCount++;
-    this.directory = directory;
+    this.#directory = directory;
     this.#fileChanges++;
   }
 
   /** Persists that the replica has a directory, so that recovery notices if the directory is lost (S12). */
   async markMaterialized(): Promise<void> {
-    if (this.isMaterialized) return;
-    this.isMaterialized = true;
-    await this.directory.checkpoints.flush(this.checkpoint).catch((error: IoError) => {
-      this.isMaterialized = false;
+    if (this.#isMaterialized) return;
+    this.#isMaterialized = true;
+    await this.#flushCheckpoint().catch((error: IoError) => {
+      this.#isMaterialized = false;
       throw error;
+    });
+  }
+
+  /** From now on the checkpoint records that the replica is being deleted. */
+  markDeleting(): void {
+    this.#isDeleting = true;
+  }
+
+  /** The next background verification is due one interval after `at`, or at once if that is undefined. */
+  markVerified(at: Instant | undefined): void {
+    this.#verifiedAt = at;
+  }
+
+  /** Persists the leader epoch of a mirror's cut, after the jobs that apply the cut to the files. */
+  markCut(epoch: LeaderEpoch): Promise<void> {
+    return this.runExclusive(() => {
+      this.#cutEpoch = epoch;
+      return this.#flushCheckpoint();
     });
   }
 
@@ -451,8 +532,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     const { durability } = this.#writer;
     if (!durability.hasEntries) return;
     await durability.flushSegments();
-    this.journalTag = this.directory.checkpoints.newJournalTag();
-    await this.directory.checkpoints.flush(this.checkpoint);
+    this.#journalTag = this.#directory.checkpoints.newJournalTag();
+    await this.#flushCheckpoint();
     durability.hasEntries = false;
   }
 
@@ -464,8 +545,12 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** Quarantines a corrupt log. If it is the only copy, returns false, and its valid batches are still served. */
   tryQuarantine(error: IoError, offset: Offset): boolean {
     if (this.owner.hasOtherCopy?.(this) === false) return false;
-    this.directory.quarantine(this, this.files.path, error, offset);
+    this.#directory.quarantine(this, this.files.path, error, offset);
     return true;
+  }
+
+  #flushCheckpoint(): Promise<void> {
+    return this.#directory.checkpoints.flush(this.checkpoint);
   }
 
   #append(batches: Buffer, next: Offset): void {
@@ -475,8 +560,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) this.producers.replay(bytes, at);
     if (this.#transactions === undefined && this.producers.transactions !== undefined) this.#beginTransactions();
     // Recovery must know where a promoted log's own producers begin (MI6).
-    if (this.producers.promotion !== promotion)
-      this.#writer.run(() => this.directory.checkpoints.flush(this.checkpoint));
+    if (this.producers.promotion !== promotion) this.#writer.run(() => this.#flushCheckpoint());
     const writer = this.#writer;
     this.#endOffset = next;
     writer.write(chunk);
@@ -485,8 +569,24 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** Flushes the checkpoint with the offset of the first transaction before that transaction is written. */
   #beginTransactions(): void {
     this.files.transactionsFrom ??= this.#endOffset;
-    this.#transactions = new LogTransactions(this.directory, this.files, this);
-    this.#writer.run(() => this.directory.checkpoints.flush(this.checkpoint));
+    this.#transactions = new LogTransactions(this.#directory, this.files, this);
+    this.#writer.run(() => this.#flushCheckpoint());
+  }
+
+  /** Gives the emptied log the seed's producers, if any. Returns the job that empties its files and stores the seed. */
+  #plantSeed(offset: Offset, seed: ProducerSeed | undefined): () => Promise<void> {
+    const { producers } = this;
+    const emptyFiles = () => this.files.truncateTo(0 as Offset, 0);
+    producers.pendingMarkers = seed?.markers;
+    if (seed === undefined) return emptyFiles;
+    producers.adopt(seed.producers);
+    const sidecars = sidecarsOf({ highWatermark: offset, flushedOffset: offset, producers }, new LeaderEpochCache());
+    return async () => {
+      await emptyFiles();
+      if (!this.files.exists) await this.files.createDirectory();
+      await this.files.save(sidecars);
+      await this.markMaterialized();
+    };
   }
 
   #truncateInMemory(offset: Offset): void {

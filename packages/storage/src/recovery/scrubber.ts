@@ -47,9 +47,9 @@ export class Scrubber {
     if (log === undefined) return;
     this.#isBusy = true;
     const { clock, intervalMs } = this.#options;
-    log.verifiedAt = clock.now();
+    log.markVerified(clock.now());
     void this.#verify(log).then((isDone) => {
-      if (!isDone) log.verifiedAt = (clock.now() - intervalMs + Math.min(intervalMs, RETRY_MS)) as Instant;
+      if (!isDone) log.markVerified((clock.now() - intervalMs + Math.min(intervalMs, RETRY_MS)) as Instant);
       this.#isBusy = false;
       this.tick();
     });
