@@ -20,6 +20,11 @@ export function counted(value: number, one: string, many = `${one}s`): string {
   return `${count(value)} ${value === 1 ? one : many}`;
 }
 
+/** `orders-3`. */
+export function partitionName({ topic, partition }: { readonly topic: string; readonly partition: number }): string {
+  return `${topic}-${partition}`;
+}
+
 export function bytes(value: Known): string {
   if (value == null) return UNKNOWN;
   let [scaled, unit] = [value, 0];

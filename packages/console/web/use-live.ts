@@ -2,6 +2,7 @@ import type { LiveEvent, Views } from '@moldau/operations/shapes';
 import { type Signal, signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { HttpError } from './api.ts';
+import { partitionName } from './format.ts';
 import { listen, paused } from './live.ts';
 import type { QueryResult } from './use-query.ts';
 
@@ -11,7 +12,7 @@ const keys: { readonly [View in keyof Views]: (row: Views[View]) => string } = {
   figures: ({ id }) => String(id),
   topics: ({ name }) => name,
   groups: ({ group }) => group,
-  reassignments: ({ topic, partition }) => `${topic}-${partition}`,
+  reassignments: partitionName,
 };
 
 interface LiveResult<Row> extends QueryResult<readonly Row[]> {

@@ -1,6 +1,6 @@
 import type { BrokerPartitions, HostedReplica, Quorum } from '@moldau/operations/shapes';
 import { named } from '../../api.ts';
-import { bytes, count, duration, rate, share, UNKNOWN, visible } from '../../format.ts';
+import { bytes, count, duration, partitionName, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Loaded, Problem } from '../../parts/problem.tsx';
@@ -122,7 +122,7 @@ function Held({ id }: { id: string }) {
           <Table
             label="Partitions"
             rows={partitions}
-            keyOf={({ topic, partition }) => `${topic}-${partition}`}
+            keyOf={partitionName}
             order="-size"
             columns={heldColumns}
             empty="This broker hosts no partitions."

@@ -1,6 +1,6 @@
 import type { DescribedGroup, GroupTrend, LagRow, MemberRow } from '@moldau/operations/shapes';
 import { callApi, named } from '../../api.ts';
-import { count, duration, perSecond, UNKNOWN, visible } from '../../format.ts';
+import { count, duration, partitionName, perSecond, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Chart } from '../../parts/chart.tsx';
 import { Facts } from '../../parts/facts.tsx';
@@ -20,7 +20,7 @@ const memberColumns: Column<MemberRow>[] = [
   textColumn('client', (row) => row.clientId),
   textColumn('host', (row) => row.host),
   textColumn('member id', (row) => row.instanceId || row.id, 'mono'),
-  textColumn('reads', (row) => row.assignment.map(({ topic, partition }) => `${topic}-${partition}`).join(' '), 'rest'),
+  textColumn('reads', (row) => row.assignment.map(partitionName).join(' '), 'rest'),
 ];
 
 export function GroupPage({ name }: { name: string }) {
@@ -98,9 +98,8 @@ function GroupFacts({ group, trend }: { group: DescribedGroup; trend: GroupTrend
 }
 
 function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | undefined }) {
-  const keyOf = ({ topic, partition }: { topic: string; partition: number }) => `${topic}-${partition}`;
-  const trends = new Map(trend?.partitions.map((each) => [keyOf(each), each]));
-  const trendOf = (row: LagRow) => trends.get(keyOf(row));
+  const trends = new Map(trend?.partitions.map((each) => [partitionName(each), each]));
+  const trendOf = (row: LagRow) => trends.get(partitionName(row));
   const ago = (time: number | null | undefined) =>
     time == null ? UNKNOWN : `${duration(Math.max(1000, Date.now() - time))} ago`;
   const nextRecords = ({ topic, partition, currentOffset, lag }: LagRow) =>
@@ -110,7 +109,11 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
       name: 'partition',
       title: 'Opens the records that the group will consume next',
       cell: (row) =>
-        mayOnSomeTopic('read') ? <a href={nextRecords(row)}>{visible(keyOf(row))}</a> : visible(keyOf(row)),
+        mayOnSomeTopic('read') ? (
+          <a href={nextRecords(row)}>{visible(partitionName(row))}</a>
+        ) : (
+          visible(partitionName(row))
+        ),
       sort: (row) => row.topic,
     },
     { name: 'lag', cell: (row) => count(row.lag), sort: (row) => row.lag, is: 'number' },
@@ -139,7 +142,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
     <Table
       label="Lag"
       rows={group.partitions}
-      keyOf={keyOf}
+      keyOf={partitionName}
       order="verdict"
       columns={columns}
       empty="The group has no assigned partitions and no committed offsets."

@@ -1,6 +1,6 @@
 import type { DescribedQueue, InflightList, InflightRow, QueueRow } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
-import { count, duration, visible } from '../../format.ts';
+import { count, duration, partitionName, visible } from '../../format.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
@@ -10,8 +10,6 @@ import { mayOnSomeTopic } from '../../session.ts';
 import { POLL_MS, useApi } from '../../use-query.ts';
 
 type Place = Pick<QueueRow, 'topic' | 'partition'>;
-
-const nameOf = ({ topic, partition }: Place) => `${topic}-${partition}`;
 
 function recordLink({ topic, partition }: Place, offset: number, text: ComponentChildren) {
   if (!mayOnSomeTopic('read')) return text;
@@ -26,7 +24,7 @@ const partitionColumns: Column<QueueRow>[] = [
   {
     name: 'partition',
     title: 'Opens the records from the oldest unfinished one',
-    cell: (row) => recordLink(row, row.startOffset, visible(nameOf(row))),
+    cell: (row) => recordLink(row, row.startOffset, visible(partitionName(row))),
     sort: (row) => row.topic,
   },
   numberColumn('ready', (row) => row.ready),
@@ -46,7 +44,7 @@ const partitionColumns: Column<QueueRow>[] = [
 ];
 
 const inflightColumns: Column<InflightRow>[] = [
-  textColumn('partition', nameOf),
+  textColumn('partition', partitionName),
   {
     name: 'offset',
     cell: (row) => recordLink(row, row.offset, count(row.offset)),
@@ -75,7 +73,7 @@ export function Queue({ path }: { path: string }) {
           <Table
             label="Partitions"
             rows={queue.partitions}
-            keyOf={nameOf}
+            keyOf={partitionName}
             columns={partitionColumns}
             empty="The queue has no progress yet."
           />
@@ -89,7 +87,7 @@ export function Queue({ path }: { path: string }) {
                 <Table
                   label="In flight"
                   rows={records}
-                  keyOf={(row) => `${nameOf(row)}@${row.offset}`}
+                  keyOf={(row) => `${partitionName(row)}@${row.offset}`}
                   sortName="inflight"
                   columns={inflightColumns}
                   empty="No worker holds a record."

@@ -1,7 +1,7 @@
 import type { DescribedGroup, ResetResult, ResetRow } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import { callApi, type ErrorText, named } from '../../api.ts';
-import { count, counted, visible, zone } from '../../format.ts';
+import { count, counted, partitionName, visible, zone } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
 import { Choice, Field, type Option } from '../../parts/field.tsx';
 import { Loading } from '../../parts/problem.tsx';
@@ -52,8 +52,6 @@ const ways: Readonly<Record<string, Way>> = {
 };
 
 const MEMBERS_NAMED = 5;
-
-const partitionName = ({ topic, partition }: ResetRow) => `${topic}-${partition}`;
 
 const columns: Column<ResetRow>[] = [
   { name: 'partition', cell: (row) => visible(partitionName(row)) },

@@ -8,7 +8,7 @@ import type {
 import { useState } from 'preact/hooks';
 import { timeToFinish } from '../../../src/stats/rate.ts';
 import { callApi, HttpError } from '../../api.ts';
-import { bytes, count, counted, duration, visible } from '../../format.ts';
+import { bytes, count, counted, duration, partitionName, visible } from '../../format.ts';
 import { Change, throwFailed } from '../../parts/change.tsx';
 import { Choice, Field, FileField, Tick } from '../../parts/field.tsx';
 import { Heading } from '../../parts/heading.tsx';
@@ -247,12 +247,7 @@ function PlanPreview({
       ))}
       <TooLow reassignments={reassignments} limit={throttle} />
       <div class="bounded">
-        <Table
-          label="Plan"
-          rows={reassignments}
-          keyOf={({ topic, partition }) => `${topic}-${partition}`}
-          columns={columns}
-        />
+        <Table label="Plan" rows={reassignments} keyOf={partitionName} columns={columns} />
       </div>
     </>
   );

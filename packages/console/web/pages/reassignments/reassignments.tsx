@@ -7,7 +7,7 @@ import type {
 import { useState } from 'preact/hooks';
 import { timeToFinish } from '../../../src/stats/rate.ts';
 import { callApi, HttpError } from '../../api.ts';
-import { bytes, count, counted, duration, rate, share, UNKNOWN, visible } from '../../format.ts';
+import { bytes, count, counted, duration, partitionName, rate, share, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { Field } from '../../parts/field.tsx';
@@ -31,17 +31,15 @@ const STALLED_MS = 60_000;
  */
 const seen = new Map<string, { most: number; least: number; at: number }>();
 
-const keyOf = ({ topic, partition }: ReassignmentRow) => `${topic}-${partition}`;
-
 const columns: Column<ReassignmentRow>[] = [
   {
     name: 'partition',
     cell: (reassignment) => (
       <a href={href(['topics', reassignment.topic], { open: reassignment.partition })}>
-        {visible(keyOf(reassignment))}
+        {visible(partitionName(reassignment))}
       </a>
     ),
-    sort: keyOf,
+    sort: partitionName,
   },
   {
     name: 'progress',
@@ -116,7 +114,7 @@ function Ongoing() {
           <Table
             label="Reassignments"
             rows={reassignments}
-            keyOf={keyOf}
+            keyOf={partitionName}
             order="partition"
             columns={columns}
             empty="No reassignment is running. Start one to drain a broker, balance the cluster or change a topic's replicas."
@@ -128,13 +126,17 @@ function Ongoing() {
 }
 
 function note(reassignments: readonly ReassignmentRow[]): void {
-  const keys = new Set(reassignments.map(keyOf));
+  const keys = new Set(reassignments.map(partitionName));
   for (const key of seen.keys()) if (!keys.has(key)) seen.delete(key);
   for (const reassignment of reassignments) {
     if (reassignment.bytesLeft === null) continue;
-    const { most, least, at } = seen.get(keyOf(reassignment)) ?? { most: 0, least: Number.POSITIVE_INFINITY, at: 0 };
+    const { most, least, at } = seen.get(partitionName(reassignment)) ?? {
+      most: 0,
+      least: Number.POSITIVE_INFINITY,
+      at: 0,
+    };
     const left = reassignment.bytesLeft;
-    seen.set(keyOf(reassignment), {
+    seen.set(partitionName(reassignment), {
       most: Math.max(most, left),
       least: Math.min(least, left),
       at: left < least ? Date.now() : at,
@@ -143,14 +145,14 @@ function note(reassignments: readonly ReassignmentRow[]): void {
 }
 
 function Progress({ reassignment }: { reassignment: ReassignmentRow }) {
-  const known = seen.get(keyOf(reassignment));
+  const known = seen.get(partitionName(reassignment));
   if (reassignment.bytesLeft === null) return <State is="bad">no leader</State>;
   if (known === undefined) return UNKNOWN;
   if (Date.now() - known.at > STALLED_MS) return <State is="warn">stalled</State>;
   const done = known.most === 0 ? 1 : 1 - reassignment.bytesLeft / known.most;
   return (
     <>
-      <progress value={done} aria-label={`progress of ${keyOf(reassignment)}`} />
+      <progress value={done} aria-label={`progress of ${partitionName(reassignment)}`} />
       {share(done)}
     </>
   );
