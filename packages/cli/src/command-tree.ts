@@ -25,8 +25,8 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'list', summary: 'List the topics in the store, also those of other clusters', load: () => import('./commands/storage/list.ts') },
     { usage: 'restore [topic]', summary: 'Create topics from their objects in the store', load: () => import('./commands/storage/restore.ts') },
     { usage: 'purge <id>', summary: 'Delete the objects of a topic that this cluster does not use', load: () => import('./commands/storage/purge.ts') },
-    { usage: 'format [file]', summary: 'Found a cluster on this node alone, with --standalone', load: () => import('./commands/storage/format.ts') },
-    { usage: 'mark-restored <file>', summary: 'Mark a directory as a copy from a backup', load: () => import('./commands/storage/mark-restored.ts') },
+    { usage: 'format [file]', summary: 'Found a cluster on this node alone, with --standalone', load: () => import('./commands/node/format.ts') },
+    { usage: 'mark-restored <file>', summary: 'Mark a directory as a copy from a backup', load: () => import('./commands/node/mark-restored.ts') },
   ] },
 
   { usage: 'topics', summary: 'Manage topics', commands: [
