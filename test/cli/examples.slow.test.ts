@@ -37,8 +37,8 @@ const RESIZING = [
   'node recommission',
   'node maintenance',
   'node roll',
-  'storage format',
-  'storage mark-restored',
+  'node format',
+  'node mark-restored',
   'quorum recover',
 ];
 /** These need a second cluster. Their tests are in test/mirroring and test/tiering. */

@@ -5,7 +5,7 @@ import type { CommandEntry } from './command.ts';
 export const commandTree: readonly CommandEntry[] = [
   { usage: 'up [file]', summary: 'Start a local cluster', load: () => import('./commands/up.ts') },
   { usage: 'down', summary: 'Stop a local cluster', load: () => import('./commands/down.ts') },
-  { usage: 'node', summary: 'List, restart and remove nodes, or control those of a local cluster', commands: [
+  { usage: 'node', summary: 'List, restart, remove and prepare nodes, or control those of a local cluster', commands: [
     { usage: 'list', summary: 'List all nodes, with their goals and whether a restart is safe', load: () => import('./commands/node/list.ts') },
     { usage: 'decommission [ids..]', summary: 'Remove nodes from the cluster for good', load: () => import('./commands/node/decommission.ts') },
     { usage: 'recommission <ids..>', summary: 'Cancel a decommission, or admit a decommissioned node again', load: () => import('./commands/node/recommission.ts') },
@@ -16,17 +16,19 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'start <id>', summary: 'Start a stopped node', load: () => import('./commands/node/start.ts') },
     { usage: 'pause <id>', summary: 'Freeze a node with SIGSTOP', load: () => import('./commands/node/pause.ts') },
     { usage: 'resume <id>', summary: 'Resume a paused node', load: () => import('./commands/node/resume.ts') },
+    { usage: 'format [file]', summary: 'Found a cluster on this node alone, with --standalone', load: () => import('./commands/node/format.ts') },
+    { usage: 'mark-restored <file>', summary: 'Mark a directory as a copy from a backup', load: () => import('./commands/node/mark-restored.ts') },
   ] },
   { usage: 'secure', summary: 'Enable TLS, authentication and ACLs on a running local cluster', load: () => import('./commands/secure.ts') },
   { usage: 'server [file]', summary: 'Run one node in the foreground', load: () => import('./commands/server.ts') },
-  { usage: 'storage', summary: 'Manage tiered storage, or prepare the data directory of a stopped node', commands: [
+  { usage: 'storage', summary: 'Manage tiered storage', commands: [
     { usage: 'status', summary: 'Show whether each broker reaches the object store, and what waits for upload', load: () => import('./commands/storage/status.ts') },
     { usage: 'check [topics..]', summary: 'Find missing, corrupt and unused objects in the store', load: () => import('./commands/storage/check.ts') },
     { usage: 'list', summary: 'List the topics in the store, also those of other clusters', load: () => import('./commands/storage/list.ts') },
     { usage: 'restore [topic]', summary: 'Create topics from their objects in the store', load: () => import('./commands/storage/restore.ts') },
     { usage: 'purge <id>', summary: 'Delete the objects of a topic that this cluster does not use', load: () => import('./commands/storage/purge.ts') },
-    { usage: 'format [file]', summary: 'Found a cluster on this node alone, with --standalone', load: () => import('./commands/node/format.ts') },
-    { usage: 'mark-restored <file>', summary: 'Mark a directory as a copy from a backup', load: () => import('./commands/node/mark-restored.ts') },
+    { usage: 'format [file]', summary: 'Same as moldau node format', isAlias: true, load: () => import('./commands/node/format.ts') },
+    { usage: 'mark-restored <file>', summary: 'Same as moldau node mark-restored', isAlias: true, load: () => import('./commands/node/mark-restored.ts') },
   ] },
 
   { usage: 'topics', summary: 'Manage topics', commands: [

@@ -36,4 +36,6 @@ export interface CommandEntry {
   readonly commands?: readonly CommandEntry[];
   /** It runs when its group is given without a command. The only command of a group does so anyway. */
   readonly isDefault?: true;
+  /** A former name of a command. The reference has only its summary, which names that command. */
+  readonly isAlias?: true;
 }

@@ -48,6 +48,14 @@ test.each([
   expect(invocation?.args.reassignments).toBe(expected);
 });
 
+test.each(['format', 'mark-restored'])('storage %s is an alias of the command for nodes', async (name) => {
+  const [former, current] = [
+    await parseCommandLine(['storage', name, 'f']),
+    await parseCommandLine(['node', name, 'f']),
+  ];
+  expect(former!.command.run).toBe(current!.command.run);
+});
+
 test.each(commands)('$name --help describes each positional argument', async ({ name, command }) => {
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});
   await parseCommandLine([...name.split(' ').slice(1), '--help']);

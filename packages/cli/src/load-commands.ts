@@ -7,7 +7,7 @@ export interface LoadedCommand {
   /** The name with the positional arguments, such as `moldau topics create <name>`. */
   readonly usage: string;
   readonly summary: string;
-  /** Undefined for a group of commands, such as `moldau topics`. */
+  /** Undefined for an alias, and for a group of commands such as `moldau topics`. */
   readonly command: Command | undefined;
 }
 
@@ -16,10 +16,10 @@ export async function loadCommands(
   entries: readonly CommandEntry[] = commandTree,
   parent = 'moldau',
 ): Promise<LoadedCommand[]> {
-  const loaded = entries.map(async ({ usage, summary, load, commands = [] }) => {
+  const loaded = entries.map(async ({ usage, summary, load, isAlias, commands = [] }) => {
     const name = `${parent} ${usage.replace(/ .*/, '')}`;
     return [
-      { name, usage: `${parent} ${usage}`, summary, command: await load?.() },
+      { name, usage: `${parent} ${usage}`, summary, command: isAlias ? undefined : await load?.() },
       ...(await loadCommands(commands, name)),
     ];
   });

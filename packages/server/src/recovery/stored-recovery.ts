@@ -14,7 +14,7 @@ export interface StoredRecovery {
   readonly progress: Progress;
   /** Set while the directory is marked for `operations.version` only because the node is frozen. */
   readonly isMarkedByFreeze?: boolean;
-  /** Set by `moldau storage mark-restored`, until the node can no longer vote under its former key. */
+  /** Set by `moldau node mark-restored`, until the node can no longer vote under its former key. */
   readonly isRestored?: boolean;
 }
 

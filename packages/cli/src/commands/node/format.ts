@@ -24,7 +24,7 @@ export const options = {
 export const help: Help = {
   positionals: { file: "The node's .properties file" },
   examples: [
-    ['Found a cluster before the other controllers exist', 'moldau storage format node-1.properties --standalone'],
+    ['Found a cluster before the other controllers exist', 'moldau node format node-1.properties --standalone'],
   ],
 };
 

@@ -16,8 +16,8 @@ export const options = {
 export const help: Help = {
   positionals: { file: "The node's .properties file" },
   examples: [
-    ['Mark a copy before its first start', 'moldau storage mark-restored node-1.properties'],
-    ['Mark a copy for a restore drill', 'moldau storage mark-restored drill-1.properties --drill'],
+    ['Mark a copy before its first start', 'moldau node mark-restored node-1.properties'],
+    ['Mark a copy for a restore drill', 'moldau node mark-restored drill-1.properties --drill'],
   ],
 };
 
