@@ -30,7 +30,7 @@ const subjects: Readonly<Record<string, readonly string[]>> = {
   Admin: ['Admin'],
   StorageAdmin: ['StorageAdmin'],
   'Typed topics': ['topic', 'Topic', 'Codec', 'bytes', 'json', 'nullable', 'text'],
-  Errors: ['MoldauError', 'CodecError', 'NonRetriableError', 'SendAbortedError'],
+  Errors: ['MoldauError', 'CodecError', 'NonRetriableError', 'SendAbortedError', 'WrongGroupTypeError'],
 };
 const SHARED = 'Shared types';
 

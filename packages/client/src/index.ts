@@ -30,6 +30,7 @@ export type * from './admin/security-contract.ts';
 export { StorageAdmin } from './admin/storage-admin.ts';
 export type * from './admin/storage-contract.ts';
 export type * from './admin/transaction-contract.ts';
+export { WrongGroupTypeError } from './admin/wrong-group-type-error.ts';
 export { Admin } from './admin.ts';
 export type { ClientLogger } from './client-logger.ts';
 export type { ClientPorts } from './client-ports.ts';

@@ -1,3 +1,4 @@
+import { WrongGroupTypeError } from '@moldau/client';
 import { MoldauError } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
@@ -17,7 +18,7 @@ export function throwExplainedForQueue(group: string): (error: unknown) => never
     if (error.error !== 'GROUP_ID_NOT_FOUND') return throwExplained(group)(error);
     throw new CommandFailure(
       'rejected',
-      error.parts().what.endsWith('is a consumer group')
+      error instanceof WrongGroupTypeError
         ? `'${group}' is a consumer group, not a queue; use moldau groups for it, and give the queue another id`
         : `no queue '${group}'; see moldau queues list, or run moldau queues create ${word} --topic TOPIC`,
     );

@@ -25,6 +25,7 @@ import type {
 } from './queue-contract.ts';
 import { recordAges } from './record-ages.ts';
 import type { TopicAdmin } from './topic-admin.ts';
+import { WrongGroupTypeError } from './wrong-group-type-error.ts';
 
 type Progress = messages.client.QueueProgress;
 type AtLeader = messages.client.InflightPartition | (TopicPartition & { readonly error: number });
@@ -176,8 +177,7 @@ export class QueueAdmin {
     if (described.error?.error === 'GROUP_ID_NOT_FOUND') return undefined;
     if (described.error !== undefined) throw described.error;
     if (described.type === 'share') return described;
-    const hint = 'a queue needs a group id of its own';
-    throw new MoldauError('GROUP_ID_NOT_FOUND', `group ${group} is a consumer group`, { hint, isLocal: true });
+    throw new WrongGroupTypeError(group);
   }
 
   async #partitionsOf(topics: readonly string[], options: CallOptions): Promise<TopicPartition[]> {
