@@ -28,6 +28,20 @@ test('with only an authorizer a user has the permissions of ANONYMOUS, and the n
   expect(await statuses(nodes)).toEqual([200, 200, 200]);
 });
 
+test('the console reports a certificate that expires within 30 days', async () => {
+  await using nodes = await SecuredNodes.plan(1);
+  const settings = nodes.tlsSettings(1);
+  nodes.authority.issue({ name: 'node-1', days: 10 });
+  await nodes.start(1, settings);
+  await nodes.ready(1);
+  const findings = async () =>
+    (await (await fetch(`http://127.0.0.1:${nodes.portsOf(1).http}/api/v1/cluster`)).json()) as object;
+  const what = expect.stringMatching(/^on broker 1, a certificate expires on \d{4}-/);
+  await expect
+    .poll(findings, { timeout: 30_000 })
+    .toMatchObject({ findings: [{ severity: 'warn', finding: 'security', what }] });
+});
+
 test('console users need certificates too, whatever the case of ssl.client.auth', async () => {
   await using nodes = await SecuredNodes.plan(1);
   const map = { 'listener.security.protocol.map': 'CLIENTS:SSL' };

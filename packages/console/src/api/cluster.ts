@@ -83,6 +83,12 @@ export async function clusterSummary({ node, user }: UserContext): Promise<Clust
     disks: responding.map(({ nodeId: broker, diskTotalBytes: totalBytes, diskUsableBytes: usableBytes }) => {
       return { broker, path: '', totalBytes, usableBytes };
     }),
+    certificates: {
+      now: new Date(node.clock.wall()),
+      ends: responding.flatMap(({ nodeId: broker, certificateEndMs: ms }) =>
+        ms > 0 ? { broker, end: new Date(ms) } : [],
+      ),
+    },
     watched: {
       slow: watch.slow(responding),
       filling: watch.filling(responding),

@@ -4,6 +4,7 @@ import { formatByteSize } from '../text/byte-size.ts';
 import { formatDuration } from '../text/duration.ts';
 import { shellWord } from '../text/shell-word.ts';
 import type { AffectedPartitions, PartitionSurvey } from './partition-survey.ts';
+import { certificateExpiry, RENEW_CERTIFICATE } from './security-findings.ts';
 
 interface Disk {
   readonly broker: number;
@@ -40,6 +41,11 @@ export interface ClusterHealth {
   /** The directory of a local cluster, for the `--dir` of suggested commands. */
   readonly clusterDirectory?: string | undefined;
   readonly watched?: Observations;
+  /** When the first certificate of each broker expires, if the brokers report that. */
+  readonly certificates?: {
+    readonly now: Date;
+    readonly ends: readonly { readonly broker: number; readonly end: Date }[];
+  };
 }
 
 /**
@@ -56,6 +62,7 @@ export function findingsOf(health: ClusterHealth): Finding[] {
     ...nodeFindings(health),
     ...partitionFindings(survey),
     ...throttleFindings(health),
+    ...certificateFindings(health),
     ...(watched ? observedFindings(watched, survey) : []),
   ];
   return [...all.filter(({ severity }) => severity === 'bad'), ...all.filter(({ severity }) => severity === 'warn')];
@@ -166,6 +173,19 @@ function* throttleFindings({ throttled = [], survey }: ClusterHealth): Generator
     do: 'run moldau reassign wait to remove it',
     command: 'moldau reassign wait',
   });
+}
+
+function* certificateFindings({ certificates }: ClusterHealth): Generator<Finding> {
+  if (certificates === undefined) return;
+  for (const { broker, end } of certificates.ends) {
+    const expiry = certificateExpiry(end, certificates.now);
+    if (expiry !== undefined)
+      yield createFinding(end < certificates.now ? 'bad' : 'warn', 'security', {
+        what: `on broker ${broker}, ${expiry}`,
+        do: RENEW_CERTIFICATE,
+        link: `#/brokers/${broker}`,
+      });
+  }
 }
 
 function* observedFindings(watched: Observations, survey: PartitionSurvey): Generator<Finding> {

@@ -27,6 +27,7 @@ export interface Listener {
 
 const DAY_MS = 86_400_000;
 const DAYS_LEFT_MIN = 30;
+export const RENEW_CERTIFICATE = 'replace its file, or run moldau secure --renew';
 
 /** Returns one line for each security weakness, with the affected brokers and the remedy. */
 export function securityFindings(brokers: readonly ExaminedBroker[], now: Date): string[] {
@@ -56,7 +57,9 @@ function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): s
   const hasAuthorizer = Boolean(settings.get('authorizer.class.name'));
   return [
     ...listeners.filter(({ host }) => !isLoopback(host)).map((listener) => exposure(listener, settings, hasAuthorizer)),
-    ...certificateEnds.map((end) => expiry(end, now)),
+    ...certificateEnds
+      .flatMap((end) => certificateExpiry(end, now) ?? [])
+      .map((what) => `${what}: ${RENEW_CERTIFICATE}`),
     !hasAuthorizer &&
       listeners.some(({ protocol }) => hasSasl(protocol)) &&
       'there is no authorizer, so every user may do everything: set authorizer.class.name=moldau',
@@ -98,10 +101,11 @@ function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasAut
   );
 }
 
-function expiry(end: Date, now: Date): string | false {
+/** Describes a certificate that has expired or will expire soon. Returns undefined for any other. */
+export function certificateExpiry(end: Date, now: Date): string | undefined {
   const days = (end.getTime() - now.getTime()) / DAY_MS;
   const when = `${days < 0 ? 'expired' : 'expires'} on ${end.toISOString().slice(0, 10)}`;
-  return days <= DAYS_LEFT_MIN && `a certificate ${when}: replace its file, or run moldau secure --renew`;
+  return days <= DAYS_LEFT_MIN ? `a certificate ${when}` : undefined;
 }
 
 function words(list = ''): string[] {

@@ -1175,6 +1175,8 @@ export interface NodeFigures {
   quorumRole: string;
   /** the requested topics that exist */
   topics: TopicFigures[];
+  /** wall-clock time at which the first of its certificates expires; 0: it has none */
+  certificateEndMs: number;
 }
 export const NodeFigures = message<NodeFigures>('NodeFigures', [
   [1, 'nodeId', 'int32'],
@@ -1195,6 +1197,7 @@ export const NodeFigures = message<NodeFigures>('NodeFigures', [
   [16, 'connections', 'int32'],
   [17, 'quorumRole', 'string'],
   [18, 'topics', TopicFigures, 'repeated'],
+  [19, 'certificateEndMs', 'int64'],
 ]);
 
 export interface LedOffsetsRequest {

@@ -14,6 +14,7 @@ const NO_PROCESS_STATS = {
   flushP99Micros: UNKNOWN,
   produceP99Micros: UNKNOWN,
   connections: UNKNOWN,
+  certificateEndMs: 0,
 };
 
 /** Stats of the process that runs a node. All numbers are integers. */

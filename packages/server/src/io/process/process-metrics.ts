@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { monitorEventLoopDelay, PerformanceObserver } from 'node:perf_hooks';
+import { minOf } from '@moldau/core';
 import { installedCommit } from '@moldau/core/installed-commit';
 import manifest from '../../../package.json' with { type: 'json' };
 import { MetricsRegistry, quantileOf } from '../../metrics/metrics-registry.ts';
@@ -61,6 +62,7 @@ export class ProcessMetrics extends MetricsRegistry {
   readonly processStats = (): ProcessStats => {
     this.#build ??= [this.version, installedCommit()].filter(Boolean).join('+');
     const micros = (ms: number | undefined) => (ms === undefined ? -1 : Math.round(ms * 1000));
+    const certificateEnds = this.read('tls_certificate_expires_seconds').map(([left]) => Date.now() + left * 1000);
     return {
       version: this.#build,
       uptimeMs: Math.round(performance.now() - this.#since),
@@ -70,6 +72,7 @@ export class ProcessMetrics extends MetricsRegistry {
       flushP99Micros: micros(quantileOf(this.recent('log_flush_ms'), 0.99)),
       produceP99Micros: micros(quantileOf(this.recent('request_ms', { api: 'Produce' }), 0.99)),
       connections: this.read('connections').reduce((sum, [count]) => sum + count, 0),
+      certificateEndMs: certificateEnds.length === 0 ? 0 : minOf(certificateEnds),
     };
   };
 
