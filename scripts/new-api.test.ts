@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { messageFile, type PublishedMessage, withRows } from './new-api.ts';
+import type { PublishedMessage } from '../test/conformance/published-messages.ts';
+import { messageFile, withRows } from './new-api.ts';
 
 const request: PublishedMessage = {
   apiKey: 999,

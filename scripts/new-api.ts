@@ -2,50 +2,30 @@
 //
 //   node scripts/bootstrap.js node scripts/new-api.ts 29 security 'Lists access control entries.'
 //
-// The fields come from Kafka's published descriptions, one JSON object a line, in ../shared/kafka-protocol.
+// The fields come from the definitions in Kafka's jars. The first run downloads those, as the conformance tests do.
+
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-
-export interface PublishedField {
-  readonly name: string;
-  readonly type: string;
-  readonly versions?: string;
-  readonly nullableVersions?: string;
-  readonly taggedVersions?: string;
-  readonly tag?: number;
-  readonly default?: string | number | boolean;
-  readonly ignorable?: boolean;
-  readonly fields?: readonly PublishedField[];
-}
-
-export interface PublishedMessage {
-  readonly apiKey: number;
-  readonly type: string;
-  readonly name: string;
-  readonly validVersions: string;
-  readonly flexibleVersions: string;
-  readonly fields: readonly PublishedField[];
-  readonly commonStructs?: readonly PublishedField[];
-}
+import {
+  type PublishedField,
+  type PublishedMessage,
+  publishedMessages,
+  range,
+} from '../test/conformance/published-messages.ts';
 
 const root = join(import.meta.dirname, '..');
-const descriptions = join(root, '../shared/kafka-protocol/clients.jsonl');
 const messages = join(root, 'packages/kafka-protocol/src/messages');
 const table = join(root, 'packages/kafka-protocol/src/apis.ts');
 const handlers = join(root, 'packages/broker/src/api');
-const subjects = ['records', 'groups', 'transactions', 'cluster', 'security'];
+const subjects = ['records', 'groups', 'share', 'transactions', 'cluster', 'security'];
 
-if (import.meta.main) main(process.argv.slice(2));
+if (import.meta.main) await main(process.argv.slice(2));
 
-function main([key, subject = '', meaning]: readonly string[]): void {
+async function main([key, subject = '', meaning]: readonly string[]): Promise<void> {
   if (key === undefined || meaning === undefined || !subjects.includes(subject))
     fail(`usage: new-api.ts KEY ${subjects.join('|')} 'What it does.'`);
-  if (!existsSync(descriptions)) fail(`Kafka's descriptions are not there: ${descriptions}`);
-  const published: PublishedMessage[] = readFileSync(descriptions, 'utf8')
-    .trim()
-    .split('\n')
-    .map((l) => JSON.parse(l));
+  const published = await publishedMessages('kafka-clients');
   const find = (type: string) => published.find((message) => message.apiKey === Number(key) && message.type === type);
   const [request, response] = [find('request'), find('response')];
   if (request === undefined || response === undefined) fail(`Kafka has no request ${key}`);
@@ -169,13 +149,6 @@ function optionWords(field: PublishedField, within: Versions, versions: Versions
     field.tag !== undefined && `tag: ${field.tag}`,
   ];
   return options.filter(Boolean).join(', ');
-}
-
-/** '3', '3+' or '3-7'; nothing and 'none' are never reached. */
-function range(text = 'none'): Versions {
-  const [, min, open, max] = /^(\d+)(\+)?(?:-(\d+))?$/.exec(text) ?? [];
-  if (min === undefined) return [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
-  return [Number(min), open ? Number.POSITIVE_INFINITY : Number(max ?? min)];
 }
 
 function apiName(request: PublishedMessage): string {

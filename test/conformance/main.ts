@@ -1,4 +1,5 @@
 // Runs third-party clients against three real nodes. Their requests must have the same results as with Apache Kafka.
+
 import { join } from 'node:path';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { ScratchCluster } from '../kit/scratch-cluster.ts';
@@ -22,6 +23,7 @@ import { kafkaStreams } from './kafka-streams.ts';
 import { kafkaTools } from './kafka-tools.ts';
 import { leaderKills } from './leader-kills.ts';
 import { monitoring } from './monitoring/monitoring.ts';
+import { publishedSchemas } from './published-schemas.ts';
 import { quotaTools } from './quota-tools.ts';
 import { ReferenceClient } from './reference-client.ts';
 import { countRequests, type RequestCounts, requestsBetween } from './request-counts.ts';
@@ -83,6 +85,7 @@ const all = [
   authentication,
   storedBytes(clients),
   kafkaDump,
+  publishedSchemas,
   shareConsumers,
   leaderKills,
   diskFull,
