@@ -1,7 +1,7 @@
 export { NamePattern, PatternSyntaxError } from '@moldau/core';
 export type { TrafficCounts } from './api/client-traffic.ts';
 export { OperationsRelay } from './api/cluster/operations-relay.ts';
-export { Broker } from './broker.ts';
+export { Broker, type BrokerOptions } from './broker.ts';
 export { MarkerSender } from './coordination/transactions/marker-sender.ts';
 export { MarkerWriter } from './coordination/transactions/marker-writer.ts';
 export { TransactionVerifier } from './coordination/transactions/transaction-verifier.ts';

@@ -1,5 +1,5 @@
 export { NamePattern, PatternSyntaxError } from '@moldau/core';
-export type { Group } from './group/group.ts';
+export type { Group, GroupProtocol, OffsetClient } from './group/group.ts';
 export type {
   CopiedOffset,
   CopyResponse,
@@ -25,9 +25,18 @@ export {
   type StoredShareState,
   suspectThreshold,
 } from './group/share/share-state.ts';
-export { checkGroupId, checkGroupRequest, checkTransactionalId } from './request-limits.ts';
-export type { Caller, Moment, ShardEntry, ShardMarker } from './runtime/coordinator-shard.ts';
+export { checkGroupId, checkGroupRequest, checkTransactionalId, type ExceededLimit } from './request-limits.ts';
+export type {
+  Caller,
+  CoordinatorDecision,
+  CoordinatorEffect,
+  CoordinatorShard,
+  Moment,
+  ShardEntry,
+  ShardMarker,
+} from './runtime/coordinator-shard.ts';
 export { distinctIds, IdMap } from './runtime/id-map.ts';
+export type { ShardEnvironment, ShardHost } from './runtime/shard-host.ts';
 export type { ShardLog, ShardRead } from './runtime/shard-log.ts';
 export { shardOf } from './runtime/shard-of.ts';
 export { Shards } from './runtime/shards.ts';

@@ -1,3 +1,4 @@
+export { NameFilter as NameSelection } from '@moldau/core';
 export { CHECKPOINT_TOPIC } from './checkpoints.ts';
 export { ClusterCopy, type CopyProgress, type CopyReport, isCompleteCopy } from './cluster-copy.ts';
 export { CopyError } from './copy-error.ts';

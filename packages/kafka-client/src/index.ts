@@ -1,4 +1,4 @@
-export type { ClusterMetadata, Leader, TopicMetadata } from './cluster-metadata.ts';
+export type { ClusterMetadata, Leader, PartitionMetadata, TopicMetadata } from './cluster-metadata.ts';
 export { COPY_CHECKPOINT_TOPIC } from './copy-checkpoint-topic.ts';
 export {
   type CommittedOffset,
@@ -11,9 +11,9 @@ export {
   listGroups,
   topicsOfMembers,
 } from './groups.ts';
-export { KafkaClient } from './kafka-client.ts';
-export { brokerError, KafkaClientError } from './kafka-client-error.ts';
-export { KafkaConnection, type RequestOptions } from './kafka-connection.ts';
+export { type CoordinatorType, KafkaClient } from './kafka-client.ts';
+export { brokerError, KafkaClientError, type KafkaClientErrorKind } from './kafka-client-error.ts';
+export { KafkaConnection, type RequestFor, type RequestOptions } from './kafka-connection.ts';
 export { EARLIEST, LATEST, listOffsets } from './list-offsets.ts';
 export { byLeader } from './partition-lists.ts';
 export type { KafkaClientPorts, KafkaClientSettings, SaslSettings } from './settings.ts';

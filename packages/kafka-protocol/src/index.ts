@@ -17,6 +17,7 @@ export {
   writeAssignment,
   writeSubscription,
 } from './consumer-protocol.ts';
+export { CoordinatorRecords } from './coordinator-record.ts';
 export { findOutOfRange } from './find-out-of-range.ts';
 export {
   type RequestHeader,
@@ -27,13 +28,14 @@ export {
   responseFrameInSteps,
   responseParts,
 } from './frame.ts';
-export { type GroupRecord, groupRecords } from './group-record.ts';
+export { type GroupRecord, type GroupRecordType, groupRecords } from './group-record.ts';
 export {
   decodeMetadataRecord,
   encodeMetadataRecord,
   type MetadataRecord,
   type MetadataRecordOf,
+  type MetadataRecordType,
   metadataRecord,
 } from './metadata-record.ts';
-export { completed, type Field, isIn, isNullableIn, type Message } from './schema.ts';
+export { completed, type Field, isIn, isNullableIn, type Message, type MessageInput } from './schema.ts';
 export { type TransactionRecord, transactionRecords } from './transaction-record.ts';

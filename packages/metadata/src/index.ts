@@ -1,11 +1,14 @@
 export * from './access/index.ts';
 export {
+  type BrokerEndpoint,
   type BrokerRegistration,
+  brokerFromRecord,
   brokerToRecord,
   type FeatureRange,
   type SecurityProtocol,
 } from './broker-registration.ts';
 export { ClusterImage, type LogPosition } from './cluster-image.ts';
+export type { CompletedRequest } from './completed-requests.ts';
 export { type ConfigResource, ConfigurationImage, ResourceType } from './configuration-image.ts';
 export { type ControllerRegistration, controllerToRecord, hasDroppedBrokerRole } from './controller-registration.ts';
 export { CORDONED_LOG_DIRS, isCordonedPath, isSamePath, unknownLogDir } from './cordoned-log-dirs.ts';
@@ -36,6 +39,7 @@ export {
   supportedLevel,
   supportsFeature,
   supportsOperations,
+  UNSTABLE_FEATURES_SETTING,
   unreadableFeature,
 } from './features.ts';
 export { finalizedFeatures, KRAFT_VERSION } from './finalized-features.ts';
@@ -45,7 +49,7 @@ export { type Changed, ImageDelta } from './image-delta.ts';
 export { imageDifference } from './image-difference.ts';
 export { internedNodes } from './interned-nodes.ts';
 export { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
-export { MetadataLoader } from './metadata-loader.ts';
+export { type ImageListener, MetadataLoader } from './metadata-loader.ts';
 export { effectiveMinInsyncReplicas } from './min-insync-replicas.ts';
 export {
   type Mirror,
@@ -97,7 +101,7 @@ export {
 } from './partition-registration.ts';
 export { peerAddress, peerEndpoint } from './peer-address.ts';
 export { quorumClusterId } from './quorum-cluster-id.ts';
-export { awaitsLateFounders, quorumRecord } from './quorum-identity.ts';
+export { awaitsLateFounders, type QuorumIdentity, quorumRecord } from './quorum-identity.ts';
 export { decodeVotersBatch, encodeVotersBatch, type QuorumVoter } from './quorum-voters.ts';
 export { type RecoveryReport, recoveryRecord } from './recovery-report.ts';
 export {
@@ -115,6 +119,7 @@ export {
   groupSettingOrigins,
   nodeSettingOrigins,
   type Origin,
+  type SettingsOfNode,
   Source,
   topicSettingOrigins,
 } from './setting-origins.ts';

@@ -7,7 +7,7 @@ export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
 export { describedGroup } from './describe/describe-group.ts';
 export { mirrorRow, mirrorTopicRow } from './describe/describe-mirrors.ts';
-export { describeNodes, nodeNotes, voterNotes } from './describe/describe-nodes.ts';
+export { describeNodes, nodeNotes, nodeRow, voterNotes } from './describe/describe-nodes.ts';
 export { describedQueue, inflightList } from './describe/describe-queue.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
 export { findTopic } from './describe/find-topic.ts';
@@ -29,7 +29,14 @@ export { settingsFindings } from './findings/settings-findings.ts';
 export { singleReplicaFindings } from './findings/single-replica-findings.ts';
 export { storageFindings } from './findings/storage-findings.ts';
 export { transactionMinIsrFindings } from './findings/transaction-min-isr-findings.ts';
-export { aclProblem, aclWarnings, operationProblem, quotaProblem, quotaWarning } from './findings/unmatchable.ts';
+export {
+  aclProblem,
+  aclWarning,
+  aclWarnings,
+  operationProblem,
+  quotaProblem,
+  quotaWarning,
+} from './findings/unmatchable.ts';
 export { unmatchableFindings } from './findings/unmatchable-findings.ts';
 export { voterFindings } from './findings/voter-findings.ts';
 export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.ts';
@@ -48,7 +55,14 @@ export {
 } from './plan/plan-adoption.ts';
 export { type PlanRequest, planRequest } from './plan/plan-request.ts';
 export { type PlannedReset, planReset, type ResetTarget } from './plan/plan-reset.ts';
-export { planFullRestore, planTopicRestore, type RestoreOutcome, runRestore } from './plan/plan-restore.ts';
+export {
+  type LeftOutTopic,
+  planFullRestore,
+  planTopicRestore,
+  type RestoreOutcome,
+  type RestorePlan,
+  runRestore,
+} from './plan/plan-restore.ts';
 export {
   type AppliedThrottle,
   clearThrottle,
@@ -66,7 +80,7 @@ export {
   validateReassignments,
 } from './plan/validate-reassignments.ts';
 export { formatJsonRecord, fromJson, isBlank, parseJsonRecord, recordLine } from './records/json-record.ts';
-export { describeOmission, originOf, redrivenRecord } from './records/redrive.ts';
+export { describeOmission, originOf, queueOf, redrivenRecord, timesRedriven } from './records/redrive.ts';
 export { positionOf } from './redrive/dead-letters.ts';
 export { planRedrive, type RedrivePlan, runRedrive } from './redrive/plan-redrive.ts';
 export { RedriveStopped } from './redrive/redrive-stopped.ts';

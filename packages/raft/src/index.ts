@@ -1,6 +1,19 @@
-export { isForeignHistory, NO_QUORUM_ID, newQuorumId, quorumIdOrigin } from './membership/quorum-id.ts';
-export { checkVoterChange, type VoterChange, type VoterChangeRejection } from './membership/voter-change.ts';
-export { VoterHistory } from './membership/voter-history.ts';
+export type { ForeignNode } from './membership/foreign-nodes.ts';
+export {
+  isForeignHistory,
+  NO_QUORUM_ID,
+  newQuorumId,
+  type QuorumIdOrigin,
+  quorumIdOrigin,
+} from './membership/quorum-id.ts';
+export {
+  checkVoterChange,
+  type VoterChange,
+  type VoterChangeCheck,
+  type VoterChangeProblem,
+  type VoterChangeRejection,
+} from './membership/voter-change.ts';
+export { VoterHistory, type VoterRecord } from './membership/voter-history.ts';
 export { type Voter, type VoterKey, VoterSet } from './membership/voter-set.ts';
 export type {
   BeginQuorumEpochRequest,
@@ -19,9 +32,9 @@ export type {
   VoteRequest,
   VoteResponse,
 } from './messages.ts';
-export type { MembershipOptions, QuorumListener } from './quorum-ports.ts';
+export type { MembershipOptions, QuorumListener, QuorumOptions, QuorumPorts } from './quorum-ports.ts';
 export { QuorumReplica } from './quorum-replica.ts';
-export type { QuorumStatus, ReplicaStatus } from './quorum-status.ts';
+export type { OwnStatus, QuorumStatus, ReplicaStatus } from './quorum-status.ts';
 export type { RaftEffect, RaftInput } from './raft-effect.ts';
 export type { RaftLog, RaftLogView, SnapshotWriter } from './raft-log.ts';
 export { RaftNode } from './raft-node.ts';

@@ -35,16 +35,26 @@ export { ByteReader } from './byte-reader.ts';
 export { ByteWriter } from './byte-writer.ts';
 export { type BatchFault, checkBatch, checkProducedBatch } from './check-batch.ts';
 export { type Compression, compress, compressionOfCode, decompress } from './compression.ts';
-export { decodeControlRecord, decodeControlRecords, encodeControlBatch, type Voter } from './control-records.ts';
+export {
+  type ControlBatchFields,
+  type ControlRecord,
+  type ControlRecordType,
+  decodeControlRecord,
+  decodeControlRecords,
+  encodeControlBatch,
+  type KRaftVoter,
+  type Voter,
+  type VoterEndpoint,
+} from './control-records.ts';
 export { crc32c } from './crc32c.ts';
 export {
   type DecodedRecord,
   decodeBatch,
   decodeRecords,
 } from './decode-batch.ts';
-export type { DecompressionMeter } from './decompress-records.ts';
+export type { DecodeOptions, DecompressionMeter } from './decompress-records.ts';
 export { type BatchToEncode, encodeBatch, type RecordToEncode } from './encode-batch.ts';
-export { filterRecords, scanKeys } from './filter-records.ts';
+export { filterRecords, type RecordVisitor, scanKeys } from './filter-records.ts';
 export { INT64_MAX, readInt64, writeInt64 } from './int64.ts';
 export { murmur2 } from './murmur2.ts';
 export { recompressBatch } from './recompress-batch.ts';

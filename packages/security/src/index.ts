@@ -5,9 +5,17 @@ export * from './credential-fault.ts';
 export * from './jaas.ts';
 export * from './jaas-placeholders.ts';
 export * from './quotas/index.ts';
+export type { ValidateToken } from './sasl/bearer-server.ts';
 export * from './sasl/client-authenticator.ts';
 export * from './sasl/client-exchanges.ts';
-export type { Authentication, ClientExchange, ExchangeStep } from './sasl/exchange.ts';
+export type {
+  Authentication,
+  AuthenticationFailure,
+  AuthenticationResult,
+  ClientExchange,
+  ExchangeStep,
+  ServerExchange,
+} from './sasl/exchange.ts';
 export { type SaslMechanism, saslMechanisms } from './sasl/exchange.ts';
 export * from './sasl/listener-authenticator.ts';
 export type { PresentedCredential } from './sasl/presented-credential.ts';
@@ -19,6 +27,7 @@ export {
   passwordCredentials,
   SALT_PASSWORD,
   type Salting,
+  SCRAM_ITERATIONS_MAX,
   SCRAM_ITERATIONS_MIN,
   type ScramCredential,
   type ScramMechanism,

@@ -1,9 +1,11 @@
-export type { LeaderAppend } from './append/leader-append.ts';
-export type { BatchInspection } from './append/prepare-append.ts';
+export type { AppendOrigin, LeaderAppend } from './append/leader-append.ts';
+export type { BatchInspection, RecordError } from './append/prepare-append.ts';
+export type { CleanerSettings } from './compaction/log-cleaner.ts';
 export { attachDirectories, hasAttachedDirectories, ownerOf } from './directory/attach-directories.ts';
 export { MARKER_FILE, readMarker } from './directory/directory-marker.ts';
 export type { DirectorySet, DirectorySetOptions, OfflineReplica } from './directory/directory-set.ts';
-export { LogManager } from './directory/log-manager.ts';
+export type { LogDirectory, LogDirectoryOptions } from './directory/log-directory.ts';
+export { LogManager, type LogManagerOptions, type NewLog } from './directory/log-manager.ts';
 export type { LostReplica } from './directory/recover-directory.ts';
 export type { ReplicaCheckpoint } from './directory/replica-checkpoints.ts';
 export type { JournalOptions } from './journal/journal.ts';
@@ -11,10 +13,12 @@ export { type EpochEnd, type EpochStart, LeaderEpochCache } from './log/leader-e
 export { Log, type ProducerSeed } from './log/log.ts';
 export type { LogMirroring } from './log/log-mirroring.ts';
 export type { LogOwner } from './log/log-owner.ts';
-export { LogTiering } from './log/log-tiering.ts';
+export { type LocalSegment, LogTiering } from './log/log-tiering.ts';
 export type { PendingMarker } from './producers/pending-marker.ts';
 export { ProducerState } from './producers/producer-state.ts';
 export { FAILOVER_COORDINATOR_EPOCH } from './producers/promotion.ts';
+export type { ServedBatches } from './read/batch-cache.ts';
+export type { TimestampFound } from './read/cold-read.ts';
 export type { LogRead } from './read/log-read.ts';
 export { nothingAt } from './read/log-read.ts';
 export { readBatches } from './read/read-batches.ts';

@@ -37,6 +37,10 @@ export class FakeEagerConsumer {
     this.#version = version;
   }
 
+  get isConsuming(): boolean {
+    return this.isAlive && this.#phase === 'consuming';
+  }
+
   start(): void {
     this.id = '';
     this.generation = -1;
