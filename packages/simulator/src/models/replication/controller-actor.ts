@@ -2,6 +2,8 @@ import { allInDoubt, type CallName, type ControllerCalls, QuorumController } fro
 import {
   type BrokerEpoch,
   defaultConfiguration,
+  Errors,
+  invariant,
   type LeaderEpoch,
   NO_LEADER,
   type NodeId,
@@ -123,7 +125,8 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
     this.#ends.delete(id); // The controller ignores the log end of an earlier incarnation.
     const offset = Math.max(0, image.endOffset - 1) as Offset;
     const metadata: Metadata = { type: 'metadata', offset, records: [...snapshotRecords(image)] };
-    const { brokerEpoch } = this.#call('registerBroker', {
+    this.#call('heartbeatStreamBroke', { stream: id }); // Otherwise the controller takes the broker for a clone.
+    const { brokerEpoch, error, message } = this.#call('registerBroker', {
       clusterId,
       quorumId: '',
       brokerId: id,
@@ -139,6 +142,7 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
       previousBrokerEpoch: -1,
       lost: lost ? [{ topicId: uuidToBytes(this.#partition!.topicId), partitions: [0] }] : [],
     })!;
+    invariant(error === Errors.NONE, `the controller rejects the registration of broker ${id}: ${message}`);
     this.#outputs.push({ type: 'registered', epoch: brokerEpoch as BrokerEpoch, metadata });
   }
 
