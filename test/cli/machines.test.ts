@@ -38,8 +38,9 @@ async function up(machine: number, options: string): Promise<void> {
   throw new Error(`machine ${machine} did not start: ${await complaints}`);
 }
 
+/** The balancer would separate the racks before `doctor` looks at them. */
 const upFromScratch = (machine: number) =>
-  up(machine, `--nodes 2 --first-id ${machine * 100 + 1} --voters ${voters()} --restart`);
+  up(machine, `--nodes 2 --first-id ${machine * 100 + 1} --voters ${voters()} --restart --set balancer.mode=off`);
 
 /** For each partition, the number of machines that have a replica. */
 async function machinesOf(topic: string): Promise<number[]> {
