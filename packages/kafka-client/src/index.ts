@@ -1,3 +1,4 @@
+export { byTopic, type TopicPartition } from '@moldau/core';
 export type { ClusterMetadata, Leader, PartitionMetadata, TopicMetadata } from './cluster-metadata.ts';
 export { COPY_CHECKPOINT_TOPIC } from './copy-checkpoint-topic.ts';
 export {

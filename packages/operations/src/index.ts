@@ -1,5 +1,6 @@
 // What the command line and the console share, so that both describe, plan and report in the same way.
 
+export { partitionName as topicPartitionName } from '@moldau/core';
 export { type Reassignment, reassignmentTo } from '@moldau/placement';
 export { balanceReport } from './describe/balance-report.ts';
 export { BrokerLoads } from './describe/broker-loads.ts';
