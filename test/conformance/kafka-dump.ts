@@ -3,6 +3,7 @@ import type { AdapterSession } from './adapter-session.ts';
 import { java, startJava } from './clients/java.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { dumpFiles } from './dump-files.ts';
+import { sampleRecords } from './sample-records.ts';
 import { codecs, type SentRecord } from './third-party-client.ts';
 
 interface Files {
@@ -83,6 +84,8 @@ export const kafkaDump: ConformanceTest = {
 async function writeAcrossKill({ cluster, reference }: TestContext): Promise<string> {
   await reference.createTopic(TOPIC, { partitions: 1, configs: { 'segment.bytes': String(2 ** 20) } });
   for (const codec of codecs) await reference.write(TOPIC, codec, randomRecords());
+  const samples = sampleRecords(Date.now()).filter(({ partition }) => partition === 0);
+  await reference.write(TOPIC, 'none', samples);
   await reference.abort(TOPIC);
   const [leader] = await reference.leaders(TOPIC);
   await cluster.command('node', 'kill', String(leader));

@@ -80,7 +80,7 @@ const runs: readonly ToolRun[] = [
     prints: /Valid replica already elected for partitions kafka-tools-0/,
   },
   {
-    command: 'kafka-configs --alter --entity-type brokers --entity-name 1 --add-config log.retention.ms=86400000',
+    command: 'kafka-configs --alter --entity-type brokers --entity-name 1 --add-config log.retention.ms=864000000',
     main: 'ConfigCommand',
     api: 'IncrementalAlterConfigs',
     prints: /Completed updating config for broker 1\./,
