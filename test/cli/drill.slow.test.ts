@@ -116,7 +116,7 @@ test('the drill of the runbook, and unmarked copies, leave a live cluster alone'
     expect([isRunning, log]).toEqual([false, expect.stringContaining(`which runs at ${live[index]!.peer}`)]);
 
   const run = runbookDrill(drill);
-  const marked = await Promise.all(drill.map((node) => run('storage mark-restored', node)));
+  const marked = await Promise.all(drill.map((node) => run('node mark-restored', node)));
   expect(marked).toMatchObject(drill.map(() => ({ code: 0 })));
   await Promise.all(drill.map((node) => node.start()));
   expect(await run('quorum recover')).toMatchObject({ code: 0, stdout: expect.stringContaining('may keep running') });
