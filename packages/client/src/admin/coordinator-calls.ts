@@ -1,4 +1,4 @@
-import { Errors, errorInfo, joinAddress, MoldauError, sleep } from '@moldau/core';
+import { Errors, errorInfo, joinAddress, MoldauError } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { AnyBroker } from '../cluster/any-broker.ts';
@@ -101,15 +101,16 @@ export class CoordinatorCalls {
 
   /** Repeats `attempt` with a backoff until it returns true or the timeout expires. */
   async repeat(
-    { timeoutMs }: CoordinatorCallOptions,
+    { timeoutMs, signal }: CoordinatorCallOptions,
     attempt: (remainingMs: number) => Promise<boolean>,
   ): Promise<void> {
     const { clock } = this.#ports;
-    const end = clock.now() + timeoutMs;
-    for (let attempts = 1; !(await attempt(Math.max(end - clock.now(), 1))); attempts++) {
-      const delayMs = this.#brokers.retryDelayMs(attempts, end - clock.now());
-      if (delayMs === undefined) return;
-      await sleep(this.#ports, delayMs);
+    const begin = clock.now();
+    while (!(await attempt(Math.max(begin + timeoutMs - clock.now(), 1)))) {
+      const elapsedMs = clock.now() - begin;
+      const backoffMs = this.#brokers.lookupBackoffMs(elapsedMs);
+      if (elapsedMs + backoffMs >= timeoutMs) return;
+      await this.#brokers.pause(backoffMs, signal);
     }
   }
 

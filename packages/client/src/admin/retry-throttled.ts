@@ -1,4 +1,4 @@
-import { Errors, type Instant, instantAfter } from '@moldau/core';
+import { Errors } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { AdminParts } from './admin-parts.ts';
 
@@ -24,22 +24,8 @@ export async function retryThrottled(
       results.set(topic.name, topic);
       if (topic.error !== Errors.THROTTLING_QUOTA_EXCEEDED) settled.add(topic.name);
     }
-    const until = instantAfter(clock.now(), throttle?.waitMs ?? 0);
-    if (throttle === undefined || settled.size === results.size || until >= deadline) return [...results.values()];
-    await wait(parts, until, AbortSignal.any([parts.brokers.closing, ...(signal ? [signal] : [])]));
+    if (throttle === undefined || settled.size === results.size || clock.now() + throttle.waitMs >= deadline)
+      return [...results.values()];
+    await parts.brokers.pause(throttle.waitMs, signal);
   }
-}
-
-/** Resolves early if the signal aborts. The next request then rejects with the signal's reason. */
-function wait({ ports }: Pick<AdminParts, 'ports'>, until: Instant, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const end = () => {
-      timer.cancel();
-      signal.removeEventListener('abort', end);
-      resolve();
-    };
-    const timer = ports.timers.at(until, end);
-    if (signal.aborted) end();
-    else signal.addEventListener('abort', end);
-  });
 }

@@ -53,8 +53,8 @@ export type CallDone<Response> = (
   repeated: boolean,
 ) => void;
 
-/** A backoff is shortened so that the last attempt has this much time. */
-const LAST_ATTEMPT_MS = 50;
+/** A lookup's backoff grows to this fraction of its duration, so that it soon notices the end of a short outage. */
+const BACKOFF_FRACTION = 0.1;
 
 /** Sends unary requests that any broker can serve, and fails over to the next broker when one is unavailable. */
 export class AnyBroker {
@@ -72,15 +72,25 @@ export class AnyBroker {
     this.#options = options;
   }
 
-  /**
-   * Returns the delay after this many failed attempts of a call that has `leftMs` left, or undefined if there is no time
-   * for another attempt.
-   */
-  retryDelayMs(attempts: number, leftMs: number): number | undefined {
+  /** The backoff of a call that has been looking for a topic, a leader or a coordinator for `elapsedMs`. */
+  lookupBackoffMs(elapsedMs: number): number {
     const { retryBackoffMs, retryBackoffMaxMs } = this.#options;
-    return leftMs > LAST_ATTEMPT_MS
-      ? exponentialBackoffMs(retryBackoffMs, Math.min(retryBackoffMaxMs, leftMs - LAST_ATTEMPT_MS), attempts)
-      : undefined;
+    return Math.min(Math.max(retryBackoffMs, elapsedMs * BACKOFF_FRACTION), retryBackoffMaxMs);
+  }
+
+  /** Resolves early if the signal aborts or the client closes. The next request then rejects with the reason. */
+  pause(ms: number, signal: AbortSignal | undefined): Promise<void> {
+    const aborted = AbortSignal.any(signal ? [this.closing, signal] : [this.closing]);
+    return new Promise((resolve) => {
+      const end = () => {
+        timer.cancel();
+        aborted.removeEventListener('abort', end);
+        resolve();
+      };
+      const timer = runAfter(this.#ports, ms, end);
+      if (aborted.aborted) end();
+      else aborted.addEventListener('abort', end);
+    });
   }
 
   /** Aborts when the client closes. */

@@ -16,15 +16,15 @@ function pausesOf(world: FakeWorld, { path }: Pick<Method<unknown, unknown>, 'pa
 }
 
 const near = (ms: number) => expect.closeTo(ms, -1);
-const retries = { retryBackoffMs: 300, retryBackoffMaxMs: 900 };
+const retries = { retryBackoffMs: 300, retryBackoffMaxMs: 400 };
 
-test('a call to a leader follows retry.backoff.ms, and makes its last attempt just before the timeout', async () => {
+test('a call to a leader follows retry.backoff.ms, and later waits for a tenth of its duration', async () => {
   const { world, brokers, cluster } = startHarness(retries);
   brokers.elect(brokers.create('web', 1)[0]!, -1);
   const pauses = pausesOf(world, methods.Admin.Metadata);
-  const listed = cluster.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }], { timeoutMs: 2000 });
+  const listed = cluster.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }], { timeoutMs: 6000 });
   expect(await world.settle(listed)).toMatchObject([{ error: { error: 'LEADER_NOT_AVAILABLE' } }]);
-  expect(pauses()).toEqual([300, 600, 900, 147].map(near));
+  expect(pauses()).toEqual([...Array(11).fill(300), 331, 364, 400, 400, 400, 400].map(near));
 });
 
 test('a call to a coordinator follows retry.backoff.ms', async () => {
@@ -33,7 +33,22 @@ test('a call to a coordinator follows retry.backoff.ms', async () => {
   const pauses = pausesOf(world, methods.Groups.FindCoordinators);
   const described = cluster.admin.describeGroups(['billing'], { timeoutMs: 3000 });
   await expect(world.settle(described)).rejects.toThrow('COORDINATOR_NOT_AVAILABLE');
-  expect(pauses().slice(0, 3)).toEqual([300, 600, 900].map(near));
+  expect(pauses().slice(0, 3)).toEqual([300, 300, 300].map(near));
+});
+
+test('an abort or a close ends the backoff of a lookup', async () => {
+  const { world, brokers, cluster } = startHarness({ retryBackoffMs: 20_000, retryBackoffMaxMs: 20_000 });
+  brokers.elect(brokers.create('web', 1)[0]!, -1);
+  brokers.groups.coordinator = -1;
+  const abort = new AbortController();
+  const listed = cluster.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }], { signal: abort.signal });
+  const described = cluster.admin.describeGroups(['billing']);
+  await world.sleep(100);
+  abort.abort(new Error('enough'));
+  await expect(world.settle(listed)).rejects.toThrow('enough');
+  void cluster.close();
+  await expect(world.settle(described)).rejects.toThrow('the client is closed');
+  expect(world.now).toBeLessThan(1000);
 });
 
 test('clients that lose a broker together reconnect at different times', async () => {

@@ -1,4 +1,4 @@
-import { Errors, errorInfo, type Instant, MoldauError, sleep, type Timestamp } from '@moldau/core';
+import { Errors, errorInfo, type Instant, MoldauError, type Timestamp } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
 import type { TopicPartition } from '../record.ts';
@@ -65,7 +65,7 @@ export class LeaderCalls {
     const results = new Map<Query, Reply | PartitionResult>();
     /** When a broker last knew each partition. */
     const knownAt = new Map<Query, Instant>();
-    for (let remaining = queries, attempts = 1; ; attempts++) {
+    for (let remaining = queries; ; ) {
       const leftMs = Math.max(begin + timeoutMs - clock.now(), 1);
       const round = this.#round(remaining, sendToLeader, { timeoutMs: leftMs, signal });
       // The errors of an earlier round are more informative than a timeout.
@@ -78,9 +78,10 @@ export class LeaderCalls {
       remaining = remaining.filter((query) =>
         shouldRetry(results.get(query)!.error, now - (knownAt.get(query) ?? begin)),
       );
-      const delayMs = this.#brokers.retryDelayMs(attempts, begin + timeoutMs - now);
-      if (remaining.length === 0 || delayMs === undefined) return queries.map((query) => results.get(query)!);
-      await sleep(this.#ports, delayMs);
+      const backoffMs = this.#brokers.lookupBackoffMs(now - begin);
+      if (remaining.length === 0 || now - begin + backoffMs >= timeoutMs)
+        return queries.map((query) => results.get(query)!);
+      await this.#brokers.pause(backoffMs, signal);
     }
   }
 

@@ -1,4 +1,4 @@
-import { Errors, MoldauError, retryDelayMs, sleep } from '@moldau/core';
+import { Errors, MoldauError } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { callBroker } from '../cluster/call-broker.ts';
@@ -62,17 +62,17 @@ async function checkExists(
   const { clock } = ports;
   const request = { topics: [topic], topicIds: [], allTopics: false, createMissing: false, internal: false };
   const options = { timeoutMs: configuration['default.api.timeout.ms'], signal };
-  const missingAt = clock.now() + MISSING_TOPIC_GRACE_MS;
-  for (let attempts = 1; !signal.aborted; attempts++) {
+  const begin = clock.now();
+  while (!signal.aborted) {
     const result = await callBroker(brokers, methods.Admin.Metadata, request, options).catch(() => undefined);
     const error = result?.response.topics[0]?.error;
     if (error === Errors.INVALID_TOPIC_EXCEPTION)
       throw new MoldauError('INVALID_TOPIC_EXCEPTION', `deadLetterTopic '${topic}'`);
     if (error !== Errors.UNKNOWN_TOPIC_OR_PARTITION) return;
-    if (clock.now() >= missingAt) {
+    if (clock.now() - begin >= MISSING_TOPIC_GRACE_MS) {
       const hint = `create it: moldau topics create ${topic}`;
       throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `deadLetterTopic '${topic}'`, { hint });
     }
-    await sleep(ports, retryDelayMs(configuration, attempts));
+    await brokers.pause(brokers.lookupBackoffMs(clock.now() - begin), signal);
   }
 }

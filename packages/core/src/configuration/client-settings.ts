@@ -22,7 +22,7 @@ export const clientSettings = {
   'retries': { type: 'int', default: INT32_MAX, min: 0,
     meaning: 'Maximum number of retries of a failed request. Retries also stop when delivery.timeout.ms expires.' },
   'retry.backoff.ms': { type: 'long', default: 100, min: 0,
-    meaning: 'Delay before the first retry. It doubles with each further retry.' },
+    meaning: 'Delay before the first retry. It doubles with each further retry. While a call looks up a leader or a coordinator, it grows only to a tenth of the time waited.' },
   'retry.backoff.max.ms': { type: 'long', default: SECOND, min: 0,
     meaning: 'Maximum delay between retries.' },
   'reconnect.backoff.ms': { type: 'long', default: 50, min: 0,
