@@ -108,8 +108,9 @@ export function readFeatures(list: string): Feature[] {
   return features.filter((feature) => names.some((name) => isNamed(feature, name)));
 }
 
+/** `operations` is the former name of `resizing`. */
 export function readProfile(name: string): Profile {
-  const profile = profiles.find((each) => each === name);
+  const profile = profiles.find((each) => each === (name === 'operations' ? 'resizing' : name));
   if (profile === undefined) throw new Error(`--profile is '${name}'; it must be ${profiles.join(' or ')}`);
   return profile;
 }
