@@ -18,7 +18,7 @@ export interface ClientOptions {
   readonly defaultApiTimeoutMs?: Value<'default.api.timeout.ms'>;
   /** Maximum number of retries of a failed request. Retries also stop when delivery.timeout.ms expires. Default: `2147483647`. */
   readonly retries?: Value<'retries'>;
-  /** Delay before the first retry. It doubles with each further retry. Default: `100`. */
+  /** Delay before the first retry. It doubles with each further retry. While a call looks up a leader or a coordinator, it grows only to a tenth of the time waited. Default: `100`. */
   readonly retryBackoffMs?: Value<'retry.backoff.ms'>;
   /** Maximum delay between retries. Default: `1000`. */
   readonly retryBackoffMaxMs?: Value<'retry.backoff.max.ms'>;
