@@ -13,8 +13,9 @@ const timers = { ever: 0, pending: new Set<Timer>() };
 intercept(MoldauNode, 'start', (call, args) => {
   const ports: Ports = args[1];
   const at: Ports['timers']['at'] = (deadline, callback) => {
-    if (!new Error().stack!.split('\n')[2]!.includes('/packages/tiering/src/'))
-      return ports.timers.at(deadline, callback);
+    const callers = new Error().stack!.split('\n').slice(2);
+    const caller = callers.find((frame) => frame.includes('/packages/') && !frame.includes('/core/src/time.ts'));
+    if (!caller?.includes('/packages/tiering/src/')) return ports.timers.at(deadline, callback);
     const timer = ports.timers.at(deadline, () => timers.pending.delete(timer) && callback());
     timers.pending.add(timer);
     timers.ever++;
