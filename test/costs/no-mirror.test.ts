@@ -4,29 +4,26 @@ import { expect, test } from 'vitest';
 import { MoldauNode } from '../../packages/server/src/index.ts';
 import { MIRROR, PLAIN, runScenario } from '../../packages/simulator/src/testing/mirror-scenario.ts';
 import { intercept } from './inside/intercept.ts';
+import { watchTimers } from './inside/watch-timers.ts';
 
 const MIRROR_CODE = /\/packages\/(?:mirror|kafka-client)\/src\//;
 const IDLE_MS = 35_000;
 
 /** Counts the timers that the code of mirrors sets, and the connections of the nodes to other clusters. */
 class MirrorResources {
-  readonly ever = { timers: 0, sockets: 0 };
-  readonly #timers = new Set<Timer>();
+  readonly #timers = { ever: 0, pending: new Set<Timer>() };
   readonly #sockets = new Set<object>();
+  #dials = 0;
+
+  get ever() {
+    return { timers: this.#timers.ever, sockets: this.#dials };
+  }
 
   get now() {
-    return { timers: this.#timers.size, sockets: this.#sockets.size };
+    return { timers: this.#timers.pending.size, sockets: this.#sockets.size };
   }
 
   watch(ports: Ports): Ports {
-    const at: Ports['timers']['at'] = (deadline, callback) => {
-      const caller = new Error().stack!.split('\n')[2]!;
-      if (!MIRROR_CODE.test(caller)) return ports.timers.at(deadline, callback);
-      const timer = ports.timers.at(deadline, () => this.#timers.delete(timer) && callback());
-      this.#timers.add(timer);
-      this.ever.timers++;
-      return { cancel: () => this.#timers.delete(timer) && timer.cancel() };
-    };
     const dial: Ports['dial'] = (address, tls) => {
       const stream = ports.dial(address, tls);
       for (const name of ['end', 'destroy'])
@@ -35,10 +32,10 @@ class MirrorResources {
           return call();
         });
       this.#sockets.add(stream);
-      this.ever.sockets++;
+      this.#dials++;
       return stream;
     };
-    return { ...ports, timers: { at }, dial };
+    return { ...ports, timers: watchTimers(ports.timers, MIRROR_CODE, this.#timers), dial };
   }
 }
 
@@ -63,7 +60,7 @@ test('a cluster has no timer and no socket for mirrors before its first one, and
     await s.admin.deleteMirror(MIRROR);
     await s.sleep(1000);
     expect(resources.now).toEqual({ timers: 0, sockets: 0 });
-    const before = { ...resources.ever };
+    const before = resources.ever;
     await s.sleep(IDLE_MS);
     expect(resources.ever).toEqual(before);
   });

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { MoldauNode } from '../../packages/server/src/index.ts';
 import { runScenario, TOPIC } from '../../packages/simulator/src/testing/tiered-scenario.ts';
 import { intercept } from './inside/intercept.ts';
+import { watchTimers } from './inside/watch-timers.ts';
 
 const IDLE_MS = 35_000;
 
@@ -12,16 +13,7 @@ const timers = { ever: 0, pending: new Set<Timer>() };
 
 intercept(MoldauNode, 'start', (call, args) => {
   const ports: Ports = args[1];
-  const at: Ports['timers']['at'] = (deadline, callback) => {
-    const callers = new Error().stack!.split('\n').slice(2);
-    const caller = callers.find((frame) => frame.includes('/packages/') && !frame.includes('/core/src/time.ts'));
-    if (!caller?.includes('/packages/tiering/src/')) return ports.timers.at(deadline, callback);
-    const timer = ports.timers.at(deadline, () => timers.pending.delete(timer) && callback());
-    timers.pending.add(timer);
-    timers.ever++;
-    return { cancel: () => timers.pending.delete(timer) && timer.cancel() };
-  };
-  args[1] = { ...ports, timers: { at } };
+  args[1] = { ...ports, timers: watchTimers(ports.timers, /\/packages\/tiering\/src\//, timers) };
   return call();
 });
 
