@@ -41,22 +41,8 @@ const browser = {
   hookTimeout: 60_000,
 };
 
-/**
- * Files that take many seconds. Plain `npm test` leaves them out (scripts/test.ts); every other way to start vitest runs them.
- * A new file needs no entry if its name ends in `.slow.test.ts`.
- */
-const slowFiles = [
-  'packages/*/{src,web}/**/*.slow.test.ts',
-  'scripts/*.slow.test.ts',
-  'test/**/*.slow.test.ts',
-  'packages/simulator/src/{cluster/dying-controllers,run/run-seed}.test.ts',
-  'packages/simulator/src/models/{models,replication/high-watermark-moments}.test.ts',
-  'test/cli/{balance,machines,reassign,unreachable-brokers}.test.ts',
-  'test/client/{blocked-worker,delivery,examples,killed-worker,regions,word-count}.test.ts',
-  'test/authentication/grpc-port.test.ts',
-  'test/released/{former-version,journal-downgrade}.test.ts',
-  'test/simulation/{failing-disk,forgotten-producer,recording}.test.ts',
-];
+/** Plain `npm test` leaves these out (scripts/test.ts); every other way to start vitest runs them. */
+const slowFiles = ['packages/*/{src,web}/**/*.slow.test.ts', 'scripts/*.slow.test.ts', 'test/**/*.slow.test.ts'];
 
 const unitFiles = ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'];
 const separateSuites = [...containers.include, ...browser.include, ...apacheKafka.include, 'test/package/**'];
