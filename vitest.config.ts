@@ -24,7 +24,7 @@ const installed = {
 /** Starts real Apache Kafka brokers, so `npm run mirroring` selects it by name. */
 const apacheKafka = {
   name: 'apache-kafka',
-  include: ['test/mirroring/apache-kafka/*.test.ts'],
+  include: ['test/mirroring/*.test.ts'],
   fileParallelism: false, // one broker and one cluster fill two cores
   testTimeout: 900_000,
   hookTimeout: 900_000, // the first run downloads the brokers

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PublishedMessage } from '../test/conformance/published-messages.ts';
+import type { PublishedMessage } from '../test/kit/clients/published-messages.ts';
 import { messageFile, withRows } from './new-api.ts';
 
 const request: PublishedMessage = {

@@ -12,7 +12,7 @@ import {
   type PublishedMessage,
   publishedMessages,
   range,
-} from '../test/conformance/published-messages.ts';
+} from '../test/kit/clients/published-messages.ts';
 
 const root = join(import.meta.dirname, '..');
 const messages = join(root, 'packages/kafka-protocol/src/messages');

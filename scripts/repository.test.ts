@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { RELEASES } from '../test/released/releases.ts';
+import { RELEASES } from '../test/kit/clusters/releases.ts';
 import { findUnknownInvariants } from './cited-invariants.ts';
 import { writeSnippetProject } from './doc-snippets.ts';
 import { compileDeclarations } from './pack/build-types.ts';

@@ -38,7 +38,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
   const processes = { CLI_PROCESSES: '1', CHART_NODES: '1' };
   return [
     part('tests', 'test:all --testTimeout=3600000', { ...processes, ...(isSoak && fullCounts) }),
-    part('sim', `sim --seeds ${size(8, 1000)} --start 1 --hashes test/simulation/hashes.json`),
+    part('sim', `sim --seeds ${size(8, 1000)} --start 1 --hashes test/integration/simulation/hashes.json`),
     part('sim', `sim --seeds ${size(16, 100)} --start ${freshSeed}`),
     part('models', `models ${size('--states 200000', '')}`),
     preset('static', 2, 100),
@@ -61,7 +61,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     ...size([], ['quota-tools --quota-seconds 30', 'compaction --megabytes 500 --kills 100']).map((client) =>
       part('conformance', `conformance --client ${client}`),
     ),
-    part('handover', 'test:all test/handover/planned-changes', size(undefined, { HANDOVER_FULL: '1' })),
+    part('handover', 'test:all test/integration/handover/planned-changes', size(undefined, { HANDOVER_FULL: '1' })),
     part('mirroring', 'mirroring', size({ MIRRORING_SECONDS: '60', MIRRORING_MEBIBYTES: '64' }, undefined)),
     part('queues', `bench queues ${size('--seconds 3', '')}`),
     part('tiering', `bench tiering ${size('--scale 0.05', '')}`),

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { brokenLinks } from '../test/package/pages.ts';
+import { brokenLinks } from '../test/kit/package/pages.ts';
 import { writePages } from './pack/write-pages.ts';
 
 test.each(['moldau', '@moldau/client'])('every link in the pages of %s leads to a file of the package', (name) => {

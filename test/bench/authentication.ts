@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Secret } from '@moldau/core';
 import { plainClient, scramClient } from '@moldau/security';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import { commandLine } from '../kit/command-line.ts';
-import { RawClient } from '../kit/raw-client.ts';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { RawClient } from '../kit/protocol/raw-client.ts';
 
 const AT_ONCE = 16;
 

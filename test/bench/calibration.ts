@@ -3,7 +3,7 @@ import { closeSync, fdatasyncSync, mkdtempSync, openSync, readFileSync, rmSync, 
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { cpus, loadavg, tmpdir, totalmem } from 'node:os';
 import { join } from 'node:path';
-import { percentile } from './statistics.ts';
+import { percentile } from '../kit/statistics.ts';
 
 /** The raw speed of the machine, which makes results from different days and machines comparable. */
 export interface Calibration {

@@ -1,14 +1,14 @@
 // Runs Kafka's kafka-share-consumer-perf-test against Moldau and against Apache Kafka, each after a warm-up.
 import { connect } from '@moldau/client';
-import { javaOptions } from '../conformance/clients/java.ts';
+import { javaOptions } from '../kit/clients/java.ts';
+import { startKafka } from '../kit/clusters/start-kafka.ts';
+import { startMoldau } from '../kit/clusters/start-moldau.ts';
+import type { System } from '../kit/clusters/system.ts';
+import { fill, newQueue } from '../kit/queues/scenarios.ts';
 import { runProgram } from '../kit/run-program.ts';
-import { fill, newQueue } from '../queues/scenarios.ts';
+import { percentile } from '../kit/statistics.ts';
 import { shareConsumerPerfTest } from './load/kafka-tools.ts';
 import { stateLog } from './measure-queues.ts';
-import { percentile } from './statistics.ts';
-import { startKafka } from './systems/start-kafka.ts';
-import { startMoldau } from './systems/start-moldau.ts';
-import type { System } from './systems/system.ts';
 
 const LOADS = [
   { topic: 'small', records: 2_000_000, bytes: 100 },

@@ -1,8 +1,8 @@
+import { startMoldau } from '../kit/clusters/start-moldau.ts';
+import type { Durability, System } from '../kit/clusters/system.ts';
 import { Load } from './load/load.ts';
 import { measureLatency, measureThroughput, type Workload } from './measure.ts';
 import { table } from './report.ts';
-import { startMoldau } from './systems/start-moldau.ts';
-import type { Durability, System } from './systems/system.ts';
 
 interface Setting {
   readonly nodes: number;

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
-import { createManyTopics } from '../console/many-topics.ts';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { createManyTopics } from '../kit/browser/many-topics.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { mean, percentile } from '../kit/statistics.ts';
 import { ConsoleProfiler } from './console-profiler.ts';
 import { Load, type Stream } from './load/load.ts';
 import { BATCHING } from './measure.ts';
-import { mean, percentile } from './statistics.ts';
 
 /** The p99 of each run, in ms. */
 type Pair = Readonly<Record<'without' | 'beside', number[]>>;

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { nodeUsage } from '../kit/clusters/node-usage.ts';
+import { spread } from '../kit/statistics.ts';
 import { table } from './report.ts';
-import { spread } from './statistics.ts';
-import { nodeUsage } from './systems/node-usage.ts';
 
 const RUNS = 5;
 const PACKAGES = join(import.meta.dirname, '../../packages');

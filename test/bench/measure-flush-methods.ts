@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { compile } from './compile.ts';
+import { compile } from '../kit/compile.ts';
+import { percentile } from '../kit/statistics.ts';
 import { table } from './report.ts';
-import { percentile } from './statistics.ts';
 
 const METHODS = { each: '`fdatasync` of each file', syncfs: '`syncfs`', journal: 'journal' };
 const FILE_COUNTS = [12, 500];

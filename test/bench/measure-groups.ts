@@ -1,9 +1,9 @@
 import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
-import { KafkaConversation } from '../kit/kafka-conversation.ts';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
+import { percentile, spread } from '../kit/statistics.ts';
 import { until } from '../kit/until.ts';
-import { percentile, spread } from './statistics.ts';
 
 const GROUP = 'billing';
 const TOPIC = 'orders';

@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ConnectOptions, connect } from '@moldau/client';
 import { makeAuthority } from '../kit/certificates.ts';
+import { startMoldau } from '../kit/clusters/start-moldau.ts';
+import { percentile } from '../kit/statistics.ts';
 import { within } from '../kit/until.ts';
 import { table } from './report.ts';
-import { percentile } from './statistics.ts';
-import { startMoldau } from './systems/start-moldau.ts';
 
 const TOPIC = 'during';
 const RATIO_MAX = 3;

@@ -1,9 +1,9 @@
 import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
-import { KafkaConversation } from '../kit/kafka-conversation.ts';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
+import { percentile } from '../kit/statistics.ts';
 import { until } from '../kit/until.ts';
-import { percentile } from './statistics.ts';
 
 /** Partitions per topic. Each group reads one topic. */
 const PARTITIONS = 10;

@@ -4,13 +4,13 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openKafkaClient } from '../../packages/cli/src/client/open-kafka-client.ts';
 import { LATEST, listOffsets } from '../../packages/kafka-client/src/index.ts';
+import { type ApacheKafka, startKafka } from '../kit/clusters/apache-kafka.ts';
+import { nodeUsage } from '../kit/clusters/node-usage.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import { mavenJars } from '../kit/installation.ts';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { createTopics, WORKLOAD } from '../kit/mirroring/kafka-source.ts';
 import { until } from '../kit/until.ts';
-import { type ApacheKafka, startKafka } from '../mirroring/kit/apache-kafka.ts';
-import { createTopics, WORKLOAD } from '../mirroring/kit/kafka-source.ts';
 import { table } from './report.ts';
-import { nodeUsage } from './systems/node-usage.ts';
 
 const PARTITIONS = 6;
 const RECORD_BYTES = 1024;

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
-import { startChromium } from '../console/chromium.ts';
-import { createManyTopics } from '../console/many-topics.ts';
-import { visitConsole } from '../console/visit.ts';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
-import { spread } from './statistics.ts';
+import { startChromium } from '../kit/browser/chromium.ts';
+import { createManyTopics } from '../kit/browser/many-topics.ts';
+import { visitConsole } from '../kit/browser/visit.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { spread } from '../kit/statistics.ts';
 
 const VISITS = 7;
 /** A new Chromium window loads internal pages, which keep two cores busy for half of this time. */

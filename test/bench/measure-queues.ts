@@ -1,13 +1,13 @@
-// Measures the SDK's queue on three nodes, and runs the scenarios of test/queues at full size. Each line ends with its goal.
+// Measures the SDK's queue on three nodes, and runs the scenarios of test/integration/queues at full size. Each line ends with its goal.
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
+import { nodeUsage } from '../kit/clusters/node-usage.ts';
+import { startMoldau } from '../kit/clusters/start-moldau.ts';
+import * as scenarios from '../kit/queues/scenarios.ts';
+import { kafkaWorkers, sdkWorker } from '../kit/queues/workers.ts';
+import { mean, percentile } from '../kit/statistics.ts';
 import { until } from '../kit/until.ts';
-import * as scenarios from '../queues/scenarios.ts';
-import { kafkaWorkers, sdkWorker } from '../queues/workers.ts';
-import { mean, percentile } from './statistics.ts';
-import { nodeUsage } from './systems/node-usage.ts';
-import { startMoldau } from './systems/start-moldau.ts';
 
 type Stage = scenarios.Stage & { readonly pids: () => readonly number[] };
 

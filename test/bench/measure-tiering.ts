@@ -1,5 +1,5 @@
 // Runs tiered storage on MinIO under load and through failures. A lost or different record ends it with an error.
-import { s3Programs, startS3Server } from '../tiering/kit/s3-servers.ts';
+import { s3Programs, startS3Server } from '../kit/tiering/s3-servers.ts';
 import { table } from './report.ts';
 import { flippedByte, leaderFailures, outages, restore, retriedBatch } from './tiering/fault-scenarios.ts';
 import { ingest, manyReaders, moveReplica, readHistory, transactions } from './tiering/load-scenarios.ts';

@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeAuthority } from '../kit/certificates.ts';
+import { startKafka } from '../kit/clusters/start-kafka.ts';
+import { startMoldau } from '../kit/clusters/start-moldau.ts';
+import { QUICK_DELETION, type System } from '../kit/clusters/system.ts';
+import { spread } from '../kit/statistics.ts';
 import { Load } from './load/load.ts';
 import { measureThroughput, type Throughput } from './measure.ts';
 import { table } from './report.ts';
-import { spread } from './statistics.ts';
-import { startKafka } from './systems/start-kafka.ts';
-import { startMoldau } from './systems/start-moldau.ts';
-import { QUICK_DELETION, type System } from './systems/system.ts';
 
 const WARM_UPS = 4;
 const RUNS = 5;

@@ -1,10 +1,10 @@
+import { startKafka } from '../kit/clusters/start-kafka.ts';
+import { startMoldau } from '../kit/clusters/start-moldau.ts';
+import { QUICK_DELETION, type System } from '../kit/clusters/system.ts';
 import { runProgram } from '../kit/run-program.ts';
+import { percentile } from '../kit/statistics.ts';
 import { type Latency, librdkafkaProgram } from './load/load.ts';
 import { withTopic } from './measure.ts';
-import { percentile } from './statistics.ts';
-import { startKafka } from './systems/start-kafka.ts';
-import { startMoldau } from './systems/start-moldau.ts';
-import { QUICK_DELETION, type System } from './systems/system.ts';
 
 interface Transactions {
   readonly producers: number;

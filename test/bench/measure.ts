@@ -1,8 +1,8 @@
+import { usageOf } from '../kit/clusters/node-usage.ts';
+import { PARTITIONS, type Settings, type System } from '../kit/clusters/system.ts';
 import type { Latency, Load, LoadResult, Stream } from './load/load.ts';
 import { touchMemory } from './page-cache.ts';
 import { Admin } from './systems/admin.ts';
-import { usageOf } from './systems/node-usage.ts';
-import { PARTITIONS, type Settings, type System } from './systems/system.ts';
 
 export interface Workload {
   /** The size of each value. */

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { newProject } from '../package/new-project.ts';
-import pack from '../package/tarballs.ts';
-import { percentile } from './statistics.ts';
+import { newProject } from '../kit/package/new-project.ts';
+import pack from '../kit/package/tarballs.ts';
+import { percentile } from '../kit/statistics.ts';
 
 interface Run {
   /** For each cluster, the time from calling `startCluster` to the first acknowledged record. */

@@ -1,9 +1,9 @@
 import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
-import type { KafkaConversation } from '../kit/kafka-conversation.ts';
-import { kafkaProducerId, type NamedProducer } from '../kit/kafka-producer-id.ts';
-import { percentile } from './statistics.ts';
-import { startMoldau } from './systems/start-moldau.ts';
+import { startMoldau } from '../kit/clusters/start-moldau.ts';
+import type { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
+import { kafkaProducerId, type NamedProducer } from '../kit/protocol/kafka-producer-id.ts';
+import { percentile } from '../kit/statistics.ts';
 
 const TOPIC = 'orders';
 /** Each node leads one partition. */

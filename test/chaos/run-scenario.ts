@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
-import { ConfiguredNodes } from '../kit/configured-nodes.ts';
+import { ConfiguredNodes } from '../kit/clusters/configured-nodes.ts';
+import { RealCluster } from '../kit/clusters/real-cluster.ts';
 import { Skipped } from '../kit/skipped.ts';
 import { checkLeaks, liveSockets } from './kit/leaks.ts';
 import { Machines } from './kit/machines.ts';
-import { RealCluster } from './kit/real-cluster.ts';
 import { ServerProcesses } from './kit/server-processes.ts';
 import { type Scenario, type ScenarioContext, Unknown } from './scenario.ts';
 

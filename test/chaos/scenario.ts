@@ -1,7 +1,7 @@
-import type { ConfiguredNodes } from '../kit/configured-nodes.ts';
+import type { ConfiguredNodes } from '../kit/clusters/configured-nodes.ts';
+import type { RealCluster, RealClusterOptions } from '../kit/clusters/real-cluster.ts';
 import type { Layout } from './kit/machine.ts';
 import type { Machines } from './kit/machines.ts';
-import type { RealCluster, RealClusterOptions } from './kit/real-cluster.ts';
 import type { ServerProcesses } from './kit/server-processes.ts';
 
 /** The options and services that a scenario runs with. */

@@ -4,9 +4,9 @@ import { realpathSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { connect } from '@moldau/client';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { condaPrograms } from '../kit/conda-programs.ts';
+import { s3Programs } from '../kit/tiering/s3-servers.ts';
 import { until } from '../kit/until.ts';
-import { condaPrograms } from '../kubernetes/kit/programs.ts';
-import { s3Programs } from '../tiering/kit/s3-servers.ts';
 import { ComposeProject, docker } from './compose-project.ts';
 
 const IMAGE = 'moldau/test-seaweedfs:dev';

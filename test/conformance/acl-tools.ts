@@ -1,4 +1,4 @@
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { type ToolRun, toolTest } from './tool-test.ts';
 

@@ -3,9 +3,9 @@ import type { Cluster } from '@moldau/client';
 import type { Logger } from '@moldau/core';
 import { startCluster } from '@moldau/testing';
 import { readTopic } from '../../packages/testing/src/read-topic.ts';
-import { endingIn, Issuer } from '../authentication/issuer.ts';
+import { java } from '../kit/clients/java.ts';
+import { endingIn, Issuer } from '../kit/issuer.ts';
 import { type Attempt, type Destination, type Writer, writers } from './authentication/writers.ts';
-import { java } from './clients/java.ts';
 import type { ConformanceTest, Step } from './conformance-test.ts';
 
 const TOPIC = 'logins';

@@ -1,6 +1,6 @@
+import type { ThirdPartyClient } from '../kit/clients/third-party-client.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { scenarios } from './scenarios.ts';
-import type { ThirdPartyClient } from './third-party-client.ts';
 
 /** Runs all scenarios with one client. */
 export function clientTest(client: ThirdPartyClient): ConformanceTest {

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
+import { java, startJava } from '../kit/clients/java.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import { inSync } from '../kit/replica-bytes.ts';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { until } from '../kit/until.ts';
-import { java, startJava } from './clients/java.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { dumpFiles } from './dump-files.ts';
 import { KeyedLoad } from './keyed-load.ts';

@@ -1,4 +1,4 @@
-import type { ReadRecord, SentRecord } from './third-party-client.ts';
+import type { ReadRecord, SentRecord } from '../kit/clients/third-party-client.ts';
 
 /** Throws at the first consumed record that differs from the produced one, and names the field. */
 export function compareRecords(sent: readonly SentRecord[], read: readonly ReadRecord[]): void {

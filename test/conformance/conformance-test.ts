@@ -1,4 +1,4 @@
-import type { ScratchCluster } from '../kit/scratch-cluster.ts';
+import type { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import type { ReferenceClient } from './reference-client.ts';
 
 /** The cluster and the reference client that all tests share. */

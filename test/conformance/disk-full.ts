@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { franzGo } from '../kit/clients/franz-go.ts';
+import { java } from '../kit/clients/java.ts';
+import { kafkaJs } from '../kit/clients/kafkajs.ts';
+import { confluentKafka } from '../kit/clients/python.ts';
+import { PARTITIONS } from '../kit/clients/sample-records.ts';
+import type { PourOptions, Session, ThirdPartyClient } from '../kit/clients/third-party-client.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import { SmallDisk } from '../kit/small-disk.ts';
-import { franzGo } from './clients/franz-go.ts';
-import { java } from './clients/java.ts';
-import { kafkaJs } from './clients/kafkajs.ts';
-import { confluentKafka } from './clients/python.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { ReferenceClient } from './reference-client.ts';
-import { PARTITIONS } from './sample-records.ts';
-import type { PourOptions, Session, ThirdPartyClient } from './third-party-client.ts';
 
 /**
  * The idempotent producers fail records while the disk is full, and then continue with later ones. KafkaJS would reuse

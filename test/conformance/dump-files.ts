@@ -1,5 +1,5 @@
 import { globSync } from 'node:fs';
-import type { AdapterSession } from './adapter-session.ts';
+import type { AdapterSession } from '../kit/clients/adapter-session.ts';
 
 /** Matches the lines in which DumpLogSegments reports a problem. */
 const problemPattern = /isvalid: false|mismatch|out of order|invalid|error|exception|could not/i;

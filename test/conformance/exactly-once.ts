@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { shardOf } from '@moldau/coordinator';
+import { kcat } from '../kit/clients/kcat.ts';
 import { runProgram } from '../kit/run-program.ts';
-import { kcat } from './clients/kcat.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { Copier, type CopierClient, copierPrograms } from './copiers/copier.ts';
 import { kcatSecurity } from './secured.ts';

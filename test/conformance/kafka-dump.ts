@@ -1,10 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import type { AdapterSession } from './adapter-session.ts';
-import { java, startJava } from './clients/java.ts';
+import type { AdapterSession } from '../kit/clients/adapter-session.ts';
+import { java, startJava } from '../kit/clients/java.ts';
+import { sampleRecords } from '../kit/clients/sample-records.ts';
+import { codecs, type SentRecord } from '../kit/clients/third-party-client.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { dumpFiles } from './dump-files.ts';
-import { sampleRecords } from './sample-records.ts';
-import { codecs, type SentRecord } from './third-party-client.ts';
 
 interface Files {
   readonly what: string;

@@ -1,5 +1,5 @@
 import { shardOf } from '@moldau/coordinator';
-import { leaveHanging } from '../kit/leave-hanging.ts';
+import { leaveHanging } from '../kit/protocol/leave-hanging.ts';
 import { type ToolRun, toolTest } from './tool-test.ts';
 
 const TOPIC = 'kafka-tools';

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { java } from './clients/java.ts';
-import { kafkaJs } from './clients/kafkajs.ts';
-import { kcat } from './clients/kcat.ts';
-import { confluentKafka } from './clients/python.ts';
+import { java } from '../kit/clients/java.ts';
+import { kafkaJs } from '../kit/clients/kafkajs.ts';
+import { kcat } from '../kit/clients/kcat.ts';
+import { confluentKafka } from '../kit/clients/python.ts';
+import { PARTITIONS } from '../kit/clients/sample-records.ts';
+import type { Session, ThirdPartyClient } from '../kit/clients/third-party-client.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import type { ReferenceClient } from './reference-client.ts';
-import { PARTITIONS } from './sample-records.ts';
-import type { Session, ThirdPartyClient } from './third-party-client.ts';
 
 const clients = [kcat, confluentKafka, kafkaJs, java];
 let available: readonly ThirdPartyClient[] = [];

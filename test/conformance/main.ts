@@ -1,17 +1,17 @@
 // Runs third-party clients against three real nodes. Their requests must have the same results as with Apache Kafka.
 
 import { join } from 'node:path';
+import { franzGo } from '../kit/clients/franz-go.ts';
+import { java } from '../kit/clients/java.ts';
+import { kafkaJs } from '../kit/clients/kafkajs.ts';
+import { kcat } from '../kit/clients/kcat.ts';
+import { platformatic } from '../kit/clients/platformatic.ts';
+import { confluentKafka, debianKafkaPython, kafkaPython } from '../kit/clients/python.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
 import { aclTools } from './acl-tools.ts';
 import { authentication } from './authentication.ts';
 import { clientTest } from './client-test.ts';
-import { franzGo } from './clients/franz-go.ts';
-import { java } from './clients/java.ts';
-import { kafkaJs } from './clients/kafkajs.ts';
-import { kcat } from './clients/kcat.ts';
-import { platformatic } from './clients/platformatic.ts';
-import { confluentKafka, debianKafkaPython, kafkaPython } from './clients/python.ts';
 import { compaction } from './compaction.ts';
 import { debezium } from './connect/debezium.ts';
 import { diskFull } from './disk-full.ts';
@@ -112,7 +112,7 @@ const omitted = installOnly && suite === undefined ? ecosystem : [];
 const chosen = tests.filter((test) => client?.includes(test.name) ?? !omitted.includes(test));
 const rows: Row[] = [];
 const requests = new Map<string, RequestCounts>();
-process.env.PYTHONPATH = join(import.meta.dirname, 'clients');
+process.env.PYTHONPATH = join(import.meta.dirname, '../kit/clients');
 // Install all clients concurrently while the cluster starts, because most of the time is spent on downloads.
 const installations = chosen.map((test) => ({ test, version: test.install() }));
 for (const { version } of installations) version.catch(() => {}); // failures are reported below

@@ -6,9 +6,14 @@ import { groupRecordTable, OWN_RECORD_IDS } from '../../packages/kafka-protocol/
 import { metadataRecordTable } from '../../packages/kafka-protocol/src/metadata-record-table.ts';
 import { defaultOf, type Field, type Fields, isIn, isNullableIn } from '../../packages/kafka-protocol/src/schema.ts';
 import { transactionRecordTable } from '../../packages/kafka-protocol/src/transaction-record.ts';
-import { java } from './clients/java.ts';
+import { java } from '../kit/clients/java.ts';
+import {
+  type PublishedField,
+  type PublishedMessage,
+  publishedMessages,
+  range,
+} from '../kit/clients/published-messages.ts';
 import type { ConformanceTest } from './conformance-test.ts';
-import { type PublishedField, type PublishedMessage, publishedMessages, range } from './published-messages.ts';
 
 type Published = readonly PublishedMessage[];
 

@@ -1,8 +1,8 @@
 // Apache Kafka's tools configure users and quotas, and a Java producer is throttled to its quota.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
-import type { AdapterSession } from './adapter-session.ts';
-import { java, startJava } from './clients/java.ts';
+import type { AdapterSession } from '../kit/clients/adapter-session.ts';
+import { java, startJava } from '../kit/clients/java.ts';
 import type { ConformanceTest, Step, TestContext } from './conformance-test.ts';
 import { runTool, type ToolRun } from './tool-test.ts';
 

@@ -1,7 +1,7 @@
 import { type Cluster, connect, type Producer, type RecordMetadata } from '@moldau/client';
-import { PARTITIONS, sampleRecords } from './sample-records.ts';
+import { PARTITIONS, sampleRecords } from '../kit/clients/sample-records.ts';
+import { type Codec, codecs, type ReadRecord, type SentRecord } from '../kit/clients/third-party-client.ts';
 import { sdkSecurity } from './secured.ts';
-import { type Codec, codecs, type ReadRecord, type SentRecord } from './third-party-client.ts';
 
 /**
  * Moldau's SDK, which uses gRPC. It verifies what third-party clients did, and produces the records that they consume.

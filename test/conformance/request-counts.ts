@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { get as getSecured } from 'node:https';
 import { text } from 'node:stream/consumers';
-import type { ScratchNode } from '../kit/scratch-cluster.ts';
+import type { ScratchNode } from '../kit/clusters/scratch-cluster.ts';
 import { metricsSecurity, SECURED } from './secured.ts';
 
 /** The number of requests for each API and version. A key looks like `Fetch 11`. */

@@ -1,8 +1,8 @@
+import { PARTITIONS } from '../kit/clients/sample-records.ts';
+import { codecs, type SentRecord, type Session, type ThirdPartyClient } from '../kit/clients/third-party-client.ts';
 import { compareRecords } from './compare-records.ts';
 import { Unsupported } from './conformance-test.ts';
 import type { ReferenceClient } from './reference-client.ts';
-import { PARTITIONS } from './sample-records.ts';
-import { codecs, type SentRecord, type Session, type ThirdPartyClient } from './third-party-client.ts';
 
 export interface ScenarioContext {
   readonly client: ThirdPartyClient;

@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
-import { ScratchCluster } from '../kit/scratch-cluster.ts';
+import { sampleRecords } from '../kit/clients/sample-records.ts';
+import { type Codec, codecs, type Session, type ThirdPartyClient } from '../kit/clients/third-party-client.ts';
+import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import type { ConformanceTest } from './conformance-test.ts';
-import { sampleRecords } from './sample-records.ts';
-import { type Codec, codecs, type Session, type ThirdPartyClient } from './third-party-client.ts';
 import { WireTap } from './wire-tap.ts';
 
 interface Wire {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
+import type { AdapterSession } from '../kit/clients/adapter-session.ts';
+import { java, javaOptions, startJava } from '../kit/clients/java.ts';
+import type { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
 import { runProgram } from '../kit/run-program.ts';
-import type { ScratchCluster } from '../kit/scratch-cluster.ts';
-import type { AdapterSession } from './adapter-session.ts';
-import { java, javaOptions, startJava } from './clients/java.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { GroupMember, memberPrograms } from './members/group-member.ts';
 

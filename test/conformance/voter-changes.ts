@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { NodeId } from '@moldau/core';
+import { java, javaOptions } from '../kit/clients/java.ts';
+import { ChangingCluster } from '../kit/clusters/changing-cluster.ts';
 import { runProgram } from '../kit/run-program.ts';
 import { until } from '../kit/until.ts';
-import { ChangingCluster } from '../quorum/changing-cluster.ts';
-import { java, javaOptions } from './clients/java.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 
 /** Kafka's Admin client and tools change the voters. The test has its own cluster, because it changes the quorum. */

@@ -7,9 +7,9 @@ import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
 import { button, choice, dialog, field, link, ready, rows, shows, typeInDialog } from './parts.ts';
 import { openShop, type Shop } from './shop.ts';
-import { isWhole, type Visit, visitConsole } from './visit.ts';
 
 const SOON = { timeout: 15_000 };
 const PATH = [join(import.meta.dirname, '../../node_modules/.bin'), process.env.PATH].join(delimiter);

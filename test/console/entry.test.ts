@@ -5,9 +5,9 @@ import type { AddressInfo } from 'node:net';
 import { startCluster } from '@moldau/testing';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { visitConsole } from '../kit/browser/visit.ts';
 import { button, dialog, field, link, ready, rows, shows, typeInDialog } from './parts.ts';
 import { openEmptyShop, type Shop } from './shop.ts';
-import { visitConsole } from './visit.ts';
 
 const TOKEN = 'a-token-that-only-this-test-knows';
 

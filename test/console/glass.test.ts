@@ -9,8 +9,8 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { moldau, start } from '../cli/moldau.ts';
-import { isWhole, type Visit, visitConsole } from './visit.ts';
+import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
+import { moldau, start } from '../kit/programs/moldau.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-glass-'));
 let up: ChildProcess;

@@ -1,8 +1,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
 import { button, dialog, field, link, rows, shows } from './parts.ts';
 import { openEmptyShop, type Shop } from './shop.ts';
-import { isWhole, type Visit, visitConsole } from './visit.ts';
 
 /** Each text, and how it must be shown. */
 const texts = [

@@ -1,4 +1,4 @@
 // Installs the browser ahead of `npm run console`, so that CI can download it while other stages run.
-import { installChromium } from './chromium.ts';
+import { installChromium } from '../kit/browser/chromium.ts';
 
 await installChromium();

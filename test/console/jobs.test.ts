@@ -2,9 +2,9 @@
 // glass.test.ts.
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
 import { button, cells, dialog, field, link, ready, rows, shows, typeInDialog } from './parts.ts';
 import { MINUTES, openShop, type Shop } from './shop.ts';
-import { isWhole, type Visit, visitConsole } from './visit.ts';
 
 const SOON = { timeout: 15_000 };
 

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
 import { button, dialog, field, link, rows, shows } from './parts.ts';
 import { openShop, type Shop } from './shop.ts';
 import { show, views } from './views.ts';
-import { isWhole, type Visit, visitConsole } from './visit.ts';
 
 const FIRST_PAGE_BYTES_MAX = 60_000;
 

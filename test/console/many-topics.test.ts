@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { createManyTopics, topicName } from './many-topics.ts';
+import { createManyTopics, topicName } from '../kit/browser/many-topics.ts';
+import { isWhole, visitConsole } from '../kit/browser/visit.ts';
 import { link, rows, shows } from './parts.ts';
 import { openEmptyShop } from './shop.ts';
-import { isWhole, visitConsole } from './visit.ts';
 
 /** `npm run bench -- page` measures the timings. */
 const TOPICS = isWhole ? 10_000 : 1000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { visitConsole } from '../kit/browser/visit.ts';
 import { cells, link, rows, shows } from './parts.ts';
 import { openEmptyShop } from './shop.ts';
-import { visitConsole } from './visit.ts';
 
 const SOON = { timeout: 30_000 };
 

@@ -2,11 +2,11 @@
 // of every view, in both themes and at 360 px.
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
+import { startChromium } from '../kit/browser/chromium.ts';
+import { type VisitOptions, visitConsole } from '../kit/browser/visit.ts';
 import { commandLine } from '../kit/command-line.ts';
-import { startChromium } from './chromium.ts';
 import { openShop, type Shop } from './shop.ts';
 import { show, views } from './views.ts';
-import { type VisitOptions, visitConsole } from './visit.ts';
 
 /** The number of samples that the sparkline needs. */
 const READINGS = 8;

@@ -1,9 +1,9 @@
 // Tests reading, producing and saving records, and the messages for invalid input.
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
 import { button, cells, choice, dialog, field, link, ready, rows, shows } from './parts.ts';
 import { openEmptyShop, type Shop } from './shop.ts';
-import { isWhole, type Visit, visitConsole } from './visit.ts';
 
 const EXACT = '{"id":9223372036854775807,"price":1.10}';
 const HUGE_BYTES = 60_000_000;

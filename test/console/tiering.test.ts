@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { TieredCluster } from '../tiering/kit/tiered-cluster.ts';
+import { visitConsole } from '../kit/browser/visit.ts';
+import { TieredCluster } from '../kit/tiering/tiered-cluster.ts';
 import { cells, link, rows, shows } from './parts.ts';
-import { visitConsole } from './visit.ts';
 
 test("a tiered topic's page shows what is local and what is in the store", async () => {
   await using store = await mkdtempDisposable(join(tmpdir(), 'moldau-console-store-'));

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
+import type { Visit } from '../kit/browser/visit.ts';
 import { button, dialog, field, ready, rows, typeInDialog } from './parts.ts';
-import type { Visit } from './visit.ts';
 
 /** A page of the shop, or a dialog on it. */
 export interface View {

@@ -1,7 +1,7 @@
 // Counts the work of the nodes instead of timing it; see docs/development/cost-tests.md. A limit may only be lowered.
 import { type Cluster, connect } from '@moldau/client';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { Peer } from '../differential/peer.ts';
+import { Peer } from '../kit/protocol/peer.ts';
 import { CountedCluster, type Resources, type Spent } from './counted-cluster.ts';
 import { CountedTopic } from './counted-topic.ts';
 import { EverydayTopic } from './everyday-topic.ts';

@@ -2,7 +2,7 @@ import type { Cluster } from '@moldau/client';
 import { Errors, type Offset, type Timestamp, type TopicId } from '@moldau/core';
 import { decodeBatch, encodeBatch } from '@moldau/records';
 import { expect } from 'vitest';
-import type { Peer } from '../differential/peer.ts';
+import type { Peer } from '../kit/protocol/peer.ts';
 import { until } from '../kit/until.ts';
 
 /** No timeout expires while the clock is stopped. */

@@ -9,12 +9,12 @@ import {
   readResponseHeader,
   requestFrame,
 } from '@moldau/kafka-protocol';
-import { compareResponses, type Difference } from './compare-responses.ts';
+import { compareResponses, type Difference } from '../kit/protocol/compare-responses.ts';
+import type { Peer } from '../kit/protocol/peer.ts';
 import { awaitLeaders, clearFixture, createFixture } from './fixture.ts';
 import { generatedCases } from './generated-cases.ts';
 import { createGroup, noGroup } from './group-fixtures.ts';
 import { malformations } from './malformations.ts';
-import type { Peer } from './peer.ts';
 import type { Case, Fixture, Scenario } from './scenario.ts';
 import { createTransaction, initProducer, noProducer } from './transaction-fixtures.ts';
 

@@ -1,9 +1,9 @@
 import { Errors, type Timestamp, type TopicId, ZERO_UUID } from '@moldau/core';
 import type { ApiName } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
+import type { Peer } from '../kit/protocol/peer.ts';
 import { until } from '../kit/until.ts';
 import { clearGroups, createOffsetsTopic, noGroup } from './group-fixtures.ts';
-import type { Peer } from './peer.ts';
 import type { Fixture, MovedTopic } from './scenario.ts';
 import { createTransactionsTopic, noProducer } from './transaction-fixtures.ts';
 

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { Errors, type TopicId, ZERO_UUID } from '@moldau/core';
 import { writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
+import type { Peer } from '../kit/protocol/peer.ts';
 import { until } from '../kit/until.ts';
-import type { Peer } from './peer.ts';
 import type { Fixture } from './scenario.ts';
 import { createShareGroup, emptyShareGroups, type ShareKind } from './share-fixtures.ts';
 

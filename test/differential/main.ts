@@ -3,14 +3,14 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Errors } from '@moldau/core';
 import { type ApiName, apis } from '@moldau/kafka-protocol';
-import { startKafka } from '../bench/systems/start-kafka.ts';
-import { startMoldau } from '../bench/systems/start-moldau.ts';
-import { java } from '../conformance/clients/java.ts';
+import { java } from '../kit/clients/java.ts';
+import { startKafka } from '../kit/clusters/start-kafka.ts';
+import { startMoldau } from '../kit/clusters/start-moldau.ts';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
+import { Peer } from '../kit/protocol/peer.ts';
 import { until } from '../kit/until.ts';
 import { type Comparison, compareApi } from './compare-api.ts';
 import { changeBroker } from './fixture.ts';
-import { Peer } from './peer.ts';
 import { scenarios } from './scenarios.ts';
 import { caseNameOf, reasonOf, type Served, supportPage } from './support-page.ts';
 

@@ -1,7 +1,7 @@
 import { apis } from '@moldau/kafka-protocol';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
-import { KafkaConversation } from '../kit/kafka-conversation.ts';
+import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
 import { knownDifferences } from './known-differences.ts';
 import { scenarios } from './scenarios.ts';
 

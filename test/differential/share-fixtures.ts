@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { Errors, type TopicId } from '@moldau/core';
+import type { Peer } from '../kit/protocol/peer.ts';
 import { until } from '../kit/until.ts';
-import type { Peer } from './peer.ts';
 
 /**
  * The state of a share group whose partitions begin at offset 0. A `share member` has its assignment. In a `share

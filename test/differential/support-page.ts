@@ -1,7 +1,13 @@
 import { apiByKey, apis } from '@moldau/kafka-protocol';
+import {
+  capabilities,
+  intendedDefaults,
+  intendedDifferences,
+  textFields,
+  varyingFields,
+} from '../kit/protocol/varying-fields.ts';
 import type { Comparison } from './compare-api.ts';
 import { knownDifferences } from './known-differences.ts';
-import { capabilities, intendedDefaults, intendedDifferences, textFields, varyingFields } from './varying-fields.ts';
 
 export interface VersionRange {
   readonly minVersion: number;

@@ -1,7 +1,7 @@
 import { Errors } from '@moldau/core';
-import type { NamedProducer } from '../kit/kafka-producer-id.ts';
+import type { NamedProducer } from '../kit/protocol/kafka-producer-id.ts';
+import type { Peer } from '../kit/protocol/peer.ts';
 import { until } from '../kit/until.ts';
-import type { Peer } from './peer.ts';
 import type { Fixture } from './scenario.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net';
-import type { Attack } from './mutations.ts';
+import type { Attack } from '../kit/protocol/mutations.ts';
 
 const SIZE_BYTES = 4;
 /**

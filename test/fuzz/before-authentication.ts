@@ -4,11 +4,11 @@ import { connect } from 'node:net';
 import { connect as connectClient } from '@moldau/client';
 import { methods } from '@moldau/rpc';
 import { SeededRandom } from '@moldau/simulator';
-import { ALL_TOPICS, frameOf, sized } from '../kit/raw-client.ts';
+import type { WatchedNode } from '../kit/clusters/watched-node.ts';
+import { damage } from '../kit/protocol/mutations.ts';
+import { ALL_TOPICS, frameOf, sized } from '../kit/protocol/raw-client.ts';
 import { type Check, GROWTH_MAX, settled } from './fuzz.ts';
-import { damage } from './mutations.ts';
 import { announceLargeFrames } from './raw-connections.ts';
-import type { WatchedNode } from './watched-node.ts';
 
 /** The settings of the node for `fuzzBeforeAuthentication`. */
 export const SASL_SETTINGS = [

@@ -1,9 +1,9 @@
 import { SeededRandom } from '@moldau/simulator';
-import { KafkaConversation } from '../kit/kafka-conversation.ts';
+import type { WatchedNode } from '../kit/clusters/watched-node.ts';
+import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
+import { mutate } from '../kit/protocol/mutations.ts';
 import { Attacker, type Tally } from './attacker.ts';
-import { mutate } from './mutations.ts';
 import { type KnownTopic, type ServedApi, ValidRequests } from './valid-requests.ts';
-import type { WatchedNode } from './watched-node.ts';
 
 const CONNECTIONS = 64;
 /** The number of frames that are derived from one set of valid requests. */

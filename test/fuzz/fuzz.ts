@@ -4,13 +4,13 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { apis, requestFrame } from '@moldau/kafka-protocol';
 import { SeededRandom } from '@moldau/simulator';
+import { type Measurement, WatchedNode } from '../kit/clusters/watched-node.ts';
 import { within } from '../kit/until.ts';
 import { bombard, prepare } from './bombard.ts';
 import { heavyRequests } from './heavy-requests.ts';
 import { sendInvalidRecords } from './invalid-records.ts';
 import { sendInLanes } from './malformed-lanes.ts';
 import { announceLargeFrames, connectWithWrongProtocols, exchange, sendAtOnce } from './raw-connections.ts';
-import { type Measurement, WatchedNode } from './watched-node.ts';
 import { WellBehavedClient } from './well-behaved-client.ts';
 
 export type Check = (holds: boolean, what: string) => void;

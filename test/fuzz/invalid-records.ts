@@ -2,8 +2,8 @@ import { connect } from '@moldau/client';
 import { Errors, errorInfo, type Timestamp, type TopicId } from '@moldau/core';
 import { type Compression, encodeBatch, HEADER_BYTES, recompressBatch, sealBatch } from '@moldau/records';
 import type { SeededRandom } from '@moldau/simulator';
-import { KafkaConversation } from '../kit/kafka-conversation.ts';
-import { damage } from './mutations.ts';
+import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
+import { damage } from '../kit/protocol/mutations.ts';
 
 const TOPIC = 'invalid-records';
 const LAST = 'the last, valid record';

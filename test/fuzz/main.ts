@@ -1,10 +1,11 @@
 // Sends thousands of malformed Kafka requests to a real node. A well-behaved client must be unaffected. Before that, it
 // feeds malformed responses to the client that mirrors and `moldau copy` use.
+
+import { WatchedNode } from '../kit/clusters/watched-node.ts';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { fuzzBeforeAuthentication, SASL_SETTINGS } from './before-authentication.ts';
 import { type Check, fuzz } from './fuzz.ts';
 import { fuzzResponses } from './malformed-responses.ts';
-import { WatchedNode } from './watched-node.ts';
 
 /** Long enough for the well-behaved client on a busy machine, where it shares this process with the fuzzing clients. */
 const IDLE_MS = 10_000;

@@ -5,9 +5,9 @@ import { methods, openStream } from '@moldau/rpc';
 import { GrpcTransport } from '@moldau/rpc/grpc';
 import type { SeededRandom } from '@moldau/simulator';
 import { FrameKind, frameHeader, LANE_PREFACE } from '../../packages/rpc/src/lane/lane-format.ts';
+import { damage } from '../kit/protocol/mutations.ts';
 import { within } from '../kit/until.ts';
 import { prepare } from './bombard.ts';
-import { damage } from './mutations.ts';
 
 const { Data, Lanes } = methods;
 

@@ -25,8 +25,8 @@ import {
   ScriptedBrokers,
 } from '../../packages/kafka-client/src/testing/scripted-brokers.ts';
 import { arbitraryMessage } from '../../packages/kafka-protocol/src/testing/arbitrary-message.ts';
+import { damage } from '../kit/protocol/mutations.ts';
 import type { Check } from './fuzz.ts';
-import { damage } from './mutations.ts';
 
 const SIZE_BYTES = 4;
 const HEADER_BYTES = 8;

@@ -1,8 +1,8 @@
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
+import type { Measurement, WatchedNode } from '../kit/clusters/watched-node.ts';
 import { until, within } from '../kit/until.ts';
-import type { Measurement, WatchedNode } from './watched-node.ts';
 
 const MiB = 1024 * 1024;
 const REST_MS = 1000;

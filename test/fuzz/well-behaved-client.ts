@@ -1,6 +1,6 @@
 import { Errors, errorInfo, type Offset, type Timestamp, type TopicId } from '@moldau/core';
 import { decodeBatch, encodeBatch } from '@moldau/records';
-import { KafkaConversation } from '../kit/kafka-conversation.ts';
+import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
 
 const TOPIC = 'of-the-honest-client';
 const RECORDS = 10;

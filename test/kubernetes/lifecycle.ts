@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, connect } from '@moldau/client';
-import { AcceptanceLoad } from '../chaos/kit/acceptance-load.ts';
-import { Ledger } from '../chaos/kit/ledger.ts';
-import { NumberedLoad } from '../chaos/kit/numbered-load.ts';
-import { verify } from '../chaos/kit/verify.ts';
 import { makeAuthority } from '../kit/certificates.ts';
+import { AcceptanceLoad } from '../kit/load/acceptance-load.ts';
+import { Ledger } from '../kit/load/ledger.ts';
+import { NumberedLoad } from '../kit/load/numbered-load.ts';
+import { verify } from '../kit/load/verify.ts';
 import { until } from '../kit/until.ts';
 import { InstalledRelease } from './kit/installed-release.ts';
 import { kubectl, NODE_ADDRESS, startKubernetes } from './kit/kubernetes.ts';

@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { globSync, mkdtempSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
+import { condaPrograms, helmProgram } from '../kit/conda-programs.ts';
 import { debianPackage } from '../kit/installation.ts';
 import { writeImage } from './kit/image.ts';
 import { NODE_ADDRESS } from './kit/kubernetes.ts';
-import { condaPrograms, helmProgram } from './kit/programs.ts';
 
 const TIMEOUT_MS = 900_000;
 

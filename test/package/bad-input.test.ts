@@ -5,8 +5,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { newProject } from './new-project.ts';
-import { root } from './tarballs.ts';
+import { newProject } from '../kit/package/new-project.ts';
+import { root } from '../kit/package/tarballs.ts';
 
 let project: string;
 beforeAll(() => {

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { startCluster } from '@moldau/testing';
 import { expect, inject, onTestFinished, test } from 'vitest';
-import { ChildProgram, until } from '../client/child-program.ts';
+import { root } from '../kit/package/tarballs.ts';
+import { ChildProgram, until } from '../kit/programs/child-program.ts';
 import { isFullRun } from './full-run.ts';
-import { root } from './tarballs.ts';
 
 const VALIBOT_SCHEMAS = `import * as v from 'valibot';
 const integer = v.pipe(v.number(), v.integer());

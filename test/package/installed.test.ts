@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { CHECKSUM_ADDON } from '../../scripts/compile-checksum.ts';
-import { brokenLinks, codeOf } from './pages.ts';
+import { brokenLinks, codeOf } from '../kit/package/pages.ts';
 import { RUNNER_TIMEOUT, sharedProject } from './shared-project.ts';
 import { startUp } from './start-up.ts';
 

@@ -2,8 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { root } from '../kit/package/tarballs.ts';
 import { RUNNER_TIMEOUT, sharedProject } from './shared-project.ts';
-import { root } from './tarballs.ts';
 
 const project = sharedProject();
 

@@ -1,8 +1,8 @@
 import { readFileSync, rmSync } from 'node:fs';
 import type { TestProject } from 'vitest/node';
 import { debianPackage } from '../kit/installation.ts';
-import { newProject } from './new-project.ts';
-import pack from './tarballs.ts';
+import { newProject } from '../kit/package/new-project.ts';
+import pack from '../kit/package/tarballs.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {

@@ -3,11 +3,11 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { brokenLinks } from '../kit/package/pages.ts';
+import { root, tarballs } from '../kit/package/tarballs.ts';
 import { isFullRun } from './full-run.ts';
-import { brokenLinks } from './pages.ts';
 import { RUNNER_TIMEOUT } from './shared-project.ts';
 import { startUp } from './start-up.ts';
-import { root, tarballs } from './tarballs.ts';
 
 const COMPILER = ['typescript@5', '@types/node@24'];
 const RUNNERS = ['jest@30', 'vitest@5'];

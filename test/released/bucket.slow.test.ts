@@ -2,10 +2,10 @@ import { globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { moldau } from '../cli/moldau.ts';
-import { type ConfiguredNode, ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
+import { type ConfiguredNode, ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
+import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
+import { moldau } from '../kit/programs/moldau.ts';
 import { until } from '../kit/until.ts';
-import { unpackFormerVersion } from './former-version.ts';
 
 const configs = { 'remote.storage.enable': 'true', 'local.retention.bytes': '0', 'file.delete.delay.ms': '100' };
 

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, type ConsumerRecord, connect } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { moldau, start } from '../cli/moldau.ts';
-import { ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
+import { ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
+import { moldau, start } from '../kit/programs/moldau.ts';
 
 /**
  * Data directories of released versions, each written by three nodes: topics in all codecs, one with several segments, a

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { type Cluster, connect } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
+import { ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
+import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
 import { until } from '../kit/until.ts';
-import { unpackFormerVersion } from './former-version.ts';
 
 const options = { skip: process.platform !== 'linux', timeout: 240_000 };
 

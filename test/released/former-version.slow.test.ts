@@ -7,9 +7,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { serverProgram } from '../../packages/cli/src/cluster/server-program.ts';
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
 import { makeAuthority } from '../kit/certificates.ts';
+import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
+import { startNode } from '../kit/clusters/node-process.ts';
 import { until } from '../kit/until.ts';
-import { unpackFormerVersion } from './former-version.ts';
-import { startNode } from './node-process.ts';
 
 const today = fileURLToPath(serverProgram());
 

@@ -7,13 +7,13 @@ import { type Cluster, connect } from '@moldau/client';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProgram } from '../../packages/cli/src/cluster/server-program.ts';
 import { freePorts } from '../../packages/testing/src/free-ports.ts';
-import { Ledger } from '../chaos/kit/ledger.ts';
-import { NumberedLoad } from '../chaos/kit/numbered-load.ts';
-import { verify } from '../chaos/kit/verify.ts';
+import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
+import { type NodeProcess, startNode } from '../kit/clusters/node-process.ts';
 import { journalBytes, journalFiles } from '../kit/journal-files.ts';
+import { Ledger } from '../kit/load/ledger.ts';
+import { NumberedLoad } from '../kit/load/numbered-load.ts';
+import { verify } from '../kit/load/verify.ts';
 import { until } from '../kit/until.ts';
-import { unpackFormerVersion } from './former-version.ts';
-import { type NodeProcess, startNode } from './node-process.ts';
 
 const PARTITIONS = 12;
 const RECORDS = 240;

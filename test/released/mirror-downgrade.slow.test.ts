@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes } from '../kit/configured-nodes.ts';
+import { ConfiguredNodes } from '../kit/clusters/configured-nodes.ts';
+import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
 import { until } from '../kit/until.ts';
-import { unpackFormerVersion } from './former-version.ts';
 
 const options = { timeout: 120_000 };
 

@@ -1,12 +1,12 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Ledger } from '../chaos/kit/ledger.ts';
-import { NumberedLoad } from '../chaos/kit/numbered-load.ts';
-import { verify } from '../chaos/kit/verify.ts';
-import { ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
+import { ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
+import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
+import { Ledger } from '../kit/load/ledger.ts';
+import { NumberedLoad } from '../kit/load/numbered-load.ts';
+import { verify } from '../kit/load/verify.ts';
 import { until } from '../kit/until.ts';
-import { unpackFormerVersion } from './former-version.ts';
 
 const options = { timeout: 180_000 };
 

@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { Errors } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { Peer } from '../differential/peer.ts';
-import { ConfiguredNodes, startReady } from '../kit/configured-nodes.ts';
-import { ShareGroupClient } from '../kit/share-group-client.ts';
+import { ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
+import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
+import { Peer } from '../kit/protocol/peer.ts';
+import { ShareGroupClient } from '../kit/protocol/share-group-client.ts';
 import { until } from '../kit/until.ts';
-import { unpackFormerVersion } from './former-version.ts';
 
 const options = { timeout: 300_000 };
 

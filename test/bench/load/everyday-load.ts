@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { goProgram } from '../../conformance/clients/franz-go.ts';
+import { goProgram } from '../../kit/clients/franz-go.ts';
+import type { System } from '../../kit/clusters/system.ts';
 import { cachedFolder, install } from '../../kit/installation.ts';
-import type { System } from '../systems/system.ts';
 
 /** The options of the Go program in the folder `everyday`, which describes them. */
 export interface EverydayLoad {

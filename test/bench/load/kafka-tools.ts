@@ -1,7 +1,7 @@
 // Runs the classes behind Kafka's kafka-producer-perf-test.sh and kafka-consumer-perf-test.sh.
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { javaOptions } from '../../conformance/clients/java.ts';
+import { javaOptions } from '../../kit/clients/java.ts';
 import { cachedFolder } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { everydayProgram } from './everyday-load.ts';

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { platformaticEntrance } from '../../conformance/clients/platformatic.ts';
+import { platformaticEntrance } from '../../kit/clients/platformatic.ts';
+import { compile } from '../../kit/compile.ts';
 import { debianPackage } from '../../kit/installation.ts';
-import { compile } from '../compile.ts';
 
 /** Describes a stream of numbered records. Record n goes to partition n modulo `partitions`. */
 export interface Stream {

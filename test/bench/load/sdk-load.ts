@@ -1,7 +1,7 @@
 // The `produce` and `consume` modes of kafka-load.c, through the SDK, with the same arguments and output.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, type ClusterOptions, connect, type Delivery, type Producer } from '@moldau/client';
-import { percentile } from '../statistics.ts';
+import { percentile } from '../../kit/statistics.ts';
 import type { LoadResult } from './load.ts';
 import { parseArguments, startClocks } from './load-program.ts';
 

@@ -1,7 +1,7 @@
+import { startKafka } from '../../kit/clusters/start-kafka.ts';
+import { startMoldau } from '../../kit/clusters/start-moldau.ts';
+import { QUICK_DELETION, type Settings, type System } from '../../kit/clusters/system.ts';
 import { SlowFlush } from '../systems/slow-flush.ts';
-import { startKafka } from '../systems/start-kafka.ts';
-import { startMoldau } from '../systems/start-moldau.ts';
-import { QUICK_DELETION, type Settings, type System } from '../systems/system.ts';
 import { MOLDAU } from './compare-peers.ts';
 
 /** A cluster whose flushes can be slowed down. */

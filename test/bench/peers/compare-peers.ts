@@ -1,4 +1,4 @@
-import { spread } from '../statistics.ts';
+import { spread } from '../../kit/statistics.ts';
 import { advantage, type Conditions, type Metric, type Row } from './row.ts';
 
 /** The values of one run, by metric. */

@@ -1,7 +1,8 @@
 // The ways to run a workload against Moldau and its rivals.
+
+import type { System } from '../../kit/clusters/system.ts';
 import { Load } from '../load/load.ts';
 import { Admin } from '../systems/admin.ts';
-import type { System } from '../systems/system.ts';
 import { type Cluster, type ClusterPool, durable, isKafka, KAFKAS } from './cluster-pool.ts';
 import { comparePeers, type Measurements, MOLDAU, type Outcome } from './compare-peers.ts';
 import { LastingTopics } from './lasting-topics.ts';

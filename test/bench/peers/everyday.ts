@@ -1,13 +1,14 @@
 // Measurements of one node under the load of typical applications.
+
+import { usageOf } from '../../kit/clusters/node-usage.ts';
+import type { System } from '../../kit/clusters/system.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { type EverydayLoad, type EverydayResult, runEveryday } from '../load/everyday-load.ts';
 import { consumerPerfTest, producerPerfTest } from '../load/kafka-tools.ts';
 import { withTopic } from '../measure.ts';
 import { touchMemory } from '../page-cache.ts';
 import { watchDevice } from '../systems/device-counters.ts';
-import { usageOf } from '../systems/node-usage.ts';
 import type { SlowFlush } from '../systems/slow-flush.ts';
-import type { System } from '../systems/system.ts';
 import { durable } from './cluster-pool.ts';
 import { type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
 import type { Comparison, Measure } from './comparisons.ts';

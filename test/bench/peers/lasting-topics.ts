@@ -1,6 +1,6 @@
+import type { System } from '../../kit/clusters/system.ts';
 import { DELETION } from '../measure.ts';
 import { Admin } from '../systems/admin.ts';
-import type { System } from '../systems/system.ts';
 
 let created = 0;
 

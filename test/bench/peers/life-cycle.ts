@@ -1,12 +1,12 @@
 // Measurements of a three-node cluster while it starts, grows, loses nodes and restarts.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { bytesWithSharedOnce, usageOf } from '../../kit/clusters/node-usage.ts';
+import type { System } from '../../kit/clusters/system.ts';
 import { until } from '../../kit/until.ts';
 import { Load } from '../load/load.ts';
 import { withTopic } from '../measure.ts';
 import { Admin, type Topic } from '../systems/admin.ts';
-import { bytesWithSharedOnce, usageOf } from '../systems/node-usage.ts';
 import { Probe } from '../systems/probe.ts';
-import type { System } from '../systems/system.ts';
 import type { Measurements } from './compare-peers.ts';
 
 const IDS = [1, 2, 3];

@@ -2,7 +2,7 @@
 // `report` writes the results in a JSON file into the manual and the README instead.
 import { accessSync, constants } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { java } from '../../conformance/clients/java.ts';
+import { java } from '../../kit/clients/java.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
 import { calibrate, machine, watchSteal } from '../calibration.ts';
 import { calibrationLine } from '../report.ts';

@@ -2,8 +2,8 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { spread } from '../../kit/statistics.ts';
 import type { Calibration } from '../calibration.ts';
-import { spread } from '../statistics.ts';
 import { againstBaseline } from './baseline.ts';
 import { writePage } from './page.ts';
 import { writeReadme } from './readme.ts';

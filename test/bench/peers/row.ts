@@ -1,4 +1,4 @@
-import type { Spread } from '../statistics.ts';
+import type { Spread } from '../../kit/statistics.ts';
 
 /** A target for Moldau. Every given condition must be met. */
 export interface Bound {

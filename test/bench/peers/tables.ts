@@ -1,5 +1,5 @@
+import { fitLine, type Spread, spread } from '../../kit/statistics.ts';
 import { table } from '../report.ts';
-import { fitLine, type Spread, spread } from '../statistics.ts';
 import { type Bound, boundStatus, type Row } from './row.ts';
 
 const NUMBER = /\d+(?:\.\d+)?/g;

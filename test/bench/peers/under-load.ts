@@ -1,11 +1,11 @@
 // Measurements of clusters under load, without faults.
 import { setTimeout as sleep } from 'node:timers/promises';
+import { bytesFromDisk, usageOf } from '../../kit/clusters/node-usage.ts';
+import type { System } from '../../kit/clusters/system.ts';
 import { Load } from '../load/load.ts';
 import { BATCHING, measureLatency, measureThroughput, type Workload, withTopic } from '../measure.ts';
 import { transact } from '../measure-transactions.ts';
 import { evict, touchMemory } from '../page-cache.ts';
-import { bytesFromDisk, usageOf } from '../systems/node-usage.ts';
-import type { System } from '../systems/system.ts';
 import { type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
 import type { Comparison, Measure, Run } from './comparisons.ts';
 

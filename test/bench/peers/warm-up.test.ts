@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { System } from '../systems/system.ts';
+import type { System } from '../../kit/clusters/system.ts';
 import { warmUntilSteady, whyUnsteady } from './warm-up.ts';
 import { less, more } from './workload.ts';
 

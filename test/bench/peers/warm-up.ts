@@ -1,7 +1,8 @@
 // Warms a cluster in steps until its results stop improving.
-import { mean } from '../statistics.ts';
-import { compilerSeconds, usageOf } from '../systems/node-usage.ts';
-import type { System } from '../systems/system.ts';
+
+import { compilerSeconds, usageOf } from '../../kit/clusters/node-usage.ts';
+import type { System } from '../../kit/clusters/system.ts';
+import { mean } from '../../kit/statistics.ts';
 import type { Measurements } from './compare-peers.ts';
 import { advantage, type Metric } from './row.ts';
 

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { Errors } from '@moldau/core';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
-import { KafkaConversation } from '../../kit/kafka-conversation.ts';
+import type { Settings, System } from '../../kit/clusters/system.ts';
+import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { until } from '../../kit/until.ts';
-import type { Settings, System } from './system.ts';
 
 export interface Topic {
   readonly name: string;

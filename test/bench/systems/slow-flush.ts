@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { compile } from '../compile.ts';
+import { compile } from '../../kit/compile.ts';
 
 /** Delays and counts the flushes of all processes that start with `env`. See slow-flush.c. */
 export class SlowFlush {

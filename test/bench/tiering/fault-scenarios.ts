@@ -2,11 +2,11 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Errors, type ProducerId, type Timestamp } from '@moldau/core';
 import { encodeBatch, nextOffset } from '@moldau/records';
-import { startReady } from '../../kit/configured-nodes.ts';
-import { KafkaConversation } from '../../kit/kafka-conversation.ts';
+import { startReady } from '../../kit/clusters/configured-nodes.ts';
+import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { inSync } from '../../kit/replica-bytes.ts';
+import { openStore, s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { until } from '../../kit/until.ts';
-import { openStore, s3Settings } from '../../tiering/kit/s3-settings.ts';
 import { RECORD_BYTES, type Row, secondsOf, type TieredBench, WAIT_MS } from './tiered-bench.ts';
 
 const THREE = [

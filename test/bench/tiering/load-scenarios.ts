@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readTopic } from '../../../packages/testing/src/read-topic.ts';
+import { nodeUsage } from '../../kit/clusters/node-usage.ts';
 import { debianPackage } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
+import { percentile } from '../../kit/statistics.ts';
 import { until } from '../../kit/until.ts';
 import { consoleConsumer, consumerPerfTest, offsetAtTime } from '../load/kafka-tools.ts';
-import { percentile } from '../statistics.ts';
-import { nodeUsage } from '../systems/node-usage.ts';
 import {
   expectRecord,
   MiB,

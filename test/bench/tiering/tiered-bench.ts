@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord, ReplicasDescription } from '@moldau/client';
-import { type ConfiguredNode, ConfiguredNodes, startReady } from '../../kit/configured-nodes.ts';
+import { type ConfiguredNode, ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import type { S3Server } from '../../kit/tiering/s3-servers.ts';
+import { s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { until } from '../../kit/until.ts';
-import type { S3Server } from '../../tiering/kit/s3-servers.ts';
-import { s3Settings } from '../../tiering/kit/s3-settings.ts';
 
 export const MiB = 1024 * 1024;
 export const RECORD_BYTES = 16 * 1024;

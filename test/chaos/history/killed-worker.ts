@@ -12,7 +12,7 @@ import {
   text,
   topic,
 } from '@moldau/client';
-import { printLine } from '../../client/print-line.ts';
+import { printLine } from '../../kit/programs/print-line.ts';
 import type { HistoryEvent } from './events.ts';
 import { partitionName } from './history-log.ts';
 import { DEAD_LETTERS, isPoison, isUndecodable, RUN_GROUP, STREAM_GROUP } from './killed-worker-names.ts';

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord, Producer } from '@moldau/client';
+import { readThrough } from '../../kit/load/read-all.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until, within } from '../../kit/until.ts';
 import type { Machines } from '../kit/machines.ts';
-import { readThrough } from '../kit/read-all.ts';
 import type { PlannedFault } from '../rounds/fault-plan.ts';
 import type { ReadRecord } from './events.ts';
 import { findUnread } from './find-unread.ts';

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { Cluster } from '@moldau/client';
-import { moldau, type RealCluster } from './real-cluster.ts';
+import { moldau, type RealCluster } from '../../kit/clusters/real-cluster.ts';
 
 /** Turns the balancer on, however full the disk of this machine is. */
 const BALANCER_SETTINGS = ['balancer.disk.max.percent=100'];

@@ -2,10 +2,10 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
+import { moldau } from '../../kit/clusters/real-cluster.ts';
 import type { SmallDisk } from '../../kit/small-disk.ts';
 import { ForgetfulDisk } from './forgetful-disk.ts';
 import type { Network } from './network.ts';
-import { moldau } from './real-cluster.ts';
 
 /** Each machine has its own network namespace, so all use the same ports. */
 const CLIENT_PORT = 9092;

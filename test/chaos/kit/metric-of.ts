@@ -1,4 +1,4 @@
-import type { RealNode } from './real-cluster.ts';
+import type { RealNode } from '../../kit/clusters/real-cluster.ts';
 
 /** Returns the value of a metric without labels. Throws if the node does not have it. */
 export async function metricOf({ http }: RealNode, name: string): Promise<number> {

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
+import type { RealCluster, RealNode } from '../../kit/clusters/real-cluster.ts';
 import { Skipped } from '../../kit/skipped.ts';
-import type { RealCluster, RealNode } from './real-cluster.ts';
 
 /** A group id that no other process should have. */
 const GROUP = 64_917;

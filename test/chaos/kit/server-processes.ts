@@ -4,9 +4,9 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, connect } from '@moldau/client';
+import { moldau } from '../../kit/clusters/real-cluster.ts';
 import { until, within } from '../../kit/until.ts';
 import { Network } from './network.ts';
-import { moldau } from './real-cluster.ts';
 
 const PORT_STEP = 10;
 const DEFAULT_PORT = 9092;

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, Consumer, ConsumerRecord, Producer } from '@moldau/client';
 import type { ClientHistory } from '@moldau/simulator';
+import { readThrough } from '../../kit/load/read-all.ts';
 import { until, within } from '../../kit/until.ts';
-import { readThrough } from '../kit/read-all.ts';
 
 export const TOPIC = 'web';
 export const PARTITIONS = 6;

@@ -1,8 +1,8 @@
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { verify } from '../../kit/load/verify.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until } from '../../kit/until.ts';
-import { Ledger } from '../kit/ledger.ts';
-import { NumberedLoad } from '../kit/numbered-load.ts';
-import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 
 const PARTITIONS = 6;

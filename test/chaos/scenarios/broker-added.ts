@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { moldau, type RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
-import { AcceptanceLoad } from '../kit/acceptance-load.ts';
 import { BALANCER_OPTIONS, balanceOutput, expectNoMove, partitionsOf } from '../kit/balancer-checks.ts';
-import { moldau, type RealCluster } from '../kit/real-cluster.ts';
 import type { Scenario } from '../scenario.ts';
 
 const QUIET_MS = 60_000;

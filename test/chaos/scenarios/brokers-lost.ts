@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
+import type { RealCluster, RealNode } from '../../kit/clusters/real-cluster.ts';
+import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
-import { AcceptanceLoad } from '../kit/acceptance-load.ts';
 import { BALANCER_OPTIONS, balanceOutput, expectNoMove, partitionsOf } from '../kit/balancer-checks.ts';
-import type { RealCluster, RealNode } from '../kit/real-cluster.ts';
 import type { Scenario } from '../scenario.ts';
 
 const LOST_MS = 10_000;

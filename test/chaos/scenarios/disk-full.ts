@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import type { MoldauError } from '@moldau/core';
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { verify } from '../../kit/load/verify.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { SmallDisk } from '../../kit/small-disk.ts';
 import { until, within } from '../../kit/until.ts';
-import { Ledger } from '../kit/ledger.ts';
-import { NumberedLoad } from '../kit/numbered-load.ts';
-import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 
 const VALUE_BYTES = 1000;

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord } from '@moldau/client';
+import type { RealNode } from '../../kit/clusters/real-cluster.ts';
+import { Ledger } from '../../kit/load/ledger.ts';
 import { until, within } from '../../kit/until.ts';
-import { Ledger } from '../kit/ledger.ts';
 import { metricOf } from '../kit/metric-of.ts';
-import type { RealNode } from '../kit/real-cluster.ts';
 import type { Scenario } from '../scenario.ts';
 
 const READERS = 8;

@@ -12,12 +12,12 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
+import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { verify } from '../../kit/load/verify.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until } from '../../kit/until.ts';
-import { Ledger } from '../kit/ledger.ts';
-import { NumberedLoad } from '../kit/numbered-load.ts';
-import type { RealCluster } from '../kit/real-cluster.ts';
-import { verify } from '../kit/verify.ts';
 import type { Scenario, ScenarioContext } from '../scenario.ts';
 
 const RECORDS = 6000;

@@ -1,4 +1,4 @@
-import { javaOptions } from '../../conformance/clients/java.ts';
+import { javaOptions } from '../../kit/clients/java.ts';
 import { Skipped } from '../../kit/skipped.ts';
 import { runHistory } from '../history/run-history.ts';
 import type { Layout } from '../kit/machine.ts';

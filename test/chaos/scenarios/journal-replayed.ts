@@ -2,14 +2,14 @@
 import { existsSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
+import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
 import { journalBytes, journalFiles } from '../../kit/journal-files.ts';
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { readAll } from '../../kit/load/read-all.ts';
+import { verify } from '../../kit/load/verify.ts';
 import { until, within } from '../../kit/until.ts';
 import { ForgetfulDisk } from '../kit/forgetful-disk.ts';
-import { Ledger } from '../kit/ledger.ts';
-import { NumberedLoad } from '../kit/numbered-load.ts';
-import { readAll } from '../kit/read-all.ts';
-import type { RealCluster } from '../kit/real-cluster.ts';
-import { verify } from '../kit/verify.ts';
 import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
 
 const PARTITIONS = 100;

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import kafkajs from 'kafkajs';
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { readAll } from '../../kit/load/read-all.ts';
+import { verify } from '../../kit/load/verify.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until, within } from '../../kit/until.ts';
-import { Ledger } from '../kit/ledger.ts';
-import { NumberedLoad } from '../kit/numbered-load.ts';
-import { readAll } from '../kit/read-all.ts';
-import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 
 const PAUSE_MS = 15_000;

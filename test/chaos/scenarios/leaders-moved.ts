@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
 import kafkajs from 'kafkajs';
+import { readAll } from '../../kit/load/read-all.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until } from '../../kit/until.ts';
-import { readAll } from '../kit/read-all.ts';
 import type { Scenario } from '../scenario.ts';
 
 const MOVES = 20;

@@ -1,10 +1,10 @@
 import type { Cluster } from '@moldau/client';
+import { FormerVersion } from '../../kit/clusters/former-version.ts';
+import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { verify } from '../../kit/load/verify.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
-import { FormerVersion } from '../../released/former-version.ts';
-import { Ledger } from '../kit/ledger.ts';
-import { NumberedLoad } from '../kit/numbered-load.ts';
-import type { RealCluster } from '../kit/real-cluster.ts';
-import { verify } from '../kit/verify.ts';
 import type { Scenario } from '../scenario.ts';
 
 /** A version that has gRPC but no lanes. */

@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, NodeDescription } from '@moldau/client';
+import { moldau, type RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
-import { AcceptanceLoad } from '../kit/acceptance-load.ts';
-import { moldau, type RealCluster } from '../kit/real-cluster.ts';
 import { type Scenario, Unknown } from '../scenario.ts';
 
 const LEAVING = [4, 5];

@@ -1,7 +1,7 @@
 import type { Cluster } from '@moldau/client';
+import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
-import { AcceptanceLoad } from '../kit/acceptance-load.ts';
-import type { RealCluster } from '../kit/real-cluster.ts';
 import type { Scenario } from '../scenario.ts';
 
 const IDS = [1, 2, 3];

@@ -1,12 +1,12 @@
 import type { Cluster } from '@moldau/client';
+import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
 import { journalBytes } from '../../kit/journal-files.ts';
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { readAll } from '../../kit/load/read-all.ts';
+import { verify } from '../../kit/load/verify.ts';
 import { until } from '../../kit/until.ts';
 import { ForgetfulDisk } from '../kit/forgetful-disk.ts';
-import { Ledger } from '../kit/ledger.ts';
-import { NumberedLoad } from '../kit/numbered-load.ts';
-import { readAll } from '../kit/read-all.ts';
-import type { RealCluster } from '../kit/real-cluster.ts';
-import { verify } from '../kit/verify.ts';
 import type { Scenario, ScenarioContext } from '../scenario.ts';
 
 const PARTITIONS = 6;

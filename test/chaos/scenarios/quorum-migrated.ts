@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { Errors, type Uuid } from '@moldau/core';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
-import { KafkaConversation } from '../../kit/kafka-conversation.ts';
+import { FormerVersion } from '../../kit/clusters/former-version.ts';
+import { moldau } from '../../kit/clusters/real-cluster.ts';
+import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
+import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { until, within } from '../../kit/until.ts';
-import { FormerVersion } from '../../released/former-version.ts';
-import { AcceptanceLoad } from '../kit/acceptance-load.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
-import { moldau } from '../kit/real-cluster.ts';
 import type { ServerProcesses } from '../kit/server-processes.ts';
 import type { Scenario, ScenarioContext } from '../scenario.ts';
 

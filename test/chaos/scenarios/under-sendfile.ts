@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { Errors } from '@moldau/core';
 import { batchBytes, checkBatch, decodeBatch } from '@moldau/records';
-import { KafkaConversation } from '../../kit/kafka-conversation.ts';
+import type { RealCluster, RealNode } from '../../kit/clusters/real-cluster.ts';
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { Skipped } from '../../kit/skipped.ts';
 import { until } from '../../kit/until.ts';
-import { Ledger } from '../kit/ledger.ts';
 import { metricOf } from '../kit/metric-of.ts';
-import { NumberedLoad } from '../kit/numbered-load.ts';
-import type { RealCluster, RealNode } from '../kit/real-cluster.ts';
 import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
 
 const VALUE_BYTES = 1000;

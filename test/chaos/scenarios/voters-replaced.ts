@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Cluster } from '@moldau/client';
+import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
-import { AcceptanceLoad } from '../kit/acceptance-load.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
 import type { Scenario } from '../scenario.ts';
 

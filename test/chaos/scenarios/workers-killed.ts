@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
-import { ChildProgram } from '../../client/child-program.ts';
+import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { readAll } from '../../kit/load/read-all.ts';
+import { ChildProgram } from '../../kit/programs/child-program.ts';
 import { until } from '../../kit/until.ts';
 import { checkHistory } from '../history/check-history.ts';
 import { byPartition, HistoryLog, now, partitionName } from '../history/history-log.ts';
@@ -9,8 +11,6 @@ import { IndexedHistory } from '../history/indexed-history.ts';
 import { DEAD_LETTERS, RUN_GROUP, STREAM_GROUP } from '../history/killed-worker-names.ts';
 import { RecordingProducer } from '../history/recording-producer.ts';
 import { COPIES, INPUT } from '../history/topics.ts';
-import { readAll } from '../kit/read-all.ts';
-import type { RealCluster } from '../kit/real-cluster.ts';
 import { type Scenario, Unknown } from '../scenario.ts';
 
 const PARTITIONS = 4;

@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import kafkajs from 'kafkajs';
+import { goProgram } from '../../kit/clients/franz-go.ts';
+import { java, javaOptions } from '../../kit/clients/java.ts';
+import { kcat } from '../../kit/clients/kcat.ts';
+import { confluentKafka, debianKafkaPython, kafkaPython } from '../../kit/clients/python.ts';
 import { cachedFolder, install } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
-import { goProgram } from '../clients/franz-go.ts';
-import { java, javaOptions } from '../clients/java.ts';
-import { kcat } from '../clients/kcat.ts';
-import { confluentKafka, debianKafkaPython, kafkaPython } from '../clients/python.ts';
 
 /**
  * One authentication attempt and its records. For OAUTHBEARER, `user` and `password` are the credentials at the issuer.
@@ -70,7 +70,7 @@ function pythonWriter(client: typeof kafkaPython, library: string): Writer {
 }
 
 async function buildGoWriter(): Promise<string> {
-  const source = join(import.meta.dirname, '../clients/franz-go');
+  const source = join(import.meta.dirname, '../../kit/clients/franz-go');
   const state = createHash('sha256');
   for (const file of ['go.mod', 'login/main.go']) state.update(readFileSync(join(source, file)));
   const folder = await cachedFolder(`franz-go-login-${state.digest('hex').slice(0, 12)}`, async (fresh) => {

@@ -1,8 +1,8 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
+import type { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
 import { mavenJars } from '../../kit/installation.ts';
-import type { ScratchCluster } from '../../kit/scratch-cluster.ts';
 import { BackgroundProgram } from '../background-program.ts';
 
 export const CONNECT_VERSION = '4.4.0';

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { builtAdapter } from '../../kit/clients/franz-go.ts';
+import { javaOptions } from '../../kit/clients/java.ts';
 import { pythonPackage } from '../../kit/installation.ts';
-import { builtAdapter } from '../clients/franz-go.ts';
-import { javaOptions } from '../clients/java.ts';
 import { SECURED } from '../secured.ts';
 
 /** The source and target of a copier. `name` is both its group id and its transactional id. */

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { javaOptions } from '../../kit/clients/java.ts';
 import { pythonPackage } from '../../kit/installation.ts';
-import { javaOptions } from '../clients/java.ts';
 
 /** An event that a member prints as one line, after a timestamp. */
 export type MemberEvent = { readonly at: number; readonly member: number } & (

@@ -3,9 +3,9 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import type { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
 import { debianPackage } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
-import type { ScratchCluster } from '../../kit/scratch-cluster.ts';
 
 export const MONITORING = join(import.meta.dirname, '../../../deploy/monitoring');
 

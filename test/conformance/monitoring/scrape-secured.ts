@@ -1,4 +1,4 @@
-import type { ScratchCluster } from '../../kit/scratch-cluster.ts';
+import type { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
 import { until } from '../../kit/until.ts';
 import { Prometheus } from './prometheus.ts';
 import { noneIsEmpty } from './queries.ts';

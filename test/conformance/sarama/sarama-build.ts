@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { goProgram } from '../../kit/clients/franz-go.ts';
 import { cachedFolder, install } from '../../kit/installation.ts';
-import { goProgram } from '../clients/franz-go.ts';
 
 export const SARAMA_VERSION = '1.62.0';
 /** Later versions need Go 1.27. */

@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { isDeepStrictEqual } from 'node:util';
-import { ShareGroupClient } from '../../kit/share-group-client.ts';
+import { ShareGroupClient } from '../../kit/protocol/share-group-client.ts';
+import { shareWorkers } from '../../kit/queues/share-workers.ts';
 import { until } from '../../kit/until.ts';
 import type { ConformanceTest, TestContext } from '../conformance-test.ts';
 import type { ReferenceClient } from '../reference-client.ts';
-import { shareWorkers } from './share-workers.ts';
 
 const TOPIC = 'share-consumers';
 const PARTITIONS = 3;

@@ -1,5 +1,5 @@
 import { shardOf } from '@moldau/coordinator';
-import { ShareGroupClient } from '../../kit/share-group-client.ts';
+import { ShareGroupClient } from '../../kit/protocol/share-group-client.ts';
 import { type ToolRun, toolTest } from '../tool-test.ts';
 
 const TOPIC = 'share-tools';

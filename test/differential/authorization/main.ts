@@ -4,11 +4,11 @@
 import { apis } from '@moldau/kafka-protocol';
 import { startCluster } from '@moldau/testing';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
-import { startKafka } from '../../bench/systems/start-kafka.ts';
-import { java } from '../../conformance/clients/java.ts';
+import { java } from '../../kit/clients/java.ts';
+import { startKafka } from '../../kit/clusters/start-kafka.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
+import { differenceOf, isDenied } from '../../kit/protocol/decisions.ts';
 import { type Case, cases } from './cases.ts';
-import { differenceOf, isDenied } from './decisions.ts';
 import { knownDifference } from './known-differences.ts';
 import { absent, PASSWORD, ROOT, Side } from './side.ts';
 import { PLAIN_USERS, users } from './users.ts';

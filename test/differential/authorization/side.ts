@@ -1,9 +1,9 @@
 import { Errors, type TopicId } from '@moldau/core';
 import { type ApiName, apis } from '@moldau/kafka-protocol';
 import type { Resources } from '../../../packages/broker/src/testing/authorization-requests.ts';
+import { Peer } from '../../kit/protocol/peer.ts';
 import { until } from '../../kit/until.ts';
 import { createGroup } from '../group-fixtures.ts';
-import { Peer } from '../peer.ts';
 import type { Fixture } from '../scenario.ts';
 import { createTransaction } from '../transaction-fixtures.ts';
 import { entries, HIDDEN_TOPIC } from './users.ts';

@@ -1,6 +1,6 @@
 import type { TopicId } from '@moldau/core';
 import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
-import type { NamedProducer } from '../../kit/kafka-producer-id.ts';
+import type { NamedProducer } from '../../kit/protocol/kafka-producer-id.ts';
 import type { GroupKind } from '../group-fixtures.ts';
 import {
   type Fixture,

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
+import { helmProgram } from '../../kit/conda-programs.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { Skipped } from '../../kit/skipped.ts';
-import { helmProgram } from './programs.ts';
 
 export const CHART = join(import.meta.dirname, '../../../deploy/helm/moldau');
 

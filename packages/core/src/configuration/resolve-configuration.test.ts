@@ -138,7 +138,7 @@ describe('sources', () => {
 
 describe('a server.properties of the ZooKeeper years', () => {
   const properties = readFileSync(
-    new URL('../../../../test/fixtures/zookeeper-era.properties', import.meta.url),
+    new URL('../../../../test/kit/fixtures/zookeeper-era.properties', import.meta.url),
     'utf8',
   );
   const { configuration, given, notes, errors } = resolveConfiguration({ properties });

@@ -9,7 +9,7 @@ import { batchOf, produceRequest } from '../../testing/requests.ts';
 const WEB = 'AAAAAAAAAAAAAAAAAAAACA' as TopicId;
 const MiB = 1024 * 1024;
 
-/** In virtual time, each batch takes 10 ms to inspect and decompresses to `bytes`. test/limits has the real costs. */
+/** In virtual time, each batch takes 10 ms to inspect and decompresses to `bytes`. test/integration/limits has the real costs. */
 function brokerWithSlowBatches(bytes: number) {
   const cluster = new BrokerCluster();
   cluster.createTopic({ id: WEB, name: 'web', replicas: [1] });

@@ -4,7 +4,7 @@ import type { Logger } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { CappedPort } from './capped-port.ts';
 
-/** A port for four connections, all taken. test/limits has the real ports. */
+/** A port for four connections, all taken. test/integration/limits has the real ports. */
 function fullPort(evictsUsed: boolean) {
   let arrive: (socket: Socket) => void = () => {};
   const port = {

@@ -1,0 +1,50 @@
+// Commands that have an end must reach it when their cluster disappears.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { MoldauError } from '@moldau/client';
+import { findTopic } from '@moldau/operations';
+import { startCluster } from '@moldau/testing';
+import { expect, onTestFinished, test } from 'vitest';
+import { findDestinations } from '../../../packages/operations/src/redrive/destinations.ts';
+import { sendBack } from '../../../packages/operations/src/redrive/send-back.ts';
+import { moldau } from '../../kit/programs/moldau.ts';
+
+async function clusterWithTopic() {
+  const cluster = await startCluster({ brokers: 1 });
+  onTestFinished(() => cluster.stop());
+  const client = await cluster.client();
+  await client.admin.createTopic({ name: 'web', partitions: 1 });
+  return { cluster, client };
+}
+
+test('redrive fails if the cluster disappears while it plans or sends', async () => {
+  const { cluster, client } = await clusterWithTopic();
+  const destination = await findTopic(client, 'web');
+  await client.admin.createTopic({ name: 'web.dead', partitions: 1 });
+  await client.producer().send({ topic: 'web.dead', value: 'a' });
+  const impatient = await cluster.client({ defaultApiTimeoutMs: 2000 });
+  await cluster.kill(1);
+  const job = { topic: 'web.dead', group: 'redrive.web.dead', to: [1], signal: new AbortController().signal };
+  const outcomes = await Promise.allSettled([
+    findDestinations(impatient, 'web.dead', { from: [0], to: [1] }, 'web'),
+    sendBack(impatient, { ...job, destinationOf: () => destination }),
+  ]);
+  const failure = { status: 'rejected', reason: expect.any(MoldauError) };
+  expect(outcomes).toEqual([failure, failure]);
+}, 60_000);
+
+test('perf produce stops sending once its records time out', async () => {
+  const { cluster, client } = await clusterWithTopic();
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const config = join(directory, 'client.properties');
+  writeFileSync(config, 'request.timeout.ms=2000\ndelivery.timeout.ms=3000\n');
+  const words = ['perf', 'produce', 'web', '--records', '100000', '--rate', '100', '--config', config];
+  const running = moldau(words, '', cluster.bootstrap);
+  const end = async () => (await client.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]))[0]!.offset;
+  await expect.poll(end, { timeout: 40_000 }).toBeGreaterThan(0);
+  await cluster.kill(1);
+  expect(await running).toMatchObject({ code: 1, stderr: expect.stringContaining('stopped after') });
+}, 90_000);

@@ -1,0 +1,104 @@
+import { Cluster } from '@moldau/client';
+import { errorInfo, type MessageStream, type StreamHandler, type Transport } from '@moldau/core';
+import { systemClock, systemRandom, systemTimers } from '../../../packages/client/src/io/system-ports.ts';
+import { decodeBatch } from '../../../packages/records/src/index.ts';
+import { messages } from '../../../packages/rpc/src/index.ts';
+import { NetworkTransport } from '../../../packages/rpc/src/io/network-transport.ts';
+
+const { ProduceRequest, ProduceResponse } = messages.client;
+
+/** Selects a Produce request by the first characters of its records' values, such as `abc`. */
+type Selector = (initials: string) => boolean;
+
+/** A Produce stream that can stall. Like a TCP connection, it delivers what was sent even after the client gave up. */
+export class DelayedStream {
+  /** The initials of each request that is waiting. */
+  readonly waiting: string[] = [];
+  readonly #broker: MessageStream;
+  readonly #queue: Uint8Array[] = [];
+  readonly #errors = new Map<number, (names: string[]) => void>();
+  #client: StreamHandler | undefined;
+
+  constructor(broker: MessageStream) {
+    this.#broker = broker;
+  }
+
+  /** The client's end of the stream. It stalls at the first request for which `stalls` returns true. */
+  clientEnd(stalls: Selector): MessageStream {
+    const close = () => void (this.#queue.length === 0 && this.#broker.cancel());
+    return {
+      receive: (handler) => this.#receive(handler),
+      send: (bytes) => {
+        const { partitions } = ProduceRequest.decode(Buffer.from(bytes));
+        const records = partitions.flatMap(({ records }) => decodeBatch(records));
+        const initials = records.map(({ value }) => String(value)[0]).join('');
+        if (this.#queue.length === 0 && !stalls(initials)) return this.#broker.send(bytes);
+        this.#queue.push(Buffer.from(bytes));
+        this.waiting.push(initials);
+        return true;
+      },
+      end: close,
+      cancel: close,
+      pause: () => this.#broker.pause(),
+      resume: () => this.#broker.resume(),
+    };
+  }
+
+  /** Breaks the connection on the client's side only. */
+  disconnect(): void {
+    this.#client?.closed({ kind: 'unavailable', message: 'the connection was reset' });
+    this.#client = undefined;
+  }
+
+  /** Delivers the waiting requests, and resolves to the name of the broker's error code for each batch. */
+  async deliver(): Promise<string[]> {
+    this.waiting.length = 0;
+    const responses = this.#queue.splice(0).map((bytes) => {
+      const { correlation } = ProduceRequest.decode(Buffer.from(bytes));
+      this.#broker.send(bytes);
+      return new Promise<string[]>((resolve) => this.#errors.set(correlation, resolve));
+    });
+    return (await Promise.all(responses)).flat();
+  }
+
+  #receive(client: StreamHandler): void {
+    this.#client = client;
+    this.#broker.receive({
+      message: (bytes, hold) => {
+        const { correlation, partitions } = ProduceResponse.decode(bytes);
+        this.#errors.get(correlation)?.(partitions.map(({ error }) => errorInfo(error).name));
+        this.#client?.message(bytes, hold);
+      },
+      drained: () => this.#client?.drained?.(),
+      closed: (end) => this.#client?.closed(end),
+    });
+  }
+}
+
+/** An SDK client whose Produce requests can be delayed on their way to the brokers. */
+export class DelayingNetwork {
+  readonly client: Cluster;
+  readonly #rules: { readonly selects: Selector; readonly stalled: (stream: DelayedStream) => void }[] = [];
+
+  constructor(bootstrap: string) {
+    const time = { clock: systemClock, timers: systemTimers };
+    const network = new NetworkTransport(time);
+    const open: Transport['open'] = (address, method, traffic) => {
+      const broker = network.open(address, method, traffic);
+      if (!method.endsWith('/Produce')) return broker;
+      const stream = new DelayedStream(broker);
+      return stream.clientEnd((initials) => {
+        if (!this.#rules[0]?.selects(initials)) return false;
+        this.#rules.shift()!.stalled(stream);
+        return true;
+      });
+    };
+    const ports = { ...time, random: systemRandom, transport: { open } };
+    this.client = new Cluster({ bootstrap }, ports, () => network.close());
+  }
+
+  /** Stalls the stream of the next selected request, and resolves to it. Several calls take effect in their order. */
+  delay(selects: Selector = () => true): Promise<DelayedStream> {
+    return new Promise((stalled) => this.#rules.push({ selects, stalled }));
+  }
+}

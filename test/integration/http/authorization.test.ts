@@ -1,0 +1,195 @@
+import { type Cluster, connect } from '@moldau/client';
+import { startCluster, type TestCluster } from '@moldau/testing';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { HttpClient } from '../../kit/http-client.ts';
+import { everyRoute } from './every-route.ts';
+
+const polling = { timeout: 20_000, interval: 50 };
+const secured = {
+  'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
+  'sasl.enabled.mechanisms': 'SCRAM-SHA-512',
+  'add.scram': 'SCRAM-SHA-512=[name=admin,password=admin-secret]',
+  'authorizer.class.name': 'moldau',
+  'super.users': 'User:admin',
+  'offsets.topic.num.partitions': 2,
+  'console.access': 'open',
+};
+let cluster: TestCluster;
+let client: Cluster;
+let anonymous: HttpClient;
+let admin: HttpClient;
+let reader: HttpClient;
+
+const basic = (user: string, password = `${user}-secret`) => ({
+  authorization: `Basic ${btoa(`${user}:${password}`)}`,
+});
+const allow = (user: string, operation: string, resourceType: string, resourceName?: string) => {
+  return { principal: `User:${user}`, operation, resourceType, resourceName };
+};
+
+async function logIn(username: string): Promise<HttpClient> {
+  const { headers } = await anonymous.send('POST session', { username, password: `${username}-secret` });
+  return anonymous.with({ cookie: headers['set-cookie']![0]!.split(';')[0]! });
+}
+
+async function newUser(name: string, ...acls: ReturnType<typeof allow>[]): Promise<HttpClient> {
+  await admin.json(`PUT users/${name}`, { password: `${name}-secret` });
+  if (acls.length > 0) await admin.json('POST acls', { acls });
+  return await logIn(name);
+}
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 2, settings: secured });
+  const login = { securityProtocol: 'SASL_PLAINTEXT', username: 'admin', password: 'admin-secret' } as const;
+  client = await connect({ bootstrap: cluster.bootstrap, ...login });
+  anonymous = new HttpClient(cluster.http[1]!); // not the controller, so that requests are forwarded
+  admin = await logIn('admin');
+  for (const name of ['web', 'payroll']) {
+    await admin.json('POST topics', { name, partitions: 2 });
+    await admin.json(
+      `POST topics/${name}/records`,
+      '{"key":"k","value":"a","partition":0}\n{"value":"b","partition":1}',
+    );
+  }
+  await admin.json('POST groups/shop/offsets', { to: 'earliest', topics: ['web', 'payroll'] });
+  reader = await newUser('reader', allow('reader', 'read', 'topic', 'web'));
+});
+afterAll(async () => {
+  await client.close();
+  await cluster.stop();
+});
+
+test('without authentication only the page is served, and no route', async () => {
+  for (const { line, body } of [...everyRoute('web', 'shop'), { line: 'GET session', body: undefined }])
+    expect([line, await anonymous.send(line, body)]).toMatchObject([line, { status: 401, json: { access: 'login' } }]);
+  expect((await anonymous.send('GET /')).status).toBe(200);
+  const [wrong, unknown] = await Promise.all(
+    ['admin', 'eve'].map((username) => anonymous.send('POST session', { username, password: 'guess' })),
+  );
+  expect([wrong!.status, wrong!.text, wrong!.headers['set-cookie']]).toEqual([401, unknown!.text, undefined]);
+  expect((await anonymous.with(basic('reader')).json('GET session')).principal).toBe('User:reader');
+  expect((await anonymous.with(basic('reader', 'guess')).send('GET session')).headers['www-authenticate']).toMatch(
+    /^Basic/,
+  );
+});
+
+test('a user with Read on one topic gets 403 from every other route', async () => {
+  const served = async (topic: string) => {
+    const routes: string[] = [];
+    for (const { route, line, body } of everyRoute(topic, 'shop')) {
+      const { status, json } = await reader.send(line, body);
+      if (status === 403) expect(json.error.what).toMatch(/^User:reader needs [A-Z_]+ on /);
+      else routes.push(`${status} ${route}`);
+    }
+    return routes;
+  };
+  expect(await served('web')).toEqual([
+    '200 GET topics',
+    '200 GET topics/figures',
+    '200 GET topics/:topic',
+    '200 GET topics/:topic/replicas',
+    '200 GET topics/:topic/offsets',
+    '200 GET topics/:topic/records',
+    '200 POST topics/:topic/search',
+    '200 GET topics/:topic/records/:partition/:offset',
+    '200 POST topics/:topic/records/:partition/:offset',
+    '200 GET topics/:topic/records/:partition/:offset/key',
+    '200 GET topics/:topic/records/:partition/:offset/value',
+  ]);
+  // The user cannot learn whether a topic exists.
+  for (const topic of ['payroll', 'none']) expect(await served(topic)).toEqual(['200 GET topics']);
+  expect((await reader.search('web')).records.map(({ value }) => value).sort()).toEqual(['a', 'b']);
+  expect(await reader.json('GET session')).toMatchObject({
+    allowed: [],
+    allowedOnSome: { topic: ['describe', 'read'], group: [] },
+  });
+  expect(await reader.json('GET topics/figures?names=web')).toMatchObject([{ allowed: ['describe', 'read'] }]);
+});
+
+test('responses from the metadata image name only what the user may describe', async () => {
+  const acls = [
+    allow('watcher', 'describe', 'cluster'),
+    allow('watcher', 'describe', 'group', 'shop'),
+    allow('watcher', 'describe', 'topic', 'web'),
+  ];
+  const watcher = await newUser('watcher', ...acls);
+  await admin.json('POST groups/bonus/offsets', { to: 'earliest', topics: ['web'] });
+  await expect.poll(async () => (await admin.json('GET groups')).groups, polling).toHaveLength(2);
+  expect((await watcher.json('GET groups')).groups).toMatchObject([{ group: 'shop', topics: ['web'], lag: 2 }]);
+  expect(await watcher.json('GET cluster')).toMatchObject({ topics: 1, partitions: 2 });
+  for (const { route, line } of everyRoute('web', 'shop')) {
+    // ACLs and audit lines name the resources that they are about.
+    if (!route.startsWith('GET') || ['GET live', 'GET audit', 'GET acls'].includes(route)) continue;
+    expect(`${line} ${(await watcher.send(line)).text}`).not.toMatch(/payroll|bonus/);
+  }
+});
+
+test("a stream follows its user's permissions, and ends with the credential", async () => {
+  const passing = await newUser(
+    'passing',
+    allow('passing', 'describe', 'topic', 'web'),
+    allow('passing', 'describe', 'cluster'),
+  );
+  using topics = await passing.follow('live?views=topics');
+  using brokers = await passing.follow('live?views=figures');
+  await expect.poll(() => topics.lines).toMatchObject([{ first: true, set: [{ name: 'web' }] }]);
+  await admin.json('DELETE acls', {
+    acls: [allow('passing', 'describe', 'topic', 'web'), allow('passing', 'describe', 'cluster')],
+  });
+  await expect.poll(() => [topics.lines.at(-1)!.gone, brokers.isOver], polling).toEqual([['web'], true]);
+  await admin.json('PUT users/passing', { password: 'another' });
+  await expect.poll(() => topics.isOver).toBe(true);
+  expect((await passing.send('GET session')).status).toBe(401);
+});
+
+test('logging out ends the session', async () => {
+  const leaving = await logIn('reader');
+  await leaving.json('DELETE session');
+  expect([(await leaving.send('GET topics')).status, (await reader.send('GET topics')).status]).toEqual([401, 200]);
+});
+
+test('metrics need Describe on the cluster, unless they are opened', async () => {
+  for (const page of ['GET /metrics', 'GET /metrics/cluster']) {
+    const responses = await Promise.all(
+      [anonymous, anonymous.with(basic('reader')), anonymous.with(basic('admin'))].map((client) => client.send(page)),
+    );
+    expect(responses.map(({ status }) => status)).toEqual([401, 403, 200]);
+  }
+  expect((await anonymous.send('GET /readyz')).status).toBe(200);
+  await using opened = await startCluster({ brokers: 1, settings: { ...secured, 'http.open.pages': '/metrics' } });
+  const scraper = new HttpClient(opened.http[0]!);
+  expect([(await scraper.send('GET /metrics')).status, (await scraper.send('GET topics')).status]).toEqual([200, 401]);
+});
+
+test('roles, ACLs and quotas can be managed, and the audit log names the user', async () => {
+  const clerk = await newUser('clerk');
+  const acls = [{ ...allow('', 'create', 'topic', 'shop-'), principal: 'Role:ops', pattern: 'prefixed' }];
+  await admin.json('POST acls', { acls });
+  const query = 'GET acls/explain?principal=User:clerk&operation=create&topic=shop-1';
+  expect(await admin.json(query)).toMatchObject({
+    allowed: false,
+    change: expect.stringMatching(/^moldau acls add --allow User:clerk/),
+  });
+  await admin.json('PUT roles/ops', { members: ['clerk'] });
+  expect(await admin.json(query)).toMatchObject({ allowed: true, entry: { principal: 'Role:ops' } });
+  expect(await admin.json('GET roles')).toEqual({ roles: [{ role: 'ops', members: ['clerk'] }] });
+  expect((await admin.json('GET users')).users).toContainEqual(
+    expect.objectContaining({ name: 'clerk', roles: ['ops'] }),
+  );
+  expect((await admin.json('GET acls?topic=shop-1')).acls).toMatchObject(acls);
+  await clerk.json('POST topics', { name: 'shop-1' });
+  expect((await clerk.send('POST topics', { name: 'other' })).status).toBe(403);
+  await admin.json('PATCH quotas', { entity: { user: null }, set: { producer_byte_rate: 1e6 } });
+  await admin.json('POST topics/web/records', '{"value":"c","partition":0}\n{"value":"d","partition":1}');
+  expect((await admin.json('GET quotas')).quotas).toMatchObject([
+    { entity: { user: null }, limits: { producer_byte_rate: 1e6 }, use: { producer_byte_rate: expect.any(Number) } },
+  ]);
+  const { text } = await admin.send('GET audit');
+  expect(text).toMatch(/Principal = User:clerk from host = 127.0.0.1 [^"]*shop-1/);
+  expect(text).toMatch(
+    /Principal = User:clerk is Denied operation = CREATE from host = 127.0.0.1 on resource = Topic:LITERAL:other/,
+  );
+  expect(text).not.toContain('-secret');
+  await admin.json('DELETE users/clerk');
+  expect((await clerk.send('GET session')).status).toBe(401);
+});

@@ -1,0 +1,102 @@
+import { existsSync, readdirSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Cluster } from '@moldau/client';
+import { expect, test } from 'vitest';
+import { ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import { Ledger } from '../../kit/load/ledger.ts';
+import { NumberedLoad } from '../../kit/load/numbered-load.ts';
+import { verify } from '../../kit/load/verify.ts';
+import { moldau } from '../../kit/programs/moldau.ts';
+import { until } from '../../kit/until.ts';
+
+const options = { timeout: 180_000 };
+
+async function write(client: Cluster, ledger: Ledger, count = 600): Promise<void> {
+  const load = new NumberedLoad(client, ledger, { count });
+  await load.done();
+  expect(load.acknowledged).toBe(count);
+}
+
+async function replicasIn(client: Cluster, path: string): Promise<string[]> {
+  const dirs = await client.admin.describeLogDirs({ replicas: true });
+  return dirs.find((dir) => dir.path === path)!.replicas.map(({ topic, partition }) => `${topic}-${partition}`);
+}
+
+async function partitions(client: Cluster, topic: string) {
+  return (await client.admin.metadata({ topics: [topic] })).topics[0]!.partitions;
+}
+
+test('a failed directory takes only its replicas offline, and the balancer replaces them', options, async () => {
+  await using nodes = new ConfiguredNodes();
+  const all = await nodes.voters({ 'balancer.mode': 'heal', 'offsets.topic.num.partitions': 1 });
+  for (const node of all) node.configure({ 'log.dirs': `${node.dir},${node.dir}-b` });
+  await startReady(...all);
+  const [first] = all;
+  const disk = `${first.dir}-b`;
+  const client = await nodes.connect(all);
+  const cli = (...words: string[]) => moldau(words, '', all[1].client);
+  const [web, single] = [new Ledger('web', 6), new Ledger('single', 1)];
+  await client.admin.createTopic({ name: 'web', partitions: 6, replicationFactor: 3 });
+  await client.admin.createTopic({ name: 'single', assignment: [[1]] });
+  for (const ledger of [web, single]) await write(client, ledger);
+  expect(await replicasIn(client, disk)).not.toEqual([]);
+  expect(await cli('logdirs', 'move', 'single-0', '--broker', '1', '--to', `${disk}/`, '--wait')).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('single-0 is in'),
+  });
+  const affected = await replicasIn(client, disk);
+
+  renameSync(disk, `${disk}-away`);
+  const isAsExpected = ({ partition, isr }: { partition: number; isr: readonly number[] }) =>
+    isr.includes(1) !== affected.includes(`web-${partition}`);
+  await until('only its replicas have left the ISR', async () => (await partitions(client, 'web')).every(isAsExpected));
+  await write(client, web);
+  expect((await cli('logdirs', '--broker', '1')).stdout).toMatch(/-b +offline.*\n.*log-directory.json is gone/);
+  expect(await cli('doctor')).toMatchObject({ code: 1, stdout: expect.stringContaining(`${disk} is offline`) });
+  expect(await (await fetch(`http://${first.http}/metrics`)).text()).toMatch(/offlinelogdirectorycount.* 1\n/);
+  const intoFailed = await cli('logdirs', 'move', 'web-0', '--broker', '1', '--to', disk);
+  expect(intoFailed).toMatchObject({ code: 1, stderr: expect.stringContaining('offline') });
+
+  expect((await cli('configs', 'alter', 'broker', '--set', 'balancer.node.lost.ms=1000')).code).toBe(0);
+  await until('the ISRs are whole', async () => (await partitions(client, 'web')).every(({ isr }) => isr.length === 3));
+  expect(await replicasIn(client, disk)).toEqual(['single-0']);
+
+  await first.end('SIGINT');
+  renameSync(`${disk}-away`, disk);
+  await startReady(first);
+  for (const ledger of [web, single]) await write(client, ledger);
+  for (const ledger of [web, single]) await verify(client, ledger);
+  expect(readdirSync(disk).filter((name) => name.endsWith('-stray'))).toHaveLength(affected.length - 1);
+});
+
+test('metadata.log.dir keeps replicas out of the home directory, and a disk can be drained', options, async () => {
+  await using nodes = new ConfiguredNodes();
+  const node = await nodes.add(1, {});
+  const [home, a, b] = [node.dir, `${node.dir}-a`, `${node.dir}-b`];
+  node.configure({ 'metadata.log.dir': home, 'log.dirs': `${a},${b}` });
+  await startReady(node);
+  const client = await nodes.connect([node]);
+  const cli = (...words: string[]) => moldau(words, '', node.client);
+  const move = (to: string, ...names: string[]) =>
+    cli('logdirs', 'move', ...names, '--broker', '1', '--to', to, '--wait');
+  const ledger = new Ledger('web', 4);
+  await client.admin.createTopic({ name: 'web', partitions: 4 });
+  await write(client, ledger, 20_000);
+  expect([home, a, b].map((path) => readdirSync(path).filter((name) => /^web-/.test(name)).length)).toEqual([0, 2, 2]);
+
+  expect((await cli('configs', 'alter', 'broker', '1', '--set', `cordoned.log.dirs=${b}`)).code).toBe(0);
+  await until('the directory is cordoned', async () => (await cli('logdirs')).stdout.includes('cordoned'));
+  expect((await move(b, ...(await replicasIn(client, a)))).stderr).toContain('is in cordoned.log.dirs');
+  expect((await move('/nowhere', 'web-0')).stderr).toContain(`the log directories of broker 1 are ${a}, ${b}`);
+  expect((await move(a, 'web-9')).stderr).toContain('broker 1 knows no such partition');
+  const [moved] = await Promise.all([move(a, ...(await replicasIn(client, b))), write(client, ledger, 20_000)]);
+  expect(moved.code).toBe(0);
+  await verify(client, ledger);
+
+  await node.end();
+  node.configure({ 'log.dirs': a });
+  await startReady(node);
+  await verify(client, ledger);
+  expect(JSON.parse((await cli('logdirs', '--json')).stdout)).toMatchObject([{ path: a, state: 'online' }]);
+  expect(existsSync(join(home, 'state.mdb'))).toBe(true);
+});

@@ -1,0 +1,152 @@
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposable, readdir } from 'node:fs/promises';
+import { createServer, type RequestListener } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import type { ObjectStore } from '@moldau/core';
+import { expect, test } from 'vitest';
+import { Scheduler } from '../../../packages/simulator/src/kernel/scheduler.ts';
+import { SeededRandom } from '../../../packages/simulator/src/kernel/seeded-random.ts';
+import { SimulatedStore } from '../../../packages/simulator/src/store/simulated-store.ts';
+import { MemoryS3 } from '../../kit/tiering/memory-s3.ts';
+import { openStore, s3Settings } from '../../kit/tiering/s3-settings.ts';
+import { expectContract } from '../../kit/tiering/store-contract.ts';
+
+const { signal } = new AbortController();
+const RANGE = { position: 2, length: 3 };
+
+/** Runs `use` against a server that responds wrongly, and returns how many requests it got. */
+async function withServer(respond: RequestListener, use: (store: ObjectStore) => Promise<unknown>): Promise<number> {
+  let requests = 0;
+  const server = createServer(respond).on('request', () => requests++);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  try {
+    await using store = openStore(s3Settings(`http://127.0.0.1:${(server.address() as AddressInfo).port}`));
+    await use(store);
+    return requests;
+  } finally {
+    server.close().closeAllConnections();
+  }
+}
+
+function requestsOf(store: ObjectStore): (() => Promise<unknown>)[] {
+  return [
+    () => store.get('a/b', undefined, signal),
+    () => store.list('a/', { isShallow: false, after: undefined }, signal),
+    () => store.put('a/b', Buffer.alloc(1), signal),
+    () => store.delete('a/b', signal),
+  ];
+}
+
+test('the simulated store keeps the contract', async () => {
+  const scheduler = new Scheduler();
+  let isDone = false;
+  const store = new SimulatedStore(scheduler, new SeededRandom(1)).mount('node', scheduler.world);
+  const checked = expectContract(store, 20).finally(() => {
+    isDone = true;
+  });
+  await Promise.all([checked, scheduler.runUntil(60_000, () => isDone)]);
+});
+
+test('the S3 server of the tests keeps the contract', async () => {
+  await using s3 = await MemoryS3.start();
+  await using store = openStore(s3Settings(s3.endpoint));
+  await expectContract(store, 20);
+});
+
+test('a directory keeps the contract, and keeps no empty folders', async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
+  await expectContract(openStore({ 'remote.log.storage.url': `file://${directory.path}` }), 5);
+  expect(await readdir(join(directory.path, 'topics/_a-b'))).toEqual(['10']);
+});
+
+test('a directory is listed in pages', async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
+  const keys = ['a/1-a', 'a/1', 'a/10'].flatMap((folder) =>
+    Array.from({ length: 500 }, (_, name) => `${folder}/${name}`),
+  );
+  for (const key of keys) {
+    mkdirSync(dirname(join(directory.path, key)), { recursive: true });
+    writeFileSync(join(directory.path, key), '');
+  }
+  const store = openStore({ 'remote.log.storage.url': `file://${directory.path}` });
+  const first = await store.list('a/', {}, signal);
+  const second = await store.list('a/', { after: first.next }, signal);
+  expect([first.objects.length, second.next]).toEqual([1000, undefined]);
+  expect([...first.objects, ...second.objects].map(({ key }) => key)).toEqual(keys.sort());
+});
+
+test('a server that cannot delete in batches gets one such request', async () => {
+  const requests = await withServer(
+    (_, response) => response.writeHead(501).end('<Error><Code>NotImplemented</Code></Error>'),
+    async (store) => {
+      for (const keys of [['a', 'b'], ['c']]) expect(await store.deleteMany!(keys, signal)).toEqual(keys);
+    },
+  );
+  expect(requests).toBe(1);
+});
+
+test('a directory that does not exist is an outage, and is not created', async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
+  const store = openStore({ 'remote.log.storage.url': `file://${directory.path}/mount` });
+  for (const request of requestsOf(store)) await expect(request()).rejects.toThrow('create or mount it');
+  expect(await readdir(directory.path)).toEqual([]);
+});
+
+test.each([
+  [500, 'InternalError', false],
+  [503, 'SlowDown', false],
+  [400, 'RequestTimeout', false],
+  [403, 'AccessDenied', true],
+  [404, 'NoSuchBucket', true],
+])('status %i with %s is an error after one attempt, never a missing object', async (status, code, isPermanent) => {
+  const respond: RequestListener = (_, response) =>
+    response.writeHead(status).end(`<Error><Code>${code}</Code><Message>No.</Message></Error>`);
+  const requests = await withServer(respond, async (store) => {
+    for (const request of requestsOf(store))
+      await expect(request()).rejects.toMatchObject({
+        message: expect.stringContaining(`${code} (HTTP ${status})`),
+        isPermanent,
+      });
+  });
+  expect(requests).toBe(4);
+});
+
+test('a web server is not taken for a store', async () => {
+  await withServer(
+    (_, response) => response.end('<html><body>It works</body></html>'),
+    async (store) => {
+      await expect(store.get('a/b', RANGE, signal)).rejects.toThrow('does not support requests for a range');
+      await expect(requestsOf(store)[1]!()).rejects.toThrow('is an S3 server');
+    },
+  );
+  await withServer(
+    (_, response) => response.writeHead(404).end('<html><body>Not found</body></html>'),
+    (store) => expect(store.get('a/b', RANGE, signal)).rejects.toThrow('HTTP 404'),
+  );
+});
+
+test('a body that breaks off is an error, and one that stalls ends with its signal', async () => {
+  await withServer(
+    (_, response) => response.writeHead(206, { 'content-length': 3 }).write('a', () => response.destroy()),
+    (store) => expect(store.get('a/b', RANGE, signal)).rejects.toThrow(),
+  );
+  const aborter = new AbortController();
+  await withServer(
+    (_, response) =>
+      response.writeHead(206, { 'content-length': 3 }).write('a', () => setTimeout(() => aborter.abort(), 100)),
+    (store) => expect(store.get('a/b', RANGE, aborter.signal)).rejects.toThrow(/abort/i),
+  );
+});
+
+test.each<[Record<string, string>, string]>([
+  [{ 'remote.log.storage.url': '/mnt/remote' }, 'must be s3://BUCKET/PREFIX or file:///ABSOLUTE/PATH'],
+  [{ 'remote.log.storage.url': 'file://remote' }, 'must be s3://BUCKET/PREFIX or file:///ABSOLUTE/PATH'],
+  [{ 'remote.log.storage.url': 'file:///data/remote', 'log.dirs': '/data' }, 'inside the log directory /data'],
+  [{ 'remote.log.storage.url': 's3://records' }, 'set remote.log.storage.s3.access.key.id and'],
+  [s3Settings('127.0.0.1:9000'), 'must be a URL without credentials'],
+])('%j stops the start', (settings, message) => {
+  expect(() => openStore(settings)).toThrow(message);
+});

@@ -1,0 +1,79 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { Readable, Writable } from 'node:stream';
+import { runAndReport, type Translate } from '../../../packages/cli/src/main.ts';
+
+/** The commands that neither start nor stop processes. Tests of signals and pipes use `start` or `runAsProcess`. */
+const inProcessCommands: ReadonlySet<string | undefined> = new Set([
+  'acls',
+  'balance',
+  'brokers',
+  'configs',
+  'consume',
+  'copy',
+  'doctor',
+  'elect-leaders',
+  'groups',
+  'grpc',
+  'log',
+  'mirror',
+  'produce',
+  'queues',
+  'quorum',
+  'quotas',
+  'reassign',
+  'redrive',
+  'topics',
+  'transactions',
+  'users',
+]);
+
+const overridden = ['stdin', 'stdout', 'stderr', 'env', 'once'] as const;
+
+/** What a command finds on `process` in place of the test's own. Commands that run at the same time each have theirs. */
+const overrides = new AsyncLocalStorage<Record<(typeof overridden)[number], unknown>>();
+
+for (const name of overridden) {
+  const { get, value } = Object.getOwnPropertyDescriptor(process, name) ?? { value: process[name] };
+  Object.defineProperty(process, name, {
+    configurable: true,
+    get: () => overrides.getStore()?.[name] ?? get?.call(process) ?? value,
+  });
+}
+
+/** Help goes through `console`, which vitest intercepts. The other words make a command read file descriptor 0 directly. */
+const needsProcess = /^--help$|(?:^|=)(?:-|\/dev\/stdin)$/;
+
+/** `CLI_PROCESSES=1` gives every command its own process, as `npm run verify` does. */
+export function canRunInProcess(words: readonly string[]): boolean {
+  if (process.env.CLI_PROCESSES !== undefined) return false;
+  const isOfStore = words[0] === 'storage' && !['format', 'mark-restored'].includes(words[1] ?? 'format');
+  return (isOfStore || inProcessCommands.has(words[0])) && !words.some((word) => needsProcess.test(word));
+}
+
+/** Runs a command with its own standard streams and environment. */
+export async function runInProcess(
+  words: readonly string[],
+  input: string | Buffer,
+  bootstrap: string,
+  translate?: Translate,
+) {
+  const [stdout, stderr] = [new CapturedOutput(), new CapturedOutput()];
+  const stdin = Readable.from([Buffer.from(input)], { objectMode: false });
+  const env = { ...process.env, ...(bootstrap !== '' && { MOLDAU_BOOTSTRAP: bootstrap }) };
+  const once = () => process; // the command's signal handlers must not outlive it
+  const code = await overrides.run({ stdin, stdout, stderr, env, once }, () => runAndReport(words, translate));
+  return { code, stdout: stdout.text, stderr: stderr.text };
+}
+
+class CapturedOutput extends Writable {
+  readonly #chunks: Buffer[] = [];
+
+  override _write(chunk: Buffer, _encoding: BufferEncoding, done: () => void): void {
+    this.#chunks.push(chunk);
+    done();
+  }
+
+  get text(): string {
+    return Buffer.concat(this.#chunks).toString();
+  }
+}
