@@ -17,6 +17,16 @@ describe('each finding includes the remedy', () => {
     ]);
   });
 
+  test('a test suite imports only from itself and from the kit', () => {
+    const path = 'test/integration/tls/keys.test.ts';
+    for (const module of ['./keys.ts', '../../kit/until.ts', '../../../packages/core/src/time.ts'])
+      expect(untidy(path, `import { a } from '${module}';`)).toEqual([]);
+    for (const module of ['../cli/moldau.ts', '../../chaos/scenario.ts'])
+      expect(untidy(path, `import { a } from '${module}';`)).toEqual([
+        `${module} belongs to another suite: move it to test/kit`,
+      ]);
+  });
+
   test('secrets are compared in constant time', () => {
     const path = 'packages/security/src/login.ts';
     for (const code of [

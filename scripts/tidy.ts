@@ -67,6 +67,7 @@ const WEB = 'packages/console/web/';
 const checks = [
   imports,
   testSupport,
+  suites,
   browser,
   io,
   fileLength,
@@ -113,6 +114,15 @@ function testSupport({ path, text }: SourceFile): Finding[] {
   return importsIn(text)
     .filter(({ module }) => /^(?:\.|@moldau\/[\w-]+).*\/testing(?:\/|$)|^@moldau\/test-kit$/.test(module))
     .map(({ module, line }) => `${path}:${line}: ${module} is test support, which only tests may import`);
+}
+
+/** A test suite can be read, run and deleted without the others. */
+function suites({ path, text }: SourceFile): Finding[] {
+  const suiteOf = (file: string) => /^test\/(?:integration\/)?[\w-]+/.exec(file)?.[0];
+  return importsIn(text)
+    .filter(({ module }) => module.startsWith('.'))
+    .filter(({ module }) => ![undefined, 'test/kit', suiteOf(path)].includes(suiteOf(join(dirname(path), module))))
+    .map(({ module, line }) => `${path}:${line}: ${module} belongs to another suite: move it to test/kit`);
 }
 
 /** The page shares shapes, formulas and shell quoting with the node, and nothing else. It never renders text as HTML. */
