@@ -2,14 +2,13 @@ import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { WAIT } from './packages/test-kit/src/wait.ts';
 
 /** Needs a Docker engine and the image of `npm run image`, so `npm run containers` selects it by name. */
 const containers = {
   name: 'containers',
   include: ['test/compose/*.test.ts'],
   fileParallelism: false, // each starts several nodes, and some have to be in time
-  testTimeout: 120_000,
-  hookTimeout: 180_000,
 };
 
 /** Installs the package `moldau` from the registry's other packages, so `npm run test:package` selects it by name. */
@@ -17,8 +16,6 @@ const installed = {
   name: 'package',
   include: ['test/package/*.test.ts'],
   globalSetup: './test/package/set-up.ts',
-  testTimeout: 150_000,
-  hookTimeout: 300_000,
 };
 
 /** Starts real Apache Kafka brokers, so `npm run mirroring` selects it by name. */
@@ -26,8 +23,6 @@ const apacheKafka = {
   name: 'apache-kafka',
   include: ['test/mirroring/*.test.ts'],
   fileParallelism: false, // one broker and one cluster fill two cores
-  testTimeout: 900_000,
-  hookTimeout: 900_000, // the first run downloads the brokers
 };
 
 /** Drives the console in Chromium, so `npm run console` selects it by name. */
@@ -37,8 +32,6 @@ const browser = {
   globalSetup: './test/console/chromium.ts',
   fileParallelism: false, // a browser and a cluster fill two cores
   isolate: false, // the files share clusters
-  testTimeout: 60_000,
-  hookTimeout: 60_000,
 };
 
 /** Plain `npm test` leaves these out (scripts/test.ts); every other way to start vitest runs them. */
@@ -65,20 +58,21 @@ const unit = {
   restoreMocks: true,
   unstubEnvs: true,
   unstubGlobals: true,
-  testTimeout: 30_000,
 };
 
-const isolated = { name: 'isolated', include: isolatedFiles, testTimeout: 30_000 };
+const isolated = { name: 'isolated', include: isolatedFiles };
 
 const integration = {
   name: 'test',
   include: ['test/**/*.test.ts'],
   exclude: [...separateSuites, ...slowFiles],
-  hookTimeout: 60_000, // hooks start clusters
-  testTimeout: 60_000,
 };
 
-const slow = { name: 'slow', include: slowFiles, exclude: separateSuites, testTimeout: 60_000, hookTimeout: 60_000 };
+const slow = { name: 'slow', include: slowFiles, exclude: separateSuites };
+
+/** The limits of every test. Only a hang reaches them: the longest test or download takes a few minutes. */
+const TIMEOUT_MS = 900_000;
+const limits = { testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS, expect: { poll: { timeout: WAIT.timeout } } };
 
 export default defineConfig({
   test: {
@@ -86,11 +80,14 @@ export default defineConfig({
     maxWorkers: Math.max(2, availableParallelism() - 1), // by default vitest would use one worker on two cores
     reporters: ['./scripts/slowest-files.ts', ...configDefaults.reporters],
     projects: [
-      ...[unit, isolated, integration, slow].map((test) => ({ test })),
-      ...(process.env.MOLDAU_PACKAGE ? [{ test: installed }] : []),
-      ...(process.env.MOLDAU_CONSOLE ? [{ test: browser }] : []),
-      ...(process.env.MOLDAU_APACHE_KAFKA ? [{ test: apacheKafka }] : []),
-      ...(process.env.MOLDAU_CONTAINERS ? [{ test: containers }] : []),
-    ],
+      unit,
+      isolated,
+      integration,
+      slow,
+      ...(process.env.MOLDAU_PACKAGE ? [installed] : []),
+      ...(process.env.MOLDAU_CONSOLE ? [browser] : []),
+      ...(process.env.MOLDAU_APACHE_KAFKA ? [apacheKafka] : []),
+      ...(process.env.MOLDAU_CONTAINERS ? [containers] : []),
+    ].map((project) => ({ test: { ...limits, ...project } })),
   },
 });

@@ -18,7 +18,7 @@ function complaints(program: string, ...args: string[]): string {
 }
 
 // `npm run types`, `npm run lint` and `node scripts/tidy.ts` run the same checks.
-describe('the repository', { timeout: 600_000 }, () => {
+describe('the repository', () => {
   test('the code and the snippets in the docs pass the type check', () => {
     expect(complaints('tsc', '-p', writeSnippetProject(root))).toBe('');
   });

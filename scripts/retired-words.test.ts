@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkedFiles, findRetiredWords } from './retired-words.ts';
 
-test('no file of the repository has a retired word', { timeout: 60_000 }, () => {
+test('no file of the repository has a retired word', () => {
   expect(findRetiredWords(checkedFiles(dirname(import.meta.dirname)))).toEqual([]);
 });
 

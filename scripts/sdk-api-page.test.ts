@@ -7,9 +7,8 @@ import { findUndocumented } from './sdk-api-page.ts';
 
 const root = join(import.meta.dirname, '..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
-const TIMEOUT_MS = 60_000;
 
-test('every public declaration and member has TSDoc', { timeout: TIMEOUT_MS }, () => {
+test('every public declaration and member has TSDoc', () => {
   // The undocumented additions prove that the check finds what it looks for. The SDK itself must add nothing to them.
   const [index, admin] = ['packages/client/src/index.ts', 'packages/client/src/admin.ts'];
   const overlay = {

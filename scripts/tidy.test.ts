@@ -27,6 +27,12 @@ describe('each finding includes the remedy', () => {
       ]);
   });
 
+  test('a test has no time limit of its own', () => {
+    for (const code of ['}, 60_000);', 'expect.poll(read, { timeout: 5000 })', 'vi.setConfig({ testTimeout })'])
+      expect(untidy('test/a.test.ts', code)).toEqual(['a time limit of its own: omit it, or use WAIT of the test kit']);
+    expect(untidy('test/a.test.ts', 'spawn(program, { timeout: WAIT.timeout })')).toEqual([]);
+  });
+
   test('secrets are compared in constant time', () => {
     const path = 'packages/security/src/login.ts';
     for (const code of [

@@ -68,6 +68,7 @@ const checks = [
   imports,
   testSupport,
   suites,
+  timeLimits,
   browser,
   io,
   fileLength,
@@ -123,6 +124,16 @@ function suites({ path, text }: SourceFile): Finding[] {
     .filter(({ module }) => module.startsWith('.'))
     .filter(({ module }) => ![undefined, 'test/kit', suiteOf(path)].includes(suiteOf(join(dirname(path), module))))
     .map(({ module, line }) => `${path}:${line}: ${module} belongs to another suite: move it to test/kit`);
+}
+
+/** A limit that is chosen for one test holds only on the machine that it was chosen on. */
+function timeLimits({ path, text }: SourceFile): Finding[] {
+  if (!path.endsWith('.test.ts')) return [];
+  const limit = /\b(?:test|hook)Timeout\b|\btimeout: \d+_?000\b|^ *\}, \d+_?000\);/;
+  const line = codeIn(text)
+    .split('\n')
+    .findIndex((code) => limit.test(code));
+  return line < 0 ? [] : [`${path}:${line + 1}: a time limit of its own: omit it, or use WAIT of the test kit`];
 }
 
 /** The page shares shapes, formulas and shell quoting with the node, and nothing else. It never renders text as HTML. */

@@ -44,7 +44,7 @@ test('a resumed run repeats only what has not passed, and names the commit of ea
   const third = commit();
   const stderr = expect.stringMatching(`nothing is left to resume.*none ran at the present commit, ${third}`);
   expect(verify(0, '--resume')).toMatchObject({ status: 64, stderr });
-}, 60_000);
+});
 
 test('a run replaces only its own record, and resumes only with its own options', () => {
   const { commit, verify, cwd } = repository();
@@ -57,4 +57,4 @@ test('a run replaces only its own record, and resumes only with its own options'
   expect(verify(0, '--record', 'package.json')).toMatchObject(rejected('not the record of a run'));
   expect(verify(0, '--record', '--list')).toMatchObject(rejected('--record needs a file'));
   expect(verify(0, '--resume', '--list').stdout).toBe('containers    npm run containers\n');
-}, 60_000);
+});

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { WAIT } from '@moldau/test-kit';
 import { afterAll, expect, test, vi } from 'vitest';
 
 const name = `moldau-${randomUUID()}`;
@@ -16,7 +17,7 @@ async function start(): Promise<void> {
   const data = ['--volume', `${name}:/data`, '--env', 'KAFKA_LOG_DIRS=/data'];
   docker(['run', '--detach', '--name', name, ...data, 'moldau/moldau:dev']);
   const healthCheck = ['exec', name, 'node', '/opt/moldau/packages/server/src/io/ask-readiness.ts'];
-  await vi.waitUntil(() => spawnSync('docker', healthCheck).status === 0, { timeout: 60_000, interval: 500 });
+  await vi.waitUntil(() => spawnSync('docker', healthCheck).status === 0, WAIT);
 }
 
 /** Removes the container and its anonymous volumes. */

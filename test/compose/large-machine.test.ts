@@ -1,10 +1,10 @@
 import { connect } from '@moldau/client';
+import { WAIT } from '@moldau/test-kit';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { freeAddresses } from '../../packages/cli/src/cluster/free-ports.ts';
 import { ComposeProject, docker } from './compose-project.ts';
 
 const project = new ComposeProject('deploy/compose/large-machine.yml');
-const POLLING = { timeout: 60_000, interval: 250 };
 let bootstrap: string;
 let container: string;
 
@@ -18,7 +18,7 @@ beforeAll(async () => {
   vi.stubEnv('MACHINE_PORT', bootstrap.split(':')[1]);
   project.up();
   container = project.container('moldau');
-  await vi.waitFor(() => expect(readyCount()).toBe(1), POLLING);
+  await vi.waitFor(() => expect(readyCount()).toBe(1), WAIT);
 });
 
 afterAll(() => project.down());
@@ -29,7 +29,7 @@ test('one healthy container runs four brokers in one rack, three of which are vo
   expect(brokers.map(({ rack }) => rack)).toEqual(Array(4).fill('127.0.0.1'));
   expect(nodes().filter(({ roles }) => roles.includes('controller'))).toHaveLength(3);
   const health = () => docker('inspect', '--format', '{{.State.Health.Status}}', container);
-  await vi.waitFor(() => expect(health()).toBe('healthy'), POLLING);
+  await vi.waitFor(() => expect(health()).toBe('healthy'), WAIT);
 });
 
 test('records survive a node crash and a container restart', async () => {
@@ -42,9 +42,9 @@ test('records survive a node crash and a container restart', async () => {
   }
   const { pid } = nodes()[0]!;
   docker('exec', container, 'bash', '-c', `kill -KILL ${pid}`);
-  await vi.waitFor(() => expect([null, pid]).not.toContain(nodes()[0]!.pid), POLLING);
+  await vi.waitFor(() => expect([null, pid]).not.toContain(nodes()[0]!.pid), WAIT);
   docker('restart', '--time', '20', container);
-  await vi.waitFor(() => expect(readyCount()).toBe(2), POLLING);
+  await vi.waitFor(() => expect(readyCount()).toBe(2), WAIT);
 
   const seen: string[] = [];
   await using cluster = await connect({ bootstrap });

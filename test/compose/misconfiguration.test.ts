@@ -1,6 +1,7 @@
 // Common mistakes with volumes and addresses. Each produces one line with the cause and the remedy.
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { WAIT } from '@moldau/test-kit';
 import { afterEach, expect, test, vi } from 'vitest';
 import { docker } from './compose-project.ts';
 
@@ -21,7 +22,7 @@ function run(...args: string[]): { readonly code: number | null; readonly output
 /** Starts a container and waits until its node is ready. */
 async function start(...args: string[]): Promise<void> {
   docker('run', '--detach', '--name', name, ...args, image);
-  await vi.waitUntil(() => spawnSync('docker', ['exec', name, 'node', 'lib/ask-readiness.js']).status === 0, 60_000);
+  await vi.waitUntil(() => spawnSync('docker', ['exec', name, 'node', 'lib/ask-readiness.js']).status === 0, WAIT);
 }
 
 test('a read-only volume', () => {

@@ -22,7 +22,7 @@ beforeAll(async () => {
   project.up();
   const isReady = (node: string) => docker('logs', project.container(node)).includes('unfenced: taking part');
   await until('all nodes are ready', () => nodes.every(isReady), 90_000, 500);
-}, 600_000);
+});
 
 afterAll(() => project.down());
 
@@ -46,4 +46,4 @@ test('records that only the S3 server has are read after the loss of the leader 
   await using consumer = cluster.consumer({ topics: ['river'], from: 'beginning' });
   for await (const record of consumer) if (seen.push(String(record.value)) === values.length) break;
   expect(seen).toEqual(values);
-}, 300_000);
+});

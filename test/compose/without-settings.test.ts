@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { WAIT } from '@moldau/test-kit';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { debianPackage } from '../kit/installation.ts';
 import { docker } from './compose-project.ts';
@@ -16,7 +17,7 @@ beforeAll(async () => {
 afterAll(() => docker('rm', '--force', '--volumes', name));
 
 test('a node with default settings and a read-only root file system serves a consumer group', async () => {
-  await vi.waitUntil(() => docker('logs', name).includes(STARTED), 60_000);
+  await vi.waitUntil(() => docker('logs', name).includes(STARTED), WAIT);
   expect(docker('exec', name, 'id', '-un')).toBe('node');
   docker('exec', name, '/opt/kafka/bin/kafka-topics.sh', '--create', '--topic', 'river');
   execFileSync('kcat', ['-P', '-b', bootstrap, '-t', 'river'], { input: 'drop\n' });

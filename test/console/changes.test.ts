@@ -11,7 +11,6 @@ import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
 import { button, choice, dialog, field, link, ready, rows, shows, typeInDialog } from './parts.ts';
 import { openShop, type Shop } from './shop.ts';
 
-const SOON = { timeout: 15_000 };
 const PATH = [join(import.meta.dirname, '../../node_modules/.bin'), process.env.PATH].join(delimiter);
 
 describe.runIf(isWhole)('a change', () => {
@@ -59,7 +58,7 @@ describe.runIf(isWhole)('a change', () => {
         await promisify(execFile)('bash', ['-c', command!], { cwd: folder.path, env: { ...process.env, PATH } });
         await visit.open('#/nowhere');
       }
-      await expect.poll(() => page.getByRole('dialog').count(), SOON).toBeLessThan(count);
+      await expect.poll(() => page.getByRole('dialog').count()).toBeLessThan(count);
     }
 
     test('of a topic: create, add partitions, configure, produce, delete', async () => {
@@ -80,7 +79,7 @@ describe.runIf(isWhole)('a change', () => {
       ]);
       await begin(`#/topics/${way}`, 'Delete', way);
       await finish('Delete');
-      await expect.poll(topicNames, SOON).not.toContain(way);
+      await expect.poll(topicNames).not.toContain(way);
     });
 
     test("of a group: copy another group's offsets, shift them, delete", async () => {
@@ -111,10 +110,10 @@ describe.runIf(isWhole)('a change', () => {
       await begin('#/security/rules', 'New ACL', way);
       await field(page, /^name/).fill('ord*');
       await finish('Add');
-      await expect.poll(rules, SOON).toMatchObject([{ resourceName: 'ord', pattern: 'prefixed', operation: 'read' }]);
+      await expect.poll(rules).toMatchObject([{ resourceName: 'ord', pattern: 'prefixed', operation: 'read' }]);
       await begin('#/security/rules', new RegExp(`^Remove: allow User:${way}`));
       await finish('Remove');
-      await expect.poll(rules, SOON).toEqual([]);
+      await expect.poll(rules).toEqual([]);
       await begin('#/security/roles', 'New role', `${way}\talice\nbob`);
       await finish('Save');
       await visit.open('#/security/roles');
@@ -123,12 +122,12 @@ describe.runIf(isWhole)('a change', () => {
       await field(page, 'limit').fill('2 MB');
       await finish('Save');
       await expect
-        .poll(() => admin.listQuotas(), SOON)
+        .poll(() => admin.listQuotas())
         .toEqual([{ entity: { user: way }, limits: { producer_byte_rate: 2e6 } }]);
       await begin('#/security/quotas', 'Change');
       await field(page, /^limit/).fill('');
       await finish('Remove');
-      await expect.poll(() => admin.listQuotas(), SOON).toEqual([]);
+      await expect.poll(() => admin.listQuotas()).toEqual([]);
     });
 
     test('of an ongoing reassignment: throttle and cancel', async () => {
@@ -148,7 +147,7 @@ describe.runIf(isWhole)('a change', () => {
       await shows(page.getByRole('definition'), '2.0 kB/s');
       await begin('#/moves', 'Cancel');
       await finish('Cancel reassignments');
-      await expect.poll(() => admin.listPartitionReassignments(), SOON).toEqual([]);
+      await expect.poll(() => admin.listPartitionReassignments()).toEqual([]);
       expect((await admin.metadata({ topics: [topic] })).topics[0]?.partitions[0]?.replicas).toEqual([1]);
     });
   });
@@ -164,7 +163,7 @@ describe.runIf(isWhole)('a change', () => {
       await begin('#/topics?find=old', opener, typed);
       await ready(dialog(page), action).click();
       await dialog(page).waitFor({ state: 'detached' });
-      if (action === 'Save') await expect.poll(() => setting('topic', 'old-2', 'retention.ms'), SOON).toBe('1000');
+      if (action === 'Save') await expect.poll(() => setting('topic', 'old-2', 'retention.ms')).toBe('1000');
     }
     await shows(page, 'No topic has this name');
   });

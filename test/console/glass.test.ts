@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
+import { WAIT } from '@moldau/test-kit';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
 import { moldau, start } from '../kit/programs/moldau.ts';
@@ -22,7 +23,7 @@ const button = (name: string) => visit.page.getByRole('button', { name, exact: t
 const fact = (name: string) => visit.page.locator('dt', { hasText: new RegExp(`^${name}`) }).locator('+ dd');
 const numberOf = async (name: string) => Number((await fact(name).textContent())!.replace(/\D/g, '') || Number.NaN);
 const entry = (words: RegExp) => visit.page.getByRole('list', { name: 'Events' }).getByText(words).first();
-const until = (condition: () => Promise<boolean>) => vi.waitUntil(condition, { timeout: 20_000, interval: 100 });
+const until = (condition: () => Promise<boolean>) => vi.waitUntil(condition, WAIT);
 
 async function call(path: string, body?: object, headers: Record<string, string> = {}, base = ready.console) {
   const options = {
@@ -55,14 +56,14 @@ beforeAll(async () => {
   ready = JSON.parse((await once(createInterface({ input: up.stdout! }), 'line'))[0]);
   up.stderr!.resume();
   visit = await visitConsole(ready.console);
-}, 60_000);
+});
 
 afterAll(async () => {
   await visit?.[Symbol.asyncDispose]();
   up.kill();
   await once(up, 'exit');
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test('only the port of moldau up has faults, and it checks requests like a node', async () => {
   const kill = { fault: 'kill', node: 1 };
@@ -259,5 +260,4 @@ test.runIf(isWhole)(
     await page.evaluate(`fetch('api/v1/session', { method: 'DELETE' })`);
     expect(await call('faults', { fault: 'heal' }, { cookie })).toMatchObject({ status: 401 });
   },
-  180_000,
 );

@@ -6,8 +6,6 @@ import { isWhole, type Visit, visitConsole } from '../kit/browser/visit.ts';
 import { button, cells, dialog, field, link, ready, rows, shows, typeInDialog } from './parts.ts';
 import { MINUTES, openShop, type Shop } from './shop.ts';
 
-const SOON = { timeout: 15_000 };
-
 const manners = [
   { hands: 'clicks', theme: 'light' },
   { hands: 'keys', theme: 'dark' },
@@ -83,12 +81,12 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     await use(link(page, 'Records'));
     took(3);
     const first = async () => (await cells(rows(page, 'Records').first()))[0]?.slice(0, 3);
-    await expect.poll(first, SOON).toEqual(['2026-03-01 15:39:00.240', '2', `${MINUTES - 1}`]);
+    await expect.poll(first).toEqual(['2026-03-01 15:39:00.240', '2', `${MINUTES - 1}`]);
     await enter(field(page, /^offset, or time in UTC\+0/), '2026-03-01 14:03');
-    await expect.poll(async () => (await first())?.[0], SOON).toMatch(/^2026-03-01 14:03:00/);
+    await expect.poll(async () => (await first())?.[0]).toMatch(/^2026-03-01 14:03:00/);
     expect(page.url()).toContain('from=time:2026-03-01T13:03:00.000Z');
     await enter(field(page, /^offset, or time/), '17');
-    await expect.poll(async () => (await first())?.[2], SOON).toBe('17');
+    await expect.poll(async () => (await first())?.[2]).toBe('17');
     await visit.open('#/topics/orders/records');
     await rows(page, 'Records').filter({ hasText: 'user-17' }).waitFor();
     await enter(field(page, 'key'), 'user-18');
@@ -101,7 +99,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
   test('3: find out why a group lags', async () => {
     await goTo('Groups');
     await expect
-      .poll(async () => (await cells(rows(page, 'Groups'))).map(([name, , lag]) => [name, lag]), SOON)
+      .poll(async () => (await cells(rows(page, 'Groups'))).map(([name, , lag]) => [name, lag]))
       .toEqual([
         ['billing', '302'],
         ['analytics', '0'],
@@ -148,7 +146,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     await use(button(page, 'skew'));
     took(2);
     const worst = async () => (await cells(rows(page, 'Topics').first()))[0];
-    await expect.poll(async () => (await worst())?.[0], SOON).toBe('payments');
+    await expect.poll(async () => (await worst())?.[0]).toBe('payments');
     expect((await worst())?.slice(-2)).toEqual(['33 %', '33 %']);
   });
 
@@ -158,7 +156,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     await use(link(page, 'Records'));
     await use(button(page, 'Redrive'));
     await expect
-      .poll(() => cells(rows(page, 'Destinations')), SOON)
+      .poll(() => cells(rows(page, 'Destinations')))
       .toEqual([
         ['14', 'orders'],
         ['2', expect.stringContaining('no header names')],
@@ -178,7 +176,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     await use(link(page, 'web'));
     took(2);
     await expect
-      .poll(async () => (await cells(rows(page, 'Permissions'))).map((row) => row.slice(0, 3)), SOON)
+      .poll(async () => (await cells(rows(page, 'Permissions'))).map((row) => row.slice(0, 3)))
       .toEqual([
         ['User:alice', 'yes', 'no'],
         ['User:bob', 'no', 'no'],
@@ -199,7 +197,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
       (await shop.client.admin.metadata({ internal: true })).topics.flatMap(({ partitions }) =>
         partitions.flatMap(({ replicas }) => replicas),
       );
-    await expect.poll(held, { timeout: 30_000 }).not.toContain(2);
+    await expect.poll(held).not.toContain(2);
     await shows(page, 'No reassignment is running');
   });
 });

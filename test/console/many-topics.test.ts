@@ -8,9 +8,7 @@ import { openEmptyShop } from './shop.ts';
 const TOPICS = isWhole ? 10_000 : 1000;
 const ROWS_MAX = 100;
 
-test(`with ${TOPICS} topics, fewer than 100 are rendered, and stats are fetched only for those`, {
-  timeout: 300_000,
-}, async () => {
+test(`with ${TOPICS} topics, fewer than 100 are rendered, and stats are fetched only for those`, async () => {
   await using shop = await openEmptyShop(1);
   await createManyTopics(shop.client, TOPICS);
   await using visit = await visitConsole(`${shop.address}#/moves`);
@@ -43,7 +41,7 @@ test(`with ${TOPICS} topics, fewer than 100 are rendered, and stats are fetched 
     `globalThis.tinted = []; Element.prototype.animate = function () { tinted.push(this.cellIndex) }`,
   );
   await admin.createPartitions(topicName(777), 2);
-  await expect.poll(() => page.evaluate('tinted'), { timeout: 15_000 }).toContain(2);
+  await expect.poll(() => page.evaluate('tinted')).toContain(2);
   expect(await page.evaluate('tinted.includes(3)'), 'the count of replicas is as it was').toBe(false);
 
   await admin.alterConfigs({ type: 'broker', name: '' }, { set: { 'leader.replication.throttled.rate': '1000' } });

@@ -4,7 +4,6 @@ import { visitConsole } from '../kit/browser/visit.ts';
 import { cells, link, rows, shows } from './parts.ts';
 import { openEmptyShop } from './shop.ts';
 
-const SOON = { timeout: 30_000 };
 const TOKEN = 'a-token-for-the-mirrors-page';
 
 test('the mirrors page shows the lag, a pause and a lost source', async () => {
@@ -17,7 +16,7 @@ test('the mirrors page shows the lag, a pause and a lost source', async () => {
   const { page } = visit;
   await visit.click(link(page.getByRole('navigation', { name: 'Pages' }), 'Mirrors'));
   const row = async () => (await cells(rows(page, 'Topics of old')))[0]?.slice(0, 4);
-  await expect.poll(row, SOON).toEqual(['orders', 'mirroring', '2', '0']);
+  await expect.poll(row).toEqual(['orders', 'mirroring', '2', '0']);
   // With Mirrors and Log out, the header is at its fullest. One line is 49 px high.
   expect((await page.getByRole('banner').boundingBox())!.height).toBeLessThan(60);
 
@@ -26,5 +25,5 @@ test('the mirrors page shows the lag, a pause and a lost source', async () => {
   expect(await visit.axe()).toEqual([]);
 
   await admin.pauseMirror('old');
-  await expect.poll(async () => (await row())?.[1], SOON).toBe('paused');
+  await expect.poll(async () => (await row())?.[1]).toBe('paused');
 });

@@ -3,8 +3,6 @@ import { visitConsole } from '../kit/browser/visit.ts';
 import { cells, link, rows, shows } from './parts.ts';
 import { openEmptyShop } from './shop.ts';
 
-const SOON = { timeout: 30_000 };
-
 test('the brokers page has two addresses, and explains an unsafe restart, a blocked repair and the move that follows', async () => {
   await using shop = await openEmptyShop(3, {
     'balancer.node.lost.ms': 1000,
@@ -16,10 +14,10 @@ test('the brokers page has two addresses, and explains an unsafe restart, a bloc
   const list = (name: string) => page.getByRole('list', { name, exact: true });
   await page.getByRole('heading', { name: 'Broker 2' }).waitFor();
   await visit.open('#/nodes?sort=-node');
-  await expect.poll(() => rows(page, 'Load').getByRole('link').allInnerTexts(), SOON).toEqual(['3', '2', '1']);
+  await expect.poll(() => rows(page, 'Load').getByRole('link').allInnerTexts()).toEqual(['3', '2', '1']);
   await visit.click(link(page, 'Brokers').and(page.locator('[aria-current]')));
   const safety = async () => (await cells(rows(page, 'Nodes'))).map((row) => row[3]);
-  await expect.poll(safety, SOON).toEqual(['yes', 'yes', 'yes']);
+  await expect.poll(safety).toEqual(['yes', 'yes', 'yes']);
 
   await shop.cluster.kill(3);
   await shows(list('Node notes'), /node 2 must not stop now/);

@@ -3,8 +3,6 @@ import { visitConsole } from '../kit/browser/visit.ts';
 import { cells, link, rows, shows } from './parts.ts';
 import { openEmptyShop } from './shop.ts';
 
-const SOON = { timeout: 30_000 };
-
 test("a queue's page shows the records in flight, and names the cause of a stall", async () => {
   await using shop = await openEmptyShop(1);
   const { client } = shop;
@@ -20,7 +18,7 @@ test("a queue's page shows the records in flight, and names the cause of a stall
   await using queue = client.queue({ group: 'mail', topics: ['orders'], clientId: 'mailer' });
   const job = (await queue[Symbol.asyncIterator]().next()).value!;
   const held = async () => (await cells(rows(page, 'In flight')))[0];
-  await expect.poll(held, SOON).toEqual(['orders-0', '0', '1', expect.any(String), 'mailer (127.0.0.1)']);
+  await expect.poll(held).toEqual(['orders-0', '0', '1', expect.any(String), 'mailer (127.0.0.1)']);
 
   await client.admin.deleteTopics(['dlq.mail']);
   await job.reject('no such address');

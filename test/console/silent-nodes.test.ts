@@ -3,8 +3,6 @@ import { visitConsole } from '../kit/browser/visit.ts';
 import { link, shows } from './parts.ts';
 import { openEmptyShop } from './shop.ts';
 
-const SOON = { timeout: 30_000 };
-
 test('the pages for groups and quotas name a node that does not respond', async () => {
   await using shop = await openEmptyShop(2, {
     'offsets.topic.num.partitions': 2,
@@ -20,7 +18,7 @@ test('the pages for groups and quotas name a node that does not respond', async 
   const warnings = () => page.getByText(/No response from/).count();
   await visit.click(link(page.getByRole('navigation', { name: 'Pages' }), 'Groups'));
   await shows(page, 'billing');
-  await expect.poll(warnings, SOON).toBe(0);
+  await expect.poll(warnings).toBe(0);
 
   await shop.cluster.kill(2);
   await shows(page, /No response from a coordinator that is down\. The groups of these nodes are missing/);
@@ -32,6 +30,6 @@ test('the pages for groups and quotas name a node that does not respond', async 
   await shows(page, /The groups of these nodes are missing/);
 
   await shop.cluster.restart(2);
-  await expect.poll(warnings, SOON).toBe(0);
+  await expect.poll(warnings).toBe(0);
   expect(polled).toEqual([]);
 });

@@ -20,7 +20,7 @@ test("a tiered topic's page shows what is local and what is in the store", async
   await visit.click(link(page.getByRole('main'), 'Partitions'));
   await shows(page.getByRole('table', { name: 'Partitions' }), /local size\s*remote size\s*to upload/);
   const sizes = async () => (await cells(rows(page, 'Partitions')))[0]?.slice(-4, -1);
-  await expect.poll(sizes, { timeout: 30_000 }).toEqual(['0 B', expect.stringMatching(/^(49|50)[.\d]* ki?B$/i), '0 B']);
+  await expect.poll(sizes).toEqual(['0 B', expect.stringMatching(/^(49|50)[.\d]* ki?B$/i), '0 B']);
   await visit.click(link(rows(page, 'Partitions'), '0'));
   await shows(page.locator('body'), /local start\s*3\s*remote end\s*3/);
   expect(await visit.axe()).toEqual([]);

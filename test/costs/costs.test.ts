@@ -39,7 +39,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
     await nodes.command('advance', 6000); // lets the startup work finish, of which the last seed check takes 5 s
     sdk = await connect({ bootstrap, lingerMs: 0 });
     peer = new Peer('node 1', bootstrap);
-  }, 60_000);
+  });
 
   afterAll(async () => {
     peer?.close();
@@ -189,7 +189,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
         (counts) => counts,
         {},
       );
-    }, 120_000);
+    });
 
     test('in memory, when a consumer reads them from the full cache', async () => {
       const topic = await newEverydayTopic(3 * MANY); // the frame size of LARGE, with which the pool may be full
@@ -198,7 +198,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
       for (let sent = 0; sent < 40 * KiB * KiB; sent += 3 * MANY * value.length) await round();
       const spent = await rounds(Promise.resolve(() => nodes.spentOn(round)));
       expectAll(spent, ({ memory }) => memory, {}); // the responses have released the frames that they sent
-    }, 120_000);
+    });
   });
 
   test('of idle partitions, in messages, timers and descriptors', async () => {

@@ -17,7 +17,7 @@ test('every API that a broker serves has its scenario', async () => {
   conversation.close();
   const covered = scenarios.map(({ name }) => apis[name].key);
   expect(new Set(covered)).toEqual(new Set(apiKeys.map(({ apiKey }) => apiKey)));
-}, 60_000);
+});
 
 test.each(scenarios.map((scenario) => [scenario.name, scenario] as const))(
   '%s has enough cases in every version',

@@ -1,14 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { WAIT } from '@moldau/test-kit';
 
 const POLL_MS = 50;
-/** Much longer than any wait needs, so that only a hang fails, even on a loaded machine. */
-const TIMEOUT_MS = 90_000;
 
 /** Polls `condition`, and resolves to its first truthy result. An exception is retried, and is reported on timeout. */
 export async function until<Result>(
   what: string,
   condition: () => Result | Promise<Result>,
-  timeoutMs = TIMEOUT_MS,
+  timeoutMs: number = WAIT.timeout,
   pollMs = POLL_MS,
 ): Promise<Exclude<Result, false | null | undefined>> {
   const end = performance.now() + timeoutMs;
@@ -27,7 +26,11 @@ export async function until<Result>(
 }
 
 /** Throws if `work` does not finish in time, so that no test waits forever. */
-export async function within<Result>(what: string, work: Promise<Result>, timeoutMs = TIMEOUT_MS): Promise<Result> {
+export async function within<Result>(
+  what: string,
+  work: Promise<Result>,
+  timeoutMs: number = WAIT.timeout,
+): Promise<Result> {
   const over = new AbortController();
   const late = sleep(timeoutMs, undefined, { signal: over.signal }).then(() => {
     throw new Error(`${what}: not done after ${timeoutMs / 1000} s`);

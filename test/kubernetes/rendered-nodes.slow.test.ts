@@ -33,7 +33,7 @@ function tlsSecret(issuer: typeof authority, name: string) {
 
 const isWanted = process.env.CHART_NODES === '1';
 
-describe.skipIf(helm === undefined || !isWanted)('the settings of the Helm chart', { timeout: 300_000 }, () => {
+describe.skipIf(helm === undefined || !isWanted)('the settings of the Helm chart', () => {
   test.each([
     ['SASL_SSL', { tls, sasl }],
     ['SASL_PLAINTEXT', { sasl: { ...sasl, mechanisms: ['PLAIN', 'SCRAM-SHA-256'] } }],

@@ -41,9 +41,7 @@ describe.each(kafkaVersions)('the Kafka protocol client against Apache Kafka %s'
       // The controller handles requests in order, so a topic from the first request would exist after the second.
       const topics = [{ name: 'later', numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }];
       await client.request('createTopics', { topics, timeoutMs: 30_000 });
-      await expect
-        .poll(async () => [...(await client.metadata(null)).topics.keys()], { timeout: 30_000 })
-        .toEqual(['later']);
+      await expect.poll(async () => [...(await client.metadata(null)).topics.keys()]).toEqual(['later']);
     } finally {
       client.close();
     }

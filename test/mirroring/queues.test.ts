@@ -98,7 +98,7 @@ test('every unfinished job is delivered after the move, and after the way back, 
   ]);
   expect(ofWorkers.toSorted()).toEqual(backlog.toSorted());
   expect(ofAudit.toSorted()).toEqual([...numbers(80, 90), ...numbers(95, 100), 'bad']);
-  await expect.poll(() => committedValues(cluster.bootstrap, 'dlq.jobs'), { timeout: 60_000 }).toEqual(['bad']);
+  await expect.poll(() => committedValues(cluster.bootstrap, 'dlq.jobs')).toEqual(['bad']);
   const configsOn = ({ bootstrap }: { bootstrap: string }) =>
     withClient(bootstrap, async (client) => Object.fromEntries((await shareGroupConfigs(client, 'workers')).portable));
   expect(await configsOn(cluster)).toEqual(configs);

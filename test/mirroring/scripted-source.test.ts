@@ -35,7 +35,7 @@ let scripted: Awaited<ReturnType<typeof startScriptedBroker>>;
 beforeAll(async () => {
   scripted = await startScriptedBroker();
   kafka = await startKafka({ settings: { 'log.cleaner.backoff.ms': 100, 'log.retention.ms': -1 } });
-}, 600_000);
+});
 
 afterAll(async () => {
   scripted?.stop();

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { WAIT } from '@moldau/test-kit';
 import { build, type Format } from 'esbuild';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { CHECKSUM_ADDON } from '../../scripts/compile-checksum.ts';
@@ -42,7 +43,7 @@ async function deploy(source: string, format: Format, installed: readonly string
 
 function run(bundle: string): { stdout: string; stderr: string } {
   const words = [bundle, JSON.stringify({ bootstrap: cluster.bootstrap }), `bundled-${topics++}`];
-  return spawnSync(process.execPath, words, { cwd: deployments, encoding: 'utf8', timeout: 60_000 });
+  return spawnSync(process.execPath, words, { cwd: deployments, encoding: 'utf8', timeout: WAIT.timeout });
 }
 
 test.each([

@@ -6,6 +6,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
+import { WAIT } from '@moldau/test-kit';
 import { describe, expect, test } from 'vitest';
 import { type ClusterNode, readCluster } from '../../packages/cli/src/cluster/cluster-file.ts';
 import { ADMIN, securityFiles } from '../../packages/cli/src/cluster/security-files.ts';
@@ -56,7 +57,7 @@ async function useClients(
 ): Promise<void> {
   for (const [index, node] of binaries.entries()) {
     const words = ['all-codecs.mjs', JSON.stringify(options), `${prefix}-${index}`];
-    const output = await promisify(execFile)(node, words, { cwd: project, timeout: 60_000 });
+    const output = await promisify(execFile)(node, words, { cwd: project, timeout: WAIT.timeout });
     expect(output).toEqual({ stdout: 'gzip,snappy,lz4,zstd\n', stderr: '' });
   }
   const flags = [...kcatFlags, '-t', `${prefix}-0`];
@@ -73,7 +74,7 @@ describe.runIf(process.platform === 'linux')('the installed package', () => {
   // A cluster waits for most of the time that `moldau secure` takes, so two run at once.
   test.for(brokerVersions)(
     'serves kcat and the SDK on Node %s, with and without TLS, and survives random bytes',
-    { concurrent: !isFullRun, timeout: 300_000 },
+    { concurrent: !isFullRun },
     async (version, { onTestFinished }) => {
       const sdkVersions = version === brokerVersions.at(-1) ? [version, ...clientVersions] : [version];
       const binaries = await Promise.all(sdkVersions.map(nodeBinary));

@@ -22,9 +22,7 @@ async function values({ client }: ConfiguredNode, count: number): Promise<string
   return (await moldau(['consume', 'web', '--from-beginning', '--max-messages', String(count)], '', client)).stdout;
 }
 
-test('a bucket of version 0.1 is restored, and that version reads what today writes', {
-  timeout: 400_000,
-}, async () => {
+test('a bucket of version 0.1 is restored, and that version reads what today writes', async () => {
   await using nodes = new ConfiguredNodes();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 12);
   const store = join(nodes.directory, 'store');

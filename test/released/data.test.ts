@@ -174,7 +174,6 @@ test('log directories of format 9 keep their replicas, also those that were offl
  */
 test('mirrors of format 10 go on copying, and keep what was promoted', {
   skip: process.platform !== 'linux',
-  timeout: 180_000,
 }, async () => {
   await using nodes = new ConfiguredNodes();
   const archive = new URL('format-10.tar.gz', import.meta.url).pathname;
@@ -202,9 +201,7 @@ test('mirrors of format 10 go on copying, and keep what was promoted', {
  * One node, which was killed, and its directory store. Only the store has the first records of `web`, among them an
  * aborted transaction, and only the node has the last one.
  */
-test('a tiered topic of format 12 is read from both tiers, and restored from its store', {
-  timeout: 180_000,
-}, async () => {
+test('a tiered topic of format 12 is read from both tiers, and restored from its store', async () => {
   await using nodes = new ConfiguredNodes();
   const archive = new URL('format-12.tar.gz', import.meta.url).pathname;
   expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);

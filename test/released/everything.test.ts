@@ -25,7 +25,7 @@ let cluster: TestCluster;
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 3, settings: { 'num.partitions': 2 } });
-}, 60_000);
+});
 
 afterAll(() => cluster.stop());
 

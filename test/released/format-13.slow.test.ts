@@ -6,8 +6,6 @@ import { ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts
 import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
 import { until } from '../kit/until.ts';
 
-const options = { skip: process.platform !== 'linux', timeout: 240_000 };
-
 /**
  * `node` mirrors `orders` from `source`, and has cut it at offset 3 after the group `billing` had committed offset 5.
  * Its tiered topic `web` has an empty partition, and `web-drill` borrows its prefix. `superseded` is the first directory
@@ -27,7 +25,9 @@ async function values(client: Cluster, topic: string, count: number): Promise<st
   return found;
 }
 
-test('format 13 keeps lowered commits, copied queues, lineages and superseded directories', options, async () => {
+test('format 13 keeps lowered commits, copied queues, lineages and superseded directories', {
+  skip: process.platform !== 'linux',
+}, async () => {
   await using nodes = new ConfiguredNodes();
   const settingsOf = unpack(nodes);
   const address = '127.34.0.13:19534';
@@ -62,7 +62,9 @@ test('format 13 keeps lowered commits, copied queues, lineages and superseded di
   await until('the drill waits for its recovery', () => drill.log.includes('a copy for a restore drill'));
 });
 
-test('version 0.1.0 rejects a directory once safeguards.version is raised', options, async () => {
+test('version 0.1.0 rejects a directory once safeguards.version is raised', {
+  skip: process.platform !== 'linux',
+}, async () => {
   await using nodes = new ConfiguredNodes();
   const node = await nodes.add(1, unpack(nodes)('node'));
   await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 12));
@@ -70,7 +72,7 @@ test('version 0.1.0 rejects a directory once safeguards.version is raised', opti
   expect(node.log).toContain('with safeguard records, which need a later version of Moldau');
 });
 
-test('an option that version 0.1.0 would ignore fails the call', options, async () => {
+test('an option that version 0.1.0 would ignore fails the call', { skip: process.platform !== 'linux' }, async () => {
   await using nodes = new ConfiguredNodes();
   const node = await nodes.add(1, {});
   await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 12));

@@ -17,11 +17,9 @@ import { until } from '../kit/until.ts';
 
 const PARTITIONS = 12;
 const RECORDS = 240;
-/** Each test starts five or six nodes in turn. */
-const options = { timeout: 240_000 };
 const today = fileURLToPath(serverProgram());
 
-test('the version before the journal opens a directory after a clean shutdown', options, async () => {
+test('the version before the journal opens a directory after a clean shutdown', async () => {
   const { data, unpack, serve, write, writeToJournal } = await singleNode();
   const first = await serve(today, writeToJournal);
   expect(await first.stop()).toEqual([0, null]);
@@ -36,7 +34,7 @@ test('the version before the journal opens a directory after a clean shutdown', 
   expect(last.output).toContain('replayed the journal');
 });
 
-test('older versions reject a directory with a journal until a clean shutdown', options, async () => {
+test('older versions reject a directory with a journal until a clean shutdown', async () => {
   const { data, unpack, start, serve, writeToJournal } = await singleNode();
   await kill(await serve(today, writeToJournal));
   expect(journalBytes(data)).toBeGreaterThan(0);

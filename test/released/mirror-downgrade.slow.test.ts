@@ -5,9 +5,7 @@ import { ConfiguredNodes } from '../kit/clusters/configured-nodes.ts';
 import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
 import { until } from '../kit/until.ts';
 
-const options = { timeout: 120_000 };
-
-test('an earlier release, which would accept writes to mirror topics, rejects format 10', options, async () => {
+test('an earlier release, which would accept writes to mirror topics, rejects format 10', async () => {
   await using nodes = new ConfiguredNodes();
   const archive = new URL('format-10.tar.gz', import.meta.url).pathname;
   expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);

@@ -8,9 +8,7 @@ import { NumberedLoad } from '../kit/load/numbered-load.ts';
 import { verify } from '../kit/load/verify.ts';
 import { until } from '../kit/until.ts';
 
-const options = { timeout: 180_000 };
-
-test('a node of an earlier release gains a second directory without copying data', options, async () => {
+test('a node of an earlier release gains a second directory without copying data', async () => {
   await using nodes = new ConfiguredNodes();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 6);
   // That release ignored metadata.log.dir, and the node must not follow it now.

@@ -8,8 +8,6 @@ import { Peer } from '../kit/protocol/peer.ts';
 import { ShareGroupClient } from '../kit/protocol/share-group-client.ts';
 import { until } from '../kit/until.ts';
 
-const options = { timeout: 300_000 };
-
 async function withArchive(nodes: ConfiguredNodes) {
   const archive = new URL('format-11.tar.gz', import.meta.url).pathname;
   expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
@@ -37,7 +35,7 @@ test('share groups of format 11 keep their unfinished records', { skip: process.
   expect(String((await until('the dead letter is there', async () => (await letters.poll())[0])).value)).toBe('job 2');
 });
 
-test("an earlier release, which would give a share group's id away, rejects format 11", options, async () => {
+test("an earlier release, which would give a share group's id away, rejects format 11", async () => {
   await using nodes = new ConfiguredNodes();
   const node = await withArchive(nodes);
   await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 6));
@@ -45,7 +43,7 @@ test("an earlier release, which would give a share group's id away, rejects form
   expect(node.log).toContain('with share groups, which need a later version of Moldau');
 });
 
-test('during a rolling upgrade a share group names the old node, and works after it', options, async () => {
+test('during a rolling upgrade a share group names the old node, and works after it', async () => {
   await using nodes = new ConfiguredNodes();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 6);
   const all = await nodes.voters({ 'offsets.topic.num.partitions': 3 });

@@ -84,17 +84,13 @@ function assertForHistories(
 test.each([
   ['with one corrupt disk', [...brokerSteps, ...disks]],
   ['with reassignments and a changing minimum ISR', [...brokerSteps, ...operator]],
-])(
-  'no history %s loses acknowledged records',
-  (_, steps) => {
-    let acknowledged = 0;
-    assertForHistories(steps, 150, (history) => {
-      acknowledged += runHistory(history).acknowledged;
-    });
-    expect(acknowledged / RUNS / seeds.length).toBeGreaterThan(5); // Otherwise the test proves too little.
-  },
-  RUNS * seeds.length * 1_000,
-);
+])('no history %s loses acknowledged records', (_, steps) => {
+  let acknowledged = 0;
+  assertForHistories(steps, 150, (history) => {
+    acknowledged += runHistory(history).acknowledged;
+  });
+  expect(acknowledged / RUNS / seeds.length).toBeGreaterThan(5); // Otherwise the test proves too little.
+});
 
 test('replaying the log or loading a snapshot reproduces the image', () => {
   const check = (history: readonly Step[]) => {
@@ -109,4 +105,4 @@ test('replaying the log or loading a snapshot reproduces the image', () => {
     expect(runHistory(history).harness.log).toEqual(log); // the same inputs give the same records
   };
   assertForHistories([...brokerSteps, ...operator], 60, check, 20);
-}, 60_000);
+});

@@ -8,22 +8,18 @@ const from = (first: number) => Array.from({ length: LIVES }, (_, life) => first
 const { MOLDAU_FRESH_SEED } = process.env;
 const seeds = [...from(1), ...(MOLDAU_FRESH_SEED === undefined ? [] : from(Number(MOLDAU_FRESH_SEED)))];
 
-test(
-  `${seeds.length} random runs violate no invariant, and each ends with a leader and identical logs`,
-  () => {
-    let events = 0;
-    for (const seed of seeds) {
-      try {
-        events += live(seed);
-      } catch (error) {
-        const again = `MOLDAU_FRESH_SEED=${seed} npm test -- quorum-replica.random`;
-        throw new Error(`seed ${seed}: ${(error as Error).message}; again: ${again}`, { cause: error });
-      }
+test(`${seeds.length} random runs violate no invariant, and each ends with a leader and identical logs`, () => {
+  let events = 0;
+  for (const seed of seeds) {
+    try {
+      events += live(seed);
+    } catch (error) {
+      const again = `MOLDAU_FRESH_SEED=${seed} npm test -- quorum-replica.random`;
+      throw new Error(`seed ${seed}: ${(error as Error).message}; again: ${again}`, { cause: error });
     }
-    expect(events / seeds.length).toBeGreaterThan(1_000);
-  },
-  seeds.length * 1_000,
-);
+  }
+  expect(events / seeds.length).toBeGreaterThan(1_000);
+});
 
 /**
  * Injects random crashes, restarts, pauses, wiped disks, network partitions and snapshots. The faults then stop, and

@@ -1,7 +1,6 @@
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { startCluster } from './start-cluster.ts';
-
-vi.setConfig({ testTimeout: 60_000 });
 
 test('a cluster of one grows to three voters, and a client of the first node survives its loss', async () => {
   await using cluster = await startCluster({ brokers: 1 });
@@ -14,7 +13,7 @@ test('a cluster of one grows to three voters, and a client of the first node sur
   expect(cluster.bootstrap.split(',')).toHaveLength(3);
   expect(cluster.http).toHaveLength(3);
   const { admin } = await cluster.client();
-  await vi.waitUntil(async () => (await admin.describeQuorum()).voters.length === 3, 30_000);
+  await vi.waitUntil(async () => (await admin.describeQuorum()).voters.length === 3, WAIT);
   await admin.createTopic({ name: 'web', partitions: 3, replicationFactor: 3 });
 
   await producer.send({ topic: 'first', value: 'its response names the new brokers' });

@@ -18,7 +18,7 @@ test('startCluster keeps a SASL listener, advertises its own port, and warns of 
   expect(brokers.map(({ host, port }) => `${host}:${port}`)).toEqual([cluster.bootstrap]);
   const named = emitWarning.mock.calls.map(([warning]) => String(warning).split(' ')[0]);
   expect(named).toEqual(['listeners', 'advertised.listeners', 'node.id']);
-}, 20_000);
+});
 
 test.each([
   ['PLAINTEXT://:9092,SSL://:9192', 'keep only SSL'],

@@ -2,8 +2,6 @@ import { createRequire } from 'node:module';
 import { expect, test, vi } from 'vitest';
 import { type Logger, startCluster } from './index.ts';
 
-vi.setConfig({ testTimeout: 60_000 });
-
 /** The copy that the nodes depend on. */
 const pino: (options: object, destination: { write(line: string): void }) => Logger = createRequire(
   new URL('../../server/package.json', import.meta.url),

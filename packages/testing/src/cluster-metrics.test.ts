@@ -4,11 +4,10 @@ import { join } from 'node:path';
 import { connect } from '@moldau/client';
 import { silentLogger } from '@moldau/core';
 import { Server } from '@moldau/server/io';
+import { WAIT } from '@moldau/test-kit';
 import { afterAll, expect, test, vi } from 'vitest';
 import { freePorts } from './free-ports.ts';
 import { nodeConfigurations, portsFor } from './node-configurations.ts';
-
-vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
 const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
 const ports = await freePorts(portsFor(3));
@@ -16,7 +15,7 @@ const configurations = nodeConfigurations(3, ports, directory, { 'offsets.topic.
 const servers = await Promise.all(
   configurations.map((configuration) => Server.start({ configuration, logger: silentLogger })),
 );
-await vi.waitUntil(() => servers.every(({ isReady }) => isReady), 30_000);
+await vi.waitUntil(() => servers.every(({ isReady }) => isReady), WAIT);
 const client = await connect({ bootstrap: `127.0.0.1:${ports[0]}` });
 await client.admin.createTopic({ name: 'web', partitions: 3 });
 await client.producer().sendMany([0, 0, 1, 2].map((partition) => ({ topic: 'web', partition, value: 'x' })));

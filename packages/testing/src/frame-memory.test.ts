@@ -2,13 +2,11 @@ import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger } from '@moldau/core';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { freePorts } from './free-ports.ts';
 import { nodeConfigurations, portsFor } from './node-configurations.ts';
 import { TestCluster } from './test-cluster.ts';
 import { TestNode } from './test-node.ts';
-
-vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
 /** More than fits in a node's cache. */
 const ROUND = 40;

@@ -2,12 +2,10 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { silentLogger } from '@moldau/core';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { freePorts } from './free-ports.ts';
 import { nodeConfigurations, portsFor } from './node-configurations.ts';
 import { TestNode } from './test-node.ts';
-
-vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
 test.for([true, false])(
   'a voter without its metadata log does not start; with an emptied directory it copies everything (R13; changing voters: %s)',

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 
 /** Runs in a separate process, which must exit on its own. */
@@ -17,11 +18,11 @@ const program = `
 test('a stopped cluster does not keep its process alive', async () => {
   const child = spawn(process.execPath, ['--input-type=module', '--eval', program], {
     stdio: ['ignore', 'pipe', 'inherit'],
-    timeout: 60_000,
+    timeout: WAIT.timeout,
   });
   const [text] = await once(child.stdout, 'data');
   const stopped = performance.now();
   const [code] = await once(child, 'exit');
   expect([String(text), code]).toEqual(['stopped', 0]);
   expect(performance.now() - stopped).toBeLessThan(5000);
-}, 60_000);
+});

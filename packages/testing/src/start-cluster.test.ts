@@ -1,8 +1,6 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { nodeConfigurations } from './node-configurations.ts';
 import { startCluster } from './start-cluster.ts';
-
-vi.setConfig({ testTimeout: 60_000 }); // Real nodes are slow on a loaded machine.
 
 test('a record is acknowledged right after the start', async () => {
   await using cluster = await startCluster();

@@ -17,7 +17,7 @@ let node: SaslNode;
 
 beforeAll(async () => {
   node = await SaslNode.start();
-}, 60_000);
+});
 afterAll(() => node[Symbol.asyncDispose]());
 
 function file(name: string, contents: string | Buffer): string {
@@ -102,4 +102,4 @@ test('a node reads a JAAS file by its URL, and a JWKS from an endpoint with a pr
   await (await node.connect({ token: node.issuer.token(), timeoutMs: 20_000 })).close();
   expect([...versions]).toEqual(['TLSv1.2']);
   await (await node.connect({ username: 'cy', password: 'pw', saslMechanism: 'PLAIN' }, 'SHORT')).close();
-}, 60_000);
+});

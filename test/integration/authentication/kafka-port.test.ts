@@ -259,7 +259,7 @@ describe('a session', () => {
     expect(await renewing.response('saslHandshake')).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
     expect(await otherUser.logIn(password('SCRAM-SHA-256', 'bob'))).toMatchObject({ errorCode: 58 });
     expect(await otherMechanism.logIn(password('PLAIN', 'alice'))).toMatchObject({ errorCode: 58 });
-    await expect.poll(() => renewing.topics(), { timeout: 20_000 }).toBe('closed');
+    await expect.poll(() => renewing.topics()).toBe('closed');
     expect(await idle.topics()).toBe('closed');
     expect(await late.logIn(password('SCRAM-SHA-256', 'alice'))).toMatchObject({ errorCode: 0 });
     expect(await late.topics()).toEqual(['alice']);

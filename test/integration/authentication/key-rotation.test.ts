@@ -31,7 +31,7 @@ test('a running producer recovers when its user is created again', async () => {
     );
   expect(await send()).toBe('sent');
   await admin.removeUser('shop');
-  await expect.poll(send, { timeout: 20_000 }).toBe('SASL_AUTHENTICATION_FAILED');
+  await expect.poll(send).toBe('SASL_AUTHENTICATION_FAILED');
   await admin.setUser('shop', 'secret');
-  await expect.poll(send, { timeout: 30_000, interval: 250 }).toBe('sent');
-}, 90_000);
+  await expect.poll(send, { interval: 250 }).toBe('sent');
+});

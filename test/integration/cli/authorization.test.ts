@@ -213,7 +213,7 @@ test('a drain fails if the broker has replicas of topics that the user may not d
   await root.admin.alterPartitionReassignments([{ topic: 'web', partition: 0, replicas: [web.leader] }]);
   const words = ['reassign', 'drain', '--broker', `${others[0]}`, '--config', join(directory, 'reader')];
   await expect
-    .poll(() => moldau(words, '', cluster.bootstrap), { timeout: 30_000 })
+    .poll(() => moldau(words, '', cluster.bootstrap))
     .toMatchObject({ code: 1, stderr: expect.stringMatching(/the plan leaves \d+ of the replicas on broker/) });
 });
 

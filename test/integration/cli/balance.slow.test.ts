@@ -26,12 +26,12 @@ beforeAll(async () => {
   const [line] = await once(createInterface({ input: up.stdout! }), 'line');
   bootstrap = JSON.parse(line as string).bootstrap;
   api = new HttpClient(readCluster(directory)!.nodes[0]!.http!);
-}, 90_000);
+});
 
 afterAll(async () => {
   await moldau(['down', '--dir', directory]);
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test('an explicit assignment pins a topic until --unpin, and an unknown topic is rejected', async () => {
   await run('configs alter broker --set balancer.mode=heal');
@@ -42,11 +42,10 @@ test('an explicit assignment pins a topic until --unpin, and an unknown topic is
   expect((await json('balance')).pinnedPartitions).toBe(0);
   expect((await run('balance --unpin nothing')).stderr).toContain("there is no topic 'nothing'");
   await run('topics delete manual');
-}, 60_000);
+});
 
 test('the console also pins the partitions of a topic or a file that need no move', async () => {
-  const pinned = (count: number) =>
-    expect.poll(async () => (await json('balance')).pinnedPartitions, { timeout: 20_000 }).toBe(count);
+  const pinned = (count: number) => expect.poll(async () => (await json('balance')).pinnedPartitions).toBe(count);
   await api.json('POST topics', { name: 'manual', partitions: 3, replicationFactor: 1 });
   const plan = await api.json('POST reassignments/plan', { topic: 'manual', replicasTo: [1] });
   expect(plan.reassignments).toHaveLength(2);
@@ -60,7 +59,7 @@ test('the console also pins the partitions of a topic or a file that need no mov
   await pinned(1);
   expect(await replicasOf('manual')).toEqual([[1], [1], [1]]);
   await run('topics delete manual');
-}, 60_000);
+});
 
 test('a drained broker gets nothing until reassign balance, and neither command pins', async () => {
   await run('topics create web --partitions 3 --replication-factor 2');
@@ -81,7 +80,7 @@ test('a drained broker gets nothing until reassign balance, and neither command 
     /^web-\d was copied to broker \d .* ago: the replication factor was too low$/,
   );
   expect((await replicasOf('web')).map(({ length }) => length)).toEqual([3, 3, 3]);
-}, 120_000);
+});
 
 test("reassign list, wait and cancel ignore the balancer's moves", async () => {
   await run('configs alter broker --set balancer.min.replication.factor=1 --set balancer.rate=1000');
@@ -97,11 +96,11 @@ test("reassign list, wait and cancel ignore the balancer's moves", async () => {
   await run('configs alter broker --set balancer.rate=50000000');
   expect((await run('balance --wait')).code).toBe(0);
   expect((await replicasOf('slow'))[0]).toHaveLength(2);
-}, 120_000);
+});
 
 test('reassign cancel says that the broker of a canceled drain stays drained', async () => {
   const [[broker]] = (await replicasOf('slow')) as [[number]];
   await run('topics delete web');
   await run(`reassign drain --broker ${broker} --throttle 1000 --execute`);
   expect((await run('reassign cancel')).stderr).toContain(`broker ${broker} stays drained`);
-}, 60_000);
+});

@@ -33,7 +33,7 @@ test('redrive fails if the cluster disappears while it plans or sends', async ()
   ]);
   const failure = { status: 'rejected', reason: expect.any(MoldauError) };
   expect(outcomes).toEqual([failure, failure]);
-}, 60_000);
+});
 
 test('perf produce stops sending once its records time out', async () => {
   const { cluster, client } = await clusterWithTopic();
@@ -44,7 +44,7 @@ test('perf produce stops sending once its records time out', async () => {
   const words = ['perf', 'produce', 'web', '--records', '100000', '--rate', '100', '--config', config];
   const running = moldau(words, '', cluster.bootstrap);
   const end = async () => (await client.admin.listOffsets([{ topic: 'web', partition: 0, at: 'end' }]))[0]!.offset;
-  await expect.poll(end, { timeout: 40_000 }).toBeGreaterThan(0);
+  await expect.poll(end).toBeGreaterThan(0);
   await cluster.kill(1);
   expect(await running).toMatchObject({ code: 1, stderr: expect.stringContaining('stopped after') });
-}, 90_000);
+});

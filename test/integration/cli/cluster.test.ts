@@ -28,12 +28,12 @@ beforeAll(async () => {
   up = start(['up', '--dir', directory, '--port', '0', '--json']);
   const [line] = await once(createInterface({ input: up.stdout! }), 'line');
   ready = JSON.parse(line as string);
-}, 60_000);
+});
 
 afterAll(async () => {
   await moldau(['down', '--dir', directory]);
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test('three nodes are three processes, each with a directory of its own', () => {
   expect(ready.readyMs).toBeGreaterThan(0);

@@ -12,7 +12,7 @@ function unpack(file: string, ...names: string[]): string {
   return execFileSync('tar', ['-xzOf', file, ...names.map((name) => `moldau-bundle/${name}`)], { encoding: 'utf8' });
 }
 
-test('a bundle has no secret and no record, and can be taken without a quorum', { timeout: 180_000 }, async () => {
+test('a bundle has no secret and no record, and can be taken without a quorum', async () => {
   await using nodes = new ConfiguredNodes();
   const [one, two, three] = await nodes.voters({
     'add.scram': 'SCRAM-SHA-512=[name=alice,password=first-user-password]',
@@ -67,7 +67,7 @@ test('a bundle has no secret and no record, and can be taken without a quorum', 
   expect(unwritable).toMatchObject({ code: 1, stderr: expect.stringContaining('cannot write the bundle') });
 });
 
-test('doctor fails on a static voter whose address the others have not learned', { timeout: 180_000 }, async () => {
+test('doctor fails on a static voter whose address the others have not learned', async () => {
   await using nodes = new ConfiguredNodes();
   const settings = { 'cluster.id': 'AAAAAAAAAAAAAAAAAAAAQQ', 'operations.version.enable': false };
   const [one, two, three] = await nodes.voters(settings);

@@ -77,7 +77,7 @@ function runbookDrill(drill: readonly ConfiguredNode[]) {
   };
 }
 
-test('the drill of the runbook, and unmarked copies, leave a live cluster alone', { timeout: 400_000 }, async () => {
+test('the drill of the runbook, and unmarked copies, leave a live cluster alone', async () => {
   await using nodes = new ConfiguredNodes();
   await using source = await startCluster({ brokers: 1 });
   const store = join(nodes.directory, 'store');

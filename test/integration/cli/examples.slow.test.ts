@@ -43,7 +43,6 @@ const RESIZING = [
 ];
 /** These need a second cluster. Their tests are in test/integration/mirroring and test/integration/tiering. */
 const TWO_CLUSTERS = /^(?:copy$|mirror |storage (?:restore|purge)$)/;
-const TIMEOUT_MS = 300_000;
 
 const cwd = mkdtempSync(join(tmpdir(), 'moldau-examples-'));
 const data = join(cwd, 'data');
@@ -74,7 +73,7 @@ test('only the commands that resize a cluster, need two, or stay in the foregrou
   ).toEqual(['up', 'server']);
 });
 
-test('up starts the cluster on free ports', { timeout: TIMEOUT_MS }, async () => {
+test('up starts the cluster on free ports', async () => {
   const example = examples.get('up')!.find((line) => line.includes('--port 0'));
   // It exits after `moldau down`, or when its directory is removed.
   const up = spawn('sh', ['-c', `exec ${example}`], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
@@ -86,7 +85,7 @@ test('up starts the cluster on free ports', { timeout: TIMEOUT_MS }, async () =>
   await createInputs(env.MOLDAU_BOOTSTRAP);
 });
 
-test.each(ORDER)('%s succeeds', { timeout: TIMEOUT_MS }, async (name) => {
+test.each(ORDER)('%s succeeds', async (name) => {
   for (const example of examples.get(name)!) await expect(shell(example), example).resolves.toBeDefined();
   // A replica has no directory before its first record, and `log dump` prints this one.
   if (name === 'reassign apply') await shell('echo one | moldau produce orders --partition 0');

@@ -30,12 +30,12 @@ beforeAll(async () => {
   const old = Array.from({ length: RECORDS }, (_, index) => `old ${index}\n`).join('');
   await run('produce web --partition 0 --timestamp 2026-01-31', old);
   await run('produce web --partition 0', 'new\n');
-}, 60_000);
+});
 
 afterAll(async () => {
   await moldau(['down', '--dir', directory]);
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test('an active group can be described, but not changed', async () => {
   const kafka = new Kafka({ brokers: bootstrap.split(','), clientId: 'till', logLevel: logLevel.NOTHING });
@@ -75,7 +75,7 @@ test('a member of a group prints what the group has not read, and leaves when it
   expect([lines[0], lines.length]).toEqual(['old 3', RECORDS - 2]);
   expect((await run('groups describe printer')).stdout).toMatch(/^printer {2}Empty, consumer .* 0 members, lag 0$/m);
   expect(await run(`${read} --partition 1`)).toMatchObject({ code: 64, stdout: '' });
-}, 60_000);
+});
 
 test('a member reports that its topic was deleted, and consumes the recreated topic', async () => {
   await using cluster = await startCluster({ brokers: 1 });
@@ -94,7 +94,7 @@ test('a member reports that its topic was deleted, and consumes the recreated to
   expect(note).toBe("still waiting: topic 'brief' was deleted; recreate it with moldau topics create brief");
   await create('second');
   expect([(await lines.next()).value, await ended]).toEqual(['second', [0, null]]);
-}, 60_000);
+});
 
 test('records that stdout did not accept are not committed', async () => {
   const member = start('consume web --group head --from-beginning'.split(' '), bootstrap);
@@ -102,7 +102,7 @@ test('records that stdout did not accept are not committed', async () => {
   expect(await once(member, 'exit')).toEqual([0, null]);
   expect((await run('groups describe head')).stdout).toMatch(/^head {2}Empty, .* 0 members, lag 11$/m);
   expect((await run('consume web --group head --from-beginning --max-messages 1')).stdout).toBe('old 0\n');
-}, 60_000);
+});
 
 test("offsets are reset with each option of Kafka's tool, and only with --execute", async () => {
   expect(await reset('--topic web --to-offset 4')).toEqual([4, 0]);
@@ -134,7 +134,7 @@ test("offsets are reset with each option of Kafka's tool, and only with --execut
   ]);
   const age = Date.now() - Date.UTC(2026, 0, 31);
   expect(Math.abs((partitions as { lagMs: number }[])[0]!.lagMs - age)).toBeLessThan(60_000);
-}, 180_000);
+});
 
 test('an unknown group setting is rejected, and not reported as stored', async () => {
   const { code, stderr } = await run('configs alter group billing --set session.timeout.ms=50000');
@@ -206,4 +206,4 @@ test('redrive sends each dead letter back to its original topic once', async () 
   expect([tight.code, tight.stdout]).toEqual([1, expect.stringMatching(/^2 records sent back, 1 rejected$/m)]);
   expect(tight.stderr).toMatch(/^moldau: failed-0 offset \d+ was skipped: .*MESSAGE_TOO_LARGE/);
   expect((await json('redrive failed --to tight --execute')).sent).toBe(0);
-}, 60_000);
+});

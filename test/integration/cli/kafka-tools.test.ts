@@ -25,7 +25,7 @@ afterAll(() => cluster.stop());
 const run = (line: string) =>
   runInProcess([...line.split(' '), '--bootstrap-server', cluster.bootstrap], '', '', translate);
 
-const eventually = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: 15_000 });
+const eventually = <Value>(read: () => Promise<Value>) => expect.poll(read);
 
 async function succeed(line: string): Promise<string> {
   const { code, stdout, stderr } = await run(line);

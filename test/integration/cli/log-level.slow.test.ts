@@ -10,7 +10,7 @@ import { until } from '../../kit/until.ts';
 
 const program = fileURLToPath(new URL('../../../packages/server/src/main.ts', import.meta.url));
 
-test('log.level changes what a running node logs, and outlasts a restart', { timeout: 90_000 }, async () => {
+test('log.level changes what a running node logs, and outlasts a restart', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-level-'));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   const [client, peer, http] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`) as [string, string, string];

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { connect } from '@moldau/client';
+import { WAIT } from '@moldau/test-kit';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { Cluster } from '../../../packages/cli/src/cluster/cluster-file.ts';
 import { addressesFrom, type NodeAddresses, takenAddresses } from '../../../packages/cli/src/cluster/free-ports.ts';
@@ -16,7 +17,6 @@ import { moldau, type Result, start } from '../../kit/programs/moldau.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
 const MACHINES = [0, 1, 2];
-const waitOptions = { timeout: 40_000, interval: 100 };
 const ups: ChildProcess[] = [];
 /** The client port of each machine's first node. */
 let firsts: NodeAddresses[];
@@ -58,12 +58,12 @@ async function lastingAddresses(): Promise<NodeAddresses[]> {
 beforeAll(async () => {
   firsts = (await lastingAddresses()).filter((_, index) => index % 2 === 0);
   await Promise.all([upFromScratch(0), upFromScratch(1)]);
-}, 60_000);
+});
 
 afterAll(async () => {
   await Promise.all(MACHINES.map((machine) => moldau(['down', '--dir', dirOf(machine)])));
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test("a machine that would reuse another machine's ids is rejected before anything is written", async () => {
   const rejected = await run(`up --dir ${dirOf(2)} --port ${portOf(2)} --nodes 2 --voters ${voters()}`);
@@ -94,7 +94,7 @@ test('doctor finds replicas that were placed before the third machine joined, an
 test('new partitions span all machines, and a plan that undoes this prints a warning', async () => {
   await run('topics create web --partitions 3');
   await run('topics alter web --partitions 5');
-  await vi.waitFor(async () => expect(await machinesOf('web')).toEqual([3, 3, 3, 3, 3]), waitOptions);
+  await vi.waitFor(async () => expect(await machinesOf('web')).toEqual([3, 3, 3, 3, 3]), WAIT);
   expect(await run('reassign drain --broker 2')).toMatchObject({ code: 0, stderr: '' });
   expect((await run('reassign topic web --replicas-to 1,2,101')).stderr).toBe(
     'web-0 and 4 more will have two replicas in one rack while another has none\n',
@@ -105,7 +105,7 @@ test('a crashed node is restarted, and a node that was stopped on purpose is not
   const [crashing] = clusterOf(1).nodes;
   expect(await run(`node kill 102 --dir ${dirOf(1)}`)).toMatchObject({ code: 0 });
   process.kill(crashing!.pid!, 'SIGKILL');
-  await vi.waitFor(() => expect([null, crashing!.pid]).not.toContain(clusterOf(1).nodes[0]!.pid), waitOptions);
+  await vi.waitFor(() => expect([null, crashing!.pid]).not.toContain(clusterOf(1).nodes[0]!.pid), WAIT);
   expect(clusterOf(1).nodes[1]).toMatchObject({ pid: null, dismissed: true });
   expect(await run(`node start 102 --dir ${dirOf(1)}`)).toMatchObject({ code: 0 });
   expect(clusterOf(1).nodes[1]).not.toHaveProperty('dismissed');
@@ -132,5 +132,5 @@ test('a machine restarts with the configuration stored in its directory', async 
   await using cluster = await connect({ bootstrap: firsts[2]!.client });
   const inSync = async () =>
     (await cluster.admin.metadata({ topics: ['web'] })).topics[0]!.partitions.map(({ isr }) => isr.length);
-  await vi.waitFor(async () => expect(await inSync()).toEqual([3, 3, 3, 3, 3]), waitOptions);
+  await vi.waitFor(async () => expect(await inSync()).toEqual([3, 3, 3, 3, 3]), WAIT);
 });

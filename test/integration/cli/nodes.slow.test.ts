@@ -4,15 +4,13 @@ import { readFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { Nodes } from '@moldau/operations';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readCluster } from '../../../packages/cli/src/cluster/cluster-file.ts';
 import { readCommonSettings } from '../../../packages/cli/src/cluster/common-settings.ts';
 import { allSetsOf } from '../../../packages/cli/src/cluster/node-process.ts';
 import { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
-
-vi.setConfig({ testTimeout: 180_000, hookTimeout: 120_000 });
 
 const SAFE_WAIT = ['--set', 'controlled.shutdown.safe.wait.ms=120000'];
 
@@ -157,7 +155,7 @@ describe('with operations.version.enable=false', () => {
     process.kill(node(2).pid, 'SIGTERM');
     await until('node 2 waits', () => logOf(2).includes('waiting until stopping is safe'));
     process.kill(node(2).pid, 'SIGTERM');
-    await until('node 2 has stopped', () => node(2).pid === null, 30_000);
+    await until('node 2 has stopped', () => node(2).pid === null);
     expect(logOf(2)).toMatch(/although that may not be safe/);
   });
 });

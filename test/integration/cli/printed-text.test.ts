@@ -76,7 +76,7 @@ test('the command that is suggested for a group with members names that group', 
   const group = '$(echo substituted)';
   await using consumer = client.consumer({ group, topics: ['web'] });
   const assignment = () => consumer.poll({ timeoutMs: 10 }).then(() => consumer.assignment);
-  await expect.poll(assignment, { timeout: 15_000 }).toHaveLength(1);
+  await expect.poll(assignment).toHaveLength(1);
   const { stderr } = await run('groups', 'reset-offsets', group, '--topic', 'web', '--to-earliest');
   const command = /\((moldau .* --members) /.exec(stderr)![1]!;
   expect(shellArguments(command)).toEqual(['moldau', 'groups', 'describe', group, '--members']);

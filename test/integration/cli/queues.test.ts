@@ -55,7 +55,7 @@ test('the command and the console show who holds a record, and a redrive brings 
   const http = new HttpClient(cluster.http[0]!);
   expect((await http.send('GET groups/held/inflight')).json).toMatchObject({ records });
   const described = async () => (await http.send('GET groups/held/queue')).json;
-  await expect.poll(described, { timeout: 50_000 }).toMatchObject({
+  await expect.poll(described).toMatchObject({
     ready: 2,
     inflight: 1,
     oldestAgeMs: expect.any(Number),

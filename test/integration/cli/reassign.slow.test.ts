@@ -18,12 +18,12 @@ beforeAll(async () => {
   const up = start(['up', '--dir', directory, '--port', '0', '--brokers', '4', '--controllers', '1', '--json']);
   const [line] = await once(createInterface({ input: up.stdout! }), 'line');
   bootstrap = JSON.parse(line as string).bootstrap;
-}, 60_000);
+});
 
 afterAll(async () => {
   await moldau(['down', '--dir', directory]);
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test('elect-leaders rejects a partition without a topic', async () => {
   const { stdout, stderr } = await run('elect-leaders --partition 0 --unclean');

@@ -10,7 +10,7 @@ import { readAll } from '../../kit/load/read-all.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
-const TIMEOUT = { timeout: 240_000 };
+const BEGAN = Date.now();
 
 const recover = (node: ConfiguredNode, ...words: string[]) => moldau(['quorum', 'recover', node.file, ...words]);
 const rejection = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });
@@ -29,7 +29,7 @@ async function freezeOnly(node: ConfiguredNode, lost: number[]): Promise<void> {
   await expect(recovery.execute()).rejects.toThrow('interrupted');
 }
 
-test('a cluster with static voters is frozen, thawed and recovered', TIMEOUT, async () => {
+test('a cluster with static voters is frozen, thawed and recovered', async () => {
   await using nodes = new ConfiguredNodes();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 6);
   const [one, two, three] = await nodes.voters({ 'operations.version.enable': false });
@@ -89,7 +89,7 @@ test('a cluster with static voters is frozen, thawed and recovered', TIMEOUT, as
   expect(topics.map(({ name }) => name)).not.toContain('lost');
 });
 
-test('a broker with the newest log carries the quorum until a controller takes over', TIMEOUT, async () => {
+test('a broker with the newest log carries the quorum until a controller takes over', async () => {
   await using nodes = new ConfiguredNodes();
   const controller = await nodes.add(1, { 'process.roles': 'controller' });
   const seeds = { 'controller.quorum.voters': `1@${controller.peer}` };
@@ -109,7 +109,7 @@ test('a broker with the newest log carries the quorum until a controller takes o
   await write(client, 'b');
   const metrics = await (await fetch(`http://${brokers[0].http}/metrics`)).text();
   const [, seconds] = /^moldau_quorum_recovery_timestamp_seconds\S* (\S+)$/m.exec(metrics)!;
-  expect(Date.now() - Number(seconds) * 1000).toBeLessThan(TIMEOUT.timeout);
+  expect(Number(seconds) * 1000).toBeGreaterThan(BEGAN);
 
   rmSync(controller.dir, { recursive: true });
   // Its voter list names only itself, so without the printed address it would found a second cluster.
@@ -121,7 +121,7 @@ test('a broker with the newest log carries the quorum until a controller takes o
   expect(await values(client)).toEqual(['a', 'b']);
 });
 
-test('one restored node rejoins under a new key', TIMEOUT, async () => {
+test('one restored node rejoins under a new key', async () => {
   await using nodes = new ConfiguredNodes();
   const all = await nodes.voters({});
   const [one, , three] = all;
@@ -154,7 +154,7 @@ const SASL = {
     'org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=secret;',
 };
 
-test('with SASL between nodes, only their credentials can recover the quorum', TIMEOUT, async () => {
+test('with SASL between nodes, only their credentials can recover the quorum', async () => {
   await using nodes = new ConfiguredNodes();
   const [one, two, three] = await nodes.voters(SASL);
   await startReady(one, two, three);
@@ -173,27 +173,22 @@ test('with SASL between nodes, only their credentials can recover the quorum', T
   expect(await values(client)).toEqual(['a', 'b']);
 });
 
-test(
-  'a single node with SASL is restored from a backup, and a running transactional producer continues',
-  TIMEOUT,
-  async () => {
-    await using nodes = new ConfiguredNodes();
-    const node = await nodes.add(1, SASL);
-    await startReady(node);
-    const client = await nodes.connect([node]);
-    await client.admin.createTopic({ name: 'orders', replicationFactor: 1 });
-    await using producer = client.producer({ transactionalId: 'billing' });
-    const commit = (value: string) =>
-      producer.transaction((transaction) => transaction.send({ topic: 'orders', value }));
-    await commit('a');
-    await node.end('SIGINT');
-    expect(await moldau(['storage', 'mark-restored', node.file])).toMatchObject({ code: 0 });
-    await node.start();
-    expect(await recover(node, '--execute')).toMatchObject({ code: 0 });
-    await node.ready();
-    for (const value of ['b', 'c']) await commit(value);
-    expect(await values(client)).toEqual(['a', 'b', 'c']);
-    const [described] = await client.admin.describeTransactions(['billing']);
-    expect(described!.producerId).toBeGreaterThan(2e13); // A cluster's first ids are lower.
-  },
-);
+test('a single node with SASL is restored from a backup, and a running transactional producer continues', async () => {
+  await using nodes = new ConfiguredNodes();
+  const node = await nodes.add(1, SASL);
+  await startReady(node);
+  const client = await nodes.connect([node]);
+  await client.admin.createTopic({ name: 'orders', replicationFactor: 1 });
+  await using producer = client.producer({ transactionalId: 'billing' });
+  const commit = (value: string) => producer.transaction((transaction) => transaction.send({ topic: 'orders', value }));
+  await commit('a');
+  await node.end('SIGINT');
+  expect(await moldau(['storage', 'mark-restored', node.file])).toMatchObject({ code: 0 });
+  await node.start();
+  expect(await recover(node, '--execute')).toMatchObject({ code: 0 });
+  await node.ready();
+  for (const value of ['b', 'c']) await commit(value);
+  expect(await values(client)).toEqual(['a', 'b', 'c']);
+  const [described] = await client.admin.describeTransactions(['billing']);
+  expect(described!.producerId).toBeGreaterThan(2e13); // A cluster's first ids are lower.
+});

@@ -54,7 +54,7 @@ async function throttles({ admin }: Cluster): Promise<Throttles> {
 }
 
 async function expectThrottles(expected: Throttles): Promise<void> {
-  for (const client of clients) await expect.poll(() => throttles(client), { timeout: 15_000 }).toEqual(expected);
+  for (const client of clients) await expect.poll(() => throttles(client)).toEqual(expected);
 }
 
 async function setThrottles(wanted: Throttles): Promise<void> {
@@ -68,7 +68,7 @@ async function otherBroker(): Promise<number> {
   const replicas = async ({ admin }: Cluster) =>
     (await admin.metadata({ topics: ['web'] })).topics[0]!.partitions[0]!.replicas;
   const agree = async () => String(await Promise.all(clients.map(replicas)));
-  await expect.poll(agree, { timeout: 15_000 }).toMatch(/^(\d),\1$/);
+  await expect.poll(agree).toMatch(/^(\d),\1$/);
   return 3 - (await replicas(clients[0]!))[0]!;
 }
 
@@ -120,7 +120,7 @@ test.each([
   const target = await otherBroker();
   const reassignments = [{ topic: 'web', partition: 0, replicas: [target] }];
   expect(await api('POST', { reassignments, throttle: 2e7 })).toMatchObject({ status: 200 });
-  await expect.poll(otherBroker, { timeout: 15_000 }).toBe(3 - target);
+  await expect.poll(otherBroker).toBe(3 - target);
   await expectThrottles(before);
 });
 
@@ -157,6 +157,6 @@ test("the console keeps an operator's * on the topic that it moves, and removes 
   const target = await otherBroker();
   const reassignments = [{ topic: 'web', partition: 0, replicas: [target] }];
   expect(await api('POST', { reassignments, throttle: 2e7 })).toMatchObject({ status: 200 });
-  await expect.poll(otherBroker, { timeout: 15_000 }).toBe(3 - target);
+  await expect.poll(otherBroker).toBe(3 - target);
   await expectThrottles({ web: { [LEADERS]: '*' } });
 });

@@ -37,12 +37,12 @@ beforeAll(async () => {
   const [line] = await once(createInterface({ input: up.stdout! }), 'line');
   bootstrap = JSON.parse(line as string).bootstrap;
   await run(['topics', 'create', 'web', '--partitions', '1', '--replication-factor', '2']);
-}, 60_000);
+});
 
 afterAll(async () => {
   await moldau(['down', '--dir', directory]);
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test('records are produced as intended, however their file was saved', async () => {
   const [begin] = await offsets();

@@ -4,6 +4,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
+import { WAIT } from '@moldau/test-kit';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
@@ -12,7 +13,7 @@ import { moldau } from '../../kit/programs/moldau.ts';
 const IMPATIENT = { defaultApiTimeoutMs: 1500 };
 const GROUP = { group: 'billing', topics: ['web'], from: 'beginning' } as const;
 
-describe('one broker with the replication factors of three', { concurrent: true, timeout: 90_000 }, async () => {
+describe('one broker with the replication factors of three', { concurrent: true }, async () => {
   const settings = { 'offsets.topic.replication.factor': 3, 'transaction.state.log.replication.factor': 3 };
   const cluster = await startCluster({ brokers: 1, settings });
   afterAll(() => cluster.stop());
@@ -59,7 +60,7 @@ test('a consumer keeps waiting for a voter that is still starting', async () => 
   expect(await consumer.poll({ timeoutMs: 3 * IMPATIENT.defaultApiTimeoutMs })).toEqual([]);
   await cluster.start([3]);
   expect(await consumer.poll({ timeoutMs: 30_000 })).toHaveLength(1);
-}, 90_000);
+});
 
 test('nodes that disagree on log.durability acknowledge with a full ISR, and report the disagreement', async () => {
   await using cluster = await NodeCluster.create();
@@ -70,11 +71,11 @@ test('nodes that disagree on log.durability acknowledge with a full ISR, and rep
   await client.producer().send({ topic: 'web', value: 'a' });
   const { topics } = await client.admin.metadata({ topics: ['web'] });
   expect(topics[0]!.partitions[0]!.isr).toHaveLength(3);
-  await vi.waitUntil(() => cluster.warnings.some((warning) => warning.startsWith('log.durability differs')));
+  await vi.waitUntil(() => cluster.warnings.some((warning) => warning.startsWith('log.durability differs')), WAIT);
   const { code, stdout } = await moldau(['doctor'], '', cluster.address(1));
   expect(stdout).toContain('log.durability: it is fsync on broker 1, 3 and page-cache on broker 2');
   expect(code).toBe(1);
-}, 90_000);
+});
 
 async function listAsNode(peerAddress: string, clusterId: string) {
   const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
@@ -84,7 +85,7 @@ async function listAsNode(peerAddress: string, clusterId: string) {
   return await moldau(['node', 'list', '--as-node', file]);
 }
 
-describe('settings that differ from those of the first start', { timeout: 90_000 }, async () => {
+describe('settings that differ from those of the first start', async () => {
   const cluster = await NodeCluster.create({ 'transaction.state.log.num.partitions': 1 });
   afterAll(() => cluster[Symbol.asyncDispose]());
   await cluster.start([1, 2]);
@@ -93,8 +94,8 @@ describe('settings that differ from those of the first start', { timeout: 90_000
   test('the node logs a min.insync.replicas that has no effect, and doctor names it', async () => {
     const warning = 'the static min.insync.replicas=3 has no effect, because the cluster has recorded 2';
     const doctor = async () => (await moldau(['doctor'], '', cluster.address(1))).stdout;
-    await expect.poll(doctor, { timeout: 60_000, interval: 1000 }).toContain(`warning: on node 3, ${warning}`);
-    await expect.poll(() => cluster.warnings, { timeout: 20_000 }).toContainEqual(expect.stringContaining(warning));
+    await expect.poll(doctor, { interval: 1000 }).toContain(`warning: on node 3, ${warning}`);
+    await expect.poll(() => cluster.warnings).toContainEqual(expect.stringContaining(warning));
   });
 
   test('--as-node rejects the id of another cluster', async () => {

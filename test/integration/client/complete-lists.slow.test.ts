@@ -51,7 +51,7 @@ test('a client that may not describe the internal topics gets complete lists in 
   expect(
     await Promise.allSettled([app.admin.listGroups(impatient), app.admin.listTransactions(impatient)]),
   ).toMatchObject([unavailable, unavailable]);
-}, 120_000);
+});
 
 test('the console names a broker whose use of the quotas it cannot get', async () => {
   await using cluster = await startCluster({ brokers: 2, settings: { 'broker.session.timeout.ms': 120_000 } });
@@ -59,4 +59,4 @@ test('the console names a broker whose use of the quotas it cannot get', async (
   expect(await http.json('GET quotas')).toEqual({ quotas: [], silent: [] });
   await cluster.kill(2);
   expect(await http.json('GET quotas')).toEqual({ quotas: [], silent: [2] });
-}, 120_000);
+});

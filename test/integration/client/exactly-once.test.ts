@@ -339,8 +339,8 @@ test('a transaction cannot commit records of an assignment that was lost and reg
   const errors: string[] = [];
   for await (const records of consumer.batches()) {
     const copy = async (tx: Transaction) => {
-      if (assignments === 1) await cutUntil(() => expect.poll(members, { timeout: 20_000 }).toEqual([]));
-      await expect.poll(() => assignments, { timeout: 20_000 }).toBe(2);
+      if (assignments === 1) await cutUntil(() => expect.poll(members).toEqual([]));
+      await expect.poll(() => assignments).toBe(2);
       send(tx, records);
       tx.commit(consumer, records);
     };

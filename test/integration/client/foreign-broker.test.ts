@@ -15,7 +15,7 @@ beforeAll(async () => {
   nodes = await SecuredNodes.plan(2);
   await nodes.start(1, {});
   await nodes.ready(1);
-}, 60_000);
+});
 afterAll(() => nodes[Symbol.asyncDispose]());
 
 /** Forwards to the node, but closes the first `rejections` HTTP/2 connections as Apache Kafka does. */
@@ -66,7 +66,7 @@ test('a client certificate that the broker does not trust is named as the likely
     timeoutMs: 300,
   } as const;
   await expect
-    .poll(() => connect(options).catch(String), { timeout: 20_000 })
+    .poll(() => connect(options).catch(String))
     .toMatch(/closed the connection after the TLS handshake.*may not trust the client certificate/);
 });
 
@@ -90,10 +90,10 @@ test('a TLS broker without a quorum is not reported as a certificate problem alo
       ...options,
     }).catch(String);
   await expect
-    .poll(() => failure({}), { timeout: 20_000 })
+    .poll(() => failure({}))
     .toMatch(/after the TLS handshake.*\(BROKER_NOT_AVAILABLE\); check that a majority of the controllers/);
   const sslKeystoreLocation = secured.authority.issue({ name: 'app' }).keystore;
   await expect
-    .poll(() => failure({ sslKeystoreLocation }), { timeout: 20_000 })
+    .poll(() => failure({ sslKeystoreLocation }))
     .toMatch(/may not trust the client certificate.*majority of the controllers/);
 });

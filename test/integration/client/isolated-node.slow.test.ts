@@ -1,8 +1,8 @@
 import type { Cluster, Consumer } from '@moldau/client';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
 
-const WAIT = { timeout: 60_000 };
 const ONE_SHARD = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 };
 
 async function send(client: Cluster, from: number, to: number): Promise<void> {
@@ -52,7 +52,7 @@ test('a standby member with stale metadata keeps the committed offset at a depos
   await cluster.heal();
   if (!offsets.includes(209)) offsets.push(...(await readTo(standby, 209)));
   expect(offsets).toEqual(Array.from({ length: 100 }, (_, index) => 110 + index));
-}, 120_000);
+});
 
 test('a transaction commits within seconds after its coordinator was cut off from its peers', async () => {
   await using cluster = await NodeCluster.create(ONE_SHARD);
@@ -78,4 +78,4 @@ test('a transaction commits within seconds after its coordinator was cut off fro
   await Promise.all(commits);
   // The request timeout is 30 s. No request may wait for it.
   expect(performance.now() - isolatedAt).toBeLessThan(20_000);
-}, 120_000);
+});

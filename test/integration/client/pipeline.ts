@@ -41,7 +41,7 @@ export async function startPipeline(
   const committed = async () => (await client.admin.groupOffsets(name)).reduce((sum, { offset }) => sum + offset, 0);
   /** The committed output and dead letters, once the group has committed this many records. */
   const results = async (count = input.length) => {
-    await until(`${count} records are committed`, async () => (await committed()) >= count, 30_000);
+    await until(`${count} records are committed`, async () => (await committed()) >= count);
     await until('no transaction is open', async () => {
       const open = (await client.admin.listTransactions()).filter(({ state }) => /Ongoing|Prepare/.test(state));
       return !open.some(({ transactionalId }) => transactionalId.startsWith(`${name}/`));

@@ -35,4 +35,4 @@ test('a consumer does not start at the log start offset of a deleted topic that 
     consumer.seek({ topic: 'web', partition: 0 }, 'beginning');
   }
   expect(starts).toEqual([0, 0, 0, 0, 0, 0]);
-}, 120_000);
+});

@@ -59,7 +59,7 @@ test("writes Confluent's wire format in order, rejects a wrong field, and dead-l
   const seen: number[] = [];
   const consumer = client.consumer({ group: 'avro', topics: [orders], from: 'beginning' });
   void consumer.run({ deadLetterTopic: 'avro.failed', handle: ({ value }) => seen.push(value.cents) });
-  await expect.poll(() => seen, { timeout: 30_000 }).toEqual([1, 2, 3]);
+  await expect.poll(() => seen).toEqual([1, 2, 3]);
   expect((await cluster.records('avro.failed')).map(({ value }) => String(value))).toEqual(['not Avro']);
 });
 

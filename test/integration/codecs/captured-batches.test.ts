@@ -52,7 +52,7 @@ describe.each(CLIENTS.flatMap((client) => CODECS.map((codec) => [client, codec] 
         expect(allocatedBytes(() => summarizeRecords(batch)).buffers).toBe(0);
         // Until V8 has optimized the loop, it allocates a number for each timestamp.
         const heapBytes = () => allocatedBytes(() => summarizeRecords(batch)).heap;
-        await expect.poll(heapBytes, { interval: 1, timeout: 15_000 }).toBeLessThan(BOOKKEEPING_BYTES_MAX);
+        await expect.poll(heapBytes, { interval: 1 }).toBeLessThan(BOOKKEEPING_BYTES_MAX);
       }
     });
 

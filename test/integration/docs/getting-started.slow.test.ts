@@ -14,7 +14,6 @@ interface Step {
 }
 
 const root = join(import.meta.dirname, '../../..');
-const POLLING = { timeout: 60_000, interval: 200 };
 
 /** A `console` block has commands that begin with `$ `, each followed by its output. */
 function stepsOf(page: string): Step[] {
@@ -53,7 +52,7 @@ function startShell(command: string, cwd: string) {
   return { child, result, output: () => output };
 }
 
-test('the commands of the tutorial print what the page shows', { timeout: 400_000 }, async () => {
+test('the commands of the tutorial print what the page shows', async () => {
   const [first, ...steps] = stepsOf(join(root, 'docs/getting-started.md'));
   expect(first?.command).toBe('npm start');
   expect(steps.map(({ command }) => command)).toContain('moldau node kill 2 --dir data');
@@ -66,8 +65,8 @@ test('the commands of the tutorial print what the page shows', { timeout: 400_00
     await up.result;
     await runAsProcess(['down', '--dir', join(folder, 'data')]);
     rmSync(folder, { recursive: true });
-  }, 60_000);
-  await expect.poll(up.output, POLLING).toMatch(/^ready in .*\n/m);
+  });
+  await expect.poll(up.output).toMatch(/^ready in .*\n/m);
   // Nodes may print warnings too, for example about a slow start.
   expect(normalize(up.output()).split('\n')).toEqual(expect.arrayContaining(normalize(first!.output).split('\n')));
 
@@ -75,7 +74,7 @@ test('the commands of the tutorial print what the page shows', { timeout: 400_00
     const expected = { command, code: 0, output: normalize(output) };
     const run = () => startShell(command, folder).result;
     // The ISR changes in the background, and a describe command can safely be repeated.
-    if (command.includes(' describe ')) await expect.poll(run, POLLING).toEqual(expected);
+    if (command.includes(' describe ')) await expect.poll(run).toEqual(expected);
     else expect(await run()).toEqual(expected);
   }
 });

@@ -1,9 +1,7 @@
 import { formatStandalone } from '@moldau/server/io';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { until } from '../../kit/until.ts';
 import { EmptyNodes } from './empty-nodes.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const ALL = { 'controller.quorum.founding': 'all' };
 const three = [1, 2, 3];

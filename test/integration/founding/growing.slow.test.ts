@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { AnyBroker } from '../../../packages/client/src/cluster/any-broker.ts';
 import { until, within } from '../../kit/until.ts';
 
-test('the records and offsets of a lone node outlast it once the cluster has grown', { timeout: 120_000 }, async () => {
+test('the records and offsets of a lone node outlast it once the cluster has grown', async () => {
   const settings = { 'balancer.min.replication.factor': 3 };
   await using cluster = await startCluster({ brokers: 1, settings });
   using knownBrokers = vi.spyOn(AnyBroker.prototype, 'setLiveBrokers');

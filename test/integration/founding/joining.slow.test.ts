@@ -1,9 +1,7 @@
 import { connect } from '@moldau/client';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { until } from '../../kit/until.ts';
 import { EmptyNodes } from './empty-nodes.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const OFF = { 'operations.version.enable': false };
 

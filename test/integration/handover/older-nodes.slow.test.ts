@@ -7,7 +7,7 @@ import { SteadyWrites } from './steady-writes.ts';
 
 const WEB = { topic: 'web', partition: 0 };
 
-test('leaders change beside a broker and a controller without handovers', { timeout: 300_000 }, async () => {
+test('leaders change beside a broker and a controller without handovers', async () => {
   await using nodes = new ConfiguredNodes();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 12);
   const controller = await nodes.add(1, { 'process.roles': 'controller' });

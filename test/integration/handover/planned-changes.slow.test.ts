@@ -23,7 +23,7 @@ const PAIR = { topic: 'pair', partition: 0 };
 const SINGLE = { topic: 'single', partition: 0 };
 const SPREAD = [0, 1, 2, 3].map((partition) => ({ topic: 'spread', partition }));
 
-test('planned leader changes lose no record with acks=1', { timeout: 300_000 * ROUNDS }, async () => {
+test('planned leader changes lose no record with acks=1', async () => {
   await using nodes = new ConfiguredNodes();
   const voters = await nodes.voters(settings);
   await startReady(...voters);

@@ -4,7 +4,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { HttpClient } from '../../kit/http-client.ts';
 import { everyRoute } from './every-route.ts';
 
-const polling = { timeout: 20_000, interval: 50 };
 const secured = {
   'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
   'sasl.enabled.mechanisms': 'SCRAM-SHA-512',
@@ -114,7 +113,7 @@ test('responses from the metadata image name only what the user may describe', a
   ];
   const watcher = await newUser('watcher', ...acls);
   await admin.json('POST groups/bonus/offsets', { to: 'earliest', topics: ['web'] });
-  await expect.poll(async () => (await admin.json('GET groups')).groups, polling).toHaveLength(2);
+  await expect.poll(async () => (await admin.json('GET groups')).groups).toHaveLength(2);
   expect((await watcher.json('GET groups')).groups).toMatchObject([{ group: 'shop', topics: ['web'], lag: 2 }]);
   expect(await watcher.json('GET cluster')).toMatchObject({ topics: 1, partitions: 2 });
   for (const { route, line } of everyRoute('web', 'shop')) {
@@ -136,7 +135,7 @@ test("a stream follows its user's permissions, and ends with the credential", as
   await admin.json('DELETE acls', {
     acls: [allow('passing', 'describe', 'topic', 'web'), allow('passing', 'describe', 'cluster')],
   });
-  await expect.poll(() => [topics.lines.at(-1)!.gone, brokers.isOver], polling).toEqual([['web'], true]);
+  await expect.poll(() => [topics.lines.at(-1)!.gone, brokers.isOver]).toEqual([['web'], true]);
   await admin.json('PUT users/passing', { password: 'another' });
   await expect.poll(() => topics.isOver).toBe(true);
   expect((await passing.send('GET session')).status).toBe(401);

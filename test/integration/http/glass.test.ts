@@ -6,7 +6,6 @@ import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { HttpClient } from '../../kit/http-client.ts';
 
-const polling = { timeout: 20_000, interval: 50 };
 const users = ['admin', 'reader', 'watcher'];
 const settings = {
   'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
@@ -35,7 +34,7 @@ test('each user sees only the permitted part of a shared Glass, until the permis
   const [admin, reader, watcher] = users.map(
     (name) => new HttpClient(cluster.http[0]!, { authorization: `Basic ${btoa(`${name}:${name}-secret`)}` }),
   ) as [HttpClient, HttpClient, HttpClient];
-  await expect.poll(async () => (await reader.send('GET topics/web')).status, polling).toBe(200);
+  await expect.poll(async () => (await reader.send('GET topics/web')).status).toBe(200);
 
   const eventsOf = async (client: HttpClient) =>
     ((await client.json('GET events')) as ClusterEvents).events.map(({ text }) => text);
@@ -53,10 +52,10 @@ test('each user sees only the permitted part of a shared Glass, until the permis
   const story = (stream: typeof whole) => rows(stream).flatMap((row) => ('event' in row ? row.event.text : []));
   await client.producer().send({ topic: 'web', value: 'a' });
   const leader = { id: 2, state: 'heard', replica: { role: 'leader', highWatermark: 1 } };
-  await expect.poll(() => nodes(whole).at(-1), polling).toMatchObject([{ id: 1, votes: true, member: {} }, leader]);
-  await expect.poll(() => nodes(part).at(-1), polling).toMatchObject([leader]);
-  await expect.poll(() => story(whole), polling).toContain('broker 2 active');
-  await expect.poll(() => story(part), polling).toEqual(['created, leader 2']);
+  await expect.poll(() => nodes(whole).at(-1)).toMatchObject([{ id: 1, votes: true, member: {} }, leader]);
+  await expect.poll(() => nodes(part).at(-1)).toMatchObject([leader]);
+  await expect.poll(() => story(whole)).toContain('broker 2 active');
+  await expect.poll(() => story(part)).toEqual(['created, leader 2']);
   expect(
     nodes(part)
       .flat()
@@ -64,8 +63,8 @@ test('each user sees only the permitted part of a shared Glass, until the permis
   ).toEqual([]);
 
   await client.admin.removeAcls([reading]);
-  await expect.poll(() => part.lines.at(-1)!.error?.code, polling).toBe('TOPIC_AUTHORIZATION_FAILED');
+  await expect.poll(() => part.lines.at(-1)!.error?.code).toBe('TOPIC_AUTHORIZATION_FAILED');
   const [heard, last] = [whole.lines.length, part.lines.length];
-  await expect.poll(() => whole.lines.length, polling).toBeGreaterThan(heard + 1);
+  await expect.poll(() => whole.lines.length).toBeGreaterThan(heard + 1);
   expect(part.lines).toHaveLength(last);
 });

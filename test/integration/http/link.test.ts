@@ -38,6 +38,6 @@ test('the link of moldau console opens each node with its own token, a controlle
   const { id } = nodes[1 - at]!;
   await moldau(['node', 'kill', String(id), '--dir', directory]);
   await expect
-    .poll(async () => (await api.json('GET cluster')).findings[0]?.command, { timeout: 20_000 })
+    .poll(async () => (await api.json('GET cluster')).findings[0]?.command)
     .toBe(`moldau node start ${id} --dir ${directory}`);
 });

@@ -1,6 +1,7 @@
 // Compares the metric table with the pages of a real node, and with the calls in the source for events that this run does not cause.
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { WAIT } from '@moldau/test-kit';
 import { startCluster } from '@moldau/testing';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { metricTable } from '../../../packages/server/src/metrics/table/metric-table.ts';
@@ -39,7 +40,7 @@ beforeAll(async () => {
   await vi.waitFor(async () => {
     pages = `${await scrape('/metrics')}${await scrape('/metrics/cluster')}`;
     expect(pages).toContain('kafka_consumergroup_lag_sum{');
-  }, 30_000);
+  }, WAIT);
   for (const [, series, labels = ''] of pages.matchAll(/^(\w+)(?:\{(.*)\})? \S+$/gm)) {
     const base = series!.replace(/_(?:bucket|sum|count)$/, '');
     const name = metricTable.get(base)?.type === 'histogram' ? base : series!;

@@ -1,11 +1,9 @@
 // Keys and values as other serializers write them, on a node without a schema registry.
 import { murmur2 } from '@moldau/records';
 import { startCluster, type TestCluster } from '@moldau/testing';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { HttpClient } from '../../kit/http-client.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
-
-vi.setConfig({ testTimeout: 60_000 }); // a real node and its worker process
 
 const PARTITIONS = 7;
 const hex = (digits: string) => Buffer.from(digits, 'hex');
@@ -19,7 +17,7 @@ let api: HttpClient;
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1, settings: { 'offsets.topic.num.partitions': 1 } });
   api = new HttpClient(cluster.http[0]!);
-}, 60_000);
+});
 afterAll(() => cluster.stop());
 
 async function fill(topic: string, partitions: number, records: readonly { key?: Buffer; value: Buffer | string }[]) {

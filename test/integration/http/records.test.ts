@@ -143,7 +143,7 @@ describe('a search', () => {
         .join('\n'),
     );
     const counted = () => stream.lines.findLast(({ progress }) => progress)?.progress;
-    await expect.poll(() => counted()?.matched, { timeout: 20_000 }).toBe(500);
+    await expect.poll(() => counted()?.matched).toBe(500);
     const shown = stream.lines.filter(({ value }) => value !== undefined);
     expect([shown.length + counted()!.skipped!, shown.length >= 50 && shown.length <= 150]).toEqual([500, true]);
   });
@@ -228,7 +228,7 @@ describe('bad input', () => {
     const endless = searches[0]!();
     const others = async () =>
       (await Promise.all([searches[1]!(), searches[2]!()])).map(({ error, ended }) => error?.code ?? ended).sort();
-    await expect.poll(others, { timeout: 20_000 }).toEqual(['TOO_MANY', 'end']);
+    await expect.poll(others).toEqual(['TOO_MANY', 'end']);
     expect((await endless).error).toMatchObject({ code: 'TOO_SLOW', do: expect.stringContaining('make it simpler') });
   });
 

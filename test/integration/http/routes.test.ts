@@ -10,7 +10,6 @@ import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { everyRoute } from './every-route.ts';
 
 const LONG_MAX = '9223372036854775807';
-const polling = { timeout: 20_000, interval: 50 };
 let cluster: TestCluster;
 let client: Cluster;
 let api: HttpClient;
@@ -204,9 +203,7 @@ describe('the cluster', () => {
     expect(await api.json('GET cluster')).toMatchObject({ brokers: 3, findings: [] });
     expect((await api.json('GET quorum')).voters).toHaveLength(3);
     const stats = async () => (await api.json('GET brokers/figures')).brokers;
-    await expect
-      .poll(stats, polling)
-      .toMatchObject([1, 2, 3].map((id) => ({ id, answers: true, bytesIn: expect.any(Number) })));
+    await expect.poll(stats).toMatchObject([1, 2, 3].map((id) => ({ id, answers: true, bytesIn: expect.any(Number) })));
     const held = (await api.json('GET brokers/2/partitions')).partitions.filter(
       ({ topic }: ReassignmentRow) => topic === 'web',
     );
@@ -231,7 +228,7 @@ describe('the cluster', () => {
 
   test('a stream begins with all rows, and goes on with what changes', async () => {
     using stream = await api.follow('live?views=cluster,brokers,figures,topics,groups,reassignments');
-    await expect.poll(() => stream.lines.filter(({ first, error }) => first && !error).length, polling).toBe(6);
+    await expect.poll(() => stream.lines.filter(({ first, error }) => first && !error).length).toBe(6);
     await api.json('POST topics', { name: 'fleeting' });
     const ofTopics = () => stream.lines.filter(({ view, first }) => view === 'topics' && !first);
     await expect
@@ -276,7 +273,7 @@ describe('groups', () => {
       [4, 4, 4],
     ]);
     const rows = async () => (await api.json('GET groups?topic=web')).groups;
-    await expect.poll(rows, polling).toMatchObject([
+    await expect.poll(rows).toMatchObject([
       { group: 'copy', lag: 18 },
       { group: 'shop', lag: 22, state: 'Empty', topics: ['web'] },
     ]);
@@ -347,8 +344,8 @@ describe('reassignments', () => {
     await expect.poll(() => replicas('heavy')).toEqual([[1]]);
     await api.json('POST reassignments', { ...plan, throttle: 1000 });
     await api.json('PUT reassignments/throttle', { throttle: 1e9 });
-    await expect.poll(() => replicas('heavy'), polling).toEqual([[2]]);
-    await expect.poll(() => api.json('GET reassignments/throttle'), polling).toEqual({ throttle: null });
+    await expect.poll(() => replicas('heavy')).toEqual([[2]]);
+    await expect.poll(() => api.json('GET reassignments/throttle')).toEqual({ throttle: null });
     await expect.poll(async () => (await api.send('GET configs/topic/heavy')).text).not.toContain('throttled');
   });
 
@@ -380,7 +377,7 @@ test('a change is applied once if the controller dies during it, and the overvie
   await cluster.kill(gone);
   expect(await changes).toMatchObject([{ name: 'amid' }, { records: 300, failed: 0 }]);
   const findings = async () => (await other.json('GET cluster')).findings;
-  await expect.poll(findings, polling).toContainEqual(
+  await expect.poll(findings).toContainEqual(
     expect.objectContaining({
       finding: 'broker-gone',
       why: expect.stringMatching(/ since 20.* UTC$/),
@@ -389,13 +386,13 @@ test('a change is applied once if the controller dies during it, and the overvie
   );
   const late = async () =>
     (await other.search('web', { from: 'offset:10', limit: 1000 })).records.map(({ value }) => value).sort();
-  await expect.poll(late, polling).toEqual(lines.map((line) => JSON.parse(line).value).sort());
+  await expect.poll(late).toEqual(lines.map((line) => JSON.parse(line).value).sort());
   await cluster.restart(gone);
   await expect
-    .poll(async () => (await cli('doctor')).stdout, polling)
+    .poll(async () => (await cli('doctor')).stdout)
     .toMatch(/^warning: .* not led by their preferred replica: run moldau elect-leaders/m);
   const elected = async () => (await other.json('POST elections')).elected;
-  await expect.poll(elected, polling).toBeGreaterThan(0);
+  await expect.poll(elected).toBeGreaterThan(0);
 });
 
 test('a read-only console rejects every change and offers none', async () => {

@@ -37,9 +37,7 @@ test('the console reports a certificate that expires within 30 days', async () =
   const findings = async () =>
     (await (await fetch(`http://127.0.0.1:${nodes.portsOf(1).http}/api/v1/cluster`)).json()) as object;
   const what = expect.stringMatching(/^on broker 1, a certificate expires on \d{4}-/);
-  await expect
-    .poll(findings, { timeout: 30_000 })
-    .toMatchObject({ findings: [{ severity: 'warn', finding: 'security', what }] });
+  await expect.poll(findings).toMatchObject({ findings: [{ severity: 'warn', finding: 'security', what }] });
 });
 
 test('console users need certificates too, whatever the case of ssl.client.auth', async () => {

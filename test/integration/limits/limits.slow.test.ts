@@ -25,7 +25,6 @@ const STALL_MS_MAX = 500;
 const COST_RATIO_MAX = 15;
 /** Garbage collection or JIT compilation can inflate any single measurement, so the best attempt counts. */
 const ATTEMPTS = 5;
-const TIMEOUT_MS = 180_000;
 
 const SETTINGS = [
   'authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer',
@@ -53,7 +52,7 @@ function useNode(limits: ProcessLimits): () => Started {
     started = { node, port, plain, compacted, others };
     await http(port + 2, '/api/v1/cluster'); // The first request loads the console.
     return () => node.stop({ keep: false });
-  }, TIMEOUT_MS);
+  });
   afterAll(() => expect(started.node.errors).toEqual([]));
   return () => started;
 }
@@ -98,7 +97,7 @@ describe('beyond a limit, the request is rejected within a second and 512 MB whi
   const started = useNode({ heapMegabytes: 256 });
   const rows = requestLimits.flatMap((limit) => limit.beyond.map((size) => [limit.name, size, limit] as const));
 
-  test.each(rows)('%s: %i', { timeout: TIMEOUT_MS }, async (_name, size, { prepare, rejected }) => {
+  test.each(rows)('%s: %i', async (_name, size, { prepare, rejected }) => {
     const send = prepare(size);
     const attempt = async (work: () => Promise<string>) => {
       const run = await measure(started().node, work);
@@ -121,7 +120,7 @@ describe('beyond a limit, the request is rejected within a second and 512 MB whi
 describe('within a limit, ten times the input costs at most 15 times the CPU', () => {
   const started = useNode({});
 
-  test.each(requestLimits)('$name', { timeout: TIMEOUT_MS }, async ({ prepare, within, accepted }) => {
+  test.each(requestLimits)('$name', async ({ prepare, within, accepted }) => {
     const [small, large] = [prepare(Math.ceil(within / 10)), prepare(within)];
     const cpuOf = async (send: typeof small, count: number) => {
       const { cpuMs } = await measure(started().node, async () => {
@@ -140,7 +139,7 @@ describe('within a limit, ten times the input costs at most 15 times the CPU', (
     expect(ratio).toBeLessThanOrEqual(COST_RATIO_MAX);
   });
 
-  test('a Fetch response ends at fetch.max.bytes, whatever the client allows', { timeout: TIMEOUT_MS }, async () => {
+  test('a Fetch response ends at fetch.max.bytes, whatever the client allows', async () => {
     const { port } = started();
     const topicId = await createTopic(port, 'large', 60);
     await until(
@@ -172,7 +171,6 @@ describe('with ulimit -n 512', () => {
     { port: 'HTTP', offset: 2, sends: unfinishedBody(), kept: 32 },
   ])(
     '600 idle connections to the $port port stop neither writes nor peers nor health checks (%#)',
-    { timeout: TIMEOUT_MS },
     async ({ offset, sends, kept }) => {
       const { node, port } = started();
       const topicId = await createTopic(port, `unused-${offset}-${sends.length}`, 20);
@@ -203,7 +201,7 @@ describe('with ulimit -n 512', () => {
     },
   );
 
-  test('an HTTP request whose head takes more than 10 s gets status 408', { timeout: TIMEOUT_MS }, async () => {
+  test('an HTTP request whose head takes more than 10 s gets status 408', async () => {
     const socket = await open(started().port + 2);
     let response = '';
     socket.on('data', (chunk) => (response += chunk)).write('GET /livez HTTP/1.1\r\nX-Slow: ');

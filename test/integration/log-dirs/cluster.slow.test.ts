@@ -9,8 +9,6 @@ import { verify } from '../../kit/load/verify.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
-const options = { timeout: 180_000 };
-
 async function write(client: Cluster, ledger: Ledger, count = 600): Promise<void> {
   const load = new NumberedLoad(client, ledger, { count });
   await load.done();
@@ -26,7 +24,7 @@ async function partitions(client: Cluster, topic: string) {
   return (await client.admin.metadata({ topics: [topic] })).topics[0]!.partitions;
 }
 
-test('a failed directory takes only its replicas offline, and the balancer replaces them', options, async () => {
+test('a failed directory takes only its replicas offline, and the balancer replaces them', async () => {
   await using nodes = new ConfiguredNodes();
   const all = await nodes.voters({ 'balancer.mode': 'heal', 'offsets.topic.num.partitions': 1 });
   for (const node of all) node.configure({ 'log.dirs': `${node.dir},${node.dir}-b` });
@@ -69,7 +67,7 @@ test('a failed directory takes only its replicas offline, and the balancer repla
   expect(readdirSync(disk).filter((name) => name.endsWith('-stray'))).toHaveLength(affected.length - 1);
 });
 
-test('metadata.log.dir keeps replicas out of the home directory, and a disk can be drained', options, async () => {
+test('metadata.log.dir keeps replicas out of the home directory, and a disk can be drained', async () => {
   await using nodes = new ConfiguredNodes();
   const node = await nodes.add(1, {});
   const [home, a, b] = [node.dir, `${node.dir}-a`, `${node.dir}-b`];

@@ -5,7 +5,7 @@ import { readAll } from '../../kit/load/read-all.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
-test('a quorum recovery names an offline directory, and keeps its replicas', { timeout: 240_000 }, async () => {
+test('a quorum recovery names an offline directory, and keeps its replicas', async () => {
   await using nodes = new ConfiguredNodes();
   const [one, two, three] = await nodes.voters({ 'min.insync.replicas': 1, 'balancer.node.lost.ms': 60_000 });
   const disk = `${one.dir}-b`;

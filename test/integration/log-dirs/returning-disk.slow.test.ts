@@ -4,7 +4,7 @@ import { ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes
 import { readAll } from '../../kit/load/read-all.ts';
 import { until } from '../../kit/until.ts';
 
-test('the only copy survives a start with an empty directory in its place', { timeout: 240_000 }, async () => {
+test('the only copy survives a start with an empty directory in its place', async () => {
   await using nodes = new ConfiguredNodes();
   const node = await nodes.add(1, {});
   const disk = `${node.dir}-b`;

@@ -17,7 +17,7 @@ const SECURED = {
 const login = (username: string) =>
   ({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD }) as const;
 
-test('a mirror needs Alter on the cluster, is audited, and offers ACLs', { timeout: 180_000 }, async () => {
+test('a mirror needs Alter on the cluster, is audited, and offers ACLs', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'moldau-mirror-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const keys = join(folder, 'keys');

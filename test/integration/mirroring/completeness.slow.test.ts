@@ -72,7 +72,7 @@ const createMirror = (name: string, rest = '') =>
     `create ${name} --source ${source.bootstrap} --topics (dlq\\.)?${name}.* --groups ${name}.* --wait${rest}`,
   );
 
-describe.concurrent('a share group', { timeout: 300_000 }, () => {
+describe.concurrent('a share group', () => {
   it('keeps its backlog and its configs through a promotion', async () => {
     await createBacklog('jobs');
     await createMirror('jobs');
@@ -169,7 +169,7 @@ describe.concurrent('a share group', { timeout: 300_000 }, () => {
   });
 });
 
-describe.concurrent('a promotion', { timeout: 300_000 }, () => {
+describe.concurrent('a promotion', () => {
   const commit = (client: Cluster, name: string, offset: number) =>
     client.admin.alterGroupOffsets(name, [{ topic: name, partition: 0, offset }]);
 
@@ -232,7 +232,7 @@ describe.concurrent('a promotion', { timeout: 300_000 }, () => {
   });
 });
 
-describe.concurrent('a copy', { timeout: 300_000 }, () => {
+describe.concurrent('a copy', () => {
   it('names the configs of a consumer group until the target has them', async () => {
     await createWith('tuned', 1);
     await from.admin.alterGroupOffsets('tuned', [{ topic: 'tuned', partition: 0, offset: 1 }]);
@@ -285,7 +285,7 @@ describe.concurrent('a copy', { timeout: 300_000 }, () => {
     await using slow = await startCluster({ brokers: 1, settings });
     await (await slow.client()).admin.alterQuotas({ clientId: 'moldau-copy' }, { set: { producer_byte_rate: 80_000 } });
     using running = new CopyProcess(['--from', source.bootstrap, '--to', slow.bootstrap, '--topics', 'wide']);
-    await until('records are committed', () => /[1-9]\d* records copied/.test(running.stderr), 100_000);
+    await until('records are committed', () => /[1-9]\d* records copied/.test(running.stderr));
   });
 
   it('does not write what another copy has written', async () => {

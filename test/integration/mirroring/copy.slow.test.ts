@@ -59,7 +59,7 @@ async function createWith(topic: string, texts: readonly string[], configs = {})
   await write(from, topic, texts);
 }
 
-it('rejects bad input with its cause, and creates nothing', { timeout: 300_000 }, async () => {
+it('rejects bad input with its cause, and creates nothing', async () => {
   await createWith('taken', ['new']);
   await createWith('free', ['new']);
   await to.admin.createTopic({ name: 'taken', partitions: 1 });
@@ -88,7 +88,7 @@ it('rejects bad input with its cause, and creates nothing', { timeout: 300_000 }
   expect((await to.admin.metadata()).topics.map(({ name }) => name)).toEqual(['taken']);
 });
 
-describe.concurrent('a copy', { timeout: 300_000 }, () => {
+describe.concurrent('a copy', () => {
   it('keeps partitions, keys, headers, tombstones, timestamps and configs, and follows added partitions', async () => {
     const configs = { 'cleanup.policy': 'compact', 'retention.ms': '-1' };
     await from.admin.createTopic({ name: 'shapes', partitions: 2, configs });

@@ -5,9 +5,6 @@ import { expect, test } from 'vitest';
 import { MirrorCommand, metricSum } from '../../kit/mirroring/mirror-command.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 
-const SOON = { timeout: 90_000, interval: 200 };
-const LONG = { timeout: 300_000 };
-
 async function send(client: Cluster, topic: string, partition: number, values: readonly string[]): Promise<void> {
   await using producer = client.producer();
   await Promise.all(values.map((value) => producer.send({ topic, partition, value })));
@@ -17,7 +14,7 @@ const numbered = (prefix: string, count: number) => Array.from({ length: count }
 const offsetsOf = async ({ admin }: Cluster, group: string) =>
   (await admin.groupOffsets(group)).map(({ topic, partition, offset }) => `${topic}-${partition}@${offset}`);
 
-test.concurrent('a planned migration keeps records, configs and group offsets', LONG, async ({ expect }) => {
+test.concurrent('a planned migration keeps records, configs and group offsets', async ({ expect }) => {
   await using source = await startCluster({ brokers: 1, settings: { 'log.retention.ms': -1 } });
   await using target = await startCluster({ brokers: 3 });
   const [from, to, mirror] = [await source.client(), await target.client(), new MirrorCommand(target)];
@@ -43,7 +40,7 @@ test.concurrent('a planned migration keeps records, configs and group offsets', 
       ]),
     );
   expect((await configs()).get('retention.ms')).toBe('-1');
-  await expect.poll(() => offsetsOf(to, 'billing'), SOON).toEqual(['orders-0@30']);
+  await expect.poll(() => offsetsOf(to, 'billing')).toEqual(['orders-0@30']);
   await commit(to, 'moved', 40);
 
   await mirror.ok('pause old orders');
@@ -80,7 +77,7 @@ test.concurrent('a planned migration keeps records, configs and group offsets', 
   expect(await metricSum(target.http, 'moldau_mirror_bytes_total')).toBeGreaterThan(0);
 
   await send(from, 'orders', 0, ['late', 'later']);
-  await expect.poll(() => metricSum(target.http, 'moldau_mirror_late_records', 'orders'), SOON).toBe(2);
+  await expect.poll(() => metricSum(target.http, 'moldau_mirror_late_records', 'orders')).toBe(2);
   expect((await moldau(['doctor'], '', target.bootstrap)).stdout).toMatch(
     /orders that were not copied before .* gone back to the source, they are expected and must not be sent here again/,
   );
@@ -88,52 +85,48 @@ test.concurrent('a planned migration keeps records, configs and group offsets', 
   expect(await metricSum(target.http, 'moldau_mirror_late_records')).toBe(0);
 });
 
-test.concurrent(
-  'after a failover, the first cluster adopts its topic and discards only what was never copied',
-  LONG,
-  async () => {
-    await using first = await startCluster({ brokers: 1 });
-    await using second = await startCluster({ brokers: 1 });
-    const [one, two] = [await first.client(), await second.client()];
-    const [onFirst, onSecond] = [new MirrorCommand(first), new MirrorCommand(second)];
-    await one.admin.createTopic({ name: 'orders', partitions: 1 });
-    for (const round of 'abcde') await send(one, 'orders', 0, numbered(round, 4));
-    await onSecond.ok(`create old --source ${first.bootstrap} --topics orders --wait`);
+test.concurrent('after a failover, the first cluster adopts its topic and discards only what was never copied', async () => {
+  await using first = await startCluster({ brokers: 1 });
+  await using second = await startCluster({ brokers: 1 });
+  const [one, two] = [await first.client(), await second.client()];
+  const [onFirst, onSecond] = [new MirrorCommand(first), new MirrorCommand(second)];
+  await one.admin.createTopic({ name: 'orders', partitions: 1 });
+  for (const round of 'abcde') await send(one, 'orders', 0, numbered(round, 4));
+  await onSecond.ok(`create old --source ${first.bootstrap} --topics orders --wait`);
 
-    // An open transaction keeps a promotion from starting, and a failover aborts it.
-    await using producer = one.producer({ transactionalId: 'writer' });
-    const [isOpen, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const transaction = producer.transaction(async (open) => {
-      await open.send({ topic: 'orders', value: 'uncommitted' });
-      isOpen.resolve();
-      await mayEnd.promise;
-    });
-    await isOpen.promise;
-    await onSecond.untilEnds('old', 'orders', [21]);
-    const blocked = await onSecond.run('promote old orders --timeout 0s');
-    expect(blocked).toMatchObject({ code: 1, stderr: expect.stringContaining('orders-0 has an open transaction') });
-    expect(await onSecond.ok('failover old orders')).toMatch(/^orders +0 +.* 1\npromoted orders$/m);
-    mayEnd.resolve();
-    await transaction;
-    await send(one, 'orders', 0, numbered('lost', 3));
-    await one.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 24 }]);
-    await send(two, 'orders', 0, numbered('after', 10));
-    await two.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 7 }]);
-    expect(await onSecond.ok('verify old')).toContain('no differences');
-    await onSecond.ok('delete old');
+  // An open transaction keeps a promotion from starting, and a failover aborts it.
+  await using producer = one.producer({ transactionalId: 'writer' });
+  const [isOpen, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const transaction = producer.transaction(async (open) => {
+    await open.send({ topic: 'orders', value: 'uncommitted' });
+    isOpen.resolve();
+    await mayEnd.promise;
+  });
+  await isOpen.promise;
+  await onSecond.untilEnds('old', 'orders', [21]);
+  const blocked = await onSecond.run('promote old orders --timeout 0s');
+  expect(blocked).toMatchObject({ code: 1, stderr: expect.stringContaining('orders-0 has an open transaction') });
+  expect(await onSecond.ok('failover old orders')).toMatch(/^orders +0 +.* 1\npromoted orders$/m);
+  mayEnd.resolve();
+  await transaction;
+  await send(one, 'orders', 0, numbered('lost', 3));
+  await one.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 24 }]);
+  await send(two, 'orders', 0, numbered('after', 10));
+  await two.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 7 }]);
+  expect(await onSecond.ok('verify old')).toContain('no differences');
+  await onSecond.ok('delete old');
 
-    const create = `create back --source ${second.bootstrap} --topics orders`;
-    expect(await onFirst.rejected(create)).toContain('a topic with this name exists here; use --adopt');
-    expect(await onFirst.rejected(`${create} --adopt`)).toMatch(/billing; add --yes/);
-    await onFirst.ok(`${create} --adopt --yes`);
-    await onFirst.untilFault('back', 'orders', 'diverged');
-    expect(await onFirst.run('verify back')).toMatchObject({ code: 1, stdout: expect.stringContaining('offset 21') });
-    expect(await onFirst.ok('resync back orders')).toMatch(/^orders +0 +21 to 24\nnothing has changed/m);
-    expect(await first.records('orders')).toHaveLength(24);
-    await onFirst.ok('resync back orders --yes');
-    await onFirst.ok('promote back orders');
-    const values = (await first.records('orders')).map(({ value }) => String(value));
-    expect(values.slice(19)).toEqual(['e3', ...numbered('after', 10)]);
-    expect(await offsetsOf(one, 'billing')).toEqual(['orders-0@7']);
-  },
-);
+  const create = `create back --source ${second.bootstrap} --topics orders`;
+  expect(await onFirst.rejected(create)).toContain('a topic with this name exists here; use --adopt');
+  expect(await onFirst.rejected(`${create} --adopt`)).toMatch(/billing; add --yes/);
+  await onFirst.ok(`${create} --adopt --yes`);
+  await onFirst.untilFault('back', 'orders', 'diverged');
+  expect(await onFirst.run('verify back')).toMatchObject({ code: 1, stdout: expect.stringContaining('offset 21') });
+  expect(await onFirst.ok('resync back orders')).toMatch(/^orders +0 +21 to 24\nnothing has changed/m);
+  expect(await first.records('orders')).toHaveLength(24);
+  await onFirst.ok('resync back orders --yes');
+  await onFirst.ok('promote back orders');
+  const values = (await first.records('orders')).map(({ value }) => String(value));
+  expect(values.slice(19)).toEqual(['e3', ...numbered('after', 10)]);
+  expect(await offsetsOf(one, 'billing')).toEqual(['orders-0@7']);
+});

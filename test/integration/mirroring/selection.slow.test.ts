@@ -31,7 +31,7 @@ async function createWith(name: string, ...texts: string[]): Promise<void> {
 const values = async (cluster: TestCluster, topic: string) =>
   (await cluster.records(topic)).map(({ value }) => String(value));
 
-describe.concurrent('a mirror', { timeout: 300_000 }, () => {
+describe.concurrent('a mirror', () => {
   it('applies --start only to the topics that a command selects, and copies later ones whole', async ({ expect }) => {
     await Promise.all([createWith('late-old', 'skipped'), createWith('added', 'skipped')]);
     await onSecond.ok(`create late --source ${first.bootstrap} --topics late-.* --start latest --wait`);
@@ -69,7 +69,7 @@ describe.concurrent('a mirror', { timeout: 300_000 }, () => {
     expect((await onFirst.run(adopt.replace('--wait', '--dry-run'))).stderr).toContain('history-0 offsets 0 to 1');
     expect(await values(first, 'history')).toHaveLength(3);
     await onFirst.ok(`${adopt} --yes`);
-    await expect.poll(() => values(first, 'history'), { timeout: 90_000 }).toEqual(['new']);
+    await expect.poll(() => values(first, 'history')).toEqual(['new']);
   });
 
   it("keeps an adopted log that ends below the source's log start until a resync", async ({ expect }) => {
@@ -82,9 +82,9 @@ describe.concurrent('a mirror', { timeout: 300_000 }, () => {
     const mirror = { name: 'unique', bootstrapServers: [second.bootstrap], topics: ['unique'] };
     await one.admin.createMirror(mirror, { adopt: true });
     const state = async () => (await onFirst.partitions('unique')).map(({ fault, endOffset }) => [fault, endOffset]);
-    await expect.poll(state, { timeout: 90_000 }).toEqual([['diverged', 1]]);
+    await expect.poll(state).toEqual([['diverged', 1]]);
     expect(await onFirst.ok('resync unique unique --yes')).toMatch(/^unique +0 +0 to 0$/m);
-    await expect.poll(state, { timeout: 90_000 }).toEqual([['', 3]]);
+    await expect.poll(state).toEqual([['', 3]]);
     expect(await values(first, 'unique')).toEqual(['z']);
   });
 });

@@ -7,8 +7,6 @@ import { expect, test } from 'vitest';
 import { MirrorCommand } from '../../kit/mirroring/mirror-command.ts';
 import { TieredCluster } from '../../kit/tiering/tiered-cluster.ts';
 
-const LONG = { timeout: 300_000 };
-
 async function startSource(records: number) {
   const cluster = await startCluster({ brokers: 1 });
   const client = await cluster.client();
@@ -21,7 +19,7 @@ async function startSource(records: number) {
   return { bootstrap: cluster.bootstrap, admin: client.admin, send, [Symbol.asyncDispose]: () => cluster.stop() };
 }
 
-test('a pause fails once the source has more records, and so does a missing partition or topic', LONG, async () => {
+test('a pause fails once the source has more records, and so does a missing partition or topic', async () => {
   await using source = await startSource(10);
   await using target = await startCluster({ brokers: 1 });
   const mirror = new MirrorCommand(target);
@@ -48,7 +46,7 @@ test('a pause fails once the source has more records, and so does a missing part
   expect([named.isEqual, named.partitions.length]).toEqual([false, 2]);
 });
 
-test('the copied records of a promoted topic are compared in tiered storage too', LONG, async () => {
+test('the copied records of a promoted topic are compared in tiered storage too', async () => {
   await using source = await startSource(100);
   await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
   await using target = await TieredCluster.start({ 'remote.log.storage.url': `file://${directory.path}` });

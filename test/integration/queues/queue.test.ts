@@ -391,7 +391,7 @@ test('the metrics count what happened, and show the backlog of a queue without w
   const labels = 'group="counted",topic="counted"';
   const lines = async () => `${await scrape('/metrics')}${await scrape('/metrics/cluster')}`.split('\n');
   await expect
-    .poll(lines, { timeout: 30_000 })
+    .poll(lines)
     .toEqual(
       expect.arrayContaining([
         `moldau_share_acknowledgements_total{${labels},type="accept"} 1`,

@@ -20,7 +20,7 @@ function useCluster(brokers: number, settings: Record<string, number> = {}): voi
   afterAll(() => cluster.stop());
 }
 
-describe('when jobs and workers fail', { concurrent: true, timeout: 180_000 }, () => {
+describe('when jobs and workers fail', { concurrent: true }, () => {
   useCluster(1, { 'group.consumer.stream.grace.ms': 200 });
   test('a slow record holds up no other, and keeps its lock', () =>
     scenarios.slowRecord(stage, { records: 5000, lockMs: 4000 }));
@@ -31,7 +31,7 @@ describe('when jobs and workers fail', { concurrent: true, timeout: 180_000 }, (
     scenarios.missingDeadLetterTopic(stage, { records: 20, goneMs: 0 }));
 });
 
-describe('when nodes fail', { timeout: 180_000 }, () => {
+describe('when nodes fail', () => {
   useCluster(3);
   test('running jobs survive the loss of the leader and of the coordinator', () =>
     scenarios.failovers(stage, { jobs: 10, jobMs: 0 }));

@@ -1,13 +1,11 @@
 // Decommissions real nodes that run in this process.
 import { type Cluster, connect } from '@moldau/client';
 import type { NodeId } from '@moldau/core';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { ChangingCluster } from '../../kit/clusters/changing-cluster.ts';
 import { readAll } from '../../kit/load/read-all.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const BROKER = { 'process.roles': 'broker' };
 
@@ -106,7 +104,7 @@ test('a node that drops its broker role is healthy at once, and its broker goes 
   await cluster.join(2, 1, { 'process.roles': 'controller' });
   await until('node 2 is ready again', () => cluster.node(2).isReady);
   await expect
-    .poll(() => describeNode(client, 2), { timeout: 45_000 })
+    .poll(() => describeNode(client, 2))
     .toMatchObject({ roles: ['controller'], state: 'active', hasDroppedBrokerRole: true, replicas: 1 });
 
   await cluster.join(3, 1, BROKER);

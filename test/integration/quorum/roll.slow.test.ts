@@ -8,8 +8,6 @@ import { ChangingCluster } from '../../kit/clusters/changing-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
-vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
-
 const BROKER = { 'process.roles': 'broker' };
 
 let cluster: ChangingCluster;

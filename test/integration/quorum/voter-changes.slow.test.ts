@@ -1,11 +1,9 @@
 import { Errors, type NodeId } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { ChangingCluster, type Settings } from '../../kit/clusters/changing-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 async function threeVoters(settings: Settings = {}): Promise<ChangingCluster> {
   const cluster = await ChangingCluster.create(settings);

@@ -21,4 +21,4 @@ test('recording does not change a run, and captures its faults, metadata changes
   );
   expect(Math.max(...replicas.map(({ highWatermark }) => highWatermark))).toBeGreaterThan(0);
   expect(frames.length).toBeGreaterThan(frames.at(-1)!.time / 200);
-}, 60_000);
+});

@@ -18,9 +18,7 @@ const SECURED = {
 const login = (username: string) =>
   ({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD }) as const;
 
-test('the store needs Describe on the cluster; restore and purge need Alter, and are audited', {
-  timeout: 180_000,
-}, async () => {
+test('the store needs Describe on the cluster; restore and purge need Alter, and are audited', async () => {
   await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
   const lines: string[] = [];
   const log = (line: string) => void lines.push(line);

@@ -45,7 +45,7 @@ const numbersIn = (output: string) =>
     .map(Number)
     .sort((a, b) => a - b);
 
-test("the runbook's drill for the bucket does not disturb the live cluster", { timeout: 400_000 }, async () => {
+test("the runbook's drill for the bucket does not disturb the live cluster", async () => {
   await using s3 = await MemoryS3.start();
   const changes: Change[] = [];
   s3.onChange = (change) => changes.push(change);

@@ -5,12 +5,10 @@ import { createRequire } from 'node:module';
 import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { TieredCluster } from '../../kit/tiering/tiered-cluster.ts';
 import { until } from '../../kit/until.ts';
-
-vi.setConfig({ testTimeout: 300_000 });
 
 const newDirectory = () => mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
 const settingsOf = (path: string) => ({ 'remote.log.storage.url': `file://${path}` });

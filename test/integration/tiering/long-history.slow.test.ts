@@ -19,9 +19,7 @@ function history(prefix: string): string[] {
   });
 }
 
-test(`a broker with a heap of 64 MB deletes ${OBJECTS} objects while one request in 20 fails`, {
-  timeout: 2 * TIMEOUT_MS,
-}, async () => {
+test(`a broker with a heap of 64 MB deletes ${OBJECTS} objects while one request in 20 fails`, async () => {
   await using s3 = await MemoryS3.start();
   await using nodes = new ConfiguredNodes();
   const node = await nodes.add(1, { ...s3Settings(s3.endpoint), 'remote.log.manager.task.interval.ms': 200 });

@@ -32,4 +32,4 @@ test('a completed purge only warns if the store rejects its mark and the next li
   expect(stdout).toContain(`of prefix ${remoteId}`);
   expect(stderr).toContain(`warning: cannot mark prefix ${lostId} as deleted`);
   expect(stderr).toContain(`prefix ${lostId}, which may still have objects; moldau storage list failed`);
-}, 120_000);
+});

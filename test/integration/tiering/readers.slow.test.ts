@@ -17,7 +17,7 @@ async function offloadedIn(path: string, settings = {}): Promise<TieredCluster> 
   return tiered;
 }
 
-describe.concurrent('records that are only in the store', { timeout: 300_000 }, () => {
+describe.concurrent('records that are only in the store', () => {
   it('fail an export while the store is down', async ({ expect }) => {
     await using directory = await newDirectory();
     await using tiered = await offloadedIn(directory.path);

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
-test('a plan says that it cannot see which brokers lack the object store', { timeout: 120_000 }, async () => {
+test('a plan says that it cannot see which brokers lack the object store', async () => {
   const settings = { 'authorizer.class.name': 'moldau', 'allow.everyone.if.no.acl.found': true };
   await using cluster = await startCluster({ brokers: 2, settings });
   const { admin } = await cluster.client();

@@ -2,11 +2,9 @@ import { globSync, rmSync } from 'node:fs';
 import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { TieredCluster } from '../../kit/tiering/tiered-cluster.ts';
 import { until } from '../../kit/until.ts';
-
-vi.setConfig({ testTimeout: 300_000 });
 
 const TOPICS = ['orders', 'web', 'zones'];
 const newDirectory = () => mkdtempDisposable(join(tmpdir(), 'moldau-store-'));

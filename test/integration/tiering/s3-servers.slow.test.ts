@@ -1,13 +1,11 @@
 import { randomBytes } from 'node:crypto';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { Skipped } from '../../kit/skipped.ts';
 import { type S3Server, s3Programs, startS3Server } from '../../kit/tiering/s3-servers.ts';
 import { BUCKET, openStore, s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { expectContract } from '../../kit/tiering/store-contract.ts';
 import { TieredCluster } from '../../kit/tiering/tiered-cluster.ts';
 import { until } from '../../kit/until.ts';
-
-vi.setConfig({ testTimeout: 600_000 }); // The first run installs the servers.
 
 const { signal } = new AbortController();
 /** A page of a listing has 1,000 keys. */

@@ -117,7 +117,7 @@ async function simulatedResponses(): Promise<Record<string, unknown>> {
 }
 
 // The first run installs the server.
-test('the simulated store responds like MinIO', { timeout: 600_000 }, async (context) => {
+test('the simulated store responds like MinIO', async (context) => {
   const simulated = await simulatedResponses();
   await using server = await startS3Server(s3Programs.MinIO).catch((error) => {
     if (!(error instanceof Skipped)) throw error;

@@ -115,7 +115,7 @@ test('both files can be replaced by changing their settings, but only within the
   await alter(file(certificate, 'next.crt'), file(readFileSync(next.key), 'next.key'));
   const presentedSerial = async () =>
     (await shownCertificate({ host: '127.0.0.1', port: own.portsOf(1).client }))?.serialNumber;
-  await expect.poll(presentedSerial, { timeout: 30_000 }).toBe(new X509Certificate(certificate).serialNumber);
+  await expect.poll(presentedSerial).toBe(new X509Certificate(certificate).serialNumber);
 });
 
 test('a node fails to start if its certificate has an empty subject', async () => {

@@ -220,7 +220,7 @@ test('no dynamic setting makes the node read a file outside its keystore directo
   const moved = join(nodes.directory, 'moved.pem');
   copyFileSync(nodes.authority.issue({ name: 'node-1' }).keystore, moved);
   await alter(location, moved);
-  await expect.poll(presentedSerial, { timeout: 30_000 }).toBe(serialIn(moved));
+  await expect.poll(presentedSerial).toBe(serialIn(moved));
   await client.admin.alterConfigs({ type: 'broker', name: '1' }, { remove: [location] });
 });
 

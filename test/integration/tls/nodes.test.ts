@@ -8,6 +8,7 @@ import { connect } from '@moldau/client';
 import { clientConfiguration, type StreamEnd } from '@moldau/core';
 import { GrpcTransport, type Secure } from '@moldau/rpc/grpc';
 import { clientTls } from '@moldau/security/tls';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { makeAuthority } from '../../kit/certificates.ts';
 import { type Overrides, SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
@@ -70,10 +71,10 @@ test('W13: a node without a certificate cannot join, vote or replicate', async (
   await nodes.startWaiting(3, {});
   await nodes.logged('rejects this node: peer 127.0.0.1 does not prove itself');
   const status = (id: number) => nodes.servers.get(id)!.node.quorum.status();
-  const leader = await vi.waitUntil(() => [1, 2].find((id) => status(id).voters.length > 1), { timeout: 30_000 });
+  const leader = await vi.waitUntil(() => [1, 2].find((id) => status(id).voters.length > 1), WAIT);
   const follower = 3 - leader;
   await nodes.kill(follower); // The leader now needs node 3 for a majority.
-  await expect.poll(() => status(leader).role, { timeout: 30_000 }).not.toBe('leader');
+  await expect.poll(() => status(leader).role).not.toBe('leader');
   expect(nodes.servers.has(3), 'node 3 has joined the cluster').toBe(false);
 
   await Promise.all([follower, 3].map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...principals })));

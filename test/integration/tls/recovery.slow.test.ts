@@ -13,9 +13,7 @@ const SETTINGS = {
   'peer.principals': 'User:CN=node-1;User:CN=node-2;User:CN=node-3',
 };
 
-test('a quorum with mTLS is recovered with the certificate of a node, and then works in full', {
-  timeout: 180_000,
-}, async () => {
+test('a quorum with mTLS is recovered with the certificate of a node, and then works in full', async () => {
   await using nodes = await SecuredNodes.plan(3, [1, 2, 3]);
   const start = (...ids: number[]) =>
     Promise.all(ids.map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...SETTINGS })));

@@ -24,7 +24,7 @@ export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: num
   test.concurrent('a node loads a new certificate by itself', async ({ expect }) => {
     const { certificate } = nodes.authority.issue({ name: 'node-1' });
     const { serialNumber } = new X509Certificate(readFileSync(certificate));
-    await expect.poll(() => presentedSerial(nodes), { timeout: 30_000, interval: 250 }).toBe(serialNumber);
+    await expect.poll(() => presentedSerial(nodes), { interval: 250 }).toBe(serialNumber);
   });
 
   test.concurrent('unfinished TLS handshakes block no other client, and time out', async ({ expect }) => {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { WAIT } from '@moldau/test-kit';
 import { type Browser, chromium, type Locator, type Page } from 'playwright-core';
 
 /** Whether to run the full suite, as `npm run verify` does. */
@@ -32,7 +33,7 @@ export async function visitConsole(address: string, options: VisitOptions = {}):
     viewport: { width, height },
     timezoneId: zone,
   });
-  context.setDefaultTimeout(15_000);
+  context.setDefaultTimeout(WAIT.timeout);
   const visit = new Visit(await context.newPage(), new URL(address).origin);
   await visit.page.goto(address);
   return visit;

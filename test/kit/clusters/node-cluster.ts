@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { type Cluster, type ConnectOptions, connect } from '@moldau/client';
 import type { Configuration, Logger } from '@moldau/core';
 import { Server } from '@moldau/server/io';
+import { WAIT } from '@moldau/test-kit';
 import { vi } from 'vitest';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import { type GivenSettings, nodeConfigurations, portsFor } from '../../../packages/testing/src/node-configurations.ts';
@@ -52,7 +53,7 @@ export class NodeCluster implements AsyncDisposable {
       this.#servers.set(id, await Server.start({ configuration, logger, halt, cutFile: this.#cutFile(id) }));
     };
     await Promise.all(ids.map(start));
-    await vi.waitUntil(() => ids.every((id) => this.#servers.get(id)!.isReady), { timeout: 30_000 });
+    await vi.waitUntil(() => ids.every((id) => this.#servers.get(id)!.isReady), WAIT);
   }
 
   async client(ids: readonly number[], options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<Cluster> {

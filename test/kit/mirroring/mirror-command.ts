@@ -1,4 +1,5 @@
 import type { MirrorDescription, MirrorPartitionDescription } from '@moldau/client';
+import { WAIT } from '@moldau/test-kit';
 import { expect, vi } from 'vitest';
 import { moldau, type Result } from '../programs/moldau.ts';
 import { until } from '../until.ts';
@@ -47,7 +48,7 @@ export class MirrorCommand {
   /** Waits until the topic has exactly these end offsets here. */
   async untilEnds(name: string, topic: string, ends: readonly number[]): Promise<void> {
     const actual = async () => (await this.partitions(name, topic)).map(({ endOffset }) => endOffset);
-    await vi.waitFor(async () => expect(await actual()).toEqual(ends), { timeout: 90_000, interval: 100 });
+    await vi.waitFor(async () => expect(await actual()).toEqual(ends), WAIT);
   }
 
   async untilFault(name: string, topic: string, fault: string): Promise<void> {

@@ -8,7 +8,7 @@ export async function startScenario(options: KafkaOptions = {}) {
   const kafka = await startKafka(options);
   onTestFinished(() => kafka.stop());
   const cluster = await ScratchCluster.start([]);
-  onTestFinished(() => cluster.stop(), 120_000);
+  onTestFinished(() => cluster.stop());
   return { kafka, cluster, mirror: new MirrorCommand(cluster) };
 }
 

@@ -36,7 +36,7 @@ export class Peer {
     this.#socket ??= await this.#connect();
     const response = this.#readFrame(this.#socket);
     this.#socket.write(frame);
-    return await within(`a response from ${this.name}`, response, 30_000);
+    return await within(`a response from ${this.name}`, response);
   }
 
   /** Sends a setup request, by default in the newest version. Throws if the broker closes the connection. */

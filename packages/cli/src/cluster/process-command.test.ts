@@ -40,7 +40,7 @@ test('a node is recognized while the kernel is still loading its program', async
     await once(starting, 'exit');
     expect(isRecognized).toBe(true);
   }
-}, 300_000);
+});
 
 test('a killed node has released its ports when it no longer counts as running', async () => {
   // The kernel frees the memory first, and closes the sockets after that.

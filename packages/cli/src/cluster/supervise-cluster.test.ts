@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmdirSync, rmSync, utimesSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { changeCluster, readCluster } from './cluster-file.ts';
 import { becomeSupervisor, superviseCluster } from './supervise-cluster.ts';
@@ -21,7 +22,7 @@ test("a node's exit is reported once, and stored as soon as the file is writable
   const attended = superviseCluster(directory, new Map(), stop.signal);
   await setTimeout(300);
   rmdirSync(obstacle);
-  await vi.waitFor(() => expect(readCluster(directory).nodes[0]!.pid).toBeNull());
+  await vi.waitFor(() => expect(readCluster(directory).nodes[0]!.pid).toBeNull(), WAIT);
   stop.abort();
   expect(await attended).toBe('stop');
   expect(said).toHaveBeenCalledOnce();

@@ -7,7 +7,7 @@ function at(highWatermark: number): Survey {
   return { nodes: [{ discovered, report: { role: 'leader' } }] } as unknown as Survey;
 }
 
-test('a leader is stalled only if its high watermark stays behind its log', { timeout: 20_000 }, async () => {
+test('a leader is stalled only if its high watermark stays behind its log', async () => {
   expect(await stalledLeader(at(14), async () => at(15))).toBeUndefined();
   expect(await stalledLeader(at(19), async () => at(19))).toBeUndefined();
   expect(await stalledLeader(at(14), async () => at(14))).toBe(1);

@@ -60,7 +60,7 @@ test('delayed attempts of rejected batches neither duplicate, reorder nor lose a
     }
   }
   expect([...kinds]).toEqual(expect.arrayContaining(['acknowledged', 'INVALID_RECORD', 'outcome unknown']));
-}, 60_000);
+});
 
 test('a written batch fails with an unknown outcome if the broker keeps rejecting its retry', async () => {
   const { world, brokers, cluster } = startHarness({ requestTimeoutMs: 2000 });

@@ -59,4 +59,4 @@ test('no history loses the last copy, and the balancer comes to rest after each 
     if (isStuck) expect(harness.status.waits.map(({ cause }) => cause)).toContain('no-space');
   });
   fc.assert(property, { numRuns: 60, seed: 31, endOnFailure: true });
-}, 120_000);
+});

@@ -47,7 +47,7 @@ test('replicas and leaders are balanced over equal brokers, per topic and overal
     }),
     { numRuns: 100, seed: 1 },
   );
-}, 30_000);
+});
 
 test('the replicas of a partition are in as many racks as there are', () => {
   fc.assert(
@@ -61,7 +61,7 @@ test('the replicas of a partition are in as many racks as there are', () => {
     }),
     { numRuns: 100, seed: 1 },
   );
-}, 30_000);
+});
 
 /** One rack per machine, with the given number of brokers each. */
 function machines(sizes: readonly number[]): PlacementBroker[] {
@@ -89,7 +89,7 @@ test('replicas spread evenly over racks of any size, also for partitions added l
     }),
     { numRuns: 100, seed: 1 },
   );
-}, 30_000);
+});
 
 test('a broker without a rack counts as a rack of its own', () => {
   const load = machines([4, 4, 1]).map((broker) => (broker.id === 9 ? { ...broker, rack: undefined } : broker));

@@ -24,7 +24,7 @@ export function testHistories<Harness>(
   const numRuns = Number(GROUP_RUNS ?? runs);
   const seeds = [1, ...(MOLDAU_FRESH_SEED === undefined ? [] : [Number(MOLDAU_FRESH_SEED)])];
   const histories = fc.array(fc.oneof(...steps.map(weighted)), { maxLength: 200, size: 'max' }); // bounded: a table
-  test(title, { timeout: numRuns * seeds.length * 1_000 }, () => {
+  test(title, () => {
     let commits = 0;
     const property = fc.property(histories, (history) => {
       commits += play(history);

@@ -9,22 +9,18 @@ const from = (first: number) => Array.from({ length: RUNS }, (_, run) => first +
 const { MOLDAU_FRESH_SEED } = process.env;
 const seeds = [...from(1), ...(MOLDAU_FRESH_SEED === undefined ? [] : from(Number(MOLDAU_FRESH_SEED)))];
 
-test(
-  `${seeds.length} random runs with voter changes violate no invariant, and each ends with identical logs`,
-  () => {
-    let changes = 0;
-    for (const seed of seeds) {
-      try {
-        changes += run(seed);
-      } catch (error) {
-        const again = `MOLDAU_FRESH_SEED=${seed} npm test -- voter-change.random`;
-        throw new Error(`seed ${seed}: ${(error as Error).message}; again: ${again}`, { cause: error });
-      }
+test(`${seeds.length} random runs with voter changes violate no invariant, and each ends with identical logs`, () => {
+  let changes = 0;
+  for (const seed of seeds) {
+    try {
+      changes += run(seed);
+    } catch (error) {
+      const again = `MOLDAU_FRESH_SEED=${seed} npm test -- voter-change.random`;
+      throw new Error(`seed ${seed}: ${(error as Error).message}; again: ${again}`, { cause: error });
     }
-    expect(changes / seeds.length).toBeGreaterThan(5);
-  },
-  seeds.length * 2_000,
-);
+  }
+  expect(changes / seeds.length).toBeGreaterThan(5);
+});
 
 /** Mixes voter changes with crashes, pauses, partitions, snapshots, new addresses and wiped disks. */
 function run(seed: number): number {

@@ -14,7 +14,6 @@ import { samples } from '../testing/compressed-samples.ts';
 import { DECLINED, INPUT_BYTES_MAX, INPUT_START, OUTPUT_BYTES_MAX, scratch } from './scratch-buffer.ts';
 
 const numRuns = Number(process.env.FUZZ_RUNS ?? 150);
-const timeout = 30_000 + numRuns * 20;
 const MiB = 1024 * 1024;
 const CODECS = ['gzip', 'snappy', 'lz4', 'zstd'] as const;
 
@@ -42,7 +41,7 @@ function mutate(bytes: Buffer, { kind, position, byte }: { kind: string; positio
 }
 
 describe.each(CODECS)('%s', (codec) => {
-  test('decodes valid data as the library does, up to exactly the size limit', { timeout }, () => {
+  test('decodes valid data as the library does, up to exactly the size limit', () => {
     fc.assert(
       fc.property(samples[codec], ({ compressed, plain }) => {
         expect(decompressWithLibrary(codec, compressed, MiB).equals(plain)).toBe(true);
@@ -53,7 +52,7 @@ describe.each(CODECS)('%s', (codec) => {
     );
   });
 
-  test('accepts corrupted data only if the library returns the same bytes', { timeout }, () => {
+  test('accepts corrupted data only if the library returns the same bytes', () => {
     const variants = fc.array(fc.array(mutations, { minLength: 1, maxLength: 2 }), { minLength: 20, maxLength: 20 });
     fc.assert(
       fc.property(samples[codec], variants, fc.nat(255), ({ compressed, plain }, lists, filler) => {

@@ -14,6 +14,8 @@ import { GrpcServer } from './grpc-server.ts';
 import { GrpcTransport, type GrpcTransportOptions } from './grpc-transport.ts';
 
 const { path } = methods.Quorum.Vote;
+/** Longer than any wait, so that this timeout cannot close a socket which a test expects something else to close. */
+const NEVER_MS = 3_600_000;
 
 /** A server that leaves its connections silent until `serve` is called with one. */
 async function setUp(options: GrpcTransportOptions) {
@@ -50,7 +52,7 @@ async function dropHandshakes(port: number): Promise<void> {
   onTestFinished(() => void child.kill('SIGKILL'));
   await once(child.stdout, 'data');
   child.kill('SIGSTOP');
-  await expect.poll(() => readFileSync(`/proc/${child.pid}/stat`, 'utf8'), { timeout: 10_000 }).toContain(') T ');
+  await expect.poll(() => readFileSync(`/proc/${child.pid}/stat`, 'utf8')).toContain(') T ');
   const queued = [1, 2].map(() => connect(port, UNRESPONSIVE_HOST).on('error', () => {}));
   onTestFinished(() => {
     for (const socket of queued) socket.destroy();
@@ -78,7 +80,7 @@ test('streams fail over while a DNS lookup is slow, share that lookup, and conne
     expect(await call('broker')).toEqual({ kind: 'unreachable', message, isResolving: true });
   time.now = 5000;
   response.resolve([{ address: '127.0.0.1', family: 4 }]);
-  await expect.poll(() => call('broker'), { timeout: 10_000 }).toEqual({ kind: 'ok' });
+  await expect.poll(() => call('broker')).toEqual({ kind: 'ok' });
   expect(lookup).toHaveBeenCalledTimes(1);
 });
 
@@ -91,7 +93,7 @@ test("a DNS lookup that outlasts grpc-js's backoff is not taken for a connection
 
 test('a failed DNS lookup is named', async () => {
   const resolver = new HostResolver(() => Promise.reject({ code: 'ENOTFOUND' }));
-  const { call } = await setUp({ resolver, connectTimeoutMs: 10_000 });
+  const { call } = await setUp({ resolver, connectTimeoutMs: NEVER_MS });
   expect(await call('broker')).toMatchObject({
     kind: 'unreachable',
     message: expect.stringContaining('the DNS lookup of broker failed with ENOTFOUND'),
@@ -99,12 +101,12 @@ test('a failed DNS lookup is named', async () => {
 });
 
 test('a slow handshake continues after its streams have failed over, and later streams use it', async () => {
-  const { call, sockets, serve } = await setUp({ setupTimeoutMs: 30_000 });
+  const { call, sockets, serve } = await setUp({ setupTimeoutMs: NEVER_MS });
   while (sockets.length < 3) expect(await call()).toMatchObject({ kind: 'unreachable' });
   serve(sockets[0]!);
-  await expect.poll(() => call(), { timeout: 10_000 }).toEqual({ kind: 'ok' });
+  await expect.poll(() => call()).toEqual({ kind: 'ok' });
   const others = sockets.slice(1).map((socket) => socket.resume());
-  await expect.poll(() => others.filter(({ closed }) => !closed).length, { timeout: 10_000 }).toBe(0);
+  await expect.poll(() => others.filter(({ closed }) => !closed).length).toBe(0);
 });
 
 test('the setup timeout doubles up to its maximum, and names the step', async () => {
@@ -113,48 +115,52 @@ test('the setup timeout doubles up to its maximum, and names the step', async ()
   while (failures.length < 4) await call();
   expect(failures.slice(0, 4).map(({ timeoutMs }) => timeoutMs)).toEqual([40, 80, 100, 100]);
   await expect
-    .poll(() => call(), { timeout: 10_000 })
+    .poll(() => call())
     .toMatchObject({ message: expect.stringMatching(/^the TLS handshake .* did not finish within 30 ms$/) });
 });
 
 test.runIf(process.platform === 'linux')('an abandoned TCP handshake leaves no socket open', async () => {
-  const { call, port, transport } = await setUp({ setupTimeoutMs: 30_000 });
+  const { call, port, transport } = await setUp({ setupTimeoutMs: NEVER_MS });
   await dropHandshakes(port);
   const openSockets = watchDialing();
   for (let attempt = 0; attempt < 5; attempt++)
     expect(await call(UNRESPONSIVE_HOST)).toMatchObject({ kind: 'unreachable' });
-  await expect.poll(openSockets, { timeout: 10_000 }).toBe(1); // the attempt in the background
+  await expect.poll(openSockets).toBe(1); // the attempt in the background
   transport.close();
-  await expect.poll(openSockets, { timeout: 10_000 }).toBe(0);
+  await expect.poll(openSockets).toBe(0);
 });
 
 test.runIf(process.platform === 'linux')('closing ends the handshake with an address that lost the race', async () => {
   const resolver = new HostResolver(async () =>
     [UNRESPONSIVE_HOST, '127.0.0.1'].map((address) => ({ address, family: 4 })),
   );
-  const { call, port, listener, serve, transport } = await setUp({ resolver, connectTimeoutMs: 10_000 });
+  const { call, port, listener, serve, transport } = await setUp({
+    resolver,
+    connectTimeoutMs: NEVER_MS,
+    setupTimeoutMs: NEVER_MS,
+  });
   listener.on('connection', serve);
   await dropHandshakes(port);
   const openSockets = watchDialing();
   expect(await call('broker')).toEqual({ kind: 'ok' });
   expect(openSockets()).toBe(2);
   transport.close();
-  await expect.poll(openSockets, { timeout: 10_000 }).toBe(0);
+  await expect.poll(openSockets).toBe(0);
 });
 
 test('a socket that is secured only after its attempt was abandoned is closed', async () => {
   const secured = Promise.withResolvers<Socket>();
   const secure = vi.fn(() => secured.promise);
-  const { call, port, transport } = await setUp({ secure, connectTimeoutMs: 10_000 });
+  const { call, port, transport } = await setUp({ secure, connectTimeoutMs: NEVER_MS });
   const end = call();
-  await expect.poll(() => secure, { timeout: 10_000 }).toHaveBeenCalled();
+  await expect.poll(() => secure).toHaveBeenCalled();
   transport.close();
   await end;
   // During peer.security.migration a node replaces a socket whose handshake has failed with a plaintext one.
   const replacement = connect(port, '127.0.0.1');
   await once(replacement, 'connect');
   secured.resolve(replacement);
-  await expect.poll(() => replacement.destroyed, { timeout: 10_000 }).toBe(true);
+  await expect.poll(() => replacement.destroyed).toBe(true);
 });
 
 test('a channel that is closed after a failed connection attempt does not dial when its backoff ends', async () => {

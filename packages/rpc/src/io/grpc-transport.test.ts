@@ -3,6 +3,7 @@ import { connect as connectHttp2, constants, createServer as createHttp2, type S
 import { type AddressInfo, connect, createServer, type Server, type Socket } from 'node:net';
 import { Client, credentials } from '@grpc/grpc-js';
 import type { Clock, Instant, Peer, Services, StreamAcceptor, StreamEnd, Timers } from '@moldau/core';
+import { WAIT } from '@moldau/test-kit';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { call } from '../call.ts';
 import * as messages from '../messages.ts';
@@ -30,7 +31,7 @@ transportContract('GrpcTransport', async (services) => ({
   transport: transport(),
   address: await serve(services),
   silentAddress: '127.0.0.1:1',
-  until: (condition) => vi.waitUntil(condition, { timeout: 5000, interval: 1 }),
+  until: (condition) => vi.waitUntil(condition, WAIT),
   close: async () => {},
 }));
 
@@ -189,10 +190,10 @@ test('a server knows who calls, where it was reached, and that a connection brok
     });
   });
   transport().open(addressOf(listener), methods.Quorum.Vote.path, 'control');
-  await vi.waitUntil(() => seen.length === 1, { timeout: 5000, interval: 1 });
+  await vi.waitUntil(() => seen.length === 1, WAIT);
   expect(seen).toEqual([{ address: `127.0.0.1:${sockets[0]?.remotePort}`, localAddress: addressOf(listener) }]);
   sockets[0]?.resetAndDestroy();
-  await vi.waitUntil(() => seen.length === 2, { timeout: 5000, interval: 1 });
+  await vi.waitUntil(() => seen.length === 2, WAIT);
   expect(seen[1]).toMatchObject({ kind: 'unavailable' });
   await server.close(0);
 });
@@ -204,11 +205,11 @@ test('a connection without streams is closed after a while, one with a quiet str
   const quiet = transport().open(address, methods.Quorum.Vote.path, 'control');
   quiet.receive({ message: (bytes) => said.push(String(bytes)), closed: (end) => said.push(end.kind) });
   quiet.send(Buffer.from('one'));
-  await vi.waitUntil(() => said.length === 1, { timeout: 5000, interval: 1 });
+  await vi.waitUntil(() => said.length === 1, WAIT);
   const idle = connectHttp2(`http://${address}`);
   await once(idle, 'close');
   quiet.send(Buffer.from('two'));
-  await vi.waitUntil(() => said.length === 2, { timeout: 5000, interval: 1 });
+  await vi.waitUntil(() => said.length === 2, WAIT);
   expect(said).toEqual(['one', 'two']);
 });
 
@@ -231,10 +232,10 @@ test('a peer that falls silent counts as gone; a slow one does not', async () =>
   const stream = transport({ silenceMs: 300 }).open(addressOf(proxy), methods.Quorum.Vote.path, 'control');
   stream.receive({ message: () => {}, closed: (end) => ends.push(end) });
   stream.send(VoteRequest.encode(VoteRequest.create()));
-  await vi.waitUntil(() => pongs > 5, { timeout: 5000, interval: 1 });
+  await vi.waitUntil(() => pongs > 5, WAIT);
   expect(ends).toEqual([]);
   isResponding = false;
-  await vi.waitUntil(() => ends.length > 0, { timeout: 5000, interval: 1 });
+  await vi.waitUntil(() => ends.length > 0, WAIT);
   expect(ends[0]?.kind).toBe('unavailable');
   await server.close(0);
 });

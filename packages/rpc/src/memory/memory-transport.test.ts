@@ -1,4 +1,5 @@
 import type { Instant, Services, StreamEnd, Timestamp } from '@moldau/core';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { transportContract } from '../testing/transport-contract.ts';
 import type { MemoryTime } from './memory-stream.ts';
@@ -13,7 +14,7 @@ const time: MemoryTime = {
     },
   },
 };
-const until = (condition: () => boolean) => vi.waitUntil(condition, { timeout: 5000, interval: 1 });
+const until = (condition: () => boolean) => vi.waitUntil(condition, WAIT);
 
 function pair(services: Services) {
   const registry: InProcessRegistry = new Map();

@@ -188,4 +188,4 @@ test('no entry is lost or kept in 100,000 random changes: the index agrees with 
   expect(wrong.slice(0, 3)).toEqual([]);
   expect(Math.min(yes, 100_000 - yes)).toBeGreaterThan(10_000);
   expect(state.acls.copy().matching(ANY_ACL)).toEqual([...list]);
-}, 30_000);
+});

@@ -16,7 +16,7 @@ import {
 import { ClusterImage, encodeSnapshot, encodeVotersBatch, MetadataLoader, type QuorumVoter } from '@moldau/metadata';
 import { type QuorumListener, type SnapshotId, VoterSet } from '@moldau/raft';
 import { LogManager } from '@moldau/storage';
-import { noMetrics, silentLogger } from '@moldau/test-kit';
+import { noMetrics, silentLogger, WAIT } from '@moldau/test-kit';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { MetadataFollower } from '../quorum/metadata-follower.ts';
 import { MetadataLog } from '../quorum/metadata-log.ts';
@@ -50,7 +50,7 @@ async function open(): Promise<void> {
 }
 
 async function restart(): Promise<void> {
-  await vi.waitUntil(() => log.flushedOffset === log.endOffset, 30_000);
+  await vi.waitUntil(() => log.flushedOffset === log.endOffset, WAIT);
   await close();
   await open();
 }

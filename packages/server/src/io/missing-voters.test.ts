@@ -4,11 +4,10 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defaultConfiguration, type Halt, type NodeId, silentLogger } from '@moldau/core';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { Server } from './server.ts';
-
-vi.setConfig({ testTimeout: 60_000 }); // starts real nodes, possibly on a slow machine
 
 const ids = [1, 2, 3];
 
@@ -21,7 +20,7 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-const until = (condition: () => boolean) => vi.waitUntil(condition, { timeout: 30_000, interval: 10 });
+const until = (condition: () => boolean) => vi.waitUntil(condition, WAIT);
 
 test('voters remember what they had committed, and halt rather than follow a voter that continued alone (R10)', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-alone-'));

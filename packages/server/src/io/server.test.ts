@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { defaultConfiguration, type Logger, silentLogger } from '@moldau/core';
 import { methods, openStream } from '@moldau/rpc';
 import { NetworkTransport } from '@moldau/rpc/grpc';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { systemClock } from './process/clock.ts';
 import { SystemTimers } from './process/timers.ts';
@@ -20,10 +21,10 @@ test('a single node becomes ready, whatever address it advertises', async () => 
     'advertised.listeners': ['PLAINTEXT://127.0.0.9:9092'],
   });
   const server = await Server.start({ configuration, logger: silentLogger });
-  await vi.waitUntil(() => server.isReady, 30_000);
+  await vi.waitUntil(() => server.isReady, WAIT);
   await server.stop();
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test('a node without metadata disconnects clients, and reports that it is not ready', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
@@ -69,10 +70,10 @@ test('the peer port closes a connection with neither preface, and survives inval
   };
   expect(await bytesInResponseTo('GET / HTTP/1.1\r\nHost: moldau\r\n\r\n')).toBe(0);
   await bytesInResponseTo('PRI is not the preface of HTTP/2');
-  await vi.waitUntil(() => server.isReady, 30_000);
+  await vi.waitUntil(() => server.isReady, WAIT);
   await server.kill();
   rmSync(directory, { recursive: true });
-}, 60_000);
+});
 
 test('a lane counts as a connection; beyond the limit streams stay with gRPC, and the metrics show it', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
@@ -85,7 +86,7 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
     'max.connections': 2,
   });
   const server = await Server.start({ configuration, logger: { ...silentLogger, info } });
-  await vi.waitUntil(() => server.isReady, 30_000);
+  await vi.waitUntil(() => server.isReady, WAIT);
   const warn = vi.fn();
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
   const transport = new NetworkTransport({ ...time, logger: { ...silentLogger, warn } });
@@ -113,4 +114,4 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
   transport.close();
   await server.kill();
   rmSync(directory, { recursive: true });
-}, 60_000);
+});

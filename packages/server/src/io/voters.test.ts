@@ -2,11 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defaultConfiguration, silentLogger } from '@moldau/core';
+import { WAIT } from '@moldau/test-kit';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { Server } from './server.ts';
-
-vi.setConfig({ testTimeout: 60_000 }); // starts real nodes, possibly on a slow machine
 
 const three = ['1@127.0.0.1:1', '2@127.0.0.1:2', '3@127.0.0.1:3'];
 const rejection = (ours: string, theirs: string) =>
@@ -40,7 +39,7 @@ async function forgetVoters(): Promise<unknown> {
 
 test('a node that started without configured voters cannot add any', async () => {
   const first = await start([]);
-  await vi.waitUntil(() => first.isReady, 30_000);
+  await vi.waitUntil(() => first.isReady, WAIT);
   await first.stop();
   await expect(start(three)).rejects.toThrow(rejection('1', '1, 2, 3'));
   await (await start([])).stop();
@@ -49,7 +48,7 @@ test('a node that started without configured voters cannot add any', async () =>
 
 test('a directory without voters gets those of its metadata', async () => {
   const first = await start([]);
-  await vi.waitUntil(() => first.isReady, 30_000);
+  await vi.waitUntil(() => first.isReady, WAIT);
   await first.stop();
   await forgetVoters();
   await expect(start(three)).rejects.toThrow(rejection('1', '1, 2, 3'));

@@ -1,6 +1,7 @@
 import type { Instant, LeaderEpoch, Offset, Timestamp, TopicId } from '@moldau/core';
 import { metadataRecord } from '@moldau/kafka-protocol';
 import { ClusterImage, encodeMetadataBatch, encodeSnapshot, MetadataLoader } from '@moldau/metadata';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { MetadataFollower } from './metadata-follower.ts';
 
@@ -103,7 +104,7 @@ test('a snapshot may come while old metadata is still read from the disk', async
   loaded();
   expect(reads).toEqual([0]);
   finish(snapshot);
-  await vi.waitFor(() => expect(reads).toEqual([0, 100]));
+  await vi.waitFor(() => expect(reads).toEqual([0, 100]), WAIT);
 });
 
 test.each([

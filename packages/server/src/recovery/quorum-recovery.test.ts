@@ -175,7 +175,7 @@ test('a survivor that dies while frozen blocks the cancellation until it is name
   expect((await survivors.operator([2, 3, 4, 5]).execute()).chosen).toBe(6);
 });
 
-test('operators that recover, cancel and die in any order never split the survivors', { timeout: 60_000 }, async () => {
+test('operators that recover, cancel and die in any order never split the survivors', async () => {
   const ends = new Set<string>();
   for (let seed = 1; seed <= 600; seed++) {
     const random = new SeededRandom(seed);

@@ -4,8 +4,6 @@ import { expect, test, vi } from 'vitest';
 import { PEER_PORT } from './node-options.ts';
 import { ScriptedNodes, seeds } from './scripted-nodes.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 const ORIGINALS = ['a', 'b', 'c'];
 const COPIES = ['x', 'y', 'z'];
 

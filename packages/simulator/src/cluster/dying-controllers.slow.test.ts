@@ -18,36 +18,32 @@ test.each<[string, (controller: Controller) => void]>([
   ['is killed', (controller) => controller.crash('process')],
   ['loses its power', (controller) => controller.crash('power')],
   ['is paused', (controller) => controller.pause(DOWN_MS)],
-])(
-  'no topic operation fails while the controller %s three times',
-  async (_, end) => {
-    const options = { nodes: 5, voters: 3, separateRoles: true, settings: {} };
-    const world = new ClusterWorld(new SeededRandom(1), options);
-    world.startAll();
-    await world.scheduler.runUntil(3_000);
-    const failures: string[] = [];
-    let changes = 0;
-    world.addClient().start((ports) => {
-      for (let user = 0; user < USERS; user++)
-        useTopics(ports, world.addresses[user % 2]!, `topic-${user}`, (what, { topics }) => {
-          changes++;
-          if (topics[0]?.error !== Errors.NONE) failures.push(`${what}: ${topics[0]?.error} ${topics[0]?.message}`);
-        });
-    });
-    for (let round = 1; round <= 3; round++) {
-      await world.scheduler.runUntil(6_000 * round);
-      const controller = world.leader('quorum')!;
-      const before = changes;
-      end(controller);
-      await world.scheduler.runUntil(6_000 * round + DOWN_MS);
-      expect(changes).toBeGreaterThan(before + USERS);
-      world.start(controller);
-    }
-    await world.scheduler.runUntil(24_000);
-    expect(failures).toEqual([]);
-  },
-  60_000,
-);
+])('no topic operation fails while the controller %s three times', async (_, end) => {
+  const options = { nodes: 5, voters: 3, separateRoles: true, settings: {} };
+  const world = new ClusterWorld(new SeededRandom(1), options);
+  world.startAll();
+  await world.scheduler.runUntil(3_000);
+  const failures: string[] = [];
+  let changes = 0;
+  world.addClient().start((ports) => {
+    for (let user = 0; user < USERS; user++)
+      useTopics(ports, world.addresses[user % 2]!, `topic-${user}`, (what, { topics }) => {
+        changes++;
+        if (topics[0]?.error !== Errors.NONE) failures.push(`${what}: ${topics[0]?.error} ${topics[0]?.message}`);
+      });
+  });
+  for (let round = 1; round <= 3; round++) {
+    await world.scheduler.runUntil(6_000 * round);
+    const controller = world.leader('quorum')!;
+    const before = changes;
+    end(controller);
+    await world.scheduler.runUntil(6_000 * round + DOWN_MS);
+    expect(changes).toBeGreaterThan(before + USERS);
+    world.start(controller);
+  }
+  await world.scheduler.runUntil(24_000);
+  expect(failures).toEqual([]);
+});
 
 /** Repeatedly creates a topic, adds a partition and deletes the topic. */
 function useTopics(ports: Ports, broker: string, name: string, done: (what: string, response: Response) => void): void {

@@ -1,12 +1,10 @@
 import { sleep } from '@moldau/core';
 import { hasOperations } from '@moldau/metadata';
 import { QuorumRecovery, recoveryPeers, restoredRows } from '@moldau/server';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { PEER_PORT } from './node-options.ts';
 import { ScriptedNodes, seeds } from './scripted-nodes.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const THREE = ['a', 'b', 'c'];
 

@@ -1,10 +1,8 @@
 import { isSuperseded } from '@moldau/metadata';
 import { QuorumRecovery, recoveryPeers, surveyNodes } from '@moldau/server';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { PEER_PORT } from './node-options.ts';
 import { ScriptedNodes, seeds } from './scripted-nodes.ts';
-
-vi.setConfig({ testTimeout: 120_000 });
 
 const FOUNDERS = ['a', 'b', 'c'];
 

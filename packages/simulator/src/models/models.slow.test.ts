@@ -15,7 +15,7 @@ const quick = [
   'the verifier shares one verification between transaction versions',
 ];
 
-test.each(quick)('the search finds: %s', { timeout: 120_000 }, async (name) => {
+test.each(quick)('the search finds: %s', async (name) => {
   const { problem, trace } = await searchMutant(modelMutants.find((mutant) => mutant.name === name)!, 20_000);
   expect(problem).toMatch(/^[RPX]\d+ /);
   expect(trace.length).toBeGreaterThan(1);

@@ -5,4 +5,4 @@ test('a seed runs a cluster through a minute of faults, with the same hash in tw
   const result = await runSeed(88, { features: [] });
   expect(result).toMatchObject({ outcome: 'clean', problem: '' });
   expect((await runSeed(88, { features: [] })).hash).toBe(result.hash);
-}, 120_000);
+});

@@ -80,7 +80,7 @@ test('compaction cleans a batch of 130,000 records', async () => {
   await compact();
   expect(machine.warnings).toEqual([]);
   expect(recordCountOf((await batchesOf(machine, log))[0]!)).toBe(129_999);
-}, 30_000);
+});
 
 test('the log names the reason why cleaning failed', async () => {
   const warn = vi.fn();

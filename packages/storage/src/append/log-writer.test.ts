@@ -100,7 +100,7 @@ test('a stalled disk queues at most 256 MiB for all partitions, and the metadata
   machine.release('open');
   await machine.run();
   expect(append(logs[1]!, 10).error).toBe(Errors.NONE);
-}, 60_000);
+});
 
 test('a full disk rejects appends, and queued batches are written once there is space (S8)', async () => {
   const machine = new FakeMachine();

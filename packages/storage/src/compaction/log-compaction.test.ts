@@ -11,9 +11,6 @@ import type { CleanerSetting, CleanerSettings } from './log-cleaner.ts';
 
 const COMPACT = { 'cleanup.policy': ['compact'], 'segment.bytes': 400, 'file.delete.delay.ms': 0 } as const;
 
-/** Far longer than these tests take on a busy machine. */
-const LONG_MS = 60_000;
-
 const usual: CleanerSettings = {
   'log.cleaner.enable': true,
   'log.cleaner.threads': 1,
@@ -435,7 +432,6 @@ test.each(Object.entries(survivals))(
       expect([calls, left]).toEqual([calls, wanted]);
     }
   },
-  LONG_MS,
 );
 
 /** The state that compaction must not change. */
@@ -449,46 +445,42 @@ function known(log: Log, batches: readonly Buffer[], epochs: LeaderEpoch): unkno
 }
 
 describe.each(Array.from({ length: HISTORIES }, (_, seed) => seed))('a random history (%i)', (seed) => {
-  test(
-    'gives a reader the same state whenever it is compacted',
-    async () => {
-      const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': seed % 2 === 0 ? 3000 : 0 }, seed);
-      // The offset map holds only a few keys, so a pass can end anywhere in the log.
-      const settings = seed % 3 === 0 ? { 'log.cleaner.dedupe.buffer.size': 24 * 4 } : {};
-      let log = createRiver(await openCleaning(machine, settings), machine);
-      const history = new CompactionHistory(machine);
-      for (let round = 0; round < 8; round++) {
-        for (let i = machine.random(25); i > 0; i--) history.write(log);
-        await commit(log, machine);
-        if (machine.random(3) > 0) await machine.advance(machine.random(5000));
-        else await machine.steps(machine.random(200));
-        if (machine.random(4) > 0) continue;
-        machine.crash(() => (['kept', 'lost', 'torn'] as Survival[])[machine.random(3)]!);
-        log = reopened(await openCleaning(machine, settings), machine);
-        expect(log.endOffset).toBe(history.endOffset);
-      }
-      history.settle(log);
+  test('gives a reader the same state whenever it is compacted', async () => {
+    const machine = new FakeMachine({ ...COMPACT, 'delete.retention.ms': seed % 2 === 0 ? 3000 : 0 }, seed);
+    // The offset map holds only a few keys, so a pass can end anywhere in the log.
+    const settings = seed % 3 === 0 ? { 'log.cleaner.dedupe.buffer.size': 24 * 4 } : {};
+    let log = createRiver(await openCleaning(machine, settings), machine);
+    const history = new CompactionHistory(machine);
+    for (let round = 0; round < 8; round++) {
+      for (let i = machine.random(25); i > 0; i--) history.write(log);
       await commit(log, machine);
-      // Later passes remove tombstones and markers once their delete horizon has passed.
-      for (let round = 0; round < 3; round++) {
-        for (let i = 0; i < 10; i++) history.writePlain(log);
-        await commit(log, machine);
-        await machine.advance(5000);
-      }
-      const wanted = known(log, history.batches, history.epoch);
-      const left = await batchesOf(machine, log);
-      expect(known(log, left, history.epoch)).toEqual(wanted);
-      expect(left.length).toBeLessThan(history.batches.length);
-      expect(machine.warnings).toEqual([]);
+      if (machine.random(3) > 0) await machine.advance(machine.random(5000));
+      else await machine.steps(machine.random(200));
+      if (machine.random(4) > 0) continue;
+      machine.crash(() => (['kept', 'lost', 'torn'] as Survival[])[machine.random(3)]!);
+      log = reopened(await openCleaning(machine, settings), machine);
+      expect(log.endOffset).toBe(history.endOffset);
+    }
+    history.settle(log);
+    await commit(log, machine);
+    // Later passes remove tombstones and markers once their delete horizon has passed.
+    for (let round = 0; round < 3; round++) {
+      for (let i = 0; i < 10; i++) history.writePlain(log);
+      await commit(log, machine);
+      await machine.advance(5000);
+    }
+    const wanted = known(log, history.batches, history.epoch);
+    const left = await batchesOf(machine, log);
+    expect(known(log, left, history.epoch)).toEqual(wanted);
+    expect(left.length).toBeLessThan(history.batches.length);
+    expect(machine.warnings).toEqual([]);
 
-      // Recovery must reach the same state from the batches alone.
-      machine.crash(() => 'kept');
-      for (const name of machine.names(RIVER_PATH)) {
-        if (!name.endsWith('.log')) machine.replace(`${RIVER_PATH}/${name}`, undefined);
-      }
-      const rebuilt = reopened(await machine.open(), machine);
-      expect(known(rebuilt, await batchesOf(machine, rebuilt), history.epoch)).toEqual(wanted);
-    },
-    LONG_MS,
-  );
+    // Recovery must reach the same state from the batches alone.
+    machine.crash(() => 'kept');
+    for (const name of machine.names(RIVER_PATH)) {
+      if (!name.endsWith('.log')) machine.replace(`${RIVER_PATH}/${name}`, undefined);
+    }
+    const rebuilt = reopened(await machine.open(), machine);
+    expect(known(rebuilt, await batchesOf(machine, rebuilt), history.epoch)).toEqual(wanted);
+  });
 });

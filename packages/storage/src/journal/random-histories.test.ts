@@ -19,5 +19,4 @@ test.each([0, 10, 20, 30])(
     expect(replays).toBeGreaterThan(0);
     expect(records).toBeGreaterThan(0);
   },
-  60_000,
 );

@@ -47,7 +47,7 @@ describe('a job that is retried after an error', () => {
         await checkRecovered(harness, 0 as Offset);
       }
     }
-  }, 60_000);
+  });
 
   const retriedJobs: Record<string, (harness: CrashHarness) => void> = {
     'a truncation to the start': (harness) => truncate(harness, 0),
@@ -68,26 +68,22 @@ describe('a job that is retried after an error', () => {
     return Object.fromEntries(names.map((name) => [name, machine.file(`${path}/${name}`).toString('base64')]));
   }
 
-  test.each(Object.entries(retriedJobs))(
-    '%s leaves the same files, whichever call fails',
-    async (name, job) => {
-      const undisturbed = await filled();
-      job(undisturbed);
-      const expected = await durableFiles(undisturbed);
-      expect(Object.keys(expected).length).toBeGreaterThan(0);
-      // A deletion continues without its producer snapshot if that cannot be saved, because it may have to free the disk.
-      const calls = name.includes('deletion') ? ['list', 'rename'] : ['remove', 'open', 'replaceFile'];
-      for (const call of ['syncDirectory', ...calls]) {
-        for (let steps = 0; ; steps++) {
-          const harness = await filled();
-          job(harness);
-          if (!(await failOnce(harness, call, steps))) break;
-          expect(await durableFiles(harness), `${call} failed after ${steps} steps`).toEqual(expected);
-        }
+  test.each(Object.entries(retriedJobs))('%s leaves the same files, whichever call fails', async (name, job) => {
+    const undisturbed = await filled();
+    job(undisturbed);
+    const expected = await durableFiles(undisturbed);
+    expect(Object.keys(expected).length).toBeGreaterThan(0);
+    // A deletion continues without its producer snapshot if that cannot be saved, because it may have to free the disk.
+    const calls = name.includes('deletion') ? ['list', 'rename'] : ['remove', 'open', 'replaceFile'];
+    for (const call of ['syncDirectory', ...calls]) {
+      for (let steps = 0; ; steps++) {
+        const harness = await filled();
+        job(harness);
+        if (!(await failOnce(harness, call, steps))) break;
+        expect(await durableFiles(harness), `${call} failed after ${steps} steps`).toEqual(expected);
       }
-    },
-    60_000,
-  );
+    }
+  });
 
   test('a truncation removes an old snapshot whose removal had failed', async () => {
     const harness = await filled();

@@ -4,20 +4,16 @@ import { DirectoryHistory } from '../testing/directory-history.ts';
 const SEEDS = Number(process.env.MOVE_SEEDS ?? 15);
 const RESTARTS = 6;
 
-test(
-  'logs keep their flushed records through moves, failed directories and restarts',
-  async () => {
-    let [moves, offline] = [0, 0];
-    for (let seed = 0; seed < SEEDS; seed++) {
-      const history = new DirectoryHistory(seed, true);
-      await history.run(RESTARTS).catch((cause) => {
-        throw new Error(`the history with seed ${seed} failed`, { cause });
-      });
-      moves += history.seen.moves;
-      offline += history.seen.offline;
-    }
-    expect(moves).toBeGreaterThan(SEEDS);
-    expect(offline).toBeGreaterThan(0);
-  },
-  4000 * SEEDS,
-);
+test('logs keep their flushed records through moves, failed directories and restarts', async () => {
+  let [moves, offline] = [0, 0];
+  for (let seed = 0; seed < SEEDS; seed++) {
+    const history = new DirectoryHistory(seed, true);
+    await history.run(RESTARTS).catch((cause) => {
+      throw new Error(`the history with seed ${seed} failed`, { cause });
+    });
+    moves += history.seen.moves;
+    offline += history.seen.offline;
+  }
+  expect(moves).toBeGreaterThan(SEEDS);
+  expect(offline).toBeGreaterThan(0);
+});

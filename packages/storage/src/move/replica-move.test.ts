@@ -1,5 +1,5 @@
 import type { TopicId } from '@moldau/core';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DirectorySetOptions } from '../directory/directory-set.ts';
 import { FakeMachine, type Survival } from '../testing/fake-machine.ts';
 import { idempotent } from '../testing/sample-batches.ts';
@@ -7,7 +7,6 @@ import { severalDirectories } from '../testing/sample-directories.ts';
 import { appendBatches, at, createRiver, inEpoch, RIVER, readAll } from '../testing/sample-log.ts';
 
 // The tests that repeat a move for each of its steps are slow on a busy machine.
-vi.setConfig({ testTimeout: 120_000 });
 
 const BATCHES = 12;
 const offsets = (from: number, to: number) => Array.from({ length: to - from }, (_, i) => [from + i, from + i + 1]);

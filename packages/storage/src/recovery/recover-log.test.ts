@@ -37,7 +37,6 @@ describe('after a crash at any moment', () => {
         });
       }
     },
-    60_000 + seeds.length * 2_000,
   );
 });
 
@@ -81,17 +80,13 @@ async function removePartialWrite(job: (typeof jobs)[string], steps: number, isN
 
 describe('a crash after each step', () => {
   const cases = Object.keys(jobs).flatMap((name) => [true, false].map((isNew) => ({ name, isNew })));
-  test.each(cases)(
-    'of $name (new: $isNew)',
-    async ({ name, isNew }) => {
-      for (let steps = 0; steps <= STEPS; steps += STRIDE) {
-        await removePartialWrite(jobs[name]!, steps, isNew).catch((cause: Error) => {
-          throw new Error(`after ${steps} steps: ${cause.message}`, { cause });
-        });
-      }
-    },
-    60_000,
-  );
+  test.each(cases)('of $name (new: $isNew)', async ({ name, isNew }) => {
+    for (let steps = 0; steps <= STEPS; steps += STRIDE) {
+      await removePartialWrite(jobs[name]!, steps, isNew).catch((cause: Error) => {
+        throw new Error(`after ${steps} steps: ${cause.message}`, { cause });
+      });
+    }
+  });
 });
 
 test('a truncation to the start is not reported as corruption, whichever removal a crash undoes', async () => {

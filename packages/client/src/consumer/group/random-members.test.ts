@@ -141,17 +141,13 @@ class Life {
   }
 }
 
-test(
-  `members lose no record and commit no unprocessed one in ${RUNS} random runs`,
-  async () => {
-    for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
-      try {
-        await new Life(seed).live();
-      } catch (error) {
-        const again = `MOLDAU_FRESH_SEED=${seed} MEMBER_RUNS=1 npm test -- random-members`;
-        throw new Error(`${(error as Error).message}; again: ${again}`, { cause: error });
-      }
+test(`members lose no record and commit no unprocessed one in ${RUNS} random runs`, async () => {
+  for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
+    try {
+      await new Life(seed).live();
+    } catch (error) {
+      const again = `MOLDAU_FRESH_SEED=${seed} MEMBER_RUNS=1 npm test -- random-members`;
+      throw new Error(`${(error as Error).message}; again: ${again}`, { cause: error });
     }
-  },
-  RUNS * 5000,
-);
+  }
+});

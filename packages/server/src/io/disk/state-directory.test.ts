@@ -6,8 +6,6 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { systemFiles } from './file-system.ts';
 import { LmdbStateStore } from './state-store.ts';
 
-vi.setConfig({ testTimeout: 60_000 }); // starts a child process, possibly on a slow machine
-
 let directory: string;
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'moldau-directory-'));

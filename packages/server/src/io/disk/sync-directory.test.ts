@@ -1,4 +1,5 @@
 import { tmpdir } from 'node:os';
+import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { syncDirectory } from './sync-directory.ts';
 
@@ -10,7 +11,7 @@ vi.mock('node:fs', async (importOriginal) => ({
   fsync: (_fd: number, done: (error: Error | null) => void) => flushes.push(done),
 }));
 
-const begun = (count: number) => vi.waitFor(() => expect(flushes.length).toBe(count));
+const begun = (count: number) => vi.waitFor(() => expect(flushes.length).toBe(count), WAIT);
 
 test('calls during a flush share the next flush and its result', async () => {
   const outcomes: string[] = [];

@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { FileHandle, IoError } from '@moldau/core';
+import { WAIT } from '@moldau/test-kit';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { systemFiles } from './file-system.ts';
 
@@ -72,7 +73,7 @@ test('a small write is in the file when the call returns, and its callback runs 
   expect(readFileSync(join(directory, 'log'), 'utf8')).toBe('now');
   await Promise.resolve();
   expect(done).not.toHaveBeenCalled();
-  await vi.waitFor(() => expect(done).toHaveBeenCalledExactlyOnceWith(null));
+  await vi.waitFor(() => expect(done).toHaveBeenCalledExactlyOnceWith(null), WAIT);
 });
 
 test('a small write that must not block runs in the thread pool', async () => {

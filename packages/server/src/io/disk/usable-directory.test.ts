@@ -2,10 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { LmdbStateStore } from './state-store.ts';
-
-vi.setConfig({ testTimeout: 60_000 }); // starts a child process, possibly on a slow machine
 
 let directory: string;
 beforeEach(() => {

@@ -51,5 +51,5 @@ test.each([
     port.destroy();
     metrics.close();
   });
-  await expect.poll(() => socket.destroyed, { timeout: 20_000 }).toBe(true);
+  await expect.poll(() => socket.destroyed).toBe(true);
 });

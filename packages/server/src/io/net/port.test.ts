@@ -2,6 +2,7 @@ import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
+import { WAIT } from '@moldau/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SHARED_KEY } from '../../testing/pre-shared-key.ts';
 import { libc } from '../native/libc.ts';
@@ -36,7 +37,7 @@ test.runIf(process.platform === 'linux')(
     expect(new Set(await received)).toEqual(new Set(['127.0.0.1 1048576']));
     expect(traced).toHaveBeenCalledTimes(CLIENTS);
     expect(turns.size).toBeLessThan(CLIENTS - 50);
-    await vi.waitUntil(() => port.connections === 0, { timeout: 20_000 });
+    await vi.waitUntil(() => port.connections === 0, WAIT);
   },
 );
 
@@ -55,6 +56,6 @@ test.each([process.platform === 'linux', false])(
     const clients = await Promise.all(echoed);
     expect(port.connections).toBe(CLIENTS);
     port.destroy();
-    await vi.waitUntil(() => clients.every(({ destroyed }) => destroyed), { timeout: 20_000 });
+    await vi.waitUntil(() => clients.every(({ destroyed }) => destroyed), WAIT);
   },
 );

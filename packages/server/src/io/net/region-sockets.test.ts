@@ -10,6 +10,7 @@ import { connect as connectTls, createServer as createTlsServer } from 'node:tls
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { defaultConfiguration, type FileHandle, type FileRegion, type IoError, type Part } from '@moldau/core';
+import { WAIT } from '@moldau/test-kit';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type Outlet, RegionSender, RegionTraffic } from '../../region-sender.ts';
 import { SHARED_KEY } from '../../testing/pre-shared-key.ts';
@@ -248,7 +249,7 @@ describe.runIf(hasSendfile)('sendfile', () => {
     const left = counting();
     stream.write([new PlainRegion(0, contents.length)]);
     stream.end();
-    await vi.waitFor(() => expect(left().copied).toBeGreaterThan(0));
+    await vi.waitFor(() => expect(left().copied).toBeGreaterThan(0), WAIT);
     expect((await readAll()).equals(contents)).toBe(true);
     expect(left().sendfile).toBeGreaterThan(0.95 * contents.length);
   });

@@ -16,6 +16,7 @@ import type {
 import { methods, openStream } from '@moldau/rpc';
 import { GrpcServer, GrpcTransport, NetworkTransport, type NetworkTransportOptions } from '@moldau/rpc/grpc';
 import { transportContract } from '@moldau/rpc/transport-contract';
+import { WAIT } from '@moldau/test-kit';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { systemClock } from '../process/clock.ts';
 import { detectProtocol } from './detect-protocol.ts';
@@ -24,11 +25,9 @@ import { RpcServer, type RpcServerOptions } from './rpc-server.ts';
 
 const TALK = '/Test/Talk';
 const carried = new Set([TALK, '/Test/Nothing']);
-const until = (condition: () => unknown) => vi.waitUntil(condition, { timeout: 20_000, interval: 1 });
+const until = (condition: () => unknown) => vi.waitUntil(condition, WAIT);
 const cleanUps: (() => unknown)[] = [];
 const times: Time[] = [];
-
-vi.setConfig({ testTimeout: 30_000 });
 
 afterEach(async () => {
   for (const cleanUp of cleanUps.splice(0).reverse()) await cleanUp();

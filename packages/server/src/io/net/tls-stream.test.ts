@@ -4,6 +4,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { FrameReader } from '@moldau/core';
+import { WAIT } from '@moldau/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { SHARED_KEY } from '../../testing/pre-shared-key.ts';
 import { directReads } from '../native/direct-reads.ts';
@@ -45,7 +46,7 @@ test.each([
       const frame = randomBytes(4 + size);
       frame.writeInt32BE(size);
       client.write(frame);
-      await vi.waitUntil(() => frames.length > 0, { interval: 2, timeout: 20_000 });
+      await vi.waitUntil(() => frames.length > 0, WAIT);
       expect(frames.pop()!.equals(frame.subarray(4))).toBe(true);
     }
   },

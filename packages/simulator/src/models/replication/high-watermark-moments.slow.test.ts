@@ -46,7 +46,7 @@ test('the high watermark rises as soon as it can', () => {
   expect(highWatermarkMoments()).toEqual(moments);
 });
 
-test.each(Object.entries(mutants))('%s is a separate trigger', { timeout: 60_000 }, async (moment, workerData) => {
+test.each(Object.entries(mutants))('%s is a separate trigger', async (moment, workerData) => {
   const worker = new Worker(new URL('../io/moments-worker.ts', import.meta.url), { workerData });
   const found = await new Promise<object>((resolve, reject) => worker.once('message', resolve).once('error', reject));
   const others = Object.fromEntries(Object.entries(moments).filter(([name]) => name !== moment));
