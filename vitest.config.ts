@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { TEST_SCALE } from './packages/test-kit/src/io/test-size.ts';
 import { WAIT } from './packages/test-kit/src/wait.ts';
 
 /** Needs a Docker engine and the image of `npm run image`, so `npm run containers` selects it by name. */
@@ -70,8 +71,8 @@ const integration = {
 
 const slow = { name: 'slow', include: slowFiles, exclude: separateSuites };
 
-/** The limits of every test. Only a hang reaches them: the longest test or download takes a few minutes. */
-const TIMEOUT_MS = 900_000;
+/** The limits of every test. Only a hang reaches them: a test or a download takes minutes, or an hour in a soak. */
+const TIMEOUT_MS = TEST_SCALE > 1 ? 4 * 3_600_000 : 900_000;
 const limits = { testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS, expect: { poll: { timeout: WAIT.timeout } } };
 
 export default defineConfig({

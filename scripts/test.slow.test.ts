@@ -9,22 +9,22 @@ function filesRun(...words: string[]): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'moldau-npm-test-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const projects = ['quick', 'slow'].map((name) => {
-    const body = `process.stdout.write('ran ${name} with stride ' + (process.env.CRASH_STRIDE ?? 1) + '\\n');`;
+    const body = `process.stdout.write('ran ${name} at scale ' + (process.env.TEST_SCALE ?? 1) + '\\n');`;
     writeFileSync(join(folder, `${name}.test.js`), `test('runs', () => { ${body} });`);
     return { test: { name, include: [`${name}.test.js`], globals: true } };
   });
   writeFileSync(join(folder, 'vitest.config.mjs'), `export default ${JSON.stringify({ test: { projects } })};`);
-  const { CRASH_STRIDE: _, ...env } = process.env;
+  const { TEST_SCALE: _, ...env } = process.env;
   const script = join(import.meta.dirname, 'test.ts');
   const { status, stdout, stderr } = spawnSync(process.execPath, [script, ...words], { cwd: folder, env });
   expect(status, String(stderr)).toBe(0);
-  return String(stdout).match(/ran \w+ with stride \d+/g) ?? [];
+  return String(stdout).match(/ran \w+ at scale [\d.]+/g) ?? [];
 }
 
 test('npm test leaves out the slow files and shortens the sweeps', () => {
-  expect(filesRun()).toEqual(['ran quick with stride 7']);
+  expect(filesRun()).toEqual(['ran quick at scale 0.15']);
 });
 
 test('npm test with a path runs a slow file, with whole sweeps', () => {
-  expect(filesRun('slow.test')).toEqual(['ran slow with stride 1']);
+  expect(filesRun('slow.test')).toEqual(['ran slow at scale 1']);
 });

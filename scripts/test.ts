@@ -3,13 +3,10 @@
 import { fileURLToPath } from 'node:url';
 import { parseCLI } from 'vitest/node';
 
-/** Read by the sweeps and random tests, whose own defaults are higher. scripts/verify-parts.ts has the highest counts. */
-const quickCounts = { COMPACTION_SEEDS: '4', CRASH_STRIDE: '7', MEMBER_RUNS: '4', STORAGE_SEEDS: '3' };
-
 const given = process.argv.slice(2);
 const { filter, options } = parseCLI(['vitest', 'run', ...given]);
 const isSelection = filter.length > 0 || options.testNamePattern !== undefined || options.project !== undefined;
-if (!isSelection) for (const [name, count] of Object.entries(quickCounts)) process.env[name] ??= count;
+if (!isSelection) process.env.TEST_SCALE ??= '0.15';
 
 const vitest = new URL('vitest.mjs', import.meta.resolve('vitest/package.json'));
 // In place, because vitest's parser has already taken a reference to this array.

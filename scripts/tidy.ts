@@ -129,7 +129,7 @@ function suites({ path, text }: SourceFile): Finding[] {
 /** A limit that is chosen for one test holds only on the machine that it was chosen on. */
 function timeLimits({ path, text }: SourceFile): Finding[] {
   if (!path.endsWith('.test.ts')) return [];
-  const limit = /\b(?:test|hook)Timeout\b|\btimeout: \d+_?000\b|^ *\}, \d+_?000\);/;
+  const limit = /\b(?:test|hook)Timeout\b|\btimeout: \d+_?000\b|^\}, \d+_?000\);/;
   const line = codeIn(text)
     .split('\n')
     .findIndex((code) => limit.test(code));

@@ -6,18 +6,6 @@ export interface Part {
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** Read by the tests that draw cases at random. */
-const fullCounts = {
-  MOLDAU_MESSAGES: '10000',
-  RAFT_SEEDS: '10000',
-  CONTROLLER_RUNS: '5000',
-  GROUP_RUNS: '10000',
-  STORAGE_SEEDS: '1000',
-  KILLED_WORKER_RECORDS: '20000',
-  MEMBER_RUNS: '1000',
-  DELETED_OBJECTS: '1000000',
-};
-
 const everyRound = '--only rounds --only rounds-acks-1 --only rounds-unflushed';
 const groups = '--client group-churn --client consumer-group-churn';
 const transactions = '--client exactly-once --client kafka-streams';
@@ -35,9 +23,9 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
   });
   const preset = (profile: string, short: number, full: number) =>
     part('sim', `sim --profile ${profile} --seeds ${size(short, full)} --start ${freshSeed}`);
-  const processes = { CLI_PROCESSES: '1', CHART_NODES: '1' };
+  const scale = size(undefined, { TEST_SCALE: '1000' });
   return [
-    part('tests', 'test:all --testTimeout=3600000', { ...processes, ...(isSoak && fullCounts) }),
+    part('tests', 'test:all', { CLI_PROCESSES: '1', CHART_NODES: '1', ...scale }),
     part('sim', `sim --seeds ${size(8, 1000)} --start 1 --hashes test/integration/simulation/hashes.json`),
     part('sim', `sim --seeds ${size(16, 100)} --start ${freshSeed}`),
     part('models', `models ${size('--states 200000', '')}`),
@@ -61,8 +49,8 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     ...size([], ['quota-tools --quota-seconds 30', 'compaction --megabytes 500 --kills 100']).map((client) =>
       part('conformance', `conformance --client ${client}`),
     ),
-    part('handover', 'test:all test/integration/handover/planned-changes', size(undefined, { HANDOVER_FULL: '1' })),
-    part('mirroring', 'mirroring', size({ MIRRORING_SECONDS: '60', MIRRORING_MEBIBYTES: '64' }, undefined)),
+    part('handover', 'test:all test/integration/handover/planned-changes', scale),
+    part('mirroring', 'mirroring', scale),
     part('queues', `bench queues ${size('--seconds 3', '')}`),
     part('tiering', `bench tiering ${size('--scale 0.05', '')}`),
     part('chaos', `chaos ${size('--rounds 2', '')}`),

@@ -1,5 +1,6 @@
 import { statSync, truncateSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { scaled } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { firstSegment, forceRecovery, messageV1 } from '../kit/mirroring/kafka-files.ts';
 import {
@@ -13,7 +14,7 @@ import {
 import { startScenario, timed } from '../kit/mirroring/scenario.ts';
 import { until } from '../kit/until.ts';
 
-const LOAD_SECONDS = Number(process.env.MIRRORING_SECONDS ?? 180);
+const LOAD_SECONDS = scaled(60, 180);
 const KILL_INTERVAL_MS = 30_000;
 
 const lines = (prefix: string, length: number) => Array.from({ length }, (_, index) => `${prefix}${index}`);

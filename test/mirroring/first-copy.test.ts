@@ -1,6 +1,8 @@
 // Copies 1 GiB with every codec, transactions and a compacted topic, and then fails back after records that were never copied.
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { scaled } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { kafkaVersions } from '../kit/clusters/apache-kafka.ts';
 import { nodeUsage } from '../kit/clusters/node-usage.ts';
@@ -9,7 +11,7 @@ import { metricSum } from '../kit/mirroring/mirror-command.ts';
 import { startScenario, timed } from '../kit/mirroring/scenario.ts';
 import { until } from '../kit/until.ts';
 
-const MEBIBYTES = Number(process.env.MIRRORING_MEBIBYTES ?? 1024);
+const MEBIBYTES = scaled(64, 1024);
 const COMPACTED = {
   'cleanup.policy': 'compact',
   'segment.bytes': String(2 ** 20),

@@ -1,14 +1,13 @@
 import type { LeaderEpoch, Timestamp } from '@moldau/core';
 import { ClusterImage, decodeSnapshot, encodeSnapshot, imageContents } from '@moldau/metadata';
+import { scaled, seedFailure, testSeeds } from '@moldau/test-kit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BROKERS, ClusterHarness } from './testing/cluster-harness.ts';
 
 /** The number of histories per seed. */
-const RUNS = Number(process.env.CONTROLLER_RUNS ?? 100);
-/** A fixed seed runs first, and then a fresh one if the environment provides it. */
-const { MOLDAU_FRESH_SEED } = process.env;
-const seeds = [1, ...(MOLDAU_FRESH_SEED === undefined ? [] : [Number(MOLDAU_FRESH_SEED)])];
+const RUNS = scaled(100, 5000);
+const seeds = testSeeds();
 /** Histories that once found a bug. */
 const found: readonly { readonly seed: number; readonly path: string }[] = [
   { seed: 4_000_000, path: '635' },
@@ -75,8 +74,7 @@ function assertForHistories(
     try {
       fc.assert(property, { numRuns: path === '' ? numRuns : 1, seed, path });
     } catch (error) {
-      const rerun = `MOLDAU_FRESH_SEED=${seed} CONTROLLER_RUNS=${numRuns} npm test -- random-histories`;
-      throw new Error(`${(error as Error).message}\nagain: ${rerun}`, { cause: error });
+      throw seedFailure(seed, 'controller/src/random-histories', error);
     }
   }
 }

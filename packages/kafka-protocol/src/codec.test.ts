@@ -1,4 +1,5 @@
 import { MoldauError } from '@moldau/core';
+import { scaled } from '@moldau/test-kit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Api } from './api.ts';
@@ -8,7 +9,7 @@ import { MessageWriter } from './message-writer.ts';
 import { arbitraryMessage } from './testing/arbitrary-message.ts';
 
 /** Messages generated per request, response and version. */
-const MESSAGES = Number(process.env.MOLDAU_MESSAGES ?? 15);
+const MESSAGES = scaled(15, 10_000);
 
 const all: Api[] = Object.values(apis);
 const versions = (api: Api) =>

@@ -1,12 +1,8 @@
+import { scaled, seedFailure, testSeeds } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { ABSENCE_MS, QuorumHarness } from './testing/quorum-harness.ts';
 
-const LIVES = Number(process.env.RAFT_SEEDS ?? 50);
-const from = (first: number) => Array.from({ length: LIVES }, (_, life) => first + life);
-
-/** Fixed seeds come first, including every seed that has found a bug. As many new seeds follow. */
-const { MOLDAU_FRESH_SEED } = process.env;
-const seeds = [...from(1), ...(MOLDAU_FRESH_SEED === undefined ? [] : from(Number(MOLDAU_FRESH_SEED)))];
+const seeds = testSeeds(scaled(50, 10_000));
 
 test(`${seeds.length} random runs violate no invariant, and each ends with a leader and identical logs`, () => {
   let events = 0;
@@ -14,8 +10,7 @@ test(`${seeds.length} random runs violate no invariant, and each ends with a lea
     try {
       events += live(seed);
     } catch (error) {
-      const again = `MOLDAU_FRESH_SEED=${seed} npm test -- quorum-replica.random`;
-      throw new Error(`seed ${seed}: ${(error as Error).message}; again: ${again}`, { cause: error });
+      throw seedFailure(seed, 'quorum-replica.random', error);
     }
   }
   expect(events / seeds.length).toBeGreaterThan(1_000);

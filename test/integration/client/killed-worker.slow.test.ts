@@ -1,9 +1,10 @@
+import { scaled } from '@moldau/test-kit';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { ChildProgram, until } from '../../kit/programs/child-program.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 
-const PART = Number(process.env.KILLED_WORKER_RECORDS ?? 500);
+const PART = scaled(500, 20_000);
 const KEYS = 70;
 const KILLS = 5;
 const worker = new URL('failing-worker.ts', import.meta.url);

@@ -1,3 +1,4 @@
+import { scaled } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { v8Flags } from '../../../packages/cli/src/cluster/v8-flags.ts';
 import { ConfiguredNodes } from '../../kit/clusters/configured-nodes.ts';
@@ -6,8 +7,7 @@ import { s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { startBundled } from '../../kit/tiering/start-bundled.ts';
 import { until } from '../../kit/until.ts';
 
-/** `npm run verify` sets a million. */
-const OBJECTS = Number(process.env.DELETED_OBJECTS ?? 12_000);
+const OBJECTS = scaled(12_000, 1_000_000);
 const PARTITIONS = 4;
 const TIMEOUT_MS = 120_000 + OBJECTS;
 const NAMES = [`${'0'.repeat(20)}.log`, 'index', 'state'];

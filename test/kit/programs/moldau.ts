@@ -35,7 +35,7 @@ export async function runAsProcess(
 
 export function start(words: readonly string[], bootstrap = ''): ChildProcess {
   // A node warns that the variables of the test run are not settings.
-  const { MOLDAU_FRESH_SEED: _seed, MOLDAU_MESSAGES: _messages, ...inherited } = process.env;
+  const { MOLDAU_FRESH_SEED: _seed, ...inherited } = process.env;
   const env = { ...inherited, ...(bootstrap !== '' && { MOLDAU_BOOTSTRAP: bootstrap }) };
   return spawn(launcher, words, { env, stdio: 'pipe' });
 }

@@ -1,3 +1,4 @@
+import { seedFailure, testSeeds } from '@moldau/test-kit';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 
@@ -8,21 +9,18 @@ type Step<Harness> = readonly [what: string, run: (group: Harness) => void];
 interface Histories<Harness> {
   /** The part of the test's path that selects it. */
   readonly file: string;
-  /** The number of histories per seed, unless GROUP_RUNS sets it. */
+  /** The number of histories per seed. */
   readonly runs: number;
   readonly steps: readonly StepKind<Harness>[];
-  readonly env: NodeJS.ProcessEnv;
 }
 
 /** Tests random histories of a group. `play` runs one, and returns how many offset commits were accepted. */
 export function testHistories<Harness>(
   title: string,
-  { file, runs, steps, env }: Histories<Harness>,
+  { file, runs: numRuns, steps }: Histories<Harness>,
   play: (history: readonly Step<Harness>[]) => number,
 ): void {
-  const { GROUP_RUNS, MOLDAU_FRESH_SEED } = env;
-  const numRuns = Number(GROUP_RUNS ?? runs);
-  const seeds = [1, ...(MOLDAU_FRESH_SEED === undefined ? [] : [Number(MOLDAU_FRESH_SEED)])];
+  const seeds = testSeeds();
   const histories = fc.array(fc.oneof(...steps.map(weighted)), { maxLength: 200, size: 'max' }); // bounded: a table
   test(title, () => {
     let commits = 0;
@@ -33,8 +31,7 @@ export function testHistories<Harness>(
       try {
         fc.assert(property, { numRuns, seed });
       } catch (error) {
-        const rerun = `MOLDAU_FRESH_SEED=${seed} GROUP_RUNS=${numRuns} npm test -- ${file}`;
-        throw new Error(`${(error as Error).message}\nagain: ${rerun}`, { cause: error });
+        throw seedFailure(seed, file, error);
       }
     }
     expect(commits / numRuns / seeds.length).toBeGreaterThan(0.5); // Otherwise the test proves too little.

@@ -1,13 +1,10 @@
+import { scaled, seedFailure, testSeeds } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { commitRecord, recordedQuorum } from '../testing/dynamic-quorum.ts';
 import type { HarnessNode, QuorumHarness } from '../testing/quorum-harness.ts';
 import type { VoterChange } from './voter-change.ts';
 
-const RUNS = Number(process.env.RAFT_SEEDS ?? 30);
-const from = (first: number) => Array.from({ length: RUNS }, (_, run) => first + run);
-
-const { MOLDAU_FRESH_SEED } = process.env;
-const seeds = [...from(1), ...(MOLDAU_FRESH_SEED === undefined ? [] : from(Number(MOLDAU_FRESH_SEED)))];
+const seeds = testSeeds(scaled(30, 10_000));
 
 test(`${seeds.length} random runs with voter changes violate no invariant, and each ends with identical logs`, () => {
   let changes = 0;
@@ -15,8 +12,7 @@ test(`${seeds.length} random runs with voter changes violate no invariant, and e
     try {
       changes += run(seed);
     } catch (error) {
-      const again = `MOLDAU_FRESH_SEED=${seed} npm test -- voter-change.random`;
-      throw new Error(`seed ${seed}: ${(error as Error).message}; again: ${again}`, { cause: error });
+      throw seedFailure(seed, 'voter-change.random', error);
     }
   }
   expect(changes / seeds.length).toBeGreaterThan(5);

@@ -1,4 +1,5 @@
-// Compares the decoders of the scratch buffer with the libraries. FUZZ_RUNS=10000 runs it for about two minutes.
+// Compares the decoders of the scratch buffer with the libraries.
+import { scaled } from '@moldau/test-kit';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ByteReader } from '../byte-reader.ts';
@@ -13,7 +14,7 @@ import {
 import { samples } from '../testing/compressed-samples.ts';
 import { DECLINED, INPUT_BYTES_MAX, INPUT_START, OUTPUT_BYTES_MAX, scratch } from './scratch-buffer.ts';
 
-const numRuns = Number(process.env.FUZZ_RUNS ?? 150);
+const numRuns = scaled(150, 10_000);
 const MiB = 1024 * 1024;
 const CODECS = ['gzip', 'snappy', 'lz4', 'zstd'] as const;
 

@@ -1,5 +1,6 @@
 import type { LeaderEpoch, ProducerId, Timestamp } from '@moldau/core';
 import { baseOffset, decodeBatch, encodeBatch, encodeControlBatch, filterRecords } from '@moldau/records';
+import { scaled, scaledStride } from '@moldau/test-kit';
 import { describe, expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
@@ -386,9 +387,8 @@ describe('a tombstone', () => {
   });
 });
 
-/** Plain `npm test` crashes only at every STRIDE-th step. */
-const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
-const HISTORIES = Number(process.env.COMPACTION_SEEDS ?? 20);
+const STRIDE = scaledStride();
+const HISTORIES = scaled(20, 200);
 
 /** `change` is the index of the unflushed change. */
 const survivals: Record<string, (machine: FakeMachine, change: number) => Survival> = {

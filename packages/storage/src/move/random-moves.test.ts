@@ -1,7 +1,8 @@
+import { scaled } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { DirectoryHistory } from '../testing/directory-history.ts';
 
-const SEEDS = Number(process.env.MOVE_SEEDS ?? 15);
+const SEEDS = scaled(15, 150);
 const RESTARTS = 6;
 
 test('logs keep their flushed records through moves, failed directories and restarts', async () => {

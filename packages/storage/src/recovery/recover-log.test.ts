@@ -1,18 +1,14 @@
 import type { Offset } from '@moldau/core';
+import { scaled, scaledStride, seedFailure, testSeeds } from '@moldau/test-kit';
 import { describe, expect, test } from 'vitest';
 import { CrashHarness, type CrashMode, checkRecovered } from '../testing/crash-harness.ts';
 
-const KNOWN = Number(process.env.STORAGE_SEEDS ?? 15);
 /** Seeds that have found bugs. */
 const FOUND = [1893, 10548, 985655];
-const known = [...FOUND, ...Array.from({ length: KNOWN }, (_, i) => i + 1)];
-/** CI sets this, so that each commit runs new seeds. */
-const fresh = process.env.MOLDAU_FRESH_SEED;
-const seeds = fresh === undefined ? known : [...known, ...known.map((_, i) => Number(fresh) + i)];
+const seeds = [...FOUND, ...testSeeds(scaled(15, 1000))];
 /** The most I/O steps that one job takes. */
 const STEPS = 60;
-/** Plain `npm test` crashes only at every STRIDE-th step. */
-const STRIDE = Number(process.env.CRASH_STRIDE ?? 1);
+const STRIDE = scaledStride();
 
 async function live(seed: number, mode: CrashMode): Promise<void> {
   const harness = new CrashHarness(seed, mode);
@@ -33,7 +29,7 @@ describe('after a crash at any moment', () => {
     async (mode) => {
       for (const seed of seeds) {
         await live(seed, mode).catch((cause: Error) => {
-          throw new Error(`seed ${seed} (MOLDAU_FRESH_SEED=${seed} begins with it): ${cause.message}`, { cause });
+          throw seedFailure(seed, 'recover-log', cause);
         });
       }
     },

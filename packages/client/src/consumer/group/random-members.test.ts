@@ -1,11 +1,13 @@
+import { scaled, seedFailure, testSeeds } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { Cluster } from '../../cluster.ts';
 import type { Consumer } from '../../consumer.ts';
 import type { ConsumerRecord } from '../../record.ts';
 import { startHarness } from '../../testing/client-harness.ts';
 
-const RUNS = Number(process.env.MEMBER_RUNS ?? 20);
-const FIRST = Number(process.env.MOLDAU_FRESH_SEED ?? 1);
+const RUNS = scaled(20, 1000);
+/** A run is expensive, so only the fresh seeds run if there are any. */
+const seeds = testSeeds(RUNS).slice(-RUNS);
 const RECORDS = 300;
 const KEYS = 5;
 
@@ -142,12 +144,11 @@ class Life {
 }
 
 test(`members lose no record and commit no unprocessed one in ${RUNS} random runs`, async () => {
-  for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
+  for (const seed of seeds) {
     try {
       await new Life(seed).live();
     } catch (error) {
-      const again = `MOLDAU_FRESH_SEED=${seed} MEMBER_RUNS=1 npm test -- random-members`;
-      throw new Error(`${(error as Error).message}; again: ${again}`, { cause: error });
+      throw seedFailure(seed, 'random-members', error);
     }
   }
 });

@@ -1,3 +1,4 @@
+import { scaled } from '@moldau/test-kit';
 import fc from 'fast-check';
 import { type StepKind, testHistories } from '../../testing/random-histories.ts';
 import { CONSUMERS, RebalanceHarness } from '../../testing/rebalance-harness.ts';
@@ -26,7 +27,7 @@ const steps: readonly StepKind<RebalanceHarness>[] = [
 
 testHistories(
   'no history assigns a partition twice in one generation, accepts a stale commit, or fails to converge',
-  { file: 'random-rebalances', runs: 300, steps, env: process.env },
+  { file: 'random-rebalances', runs: scaled(300, 10_000), steps },
   (history) => {
     const group = new RebalanceHarness();
     for (const [, run] of history) run(group);

@@ -1,3 +1,4 @@
+import { scaled } from '@moldau/test-kit';
 import fc from 'fast-check';
 import { test } from 'vitest';
 import { CLIENTS, ConsumerGroupHarness } from '../../testing/consumer-group-harness.ts';
@@ -28,7 +29,7 @@ const steps: readonly StepKind<ConsumerGroupHarness>[] = [
 
 testHistories(
   'no history assigns a partition twice, fences a healthy member, or leaves a partition without an owner',
-  { file: 'random-groups', runs: 200, steps, env: process.env },
+  { file: 'random-groups', runs: scaled(200, 10_000), steps },
   (history) => {
     const group = new ConsumerGroupHarness();
     for (const [, run] of history) {

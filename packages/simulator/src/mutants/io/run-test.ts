@@ -23,8 +23,10 @@ export async function runTest(test: string, edits: readonly Edit[]): Promise<Fai
     watch: false,
     reporters: [{}],
     include: [test.startsWith('../') ? test.slice(3) : `packages/**/${test}`],
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    // A wait must fail before its test times out, because a timeout is no detection.
+    expect: { poll: { timeout: 60_000 } },
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
   };
   const vitest = await startVitest('test', [], settings, { plugins: [mutantPlugin] });
   const tests = vitest.state.getTestModules().flatMap((module) => [...module.children.allTests()]);
