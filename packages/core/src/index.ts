@@ -5,6 +5,7 @@ export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './dea
 export { distinctBy } from './distinct-by.ts';
 export { errorFields } from './error-fields.ts';
 export * from './errors.ts';
+export { firstIndex } from './first-index.ts';
 export { FramePool, type FramePoolOptions, releaseAll } from './frame-pool.ts';
 export { type FrameError, FrameReader, type FrameTaker } from './frame-reader.ts';
 export * from './identity.ts';

@@ -1,4 +1,4 @@
-import type { LeaderEpoch, Offset } from '@moldau/core';
+import { firstIndex, type LeaderEpoch, type Offset } from '@moldau/core';
 import { baseOffset, batchBytes, crcOf, leaderEpochOf, nextOffset } from '@moldau/records';
 
 /** What a check can read from the log of a partition or of the metadata quorum. */
@@ -157,15 +157,8 @@ export class ObservedLog {
   }
 
   #indexOf(endOffset: Offset): number {
-    let [low, high] = [0, this.marks.length - 1];
-    while (low <= high) {
-      const middle = (low + high) >> 1;
-      const found = (this.marks[middle] as Mark).endOffset;
-      if (found === endOffset) return middle;
-      if (found < endOffset) low = middle + 1;
-      else high = middle - 1;
-    }
-    return -1;
+    const index = firstIndex(0, this.marks.length, (each) => this.marks[each]!.endOffset >= endOffset);
+    return this.marks[index]?.endOffset === endOffset ? index : -1;
   }
 
   /** A log that does not start at offset 0 continues from the digest that other replicas have at its start offset. */

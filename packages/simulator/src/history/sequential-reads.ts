@@ -1,3 +1,4 @@
+import { firstIndex } from '@moldau/core';
 import type { FinalRead, HistoryCheck, Read } from './client-history.ts';
 
 /** A consumer that does not seek sees every record once, in order (Jepsen's poll-skip and nonmonotonic-poll checks). */
@@ -41,11 +42,5 @@ export class SequentialReads implements HistoryCheck {
 
 /** Returns the index of the first number above `limit` in an ascending list. */
 function firstAbove(ascending: readonly number[], limit: number): number {
-  let [low, high] = [0, ascending.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((ascending[middle] as number) > limit) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return firstIndex(0, ascending.length, (index) => ascending[index]! > limit);
 }

@@ -1,4 +1,4 @@
-import type { Offset, ProducerId } from '@moldau/core';
+import { firstIndex, type Offset, type ProducerId } from '@moldau/core';
 import { baseOffset, decodeControlRecord, isControl, isTransactional, lastOffset, producerIdOf } from '@moldau/records';
 
 interface Aborted {
@@ -42,13 +42,8 @@ export class TransactionOutcomes {
     if (this.#aborted.size === 0 || !isTransactional(batch, at) || isControl(batch, at)) return false;
     const offset = baseOffset(batch, at);
     const aborted = this.#aborted.get(producerIdOf(batch, at)) ?? [];
-    let low = 0;
-    for (let high = aborted.length; low < high; ) {
-      const middle = (low + high) >>> 1;
-      if (aborted[middle]!.upTo <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return low < aborted.length && aborted[low]!.from <= offset;
+    const next = firstIndex(0, aborted.length, (index) => aborted[index]!.upTo > offset);
+    return next < aborted.length && aborted[next]!.from <= offset;
   }
 
   /** Whether no later marker of the same producer has been added. */

@@ -1,4 +1,4 @@
-import type { Offset, ProducerId } from '@moldau/core';
+import { firstIndex, type Offset, type ProducerId } from '@moldau/core';
 import { readInt64, writeInt64 } from '@moldau/records';
 
 export interface AbortedTransaction {
@@ -96,12 +96,6 @@ export class TransactionIndex {
 
   /** The number of entries whose markers are below this offset. */
   #countBelow(offset: Offset): number {
-    let low = 0;
-    for (let high = this.#count; low < high; ) {
-      const middle = (low + high) >>> 1;
-      if (readInt64(this.#entries, middle * ENTRY_BYTES + LAST_OFFSET) < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return firstIndex(0, this.#count, (index) => readInt64(this.#entries, index * ENTRY_BYTES + LAST_OFFSET) >= offset);
   }
 }

@@ -1,4 +1,4 @@
-import type { FrameMemory, Hold, Offset } from '@moldau/core';
+import { type FrameMemory, firstIndex, type Hold, type Offset } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import { CacheMemory } from './cache-memory.ts';
 
@@ -312,14 +312,7 @@ export class LogCache {
 
   /** The index of the last chunk that starts at or before the offset, or less than `#first` if there is none. */
   #before(offset: Offset): number {
-    let low = this.#first;
-    let high = this.#chunks.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.#chunks[middle]!.from <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return low - 1;
+    return firstIndex(this.#first, this.#chunks.length, (index) => this.#chunks[index]!.from > offset) - 1;
   }
 }
 

@@ -1,3 +1,5 @@
+import { firstIndex } from '@moldau/core';
+
 /** An entry of Kafka's `.index` file: the relative offset and the file position, each an int32. */
 export const OFFSET_ENTRY_BYTES = 8;
 const FIRST_ENTRIES = 16;
@@ -83,13 +85,6 @@ export class OffsetIndex {
 
   /** The number of entries whose offset (`field` 0) or position (`field` 1) is at most `value`. */
   #countUpTo(value: number, field = 0): number {
-    let low = 0;
-    let high = this.#count;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.#entries[middle * 2 + field]! <= value) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return firstIndex(0, this.#count, (index) => this.#entries[index * 2 + field]! > value);
   }
 }

@@ -1,3 +1,4 @@
+import { firstIndex } from '@moldau/core';
 import { readInt64, writeInt64 } from '@moldau/records';
 
 /** An entry of Kafka's `.timeindex` file: an int64 timestamp and an int32 relative offset. */
@@ -43,15 +44,9 @@ export class TimeIndex {
 
   /** The last entry below `timestamp`. Every record up to that entry's offset is older than `timestamp`. */
   before(timestamp: number): TimeEntry | undefined {
-    let low = 0;
-    let high = this.#count;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.#timestamps[middle]! < timestamp) low = middle + 1;
-      else high = middle;
-    }
-    if (low === 0) return undefined;
-    return { timestamp: this.#timestamps[low - 1]!, relativeOffset: this.#relativeOffsets[low - 1]! };
+    const last = firstIndex(0, this.#count, (index) => this.#timestamps[index]! >= timestamp) - 1;
+    if (last < 0) return undefined;
+    return { timestamp: this.#timestamps[last]!, relativeOffset: this.#relativeOffsets[last]! };
   }
 
   /** Removes the entries at or above this offset. */

@@ -1,4 +1,4 @@
-import type { Clock, FilePages, Offset } from '@moldau/core';
+import { type Clock, type FilePages, firstIndex, type Offset } from '@moldau/core';
 import { baseOffset, batchBytes, crcOf, leaderEpochOf, nextOffset } from '@moldau/records';
 
 /** Consecutive batches whose checksums were verified. `sendfile` is used only for whole runs. */
@@ -122,15 +122,9 @@ export class VerifiedRuns {
 
   /** The number of runs whose `field` is at most `value`. */
   #countUpTo(field: number, value: number): number {
-    let low = 0;
-    let high = this.#count;
-    if (high > 0 && this.#field(high - 1, field) <= value) return high; // Fast path for the log end.
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.#field(middle, field) <= value) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    const count = this.#count;
+    if (count > 0 && this.#field(count - 1, field) <= value) return count; // Fast path for the log end.
+    return firstIndex(0, count, (index) => this.#field(index, field) > value);
   }
 
   #insert(index: number, run: readonly number[]): void {

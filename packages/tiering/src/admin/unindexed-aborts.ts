@@ -1,4 +1,4 @@
-import type { Offset, ProducerId } from '@moldau/core';
+import { firstIndex, type Offset, type ProducerId } from '@moldau/core';
 import {
   baseOffset,
   batchBytes,
@@ -47,12 +47,7 @@ export class UnindexedAborts {
   /** The ranges of one producer do not overlap, and are in order. */
   #isIndexed(producerId: ProducerId, offset: Offset): boolean {
     const ranges = this.#indexed.get(producerId) ?? [];
-    let low = 0;
-    for (let high = ranges.length; low < high; ) {
-      const middle = (low + high) >>> 1;
-      if (ranges[middle]!.lastOffset < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low < ranges.length && ranges[low]!.firstOffset <= offset;
+    const next = firstIndex(0, ranges.length, (index) => ranges[index]!.lastOffset >= offset);
+    return next < ranges.length && ranges[next]!.firstOffset <= offset;
   }
 }

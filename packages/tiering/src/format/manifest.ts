@@ -1,4 +1,4 @@
-import { type LeaderEpoch, NO_EPOCH, type Offset, type Timestamp, type Uuid } from '@moldau/core';
+import { firstIndex, type LeaderEpoch, NO_EPOCH, type Offset, type Timestamp, type Uuid } from '@moldau/core';
 import { readInt64, writeInt64 } from '@moldau/records';
 import { type EpochStart, LeaderEpochCache } from '@moldau/storage';
 import { isRemoteId, type SegmentName } from './object-keys.ts';
@@ -221,13 +221,7 @@ export class Manifest {
 
   /** The position in bytes of the first entry that ends after `offset`. */
   #firstAfter(offset: number): number {
-    let low = 0;
-    for (let high = this.count; low < high; ) {
-      const middle = (low + high) >>> 1;
-      if (endOffsetAt(this.#entries, middle * ENTRY_BYTES) <= offset) low = middle + 1;
-      else high = middle;
-    }
-    return low * ENTRY_BYTES;
+    return firstIndex(0, this.count, (index) => endOffsetAt(this.#entries, index * ENTRY_BYTES) > offset) * ENTRY_BYTES;
   }
 
   #segment(index: number): RemoteSegment {

@@ -1,4 +1,4 @@
-import type { Offset, ProducerId, Timestamp } from '@moldau/core';
+import { firstIndex, type Offset, type ProducerId, type Timestamp } from '@moldau/core';
 import { readInt64, writeInt64 } from '@moldau/records';
 import type { RemoteSegment } from './manifest.ts';
 import { indexKey } from './object-keys.ts';
@@ -80,11 +80,5 @@ export function decodeIndex(segment: RemoteSegment, bytes: Buffer): SegmentIndex
 
 /** The position of the chunk that has the first batch after `offset`, which must be below the segment's end. */
 export function chunkAt({ chunks }: SegmentIndex, offset: Offset): number {
-  let low = 0;
-  for (let high = chunks.length; low < high; ) {
-    const middle = (low + high) >>> 1;
-    if (chunks[middle]!.endOffset <= offset) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstIndex(0, chunks.length, (index) => chunks[index]!.endOffset > offset);
 }

@@ -1,3 +1,5 @@
+import { firstIndex } from '@moldau/core';
+
 export interface OffsetRange<Value> {
   readonly firstOffset: number;
   readonly lastOffset: number;
@@ -79,13 +81,6 @@ export class OffsetRanges<Value> {
 
   /** The index of the first range that ends at or after `offset`. */
   #indexAt(offset: number): number {
-    let low = 0;
-    let high = this.#ranges.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (this.#ranges[middle]!.lastOffset < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return firstIndex(0, this.#ranges.length, (index) => this.#ranges[index]!.lastOffset >= offset);
   }
 }
