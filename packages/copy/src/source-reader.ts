@@ -1,4 +1,4 @@
-import { byTopic, Errors, MoldauError, partitionName, ZERO_UUID } from '@moldau/core';
+import { byTopic, Errors, getOrCreate, MoldauError, partitionName, ZERO_UUID } from '@moldau/core';
 import {
   brokerError,
   EARLIEST,
@@ -97,9 +97,7 @@ export class SourceReader {
       const leader = this.#client.leaderOf(source.topic, source.partition);
       if (leader === undefined) this.#onError(copy, Errors.LEADER_NOT_AVAILABLE);
       if (leader === undefined || this.#tasks.has(leader.address)) continue;
-      const led = byLeader.get(leader.address) ?? [];
-      byLeader.set(leader.address, led);
-      led.push({ ...source, leaderEpoch: leader.leaderEpoch, copy });
+      getOrCreate(byLeader, leader.address, () => []).push({ ...source, leaderEpoch: leader.leaderEpoch, copy });
     }
     for (const [address, led] of byLeader)
       this.#start(

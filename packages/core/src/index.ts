@@ -8,6 +8,7 @@ export * from './errors.ts';
 export { firstIndex } from './first-index.ts';
 export { FramePool, type FramePoolOptions, releaseAll } from './frame-pool.ts';
 export { type FrameError, FrameReader, type FrameTaker } from './frame-reader.ts';
+export { getOrCreate } from './get-or-create.ts';
 export * from './identity.ts';
 export * from './ids.ts';
 export * from './invariant.ts';

@@ -1,4 +1,4 @@
-import type { BrokerEpoch, NodeId, TopicId } from '@moldau/core';
+import { type BrokerEpoch, getOrCreate, type NodeId, type TopicId } from '@moldau/core';
 import type { BrokerRegistration } from './broker-registration.ts';
 import type { ConfigResource } from './configuration-image.ts';
 import type { PartitionRegistration } from './partition-registration.ts';
@@ -135,8 +135,7 @@ export class ImageDelta {
   notePartition(before: PartitionRegistration | undefined, after: PartitionRegistration | undefined): void {
     const one = after ?? before;
     if (one === undefined) return;
-    const partitions = this.#partitions.get(one.topicId) ?? new Map<number, Changed<PartitionRegistration>>();
-    this.#partitions.set(one.topicId, partitions);
+    const partitions = getOrCreate(this.#partitions, one.topicId, () => new Map());
     note(partitions, one.partition, before, after);
     if (partitions.size === 0) this.#partitions.delete(one.topicId);
   }

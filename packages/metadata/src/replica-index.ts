@@ -1,4 +1,4 @@
-import type { NodeId, TopicId } from '@moldau/core';
+import { getOrCreate, type NodeId, type TopicId } from '@moldau/core';
 import type { PartitionRegistration } from './partition-registration.ts';
 
 interface Hosted {
@@ -31,9 +31,7 @@ export class ReplicaIndex {
   #add(id: NodeId, partition: PartitionRegistration): void {
     const hosted = this.#brokers.get(id) ?? { partitions: new Map<TopicId, Set<number>>(), replicas: 0, preferred: 0 };
     this.#brokers.set(id, hosted);
-    const numbers = hosted.partitions.get(partition.topicId);
-    if (numbers === undefined) hosted.partitions.set(partition.topicId, new Set([partition.partition]));
-    else numbers.add(partition.partition);
+    getOrCreate(hosted.partitions, partition.topicId, () => new Set()).add(partition.partition);
     hosted.replicas++;
     if (partition.replicas[0] === id) hosted.preferred++;
   }

@@ -1,5 +1,5 @@
 import { checkGroupId, IdMap, SHARE_MEMBER_ID_MAX } from '@moldau/coordinator';
-import { Errors, type StreamAcceptor } from '@moldau/core';
+import { Errors, getOrCreate, type StreamAcceptor } from '@moldau/core';
 import { type ImageDelta, sharesDisabledReason } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
 import { DeadLetterReminders } from './dead-letters/dead-letter-reminders.ts';
@@ -131,11 +131,7 @@ export class ShareManager implements Shares {
   }
 
   #groupOf(groupId: string): LedGroup {
-    let group = this.#groups.get(groupId);
-    if (group === undefined) {
-      group = new LedGroup(groupId, this.#owner);
-      this.#groups.set(groupId, group);
-    }
+    const group = getOrCreate(this.#groups, groupId, () => new LedGroup(groupId, this.#owner));
     return group;
   }
 

@@ -1,4 +1,4 @@
-import type { TopicConfiguration } from '@moldau/core';
+import { getOrCreate, type TopicConfiguration } from '@moldau/core';
 import { topicConfiguration } from '@moldau/replication';
 import { Lifetime } from './lifetime.ts';
 import { Downloads } from './read/downloads.ts';
@@ -43,9 +43,7 @@ export class Tier {
   /** A topic's own config. Its logs have another one, without any retention. */
   settingsOf(topicName: string): TopicConfiguration {
     const { image, nodeId, configuration } = this.host;
-    const settings = this.#settings.get(topicName) ?? topicConfiguration(image, nodeId, configuration, topicName);
-    this.#settings.set(topicName, settings);
-    return settings;
+    return getOrCreate(this.#settings, topicName, () => topicConfiguration(image, nodeId, configuration, topicName));
   }
 
   forgetSettings(): void {

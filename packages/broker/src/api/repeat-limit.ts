@@ -1,4 +1,5 @@
 import { IdMap } from '@moldau/coordinator';
+import { getOrCreate } from '@moldau/core';
 
 /** The limit of docs/reference/limits.md. */
 const REPEATS_MAX = 10;
@@ -20,8 +21,6 @@ export class RepeatLimit {
 
   /** Returns the limit for the parts of a resource, such as the partitions of a topic. */
   within(name: string): RepeatLimit {
-    const scope = this.#scopes.get(name) ?? new RepeatLimit();
-    this.#scopes.set(name, scope);
-    return scope;
+    return getOrCreate(this.#scopes, name, () => new RepeatLimit());
   }
 }

@@ -2,6 +2,7 @@ import {
   type ClientConfiguration,
   Errors,
   errorInfo,
+  getOrCreate,
   type Instant,
   instantAfter,
   type Machine,
@@ -202,8 +203,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       const link = this.#links.to(node, this.#view.brokers.get(node), this.#now);
       if (link === undefined) needsMetadata = true;
       else if (link.throttledUntil > this.#now) this.#wakeAt(link.throttledUntil);
-      else if (fetchable.has(link)) fetchable.get(link)!.push(reader);
-      else fetchable.set(link, [reader]);
+      else getOrCreate(fetchable, link, () => []).push(reader);
     }
     for (const [link, readers] of fetchable)
       if (!link.isBackpressured && link.requests.size < FETCHES_MAX) this.#fetch(link, readers);

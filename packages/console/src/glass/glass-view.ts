@@ -1,3 +1,4 @@
+import { getOrCreate } from '@moldau/core';
 import { HttpError } from '@moldau/operations';
 import type { ConsoleNode } from '../console-node.ts';
 import { perNode } from '../per-node.ts';
@@ -42,8 +43,7 @@ export const glassView: View = {
         '',
         'close one, or use another node',
       );
-    const glass = glasses.get(argument) ?? new PartitionGlass(node, topic, Number(index));
-    glasses.set(argument, glass);
+    const glass = getOrCreate(glasses, argument, () => new PartitionGlass(node, topic, Number(index)));
     const leave = () => {
       signal.removeEventListener('abort', leave);
       if (glass.remove(subscriber)) glasses.delete(argument);

@@ -1,4 +1,4 @@
-import type { Instant, Timer } from '@moldau/core';
+import { getOrCreate, type Instant, type Timer } from '@moldau/core';
 import type { ConsoleNode } from '../console-node.ts';
 import type { Decision } from '../events/decision.ts';
 import { decisionLogOf } from '../events/decision-log.ts';
@@ -84,8 +84,7 @@ export class PartitionGlass {
     }
     const nodes = ids.map((id) => {
       const address = addressOf(this.#node, id);
-      const watch = this.#watches.get(id) ?? new NodeWatch({ clock, transport: peersOf(this.#node) });
-      this.#watches.set(id, watch);
+      const watch = getOrCreate(this.#watches, id, () => new NodeWatch({ clock, transport: peersOf(this.#node) }));
       const state = address === undefined ? 'gone' : watch.state({ address, partitions });
       return nodeFrame({ id, state, votes: voters.some((voter) => voter.id === id) }, watch.report);
     });

@@ -1,4 +1,5 @@
 import type { Cluster } from '@moldau/client';
+import { getOrCreate } from '@moldau/core';
 import type { Failure } from '@moldau/operations';
 import { HttpError, toHttpError } from '@moldau/operations';
 import type { UserContext } from '../api/route.ts';
@@ -39,8 +40,7 @@ export function sampledView<Row>(sampled: Sampled<Row>): View {
       sampled.admit?.(user);
       const samplers = samplersOf(node);
       const key = `${user.key} ${user.calledHost}`;
-      const sampler = samplers.get(key) ?? new Sampler(sampled, node, user);
-      samplers.set(key, sampler);
+      const sampler = getOrCreate(samplers, key, () => new Sampler(sampled, node, user));
       sampler.join(notify);
       whenAborted(signal, () => sampler.leave(notify) && samplers.delete(key));
     },

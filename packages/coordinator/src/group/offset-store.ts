@@ -1,4 +1,4 @@
-import { NO_PRODUCER, type Offset, type ProducerId } from '@moldau/core';
+import { getOrCreate, NO_PRODUCER, type Offset, type ProducerId } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import { type OffsetKey, OffsetMap } from './offset-map.ts';
 
@@ -65,9 +65,7 @@ export class OffsetStore {
     const pending = this.#pending.get(key) ?? new Map<ProducerId, PendingOffset>();
     if (pending.size === 0) this.#pending.set(key, pending);
     pending.set(producerId, { value, at, superseded: false });
-    const written = this.#writtenBy.get(producerId);
-    if (written === undefined) this.#writtenBy.set(producerId, [key]);
-    else written.push(key);
+    getOrCreate(this.#writtenBy, producerId, () => []).push(key);
   }
 
   /** Applies a tombstone, which also removes pending offsets. */

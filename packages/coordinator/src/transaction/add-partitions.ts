@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, getOrCreate } from '@moldau/core';
 import { transactionRecords } from '@moldau/kafka-protocol';
 import type { Moment } from '../runtime/coordinator-shard.ts';
 import { staleProducerError } from './end-transaction.ts';
@@ -60,8 +60,7 @@ function merged(known: readonly TopicPartitions[], added: readonly TopicPartitio
 function partitionSets(topics: readonly TopicPartitions[]): Map<string, Set<number>> {
   const all = new Map<string, Set<number>>();
   for (const { topic, partitionIds } of topics) {
-    const partitions = all.get(topic) ?? new Set();
-    all.set(topic, partitions);
+    const partitions = getOrCreate(all, topic, () => new Set());
     for (const partition of partitionIds) partitions.add(partition);
   }
   return all;

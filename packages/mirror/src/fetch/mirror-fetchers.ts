@@ -1,6 +1,7 @@
 import {
   type Configuration,
   type DeadlineScheduler,
+  getOrCreate,
   type Metrics,
   NO_OFFSET,
   type NodeId,
@@ -137,8 +138,6 @@ export class MirrorFetchers {
 
   #settingsOf(topicName: string): TopicConfiguration {
     const { image, nodeId, configuration } = this.#options;
-    const settings = this.#settings.get(topicName) ?? topicConfiguration(image, nodeId, configuration, topicName);
-    this.#settings.set(topicName, settings);
-    return settings;
+    return getOrCreate(this.#settings, topicName, () => topicConfiguration(image, nodeId, configuration, topicName));
   }
 }

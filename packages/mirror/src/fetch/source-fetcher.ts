@@ -3,6 +3,7 @@ import {
   type Clock,
   Errors,
   errorFields,
+  getOrCreate,
   type Instant,
   instantAfter,
   type LeaderEpoch,
@@ -159,8 +160,7 @@ export class SourceFetcher implements BrokerFetcherHost {
       return this.#report(copy, partitionError(copy, code));
     }
     copy.sourceLeaderEpoch = leader.leaderEpoch as LeaderEpoch;
-    const fetcher = fetchers.get(leader.address) ?? new BrokerFetcher(client, leader.address, this);
-    fetchers.set(leader.address, fetcher);
+    const fetcher = getOrCreate(fetchers, leader.address, () => new BrokerFetcher(client, leader.address, this));
     this.#unrouted.delete(copy);
     fetcher.add(copy);
   }

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { getOrCreate } from '@moldau/core';
 import { type DecodedRecord, decodeControlRecord, isTransactional, producerIdOf } from '@moldau/records';
 
 export type Side = 'here' | 'on the source';
@@ -41,9 +42,7 @@ export class UnmatchedKeys {
     const entry = { offset, side };
     this.#newest.set(id, entry);
     if (isTransactional(batch)) {
-      const added = this.#uncommitted.get(producerIdOf(batch)) ?? [];
-      added.push([id, entry]);
-      this.#uncommitted.set(producerIdOf(batch), added);
+      getOrCreate(this.#uncommitted, producerIdOf(batch), () => []).push([id, entry]);
     }
     if (this.#newest.size <= KEYS_MAX) return;
     this.hasOverflowed = true;

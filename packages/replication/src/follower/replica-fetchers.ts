@@ -1,4 +1,4 @@
-import { type Instant, minOf, type NodeId } from '@moldau/core';
+import { getOrCreate, type Instant, minOf, type NodeId } from '@moldau/core';
 import type { Partition } from '../partition.ts';
 import { ReplicaFetcher, type ReplicaFetcherOptions } from './replica-fetcher.ts';
 
@@ -51,10 +51,6 @@ export class ReplicaFetchers {
   }
 
   #fetcher(leader: NodeId): ReplicaFetcher {
-    const known = this.#fetchers.get(leader);
-    if (known !== undefined) return known;
-    const fetcher = new ReplicaFetcher({ ...this.#options, leader });
-    this.#fetchers.set(leader, fetcher);
-    return fetcher;
+    return getOrCreate(this.#fetchers, leader, () => new ReplicaFetcher({ ...this.#options, leader }));
   }
 }

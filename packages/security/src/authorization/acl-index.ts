@@ -1,4 +1,4 @@
-import { invariant, type Uuid } from '@moldau/core';
+import { getOrCreate, invariant, type Uuid } from '@moldau/core';
 import { type AclEntry, type AclFilter, entryKey, matchesFilter, Pattern, WILDCARD } from './acl.ts';
 
 /** The ACLs of one resource pattern, by principal and id. */
@@ -119,9 +119,4 @@ function countPrefix({ prefixLengths }: TypeIndex, { patternType, resourceName }
   const count = (prefixLengths.get(resourceName.length) ?? 0) + by;
   if (count === 0) prefixLengths.delete(resourceName.length);
   else prefixLengths.set(resourceName.length, count);
-}
-
-function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, make: () => NoInfer<Value>): Value {
-  if (!map.has(key)) map.set(key, make());
-  return map.get(key)!;
 }

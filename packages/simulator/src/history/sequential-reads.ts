@@ -1,4 +1,4 @@
-import { firstIndex } from '@moldau/core';
+import { firstIndex, getOrCreate } from '@moldau/core';
 import type { FinalRead, HistoryCheck, Read } from './client-history.ts';
 
 /** A consumer that does not seek sees every record once, in order (Jepsen's poll-skip and nonmonotonic-poll checks). */
@@ -18,9 +18,7 @@ export class SequentialReads implements HistoryCheck {
     this.compared++;
     if (offset <= last) return `consumer ${consumer} read offset ${offset} of partition ${partition} after ${last}`;
     if (offset > last + 1) {
-      const gaps = this.#gaps.get(partition) ?? [];
-      gaps.push({ after: last, before: offset });
-      this.#gaps.set(partition, gaps);
+      getOrCreate(this.#gaps, partition, () => []).push({ after: last, before: offset });
     }
     return undefined;
   }

@@ -1,4 +1,4 @@
-import { invariant } from '@moldau/core';
+import { getOrCreate, invariant } from '@moldau/core';
 import type { Interner } from './interner.ts';
 
 /**
@@ -58,14 +58,11 @@ export class ActorStates<Start, Input, Output extends object, View> {
 
   /** Returns the first state and outputs of an actor. `start` must be plain data, because its JSON is the cache key. */
   begin(start: Start): Step<Input, Output, View> {
-    const key = JSON.stringify(start);
-    const known = this.#begun.get(key);
-    if (known !== undefined) return known;
-    const actor = this.#create(start);
-    const outputs = this.#known(actor.start());
-    const step = { after: this.#stateOf(actor, { start, inputs: [] }), outputs };
-    this.#begun.set(key, step);
-    return step;
+    return getOrCreate(this.#begun, JSON.stringify(start), () => {
+      const actor = this.#create(start);
+      const outputs = this.#known(actor.start());
+      return { after: this.#stateOf(actor, { start, inputs: [] }), outputs };
+    });
   }
 
   #stateOf(actor: Actor<Input, Output, View>, past: Past<Start, Input>): ActorState<Input, Output, View> {
@@ -74,14 +71,7 @@ export class ActorStates<Start, Input, Output extends object, View> {
     const known = this.#states.get(key);
     if (known !== undefined) return known;
     const steps = new Map<Input, Step<Input, Output, View>>();
-    const take = (input: Input) => {
-      let step = steps.get(input);
-      if (step === undefined) {
-        step = this.#step(state, past, input);
-        steps.set(input, step);
-      }
-      return step;
-    };
+    const take = (input: Input) => getOrCreate(steps, input, () => this.#step(state, past, input));
     const state: ActorState<Input, Output, View> = { id: this.#states.size, view, take };
     this.#states.set(key, state);
     this.#steps.set(state, steps);

@@ -1,4 +1,4 @@
-import type { Services, Traffic, Transport } from '@moldau/core';
+import { getOrCreate, type Services, type Traffic, type Transport } from '@moldau/core';
 import type { Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
@@ -77,12 +77,8 @@ export class SimulatedNetwork {
 
   link(from: string, to: string): Link {
     const key = `${from}>${to}`;
-    let link = this.#links.get(key);
-    if (link === undefined) {
-      link = new Link(from, to, from === to ? [0.01, 0.1] : this.#options.latency, this.#random.fork(key));
-      this.#links.set(key, link);
-    }
-    return link;
+    const latency = from === to ? ([0.01, 0.1] as const) : this.#options.latency;
+    return getOrCreate(this.#links, key, () => new Link(from, to, latency, this.#random.fork(key)));
   }
 
   /** Cuts the link in one direction. */
@@ -184,11 +180,6 @@ export class SimulatedNetwork {
 
   #connection(client: Incarnation, server: Incarnation, traffic: Traffic): Connection {
     const key = `${client.number} ${server.number} ${traffic}`;
-    let connection = this.#connections.get(key);
-    if (connection === undefined) {
-      connection = { client, server, streams: new Set() };
-      this.#connections.set(key, connection);
-    }
-    return connection;
+    return getOrCreate(this.#connections, key, () => ({ client, server, streams: new Set() }));
   }
 }

@@ -1,4 +1,4 @@
-import { firstIndex, type Offset, type ProducerId } from '@moldau/core';
+import { firstIndex, getOrCreate, type Offset, type ProducerId } from '@moldau/core';
 import { baseOffset, decodeControlRecord, isControl, isTransactional, lastOffset, producerIdOf } from '@moldau/records';
 
 interface Aborted {
@@ -33,9 +33,7 @@ export class TransactionOutcomes {
     this.#lastMarkers.set(id, lastOffset(batch, at));
     this.#open.delete(id);
     if (from === undefined || decodeControlRecord(batch, at)?.type !== 'abort') return;
-    const aborted = this.#aborted.get(id) ?? [];
-    aborted.push({ from, upTo: baseOffset(batch, at) });
-    this.#aborted.set(id, aborted);
+    getOrCreate(this.#aborted, id, () => []).push({ from, upTo: baseOffset(batch, at) });
   }
 
   isAborted(batch: Buffer, at: number): boolean {

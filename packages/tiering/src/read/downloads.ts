@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors, type Instant, type Ports } from '@moldau/core';
+import { type ErrorCode, Errors, getOrCreate, type Instant, type Ports } from '@moldau/core';
 import type { Lifetime } from '../lifetime.ts';
 import { CorruptObject, Ended, expected, RemoteError } from '../remote-error.ts';
 import { RemoteCache } from './remote-cache.ts';
@@ -153,9 +153,7 @@ export class Downloads {
   }
 
   #missOf(key: string): Miss {
-    const miss = this.#misses.get(key) ?? new Miss(this.#host.clock.now());
-    this.#misses.set(key, miss);
-    return miss;
+    return getOrCreate(this.#misses, key, () => new Miss(this.#host.clock.now()));
   }
 
   #isOverdue({ since }: Miss): boolean {

@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, getOrCreate } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { DirectorySet } from '@moldau/storage';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
@@ -55,9 +55,8 @@ function* describeReplicas(broker: ApiBroker, request: RequestOf<'describeLogDir
   const wanted = request.topics && new Map(request.topics.map(({ topic, partitions }) => [topic, new Set(partitions)]));
   const replicas: Replicas = new Map();
   const add = (directory: object | undefined, topic: string, replica: Replica) => {
-    const byTopic = replicas.get(directory) ?? new Map<string, Replica[]>();
-    replicas.set(directory, byTopic);
-    if (byTopic.get(topic)?.push(replica) === undefined) byTopic.set(topic, [replica]);
+    const byTopic = getOrCreate(replicas, directory, () => new Map());
+    getOrCreate(byTopic, topic, () => []).push(replica);
   };
   let count = 0;
   for (const { topicId, topicName, partition: partitionIndex, highWatermark, log } of broker.replicas.partitions()) {

@@ -1,5 +1,4 @@
-import type { DeadlineScheduler } from '@moldau/core';
-import { type ErrorCode, Errors, type Offset } from '@moldau/core';
+import { type DeadlineScheduler, type ErrorCode, Errors, getOrCreate, type Offset } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { Partition } from '@moldau/replication';
 import { DelayedDeletion, topicConfiguration } from '@moldau/replication';
@@ -53,8 +52,7 @@ function offsetsByTopic({ topics }: RequestOf<'deleteRecords'>): Map<string, Map
   const all = new Map<string, Map<number, number>>();
   for (const { name, partitions } of topics) {
     if (partitions.length === 0) continue;
-    const offsets = all.get(name) ?? new Map<number, number>();
-    all.set(name, offsets);
+    const offsets = getOrCreate(all, name, () => new Map());
     for (const { partitionIndex, offset } of partitions) offsets.set(partitionIndex, offset);
   }
   return all;

@@ -1,3 +1,4 @@
+import { getOrCreate } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import type { FetchTarget, PartitionFetchResult } from '@moldau/replication';
 import type { RequestedTopic } from '../requested-topic.ts';
@@ -32,8 +33,7 @@ export function requestedPartitions(topics: Topics): RequestedPartition[] {
   for (const { topic: name, topicId, partitions: named } of topics) {
     const topic = { name, topicId };
     const key = topicKey(topic);
-    const indexesInTopic = indexes.get(key) ?? new Map<number, number>();
-    indexes.set(key, indexesInTopic);
+    const indexesInTopic = getOrCreate(indexes, key, () => new Map());
     for (const params of named) {
       const index = indexesInTopic.get(params.partition);
       if (index === undefined)

@@ -4,6 +4,7 @@ import {
   type Configuration,
   type ErrorCode,
   Errors,
+  getOrCreate,
   type Instant,
   instantAfter,
   type LeaderEpoch,
@@ -149,8 +150,7 @@ export class TransactionVerifier {
   }
 
   #recordVerification(partition: Partition, producerId: ProducerId, verification: Verification): void {
-    const producers = this.#verified.get(partition) ?? new Map<ProducerId, Verification>();
-    this.#verified.set(partition, producers.set(producerId, verification));
+    getOrCreate(this.#verified, partition, () => new Map()).set(producerId, verification);
   }
 
   /** Completes the first write in the producer's queue and continues with the next ones. */

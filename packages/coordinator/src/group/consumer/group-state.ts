@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors, type Timestamp, type TopicId } from '@moldau/core';
+import { type ErrorCode, Errors, getOrCreate, type Timestamp, type TopicId } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import { IdMap } from '../../runtime/id-map.ts';
 import { PartitionOwners } from './partition-owners.ts';
@@ -162,8 +162,7 @@ function withEpochs(list: AssignmentValue['assignedPartitions'], memberEpoch: nu
   const partitions = new Map<TopicId, Map<number, number>>();
   for (const { topicId, partitions: numbers, assignmentEpochs } of list) {
     if (numbers.length === 0) continue;
-    const topic = partitions.get(topicId) ?? new Map<number, number>();
-    partitions.set(topicId, topic);
+    const topic = getOrCreate(partitions, topicId, () => new Map());
     for (const [index, number] of numbers.entries()) topic.set(number, assignmentEpochs?.[index] ?? memberEpoch);
   }
   return partitions;

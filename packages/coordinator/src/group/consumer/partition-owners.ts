@@ -1,4 +1,4 @@
-import type { TopicId } from '@moldau/core';
+import { getOrCreate, type TopicId } from '@moldau/core';
 import { each, type Partitions } from './partitions.ts';
 
 const NONE: readonly string[] = [];
@@ -13,8 +13,7 @@ export class PartitionOwners {
   add(memberId: string, partitions: Partitions): void {
     const alone = [memberId];
     for (const [topicId, partition] of each(partitions)) {
-      const topic = this.#owners.get(topicId) ?? new Map<number, readonly string[]>();
-      this.#owners.set(topicId, topic);
+      const topic = getOrCreate(this.#owners, topicId, () => new Map());
       const owners = topic.get(partition);
       if (!owners?.includes(memberId)) topic.set(partition, owners === undefined ? alone : [...owners, memberId]);
     }

@@ -1,4 +1,4 @@
-import type { TopicId } from '@moldau/core';
+import { getOrCreate, type TopicId } from '@moldau/core';
 import { each, includes, includesAll, overlap, type Partitions } from './partitions.ts';
 
 /** A member's progress toward its target assignment (KIP-848). */
@@ -89,6 +89,5 @@ function epochOf({ assigned, epoch }: CurrentAssignment, topicId: TopicId, parti
 }
 
 function put(into: Map<TopicId, Map<number, number>>, topicId: TopicId, partition: number, epoch: number): void {
-  const numbers = into.get(topicId) ?? new Map<number, number>();
-  into.set(topicId, numbers.set(partition, epoch));
+  getOrCreate(into, topicId, () => new Map()).set(partition, epoch);
 }

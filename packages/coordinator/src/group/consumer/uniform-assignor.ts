@@ -1,4 +1,4 @@
-import type { TopicId } from '@moldau/core';
+import { getOrCreate, type TopicId } from '@moldau/core';
 import { IdMap } from '../../runtime/id-map.ts';
 import type { AssignorMember } from './assignor.ts';
 import { each } from './partitions.ts';
@@ -116,17 +116,13 @@ function balance(pool: Pool): boolean {
 }
 
 function give(assignee: Assignee, pool: Pool, partition: Partition): void {
-  const held = assignee.held.get(pool);
-  if (held === undefined) assignee.held.set(pool, [partition]);
-  else held.push(partition);
+  getOrCreate(assignee.held, pool, () => []).push(partition);
   assignee.load++;
 }
 
 function assignmentOf({ held }: Assignee): Map<TopicId, Set<number>> {
   const assignment = new Map<TopicId, Set<number>>();
-  for (const [topicId, partition] of [...held.values()].flat()) {
-    const numbers = assignment.get(topicId) ?? new Set<number>();
-    assignment.set(topicId, numbers.add(partition));
-  }
+  for (const [topicId, partition] of [...held.values()].flat())
+    getOrCreate(assignment, topicId, () => new Set()).add(partition);
   return assignment;
 }

@@ -1,4 +1,4 @@
-import type { LeaderEpoch, NodeId, Offset } from '@moldau/core';
+import { getOrCreate, type LeaderEpoch, type NodeId, type Offset } from '@moldau/core';
 import { type QuorumListener, quorumIdOrigin, type VoterKey } from '@moldau/raft';
 import { type InspectedLog, ObservedLog } from '../observed-log.ts';
 import type { Election } from './observe-votes.ts';
@@ -35,8 +35,7 @@ export class QuorumMonitor {
     quorum: QuorumMember['quorum'],
   ): MonitoredMember {
     const { epoch, quorumId } = quorum.status();
-    const history = this.#histories.get(historyName(quorumId)) ?? new QuorumHistory();
-    this.#histories.set(historyName(quorumId), history);
+    const history = getOrCreate(this.#histories, historyName(quorumId), () => new QuorumHistory());
     const previous = this.#members.get(id);
     if (previous !== undefined) previous.leads = undefined;
     const isRecovered = quorumId !== undefined && quorumIdOrigin(quorumId) === 'recovery';

@@ -1,4 +1,4 @@
-import { defaultConfiguration, type NodeId, type Uuid } from '@moldau/core';
+import { defaultConfiguration, getOrCreate, type NodeId, type Uuid } from '@moldau/core';
 import { founding, type NodeOptions } from '@moldau/server';
 
 /** How three founders know each other. */
@@ -41,11 +41,6 @@ export function responseKey(response: SeedState): string {
   return `${quorumId.at(-1) ?? 'e'}${+(leaderId >= 0)}${+hasSeenCluster}${voters.length}`;
 }
 
-function cached<Value>(cache: Map<string, Value>, key: string, compute: () => Value): Value {
-  if (!cache.has(key)) cache.set(key, compute());
-  return cache.get(key)!;
-}
-
 const addressOf = (id: number) => `node-${id}:9093`;
 
 /** Connects the model to the production code that describes a node and decides its next step. */
@@ -67,12 +62,12 @@ export class FoundingNodes {
   }
 
   response(node: Founder): SeedState {
-    return cached(this.#responses, founderKey(node), () => this.#respond(node));
+    return getOrCreate(this.#responses, founderKey(node), () => this.#respond(node));
   }
 
   /** The step of a node that waits for as long as the rules require. */
   step(node: Founder): Step {
-    return cached(this.#steps, founderKey(node), () => {
+    return getOrCreate(this.#steps, founderKey(node), () => {
       const early = this.#step(node, false);
       return early.kind === 'wait' && early.hasMajority ? this.#step(node, true) : early;
     });
