@@ -138,8 +138,8 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
   constructor(parts: ConsumerParts) {
     super();
     this.#parts = parts;
-    this.#reporter = new ConsumerReporter(this as EventEmitter, parts);
     const { ports, metadata, configuration, assignment } = parts;
+    this.#reporter = new ConsumerReporter(this as EventEmitter, ports, configuration['group.id']);
     this.#decoder = parts.typedTopics && new RecordDecoder(parts, parts.typedTopics, () => this.#wake());
     this.#machine = new ConsumerMachine(configuration, assignment, ports.random);
     this.#host = new MachineHost<ConsumerInput, ConsumerEffect>(this.#machine, ports, (effect) =>
@@ -770,11 +770,9 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
   #perform(effect: ConsumerEffect): void {
     switch (effect.type) {
       case 'connect':
-        return this.#streams.connect(effect.connection, effect.address);
       case 'send':
-        return this.#streams.send(effect.connection, effect.message);
       case 'disconnect':
-        return this.#streams.disconnect(effect.connection);
+        return this.#streams.perform(effect);
       case 'refresh-metadata':
         return this.#parts.metadata.refresh(effect.topics);
       case 'locate':

@@ -502,11 +502,9 @@ export class Producer extends EventEmitter<ProducerEvents> {
       case 'settled':
         return this.#deliver(effect);
       case 'connect':
-        return this.#streams.connect(effect.connection, effect.address);
       case 'send':
-        return this.#streams.send(effect.connection, effect.message);
       case 'disconnect':
-        return this.#streams.disconnect(effect.connection);
+        return this.#streams.perform(effect);
       case 'refresh-metadata':
         return this.#metadata.refresh(effect.topics);
       case 'init-producer-id':

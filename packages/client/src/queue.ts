@@ -301,11 +301,9 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
   #perform(effect: QueueEffect): void {
     switch (effect.type) {
       case 'connect':
-        return this.#streams.connect(effect.connection, effect.address);
       case 'send':
-        return this.#streams.send(effect.connection, effect.message);
       case 'disconnect':
-        return this.#streams.disconnect(effect.connection);
+        return this.#streams.perform(effect);
       case 'refresh-metadata':
         return this.#parts.metadata.refresh(this.#parts.topics);
       case 'start':

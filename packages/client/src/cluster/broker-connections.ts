@@ -1,23 +1,13 @@
 import { backoffDelay, type ClientConfiguration, type Instant, instantAfter, type Random } from '@moldau/core';
-
-export interface Connected {
-  /** The stream's id. Ids are never reused, so late messages of an earlier stream can be ignored. */
-  readonly connection: number;
-  readonly node: number;
-  readonly address: string;
-}
-
-export interface BrokerLinkState extends Connected {
-  /** When the oldest in-flight request was sent, or when throttling ends if that is later. */
-  readonly waitingSince: Instant | undefined;
-}
+import type { BrokerLink, Connected } from './broker-link.ts';
+import type { ConnectionEffect } from './broker-streams.ts';
 
 export interface BrokerConnectionsOptions<Link> {
   readonly configuration: ClientConfiguration;
   readonly random: Pick<Random, 'next'>;
   readonly make: (connected: Connected) => Link;
-  readonly connect: (connection: number, address: string) => void;
-  readonly disconnect: (connection: number) => void;
+  /** Opens or cancels a stream. */
+  readonly emit: (effect: ConnectionEffect) => void;
   /** Called when a connection has ended. Its in-flight requests will get no response. */
   readonly lost: (link: Link) => void;
   /**
@@ -40,7 +30,7 @@ const BACKOFF_RESET_MS = 10_000;
 const UNAWAITED_MS = 3000;
 
 /** Keeps one connection per broker. It connects on demand, with exponential backoff after failures. */
-export class BrokerConnections<Link extends BrokerLinkState> {
+export class BrokerConnections<Link extends BrokerLink> {
   readonly #options: BrokerConnectionsOptions<Link>;
   readonly #links = new Map<number, Link>();
   readonly #failures = new Map<number, { readonly count: number; readonly until: Instant }>();
@@ -76,7 +66,7 @@ export class BrokerConnections<Link extends BrokerLinkState> {
     }
     const link = this.#options.make({ connection: ++this.#lastConnection, node, address });
     this.#links.set(node, link);
-    this.#options.connect(link.connection, address);
+    this.#options.emit({ type: 'connect', connection: link.connection, address });
     return link;
   }
 
@@ -113,7 +103,7 @@ export class BrokerConnections<Link extends BrokerLinkState> {
   }
 
   #disconnect(link: Link, now: Instant): void {
-    this.#options.disconnect(link.connection);
+    this.#options.emit({ type: 'disconnect', connection: link.connection });
     this.ended(link, true, now);
   }
 

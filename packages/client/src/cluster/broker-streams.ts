@@ -7,6 +7,15 @@ export type StreamEvent<Response> =
   | { readonly type: 'backpressure' | 'drained'; readonly connection: number }
   | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd };
 
+export type ConnectionEffect =
+  | { readonly type: 'connect'; readonly connection: number; readonly address: string }
+  | { readonly type: 'disconnect'; readonly connection: number };
+
+/** What a state machine does with its streams. */
+export type StreamEffect<Request> =
+  | ConnectionEffect
+  | { readonly type: 'send'; readonly connection: number; readonly message: Sendable<Request> };
+
 /** Runs the streams of one method for a state machine, which refers to them by id, and reports their events to it. */
 export class BrokerStreams<Request, Response> {
   readonly #transport: Transport;
@@ -21,7 +30,15 @@ export class BrokerStreams<Request, Response> {
     this.#emit = emit;
   }
 
-  connect(connection: number, address: string): void {
+  perform(effect: StreamEffect<Request>): void {
+    const { connection } = effect;
+    if (effect.type === 'connect') this.#connect(connection, effect.address);
+    else if (effect.type === 'disconnect') this.#streams.get(connection)?.cancel();
+    else if (this.#streams.get(connection)?.send(effect.message) === false)
+      this.#emit({ type: 'backpressure', connection });
+  }
+
+  #connect(connection: number, address: string): void {
     const stream = openStream(this.#transport, address, this.#method, 'data', {
       message: (message) => this.#emit({ type: 'response', connection, message }),
       drained: () => this.#emit({ type: 'drained', connection }),
@@ -32,14 +49,6 @@ export class BrokerStreams<Request, Response> {
       },
     });
     this.#streams.set(connection, stream);
-  }
-
-  send(connection: number, message: Sendable<Request>): void {
-    if (this.#streams.get(connection)?.send(message) === false) this.#emit({ type: 'backpressure', connection });
-  }
-
-  disconnect(connection: number): void {
-    this.#streams.get(connection)?.cancel();
   }
 
   /** Half-closes all streams so that the brokers can finish their requests. Calls `done` when all have ended. */

@@ -1,5 +1,6 @@
-import type { MoldauError, StreamEnd } from '@moldau/core';
-import type { messages, Sendable } from '@moldau/rpc';
+import type { MoldauError } from '@moldau/core';
+import type { messages } from '@moldau/rpc';
+import type { StreamEffect, StreamEvent } from '../cluster/broker-streams.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import type { GroupPartition } from './group/held-partition.ts';
@@ -25,9 +26,7 @@ export interface AssignedPartition extends GroupPartition {
 
 export type ConsumerInput =
   | { readonly type: 'metadata'; readonly view: ClusterView }
-  | { readonly type: 'response'; readonly connection: number; readonly message: messages.client.FetchResponse }
-  | { readonly type: 'backpressure' | 'drained'; readonly connection: number }
-  | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }
+  | StreamEvent<messages.client.FetchResponse>
   /**
    * The result of a `locate` effect. The offset is -1 if no record is at or after the timestamp. `topicId` is empty if
    * the broker does not report it.
@@ -57,9 +56,7 @@ export type ConsumerInput =
   | { readonly type: 'tick' };
 
 export type ConsumerEffect =
-  | { readonly type: 'connect'; readonly connection: number; readonly address: string }
-  | { readonly type: 'send'; readonly connection: number; readonly message: Sendable<messages.client.FetchRequest> }
-  | { readonly type: 'disconnect'; readonly connection: number }
+  | StreamEffect<messages.client.FetchRequest>
   | { readonly type: 'refresh-metadata'; readonly topics: readonly string[] }
   /** Looks up the offset of the log start, the log end or a timestamp with ListOffsets. */
   | ({

@@ -55,8 +55,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       configuration,
       random,
       make: (connected) => new FetchLink(connected),
-      connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
-      disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),
+      emit: (effect) => this.#effects.push(effect),
       lost: ({ requests }) => {
         for (const [correlation, { readers }] of requests) for (const reader of readers) reader.endFetch(correlation);
       },

@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { type MoldauError, partitionName } from '@moldau/core';
 import { callGuarded } from '../client-logger.ts';
-import type { ClientParts } from '../client-parts.ts';
+import type { ClientPorts } from '../client-ports.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { describeFailure } from './describe-failure.ts';
 
@@ -32,72 +32,72 @@ export interface ConsumerEvents {
   commitFailed: [event: { readonly error: MoldauError }];
 }
 
-/** Reports what happens in a consumer to its listeners and to the client's logger. */
-export class ConsumerReporter {
+/** What a consumer and a queue's worker both report to their listeners and to the client's logger. */
+export abstract class Reporter<
+  Events extends Pick<ConsumerEvents, 'stalled' | 'recovered'> & Record<keyof Events, [object]>,
+> {
+  protected abstract readonly subject: string;
   readonly #emitter: EventEmitter;
-  readonly #ports: ClientParts['ports'];
-  readonly #group: string | undefined;
+  readonly #ports: ClientPorts;
+  readonly #group: string | null;
 
-  constructor(emitter: EventEmitter, { ports, configuration }: ClientParts) {
+  constructor(emitter: EventEmitter, ports: ClientPorts, group: string | null) {
     this.#emitter = emitter;
     this.#ports = ports;
-    this.#group = configuration['group.id'] ?? undefined;
+    this.#group = group;
   }
 
   stalled(error: MoldauError, partitions: readonly TopicPartition[]): void {
-    this.#log('warn', { partitions: partitions.map(partitionName), err: error }, 'the consumer is stalled');
-    this.#emit('stalled', { error, partitions });
+    this.log('warn', { partitions: partitions.map(partitionName), err: error }, `the ${this.subject} is stalled`);
+    this.emit('stalled', { error, partitions });
   }
 
   recovered(durationMs: number): void {
-    this.#log('info', { durationMs }, 'the consumer has recovered');
-    this.#emit('recovered', { durationMs });
-  }
-
-  retry(failure: RecordFailure, delayMs: number): void {
-    this.#log('warn', { ...fieldsOf(failure), delayMs }, 'a handler failed, and will be retried');
-    this.#emit('retry', { ...failure, delayMs });
-  }
-
-  deadLetter(failure: RecordFailure, topic: string): void {
-    this.#log('error', { ...fieldsOf(failure), deadLetterTopic: topic }, 'a record became a dead letter');
-    this.#emit('deadLetter', { ...failure, topic });
-  }
-
-  commitFailed(error: MoldauError): void {
-    this.#log('warn', { err: error }, 'a commit failed');
-    this.#emit('commitFailed', { error });
+    this.log('info', { durationMs }, `the ${this.subject} has recovered`);
+    this.emit('recovered', { durationMs });
   }
 
   handlerAbandoned({ topic, partition, offset }: ConsumerRecord): void {
     const message = 'a handler ignored its signal after the timeout, and is still running';
-    this.#log('warn', { topic, partition, offset }, message);
+    this.log('warn', { topic, partition, offset }, message);
+  }
+
+  protected log(level: 'info' | 'warn' | 'error', fields: object, message: string): void {
+    this.#ports.log?.[level]({ ...(this.#group && { group: this.#group }), ...fields }, message);
+  }
+
+  /** Unlike `EventEmitter.emit`, it calls every listener even if one throws. */
+  protected emit<Name extends keyof Events & string>(name: Name, event: Events[Name][0]): void {
+    const warn = (error: unknown) =>
+      this.#ports.warn?.(`a listener of the ${this.subject}'s '${name}' event threw: ${describeFailure(error)}`);
+    for (const listener of this.#emitter.rawListeners(name))
+      callGuarded(() => listener.call(this.#emitter, event), warn);
+  }
+}
+
+export class ConsumerReporter extends Reporter<ConsumerEvents> {
+  protected readonly subject = 'consumer';
+
+  retry(failure: RecordFailure, delayMs: number): void {
+    this.log('warn', { ...fieldsOf(failure), delayMs }, 'a handler failed, and will be retried');
+    this.emit('retry', { ...failure, delayMs });
+  }
+
+  deadLetter(failure: RecordFailure, topic: string): void {
+    this.log('error', { ...fieldsOf(failure), deadLetterTopic: topic }, 'a record became a dead letter');
+    this.emit('deadLetter', { ...failure, topic });
+  }
+
+  commitFailed(error: MoldauError): void {
+    this.log('warn', { err: error }, 'a commit failed');
+    this.emit('commitFailed', { error });
   }
 
   rebalanced(how: 'assigned' | 'revoked' | 'lost', partitions: readonly TopicPartition[]): void {
     if (partitions.length === 0) return;
     const fields = { partitions: partitions.map(partitionName) };
-    this.#log(how === 'lost' ? 'warn' : 'info', fields, `partitions were ${how}`);
+    this.log(how === 'lost' ? 'warn' : 'info', fields, `partitions were ${how}`);
   }
-
-  #log(level: 'info' | 'warn' | 'error', fields: object, message: string): void {
-    this.#ports.log?.[level]({ ...(this.#group && { group: this.#group }), ...fields }, message);
-  }
-
-  #emit<Name extends keyof ConsumerEvents>(name: Name, event: ConsumerEvents[Name][0]): void {
-    emitToAll(this.#emitter, name, event, (cause) =>
-      this.#ports.warn?.(`a listener of the consumer's '${name}' event threw: ${cause}`),
-    );
-  }
-}
-
-/** Unlike `emit`, it calls every listener even if one throws. `threw` receives a description of the exception. */
-export function emitToAll(emitter: EventEmitter, name: string, event: object, threw: (cause: string) => void): void {
-  for (const listener of emitter.rawListeners(name))
-    callGuarded(
-      () => listener.call(emitter, event),
-      (error) => threw(describeFailure(error)),
-    );
 }
 
 /** Keys and values are left out, because they may be large or secret. */

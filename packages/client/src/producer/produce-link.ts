@@ -1,5 +1,6 @@
 import type { Instant } from '@moldau/core';
-import type { BrokerLinkState, Connected } from '../cluster/broker-connections.ts';
+import { BrokerLink, type Connected } from '../cluster/broker-link.ts';
+
 import type { PartitionQueue } from './partition-queue.ts';
 import type { ProducerBatch } from './producer-batch.ts';
 
@@ -22,37 +23,23 @@ export interface ProduceLinkLimits {
   readonly requestBytesMax: number;
 }
 
-/** The Produce requests on one stream to a leader. The link is discarded when its stream ends. */
-export class ProduceLink implements BrokerLinkState {
-  readonly connection: number;
-  readonly node: number;
-  readonly address: string;
-  /** In-flight requests by correlation id, oldest first. */
-  readonly requests = new Map<number, InFlightProduce>();
+/** The Produce requests on one stream to a leader. */
+export class ProduceLink extends BrokerLink<InFlightProduce> {
   /** The stream's send buffer is full. */
   isBackpressured = false;
-  /** The broker throttles this client until then. */
-  throttledUntil = 0 as Instant;
   readonly #limits: ProduceLinkLimits;
   readonly #send: (link: ProduceLink, batches: BatchAttempt[]) => void;
   #draft: BatchAttempt[] = [];
   #draftBytes = 0;
 
   constructor(
-    { connection, node, address }: Connected,
+    connected: Connected,
     limits: ProduceLinkLimits,
     send: (link: ProduceLink, batches: BatchAttempt[]) => void,
   ) {
-    this.connection = connection;
-    this.node = node;
-    this.address = address;
+    super(connected);
     this.#limits = limits;
     this.#send = send;
-  }
-
-  get waitingSince(): Instant | undefined {
-    for (const { sentAt } of this.requests.values()) return Math.max(sentAt, this.throttledUntil) as Instant;
-    return undefined;
   }
 
   /**

@@ -1,5 +1,6 @@
-import type { MoldauError, Offset, StreamEnd, Timestamp } from '@moldau/core';
-import type { messages, Sendable } from '@moldau/rpc';
+import type { MoldauError, Offset, Timestamp } from '@moldau/core';
+import type { messages } from '@moldau/rpc';
+import type { StreamEffect, StreamEvent } from '../cluster/broker-streams.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { ProducerRecord } from '../record.ts';
 import type { BatchCallbacks } from './batch-callbacks.ts';
@@ -48,9 +49,7 @@ export type ProducerInput =
   | { readonly type: 'metadata'; readonly view: ClusterView }
   | { readonly type: 'producer-id'; readonly identity: ProducerIdentity }
   | { readonly type: 'producer-id-denied' }
-  | { readonly type: 'response'; readonly connection: number; readonly message: messages.client.ProduceResponse }
-  | { readonly type: 'backpressure' | 'drained'; readonly connection: number }
-  | { readonly type: 'closed'; readonly connection: number; readonly end: StreamEnd }
+  | StreamEvent<messages.client.ProduceResponse>
   /** A batch has become ready to send. */
   | { readonly type: 'ready' }
   /**
@@ -77,13 +76,7 @@ export interface Settled {
 
 export type ProducerEffect =
   | Settled
-  | { readonly type: 'connect'; readonly connection: number; readonly address: string }
-  | {
-      readonly type: 'send';
-      readonly connection: number;
-      readonly message: Sendable<messages.client.ProduceRequest>;
-    }
-  | { readonly type: 'disconnect'; readonly connection: number }
+  | StreamEffect<messages.client.ProduceRequest>
   | { readonly type: 'refresh-metadata'; readonly topics: readonly string[] }
   | { readonly type: 'init-producer-id' }
   /** A partition makes no progress. Its records are still being retried. */

@@ -1,6 +1,6 @@
 import type { MoldauError } from '@moldau/core';
-import type { messages, Sendable } from '@moldau/rpc';
-import type { StreamEvent } from '../cluster/broker-streams.ts';
+import type { messages } from '@moldau/rpc';
+import type { StreamEffect, StreamEvent } from '../cluster/broker-streams.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { GroupPartition } from '../consumer/group/held-partition.ts';
 import type { Decision } from './acknowledgement.ts';
@@ -26,9 +26,7 @@ export type QueueInput =
   | StreamEvent<messages.client.ConsumeResponse>;
 
 export type QueueEffect =
-  | { readonly type: 'connect'; readonly connection: number; readonly address: string }
-  | { readonly type: 'send'; readonly connection: number; readonly message: Sendable<messages.client.ConsumeRequest> }
-  | { readonly type: 'disconnect'; readonly connection: number }
+  | StreamEffect<messages.client.ConsumeRequest>
   | { readonly type: 'refresh-metadata' }
   | { readonly type: 'start'; readonly lock: Lock }
   | { readonly type: 'lost'; readonly lock: Lock; readonly error: MoldauError }

@@ -1,6 +1,7 @@
 import type { Instant } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
-import type { BrokerLinkState, Connected } from '../cluster/broker-connections.ts';
+import { BrokerLink } from '../cluster/broker-link.ts';
+
 import type { Acknowledgement } from './acknowledgement.ts';
 import type { QueuePartition } from './queue-partition.ts';
 
@@ -18,11 +19,7 @@ export interface SentRequest {
 }
 
 /** A worker's stream to one leader, with what it has last sent there. */
-export class QueueLink implements BrokerLinkState {
-  readonly connection: number;
-  readonly node: number;
-  readonly address: string;
-  readonly requests = new Map<number, SentRequest>();
+export class QueueLink extends BrokerLink<SentRequest> {
   /** The partitions that the broker should deliver from. */
   partitions: readonly QueuePartition[] = [];
   /** Identifies the list that the broker has. Undefined after it has dropped a partition from it. */
@@ -46,19 +43,12 @@ export class QueueLink implements BrokerLinkState {
   heardAt: Instant | undefined;
   /** When the worker has sent an empty request since then. */
   pingedAt: Instant | undefined;
-  throttledUntil = 0 as Instant;
-
-  constructor({ connection, node, address }: Connected) {
-    this.connection = connection;
-    this.node = node;
-    this.address = address;
-  }
 
   get credit(): number {
     return Math.max(this.deliveryLimit - this.received, 0);
   }
 
-  get waitingSince(): Instant | undefined {
+  override get waitingSince(): Instant | undefined {
     return this.pingedAt === undefined ? undefined : (Math.max(this.pingedAt, this.throttledUntil) as Instant);
   }
 

@@ -98,8 +98,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
       configuration,
       random,
       make: (connected) => new QueueLink(connected),
-      connect: (connection, address) => this.#effects.push({ type: 'connect', connection, address }),
-      disconnect: (connection) => this.#effects.push({ type: 'disconnect', connection }),
+      emit: (effect) => this.#effects.push(effect),
       lost: ({ node }) => {
         for (const partition of this.#routes) if (partition.leader === node) this.#reclaim(partition);
       },
