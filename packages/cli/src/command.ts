@@ -6,6 +6,11 @@ export type Options = Readonly<Record<string, YargsOption & { readonly max?: num
 export { INT32_MAX } from '@moldau/core';
 export const INT16_MAX = 2 ** 15 - 1;
 
+export const jsonOption = { json: { type: 'boolean', default: false, describe: 'Print JSON' } } as const;
+
+/** The type of an option that can be given several times. */
+export const repeatable = { type: 'array', string: true, default: [] as string[] } as const;
+
 /** The argument of a command's `run`: its options in camel case, and its positional arguments (`Words`). */
 export type Arguments<Declared extends Options, Words = unknown> = ArgumentsCamelCase<
   InferredOptionTypes<{ -readonly [Name in keyof Declared]: Declared[Name] }>

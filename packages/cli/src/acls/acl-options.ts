@@ -1,34 +1,32 @@
 import { shellWord } from '@moldau/operations/terminal';
 import { type AclFilterWords, CLUSTER_NAME, Operation, wordFault } from '@moldau/security';
-import type { Arguments } from '../command.ts';
+import { type Arguments, repeatable } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
-const several = { type: 'array', string: true, default: [] as string[] } as const;
-
 export const resourceOptions = {
-  topic: { ...several, describe: 'A topic name, or * for all topics' },
-  group: { ...several, describe: 'A consumer group id, or * for all groups' },
-  'transactional-id': { ...several, describe: 'A transactional id, or * for all ids' },
+  topic: { ...repeatable, describe: 'A topic name, or * for all topics' },
+  group: { ...repeatable, describe: 'A consumer group id, or * for all groups' },
+  'transactional-id': { ...repeatable, describe: 'A transactional id, or * for all ids' },
   cluster: { type: 'boolean', default: false, describe: 'The cluster resource' },
 } as const;
 
 /** The options that describe ACLs. A repeated option stands for one ACL per value. */
 export const aclOptions = {
-  allow: { ...several, describe: 'A principal that the ACL allows, such as User:alice, Role:ops or User:*' },
-  deny: { ...several, describe: 'A principal that the ACL denies; a deny ACL overrides every allow ACL' },
+  allow: { ...repeatable, describe: 'A principal that the ACL allows, such as User:alice, Role:ops or User:*' },
+  deny: { ...repeatable, describe: 'A principal that the ACL denies; a deny ACL overrides every allow ACL' },
   operation: {
-    ...several,
+    ...repeatable,
     describe: 'An operation, such as read, write, create, delete, alter, describe, describe-configs or all',
   },
   ...resourceOptions,
   prefixed: { type: 'boolean', default: false, describe: 'Match resource names by prefix' },
-  host: { ...several, describe: 'The client address or CIDR range that the ACL applies to' },
+  host: { ...repeatable, describe: 'The client address or CIDR range that the ACL applies to' },
 } as const;
 
 /** The options that filter existing ACLs. */
 export const filterOptions = {
   ...aclOptions,
-  principal: { ...several, describe: 'Match both the allow and the deny ACLs of this principal' },
+  principal: { ...repeatable, describe: 'Match both the allow and the deny ACLs of this principal' },
 } as const;
 
 type Given = Arguments<typeof aclOptions> & { readonly principal?: readonly string[] };

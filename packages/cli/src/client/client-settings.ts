@@ -8,12 +8,13 @@ import {
   type SettingValue,
 } from '@moldau/core';
 import { readCluster } from '../cluster/cluster-file.ts';
+import { repeatable } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
 import { printNotice } from '../terminal/print.ts';
 
 export const clientSettingOptions = {
-  set: { type: 'array', string: true, default: [] as string[], describe: 'A client setting, as name=value' },
+  set: { ...repeatable, describe: 'A client setting, as name=value' },
 } as const;
 
 /** The options that locate the file of client settings. */

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { BalancerDescription, Cluster } from '@moldau/client';
 import { balanceReport } from '@moldau/operations';
 import { connectOperator, operatorOptions } from '../client/as-node.ts';
-import type { Arguments, Help } from '../command.ts';
+import { type Arguments, type Help, jsonOption } from '../command.ts';
 import { Exit } from '../command-failure.ts';
 import { printJson, printLine, printNotice } from '../terminal/print.ts';
 
@@ -14,7 +14,7 @@ export const options = {
     describe: 'Wait until nothing moves; the exit code is 1 if something stays blocked',
   },
   unpin: { type: 'string', describe: 'Let the balancer move the explicitly assigned partitions of this topic again' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

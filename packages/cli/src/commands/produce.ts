@@ -6,7 +6,7 @@ import { findTopic, HttpError } from '@moldau/operations';
 import { checkPartition } from '../client/check-position.ts';
 import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
-import { type Arguments, type Help, INT32_MAX } from '../command.ts';
+import { type Arguments, type Help, INT32_MAX, repeatable } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { expiredRecords } from '../records/expired-records.ts';
 import { FailedLines } from '../records/failed-lines.ts';
@@ -38,12 +38,7 @@ export const options = {
     choices: ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const,
     describe: 'The compression codec of record batches',
   },
-  header: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'A header for every record, as name=value',
-  },
+  header: { ...repeatable, describe: 'A header for every record, as name=value' },
   timestamp: {
     type: 'string',
     describe: 'The timestamp of every record: a UTC time such as 2026-01-31T12:00, or ms since 1970',

@@ -1,6 +1,6 @@
 import { planRedrive, positionOf, type RedriveOutcome, type RedrivePlan, runRedrive } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
-import type { Arguments, Help } from '../command.ts';
+import { type Arguments, type Help, jsonOption } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
 
@@ -16,7 +16,7 @@ export const options = {
     default: false,
     describe: 'Send the records; without this option the plan is only printed',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,25 +1,16 @@
 import { fileURLToPath } from 'node:url';
 import { serverProgram } from '../cluster/server-program.ts';
-import type { Arguments, Help } from '../command.ts';
+import { type Arguments, type Help, repeatable } from '../command.ts';
 
 export const options = {
-  set: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'A node setting, as name=value; it overrides the file',
-  },
+  set: { ...repeatable, describe: 'A node setting, as name=value; it overrides the file' },
   join: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
+    ...repeatable,
     describe:
       'The peer address of any node of the cluster to join, as host:port; it sets controller.quorum.bootstrap.servers',
   },
   'add-scram': {
-    type: 'array',
-    string: true,
-    default: [] as string[],
+    ...repeatable,
     describe: 'A SCRAM user for a new cluster, as SCRAM-SHA-512=[name=alice,password=…] or @FILE',
     defaultDescription: '$MOLDAU_ADD_SCRAM',
   },

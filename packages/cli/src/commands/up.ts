@@ -15,7 +15,7 @@ import { NodeFailedToStart, startCluster } from '../cluster/start-cluster.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
 import { becomeSupervisor, showWarnings, superviseCluster } from '../cluster/supervise-cluster.ts';
 import { checkVoterAddresses, parseVoters } from '../cluster/voters.ts';
-import { type Arguments, type Help, INT32_MAX } from '../command.ts';
+import { type Arguments, type Help, INT32_MAX, repeatable } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { openConsolePort } from '../glass/console-port.ts';
 import { formatTable } from '../terminal/format-table.ts';
@@ -54,12 +54,7 @@ export const options = {
     describe: 'The number of controller-only nodes; use with --brokers instead of --nodes',
   },
   config: { type: 'string', describe: 'A Kafka .properties file with settings for all nodes' },
-  set: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'A setting for all nodes, as name=value; it overrides the file',
-  },
+  set: { ...repeatable, describe: 'A setting for all nodes, as name=value; it overrides the file' },
   json: { type: 'boolean', default: false, describe: 'Print JSON: { readyMs, bootstrap, console, nodes }' },
 } as const;
 

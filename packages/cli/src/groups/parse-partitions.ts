@@ -2,12 +2,11 @@ import type { Cluster, TopicPartition } from '@moldau/client';
 import { distinctBy, partitionName } from '@moldau/core';
 import { findTopic } from '@moldau/operations';
 import { checkPartition } from '../client/check-position.ts';
+import { repeatable } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
 export const topicOption = {
-  type: 'array',
-  string: true,
-  default: [] as string[],
+  ...repeatable,
   describe: 'All partitions of a topic, as TOPIC, or some of them, as TOPIC:0,1',
 } as const;
 

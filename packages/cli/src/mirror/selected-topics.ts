@@ -1,12 +1,12 @@
 import { connectOptions } from '../client/connect-options.ts';
-import type { Arguments } from '../command.ts';
+import { type Arguments, jsonOption } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
 /** The options of the commands that change the state of mirror topics. */
 export const selectionOptions = {
   ...connectOptions,
   all: { type: 'boolean', default: false, describe: 'All topics of the mirror that are not promoted' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const selectionPositionals = {

@@ -15,7 +15,7 @@ import {
   validateReassignments,
 } from '@moldau/operations';
 import { connectOptions } from '../client/connect-options.ts';
-import type { Arguments } from '../command.ts';
+import { type Arguments, jsonOption } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { formatByteSize, parseByteSize } from '../terminal/byte-size.ts';
 import { printLine, printNotice } from '../terminal/print.ts';
@@ -36,7 +36,7 @@ export const reassignOptions = {
     type: 'string',
     describe: "Limit each broker's reassignment traffic to this many bytes per second, such as 20MB",
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 type ReassignArguments = Pick<Arguments<typeof reassignOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;

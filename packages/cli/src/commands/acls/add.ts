@@ -4,14 +4,10 @@ import { aclCombinations, aclOptions } from '../../acls/acl-options.ts';
 import { checkNewAcls } from '../../acls/check-acls.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 
-export const options = {
-  ...connectOptions,
-  ...aclOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...aclOptions, ...jsonOption } as const;
 
 export const help: Help = {
   examples: [

@@ -3,7 +3,7 @@ import { type Acl, aclFromWords, aclInWords } from '@moldau/security';
 import { parseOperation, parsePrincipal, resourceOptions, resourcesOf } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 
@@ -13,7 +13,7 @@ export const options = {
   operation: { type: 'string', demandOption: true, describe: 'The operation to check, such as read or write' },
   ...resourceOptions,
   host: { type: 'string', describe: 'The client address; without it, only ACLs for all hosts apply' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

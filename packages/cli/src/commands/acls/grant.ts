@@ -4,7 +4,7 @@ import { parsePrincipal } from '../../acls/acl-options.ts';
 import { checkNewAcls } from '../../acls/check-acls.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { printNotice } from '../../terminal/print.ts';
 
@@ -21,7 +21,7 @@ export const options = {
     default: false,
     describe: 'Let an operator reassign partitions. This grants Alter on the cluster, which also covers ACLs and users',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

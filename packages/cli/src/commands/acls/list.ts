@@ -2,13 +2,9 @@ import { distinctBy } from '@moldau/core';
 import { aclCombinations, filterOptions } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 
-export const options = {
-  ...connectOptions,
-  ...filterOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...filterOptions, ...jsonOption } as const;
 
 export const help: Help = {
   examples: [

@@ -1,14 +1,14 @@
 import { aclCombinations, filterOptions, storedPrincipal } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 
 export const options = {
   ...connectOptions,
   ...filterOptions,
   all: { type: 'boolean', default: false, describe: 'Remove every ACL in the cluster' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,13 +1,10 @@
 import { BrokerLoads } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { hasQuorum } from '../../client/has-quorum.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
-export const options = {
-  ...connectOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...jsonOption } as const;
 
 export const help: Help = {
   examples: [['List the brokers', 'moldau brokers list']],

@@ -1,7 +1,7 @@
 import { groupOwnSettings, nodeSettings, ownNameOf, topicSettings } from '@moldau/core';
 import { cordonWithoutEffect } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { noteWithoutEffect } from '../../terminal/note-without-effect.ts';
 import { parseSettings } from '../../terminal/parse-settings.ts';
@@ -10,13 +10,8 @@ import { configResource } from './config-resource.ts';
 
 export const options = {
   ...connectOptions,
-  set: { type: 'array', string: true, default: [] as string[], describe: 'A setting to change, as name=value' },
-  remove: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'The name of a setting to reset to its default',
-  },
+  set: { ...repeatable, describe: 'A setting to change, as name=value' },
+  remove: { ...repeatable, describe: 'The name of a setting to reset to its default' },
 } as const;
 
 export const help: Help = {

@@ -1,13 +1,13 @@
 import { describeSettings } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 import { configResource } from './config-resource.ts';
 
 export const options = {
   ...connectOptions,
   all: { type: 'boolean', default: false, describe: 'Include settings that have their default value' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,22 +1,17 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { parseStates } from '../../terminal/parse-states.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  state: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'List only groups in this state, such as empty or stable',
-  },
+  state: { ...repeatable, describe: 'List only groups in this state, such as empty or stable' },
   type: {
     type: 'string',
     choices: ['classic', 'consumer', 'share'] as const,
     describe: 'List only groups of this type; consumer is the rebalance protocol of KIP-848, and share marks a queue',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -2,7 +2,7 @@ import type { Cluster, TopicPartition } from '@moldau/client';
 import { byTopic, partitionName } from '@moldau/core';
 import { type PlannedReset, planReset, type ResetTarget } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainGroupError, isQueue, throwExplained } from '../../groups/explain-group-error.ts';
 import { parseOffsets } from '../../groups/parse-offsets.ts';
@@ -44,9 +44,7 @@ export const options = {
   'from-group': { type: 'string', describe: "With --from-file, copy this group's offsets from the file" },
   // For `kafka-consumer-groups.sh`, whose `--group` may be repeated.
   'and-group': {
-    type: 'array',
-    string: true,
-    default: [] as string[],
+    ...repeatable,
     hidden: true,
     describe: 'Another group to reset',
   },
@@ -55,7 +53,7 @@ export const options = {
     default: false,
     describe: 'Commit the new offsets; without this option the plan is only printed',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,6 +1,6 @@
 import type { LogDirDescription } from '@moldau/client';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
+import { type Arguments, type Help, INT32_MAX, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { formatByteSize } from '../../terminal/byte-size.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
@@ -9,7 +9,7 @@ export const options = {
   ...connectOptions,
   broker: { type: 'number', max: INT32_MAX, describe: 'Show only the directories of this broker' },
   replicas: { type: 'boolean', default: false, describe: 'List the replicas in each directory' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -3,7 +3,7 @@ import type { Cluster, ReplicaLogDir, TopicPartition } from '@moldau/client';
 import { partitionName } from '@moldau/core';
 import { isSamePath } from '@moldau/metadata';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
+import { type Arguments, type Help, INT32_MAX, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { printJson, printLine, printNotice } from '../../terminal/print.ts';
 
@@ -15,7 +15,7 @@ export const options = {
     describe: "The target directory, as moldau logdirs shows it; a replica's own cancels its move",
   },
   wait: { type: 'boolean', default: false, describe: 'Wait until the replicas have moved' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,7 +1,7 @@
 import type { Cluster, LeavingNode } from '@moldau/client';
 import { DecommissionWatch, decommission } from '@moldau/operations';
 import { connectOperator, operatorOptions } from '../../client/as-node.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { parseNodeIds } from '../../nodes/parse-node-ids.ts';
 import { currentNodes, parseTimeout, waitFor } from '../../nodes/watch-nodes.ts';
@@ -26,7 +26,7 @@ export const options = {
   },
   wait: { type: 'boolean', default: false, describe: 'With --execute, wait until the nodes have left the cluster' },
   timeout: { type: 'string', describe: 'With --wait, fail after this time, such as 10m; the decommission continues' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,5 +1,5 @@
 import { resolveConfiguration, StartRefused } from '@moldau/core';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 
 export const options = {
@@ -8,12 +8,7 @@ export const options = {
     default: false,
     describe: 'Found a cluster with this node as its only voter, without waiting for the other founders',
   },
-  set: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'A node setting, as name=value; it overrides the file',
-  },
+  set: { ...repeatable, describe: 'A node setting, as name=value; it overrides the file' },
   json: {
     type: 'boolean',
     default: false,

@@ -1,13 +1,10 @@
 import { describeNodes, type NodeRow, nodeNotes, voterNotes } from '@moldau/operations';
 import { connectOperator, operatorOptions } from '../../client/as-node.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { formatByteSize } from '../../terminal/byte-size.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
-export const options = {
-  ...operatorOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...operatorOptions, ...jsonOption } as const;
 
 export const help: Help = {
   examples: [['Show all nodes, and whether each can be restarted safely', 'moldau node list']],

@@ -1,6 +1,6 @@
 import type { Cluster, MaintenanceResult } from '@moldau/client';
 import { connectOperator, operatorOptions } from '../../client/as-node.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { awaitHandover } from '../../nodes/await-handover.ts';
 import { parseNodeIds } from '../../nodes/parse-node-ids.ts';
@@ -14,7 +14,7 @@ export const options = {
   wait: { type: 'boolean', default: false, describe: 'Wait until the node may be stopped' },
   timeout: { type: 'string', describe: 'With --wait, fail after this time, such as 10m; the request keeps waiting' },
   end: { type: 'boolean', default: false, describe: 'End the maintenance, or withdraw the request' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,6 +1,6 @@
 import { resolveConfiguration } from '@moldau/core';
 import { configurationSources, markRestored } from '@moldau/server/io';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 
@@ -10,7 +10,7 @@ export const options = {
     default: false,
     describe: 'Make the copy part of a new cluster that can run beside the original. This cannot be undone',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

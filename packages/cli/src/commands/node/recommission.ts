@@ -1,5 +1,5 @@
 import { connectOperator, operatorOptions } from '../../client/as-node.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { parseNodeIds } from '../../nodes/parse-node-ids.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 
@@ -11,7 +11,7 @@ export const options = {
     describe:
       'Also admit the former directories of a node that was replaced. One takes the id when no other process has it',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

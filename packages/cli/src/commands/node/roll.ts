@@ -1,6 +1,6 @@
 import type { Cluster, NodeDescription } from '@moldau/client';
 import { connectOperator, operatorOptions } from '../../client/as-node.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { parseNodeIds } from '../../nodes/parse-node-ids.ts';
 import { restartByCommand, restartInDirectory } from '../../nodes/restart-methods.ts';
@@ -19,7 +19,7 @@ export const options = {
     describe: 'The time limit for each step of a node: its grant, its restart and its catching up',
   },
   'from-start': { type: 'boolean', default: false, describe: 'Do not continue an unfinished roll; restart every node' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,7 +1,7 @@
 import type { NewQueue } from '@moldau/client';
 import { describedQueue, findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
+import { type Arguments, type Help, INT32_MAX, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
 import { printQueue } from '../../queues/print-queue.ts';
@@ -10,7 +10,7 @@ import { printJson } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  topic: { type: 'array', string: true, default: [] as string[], describe: 'A topic that the workers read' },
+  topic: { ...repeatable, describe: 'A topic that the workers read' },
   from: {
     type: 'string',
     choices: ['beginning', 'end'] as const,

@@ -1,5 +1,5 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { discardOption } from '../../queues/discard-option.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
@@ -7,7 +7,7 @@ import { printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  topic: { type: 'array', string: true, default: [] as string[], describe: 'A topic that the queue no longer reads' },
+  topic: { ...repeatable, describe: 'A topic that the queue no longer reads' },
   ...discardOption,
 } as const;
 

@@ -1,15 +1,12 @@
 import { describedQueue } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
 import { printQueue } from '../../queues/print-queue.ts';
 import { printJson, printNotice } from '../../terminal/print.ts';
 
-export const options = {
-  ...connectOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...jsonOption } as const;
 
 export const help: Help = {
   positionals: { group: 'The id of the share group' },

@@ -1,6 +1,6 @@
 import { inflightList } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
@@ -14,7 +14,7 @@ export const options = {
     max: 10_000,
     describe: 'List at most this many records, those held longest first',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,14 +1,11 @@
 import { type MoldauError, mapConcurrently } from '@moldau/core';
 import { describedQueue } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { printJson, printNotice, printTable } from '../../terminal/print.ts';
 
-export const options = {
-  ...connectOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...jsonOption } as const;
 
 export const help: Help = {
   examples: [['List the queues with their backlogs', 'moldau queues list']],

@@ -1,7 +1,7 @@
 import { partitionName } from '@moldau/core';
 import { planReset, type ResetTarget } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
 import { hasWorkers, throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
@@ -26,7 +26,7 @@ export const options = {
     default: false,
     describe: 'Store the new offsets; without this option the plan is only printed',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,12 +1,9 @@
 import { describeQuorum } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
-export const options = {
-  ...connectOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...jsonOption } as const;
 
 export const help: Help = {
   examples: [["Show the quorum's leader and the lag of each node", 'moldau quorum describe']],

@@ -1,7 +1,7 @@
 import { isDrill } from '@moldau/metadata';
 import { nodesText, QuorumRecovery, RecoveryFailure, type RecoverySummary, recoveryPeers } from '@moldau/server';
 import { openAsNode } from '../../client/as-node.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
 import { printJson, printLine, printNotice } from '../../terminal/print.ts';
@@ -14,7 +14,7 @@ export const options = {
   },
   execute: { type: 'boolean', default: false, describe: 'Recover, or resume a recovery; otherwise only preview it' },
   cancel: { type: 'boolean', default: false, describe: 'End a recovery that has not passed its commit point' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,14 +1,10 @@
 import type { QuotaEntity } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { entityOptions, givenEntity } from '../../quotas/entity-options.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
-export const options = {
-  ...connectOptions,
-  ...entityOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...entityOptions, ...jsonOption } as const;
 
 export const help: Help = {
   examples: [['List the quotas of one user', 'moldau quotas list --for-user alice']],

@@ -1,15 +1,11 @@
 import { entityKey, type QuotaKey, quotaKeyFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { entityOptions, rejectTypedUser, requiredEntity } from '../../quotas/entity-options.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
-export const options = {
-  ...connectOptions,
-  ...entityOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...entityOptions, ...jsonOption } as const;
 
 export const help: Help = {
   positionals: { names: 'The quotas to remove; if omitted, all quotas of the entity are removed' },

@@ -1,14 +1,10 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { entityOptions, rejectTypedUser, requiredEntity } from '../../quotas/entity-options.ts';
 import { parseLimits } from '../../quotas/parse-limits.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
 
-export const options = {
-  ...connectOptions,
-  ...entityOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...entityOptions, ...jsonOption } as const;
 
 export const help: Help = {
   positionals: { limits: 'The quotas, each as name=limit, such as producer_byte_rate=10MB' },

@@ -2,14 +2,11 @@ import type { QuotaUse } from '@moldau/client';
 import { MoldauError } from '@moldau/core';
 import { entityText } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { formatRate } from '../../quotas/print-quotas.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
-export const options = {
-  ...connectOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...jsonOption } as const;
 
 export const help: Help = {
   examples: [['Show which clients are being throttled', 'moldau quotas use']],

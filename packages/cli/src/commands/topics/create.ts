@@ -1,7 +1,7 @@
 import { MoldauError, topicSettings } from '@moldau/core';
 import { isFileName } from '../../client/client-settings.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import { type Arguments, type Help, INT16_MAX, INT32_MAX } from '../../command.ts';
+import { type Arguments, type Help, INT16_MAX, INT32_MAX, repeatable } from '../../command.ts';
 import { noteWithoutEffect } from '../../terminal/note-without-effect.ts';
 import { parseSettings } from '../../terminal/parse-settings.ts';
 import { printLine } from '../../terminal/print.ts';
@@ -20,12 +20,7 @@ export const options = {
     describe: 'The number of replicas of each partition',
     defaultDescription: "the cluster's default.replication.factor",
   },
-  config: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'A topic setting, as name=value, or the path of a Kafka client .properties file',
-  },
+  config: { ...repeatable, describe: 'A topic setting, as name=value, or the path of a Kafka client .properties file' },
   'if-not-exists': { type: 'boolean', default: false, describe: 'Succeed if the topic already exists' },
 } as const;
 

@@ -1,14 +1,14 @@
 import type { ReplicasDescription } from '@moldau/client';
 import { type DescribedTopic, describedTopics, describeTopics, findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 import { COMPACTION_HEADINGS, compactionColumns, compactionFailures } from './compaction-columns.ts';
 import { REMOTE_HEADINGS, remoteColumns } from './remote-columns.ts';
 
 export const options = {
   ...connectOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
   replicas: { type: 'boolean', default: false, describe: "Show each replica's offsets, as its leader sees them" },
 } as const;
 

@@ -1,6 +1,6 @@
 import { findTopic, topicOffsets } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { parsePosition } from '../../terminal/parse-position.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
@@ -11,7 +11,7 @@ export const options = {
     default: 'end',
     describe: 'beginning, end, or a UTC time such as 2026-01-31T12:00 for the first record at or after it',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,15 +1,12 @@
 import type { TransactionDescription } from '@moldau/client';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { formatPartitions } from '../../terminal/format-partitions.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 import { throwExplained } from '../../transactions/throw-explained.ts';
 
-export const options = {
-  ...connectOptions,
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
-} as const;
+export const options = { ...connectOptions, ...jsonOption } as const;
 
 export const help: Help = {
   positionals: { id: 'The transactional id' },

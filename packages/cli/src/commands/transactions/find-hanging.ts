@@ -1,6 +1,6 @@
 import { findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { formatDuration, parseDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
@@ -12,7 +12,7 @@ export const options = {
     describe: "The minimum time since the transaction's last record; keep it above transaction.max.timeout.ms",
   },
   abort: { type: 'boolean', default: false, describe: 'Abort the hanging transactions' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -1,22 +1,17 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { parseStates } from '../../terminal/parse-states.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  state: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'List only transactions in this state, such as ongoing or prepare-commit',
-  },
+  state: { ...repeatable, describe: 'List only transactions in this state, such as ongoing or prepare-commit' },
   'longer-than': {
     type: 'string',
     describe: 'List only transactions that have been open for longer than this, such as 10m',
   },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

@@ -5,14 +5,14 @@ import { decodeText, type MoldauError, placeholderInNewPassword } from '@moldau/
 import { shellWord } from '@moldau/operations/terminal';
 import { isSameSecret, iterationsFault, passwordFault, userNameFault } from '@moldau/security';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { printJson, printNotice } from '../../terminal/print.ts';
 import { promptPassword } from '../../terminal/prompt-password.ts';
 
 export const options = {
   ...connectOptions,
-  role: { type: 'array', string: true, default: [] as string[], describe: 'Add the user to this role, such as ops' },
+  role: { ...repeatable, describe: 'Add the user to this role, such as ops' },
   generate: {
     type: 'boolean',
     default: false,
@@ -24,7 +24,7 @@ export const options = {
     describe: 'Only add roles, also for a user who authenticates with a certificate or a token',
   },
   iterations: { type: 'number', default: 8192, describe: 'The SCRAM iteration count, from 4096 to 16384' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {

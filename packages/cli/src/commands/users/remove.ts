@@ -1,16 +1,11 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  role: {
-    type: 'array',
-    string: true,
-    default: [] as string[],
-    describe: 'Remove the user only from this role, and keep its credentials',
-  },
-  json: { type: 'boolean', default: false, describe: 'Print JSON' },
+  role: { ...repeatable, describe: 'Remove the user only from this role, and keep its credentials' },
+  ...jsonOption,
 } as const;
 
 export const help: Help = {
