@@ -11,6 +11,7 @@ import {
   VoterSet,
 } from '@moldau/raft';
 import type { Actor } from '../actor-states.ts';
+import { GuardedActor } from '../guarded-actor.ts';
 import {
   addressOf,
   type RaftDisk,
@@ -31,7 +32,7 @@ const settings = {
 type EffectOf<Type extends RaftEffect['type']> = Extract<RaftEffect, { type: Type }>;
 
 /** The production RaftNode with a minimal log and vote store. */
-export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
+export class RaftActor extends GuardedActor<RaftEvent, RaftMessage> implements Actor<RaftEvent, RaftMessage, RaftView> {
   readonly #identity: RaftIdentity;
   readonly #node: RaftNode;
   readonly #log: TinyRaftLog;
@@ -43,10 +44,9 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
   readonly #sent = new Map<string, RaftRequest>();
   #now = 0 as Instant;
   #seed = 0;
-  #outputs: RaftMessage[] = [];
-  #broken: string | undefined;
 
   constructor({ identity, records, committedOffset, vote }: RaftDisk) {
+    super();
     this.#identity = identity;
     this.#log = new TinyRaftLog(records, committedOffset);
     this.#storedVote = vote;
@@ -70,18 +70,12 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
 
   start(): readonly RaftMessage[] {
     this.#handleInput({ type: 'start' });
-    return this.#outputs;
+    return this.outputs;
   }
 
-  handle(event: RaftEvent): readonly RaftMessage[] {
-    this.#outputs = [];
-    try {
-      this.#take(event);
-      this.#checkVoters();
-    } catch (error) {
-      this.#broken = (error as Error).message;
-    }
-    return this.#outputs;
+  protected take(event: RaftEvent): void {
+    this.#apply(event);
+    this.#checkVoters();
   }
 
   view(): RaftView {
@@ -108,11 +102,11 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
         thenSend: thenSend.map((out) => this.#message(out)),
       })),
       isFlushed: this.#writing.length === 0 && this.#log.isFlushed,
-      broken: this.#broken,
+      broken: this.broken,
     };
   }
 
-  #take(event: RaftEvent): void {
+  #apply(event: RaftEvent): void {
     if (event === 'expire') {
       this.#now = Math.max(this.#now, this.#node.state.role.expiresAt) as Instant;
       this.#handleInput({ type: 'tick' });
@@ -158,7 +152,7 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     const { ids } = this.#node.state.voters;
     const recorded = recordedVoters(this.#log.records)?.map(({ id }) => id) ?? this.#identity.staticVoters;
     if (String(ids) !== String(recorded))
-      this.#broken ??= `R16 ${this.#identity.id} counts the voters ${ids}, but its log has ${recorded}`;
+      this.broken ??= `R16 ${this.#identity.id} counts the voters ${ids}, but its log has ${recorded}`;
   }
 
   #handleInput(input: RaftInput): void {
@@ -179,15 +173,15 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
     } else if (effect.type === 'truncate') {
       this.#log.truncateTo(effect.offset);
       this.#handleInput({ type: 'logChanged', rejected: false });
-    } else if (effect.type === 'halt') this.#broken = effect.reason;
+    } else if (effect.type === 'halt') this.broken = effect.reason;
   }
 
   #flushVote(): void {
     const { vote, thenSend } = this.#writing.shift()!;
     const before = this.#storedVote;
     const changed = before?.epoch === vote.epoch && before.votedFor !== NO_LEADER && before.votedFor !== vote.votedFor;
-    if (changed) this.#broken = `R2 voted for ${before.votedFor} and ${vote.votedFor} in epoch ${vote.epoch}`;
-    if (vote.epoch < (before?.epoch ?? 0)) this.#broken = `R3 went back to epoch ${vote.epoch}`;
+    if (changed) this.broken = `R2 voted for ${before.votedFor} and ${vote.votedFor} in epoch ${vote.epoch}`;
+    if (vote.epoch < (before?.epoch ?? 0)) this.broken = `R3 went back to epoch ${vote.epoch}`;
     this.#storedVote = vote;
     for (const outgoing of thenSend) this.#release(outgoing);
     this.#handleInput({ type: 'voteFlushed', vote });
@@ -195,9 +189,9 @@ export class RaftActor implements Actor<RaftEvent, RaftMessage, RaftView> {
 
   #release(outgoing: EffectOf<'send' | 'reply'>): void {
     const message = this.#message(outgoing);
-    if (!this.#isDurable(message)) this.#broken = `R2 a vote of ${this.#identity.id} left before it was on disk`;
+    if (!this.#isDurable(message)) this.broken = `R2 a vote of ${this.#identity.id} left before it was on disk`;
     if (outgoing.type === 'send') this.#sent.set(JSON.stringify(outgoing.request), outgoing.request);
-    this.#outputs.push(message);
+    this.outputs.push(message);
   }
 
   /** Whether a vote that this message grants would survive a crash. */

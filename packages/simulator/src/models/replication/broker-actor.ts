@@ -14,6 +14,7 @@ import { ClusterImage, ImageDelta, type PartitionRegistration } from '@moldau/me
 import { ReplicaManager, type ReplicaRole } from '@moldau/replication';
 import { methods } from '@moldau/rpc';
 import type { Actor } from '../actor-states.ts';
+import { GuardedActor } from '../guarded-actor.ts';
 import type {
   BrokerEvent,
   BrokerOutput,
@@ -38,13 +39,15 @@ const configuration = defaultConfiguration({ 'replica.lag.time.max.ms': LAG_MS }
 const OK = 0 satisfies typeof Errors.NONE;
 
 /** The production ReplicaManager with one partition. Every fetch uses a new stream. */
-export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView> {
+export class BrokerActor
+  extends GuardedActor<BrokerEvent, BrokerOutput>
+  implements Actor<BrokerEvent, BrokerOutput, BrokerView>
+{
   readonly #start: BrokerStart;
   readonly #clock = new ManualClock();
   readonly #image = new ClusterImage();
   readonly #logs = new TinyLogs();
   readonly #manager: ReplicaManager;
-  #outputs: BrokerOutput[] = [];
   readonly #streams: FetchStream[] = [];
   #proposal:
     | { readonly request: Proposal; readonly done: (response: ProposalResponse | undefined) => void }
@@ -52,9 +55,9 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
   readonly #waiting = new Set<number>();
   readonly #followerEpochs = new Map<number, number>();
   #initialRole: object | undefined;
-  #broken: string | undefined;
 
   constructor(start: BrokerStart) {
+    super();
     this.#start = start;
     const { records, offset } = start.metadata;
     for (const record of records) this.#image.replay(record, { offset, epoch: EPOCH });
@@ -84,18 +87,12 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
     return [];
   }
 
-  handle(event: BrokerEvent): readonly BrokerOutput[] {
-    this.#outputs = [];
-    try {
-      this.#take(event);
-      this.#clock.pass(0);
-    } catch (error) {
-      this.#broken = (error as Error).message;
-    }
-    return this.#outputs;
+  protected take(event: BrokerEvent): void {
+    this.#apply(event);
+    this.#clock.pass(0);
   }
 
-  #take(event: BrokerEvent): void {
+  #apply(event: BrokerEvent): void {
     if (event === 'lag') this.#clock.pass(2 * LAG_MS);
     else if (event === 'persist') this.#logs.log?.persist();
     else if (event === 'emit') this.#emitMessages();
@@ -127,7 +124,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
     this.#waiting.add(value);
     this.#manager.append({ acks: -1, timeoutMs: 1e9, partitions }, 0 as Timestamp, ([result]) => {
       this.#waiting.delete(value);
-      if (result!.error === OK) this.#outputs.push({ type: 'acknowledged', value });
+      if (result!.error === OK) this.outputs.push({ type: 'acknowledged', value });
     });
   }
 
@@ -136,10 +133,10 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
     const [topicId] = this.#image.topics.keys();
     const end = topicId && this.#manager.flushedPosition(topicId, 0);
     const known = end && { lastEpoch: end.lastEpoch, flushedOffset: end.flushedOffset };
-    this.#outputs.push({ type: 'heartbeat', id, applied: this.#image.endOffset, end: known });
-    if (this.#proposal !== undefined) this.#outputs.push({ type: 'proposal', request: this.#proposal.request });
+    this.outputs.push({ type: 'heartbeat', id, applied: this.#image.endOffset, end: known });
+    if (this.#proposal !== undefined) this.outputs.push({ type: 'proposal', request: this.#proposal.request });
     const request = this.#nextFetch();
-    if (request !== undefined) this.#outputs.push({ type: 'fetch', request: withKey(request, 1) });
+    if (request !== undefined) this.outputs.push({ type: 'fetch', request: withKey(request, 1) });
   }
 
   /**
@@ -166,7 +163,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
       },
       send: (bytes) => {
         const result = withoutCompaction(methods.Replication.Fetch.response.decode(bytes));
-        return this.#outputs.push({ type: 'fetched', result }) > 0;
+        return this.outputs.push({ type: 'fetched', result }) > 0;
       },
     };
     this.#followerEpochs.set(
@@ -221,7 +218,7 @@ export class BrokerActor implements Actor<BrokerEvent, BrokerOutput, BrokerView>
       waiting: [...this.#waiting],
       initialRole: this.#initialRole,
       followerEpochs: [...this.#followerEpochs].sort(),
-      broken: this.#broken,
+      broken: this.broken,
     };
   }
 

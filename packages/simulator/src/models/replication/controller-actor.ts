@@ -15,6 +15,7 @@ import type { MetadataRecord } from '@moldau/kafka-protocol';
 import { ClusterImage, type PartitionRegistration, snapshotRecords, supportedFeatures } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import type { Actor } from '../actor-states.ts';
+import { GuardedActor } from '../guarded-actor.ts';
 import type { LogEnd, Metadata } from './broker-events.ts';
 
 export type ControllerEvent =
@@ -62,32 +63,29 @@ const configuration = defaultConfiguration({
 });
 
 /** The production controller, with records that are committed immediately. */
-export class ControllerActor implements Actor<ControllerEvent, ControllerOutput, ControllerView> {
+export class ControllerActor
+  extends GuardedActor<ControllerEvent, ControllerOutput>
+  implements Actor<ControllerEvent, ControllerOutput, ControllerView>
+{
   #controller: QuorumController;
   #now = 0;
-  #outputs: ControllerOutput[] = [];
   readonly #connected = new Set<NodeId>();
   readonly #ends = new Map<NodeId, LogEnd>();
   #hasWaited = false;
-  #broken: string | undefined;
 
   constructor() {
+    super();
     this.#controller = this.#activate(new ClusterImage());
   }
 
   start(): readonly ControllerOutput[] {
     this.#call('activate', undefined);
-    return this.#outputs;
+    return this.outputs;
   }
 
-  handle(event: ControllerEvent): readonly ControllerOutput[] {
-    this.#outputs = [];
+  override handle(event: ControllerEvent): readonly ControllerOutput[] {
     const before = this.#partition;
-    try {
-      this.#take(event);
-    } catch (error) {
-      this.#broken = (error as Error).message;
-    }
+    super.handle(event);
     const after = this.#partition;
     if (after?.leader !== NO_LEADER || after.leaderEpoch !== before?.leaderEpoch) {
       this.#ends.clear();
@@ -95,10 +93,10 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
     }
     // The controller's timeout starts when the last ELR member comes into doubt.
     if (before && after && allInDoubt(before) !== allInDoubt(after)) this.#hasWaited = false;
-    return this.#outputs;
+    return this.outputs;
   }
 
-  #take(event: ControllerEvent): void {
+  protected take(event: ControllerEvent): void {
     if (event === 'recovery timeout') {
       this.#pass(RECOVERY_TIMEOUT_MS);
       this.#hasWaited = true;
@@ -116,7 +114,7 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
       this.#pass(SILENCE_MS);
     } else if (event.type === 'proposal') {
       const response = this.#call('alterPartition', event.request);
-      this.#outputs.push({ type: 'decided', response: response! });
+      this.outputs.push({ type: 'decided', response: response! });
     } else this.#create(event.durability, event.minInsyncReplicas);
   }
 
@@ -143,7 +141,7 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
       lost: lost ? [{ topicId: uuidToBytes(this.#partition!.topicId), partitions: [0] }] : [],
     })!;
     invariant(error === Errors.NONE, `the controller rejects the registration of broker ${id}: ${message}`);
-    this.#outputs.push({ type: 'registered', epoch: brokerEpoch as BrokerEpoch, metadata });
+    this.outputs.push({ type: 'registered', epoch: brokerEpoch as BrokerEpoch, metadata });
   }
 
   /** Sends a heartbeat, and reports the log end if the controller requests it. */
@@ -208,7 +206,7 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
     );
     const offset = (counts ? image.endOffset : Math.max(0, image.endOffset - 1)) as Offset;
     for (const record of records) this.#controller.replay(record, { offset, epoch: 1 as LeaderEpoch });
-    this.#outputs.push({ type: 'metadata', offset, records });
+    this.outputs.push({ type: 'metadata', offset, records });
   }
 
   #activate(image: ClusterImage): QuorumController {
@@ -237,7 +235,7 @@ export class ControllerActor implements Actor<ControllerEvent, ControllerOutput,
       connected: [...this.#connected].sort(),
       ends: [...this.#ends].sort(),
       hasWaited: this.#hasWaited,
-      broken: this.#broken,
+      broken: this.broken,
     };
   }
 }

@@ -21,6 +21,7 @@ import {
 } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
 import type { Actor } from '../actor-states.ts';
+import { GuardedActor } from '../guarded-actor.ts';
 import { ManualTimers } from './manual-timers.ts';
 import type {
   CoordinatorRequest,
@@ -75,7 +76,10 @@ const LATER = 1e9 as Instant;
 const configuration = defaultConfiguration();
 
 /** The production coordinator of one transactional id with its marker sender. Records are committed immediately. */
-export class CoordinatorActor implements Actor<CoordinatorEvent, Message, CoordinatorView> {
+export class CoordinatorActor
+  extends GuardedActor<CoordinatorEvent, Message>
+  implements Actor<CoordinatorEvent, Message, CoordinatorView>
+{
   readonly #start: CoordinatorStart;
   readonly #shard: TransactionShard;
   readonly #rounds: MarkerSender;
@@ -86,10 +90,9 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
   #stream = 0;
   readonly #pending = new Map<string, { readonly name: string; onResponse(error?: ErrorCode): void }>();
   readonly #again = new Set<string>();
-  #outputs: Message[] = [];
-  #broken: string | undefined;
 
   constructor(start: CoordinatorStart) {
+    super();
     this.#start = start;
     this.#known = start.known;
     this.#leaderEpochs = start.leaderEpochs;
@@ -118,17 +121,7 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     if (this.#known !== null)
       this.#replay(transactionRecords.make('TransactionLog', { transactionalId: ID }, this.#known));
     this.#shard.lead(moment(0 as Instant));
-    return this.#outputs;
-  }
-
-  handle(event: CoordinatorEvent): readonly Message[] {
-    this.#outputs = [];
-    try {
-      this.#take(event);
-    } catch (error) {
-      this.#broken = (error as Error).message;
-    }
-    return this.#outputs;
+    return this.outputs;
   }
 
   view(): CoordinatorView {
@@ -140,11 +133,11 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
       stream: this.#stream,
       pendingMarkers: [...this.#pending.keys()].sort(),
       again: [...this.#again].sort(),
-      broken: this.#broken,
+      broken: this.broken,
     };
   }
 
-  #take(event: CoordinatorEvent): void {
+  protected take(event: CoordinatorEvent): void {
     if (event === 'deposed') this.#state = 'deposed';
     else if (event === 'over') {
       this.#state = 'over';
@@ -170,7 +163,7 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
   #handleRequest({ from: to, number, request: body }: RequestMessage): void {
     const respond = (reply: Partial<ResponseMessage> & Pick<ResponseMessage, 'errorCode'>) => {
       const { errorCode, producerId = NO_PRODUCER, producerEpoch = -1 } = reply;
-      this.#outputs.push({ kind: 'response', to, number, errorCode, producerId, producerEpoch });
+      this.outputs.push({ kind: 'response', to, number, errorCode, producerId, producerEpoch });
     };
     if (this.#state === 'over') return respond({ errorCode: Errors.NOT_COORDINATOR });
     const { type, ...request } = requestOf(body);
@@ -230,7 +223,7 @@ export class CoordinatorActor implements Actor<CoordinatorEvent, Message, Coordi
     const name = `${partition} ${producerId} ${producerEpoch} ${committed}`;
     this.#again.delete(name);
     this.#pending.set(JSON.stringify(message), { name, onResponse });
-    this.#outputs.push(message);
+    this.outputs.push(message);
   }
 
   #settle(name: string, error: ErrorCode | undefined, onResponse: (error?: ErrorCode) => void): void {

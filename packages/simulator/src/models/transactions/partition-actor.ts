@@ -14,6 +14,7 @@ import {
 import { ClusterImage, type PartitionRegistration } from '@moldau/metadata';
 import { Partition, RejectedBatches } from '@moldau/replication';
 import type { Actor } from '../actor-states.ts';
+import { GuardedActor } from '../guarded-actor.ts';
 import { ManualTimers } from './manual-timers.ts';
 import { type Entry, encodeEntry, TransactionLog } from './transaction-log.ts';
 import type { CoordinatorRequest, Marker, Message, Produced, ResponseMessage } from './transaction-messages.ts';
@@ -59,7 +60,10 @@ const NUMBERS = 64;
 const configuration = defaultConfiguration();
 
 /** A broker that leads one partition, with the production TransactionVerifier, Partition and producer state. */
-export class PartitionActor implements Actor<PartitionEvent, Message, PartitionView> {
+export class PartitionActor
+  extends GuardedActor<PartitionEvent, Message>
+  implements Actor<PartitionEvent, Message, PartitionView>
+{
   readonly #start: PartitionStart;
   readonly #log: TransactionLog;
   readonly #partition: Partition;
@@ -72,10 +76,9 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
   #lastNumber: number;
   #joined = '';
   readonly #streams: number[] = [];
-  #outputs: Message[] = [];
-  #broken: string | undefined;
 
   constructor(start: PartitionStart) {
+    super();
     const { partition, leaderEpoch, entries, coordinator } = start;
     this.#start = start;
     this.#coordinator = coordinator;
@@ -120,16 +123,6 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
     return [];
   }
 
-  handle(event: PartitionEvent): readonly Message[] {
-    this.#outputs = [];
-    try {
-      this.#take(event);
-    } catch (error) {
-      this.#broken = (error as Error).message;
-    }
-    return this.#outputs;
-  }
-
   view(): PartitionView {
     return {
       ...this.#start,
@@ -141,11 +134,11 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
       lastNumber: this.#lastNumber,
       joined: this.#joined,
       streams: [...this.#streams],
-      broken: this.#broken,
+      broken: this.broken,
     };
   }
 
-  #take(event: PartitionEvent): void {
+  protected take(event: PartitionEvent): void {
     if (event === 'timers') this.#timers.fire();
     else if (event === 'silence') {
       const inFlight = [...this.#inFlight.values()];
@@ -164,14 +157,14 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
     const number = (this.#lastNumber + 1) % NUMBERS;
     this.#lastNumber = number;
     this.#inFlight.set(number, { isOvertaken: false, done });
-    this.#outputs.push({ kind: 'request', from: this.#start.partition, to: this.#coordinator, number, request });
+    this.outputs.push({ kind: 'request', from: this.#start.partition, to: this.#coordinator, number, request });
   }
 
   #produce(produced: Produced): void {
     const { producerId, producerEpoch, sequence, transaction, version, from: to, number } = produced;
     this.#waiting.push(produced);
     const respond = (errorCode: ErrorCode) =>
-      this.#outputs.push({ kind: 'response', to, number, errorCode, producerId: NO_PRODUCER, producerEpoch: -1 });
+      this.outputs.push({ kind: 'response', to, number, errorCode, producerId: NO_PRODUCER, producerEpoch: -1 });
     this.#verifier.verify({ transactionalId: 'id', producerId, producerEpoch, version }, [this.#partition], (error) => {
       this.#waiting.splice(this.#waiting.indexOf(produced), 1);
       if (error !== Errors.NONE) return void respond(error);
@@ -202,7 +195,7 @@ export class PartitionActor implements Actor<PartitionEvent, Message, PartitionV
       leaderEpoch: leaderEpoch as LeaderEpoch,
     };
     this.#markers.write({ ...marker, ...index, transactionVersion: version }, (errorCode) =>
-      this.#outputs.push({ kind: 'marked', to: from, marker: message, errorCode }),
+      this.outputs.push({ kind: 'marked', to: from, marker: message, errorCode }),
     );
     this.#partition.logAdvanced(0 as Instant);
   }
