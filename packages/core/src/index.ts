@@ -2,6 +2,7 @@ export { isAddress, joinAddress, splitAddress } from './address.ts';
 export { backoffDelay, exponentialBackoffMs, retryDelayMs } from './backoff-delay.ts';
 export * from './configuration/index.ts';
 export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './deadline-scheduler.ts';
+export { deliverBytes } from './deliver-bytes.ts';
 export { distinctBy } from './distinct-by.ts';
 export { errorFields } from './error-fields.ts';
 export * from './errors.ts';

@@ -5,6 +5,7 @@ import {
   type Dial,
   type DialFailure,
   defaultClientConfiguration,
+  deliverBytes,
   type OutgoingStream,
   Secret,
   splitAddress,
@@ -125,13 +126,7 @@ class OutgoingSocket implements OutgoingStream {
       this.failure = { kind: 'tls', message };
     };
     this.#socket = await startTls(plain, this.remoteAddress, { context, onRejected, isKafkaProtocol: true });
-    return this.#socket.on('data', (bytes: Buffer) => {
-      for (let at = 0; at < bytes.length; ) {
-        const copied = bytes.copy(receiver.room, 0, at);
-        at += copied;
-        receiver.arrived(copied);
-      }
-    });
+    return this.#socket.on('data', (bytes: Buffer) => deliverBytes(bytes, receiver));
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { ByteReceiver, ByteStream, Identity } from '@moldau/core';
+import { type ByteReceiver, type ByteStream, deliverBytes, type Identity } from '@moldau/core';
 import { readBuffered } from './buffered-bytes.ts';
 import { socketAddress } from './socket-address.ts';
 
@@ -44,7 +44,7 @@ export class SecuredStream implements ByteStream {
       this.#isReading = true;
       if (this.#isPaused) socket.pause();
       else socket.resume();
-      if (buffered !== null) deliver(buffered, receiver);
+      if (buffered !== null) deliverBytes(buffered, receiver);
     });
   }
 
@@ -76,7 +76,7 @@ export class SecuredStream implements ByteStream {
   }
 
   protected readInto(socket: Socket, receiver: ByteReceiver): void {
-    socket.on('data', (bytes: Buffer) => deliver(bytes, receiver));
+    socket.on('data', (bytes: Buffer) => deliverBytes(bytes, receiver));
   }
 
   protected giveUpOnIdlePeer(): void {
@@ -85,14 +85,5 @@ export class SecuredStream implements ByteStream {
 
   destroy(): void {
     this.#socket.destroy();
-  }
-}
-
-/** Passes bytes that were read into another buffer to a receiver. */
-export function deliver(bytes: Buffer, receiver: ByteReceiver): void {
-  for (let at = 0; at < bytes.length; ) {
-    const copied = bytes.copy(receiver.room, 0, at);
-    at += copied;
-    receiver.arrived(copied);
   }
 }

@@ -1,4 +1,12 @@
-import type { ByteReceiver, Dial, DialFailure, MessageStream, OutgoingStream, Transport } from '@moldau/core';
+import {
+  type ByteReceiver,
+  type Dial,
+  type DialFailure,
+  deliverBytes,
+  type MessageStream,
+  type OutgoingStream,
+  type Transport,
+} from '@moldau/core';
 import { KAFKA_METHOD } from './simulated-socket.ts';
 
 /** The `dial` port on the simulated network, which has no TLS. */
@@ -21,11 +29,7 @@ class SimulatedOutgoingStream implements OutgoingStream {
   receive(receiver: ByteReceiver): void {
     this.#stream.receive({
       message(bytes, hold) {
-        for (let at = 0; at < bytes.length; ) {
-          const copied = bytes.copy(receiver.room, 0, at);
-          at += copied;
-          receiver.arrived(copied);
-        }
+        deliverBytes(bytes, receiver);
         hold?.release();
       },
       drained: () => receiver.drained(),

@@ -1,4 +1,4 @@
-import type { ByteReceiver, ByteStream, MessageStream, Part } from '@moldau/core';
+import { type ByteReceiver, type ByteStream, deliverBytes, type MessageStream, type Part } from '@moldau/core';
 import { RegionSender, RegionTraffic } from '@moldau/server';
 import { SimulatedOutlet } from './simulated-outlet.ts';
 
@@ -38,11 +38,7 @@ export class SimulatedSocket implements ByteStream {
     this.#receiver = receiver;
     this.#stream.receive({
       message(bytes, hold) {
-        for (let at = 0; at < bytes.length; ) {
-          const copied = bytes.copy(receiver.room, 0, at);
-          at += copied;
-          receiver.arrived(copied);
-        }
+        deliverBytes(bytes, receiver);
         hold?.release();
       },
       drained: () => this.#sender.drained(),
