@@ -4,7 +4,7 @@ import { useFind } from '../parts/find-field.tsx';
 import { Heading } from '../parts/heading.tsx';
 import { Loaded } from '../parts/problem.tsx';
 import { Silent } from '../parts/silent.tsx';
-import { type Column, Table, textColumn } from '../parts/table.tsx';
+import { type Column, numberColumn, Table, textColumn } from '../parts/table.tsx';
 import { address } from '../route.ts';
 import { POLL_MS, useApi } from '../use-query.ts';
 
@@ -19,7 +19,7 @@ const columns: Column<ClientRow>[] = [
     sort: (row) => row.listener,
   },
   { name: 'broker', cell: (row) => row.broker, sort: (row) => row.broker, is: 'number' },
-  { name: 'requests', cell: (row) => perSecond(row.requestRate), sort: (row) => row.requestRate, is: 'number' },
+  numberColumn('requests', (row) => row.requestRate, perSecond),
 ];
 
 export function Clients() {

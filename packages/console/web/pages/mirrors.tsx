@@ -4,7 +4,7 @@ import { Heading } from '../parts/heading.tsx';
 import { Notes } from '../parts/notes.tsx';
 import { Loaded } from '../parts/problem.tsx';
 import { State } from '../parts/state.tsx';
-import { type Column, Table } from '../parts/table.tsx';
+import { type Column, numberColumn, Table } from '../parts/table.tsx';
 import { href } from '../route.ts';
 import { POLL_MS, useApi } from '../use-query.ts';
 
@@ -54,6 +54,6 @@ const columns: readonly Column<MirrorTopicRow>[] = [
   { name: 'topic', cell: ({ name }) => <a href={href(['topics', name])}>{name}</a>, sort: ({ name }) => name },
   { name: 'state', cell: (topic) => <TopicState {...topic} />, sort: ({ state }) => state },
   { name: 'partitions', cell: ({ partitions }) => count(partitions), is: 'number' },
-  { name: 'lag', cell: ({ lagRecords }) => count(lagRecords), sort: ({ lagRecords }) => lagRecords, is: 'number' },
-  { name: 'behind', cell: ({ lagMs }) => duration(lagMs), sort: ({ lagMs }) => lagMs, is: 'number' },
+  numberColumn('lag', ({ lagRecords }) => lagRecords),
+  numberColumn('behind', ({ lagMs }) => lagMs, duration),
 ];

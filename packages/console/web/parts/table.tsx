@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { UNKNOWN, visible } from '../format.ts';
+import { count, UNKNOWN, visible } from '../format.ts';
 import { route, setQuery } from '../route.ts';
 import { ROW_HEIGHT, useRowsOnScreen } from './rows-on-screen.ts';
 
@@ -80,6 +80,16 @@ export function Table<Row>(props: Props<Row>) {
 /** A column of untrusted text. */
 export function textColumn<Row>(name: string, of: (row: Row) => string | null | undefined, is = ''): Column<Row> {
   return { name, cell: (row) => visible(of(row)?.slice(0, CELL_CHARACTERS_MAX) || UNKNOWN), sort: of, is };
+}
+
+/** A sortable column of numbers. */
+export function numberColumn<Row>(
+  name: string,
+  of: (row: Row) => number | null | undefined,
+  format: (value: number | null | undefined) => string = count,
+  title = '',
+): Column<Row> {
+  return { name, cell: (row) => format(of(row)), sort: of, is: 'number', ...(title && { title }) };
 }
 
 /** If the table is too wide, its first two columns stay fixed and the keyboard can scroll the rest. */

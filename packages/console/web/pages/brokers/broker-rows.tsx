@@ -2,7 +2,7 @@ import type { BrokerRow, BrokerStats } from '@moldau/operations/shapes';
 import { useMemo } from 'preact/hooks';
 import { bytes, count, duration, rate, share } from '../../format.ts';
 import { State } from '../../parts/state.tsx';
-import type { Column } from '../../parts/table.tsx';
+import { type Column, numberColumn } from '../../parts/table.tsx';
 import { href } from '../../route.ts';
 import { useLive } from '../../use-live.ts';
 import type { QueryResult } from '../../use-query.ts';
@@ -45,26 +45,19 @@ export function greatest(values: readonly Known[]): number | null {
   return known.length === 0 ? null : known.reduce((a, b) => Math.max(a, b));
 }
 
-function numberColumn(
-  name: string,
-  of: (row: Partial<Broker>) => Known,
-  written: (value: Known) => string,
-  title = '',
-): Column<Partial<Broker>> {
-  return { name, cell: (row) => written(of(row)), sort: of, is: 'number', ...(title && { title }) };
-}
+const column = numberColumn<Partial<Broker>>;
 
 export const brokerColumns = {
   id: { name: 'broker', cell: ({ id }) => <a href={href(['brokers', id])}>{id}</a>, sort: ({ id }) => id },
   state: { name: 'state', cell: (broker) => <BrokerState broker={broker} />, sort: ({ state }) => state },
-  leaders: numberColumn('leaders', (row) => row.leaders, count),
-  replicas: numberColumn('replicas', (row) => row.replicas, count),
-  bytesIn: numberColumn('in', (row) => row.bytesIn, rate),
-  bytesOut: numberColumn('out', (row) => row.bytesOut, rate),
-  disk: numberColumn('disk', diskUsed, share, 'Disk usage'),
-  cpu: numberColumn('CPU', (row) => row.cpu, share, 'In percent of one core'),
-  memory: numberColumn('memory', (row) => row.memoryBytes, bytes),
-  loop: numberColumn('loop p99', (row) => row.loopDelayP99Ms, duration, 'Event-loop delay, 99th percentile'),
-  flush: numberColumn('flush p99', (row) => row.flushP99Ms, duration),
-  uptime: numberColumn('up', (row) => row.uptimeMs, duration),
+  leaders: column('leaders', (row) => row.leaders, count),
+  replicas: column('replicas', (row) => row.replicas, count),
+  bytesIn: column('in', (row) => row.bytesIn, rate),
+  bytesOut: column('out', (row) => row.bytesOut, rate),
+  disk: column('disk', diskUsed, share, 'Disk usage'),
+  cpu: column('CPU', (row) => row.cpu, share, 'In percent of one core'),
+  memory: column('memory', (row) => row.memoryBytes, bytes),
+  loop: column('loop p99', (row) => row.loopDelayP99Ms, duration, 'Event-loop delay, 99th percentile'),
+  flush: column('flush p99', (row) => row.flushP99Ms, duration),
+  uptime: column('up', (row) => row.uptimeMs, duration),
 } as const satisfies Record<string, Column<Broker>>;

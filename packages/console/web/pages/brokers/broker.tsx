@@ -5,7 +5,7 @@ import { Facts } from '../../parts/facts.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Loaded, Problem } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
-import { type Column, Table } from '../../parts/table.tsx';
+import { type Column, numberColumn, Table } from '../../parts/table.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { href } from '../../route.ts';
 import { may } from '../../session.ts';
@@ -105,7 +105,7 @@ const heldColumns: Column<HostedReplica>[] = [
     ),
     sort: ({ topic }) => topic,
   },
-  { name: 'size', cell: (row) => bytes(row.bytes), sort: (row) => row.bytes, is: 'number' },
+  numberColumn('size', (row) => row.bytes, bytes),
   {
     name: 'role',
     cell: ({ leads, inSync }) => (leads ? 'leader' : inSync ? 'follower' : <State is="warn">not in sync</State>),

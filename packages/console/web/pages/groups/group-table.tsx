@@ -1,8 +1,8 @@
 import type { GroupRow, LagStatus } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
-import { count, UNKNOWN, visible } from '../../format.ts';
+import { UNKNOWN, visible } from '../../format.ts';
 import { State, type Tone } from '../../parts/state.tsx';
-import { CELL_CHARACTERS_MAX, type Column, Table, textColumn } from '../../parts/table.tsx';
+import { CELL_CHARACTERS_MAX, type Column, numberColumn, Table, textColumn } from '../../parts/table.tsx';
 import { href } from '../../route.ts';
 
 /** Ordered from worst to best. */
@@ -47,8 +47,8 @@ const columns: Column<GroupRow>[] = [
     cell: (row) => <LagStatusLabel {...row} />,
     sort: ({ verdict, lag }) => badness(verdict, lag),
   },
-  { name: 'lag', cell: ({ lag }) => count(lag), sort: ({ lag }) => lag, is: 'number' },
-  { name: 'members', cell: ({ members }) => count(members), sort: ({ members }) => members, is: 'number' },
+  numberColumn('lag', ({ lag }) => lag),
+  numberColumn('members', ({ members }) => members),
   textColumn('state', ({ state }) => stateWords(state)),
   textColumn('topics', ({ topics }) => topics.join(', ')),
   textColumn('protocol', ({ protocol }) => protocol),

@@ -7,7 +7,7 @@ import { Facts } from '../../parts/facts.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Opener } from '../../parts/opener.tsx';
 import { Loaded } from '../../parts/problem.tsx';
-import { type Column, Table, textColumn } from '../../parts/table.tsx';
+import { type Column, numberColumn, Table, textColumn } from '../../parts/table.tsx';
 import { go, href } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
 import { POLL_MS, useApi } from '../../use-query.ts';
@@ -116,14 +116,8 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
         ),
       sort: (row) => row.topic,
     },
-    { name: 'lag', cell: (row) => count(row.lag), sort: (row) => row.lag, is: 'number' },
-    {
-      name: 'behind',
-      title: 'The age of the first unconsumed record',
-      cell: (row) => duration(row.lagMs),
-      sort: (row) => row.lagMs,
-      is: 'number',
-    },
+    numberColumn('lag', (row) => row.lag),
+    numberColumn('behind', (row) => row.lagMs, duration, 'The age of the first unconsumed record'),
     {
       name: 'verdict',
       cell: (row) => <LagStatusLabel verdict={trendOf(row)?.verdict} lag={row.lag} members={group.members.length} />,

@@ -4,7 +4,7 @@ import { count, duration, partitionName, visible } from '../../format.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
-import { type Column, Table, textColumn } from '../../parts/table.tsx';
+import { type Column, numberColumn, Table, textColumn } from '../../parts/table.tsx';
 import { href } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
 import { POLL_MS, useApi } from '../../use-query.ts';
@@ -14,10 +14,6 @@ type Place = Pick<QueueRow, 'topic' | 'partition'>;
 function recordLink({ topic, partition }: Place, offset: number, text: ComponentChildren) {
   if (!mayOnSomeTopic('read')) return text;
   return <a href={href(['topics', topic, 'records'], { partition, from: `offset:${offset}` })}>{text}</a>;
-}
-
-function numberColumn<Row>(name: string, read: (row: Row) => number | null, format = count): Column<Row> {
-  return { name, cell: (row) => format(read(row)), sort: read, is: 'number' };
 }
 
 const partitionColumns: Column<QueueRow>[] = [

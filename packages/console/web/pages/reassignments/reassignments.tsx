@@ -15,7 +15,7 @@ import { Heading } from '../../parts/heading.tsx';
 import { Opener } from '../../parts/opener.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
-import { type Column, Table } from '../../parts/table.tsx';
+import { type Column, numberColumn, Table } from '../../parts/table.tsx';
 import { href, type PageProps } from '../../route.ts';
 import { may } from '../../session.ts';
 import { tryParse, typedSize } from '../../typed.ts';
@@ -48,18 +48,8 @@ const columns: Column<ReassignmentRow>[] = [
   },
   { name: 'from', cell: ({ replicas, adding }) => replicas.filter((id) => !adding.includes(id)).join(' ') },
   { name: 'to', cell: ({ replicas, removing }) => replicas.filter((id) => !removing.includes(id)).join(' ') },
-  {
-    name: 'left',
-    cell: (reassignment) => bytes(reassignment.bytesLeft),
-    sort: (reassignment) => reassignment.bytesLeft,
-    is: 'number',
-  },
-  {
-    name: 'rate',
-    cell: (reassignment) => rate(reassignment.rate),
-    sort: (reassignment) => reassignment.rate,
-    is: 'number',
-  },
+  numberColumn('left', (reassignment) => reassignment.bytesLeft, bytes),
+  numberColumn('rate', (reassignment) => reassignment.rate, rate),
   {
     name: 'time left',
     cell: (reassignment) =>

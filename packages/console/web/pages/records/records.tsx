@@ -8,7 +8,7 @@ import { notify } from '../../parts/notice.tsx';
 import { Opener } from '../../parts/opener.tsx';
 import { Loading, Problem } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
-import { CELL_CHARACTERS_MAX, type Column, Table } from '../../parts/table.tsx';
+import { CELL_CHARACTERS_MAX, type Column, numberColumn, Table } from '../../parts/table.tsx';
 import { hrefWith, route, setQuery } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
 import { RecordPanel } from './record.tsx';
@@ -102,7 +102,7 @@ function columnsFor({ as, keyAs }: Search): Column<RecordLine>[] {
       sort: (row) => row.timestamp,
     },
     { name: 'partition', cell: (row) => row.partition, sort: (row) => row.partition, is: 'number' },
-    { name: 'offset', cell: (row) => count(row.offset), sort: (row) => row.offset, is: 'number' },
+    numberColumn('offset', (row) => row.offset),
     { name: 'key', cell: (row) => beginning(row.decodedKey ?? row.key, keyAs === 'hex'), is: 'mono short' },
     { name: 'value', cell: (row) => beginning(row.decoded ?? row.value, as === 'hex'), is: 'mono rest' },
     { name: 'size', cell: (row) => bytes(sizeOf(row)), is: 'number quiet' },

@@ -18,7 +18,7 @@ import { Field } from '../../parts/field.tsx';
 import { Opener } from '../../parts/opener.tsx';
 import { Problem } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
-import { type Column, Table } from '../../parts/table.tsx';
+import { type Column, numberColumn, Table } from '../../parts/table.tsx';
 import { href, hrefWith, route, setQuery } from '../../route.ts';
 import { may } from '../../session.ts';
 import { tryParse, typedNumber } from '../../typed.ts';
@@ -33,12 +33,7 @@ interface Props {
 const offset = (value: number | undefined) => count(value === undefined || value < 0 ? null : value);
 
 const remoteColumns: Column<PartitionRow>[] = [
-  {
-    name: 'remote size',
-    cell: ({ remote }) => bytes(remote?.bytes),
-    sort: ({ remote }) => remote?.bytes,
-    is: 'number',
-  },
+  numberColumn('remote size', ({ remote }) => remote?.bytes, bytes),
   {
     name: 'to upload',
     cell: ({ remote }) =>

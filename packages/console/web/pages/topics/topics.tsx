@@ -8,7 +8,7 @@ import { Heading } from '../../parts/heading.tsx';
 import { Opener } from '../../parts/opener.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
-import { type Column, Table } from '../../parts/table.tsx';
+import { type Column, numberColumn, Table } from '../../parts/table.tsx';
 import { address, href, type PageProps, route, setQuery } from '../../route.ts';
 import { may, mayOnSomeTopic } from '../../session.ts';
 import { useLive } from '../../use-live.ts';
@@ -160,12 +160,7 @@ function useColumns(
       cell: (topic) => <TopicState topic={topic} />,
       sort: (topic) => -1000 * topic.leaderless - topic.underReplicated,
     },
-    {
-      name: 'partitions',
-      cell: (topic) => count(topic.partitionCount),
-      sort: (topic) => topic.partitionCount,
-      is: 'number',
-    },
+    numberColumn('partitions', (topic) => topic.partitionCount),
     {
       name: 'replicas',
       cell: (topic) => topic.replicationFactor,
