@@ -137,7 +137,8 @@ export class ObservedLog {
 
   /** Returns the mark at exactly this offset, or undefined inside a batch or outside the log. */
   markAt(endOffset: Offset): Mark | undefined {
-    return this.marks[this.#indexOf(endOffset)];
+    const mark = this.marks[firstIndex(0, this.marks.length, (index) => this.marks[index]!.endOffset >= endOffset)];
+    return mark?.endOffset === endOffset ? mark : undefined;
   }
 
   /** Returns the batch as it was written, or undefined if batches are not kept for this partition. */
@@ -154,11 +155,6 @@ export class ObservedLog {
       if (mark.endOffset <= to) marks.unshift(mark);
     }
     return marks;
-  }
-
-  #indexOf(endOffset: Offset): number {
-    const index = firstIndex(0, this.marks.length, (each) => this.marks[each]!.endOffset >= endOffset);
-    return this.marks[index]?.endOffset === endOffset ? index : -1;
   }
 
   /** A log that does not start at offset 0 continues from the digest that other replicas have at its start offset. */

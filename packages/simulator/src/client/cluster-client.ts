@@ -1,5 +1,5 @@
 import { type Ports, runAfter, type TopicId, uuidFromBytes } from '@moldau/core';
-import { type CallOptions, call, type Method, methods, type Sendable } from '@moldau/rpc';
+import { type CallOptions, call, type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 
 export interface SimulatedTopic {
   readonly name: string;
@@ -46,7 +46,7 @@ export class ClusterClient {
   findLeader(topic: SimulatedTopic, partition: number, done: (address: string) => void): void {
     const request = { topics: [topic.name], topicIds: [], allTopics: false, createMissing: false, internal: false };
     let address: string | undefined;
-    const findIn = (response: { readonly topics: readonly Described[]; readonly brokers: readonly Address[] }) => {
+    const findIn = (response: messages.client.MetadataResponse) => {
       const found = response.topics.find(({ id }) => uuidFromBytes(id) === topic.id);
       const leader = found?.partitions.find((each) => each.partition === partition)?.leader;
       const broker = response.brokers.find(({ id }) => id === leader);
@@ -55,15 +55,4 @@ export class ClusterClient {
     };
     this.send(methods.Admin.Metadata, request, findIn, () => done(address!));
   }
-}
-
-interface Described {
-  readonly id: Buffer;
-  readonly partitions: readonly { readonly partition: number; readonly leader: number }[];
-}
-
-interface Address {
-  readonly id: number;
-  readonly host: string;
-  readonly port: number;
 }

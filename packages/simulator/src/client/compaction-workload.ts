@@ -98,7 +98,7 @@ export class CompactionWorkload implements Party {
     for (const [partition, end] of this.#ends)
       if (end > 0 && (this.#consumer!.position({ topic: COMPACTED_TOPIC, partition }) ?? 0) < end) return false;
     const problem = this.#history.check(this.#followed, () => true, true);
-    if (problem !== undefined) this.#fail(`the consumer of the compacted topic: ${problem}`);
+    if (problem !== undefined) fail(this.#history, `the consumer of the compacted topic: ${problem}`);
     return true;
   }
 
@@ -141,13 +141,9 @@ export class CompactionWorkload implements Party {
       reader.close();
       const problem = this.#history.check(last, (key) => this.#partitionOf(key) === partition, false);
       if (problem === undefined) this.#ends.set(partition, highWatermark);
-      else if (reads === READS_MAX) this.#fail(`partition ${partition}: ${problem}`);
+      else if (reads === READS_MAX) fail(this.#history, `partition ${partition}: ${problem}`);
       else this.#client!.after(AGAIN_MS, () => this.#readFinally(partition, reads + 1));
     });
-  }
-
-  #fail(what: string): never {
-    fail(this.#history, what);
   }
 }
 

@@ -149,7 +149,7 @@ export class KafkaApiWorkload {
         const [oldest] = this.#pending.splice(0);
         this.#stream = undefined;
         if (kind === 'cancelled')
-          this.#fail(`${broker} closed the connection during ${oldest?.name} version ${oldest?.version}`);
+          fail(this, `${broker} closed the connection during ${oldest?.name} version ${oldest?.version}`);
       },
     });
     return stream;
@@ -167,12 +167,12 @@ export class KafkaApiWorkload {
 
   #handleResponse(frame: Buffer): void {
     const sent = this.#pending.shift();
-    if (sent === undefined) return this.#fail('a response arrived without a request');
+    if (sent === undefined) return fail(this, 'a response arrived without a request');
     const { name, version } = sent;
     const api = apis[name] as unknown as Api;
     const { correlationId, bodyAt } = readResponseHeader(api, version, frame);
     if (correlationId !== sent.correlationId)
-      this.#fail(`the response to ${name} version ${version} has the wrong correlation id`);
+      fail(this, `the response to ${name} version ${version} has the wrong correlation id`);
     const response = decodeResponse(api, version, frame, bodyAt);
     this.compared++;
     if (name === 'apiVersions') this.#learnVersions(response as unknown as ResponseOf<'apiVersions'>);
@@ -191,12 +191,8 @@ export class KafkaApiWorkload {
   /** I6: a producer id is allocated only once in the whole cluster. */
   #learnProducerId({ producerId }: ResponseOf<'initProducerId'>): void {
     if (producerId >= 0 && this.#producerIds.has(producerId))
-      this.#fail(`producer id ${producerId} was allocated twice`);
+      fail(this, `producer id ${producerId} was allocated twice`);
     this.#producerIds.add(producerId);
-  }
-
-  #fail(what: string): void {
-    fail(this, what);
   }
 }
 

@@ -55,6 +55,15 @@ export class KafkaConnection {
     this.#stream.send(requestFrame(api, header, request as unknown as Record<string, never>));
   }
 
+  /** Like `send`, as a promise. */
+  request<Name extends ApiName>(
+    name: Name,
+    request: RequestInputOf<Name>,
+    version?: number,
+  ): Promise<ResponseOf<Name> | undefined> {
+    return new Promise((resolve) => this.send(name, request, resolve, version));
+  }
+
   close(): void {
     this.#stream.cancel();
     this.#closed();

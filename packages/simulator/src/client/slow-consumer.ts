@@ -1,5 +1,5 @@
 import { Cluster, type Consumer } from '@moldau/client';
-import { instantAfter, type Ports } from '@moldau/core';
+import { type Ports, sleep } from '@moldau/core';
 import type { ClientHistory } from '../history/client-history.ts';
 import { OUTLAST_OUTAGES } from './outlast-outages.ts';
 import { decodeValue } from './record-value.ts';
@@ -45,20 +45,14 @@ export class SlowConsumer {
 
   /** Catches no errors: every record of this topic must become readable, so a consumer error fails the run. */
   async #read(): Promise<void> {
-    const { consumer } = this.#options;
+    const { consumer, pauseMs } = this.#options;
     for await (const records of this.#consumer.batches()) {
       for (const { partition, offset, value } of records) {
         const send = this.#history.sends[decodeValue(value)]!;
         // The SDK does not expose the high watermark. `AcknowledgedIsCommitted` reads it from the leaders instead.
         this.#history.read({ consumer, partition, offset, send, highWatermark: Number.POSITIVE_INFINITY });
       }
-      if (!this.#hurries) await this.#pause();
+      if (!this.#hurries) await sleep(this.#ports, this.#ports.random.next() * 2 * pauseMs);
     }
-  }
-
-  #pause(): Promise<void> {
-    const { timers, clock, random } = this.#ports;
-    const end = instantAfter(clock.now(), random.next() * 2 * this.#options.pauseMs);
-    return new Promise((resolve) => void timers.at(end, resolve));
   }
 }

@@ -23,11 +23,7 @@ export class ConsumerMembership implements Membership {
 
   /** Joins with an ordinary heartbeat, so a member that only missed a response keeps its id and epoch. */
   join(): Promise<Assignment | undefined> {
-    return this.#heartbeat();
-  }
-
-  heartbeat(): Promise<Assignment | undefined> {
-    return this.#heartbeat();
+    return this.heartbeat();
   }
 
   async leave(): Promise<void> {
@@ -40,7 +36,7 @@ export class ConsumerMembership implements Membership {
     this.#resetForJoin();
   }
 
-  async #heartbeat(): Promise<Assignment | undefined> {
+  async heartbeat(): Promise<Assignment | undefined> {
     const { group: groupId, topic, link } = this.#options;
     const owned = this.#topicId === undefined ? [] : [{ topicId: this.#topicId, partitions: this.#partitions }];
     const response = await link.send('consumerGroupHeartbeat', {

@@ -38,7 +38,7 @@ export class CoordinatorLink {
   ): Promise<ResponseOf<Name> | undefined> {
     if (!this.#coordinator?.isOpen) this.#coordinator = await this.#find();
     const coordinator = this.#coordinator;
-    return coordinator && (await responseOf(coordinator, name, request, version));
+    return coordinator && (await coordinator.request(name, request, version));
   }
 
   /** Returns whether the code is NONE. Disconnects if the error says that the coordinator has moved. */
@@ -64,7 +64,7 @@ export class CoordinatorLink {
     const { brokers } = this.#options;
     if (!this.#bootstrap?.isOpen)
       this.#bootstrap = new KafkaConnection(this.#ports, brokers[this.#ports.random.integer(brokers.length)]!);
-    const found = await responseOf(this.#bootstrap, 'findCoordinator', findCoordinatorRequest(this.#options));
+    const found = await this.#bootstrap.request('findCoordinator', findCoordinatorRequest(this.#options));
     const coordinator = found?.coordinators[0];
     if (coordinator?.errorCode !== Errors.NONE) {
       this.#bootstrap?.close(); // another broker may have newer metadata
@@ -77,13 +77,4 @@ export class CoordinatorLink {
 function findCoordinatorRequest(options: CoordinatorLinkOptions): RequestInputOf<'findCoordinator'> {
   if (options.transactionalId === undefined) return { keyType: 0, coordinatorKeys: [options.group] };
   return { keyType: 1, coordinatorKeys: [options.transactionalId] };
-}
-
-function responseOf<Name extends ApiName>(
-  connection: KafkaConnection,
-  name: Name,
-  request: RequestInputOf<Name>,
-  version?: number,
-): Promise<ResponseOf<Name> | undefined> {
-  return new Promise((resolve) => connection.send(name, request, resolve, version));
 }

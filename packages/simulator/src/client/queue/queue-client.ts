@@ -33,7 +33,7 @@ export class QueueClient {
     name: Name,
     request: RequestInputOf<Name>,
   ): Promise<ResponseOf<Name> | undefined> {
-    return this.#within(connection, new Promise((resolve) => connection.send(name, request, resolve)));
+    return this.#within(connection, connection.request(name, request));
   }
 
   /** Repeats a request at random brokers until `accepts` is true for a response. */

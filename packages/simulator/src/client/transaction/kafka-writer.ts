@@ -131,7 +131,7 @@ export class KafkaWriter implements TransactionalWriter {
         throw new RequestRejected('produce', code ?? Errors.REQUEST_TIMED_OUT);
       }
       this.#leaders.get(partition)?.close();
-      await this.#pause();
+      await sleep(this.#client.ports, RETRY_MS);
     }
   }
 
@@ -140,9 +140,7 @@ export class KafkaWriter implements TransactionalWriter {
     const leader = known?.isOpen ? known : await this.#findLeader(partition);
     const topicData = [{ name: this.#topic.name, partitionData: [{ index: partition, records }] }];
     const request = { transactionalId: this.#options.transactionalId, acks: -1, timeoutMs: PRODUCE_MS, topicData };
-    const response = await new Promise<ResponseOf<'produce'> | undefined>((resolve) =>
-      leader.send('produce', request, resolve, VERSIONS.produce),
-    );
+    const response = await leader.request('produce', request, VERSIONS.produce);
     return response && errorIn(response);
   }
 
@@ -204,12 +202,8 @@ export class KafkaWriter implements TransactionalWriter {
         throw new RequestRejected(name, code);
       }
       if (code !== Errors.CONCURRENT_TRANSACTIONS) this.#isInDoubt = true;
-      await this.#pause();
+      await sleep(this.#client.ports, RETRY_MS);
     }
-  }
-
-  #pause(): Promise<void> {
-    return sleep(this.#client.ports, RETRY_MS);
   }
 }
 
