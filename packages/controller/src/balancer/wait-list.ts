@@ -1,4 +1,4 @@
-import { partitionName } from '@moldau/core';
+import { partitionName, type TopicPartition } from '@moldau/core';
 import type { BalanceReason, BalanceWait, WaitCause } from '@moldau/placement';
 
 const NAMES_MAX = 100;
@@ -20,17 +20,12 @@ const healingReasons: readonly BalanceReason[] = ['decommission', 'lost', 'offli
 export type Wait = Pick<BalanceWait, 'reason' | 'cause'> &
   Partial<Pick<BalanceWait, 'brokers' | 'awaited' | 'remainingMs' | 'isBlocked'>>;
 
-interface Waiting {
-  readonly topic: string;
-  readonly partition: number;
-}
-
 type Group = BalanceWait & { partitionCount: number; remainingMs: number; readonly partitions: string[] };
 
 /** Groups the partitions by what they wait for, because one cause can affect thousands. */
 export class WaitList {
   readonly #groups = new Map<string, Group>();
-  readonly #blocked = new Set<Waiting>();
+  readonly #blocked = new Set<TopicPartition>();
 
   get waits(): BalanceWait[] {
     return [...this.#groups.values()].sort((one, other) => Number(other.isBlocked) - Number(one.isBlocked));
@@ -41,7 +36,7 @@ export class WaitList {
   }
 
   /** Without a partition, the wait is about the brokers as a whole. */
-  add(waiting: Waiting | undefined, wait: Wait): void {
+  add(waiting: TopicPartition | undefined, wait: Wait): void {
     const { reason, cause, remainingMs = 0, isBlocked = blockingCauses.includes(cause) } = wait;
     const [brokers, awaited] = [sorted(wait.brokers), sorted(wait.awaited)];
     const key = `${reason}/${brokers}/${cause}/${awaited}/${isBlocked}`;

@@ -1,12 +1,12 @@
-import { Errors, type Ports, type Random, sleep, type TopicId } from '@moldau/core';
+import { Errors, type Ports, type Random, sleep, type TopicId, type TopicPartition } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import { decodeBatch, nextOffset } from '@moldau/records';
 import type { CommittedHistory } from '../../checks/remote/committed-history.ts';
 import type { RemoteChecks } from '../../checks/remote/remote-checks.ts';
 import { fail } from '../../checks/violation.ts';
-import type { Fetched, LeaderClient, Place } from './leader-client.ts';
+import type { Fetched, LeaderClient } from './leader-client.ts';
 
-interface Target extends Place {
+interface Target extends TopicPartition {
   readonly topicId: TopicId;
   readonly history: CommittedHistory;
   /** Whether the records are never deleted. */
@@ -31,9 +31,9 @@ export class HistoryReader {
   isStopped = false;
   readonly #image: ClusterImage;
   readonly #checks: RemoteChecks;
-  readonly #localStartOf: (place: Place) => number;
+  readonly #localStartOf: (place: TopicPartition) => number;
 
-  constructor(image: ClusterImage, checks: RemoteChecks, localStartOf: (place: Place) => number) {
+  constructor(image: ClusterImage, checks: RemoteChecks, localStartOf: (place: TopicPartition) => number) {
     this.#image = image;
     this.#checks = checks;
     this.#localStartOf = localStartOf;

@@ -1,11 +1,6 @@
-import { type ErrorCode, Errors, type Ports, sleep, type TopicId } from '@moldau/core';
+import { type ErrorCode, Errors, type Ports, sleep, type TopicId, type TopicPartition } from '@moldau/core';
 import { KafkaClient, KafkaClientError } from '@moldau/kafka-client';
 import { nextOffset, splitBatches } from '@moldau/records';
-
-export interface Place {
-  readonly topic: string;
-  readonly partition: number;
-}
 
 export interface FetchOptions {
   /** With it, no other topic of the same name serves the fetch. */
@@ -37,7 +32,7 @@ export class LeaderClient {
     this.#client = new KafkaClient(ports, { bootstrapServers });
   }
 
-  async fetch(place: Place, fetchOffset: number, options: FetchOptions = {}): Promise<Fetched> {
+  async fetch(place: TopicPartition, fetchOffset: number, options: FetchOptions = {}): Promise<Fetched> {
     const { topicId, isCommitted = false, lastFetchedEpoch = -1, maxBytes = 1 << 20, maxWaitMs = 500 } = options;
     const partitions = [{ partition: place.partition, fetchOffset, lastFetchedEpoch, partitionMaxBytes: maxBytes }];
     const request = {
@@ -65,7 +60,7 @@ export class LeaderClient {
   }
 
   /** The batches from `from` up to `upTo`. It waits while the store fails, and throws on any other error. */
-  async read(place: Place, from: number, upTo: number): Promise<Buffer[]> {
+  async read(place: TopicPartition, from: number, upTo: number): Promise<Buffer[]> {
     let all: Buffer[] = [];
     for (let next = from; next < upTo; ) {
       const { error, batches } = await this.fetch(place, next);
@@ -77,7 +72,7 @@ export class LeaderClient {
     return all;
   }
 
-  produce(place: Place, records: Buffer) {
+  produce(place: TopicPartition, records: Buffer) {
     const topicData = [{ name: place.topic, partitionData: [{ index: place.partition, records }] }];
     const request = { transactionalId: null, acks: -1, timeoutMs: 5000, topicData };
     return this.#send(place, async (connection) => {
@@ -86,7 +81,7 @@ export class LeaderClient {
     });
   }
 
-  listOffset(place: Place, timestamp: number) {
+  listOffset(place: TopicPartition, timestamp: number) {
     const topics = [{ name: place.topic, partitions: [{ partitionIndex: place.partition, timestamp }] }];
     return this.#send(place, async (connection) => {
       const response = await connection.request('listOffsets', {
@@ -99,7 +94,7 @@ export class LeaderClient {
     });
   }
 
-  endOfEpoch(place: Place, leaderEpoch: number) {
+  endOfEpoch(place: TopicPartition, leaderEpoch: number) {
     const topics = [{ topic: place.topic, partitions: [{ partition: place.partition, leaderEpoch }] }];
     return this.#send(
       place,
@@ -108,7 +103,7 @@ export class LeaderClient {
     );
   }
 
-  deleteRecords(place: Place, offset: number) {
+  deleteRecords(place: TopicPartition, offset: number) {
     const topics = [{ name: place.topic, partitions: [{ partitionIndex: place.partition, offset }] }];
     return this.#send(
       place,
@@ -118,7 +113,7 @@ export class LeaderClient {
   }
 
   async #send<Result extends { readonly errorCode: number }>(
-    { topic, partition }: Place,
+    { topic, partition }: TopicPartition,
     send: (connection: Awaited<ReturnType<KafkaClient['connect']>>) => Promise<Result>,
   ): Promise<Result> {
     for (let isStale = false; ; isStale = true) {

@@ -1,4 +1,4 @@
-import { sleep } from '@moldau/core';
+import { sleep, type TopicPartition } from '@moldau/core';
 import { RemoteChecks } from '../../checks/remote/remote-checks.ts';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
@@ -7,7 +7,7 @@ import { TRANSACTIONAL_TOPIC } from '../transaction/transactional-topic.ts';
 import { ARCHIVE_TOPIC, ArchiveOperator } from './archive-operator.ts';
 import { FullStore } from './full-store.ts';
 import { HistoryReader } from './history-reader.ts';
-import { LeaderClient, type Place } from './leader-client.ts';
+import { LeaderClient } from './leader-client.ts';
 import { RestoreDrill } from './restore-drill.ts';
 
 export interface RemoteOptions {
@@ -110,7 +110,7 @@ export class RemoteWorkload implements Party {
     this.#restore.compared = await drill.run();
   }
 
-  #localStartOf({ topic, partition }: Place): number {
+  #localStartOf({ topic, partition }: TopicPartition): number {
     const found = this.#world.image.topicNamed(topic);
     if (found === undefined) return 0;
     const leader = this.#world.members[found.partitions[partition]!.leader - 1];
