@@ -12,6 +12,8 @@ import { describeReplicas } from './describe-replicas.ts';
 import { logDirMethods } from './log-dir-methods.ts';
 import { reassignmentMethods } from './reassignment-methods.ts';
 
+type ReplicaState = ResponseOf<'describeQuorum'>['topics'][number]['partitions'][number]['currentVoters'][number];
+
 const DEFAULT_TIMEOUT_MS = 30_000;
 
 /** The gRPC service `moldau.client.v1.Admin`. Most methods translate to a Kafka API. */
@@ -237,16 +239,10 @@ function describeQuorum(
   const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
   client.call('describeQuorum', { topics }, (response) => {
     const quorum = response.topics[0]?.partitions[0];
-    const addressOf = ({
-      replicaId,
-      replicaDirectoryId,
-    }: {
-      replicaId: number;
-      replicaDirectoryId?: string | undefined;
-    }) =>
+    const addressOf = ({ replicaId, replicaDirectoryId }: ReplicaState) =>
       broker.image.voters?.find(({ id, directoryId }) => id === replicaId && directoryId === replicaDirectoryId)
         ?.address;
-    const members = (states: NonNullable<typeof quorum>['currentVoters'] | undefined) =>
+    const members = (states: readonly ReplicaState[] | undefined) =>
       (states ?? []).map((state) => ({
         id: state.replicaId,
         directoryId: uuidToBytes(state.replicaDirectoryId),

@@ -1,7 +1,9 @@
 import type { GroupCalls } from '@moldau/coordinator';
 import { Errors } from '@moldau/core';
-import type { GroupCaller, GroupCoordinator } from '../../coordination/groups/group-coordinator.ts';
+import type { GroupCoordinator } from '../../coordination/groups/group-coordinator.ts';
+import type { Requester } from '../../requests/requester.ts';
 import type { ApiBroker } from '../api-broker.ts';
+import { groupCaller } from './group-calls.ts';
 
 export type GroupShardHost = Exclude<ReturnType<GroupCoordinator['shards']['of']>, number>;
 
@@ -19,8 +21,9 @@ export function leaveAfterGrace<Name extends 'consumerGroupHeartbeat' | 'shareGr
   shard: GroupShardHost,
   type: Name,
   request: GroupCalls[Name]['request'],
-  caller: GroupCaller,
+  requester: Requester,
 ): void {
+  const caller = groupCaller({ requester, apiVersion: 1 });
   const graceMs = configuration['group.consumer.stream.grace.ms'];
   let graceEnds = scheduler.now() + graceMs;
   const checkAfter = (ms: number) => void scheduler.after(ms, { expired: check });

@@ -6,7 +6,6 @@ import { AclResource, Operation } from '@moldau/security';
 import type { StreamSession } from '../../grpc/client-methods.ts';
 import type { GrpcClient } from '../../grpc/grpc-client.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { groupCaller } from './group-calls.ts';
 import { type GroupShardHost, leaveAfterGrace } from './leave-after-grace.ts';
 
 type MemberRequest = messages.client.MemberRequest;
@@ -82,13 +81,7 @@ export class MemberStream implements StreamSession<MemberRequest> {
     if (this.#shard === undefined || (this.#epoch === undefined && !this.#mayReadGroup())) return;
     const memberEpoch = this.#member!.instanceId === null ? LEAVE_GROUP_EPOCH : LEAVE_GROUP_STATIC_EPOCH;
     const request: Heartbeat = { ...UNCHANGED, ...this.#member!, memberEpoch };
-    leaveAfterGrace(
-      this.#broker,
-      this.#shard,
-      'consumerGroupHeartbeat',
-      request,
-      groupCaller({ requester: this.#client.requester, apiVersion: 1 }),
-    );
+    leaveAfterGrace(this.#broker, this.#shard, 'consumerGroupHeartbeat', request, this.#client.requester);
   }
 
   /**

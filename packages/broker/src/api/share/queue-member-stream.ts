@@ -5,7 +5,6 @@ import { AclResource, Operation } from '@moldau/security';
 import type { StreamSession } from '../../grpc/client-methods.ts';
 import type { GrpcClient } from '../../grpc/grpc-client.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { groupCaller } from '../groups/group-calls.ts';
 import { type GroupShardHost, leaveAfterGrace } from '../groups/leave-after-grace.ts';
 
 type MemberRequest = messages.client.MemberRequest;
@@ -62,13 +61,7 @@ export class QueueMemberStream implements StreamSession<MemberRequest> {
     )
       return;
     const request = { ...this.#member!, memberEpoch: LEAVE_GROUP_EPOCH, subscribedTopicNames: null };
-    leaveAfterGrace(
-      this.#broker,
-      this.#shard,
-      'shareGroupHeartbeat',
-      request,
-      groupCaller({ requester, apiVersion: 1 }),
-    );
+    leaveAfterGrace(this.#broker, this.#shard, 'shareGroupHeartbeat', request, requester);
   }
 
   #begin({ group: groupId, memberId, stream, clientId, rack }: MemberRequest): void {
