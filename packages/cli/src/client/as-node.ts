@@ -31,6 +31,12 @@ const warnings: Logger = {
   child: () => warnings,
 };
 
+export function checkAsNodeAlone({ bootstrap, dir, user, config, commandConfig }: ConnectArguments): void {
+  if ((bootstrap ?? dir ?? user ?? config ?? commandConfig) === undefined) return;
+  const message = "--as-node takes the address and credentials from the node's file; omit the other connection options";
+  throw new CommandFailure('usage', message);
+}
+
 /** Reads a node's settings as `moldau server FILE` does. Throws a CommandFailure if they are invalid. */
 export async function openAsNode(file: string): Promise<PeerAccess> {
   const [{ resolveConfiguration }, { configurationSources, PeerAccess }] = await Promise.all([
@@ -52,11 +58,7 @@ export async function openAsNode(file: string): Promise<PeerAccess> {
  */
 export async function connectOperator(args: OperatorArguments): Promise<Cluster> {
   if (args.asNode === undefined) return connectCluster(args);
-  if ((args.bootstrap ?? args.dir ?? args.user ?? args.config ?? args.commandConfig) !== undefined)
-    throw new CommandFailure(
-      'usage',
-      "--as-node takes the address and credentials from the node's file; omit the other connection options",
-    );
+  checkAsNodeAlone(args);
   const [{ Cluster }, access] = await Promise.all([import('@moldau/client'), openAsNode(args.asNode)]);
   const transport = await checkedTransport(access).catch((error) => {
     access.close();

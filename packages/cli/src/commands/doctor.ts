@@ -1,6 +1,6 @@
 import { type Findings, hasLeader, quorumFindings } from '@moldau/operations';
 import type { Survey } from '@moldau/server';
-import { asNodeOption, openAsNode } from '../client/as-node.ts';
+import { asNodeOption, checkAsNodeAlone, openAsNode } from '../client/as-node.ts';
 import { connectionOptions, connectOptions, connectWith } from '../client/connect-options.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
@@ -82,11 +82,7 @@ async function examineAsClient(args: Arguments<typeof options>, print: Print): P
 
 /** Checks only the quorum, because the peer port serves no client requests. */
 async function examineAsNode(args: Arguments<typeof options>, print: Print): Promise<Examination> {
-  if ((args.bootstrap ?? args.dir ?? args.user ?? args.config ?? args.commandConfig) !== undefined)
-    throw new CommandFailure(
-      'usage',
-      "--as-node takes the address and credentials from the node's file; omit the other connection options",
-    );
+  checkAsNodeAlone(args);
   using access = await openAsNode(args.asNode!);
   const examination = await examineQuorum(surveyorAsNode(access), args.bundle !== undefined);
   const survey = examination.survey as Survey;

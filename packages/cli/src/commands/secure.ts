@@ -15,7 +15,7 @@ import { clientLines } from '../secure/client-lines.ts';
 import { isBroker, migrateToSecured } from '../secure/migrate-to-secured.ts';
 import { shownCertificate } from '../secure/shown-certificate.ts';
 import { writeCertificates } from '../secure/write-secrets.ts';
-import { printNotice } from '../terminal/print.ts';
+import { printJson, printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...directoryOption,
@@ -41,15 +41,15 @@ const ownSecurity =
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const directory = resolve(args.dir);
   const cluster = readCluster(directory);
-  const report = (line: string) => void printNotice(line);
+
   const stage = securityStage(directory);
   if (args.renew && stage !== 'secured')
     throw new CommandFailure('rejected', `${directory} is not secured yet; leave out --renew`);
   if (stage === 'open') await checkCanSecure(directory, cluster);
-  if (args.renew) await renew(directory, cluster.nodes, report);
+  if (args.renew) await renew(directory, cluster.nodes);
   else if (stage !== 'secured') {
     checkAllRunning(directory, cluster.nodes);
-    await migrateToSecured(directory, report);
+    await migrateToSecured(directory, printNotice);
   }
   print(directory, cluster, args.json);
 }
@@ -82,7 +82,7 @@ function checkAllRunning(directory: string, nodes: readonly ClusterNode[]): void
 }
 
 /** Renews the certificates without a restart. Resolves when each running node presents its new one. */
-async function renew(directory: string, nodes: readonly ClusterNode[], report: (line: string) => void): Promise<void> {
+async function renew(directory: string, nodes: readonly ClusterNode[]): Promise<void> {
   writeCertificates(directory, nodes);
   for (const node of nodes) {
     const { raw, validTo } = new X509Certificate(readFileSync(securityFiles(directory).keystore(node.id)));
@@ -96,7 +96,7 @@ async function renew(directory: string, nodes: readonly ClusterNode[], report: (
         );
       await sleep(POLL_MS);
     }
-    report(`node ${node.id} has a certificate that is valid until ${validTo}`);
+    printNotice(`node ${node.id} has a certificate that is valid until ${validTo}`);
   }
 }
 
@@ -104,10 +104,7 @@ function print(directory: string, { nodes }: Cluster, json: boolean): void {
   const brokers = nodes.filter(isBroker).map(({ client }) => client);
   const { authority, admin } = securityFiles(directory);
   const clients = clientLines(directory, brokers);
-  if (json) {
-    process.stdout.write(`${JSON.stringify({ bootstrap: brokers.join(','), authority, config: admin, clients })}\n`);
-    return;
-  }
+  if (json) return printJson({ bootstrap: brokers.join(','), authority, config: admin, clients });
   const blocks = Object.entries(clients).map(
     ([client, lines]) => `${client}:\n${lines.map((line) => `  ${line}\n`).join('')}`,
   );
