@@ -26,14 +26,8 @@ const partitionColumns: Column<QueueRow>[] = [
   numberColumn('ready', (row) => row.ready),
   numberColumn('in flight', (row) => row.inflight),
   numberColumn('delayed', (row) => row.delayed),
-  {
-    ...numberColumn('archiving', (row: QueueRow) => row.archiving),
-    title: 'Failed records that wait for their dead letters',
-  },
-  {
-    ...numberColumn('oldest', (row: QueueRow) => row.oldestAgeMs, duration),
-    title: 'The age of the oldest unfinished record',
-  },
+  numberColumn('archiving', (row) => row.archiving, count, 'Failed records that wait for their dead letters'),
+  numberColumn('oldest', (row) => row.oldestAgeMs, duration, 'The age of the oldest unfinished record'),
   { name: 'start', cell: (row) => count(row.startOffset), is: 'number' },
   { name: 'log end', cell: (row) => count(row.highWatermark), is: 'number' },
   textColumn('held back by', (row) => (row.deadLetterFault ? 'dead letters' : (row.stall?.replace('-', ' ') ?? ''))),
