@@ -1,14 +1,13 @@
 import { hash } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Cluster, connect } from '@moldau/client';
 import { expect, onTestFinished, test } from 'vitest';
 import { serverProgram } from '../../packages/cli/src/cluster/server-program.ts';
-import { freePorts } from '../../packages/testing/src/free-ports.ts';
 import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
-import { type NodeProcess, startNode } from '../kit/clusters/node-process.ts';
+import type { NodeSettings } from '../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { journalBytes, journalFiles } from '../kit/journal-files.ts';
 import { Ledger } from '../kit/load/ledger.ts';
 import { NumberedLoad } from '../kit/load/numbered-load.ts';
@@ -22,28 +21,28 @@ const today = fileURLToPath(serverProgram());
 test('the version before the journal opens a directory after a clean shutdown', async () => {
   const { data, unpack, serve, write, writeToJournal } = await singleNode();
   const first = await serve(today, writeToJournal);
-  expect(await first.stop()).toEqual([0, null]);
+  expect(await first.end('SIGTERM')).toEqual([0, null]);
   expect(journalFiles(data)).toEqual([]);
 
   const downgraded = await serve(unpack(6), write);
-  expect(await downgraded.stop()).toEqual([0, null]);
+  expect(await downgraded.end('SIGTERM')).toEqual([0, null]);
 
   // The older version has rewritten the checkpoints, and the replay must still find each replica.
-  await kill(await serve(today, writeToJournal));
+  await (await serve(today, writeToJournal)).end();
   const last = await serve(today);
   expect(last.output).toContain('replayed the journal');
 });
 
 test('older versions reject a directory with a journal until a clean shutdown', async () => {
   const { data, unpack, start, serve, writeToJournal } = await singleNode();
-  await kill(await serve(today, writeToJournal));
+  await (await serve(today, writeToJournal)).end();
   expect(journalBytes(data)).toBeGreaterThan(0);
 
   const before = checksums(data);
   const previous = unpack(6);
   for (const program of [previous, unpack(4)]) {
     const rejected = start(program);
-    expect(await rejected.ended).toEqual([1, null]);
+    expect(await rejected.exited()).toEqual([1, null]);
     expect(rejected.output).toContain(
       'with a journal: start the later version of Moldau that wrote it, and stop that node cleanly',
     );
@@ -52,34 +51,27 @@ test('older versions reject a directory with a journal until a clean shutdown', 
 
   const recovered = await serve(today);
   expect(recovered.output).toContain('replayed the journal');
-  expect(await recovered.stop()).toEqual([0, null]);
+  expect(await recovered.end('SIGTERM')).toEqual([0, null]);
   await serve(previous);
 });
 
 /** A cluster of one node, whose directory the versions open in turn. */
 async function singleNode() {
-  const directory = mkdtempSync(join(tmpdir(), 'moldau-downgrade-'));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  const data = join(directory, 'node-1');
-  const [bootstrap, peer, http] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`) as [string, string, string];
-  const listeners = { listeners: `PLAINTEXT://${bootstrap}`, 'peer.listener': peer, 'http.listener': http };
+  const cluster = new ProcessCluster();
+  onTestFinished(() => cluster.close());
+  const node = await cluster.add(1);
+  const data = node.dir;
   const ledger = new Ledger('web', PARTITIONS);
 
-  const unpack = (format: 4 | 6) => unpackFormerVersion(join(directory, `format-${format}`), format);
+  const unpack = (format: 4 | 6) => unpackFormerVersion(join(cluster.directory, `format-${format}`), format);
   // Earlier versions reject a cluster that began at operations.version 1, with or without a journal.
-  const own = (program: string) => (program === today ? { 'operations.version.enable': false } : {});
-  const start = (program: string) =>
-    startNode(program, { 'node.id': 1, 'log.dirs': data, ...listeners, ...own(program) });
+  const own = (program: string): NodeSettings => (program === today ? { 'operations.version.enable': false } : {});
+  const start = (program: string) => node.launch({ program, settings: own(program) });
 
   /** Starts a node, checks that it has every acknowledged record, and runs `work`. The node keeps running. */
   const serve = async (program: string, work?: (client: Cluster) => Promise<void>) => {
-    const node = start(program);
-    await until(
-      'the node is ready or has exited',
-      () => /taking part/.test(node.output) || node.child.exitCode !== null,
-    );
-    expect(node.child.exitCode, node.output).toBeNull();
-    await using client = await connect({ bootstrap });
+    await start(program).logged('taking part');
+    await using client = await connect({ bootstrap: node.client });
     if (ledger.acknowledged === 0) await client.admin.createTopic({ name: ledger.topic, partitions: PARTITIONS });
     await verify(client, ledger);
     await work?.(client);
@@ -96,11 +88,6 @@ async function singleNode() {
     await write(client);
   };
   return { data, unpack, start, serve, write, writeToJournal };
-}
-
-async function kill({ child, ended }: NodeProcess): Promise<void> {
-  child.kill('SIGKILL');
-  await ended;
 }
 
 /** Omits the state store, which every version opens to read the identity. */
