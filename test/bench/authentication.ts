@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { Secret } from '@moldau/core';
 import { plainClient, scramClient } from '@moldau/security';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { commandLine } from '../kit/command-line.ts';
 import { RawClient } from '../kit/protocol/raw-client.ts';
 
@@ -20,9 +20,8 @@ const settings = [
   'sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512',
   `add.scram=SCRAM-SHA-512=[name=alice,password=${password.reveal()}]`,
 ];
-const cluster = await ScratchCluster.start(['--nodes', '1', ...settings.flatMap((setting) => ['--set', setting])]);
-const { pid, client: address } = cluster.nodes[0]!;
-const port = Number(address.split(':')[1]);
+const cluster = await ProcessCluster.up(['--nodes', '1', ...settings.flatMap((setting) => ['--set', setting])]);
+const { pid, port } = cluster.node(1);
 /** The node's user and system CPU time. Linux counts it in hundredths of a second. */
 const cpuMs = () =>
   readFileSync(`/proc/${pid}/stat`, 'utf8')
@@ -52,5 +51,5 @@ try {
     );
   }
 } finally {
-  await cluster.stop();
+  await cluster.close();
 }

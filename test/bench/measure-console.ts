@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import { createManyTopics } from '../kit/browser/many-topics.ts';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { mean, percentile } from '../kit/statistics.ts';
 import { ConsoleProfiler } from './console-profiler.ts';
 import { Load, type Stream } from './load/load.ts';
@@ -109,7 +109,7 @@ async function profileSearches(load: Load, seconds: number, rate: number): Promi
  */
 export async function measureConsoleRequests(topics: number): Promise<string> {
   using profiler = new ConsoleProfiler();
-  const cluster = await ScratchCluster.start(['--nodes', '1'], undefined, { env: profiler.env });
+  const cluster = await ProcessCluster.up(['--nodes', '1'], { env: profiler.env });
   try {
     const { http, pid } = cluster.nodes[0]!;
     await using client = await connect({ bootstrap: cluster.bootstrap });
@@ -127,7 +127,7 @@ export async function measureConsoleRequests(topics: number): Promise<string> {
       if (!response.ok) throw new Error(`${line}: ${text}`);
       return undefined;
     };
-    const lines = await profiler.record(pid, async () => {
+    const lines = await profiler.record(pid!, async () => {
       for (const [line, body] of REQUESTS) await profiler.span(line, () => send(line, body));
       await profiler.span(`${STREAMS} streams open at once`, async () => {
         using _ = await simulateUsers(http, STREAMS, 0);
@@ -136,7 +136,7 @@ export async function measureConsoleRequests(topics: number): Promise<string> {
     });
     return [`one node with ${topics} topics; the first request loads the console`, ...lines].join('\n');
   } finally {
-    await cluster.stop();
+    await cluster.close();
   }
 }
 
@@ -144,7 +144,7 @@ async function withCluster<Result>(
   env: NodeJS.ProcessEnv,
   use: (stream: Stream, http: string, pid: number) => Promise<Result>,
 ): Promise<Result> {
-  const cluster = await ScratchCluster.start(['--set', 'log.retention.check.interval.ms=1000'], undefined, { env });
+  const cluster = await ProcessCluster.up(['--set', 'log.retention.check.interval.ms=1000'], { env });
   try {
     const { bootstrap, nodes } = cluster;
     await using client = await connect({ bootstrap });
@@ -158,9 +158,9 @@ async function withCluster<Result>(
       bytes: 1000,
       settings: { acks: 'all', 'linger.ms': 5 },
     };
-    return await use(stream, nodes[0]!.http, nodes[0]!.pid);
+    return await use(stream, nodes[0]!.http, nodes[0]!.pid!);
   } finally {
-    await cluster.stop();
+    await cluster.close();
   }
 }
 

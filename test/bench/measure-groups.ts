@@ -1,6 +1,6 @@
 import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
 import { percentile, spread } from '../kit/statistics.ts';
 import { until } from '../kit/until.ts';
@@ -17,7 +17,7 @@ const SETTINGS = ['log.cleaner.enable=false'].flatMap((setting) => ['--set', set
 
 /** Measures offset commit latency on three nodes, and how long a new coordinator takes to load `commits` commits. */
 export async function measureGroups(commits: number): Promise<string> {
-  const cluster = await ScratchCluster.start(SETTINGS);
+  const cluster = await ProcessCluster.up(SETTINGS);
   try {
     const client = await connect({ bootstrap: cluster.bootstrap });
     const { error } = await client.admin.createTopic({ name: TOPIC, partitions: PARTITIONS });
@@ -32,12 +32,12 @@ export async function measureGroups(commits: number): Promise<string> {
     const [p50, p99] = [0.5, 0.99].map((part) => percentile(delays, part).toFixed(1));
     return `commit p50 ${p50} ms, p99 ${p99} ms; ${commits} commits loaded in ${median} ms (${min}-${max})`;
   } finally {
-    await cluster.stop();
+    await cluster.close();
   }
 }
 
 /** Restarts all nodes, and returns the load time of the slowest coordinator. */
-async function restart(cluster: ScratchCluster): Promise<number> {
+async function restart(cluster: ProcessCluster): Promise<number> {
   const ids = cluster.nodes.map(({ id }) => String(id));
   for (const id of ids) await cluster.command('node', 'stop', id);
   await Promise.all(ids.map((id) => cluster.command('node', 'start', id)));
@@ -49,7 +49,7 @@ async function restart(cluster: ScratchCluster): Promise<number> {
   return await until('all coordinators have loaded', () => longestLoad(cluster));
 }
 
-async function coordinatorPort(cluster: ScratchCluster): Promise<number> {
+async function coordinatorPort(cluster: ProcessCluster): Promise<number> {
   const any = await KafkaConversation.open(Number(cluster.nodes[0]!.client.split(':')[1]));
   const found = await until('the group has a coordinator', async () => {
     const { coordinators } = await any.request('findCoordinator', { keyType: 0, coordinatorKeys: [GROUP] });
@@ -104,7 +104,7 @@ async function commit(member: KafkaConversation, committedOffset: number, partit
 }
 
 /** Returns false while any coordinator is still loading. */
-async function longestLoad(cluster: ScratchCluster): Promise<number | false> {
+async function longestLoad(cluster: ProcessCluster): Promise<number | false> {
   const loads: number[] = [];
   for (const { http } of cluster.nodes) {
     const page = await (await fetch(`http://${http}/metrics`)).text();

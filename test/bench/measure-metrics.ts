@@ -1,6 +1,6 @@
 import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
 import { percentile } from '../kit/statistics.ts';
 import { until } from '../kit/until.ts';
@@ -14,7 +14,7 @@ const NEWEST_WITH_NAMES = 9;
 /** Times both metrics pages of the first node, in a three-node cluster with one group per ten partitions. */
 export async function measureMetrics(partitions: number): Promise<string> {
   const topics = Array.from({ length: Math.ceil(partitions / PARTITIONS) }, (_, number) => `topic-${number}`);
-  const cluster = await ScratchCluster.start([]);
+  const cluster = await ProcessCluster.up();
   try {
     await using client = await connect({ bootstrap: cluster.bootstrap });
     for (let first = 0; first < topics.length; first += TOPICS_AT_ONCE) {
@@ -36,11 +36,11 @@ export async function measureMetrics(partitions: number): Promise<string> {
       );
     return lines.join('\n');
   } finally {
-    await cluster.stop();
+    await cluster.close();
   }
 }
 
-async function commitAll({ nodes }: ScratchCluster, topics: readonly string[]): Promise<void> {
+async function commitAll({ nodes }: ProcessCluster, topics: readonly string[]): Promise<void> {
   const conversations = await Promise.all(
     nodes.map(({ client }) => KafkaConversation.open(Number(client.split(':')[1]))),
   );

@@ -6,7 +6,7 @@ import { openKafkaClient } from '../../packages/cli/src/client/open-kafka-client
 import { LATEST, listOffsets } from '../../packages/kafka-client/src/index.ts';
 import { type ApacheKafka, startKafka } from '../kit/clusters/apache-kafka.ts';
 import { nodeUsage } from '../kit/clusters/node-usage.ts';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { mavenJars } from '../kit/installation.ts';
 import { createTopics, WORKLOAD } from '../kit/mirroring/kafka-source.ts';
 import { until } from '../kit/until.ts';
@@ -41,13 +41,13 @@ export async function measureMirroring(mebibytes: number): Promise<string> {
 }
 
 async function ofMoldau(source: ApacheKafka, records: number): Promise<Cost> {
-  const cluster = await ScratchCluster.start(['--nodes', '1']);
+  const cluster = await ProcessCluster.up(['--nodes', '1']);
   try {
     const create = () => cluster.command('mirror', 'create', 'old', '--source', source.bootstrap, '--topics', 'bench');
-    const [cost] = await Promise.all([follow(cluster.bootstrap, [cluster.nodes[0]!.pid], records), create()]);
+    const [cost] = await Promise.all([follow(cluster.bootstrap, cluster.pids, records), create()]);
     return cost;
   } finally {
-    await cluster.stop();
+    await cluster.close();
   }
 }
 

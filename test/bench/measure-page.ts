@@ -3,7 +3,7 @@ import { connect } from '@moldau/client';
 import { startChromium } from '../kit/browser/chromium.ts';
 import { createManyTopics } from '../kit/browser/many-topics.ts';
 import { visitConsole } from '../kit/browser/visit.ts';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { spread } from '../kit/statistics.ts';
 
 const VISITS = 7;
@@ -33,7 +33,7 @@ const TIME_LETTERS = `{
  * starts with an empty cache.
  */
 export async function measurePage(topics: number): Promise<string> {
-  const cluster = await ScratchCluster.start(['--nodes', '1']);
+  const cluster = await ProcessCluster.up(['--nodes', '1']);
   const browser = await startChromium();
   try {
     await using client = await connect({ bootstrap: cluster.bootstrap });
@@ -74,7 +74,7 @@ export async function measurePage(topics: number): Promise<string> {
     ].join('\n');
   } finally {
     await browser.close();
-    await cluster.stop();
+    await cluster.close();
   }
 }
 

@@ -1,4 +1,4 @@
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { type ToolRun, toolTest } from './tool-test.ts';
 
@@ -62,13 +62,13 @@ const tools = toolTest('acl-tools', runs, async () => {});
 export const aclTools: ConformanceTest = {
   ...tools,
   async begin(context) {
-    const cluster = await ScratchCluster.start(OPTIONS);
+    const cluster = await ProcessCluster.up(OPTIONS);
     const { steps, end } = await tools.begin({ ...context, cluster });
     return {
       steps,
       async end() {
         await end();
-        await cluster.stop();
+        await cluster.close();
       },
     };
   },

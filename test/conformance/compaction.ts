@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import { java, startJava } from '../kit/clients/java.ts';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { inSync } from '../kit/replica-bytes.ts';
 import { until } from '../kit/until.ts';
 import type { ConformanceTest } from './conformance-test.ts';
@@ -37,7 +37,7 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Conformance
   name: 'compaction',
   install: () => java.install(),
   async begin() {
-    const cluster = await ScratchCluster.start(['--set', 'log.cleaner.backoff.ms=100']);
+    const cluster = await ProcessCluster.up(['--set', 'log.cleaner.backoff.ms=100']);
     const client = await connect({ bootstrap: cluster.bootstrap, defaultApiTimeoutMs: 120_000 });
     const { error } = await client.admin.createTopic({ name: TOPIC, partitions: PARTITIONS, configs: CONFIGS });
     if (error !== undefined) throw error;
@@ -83,7 +83,7 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Conformance
 
     let hasPassed = false;
     const dump = async () => {
-      await cluster.stop({ keep: true }); // otherwise the cleaner could replace a file while it is read
+      await cluster.down(); // otherwise the cleaner could replace a file while it is read
       const session = await startJava();
       try {
         const dirs = cluster.nodes.map(({ dir }) => dir);
@@ -105,7 +105,7 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Conformance
     ];
     const end = async () => {
       await client.close();
-      await cluster.stop({ keep: !hasPassed });
+      await cluster.close({ keep: !hasPassed });
       if (!hasPassed) process.stderr.write(`logs and data of the nodes: ${cluster.directory}\n`);
     };
     return { steps, end };

@@ -1,9 +1,9 @@
-import type { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import type { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import type { ReferenceClient } from './reference-client.ts';
 
 /** The cluster and the reference client that all tests share. */
 export interface TestContext {
-  readonly cluster: ScratchCluster;
+  readonly cluster: ProcessCluster;
   readonly reference: ReferenceClient;
 }
 

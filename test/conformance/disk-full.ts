@@ -5,7 +5,7 @@ import { kafkaJs } from '../kit/clients/kafkajs.ts';
 import { confluentKafka } from '../kit/clients/python.ts';
 import { PARTITIONS } from '../kit/clients/sample-records.ts';
 import type { PourOptions, Session, ThirdPartyClient } from '../kit/clients/third-party-client.ts';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { SmallDisk } from '../kit/small-disk.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { ReferenceClient } from './reference-client.ts';
@@ -49,10 +49,10 @@ export const diskFull: ConformanceTest = {
     return '';
   },
   async begin() {
-    let disk: SmallDisk | undefined;
-    const cluster = await ScratchCluster.start(['--nodes', '1'], (directory) => {
-      disk = new SmallDisk({ directory }, 1, DISK_MB);
-    });
+    const cluster = new ProcessCluster({ options: ['--nodes', '1'] });
+    const disk = new SmallDisk(cluster, 1, DISK_MB);
+    cluster.onClose(disk.remove);
+    await cluster.up();
     const reference = await ReferenceClient.connect(cluster.bootstrap);
     const loads = await Promise.all(
       available.map(async ([client, options]): Promise<ClientLoad> => {
@@ -66,7 +66,7 @@ export const diskFull: ConformanceTest = {
     const together = {
       scenario: `the disk is full ${ROUNDS} times while all write`,
       apis: ['Produce'],
-      run: () => fillAndFree(loads, disk!),
+      run: () => fillAndFree(loads, disk),
     };
     const each = loads.map((load) => ({
       scenario: `${load.client.name}: every acknowledged record is stored`,
@@ -76,9 +76,7 @@ export const diskFull: ConformanceTest = {
     const end = async () => {
       await Promise.all(loads.map(({ session }) => session.close()));
       await reference[Symbol.asyncDispose]();
-      await cluster.stop({ keep: true });
-      disk?.remove();
-      await cluster.stop();
+      await cluster.close();
     };
     return { steps: [together, ...each], end };
   },

@@ -155,7 +155,7 @@ class Churn {
     const { cluster, reference } = this.#context;
     await cluster.command('node', 'kill', String(node));
     await sleep(1_000);
-    await cluster.command('node', 'start', String(node));
+    await cluster.start(node);
     await Promise.all([this.#kind.name, '__consumer_offsets'].map((topic) => reference.inSync(topic)));
   }
 

@@ -90,7 +90,7 @@ async function writeAcrossKill({ cluster, reference }: TestContext): Promise<str
   const [leader] = await reference.leaders(TOPIC);
   await cluster.command('node', 'kill', String(leader));
   await reference.write(TOPIC, 'none', randomRecords());
-  await cluster.command('node', 'start', String(leader));
+  await cluster.start(leader!);
   await reference.inSync(TOPIC);
   await reference.write(TOPIC, 'none', randomRecords());
   return cluster.nodes.find(({ id }) => id === leader)!.dir;

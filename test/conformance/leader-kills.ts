@@ -85,7 +85,7 @@ async function killLeaders(loads: readonly ClientLoad[], { cluster, reference }:
     await sleep(3 * PAUSE_MS);
     await cluster.command('node', 'kill', String(leader));
     await sleep(1000);
-    await cluster.command('node', 'start', String(leader));
+    await cluster.start(leader!);
     await Promise.all(loads.map(({ topic }) => reference.inSync(topic)));
   }
 }

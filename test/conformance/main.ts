@@ -7,7 +7,7 @@ import { kafkaJs } from '../kit/clients/kafkajs.ts';
 import { kcat } from '../kit/clients/kcat.ts';
 import { platformatic } from '../kit/clients/platformatic.ts';
 import { confluentKafka, debianKafkaPython, kafkaPython } from '../kit/clients/python.ts';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { aclTools } from './acl-tools.ts';
 import { authentication } from './authentication.ts';
@@ -123,8 +123,18 @@ if (installOnly) {
   process.stdout.write(`${results.length - failures.length} installed, ${failures.length} failed\n`);
   process.exit(failures.length === 0 || allowMissing ? 0 : 1);
 }
-const cluster = await ScratchCluster.start();
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void cluster.stop().then(() => process.exit(1)));
+/** These settings let even a short test see a metadata snapshot and the expiry of a crashed member's session. */
+const SETTINGS = [
+  'metadata.log.max.record.bytes.between.snapshots=10000',
+  'group.consumer.min.session.timeout.ms=6000',
+  'group.consumer.session.timeout.ms=6000',
+  'group.consumer.min.heartbeat.interval.ms=1000',
+  'group.consumer.heartbeat.interval.ms=1000',
+];
+
+const cluster = await ProcessCluster.up(SETTINGS.flatMap((setting) => ['--set', setting]));
+for (const signal of ['SIGINT', 'SIGTERM'])
+  process.once(signal, () => void cluster.close().then(() => process.exit(1)));
 let hasPassed = false;
 try {
   if (isSecured) {
@@ -143,7 +153,7 @@ try {
   }
   hasPassed = rows.every(({ result }) => result !== 'failed');
 } finally {
-  await cluster.stop({ keep: !hasPassed });
+  await cluster.close({ keep: !hasPassed });
   if (!hasPassed) process.stderr.write(`logs and data of the nodes: ${cluster.directory}\n`);
 }
 if (requests.size > 0 && !json) process.stdout.write(requestTable(requests));

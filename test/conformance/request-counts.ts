@@ -2,14 +2,14 @@ import { once } from 'node:events';
 import { get, type IncomingMessage } from 'node:http';
 import { get as getSecured } from 'node:https';
 import { text } from 'node:stream/consumers';
-import type { ScratchNode } from '../kit/clusters/scratch-cluster.ts';
+import type { NodeProcess } from '../kit/clusters/node-process.ts';
 import { metricsSecurity, SECURED } from './secured.ts';
 
 /** The number of requests for each API and version. A key looks like `Fetch 11`. */
 export type RequestCounts = ReadonlyMap<string, number>;
 
 /** Reads the request counts from the metrics of the nodes. */
-export async function countRequests(nodes: readonly Pick<ScratchNode, 'http'>[]): Promise<RequestCounts> {
+export async function countRequests(nodes: readonly Pick<NodeProcess, 'http'>[]): Promise<RequestCounts> {
   const counts = new Map<string, number>();
   for (const { http } of nodes) {
     const page = await metricsPage(http);

@@ -8,7 +8,8 @@ import { franzGo } from '../kit/clients/franz-go.ts';
 import { java } from '../kit/clients/java.ts';
 import { kcat } from '../kit/clients/kcat.ts';
 import { kafkaPython } from '../kit/clients/python.ts';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { moldau } from '../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { until } from '../kit/until.ts';
 import type { ConformanceTest, Step } from './conformance-test.ts';
 import { installPrometheus } from './monitoring/prometheus.ts';
@@ -19,7 +20,6 @@ import { sdkSecurity } from './secured.ts';
 
 const TOPIC = 'from-before';
 const WRONG_PASSWORD = 'deliberately-wrong-password';
-const moldau = join(import.meta.dirname, '../../node_modules/.bin/moldau');
 
 /** Runs `moldau up` and `moldau secure`, and then connects each client with the lines that were printed for it. */
 export const secure: ConformanceTest = {
@@ -29,7 +29,7 @@ export const secure: ConformanceTest = {
     return '';
   },
   async begin() {
-    const cluster = await ScratchCluster.start([]);
+    const cluster = await ProcessCluster.up();
     const run = new SecuredRun(cluster);
     const step = (scenario: string, act: () => Promise<string | undefined>): Step => ({ scenario, apis: [], run: act });
     const clients = Object.keys(pastes);
@@ -46,20 +46,20 @@ export const secure: ConformanceTest = {
         ),
         step('no secret is in any log, error, metric, setting or dump', () => run.searchForSecrets()),
       ],
-      end: () => cluster.stop(),
+      end: () => cluster.close(),
     };
   },
 };
 
 class SecuredRun {
-  readonly #cluster: ScratchCluster;
+  readonly #cluster: ProcessCluster;
   readonly #pasted = new Map<string, Pasted>();
   readonly #secrets = new Set([WRONG_PASSWORD]);
   /** The output of every program of this run. */
   #output = '';
   #printed = '';
 
-  constructor(cluster: ScratchCluster) {
+  constructor(cluster: ProcessCluster) {
     this.#cluster = cluster;
   }
 
@@ -126,7 +126,7 @@ class SecuredRun {
 
   async renew(): Promise<undefined> {
     const { directory, bootstrap } = this.#cluster;
-    const pids = () => this.#cluster.nodes.map(({ pid }) => pid).join();
+    const pids = () => this.#cluster.pids.join();
     const [before, known] = [pids(), this.#secrets.size];
     await this.#succeed(moldau, 'secure', '--renew', '--dir', directory);
     this.#recordSecrets();
@@ -171,7 +171,7 @@ class SecuredRun {
   }
 
   #logs(): string {
-    return this.#cluster.nodes.map(({ dir }) => readFileSync(`${dir}.log`, 'utf8')).join('');
+    return this.#cluster.nodes.map(({ log }) => log).join('');
   }
 
   async #succeed(program: string, ...options: string[]): Promise<string> {

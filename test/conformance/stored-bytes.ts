@@ -1,13 +1,13 @@
 import { globSync, readFileSync } from 'node:fs';
 import { sampleRecords } from '../kit/clients/sample-records.ts';
 import { type Codec, codecs, type Session, type ThirdPartyClient } from '../kit/clients/third-party-client.ts';
-import { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { WireTap } from './wire-tap.ts';
 
 interface Wire {
   readonly tap: WireTap;
-  readonly cluster: ScratchCluster;
+  readonly cluster: ProcessCluster;
 }
 
 /** The byte positions of fields in a record batch. */
@@ -35,7 +35,7 @@ export function storedBytes(clients: readonly ThirdPartyClient[]): ConformanceTe
     async begin() {
       const tap = await WireTap.listen();
       const advertised = `advertised.listeners=PLAINTEXT://${tap.address}`;
-      const cluster = await ScratchCluster.start(['--nodes', '1', '--set', advertised]);
+      const cluster = await ProcessCluster.up(['--nodes', '1', '--set', advertised]);
       tap.broker = cluster.bootstrap;
       const steps = available.map((client) => ({
         scenario: `${client.name}: stored as sent, every codec`,
@@ -43,7 +43,7 @@ export function storedBytes(clients: readonly ThirdPartyClient[]): ConformanceTe
         run: () => compareAll(client, { tap, cluster }),
       }));
       const end = async () => {
-        await cluster.stop();
+        await cluster.close();
         tap.close();
       };
       return { steps, end };

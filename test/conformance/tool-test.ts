@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { AdapterSession } from '../kit/clients/adapter-session.ts';
 import { java, javaOptions, startJava } from '../kit/clients/java.ts';
-import type { ScratchCluster } from '../kit/clusters/scratch-cluster.ts';
+import type { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { runProgram } from '../kit/run-program.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { GroupMember, memberPrograms } from './members/group-member.ts';
@@ -51,7 +51,7 @@ export function toolTest(
   };
 }
 
-export async function runTool(session: AdapterSession, run: ToolRun, cluster: ScratchCluster): Promise<undefined> {
+export async function runTool(session: AdapterSession, run: ToolRun, cluster: ProcessCluster): Promise<undefined> {
   const { command, main, api, input, prints, addressLast, alone, saves } = run;
   const [, ...words] = command
     .split(' ')
@@ -66,7 +66,7 @@ export async function runTool(session: AdapterSession, run: ToolRun, cluster: Sc
 
 async function besideMember(
   { beside }: ToolRun,
-  { bootstrap }: ScratchCluster,
+  { bootstrap }: ProcessCluster,
   work: () => Promise<undefined>,
 ): Promise<undefined> {
   if (beside === undefined) return work();

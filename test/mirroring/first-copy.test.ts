@@ -33,7 +33,7 @@ test.for(kafkaVersions)('the first copy from Kafka %s, and a failback', async (v
   const checkpoints = join(kafka.logDirectory, 'cleaner-offset-checkpoint');
   await until('Kafka has compacted', () => readFileSync(checkpoints, 'utf8').match(/^compacted /gm)?.length === 3);
 
-  const resident = () => cluster.nodes.map(({ pid }) => nodeUsage(pid).residentBytes);
+  const resident = () => cluster.pids.map((pid) => nodeUsage(pid).residentBytes);
   const before = resident();
   await timed('the first copy', 60, () => mirror.ok(`create old --source ${kafka.bootstrap} --topics .* --wait`));
   const growth = resident().map((bytes, index) => Math.round((bytes - before[index]!) / 1e6));

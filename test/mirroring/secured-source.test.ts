@@ -87,8 +87,8 @@ test('credentials and ACLs of a secured Kafka', async () => {
   const [oldKey, newKey] = [readFileSync(keyFile, 'utf8'), `${'n'.repeat(40)}\n`];
   writeFileSync(keyFile, newKey);
   for (const { id } of cluster.nodes) {
-    await cluster.command('node', 'stop', String(id));
-    await cluster.command('node', 'start', String(id));
+    await cluster.stop(id);
+    await cluster.start(id);
   }
   await mirror.untilFault('old', 'orders', 'secret');
   writeFileSync(keyFile, newKey + oldKey);

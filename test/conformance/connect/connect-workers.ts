@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
-import type { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { mavenJars } from '../../kit/installation.ts';
 import { BackgroundProgram } from '../background-program.ts';
 
@@ -43,7 +43,7 @@ export class ConnectWorkers implements AsyncDisposable {
   readonly #workers = new Map<string, BackgroundProgram>();
 
   /** `plugin` is a folder with the jars of one connector. */
-  async start(cluster: ScratchCluster, plugin: string): Promise<void> {
+  async start(cluster: ProcessCluster, plugin: string): Promise<void> {
     const plugins = join(cluster.directory, 'connect-plugins');
     mkdirSync(plugins);
     symlinkSync(plugin, join(plugins, basename(plugin)));

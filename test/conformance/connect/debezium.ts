@@ -99,9 +99,7 @@ class Capture {
   async killNode(id: number): Promise<string> {
     const { cluster, reference } = this.#context;
     await cluster.command('node', 'kill', String(id));
-    const [note] = await Promise.all([this.#awaitNewRow(), sleep(MIN_OUTAGE_MS)]).finally(() =>
-      cluster.command('node', 'start', String(id)),
-    );
+    const [note] = await Promise.all([this.#awaitNewRow(), sleep(MIN_OUTAGE_MS)]).finally(() => cluster.start(id));
     // With two of three replicas out of sync, the next kill would stop all writes to a partition.
     const topics = [TOPIC, 'connect-offsets', 'connect-configs', '__transaction_state', '__consumer_offsets'];
     for (const topic of topics) await reference.inSync(topic);

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
-import { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
@@ -87,8 +87,8 @@ async function startTraffic({ cluster, reference }: TestContext): Promise<() => 
 }
 
 /** The inputs of the mirror alerts exist only while a mirror does. Resolves to a function that removes it. */
-async function startMirror(cluster: ScratchCluster): Promise<() => Promise<void>> {
-  const source = await ScratchCluster.start(['--nodes', '1']);
+async function startMirror(cluster: ProcessCluster): Promise<() => Promise<void>> {
+  const source = await ProcessCluster.up(['--nodes', '1']);
   await source.command('topics', 'create', MIRRORED_TOPIC);
   const client = await connect({ bootstrap: cluster.bootstrap });
   const { admin } = client;
@@ -98,13 +98,13 @@ async function startMirror(cluster: ScratchCluster): Promise<() => Promise<void>
       await admin.failOverMirror('monitoring');
       await admin.deleteMirror('monitoring');
     } finally {
-      await Promise.all([client.close(), source.stop()]);
+      await Promise.all([client.close(), source.close()]);
     }
   };
 }
 
 /** Commits an offset through the Kafka protocol, which accepts any group name. */
-async function commit({ nodes }: ScratchCluster, groupId: string): Promise<boolean> {
+async function commit({ nodes }: ProcessCluster, groupId: string): Promise<boolean> {
   const withConnection = async <Response>(port: number, send: (node: KafkaConversation) => Promise<Response>) => {
     const node = await KafkaConversation.open(port);
     return await send(node).finally(() => node.close());
@@ -133,7 +133,7 @@ async function testRules(): Promise<string> {
   return `${alerts.length} alerts, ${cases.match(/- name: /g)!.length} cases`;
 }
 
-async function checkPages({ nodes }: ScratchCluster): Promise<string> {
+async function checkPages({ nodes }: ProcessCluster): Promise<string> {
   let lines = 0;
   for (const url of nodes.flatMap(({ http }) => [`http://${http}/metrics`, `http://${http}/metrics/cluster`])) {
     const input = await (await fetch(url)).text();

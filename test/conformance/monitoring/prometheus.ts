@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { debianPackage } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 
@@ -33,7 +33,7 @@ export class Prometheus {
   readonly #gone: Promise<unknown>;
   #address = '';
 
-  private constructor(cluster: ScratchCluster, configuration: string) {
+  private constructor(cluster: ProcessCluster, configuration: string) {
     const folder = join(this.#directory, 'deploy/monitoring');
     cpSync(MONITORING, folder, { recursive: true });
     symlinkSync(cluster.directory, join(this.#directory, 'data'));
@@ -53,7 +53,7 @@ export class Prometheus {
   }
 
   /** `configuration` is the name of a file in deploy/monitoring. */
-  static async start(cluster: ScratchCluster, configuration: string): Promise<Prometheus> {
+  static async start(cluster: ProcessCluster, configuration: string): Promise<Prometheus> {
     const prometheus = new Prometheus(cluster, configuration);
     const stderr = prometheus.#process.stderr!;
     let last = '';

@@ -1,4 +1,4 @@
-import type { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { until } from '../../kit/until.ts';
 import { Prometheus } from './prometheus.ts';
 import { noneIsEmpty } from './queries.ts';
@@ -10,7 +10,7 @@ const POLL_MS = 500;
  * Checks that after `moldau secure` Prometheus can scrape both endpoints of each node, and that nodes can query each
  * other.
  */
-export async function scrapeSecured(cluster: ScratchCluster): Promise<undefined> {
+export async function scrapeSecured(cluster: ProcessCluster): Promise<undefined> {
   const prometheus = await Prometheus.start(cluster, 'prometheus-secure.yaml');
   const queries = [
     'sum(up) == 6',

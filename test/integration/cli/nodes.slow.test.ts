@@ -1,6 +1,5 @@
 // The commands and signals that restart nodes safely, against real processes.
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { Nodes } from '@moldau/operations';
@@ -8,16 +7,15 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { readCluster } from '../../../packages/cli/src/cluster/cluster-file.ts';
 import { readCommonSettings } from '../../../packages/cli/src/cluster/common-settings.ts';
 import { allSetsOf } from '../../../packages/cli/src/cluster/node-process.ts';
-import { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
 const SAFE_WAIT = ['--set', 'controlled.shutdown.safe.wait.ms=120000'];
 
-let cluster: ScratchCluster;
-const node = (id: number) => cluster.nodes.find((one) => one.id === id)!;
+let cluster: ProcessCluster;
+const node = (id: number) => cluster.node(id);
 const run = (...words: string[]) => moldau([...words, '--dir', cluster.directory]);
-const logOf = (id: number) => readFileSync(`${node(id).dir}.log`, 'utf8');
 const listed = async () => (JSON.parse((await run('node', 'list', '--json')).stdout) as Nodes).nodes;
 
 async function probe(id: number, purpose: string): Promise<[number, string]> {
@@ -31,14 +29,14 @@ async function allMayRestart(): Promise<void> {
 }
 
 async function startWithTopic(options: readonly string[]): Promise<void> {
-  cluster = await ScratchCluster.start([...SAFE_WAIT, ...options]);
+  cluster = await ProcessCluster.up([...SAFE_WAIT, ...options]);
   await run('topics', 'create', 'web', '--partitions', '3');
   await allMayRestart();
 }
 
 describe('at operations.version 1', () => {
   beforeAll(() => startWithTopic([]));
-  afterAll(() => cluster.stop());
+  afterAll(() => cluster.close());
 
   test('node list shows every node with its version and disk', async () => {
     const nodes = await listed();
@@ -68,10 +66,10 @@ describe('at operations.version 1', () => {
     await run('node', 'maintenance', '2', '--end');
     expect(JSON.parse((await waiting).stdout)).toMatchObject({ id: 3, mayStop: true });
 
-    const { peer } = node(3) as unknown as { peer: string };
+    const { peer } = node(3);
     const file = cluster.file('as-node.properties', `peer.listener=${peer}\n`);
     expect((await moldau(['node', 'maintenance', '3', '--end', '--as-node', file])).code).toBe(0);
-    const logs = [1, 2, 3].map(logOf).join();
+    const logs = cluster.nodes.map(({ log }) => log).join();
     expect(logs).toMatch(/User:ANONYMOUS .* result = NONE: request the maintenance of node 2/);
     expect(logs).toMatch(/Node:3 .* result = NONE: end the maintenance of node 3/);
   });
@@ -135,7 +133,7 @@ describe('at operations.version 1', () => {
 
 describe('with operations.version.enable=false', () => {
   beforeAll(() => startWithTopic(['--set', 'operations.version.enable=false']));
-  afterAll(() => cluster.stop());
+  afterAll(() => cluster.close());
 
   test('the commands name the setting that they need', async () => {
     const { code, stderr } = await run('node', 'list');
@@ -146,16 +144,16 @@ describe('with operations.version.enable=false', () => {
     await run('node', 'kill', '3');
     await until('node 1 must not stop', async () => (await probe(1, 'restart'))[1].includes('node 3 is down'));
     expect([(await probe(1, 'rollout'))[0], (await probe(1, 'lunch'))[0]]).toEqual([200, 400]);
-    process.kill(node(1).pid, 'SIGTERM');
-    await until('node 1 waits', () => logOf(1).includes('waiting until stopping is safe'));
+    node(1).signal('SIGTERM');
+    await until('node 1 waits', () => node(1).log.includes('waiting until stopping is safe'));
     await run('node', 'start', '3');
     await until('node 1 has stopped', () => node(1).pid === null);
-    expect(logOf(1)).toContain('stopping this node is safe');
+    expect(node(1).log).toContain('stopping this node is safe');
 
-    process.kill(node(2).pid, 'SIGTERM');
-    await until('node 2 waits', () => logOf(2).includes('waiting until stopping is safe'));
-    process.kill(node(2).pid, 'SIGTERM');
+    node(2).signal('SIGTERM');
+    await until('node 2 waits', () => node(2).log.includes('waiting until stopping is safe'));
+    node(2).signal('SIGTERM');
     await until('node 2 has stopped', () => node(2).pid === null);
-    expect(logOf(2)).toMatch(/although that may not be safe/);
+    expect(node(2).log).toMatch(/although that may not be safe/);
   });
 });

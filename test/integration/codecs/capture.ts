@@ -6,7 +6,7 @@ import { batchBytes, HEADER_BYTES } from '@moldau/records';
 import { franzGo, goProgram } from '../../kit/clients/franz-go.ts';
 import { java } from '../../kit/clients/java.ts';
 import { kcat } from '../../kit/clients/kcat.ts';
-import { ScratchCluster } from '../../kit/clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { install } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { CLIENTS, CODECS, capturedFile, type KeyedRecord, SENDS } from './captured-batches.ts';
@@ -16,7 +16,7 @@ interface Producer {
   close(): Promise<void>;
 }
 
-const cluster = await ScratchCluster.start(['--nodes', '1', '--set', 'num.partitions=1']);
+const cluster = await ProcessCluster.up(['--nodes', '1', '--set', 'num.partitions=1']);
 try {
   for (const client of CLIENTS) {
     const producer = await connect(client);
@@ -31,7 +31,7 @@ try {
     }
   }
 } finally {
-  await cluster.stop();
+  await cluster.close();
 }
 
 async function connect(client: (typeof CLIENTS)[number]): Promise<Producer> {

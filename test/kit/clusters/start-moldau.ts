@@ -1,9 +1,5 @@
-import { readCluster } from '../../../packages/cli/src/cluster/cluster-file.ts';
-import { signalNode, waitUntilGone } from '../../../packages/cli/src/cluster/node-process.ts';
-import { ScratchCluster } from './scratch-cluster.ts';
+import { ProcessCluster } from './process-cluster.ts';
 import { type Durability, type Launch, PARTITIONS, type Settings, type System } from './system.ts';
-
-const GONE_WITHIN_MS = 60_000;
 
 export async function startMoldau(
   nodes: number,
@@ -15,26 +11,21 @@ export async function startMoldau(
   const sets = [`log.durability=${durability}`, `num.partitions=${PARTITIONS}`, ...more];
   const options = ['--nodes', String(nodes), ...sets.flatMap((set) => ['--set', set])];
   const launchedAt = performance.now();
-  const cluster = await ScratchCluster.start(options, undefined, launch);
-  const start = (id: number) => cluster.command('node', 'start', String(id));
+  const cluster = await ProcessCluster.up(options, launch);
   return {
     name: 'moldau',
     bootstrap: cluster.bootstrap,
     get pids() {
-      return cluster.nodes.map(({ pid }) => pid);
+      return cluster.pids;
     },
     directories: cluster.nodes.map(({ dir }) => dir),
     launchedAt,
-    async kill(id) {
-      const node = readCluster(cluster.directory).nodes[id - 1]!;
-      signalNode(node, 'SIGKILL');
-      await waitUntilGone([node], GONE_WITHIN_MS);
-    },
-    start,
+    kill: async (id) => void (await cluster.node(id).end()),
+    start: (id) => cluster.start(id),
     async restart() {
-      for (const { id } of cluster.nodes) await cluster.command('node', 'stop', String(id));
-      await Promise.all(cluster.nodes.map(({ id }) => start(id))); // a voter is not ready before its quorum is
+      for (const { id } of cluster.nodes) await cluster.stop(id);
+      await Promise.all(cluster.nodes.map(({ id }) => cluster.start(id))); // a voter is not ready before its quorum is
     },
-    stop: () => cluster.stop(),
+    stop: () => cluster.close(),
   };
 }

@@ -1,14 +1,14 @@
 import { onTestFinished } from 'vitest';
 import { type KafkaOptions, startKafka } from '../clusters/apache-kafka.ts';
-import { ScratchCluster } from '../clusters/scratch-cluster.ts';
+import { ProcessCluster } from '../clusters/process-cluster.ts';
 import { MirrorCommand } from './mirror-command.ts';
 
 /** Starts one broker of Apache Kafka and three Moldau processes for the current test. */
 export async function startScenario(options: KafkaOptions = {}) {
   const kafka = await startKafka(options);
   onTestFinished(() => kafka.stop());
-  const cluster = await ScratchCluster.start([]);
-  onTestFinished(() => cluster.stop());
+  const cluster = await ProcessCluster.up();
+  onTestFinished(() => cluster.close());
   return { kafka, cluster, mirror: new MirrorCommand(cluster) };
 }
 
