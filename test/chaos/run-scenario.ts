@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { ConfiguredNodes } from '../kit/clusters/configured-nodes.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { RealCluster } from '../kit/clusters/real-cluster.ts';
 import { Skipped } from '../kit/skipped.ts';
 import { checkLeaks, liveSockets } from './kit/leaks.ts';
@@ -7,7 +7,7 @@ import { Machines } from './kit/machines.ts';
 import { ServerProcesses } from './kit/server-processes.ts';
 import { type Scenario, type ScenarioContext, Unknown } from './scenario.ts';
 
-type Cluster = RealCluster | Machines | ServerProcesses | ConfiguredNodes;
+type Cluster = RealCluster | Machines | ServerProcesses | ProcessCluster;
 
 const SIGNALS = ['SIGINT', 'SIGTERM'];
 const EXIT_INTERRUPTED = 130;
@@ -47,7 +47,7 @@ export async function runScenario(scenario: Scenario, { port, ...options }: RunO
     servers(namespaces) {
       return added(() => new ServerProcesses(port, namespaces));
     },
-    nodes: () => added(() => new ConfiguredNodes()),
+    nodes: () => added(() => new ProcessCluster()),
     log: (line) => void process.stdout.write(`  ${line}\n`),
   };
   const interrupted = async () => {

@@ -1,4 +1,4 @@
-import type { ConfiguredNodes } from '../kit/clusters/configured-nodes.ts';
+import type { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import type { RealCluster, RealClusterOptions } from '../kit/clusters/real-cluster.ts';
 import type { Layout } from './kit/machine.ts';
 import type { Machines } from './kit/machines.ts';
@@ -21,7 +21,7 @@ export interface ScenarioContext {
   /** Creates a set of `moldau server` processes, on loopback ports or on this many machines with an address each. */
   servers(namespaces?: number): ServerProcesses;
   /** Creates a set of nodes that each have a properties file and free ports. */
-  nodes(): ConfiguredNodes;
+  nodes(): ProcessCluster;
   /** Prints a line while the scenario runs. */
   log(line: string): void;
 }

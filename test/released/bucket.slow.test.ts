@@ -2,8 +2,10 @@ import { globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { type ConfiguredNode, ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
 import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
+import type { NodeProcess } from '../kit/clusters/node-process.ts';
+import { startReady } from '../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { moldau } from '../kit/programs/moldau.ts';
 import { until } from '../kit/until.ts';
 
@@ -18,18 +20,18 @@ async function offload(client: Cluster, value: string, endOffset: number): Promi
   });
 }
 
-async function values({ client }: ConfiguredNode, count: number): Promise<string> {
+async function values({ client }: NodeProcess, count: number): Promise<string> {
   return (await moldau(['consume', 'web', '--from-beginning', '--max-messages', String(count)], '', client)).stdout;
 }
 
 test('a bucket of version 0.1 is restored, and that version reads what today writes', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 12);
   const store = join(nodes.directory, 'store');
   mkdirSync(store);
   const settings = { 'remote.log.storage.url': `file://${store}`, 'remote.log.manager.task.interval.ms': 200 };
-  const startFormer = async (node: ConfiguredNode) => {
-    await node.start(former);
+  const startFormer = async (node: NodeProcess) => {
+    await node.start({ program: former });
     await node.ready();
     return await nodes.connect([node]);
   };

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, type ConsumerRecord, connect } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
+import { startReady } from '../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { moldau, start } from '../kit/programs/moldau.ts';
 
 /**
@@ -153,7 +154,7 @@ test('a data directory of format 8 keeps its voters, pinned partitions and decom
  * `c` was offline with its two replicas when the node was killed.
  */
 test('log directories of format 9 keep their replicas, also those that were offline', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const archive = new URL('format-9.tar.gz', import.meta.url).pathname;
   expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
   const node = await nodes.add(1, { 'log.dirs': ['c', 'b', 'a'].map((name) => join(nodes.directory, name)).join() });
@@ -175,7 +176,7 @@ test('log directories of format 9 keep their replicas, also those that were offl
 test('mirrors of format 10 go on copying, and keep what was promoted', {
   skip: process.platform !== 'linux',
 }, async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const archive = new URL('format-10.tar.gz', import.meta.url).pathname;
   expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
   const address = '127.34.0.10:19534';
@@ -202,7 +203,7 @@ test('mirrors of format 10 go on copying, and keep what was promoted', {
  * aborted transaction, and only the node has the last one.
  */
 test('a tiered topic of format 12 is read from both tiers, and restored from its store', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const archive = new URL('format-12.tar.gz', import.meta.url).pathname;
   expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
   const store = { 'remote.log.storage.url': `file://${nodes.directory}/store` };

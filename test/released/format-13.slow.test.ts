@@ -2,8 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { type Cluster, connect } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
 import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
+import { startReady } from '../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { until } from '../kit/until.ts';
 
 /**
@@ -11,7 +12,7 @@ import { until } from '../kit/until.ts';
  * Its tiered topic `web` has an empty partition, and `web-drill` borrows its prefix. `superseded` is the first directory
  * of broker 2, and `drill` a marked copy of `node`. An operator has raised `safeguards.version`.
  */
-function unpack(nodes: ConfiguredNodes): (name: string) => Record<string, string> {
+function unpack(nodes: ProcessCluster): (name: string) => Record<string, string> {
   const archive = new URL('format-13.tar.gz', import.meta.url).pathname;
   expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
   const store = `file://${nodes.directory}/store`;
@@ -28,7 +29,7 @@ async function values(client: Cluster, topic: string, count: number): Promise<st
 test('format 13 keeps lowered commits, copied queues, lineages and superseded directories', {
   skip: process.platform !== 'linux',
 }, async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const settingsOf = unpack(nodes);
   const address = '127.34.0.13:19534';
   const source = await nodes.add(1, {
@@ -65,17 +66,17 @@ test('format 13 keeps lowered commits, copied queues, lineages and superseded di
 test('version 0.1.0 rejects a directory once safeguards.version is raised', {
   skip: process.platform !== 'linux',
 }, async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const node = await nodes.add(1, unpack(nodes)('node'));
-  await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 12));
+  await node.start({ program: unpackFormerVersion(join(nodes.directory, 'former'), 12) });
   await until('the earlier release has exited', () => !node.isRunning);
   expect(node.log).toContain('with safeguard records, which need a later version of Moldau');
 });
 
 test('an option that version 0.1.0 would ignore fails the call', { skip: process.platform !== 'linux' }, async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const node = await nodes.add(1, {});
-  await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 12));
+  await node.start({ program: unpackFormerVersion(join(nodes.directory, 'former'), 12) });
   await node.ready();
   const { admin } = await nodes.connect([node]);
   const unsupported = { error: 'UNSUPPORTED_VERSION' };

@@ -2,13 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { Errors } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../kit/clusters/configured-nodes.ts';
 import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
+import { startReady } from '../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { Peer } from '../kit/protocol/peer.ts';
 import { ShareGroupClient } from '../kit/protocol/share-group-client.ts';
 import { until } from '../kit/until.ts';
 
-async function withArchive(nodes: ConfiguredNodes) {
+async function withArchive(nodes: ProcessCluster) {
   const archive = new URL('format-11.tar.gz', import.meta.url).pathname;
   expect(spawnSync('tar', ['-xzf', archive, '-C', nodes.directory]).status).toBe(0);
   return await nodes.add(1, { 'log.dirs': join(nodes.directory, 'data') });
@@ -20,7 +21,7 @@ async function withArchive(nodes: ConfiguredNodes) {
  * topic was missing.
  */
 test('share groups of format 11 keep their unfinished records', { skip: process.platform !== 'linux' }, async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const node = await withArchive(nodes);
   await startReady(node);
   const client = await nodes.connect([node]);
@@ -36,18 +37,18 @@ test('share groups of format 11 keep their unfinished records', { skip: process.
 });
 
 test("an earlier release, which would give a share group's id away, rejects format 11", async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const node = await withArchive(nodes);
-  await node.start(unpackFormerVersion(join(nodes.directory, 'former'), 6));
+  await node.start({ program: unpackFormerVersion(join(nodes.directory, 'former'), 6) });
   await until('the earlier release has exited', () => !node.isRunning);
   expect(node.log).toContain('with share groups, which need a later version of Moldau');
 });
 
 test('during a rolling upgrade a share group names the old node, and works after it', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 6);
   const all = await nodes.voters({ 'offsets.topic.num.partitions': 3 });
-  await Promise.all(all.map((node) => node.start(former)));
+  await Promise.all(all.map((node) => node.start({ program: former })));
   for (const node of all) await node.ready();
   const upgrade = async (index: number) => {
     await all[index]!.end('SIGINT');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Errors, type ProducerId, type Timestamp } from '@moldau/core';
 import { encodeBatch, nextOffset } from '@moldau/records';
-import { startReady } from '../../kit/clusters/configured-nodes.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { inSync } from '../../kit/replica-bytes.ts';
 import { openStore, s3Settings } from '../../kit/tiering/s3-settings.ts';
@@ -73,8 +73,8 @@ export async function leaderFailures(bench: TieredBench): Promise<Row[]> {
       const node = bench.nodes[topics[0]!.partitions[due.partition]!.leader - 1]!;
       if (round % 2 === 0) await node.end().then(() => startReady(node));
       else {
-        process.kill(node.pid, 'SIGSTOP');
-        await sleep(8000).finally(() => process.kill(node.pid, 'SIGCONT'));
+        node.signal('SIGSTOP');
+        await sleep(8000).finally(() => node.signal('SIGCONT'));
       }
       await inSync(bench.client, 'shaken');
     }

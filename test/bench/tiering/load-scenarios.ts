@@ -130,7 +130,7 @@ export async function transactions(bench: TieredBench): Promise<Row[]> {
 
 export async function manyReaders(bench: TieredBench): Promise<Row[]> {
   const partitions = await bench.describe('history');
-  const resident = () => bench.nodes.map(({ pid }) => nodeUsage(pid).residentBytes);
+  const resident = () => bench.nodes.map(({ pid }) => nodeUsage(pid!).residentBytes);
   const before = resident();
   const read = async (reader: number) => {
     const { partition, remote } = partitions[reader % partitions.length]!;

@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord, ReplicasDescription } from '@moldau/client';
-import { type ConfiguredNode, ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import type { S3Server } from '../../kit/tiering/s3-servers.ts';
 import { s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { until } from '../../kit/until.ts';
@@ -21,9 +23,9 @@ export class TieredBench implements AsyncDisposable {
   /** 1 for the sizes and times of the targets. */
   readonly scale: number;
   readonly segmentBytes: number;
-  nodes: ConfiguredNode[] = [];
+  nodes: NodeProcess[] = [];
   client!: Cluster;
-  readonly #processes = new ConfiguredNodes();
+  readonly #processes = new ProcessCluster();
   /** The number of acknowledged records in each partition of each topic. */
   readonly #counts = new Map<string, number[]>();
 

@@ -2,7 +2,8 @@ import { cpSync, rmSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '@moldau/client';
 import { Errors } from '@moldau/core';
-import { type ConfiguredNode, startReady } from '../../kit/clusters/configured-nodes.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import type { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
@@ -116,7 +117,7 @@ export const backupsRestored: Scenario = {
   },
 };
 
-async function restore(node: ConfiguredNode): Promise<void> {
+async function restore(node: NodeProcess): Promise<void> {
   rmSync(node.dir, { recursive: true });
   cpSync(`${node.dir}.backup`, node.dir, { recursive: true });
   const { code, stderr } = await runAsProcess(['storage', 'mark-restored', node.file]);
@@ -125,7 +126,7 @@ async function restore(node: ConfiguredNode): Promise<void> {
 }
 
 /** Waits until the preview finds that the quorum is gone, and then recovers it. */
-async function recover({ file }: ConfiguredNode, ...words: string[]): Promise<void> {
+async function recover({ file }: NodeProcess, ...words: string[]): Promise<void> {
   const run = async (...more: string[]) => {
     const { code, stderr } = await runAsProcess(['quorum', 'recover', file, ...words, ...more]);
     if (code !== 0) throw new Error(`quorum recover failed: ${stderr}`);
@@ -143,7 +144,7 @@ async function write(client: Cluster, ledger: Ledger): Promise<void> {
 }
 
 /** Uses one connection. The SDK would also learn the survivor's client address, and rightly be served there. */
-async function createTopicAt({ client }: ConfiguredNode, name: string): Promise<void> {
+async function createTopicAt({ client }: NodeProcess, name: string): Promise<void> {
   const broker = await KafkaConversation.open(Number(client.split(':')[1]));
   const topics = [{ name, numPartitions: 1, replicationFactor: 2, assignments: [], configs: [] }];
   const response = await broker.request('createTopics', { topics, timeoutMs: 30_000 }).finally(() => broker.close());
@@ -152,7 +153,7 @@ async function createTopicAt({ client }: ConfiguredNode, name: string): Promise<
 }
 
 /** Takes a producer id from each broker, so that each has a block of them. */
-async function producerIds(nodes: readonly ConfiguredNode[]): Promise<number[]> {
+async function producerIds(nodes: readonly NodeProcess[]): Promise<number[]> {
   const ids: number[] = [];
   for (const { client } of nodes) {
     const broker = await KafkaConversation.open(Number(client.split(':')[1]));

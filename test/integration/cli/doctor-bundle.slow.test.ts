@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
@@ -13,7 +14,7 @@ function unpack(file: string, ...names: string[]): string {
 }
 
 test('a bundle has no secret and no record, and can be taken without a quorum', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const [one, two, three] = await nodes.voters({
     'add.scram': 'SCRAM-SHA-512=[name=alice,password=first-user-password]',
     'sasl.jaas.config':
@@ -68,7 +69,7 @@ test('a bundle has no secret and no record, and can be taken without a quorum', 
 });
 
 test('doctor fails on a static voter whose address the others have not learned', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const settings = { 'cluster.id': 'AAAAAAAAAAAAAAAAAAAAQQ', 'operations.version.enable': false };
   const [one, two, three] = await nodes.voters(settings);
   await startReady(one, two, three);

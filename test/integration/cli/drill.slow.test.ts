@@ -3,7 +3,9 @@ import { join, relative } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
-import { type ConfiguredNode, ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { readAll } from '../../kit/load/read-all.ts';
 import { moldau, type Result } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
@@ -28,7 +30,7 @@ async function offloaded(client: Cluster, endOffset: number): Promise<void> {
 }
 
 /** Changes with every registration and every election. */
-async function controlState(nodes: readonly ConfiguredNode[], client: Cluster) {
+async function controlState(nodes: readonly NodeProcess[], client: Cluster) {
   const [{ topics }, { leaderEpoch, voters }] = await Promise.all([
     client.admin.metadata({ topics: ['orders', 'web'] }),
     client.admin.describeQuorum(),
@@ -66,7 +68,7 @@ function objectsIn(store: string): string[] {
 }
 
 /** Runs the commands of the runbook's drill, one for each call, in their order. */
-function runbookDrill(drill: readonly ConfiguredNode[]) {
+function runbookDrill(drill: readonly NodeProcess[]) {
   const runbook = readFileSync(join(import.meta.dirname, '../../../docs/operations/runbook.md'), 'utf8');
   const [, script] = /## Restore drill for backups\n.*?```sh\n(.*?)```/s.exec(runbook)!;
   const lines = script!.split('\n').map((line) => line.replace(/ *#.*/, ''));
@@ -78,7 +80,7 @@ function runbookDrill(drill: readonly ConfiguredNode[]) {
 }
 
 test('the drill of the runbook, and unmarked copies, leave a live cluster alone', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   await using source = await startCluster({ brokers: 1 });
   const store = join(nodes.directory, 'store');
   mkdirSync(store);

@@ -4,15 +4,17 @@ import type { Cluster } from '@moldau/client';
 import { QuorumRecovery, recoveryPeers } from '@moldau/server';
 import { expect, test } from 'vitest';
 import { openAsNode } from '../../../packages/cli/src/client/as-node.ts';
-import { type ConfiguredNode, ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
 import { unpackFormerVersion } from '../../kit/clusters/former-version.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { readAll } from '../../kit/load/read-all.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
 const BEGAN = Date.now();
 
-const recover = (node: ConfiguredNode, ...words: string[]) => moldau(['quorum', 'recover', node.file, ...words]);
+const recover = (node: NodeProcess, ...words: string[]) => moldau(['quorum', 'recover', node.file, ...words]);
 const rejection = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });
 const values = async (client: Cluster) => (await readAll(client, 'orders')).map(({ value }) => String(value));
 
@@ -22,7 +24,7 @@ async function write(client: Cluster, ...texts: string[]): Promise<void> {
 }
 
 /** Freezes the survivors as the command does, and then dies. */
-async function freezeOnly(node: ConfiguredNode, lost: number[]): Promise<void> {
+async function freezeOnly(node: NodeProcess, lost: number[]): Promise<void> {
   using access = await openAsNode(node.file);
   const peers = { ...recoveryPeers(access), preview: () => Promise.reject(new Error('interrupted')) };
   const recovery = new QuorumRecovery({ addresses: access.knownAddresses, lost, peers, random: access.random });
@@ -30,7 +32,7 @@ async function freezeOnly(node: ConfiguredNode, lost: number[]): Promise<void> {
 }
 
 test('a cluster with static voters is frozen, thawed and recovered', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 6);
   const [one, two, three] = await nodes.voters({ 'operations.version.enable': false });
   await startReady(one, two, three);
@@ -52,14 +54,14 @@ test('a cluster with static voters is frozen, thawed and recovered', async () =>
   await freezeOnly(one, [2, 3]);
   expect((await moldau(['doctor', '--as-node', one.file])).stdout).toContain('node 1: this node is frozen');
   await one.end('SIGINT');
-  await one.start(former);
+  await one.start({ program: former });
   expect([one.isRunning, one.log.includes('need a later version of Moldau')]).toEqual([false, true]);
 
   await one.start();
   expect(await recover(one, '--cancel')).toMatchObject({ code: 0 });
   await until('the node is thawed', async () => (await recover(one, '--cancel')).stderr.includes('nothing to cancel'));
   await one.end('SIGINT');
-  await one.start(former);
+  await one.start({ program: former });
   expect(one.isRunning).toBe(true);
   await one.end('SIGINT');
 
@@ -90,7 +92,7 @@ test('a cluster with static voters is frozen, thawed and recovered', async () =>
 });
 
 test('a broker with the newest log carries the quorum until a controller takes over', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const controller = await nodes.add(1, { 'process.roles': 'controller' });
   const seeds = { 'controller.quorum.voters': `1@${controller.peer}` };
   controller.configure(seeds);
@@ -114,7 +116,7 @@ test('a broker with the newest log carries the quorum until a controller takes o
   rmSync(controller.dir, { recursive: true });
   // Its voter list names only itself, so without the printed address it would found a second cluster.
   expect(stdout).toMatch(/start empty nodes .*--join \S+\d/s);
-  await controller.start(undefined, /--join \S+\d/.exec(stdout)![0].split(' '));
+  await controller.start({ args: /--join \S+\d/.exec(stdout)![0].split(' ') });
   await controller.ready();
   const voters = async () => String((await client.admin.describeQuorum()).voters.map(({ id }) => id));
   await until('the controller is the only voter', async () => (await voters()) === '1');
@@ -122,7 +124,7 @@ test('a broker with the newest log carries the quorum until a controller takes o
 });
 
 test('one restored node rejoins under a new key', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const all = await nodes.voters({});
   const [one, , three] = all;
   const mark = () => moldau(['storage', 'mark-restored', three.file, '--json']);
@@ -155,7 +157,7 @@ const SASL = {
 };
 
 test('with SASL between nodes, only their credentials can recover the quorum', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const [one, two, three] = await nodes.voters(SASL);
   await startReady(one, two, three);
   const client = await nodes.connect([one]);
@@ -174,7 +176,7 @@ test('with SASL between nodes, only their credentials can recover the quorum', a
 });
 
 test('a single node with SASL is restored from a backup, and a running transactional producer continues', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const node = await nodes.add(1, SASL);
   await startReady(node);
   const client = await nodes.connect([node]);

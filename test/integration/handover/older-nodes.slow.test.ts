@@ -1,14 +1,15 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
 import { unpackFormerVersion } from '../../kit/clusters/former-version.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { until } from '../../kit/until.ts';
 import { SteadyWrites } from './steady-writes.ts';
 
 const WEB = { topic: 'web', partition: 0 };
 
 test('leaders change beside a broker and a controller without handovers', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const former = unpackFormerVersion(join(nodes.directory, 'former'), 12);
   const controller = await nodes.add(1, { 'process.roles': 'controller' });
   const shared = {
@@ -20,7 +21,7 @@ test('leaders change beside a broker and a controller without handovers', async 
   controller.configure(shared);
   const today = await nodes.add(2, { ...shared, 'process.roles': 'broker' });
   const older = await nodes.add(3, { ...shared, 'process.roles': 'broker' });
-  await Promise.all([startReady(controller, today), older.start(former)]);
+  await Promise.all([startReady(controller, today), older.start({ program: former })]);
   await older.ready();
   const cluster = await nodes.connect([today, older]);
   const { admin } = cluster;
@@ -42,7 +43,7 @@ test('leaders change beside a broker and a controller without handovers', async 
 
   // Nothing new is stored, so the controller can go back. It then changes leaders at once.
   await controller.end('SIGINT');
-  await controller.start(former);
+  await controller.start({ program: former });
   await controller.ready();
   await prefer(3, 2);
   await prefer(2, 3);

@@ -4,7 +4,9 @@
 import type { Admin } from '@moldau/client';
 import { TEST_SCALE } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
-import { type ConfiguredNode, ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { until } from '../../kit/until.ts';
 import { SteadyWrites } from './steady-writes.ts';
 
@@ -26,7 +28,7 @@ const SINGLE = { topic: 'single', partition: 0 };
 const SPREAD = [0, 1, 2, 3].map((partition) => ({ topic: 'spread', partition }));
 
 test('planned leader changes lose no record with acks=1', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const voters = await nodes.voters(settings);
   await startReady(...voters);
   const cluster = await nodes.connect(voters);
@@ -67,11 +69,11 @@ test('planned leader changes lose no record with acks=1', async () => {
 function changesOf(
   admin: Admin,
   writes: SteadyWrites,
-  one: ConfiguredNode,
-  other: ConfiguredNode,
-  guest: ConfiguredNode,
+  one: NodeProcess,
+  other: NodeProcess,
+  guest: NodeProcess,
 ): [kind: string, change: () => Promise<unknown>][] {
-  const pairIsLedBy = ({ id }: ConfiguredNode) =>
+  const pairIsLedBy = ({ id }: NodeProcess) =>
     until(`node ${id} leads`, async () => (await writes.leaders())[0] === id);
   const quick = Object.entries({
     maintenance: async () => {

@@ -4,20 +4,21 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { serverProgram } from '../../../packages/cli/src/cluster/server-program.ts';
-import { type ConfiguredNode, ConfiguredNodes } from '../../kit/clusters/configured-nodes.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { until } from '../../kit/until.ts';
 
 const program = fileURLToPath(serverProgram());
-const nodes = new ConfiguredNodes();
+const nodes = new ProcessCluster();
 const data = join(nodes.directory, 'disks');
 const paths = (...names: string[]) => names.map((name) => join(data, name)).join();
-let node: ConfiguredNode;
+let node: NodeProcess;
 
 /** Node 1 has the directories `a` and `b`, and node 2 of another cluster has `x` and `y`. Both are stopped. */
 beforeAll(async () => {
   node = await nodes.add(1, { 'log.dirs': paths('a', 'b') });
   const both = [node, await nodes.add(2, { 'log.dirs': paths('x', 'y') })];
-  await Promise.all(both.map((each) => each.start(program)));
+  await Promise.all(both.map((each) => each.start({ program })));
   for (const each of both) {
     await each.ready();
     const client = await nodes.connect([each]);
@@ -54,7 +55,7 @@ test.each([
 ])('a node with %s exits with one message, and touches no data', async (_, logDirs, message) => {
   const [before, printed] = [contents(), node.log.length];
   node.configure({ 'log.dirs': logDirs });
-  await node.start(program);
+  await node.start({ program });
   await until('the node has exited', () => !node.isRunning);
   const errors = node.log
     .slice(printed)
@@ -68,7 +69,7 @@ test('a node starts without a missing directory, says so once, and does not crea
   renameSync(join(data, 'b'), join(data, 'away'));
   const printed = node.log.length;
   node.configure({ 'log.dirs': paths('a', 'b') });
-  await node.start(program);
+  await node.start({ program });
   await node.ready();
   const errors = node.log
     .slice(printed)

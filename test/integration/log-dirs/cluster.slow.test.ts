@@ -2,7 +2,8 @@ import { existsSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { verify } from '../../kit/load/verify.ts';
@@ -25,7 +26,7 @@ async function partitions(client: Cluster, topic: string) {
 }
 
 test('a failed directory takes only its replicas offline, and the balancer replaces them', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const all = await nodes.voters({ 'balancer.mode': 'heal', 'offsets.topic.num.partitions': 1 });
   for (const node of all) node.configure({ 'log.dirs': `${node.dir},${node.dir}-b` });
   await startReady(...all);
@@ -68,7 +69,7 @@ test('a failed directory takes only its replicas offline, and the balancer repla
 });
 
 test('metadata.log.dir keeps replicas out of the home directory, and a disk can be drained', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const node = await nodes.add(1, {});
   const [home, a, b] = [node.dir, `${node.dir}-a`, `${node.dir}-b`];
   node.configure({ 'metadata.log.dir': home, 'log.dirs': `${a},${b}` });

@@ -1,12 +1,13 @@
 import { renameSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { readAll } from '../../kit/load/read-all.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
 test('a quorum recovery names an offline directory, and keeps its replicas', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const [one, two, three] = await nodes.voters({ 'min.insync.replicas': 1, 'balancer.node.lost.ms': 60_000 });
   const disk = `${one.dir}-b`;
   one.configure({ 'log.dirs': `${one.dir},${disk}` });

@@ -1,11 +1,12 @@
 import { mkdirSync, renameSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { ConfiguredNodes, startReady } from '../../kit/clusters/configured-nodes.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { readAll } from '../../kit/load/read-all.ts';
 import { until } from '../../kit/until.ts';
 
 test('the only copy survives a start with an empty directory in its place', async () => {
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const node = await nodes.add(1, {});
   const disk = `${node.dir}-b`;
   node.configure({ 'log.dirs': `${node.dir},${disk}`, 'cordoned.log.dirs': node.dir });

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { type ConfiguredNode, ConfiguredNodes } from '../../kit/clusters/configured-nodes.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { type Change, MemoryS3 } from '../../kit/tiering/memory-s3.ts';
 import { s3Settings } from '../../kit/tiering/s3-settings.ts';
@@ -13,7 +14,7 @@ const DRILL_KEY = 'drill';
 /** A slow machine must not look like an effect of the drill. */
 const PATIENT = { 'broker.session.timeout.ms': 60_000, 'replica.lag.time.max.ms': 60_000 };
 
-async function run(node: ConfiguredNode, line: string): Promise<string> {
+async function run(node: NodeProcess, line: string): Promise<string> {
   const { code, stdout, stderr } = await moldau(line.split(' '), '', node.client);
   expect(code, `${line}: ${stderr}`).toBe(0);
   return stdout;
@@ -49,7 +50,7 @@ test("the runbook's drill for the bucket does not disturb the live cluster", asy
   await using s3 = await MemoryS3.start();
   const changes: Change[] = [];
   s3.onChange = (change) => changes.push(change);
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const store = { ...s3Settings(s3.endpoint), 'remote.log.manager.task.interval.ms': 200 };
   const live = await nodes.voters({ ...store, ...PATIENT });
   const drill = await nodes.add(1, { ...store, 'remote.log.storage.s3.access.key.id': DRILL_KEY });

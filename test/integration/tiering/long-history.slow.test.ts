@@ -1,7 +1,7 @@
 import { scaled } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { v8Flags } from '../../../packages/cli/src/cluster/v8-flags.ts';
-import { ConfiguredNodes } from '../../kit/clusters/configured-nodes.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { MemoryS3 } from '../../kit/tiering/memory-s3.ts';
 import { s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { startBundled } from '../../kit/tiering/start-bundled.ts';
@@ -21,7 +21,7 @@ function history(prefix: string): string[] {
 
 test(`a broker with a heap of 64 MB deletes ${OBJECTS} objects while one request in 20 fails`, async () => {
   await using s3 = await MemoryS3.start();
-  await using nodes = new ConfiguredNodes();
+  await using nodes = new ProcessCluster();
   const node = await nodes.add(1, { ...s3Settings(s3.endpoint), 'remote.log.manager.task.interval.ms': 200 });
   await startBundled([node], [...v8Flags(), '--max-old-space-size=64']);
   const client = await nodes.connect([node]);
