@@ -1,16 +1,14 @@
 import { existsSync } from 'node:fs';
+import { moldau } from '../kit/clusters/node-process.ts';
 import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
-import { RealCluster } from '../kit/clusters/real-cluster.ts';
 import { Skipped } from '../kit/skipped.ts';
 import { checkLeaks, liveSockets } from './kit/leaks.ts';
 import { Machines } from './kit/machines.ts';
-import { ServerProcesses } from './kit/server-processes.ts';
 import { type Scenario, type ScenarioContext, Unknown } from './scenario.ts';
-
-type Cluster = RealCluster | Machines | ServerProcesses | ProcessCluster;
 
 const SIGNALS = ['SIGINT', 'SIGTERM'];
 const EXIT_INTERRUPTED = 130;
+const PORT_STEP = 10;
 
 export interface RunOptions {
   readonly port: number;
@@ -28,26 +26,25 @@ export interface Outcome {
 
 /** Runs one scenario and stops its clusters. The files of a failed scenario are kept for inspection. */
 export async function runScenario(scenario: Scenario, { port, ...options }: RunOptions): Promise<Outcome> {
-  const clusters: Cluster[] = [];
+  const clusters: ProcessCluster[] = [];
   let isInterrupted = false;
-  const added = <Made extends Cluster>(make: () => Made): Made => {
-    if (isInterrupted) throw new Error('interrupted');
-    const cluster = make();
-    clusters.push(cluster);
-    return cluster;
-  };
   const context: ScenarioContext = {
     ...options,
-    cluster(options = {}) {
-      return added(() => new RealCluster({ ...options, port }));
+    cluster(options) {
+      if (isInterrupted) throw new Error('interrupted');
+      clusters.push(new ProcessCluster({ ...options, port, quiet: true }));
+      return clusters.at(-1)!;
     },
-    machines(settings, layout) {
-      return added(() => new Machines(settings, layout));
+    machines: (settings, layout) => new Machines(context.cluster(), settings, layout),
+    servers(count) {
+      const cluster = context.cluster();
+      for (let id = 1; id <= count; id++) {
+        const first = port + (id - 1) * PORT_STEP;
+        const node = cluster.place(id, { ports: [first, first + 1, first + 2], program: moldau });
+        node.configure({ listeners: `PLAINTEXT://${node.client}` });
+      }
+      return cluster;
     },
-    servers(namespaces) {
-      return added(() => new ServerProcesses(port, namespaces));
-    },
-    nodes: () => added(() => new ProcessCluster()),
     log: (line) => void process.stdout.write(`  ${line}\n`),
   };
   const interrupted = async () => {

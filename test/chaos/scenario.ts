@@ -1,8 +1,6 @@
-import type { ProcessCluster } from '../kit/clusters/process-cluster.ts';
-import type { RealCluster, RealClusterOptions } from '../kit/clusters/real-cluster.ts';
+import type { ClusterOptions, ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import type { Layout } from './kit/machine.ts';
 import type { Machines } from './kit/machines.ts';
-import type { ServerProcesses } from './kit/server-processes.ts';
 
 /** The options and services that a scenario runs with. */
 export interface ScenarioContext {
@@ -14,14 +12,12 @@ export interface ScenarioContext {
   readonly seed: number;
   /** Whether to use smaller loads, for CI. */
   readonly quick: boolean;
-  /** Creates a cluster, which the scenario starts with `up`. It is removed after the scenario. */
-  cluster(options?: Omit<RealClusterOptions, 'port'>): RealCluster;
+  /** Creates a cluster, which the scenario starts with `up` or adds nodes to. It is removed after the scenario. */
+  cluster(options?: Pick<ClusterOptions, 'options'>): ProcessCluster;
   /** Creates a cluster in which each node has its own machine. `settings` are `name=value`. */
   machines(settings: readonly string[], layout?: Layout): Machines;
-  /** Creates a set of `moldau server` processes, on loopback ports or on this many machines with an address each. */
-  servers(namespaces?: number): ServerProcesses;
-  /** Creates a set of nodes that each have a properties file and free ports. */
-  nodes(): ProcessCluster;
+  /** Creates a cluster with nodes 1 to `count` for `moldau server`. Each has only a log directory and a client listener. */
+  servers(count: number): ProcessCluster;
   /** Prints a line while the scenario runs. */
   log(line: string): void;
 }

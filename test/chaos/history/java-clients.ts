@@ -3,7 +3,7 @@ import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { TopicPartition } from '@moldau/client';
-import type { Machines } from '../kit/machines.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import type { HistoryEvent } from './events.ts';
 import type { HistoryLog } from './history-log.ts';
 
@@ -20,9 +20,9 @@ export class JavaClients implements Disposable {
   readonly #failed: Promise<never>;
 
   /** `options` go before the program's name. */
-  constructor(options: readonly string[], machines: Machines, log: HistoryLog) {
-    const bootstrap = machines.brokers.map(({ clientAddress }) => clientAddress).join(',');
-    const errors = openSync(join(machines.directory, 'java.log'), 'a');
+  constructor(options: readonly string[], cluster: ProcessCluster, log: HistoryLog) {
+    const { bootstrap, directory } = cluster;
+    const errors = openSync(join(directory, 'java.log'), 'a');
     const child = spawn('java', ['-Xmx256m', ...options, program, bootstrap], { stdio: ['pipe', 'pipe', errors] });
     closeSync(errors);
     this.#child = child;

@@ -27,8 +27,8 @@ const EXAMPLES = 3;
 export async function runHistory(machines: Machines, options: HistoryOptions): Promise<Evaluation> {
   const { plan, lengthMs, javaOptions, report } = options;
   await machines.up();
-  using log = new HistoryLog(join(machines.directory, 'history.jsonl'));
-  using workload = new Workload(machines, await machines.client(), log, javaOptions);
+  using log = new HistoryLog(join(machines.cluster.directory, 'history.jsonl'));
+  using workload = new Workload(machines.cluster, await machines.cluster.connect(), log, javaOptions);
   await workload.start();
   using gaps = new GapWatch(machines, () => workload.producers, report);
   const effects = await injectFaults(machines, plan, lengthMs, {
@@ -59,7 +59,7 @@ export async function runHistory(machines: Machines, options: HistoryOptions): P
   for (const ofKind of Map.groupBy(anomalies, ([kind]) => kind).values())
     for (const anomaly of ofKind.slice(0, EXAMPLES)) report(anomaly.join(': '));
   writeFileSync(
-    join(machines.directory, 'anomalies.txt'),
+    join(machines.cluster.directory, 'anomalies.txt'),
     anomalies.map((anomaly) => `${anomaly.join(': ')}\n`).join(''),
   );
   return evaluateHistory({ anomalies, problems, coverage, effects: effects.size });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, Consumer, ConsumerOptions, ConsumerRecord, Producer } from '@moldau/client';
-import type { Machines } from '../kit/machines.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { byPartition, type HistoryLog, now, partitionName } from './history-log.ts';
 import { PlannedAbort, RecordingProducer } from './recording-producer.ts';
 import { COPIES, DATA_PATTERN, INPUT, type Topics } from './topics.ts';
@@ -44,19 +44,19 @@ export class SdkClients implements Disposable {
     return new Map(this.#producers.map(({ name, producer }) => [name, producer]));
   }
 
-  async start(machines: Machines): Promise<void> {
+  async start(cluster: ProcessCluster): Promise<void> {
     const run = (loops: Promise<void>[], loop: Promise<void>) => {
       loop.catch(() => {}); // `stopWriting` or `stopReading` throws it
       loops.push(loop);
     };
-    const client = await machines.client();
+    const client = await cluster.connect();
     run(this.#writers, this.#write('sdk-plain', client));
     for (let number = 0; number < TRANSACTIONAL_WRITERS; number++)
       run(this.#writers, this.#writeInTransactions(`sdk-writer-${number}`, client));
-    for (const name of ['sdk-copier-0', 'sdk-copier-1']) run(this.#readers, this.#copy(name, await machines.client()));
-    run(this.#readers, this.#readAndCommit('sdk-reader', await machines.client()));
+    for (const name of ['sdk-copier-0', 'sdk-copier-1']) run(this.#readers, this.#copy(name, await cluster.connect()));
+    run(this.#readers, this.#readAndCommit('sdk-reader', await cluster.connect()));
     const readers = { group: READERS, pattern: DATA_PATTERN };
-    run(this.#readers, this.#consume('sdk-auto-committer', await machines.client(), readers));
+    run(this.#readers, this.#consume('sdk-auto-committer', await cluster.connect(), readers));
     run(this.#readers, this.#consume(SDK_TAIL, client, { topics: [INPUT, COPIES] }));
   }
 

@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord, Producer } from '@moldau/client';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { readThrough } from '../../kit/load/read-all.ts';
 import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until, within } from '../../kit/until.ts';
-import type { Machines } from '../kit/machines.ts';
 import type { PlannedFault } from '../rounds/fault-plan.ts';
 import type { ReadRecord } from './events.ts';
 import { findUnread } from './find-unread.ts';
@@ -19,7 +19,7 @@ const STOP_TIMEOUT_MS = 180_000;
 /** All clients of a round, from their start to the final read. */
 export class Workload implements Disposable {
   readonly topics: Topics;
-  readonly #machines: Machines;
+  readonly #cluster: ProcessCluster;
   readonly #client: Cluster;
   readonly #log: HistoryLog;
   readonly #sdk: SdkClients;
@@ -30,13 +30,13 @@ export class Workload implements Disposable {
   #isOver = false;
 
   /** Without `javaOptions` only the SDK takes part. */
-  constructor(machines: Machines, client: Cluster, log: HistoryLog, javaOptions: readonly string[] | undefined) {
-    this.#machines = machines;
+  constructor(cluster: ProcessCluster, client: Cluster, log: HistoryLog, javaOptions: readonly string[] | undefined) {
+    this.#cluster = cluster;
     this.#client = client;
     this.#log = log;
     this.topics = new Topics(client, log);
     this.#sdk = new SdkClients(log, this.topics);
-    this.#java = javaOptions && new JavaClients(javaOptions, machines, log);
+    this.#java = javaOptions && new JavaClients(javaOptions, cluster, log);
     this.#groups = [READERS, SDK_COPIERS, ...(javaOptions ? [JAVA_COPIERS] : [])];
   }
 
@@ -48,7 +48,7 @@ export class Workload implements Disposable {
   async start(): Promise<void> {
     await this.topics.create();
     if (this.#java) await within('the Java clients start', this.#java.command('start'));
-    await this.#sdk.start(this.#machines);
+    await this.#sdk.start(this.#cluster);
     for (const group of this.#groups) void this.#watchOffsets(group);
     for (const group of this.#groups)
       await until(
@@ -64,7 +64,7 @@ export class Workload implements Disposable {
    * take writes that this broker must coordinate without knowing the partition.
    */
   growDuring({ kind, machine }: PlannedFault): void {
-    const others = this.#machines.brokers.map(({ id }) => id).filter((id) => id !== machine);
+    const others = this.#cluster.brokers.map(({ id }) => id).filter((id) => id !== machine);
     const added = this.topics.grow(kind === 'metadata-lags' ? others : undefined);
     if (added !== undefined) this.#java?.offer(added);
   }
@@ -138,7 +138,7 @@ export class Workload implements Disposable {
     const read: ConsumerRecord[] = [];
     try {
       // A full ISR also shows that no deposed leader is left to report an end offset that is too low.
-      await compareReplicas(this.#machines, this.#client, topic);
+      await compareReplicas(this.#cluster, this.#client, topic);
     } finally {
       await readThrough(this.#client, topic, (record) => read.push(record)).finally(() => {
         for (const [partition, records] of byPartition(read)) this.#addLog(partition, records);

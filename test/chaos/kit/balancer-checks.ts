@@ -2,7 +2,8 @@ import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { Cluster } from '@moldau/client';
-import { moldau, type RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { moldau } from '../../kit/clusters/node-process.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 
 /** Turns the balancer on, however full the disk of this machine is. */
 const BALANCER_SETTINGS = ['balancer.disk.max.percent=100'];
@@ -26,7 +27,7 @@ export async function expectNoMove(client: Cluster, ms: number): Promise<void> {
 }
 
 /** What `moldau balance` prints. Throws if its exit code is not 0. */
-export async function balanceOutput(cluster: RealCluster, ...words: string[]): Promise<string> {
+export async function balanceOutput(cluster: ProcessCluster, ...words: string[]): Promise<string> {
   return (await promisify(execFile)(moldau, ['balance', ...words, '--dir', cluster.directory], { timeout: 450_000 }))
     .stdout;
 }

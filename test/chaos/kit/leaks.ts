@@ -1,12 +1,6 @@
 import { readdirSync, readlinkSync } from 'node:fs';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { until } from '../../kit/until.ts';
-
-/** A cluster whose nodes still run when its scenario has ended. */
-export interface RunningNodes {
-  /** The processes of the nodes. One that has exited counts as having no open file. */
-  readonly pids: readonly number[];
-  closeClients(): Promise<void>;
-}
 
 /** Longer than the setup timeout of a connection. */
 const SETTLE_MS = 45_000;
@@ -29,7 +23,7 @@ export function socketsOf(pid: number): number {
  * Closes the clients, and throws if a socket still keeps their process alive, or if a node has more sockets than its
  * peers need. The nodes must still run, because their exit would close the leaked sockets too.
  */
-export async function checkLeaks(clusters: readonly RunningNodes[], liveBefore: number): Promise<void> {
+export async function checkLeaks(clusters: readonly ProcessCluster[], liveBefore: number): Promise<void> {
   await Promise.all(clusters.map((cluster) => cluster.closeClients()));
   const isClean = () => {
     if (liveSockets() > liveBefore) throw new Error(`${liveSockets() - liveBefore} sockets outlive the closed clients`);

@@ -1,10 +1,14 @@
 import { spawnSync } from 'node:child_process';
+import { moldau } from '../../kit/clusters/node-process.ts';
+import type { Placement } from '../../kit/clusters/process-cluster.ts';
 import { Skipped } from '../../kit/skipped.ts';
 
 /** 198.18.0.0/15 is reserved for network tests (RFC 2544). */
 const subnet = (number: number) => `198.18.${number}`;
 const SUBNETS = 256;
 const CLIENTS = 254;
+/** Each machine has its own address, so all use the default ports. */
+const PORTS = [9092, 9093, 9094];
 
 /** The `iptables` arguments that say what happens to matching packets. */
 export type Target = readonly string[];
@@ -41,6 +45,11 @@ export class Network {
 
   address(id: number): string {
     return `${this.#subnet}.${id}`;
+  }
+
+  /** Places a `moldau server` on a machine. */
+  placement(id: number): Placement {
+    return { host: this.address(id), ports: PORTS, prefix: this.on(id), program: moldau };
   }
 
   /** Wraps a command so that it runs in a machine's namespace. */

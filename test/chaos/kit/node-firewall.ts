@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import type { RealCluster, RealNode } from '../../kit/clusters/real-cluster.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { Skipped } from '../../kit/skipped.ts';
 
 /** A group id that no other process should have. */
@@ -13,7 +14,7 @@ export class NodeFirewall {
   readonly #rules: readonly (readonly string[])[];
 
   /** Throws `Skipped` if iptables is unavailable. */
-  private constructor(node: RealNode, others: readonly RealNode[]) {
+  private constructor(node: NodeProcess, others: readonly NodeProcess[]) {
     const { error, status } = spawnSync('iptables', ['-w', '-L', 'INPUT', '-n']);
     if (error !== undefined || status !== 0) throw new Skipped('needs root and iptables');
     this.#rules = [
@@ -25,7 +26,7 @@ export class NodeFirewall {
   }
 
   /** Blocks both directions. Restarts the node under a group id that the firewall can match. */
-  static async bothWays(cluster: RealCluster, id: number): Promise<NodeFirewall> {
+  static async bothWays(cluster: ProcessCluster, id: number): Promise<NodeFirewall> {
     const others = cluster.nodes.filter((node) => node.id !== id);
     const node = new NodeFirewall(cluster.node(id), others);
     await cluster.stop(id);
@@ -34,7 +35,7 @@ export class NodeFirewall {
   }
 
   /** Blocks only connections to the node's peer port. */
-  static async inboundOnly(cluster: RealCluster, id: number): Promise<NodeFirewall> {
+  static async inboundOnly(cluster: ProcessCluster, id: number): Promise<NodeFirewall> {
     return new NodeFirewall(cluster.node(id), []);
   }
 

@@ -26,9 +26,9 @@ const faults: Record<FaultKind, Fault> = {
   },
   paused(victim) {
     const ran = victim.isRunning;
-    victim.pause();
+    victim.node.child?.kill('SIGSTOP');
     return () => {
-      victim.resume();
+      victim.node.child?.kill('SIGCONT');
       return ran;
     };
   },
@@ -43,7 +43,7 @@ const faults: Record<FaultKind, Fault> = {
     filterTraffic(
       victim,
       { inbound: DROP },
-      others.filter(({ isController }) => isController),
+      others.filter(({ node }) => node.roles.includes('controller')),
     ),
   'packets-lost'(victim, _others, draw) {
     const probability = String(LOSS_MIN + draw * LOSS_MORE);
@@ -105,7 +105,7 @@ export async function injectFaults(
     const { kind, atMs, lastsMs, machine, draw } = fault;
     await sleep(start + atMs - performance.now());
     const others = machines.all.filter(({ id }) => id !== machine);
-    const end = await faults[kind](machines.node(machine), others, draw);
+    const end = await faults[kind](machines.all[machine - 1]!, others, draw);
     listener.began(fault);
     await sleep(lastsMs);
     if (await end()) effects.set(kind, (effects.get(kind) ?? 0) + 1);

@@ -101,7 +101,7 @@ async function describeView(broker: Machine, wanted: readonly PendingPartition[]
   const timeoutMs = METADATA_TIMEOUT_MS;
   try {
     // A client without producers and consumers sends its requests to its bootstrap address only.
-    await using client = await connect({ bootstrap: broker.clientAddress, timeoutMs });
+    await using client = await connect({ bootstrap: broker.node.client, timeoutMs });
     const names = [...new Set(wanted.map(({ topic }) => topic))];
     const { controllerId, brokers, topics } = await client.admin.metadata({ topics: names, timeoutMs });
     const active = brokers.filter(({ state }) => state === 'active').map(({ id }) => id);

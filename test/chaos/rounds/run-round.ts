@@ -34,14 +34,14 @@ export async function runRound(machines: Machines, options: RoundOptions): Promi
   const checks = historyChecks().filter(({ name }) => !name.startsWith('P17 '));
   const history = new ClientHistory(checks, ({ check, what }) => violations.push(`${check}: ${what}`));
   await machines.up();
-  const client = await machines.client();
+  const client = await machines.cluster.connect();
   await client.admin.createTopic({ name: TOPIC, partitions: PARTITIONS });
   const clients = new WatchedClients(client, history, acks);
   using gaps = new GapWatch(machines, () => clients.producers, report);
   const effects = await injectFaults(machines, plan, lengthMs, gaps);
   try {
     await clients.finish();
-    await compareReplicas(machines, client, TOPIC);
+    await compareReplicas(machines.cluster, client, TOPIC);
     await clients.readAll();
   } catch (error) {
     violations.push(`L1 the cluster recovers: ${(error as Error).message}`);

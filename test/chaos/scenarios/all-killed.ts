@@ -15,7 +15,7 @@ export const allKilled: Scenario = {
   async run(context) {
     const cluster = context.cluster();
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const ledger = new Ledger('web', PARTITIONS);
     const load = new NumberedLoad(client, ledger);

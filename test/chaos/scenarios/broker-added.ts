@@ -1,7 +1,4 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { join } from 'node:path';
-import { moldau, type RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { moldau } from '../../kit/clusters/node-process.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
 import { BALANCER_OPTIONS, balanceOutput, expectNoMove, partitionsOf } from '../kit/balancer-checks.ts';
@@ -15,7 +12,7 @@ export const brokerAdded: Scenario = {
   async run(context) {
     const cluster = context.cluster({ options: ['--nodes', '3', ...BALANCER_OPTIONS] });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic({ name: 'pinned', partitions: 4, replicationFactor: 3 });
     await client.admin.alterPartitionReassignments(
       [0, 1, 2, 3].map((partition) => ({ topic: 'pinned', partition, replicas: [3, 2, 1] })),
@@ -23,7 +20,15 @@ export const brokerAdded: Scenario = {
     await using load = await AcceptanceLoad.start(client);
     const before = await partitionsOf(client);
 
-    await using _fourth = joinNode(cluster);
+    // The ports are halfway between those of the first two nodes. The node gets its id when it joins.
+    const { port, peer } = cluster.node(1);
+    const fourth = cluster.place(4, { ports: [port + 50, port + 51, port + 52], program: moldau });
+    const settings = {
+      listeners: `PLAINTEXT://${fourth.client}`,
+      'peer.listener': fourth.peer,
+      'http.listener': fourth.http,
+    };
+    fourth.launch({ settings, args: ['--join', peer, ...BALANCER_OPTIONS] });
     await until('broker 4 is active', async () =>
       (await client.admin.metadata()).brokers.some(({ id, state }) => id === 4 && state === 'active'),
     );
@@ -36,9 +41,7 @@ export const brokerAdded: Scenario = {
     const tolerance = Math.max(1, share / 10);
     const loads = [1, 2, 3, 4].map((id) => after.filter(({ replicas }) => replicas.includes(id)).length);
     if (loads.some((count) => Math.abs(count - share) > tolerance)) throw new Error(`the replica counts are ${loads}`);
-    const moves = cluster.nodes.flatMap(
-      ({ id }) => cluster.logOf(id).match(/the balancer started a move/g) ?? [],
-    ).length;
+    const moves = cluster.nodes.flatMap(({ log }) => log.match(/the balancer started a move/g) ?? []).length;
     const fewest = Math.ceil(share - tolerance);
     if (moves === 0 || moves > 1.2 * fewest) throw new Error(`${moves} moves were made where ${fewest} suffice`);
     const strayed = after.find(({ topic, replicas }) => topic === 'pinned' && String(replicas) !== '3,2,1');
@@ -48,24 +51,3 @@ export const brokerAdded: Scenario = {
     return `${load.ledger.acknowledged} records, replica counts ${loads.join(' ')} after ${moves} moves and ${seconds} s`;
   },
 };
-
-/** Starts a broker with `moldau server --join`, on ports halfway between those of the first two nodes. */
-function joinNode(cluster: RealCluster): AsyncDisposable {
-  const { client, peer, http } = cluster.node(1);
-  const beside = (address: string) => address.replace(/\d+$/, (port) => String(Number(port) + 50));
-  const settings = [
-    `log.dirs=${join(cluster.directory, 'joined')}`,
-    `listeners=PLAINTEXT://${beside(client)}`,
-    `peer.listener=${beside(peer)}`,
-    `http.listener=${beside(http)}`,
-  ];
-  const words = ['server', '--join', peer, ...BALANCER_OPTIONS, ...settings.flatMap((setting) => ['--set', setting])];
-  const child = spawn(moldau, words, { stdio: 'ignore' });
-  const exited = once(child, 'exit');
-  return {
-    async [Symbol.asyncDispose]() {
-      child.kill('SIGKILL');
-      await exited;
-    },
-  };
-}

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
-import type { RealCluster, RealNode } from '../../kit/clusters/real-cluster.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
 import { BALANCER_OPTIONS, balanceOutput, expectNoMove, partitionsOf } from '../kit/balancer-checks.ts';
@@ -20,15 +21,15 @@ export const brokerLost: Scenario = {
   async run(context) {
     const cluster = context.cluster({ options: ['--nodes', '4', ...OPTIONS] });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await using load = await AcceptanceLoad.start(client);
     // A pause gives an absence of known length. A restart can take any time on a loaded machine.
-    cluster.pause(4);
+    cluster.node(4).signal('SIGSTOP');
     // The client would notice this late, because it may send its metadata request to the paused broker.
-    const isFenced = () => [1, 2, 3].some((id) => cluster.logOf(id).includes('"broker":4,"msg":"broker fenced"'));
+    const isFenced = () => [1, 2, 3].some((id) => cluster.node(id).log.includes('"broker":4,"msg":"broker fenced"'));
     await until('broker 4 is fenced', isFenced);
     await sleep(LOST_MS / 2);
-    cluster.resume(4);
+    cluster.node(4).signal('SIGCONT');
     await expectNoMove(client, LOST_MS);
     await until('broker 4 is in sync', async () => (await partitionsOf(client)).every(({ isr }) => isr.length === 3));
 
@@ -51,7 +52,7 @@ export const brokersAbsent: Scenario = {
   async run(context) {
     const cluster = context.cluster({ options: ['--nodes', '6', ...OPTIONS] });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     // With a minimum of two, the partitions that lose two replicas would reject writes.
     await client.admin.alterConfigs({ type: 'broker', name: '' }, { set: { 'min.insync.replicas': '1' } });
     await using load = await AcceptanceLoad.start(client, { minInsyncReplicas: 1 });
@@ -72,7 +73,7 @@ interface Sample {
   readonly copied: ReadonlyMap<string, number>;
 }
 
-async function sampleUntilWhole(cluster: RealCluster, client: Cluster): Promise<Sample[]> {
+async function sampleUntilWhole(cluster: ProcessCluster, client: Cluster): Promise<Sample[]> {
   await until('broker 4 leads nothing', async () => (await partitionsOf(client)).every(({ isr }) => !isr.includes(4)));
   const before = (await partitionsOf(client)).filter(({ topic }) => topic === 'load');
   const samples: Sample[] = [];
@@ -94,7 +95,7 @@ async function sampleUntilWhole(cluster: RealCluster, client: Cluster): Promise<
   return samples;
 }
 
-async function logSizes({ http }: RealNode): Promise<(readonly [partition: number, bytes: number])[]> {
+async function logSizes({ http }: NodeProcess): Promise<(readonly [partition: number, bytes: number])[]> {
   const page = await (await fetch(`http://${http}/metrics`)).text();
   const lines = page
     .split('\n')

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Cluster } from '@moldau/client';
+import { WAIT } from '@moldau/test-kit';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { moldau } from '../../kit/clusters/node-process.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
+import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
-import type { ServerProcesses } from '../kit/server-processes.ts';
+import { Network } from '../kit/network.ts';
 import type { Scenario } from '../scenario.ts';
 
 /** The targets are for two idle cores. A scenario fails only beyond this multiple. */
@@ -17,24 +21,24 @@ const hasThreeVoters = async ({ admin }: Cluster) => (await admin.describeQuorum
 export const clusterGrown: Scenario = {
   name: 'cluster-grown',
   async run(context) {
-    const servers = context.servers();
-    void servers.start(1);
-    await servers.ready(1);
+    const servers = context.servers(3);
+    const first = servers.node(1);
+    await first.launch().ready();
     // The load's client knows only the first node, and must learn of the others by itself.
-    await using load = await AcceptanceLoad.start(await servers.client(1), {
+    await using load = await AcceptanceLoad.start(await servers.connect([first]), {
       replicationFactor: 1,
       ...(context.quick && { storedBytes: 20e6 }),
     });
     context.log('the first node runs under load');
-    const operator = await servers.client(1);
+    const operator = await servers.connect([first]);
     const started = performance.now();
     const elapsed = () => Math.round(performance.now() - started);
-    for (const machine of [2, 3]) void servers.start(machine, [], ['--join', servers.peer(1)]);
+    for (const id of [2, 3]) servers.node(id).launch({ args: ['--join', first.peer] });
     await until('three nodes vote', () => hasThreeVoters(operator), ALLOWANCE * VOTERS_MS);
     const votersMs = elapsed();
     context.log(`three nodes vote after ${votersMs} ms`);
     const raise = ['configs', 'alter', 'broker', '--set', 'balancer.min.replication.factor=3'];
-    await run(servers, 1, [...raise, '--bootstrap', servers.clientAddress(1)]);
+    await runProgram(moldau, [...raise, '--bootstrap', first.client], { timeoutMs: WAIT.timeout });
     const isReplicated = async () => {
       const { topics } = await operator.admin.metadata({ internal: true });
       assert(topics.some(({ name }) => name === '__consumer_offsets'));
@@ -61,27 +65,34 @@ export const clusterGrown: Scenario = {
 export const joinedAcrossMachines: Scenario = {
   name: 'joined-across-machines',
   async run(context) {
-    const servers = context.servers(3);
-    const joining = ['--join', servers.peer(1)];
-    const advertised = (machine: number) => [`advertised.peer.listener=${servers.peer(machine)}`];
-    void servers.start(1);
-    await servers.ready(1);
-    assert.equal(await servers.start(2, [], joining), 2);
-    assert.match(servers.logOf(2), /this node advertises the peer address 127\.0\.0\.1:9093, .*advertised\.listeners/);
-    assert.equal(await servers.start(2, advertised(2), joining), 2);
-    assert.match(servers.logOf(2), /node 1 at \S+ advertises the peer address 127\.0\.0\.1:9093/);
+    const servers = context.cluster();
+    const network = new Network(3);
+    servers.onClose(network.remove);
+    const place = (id: number) => servers.place(id, network.placement(id));
+    const [one, two, three] = [place(1), place(2), place(3)];
+    const args = ['--join', one.peer];
+    const advertised = ({ peer }: NodeProcess) => ({ 'advertised.peer.listener': peer });
+    await one.launch().ready();
+    assert.deepEqual(await two.launch({ args }).exited(), [2, null]);
+    assert.match(two.log, /this node advertises the peer address 127\.0\.0\.1:9093, .*advertised\.listeners/);
+    assert.deepEqual(await two.launch({ args, settings: advertised(two) }).exited(), [2, null]);
+    assert.match(two.log, /node 1 at \S+ advertises the peer address 127\.0\.0\.1:9093/);
 
-    await servers.kill(1);
-    void servers.start(1, advertised(1));
-    void servers.start(2, advertised(2), joining);
-    void servers.start(3, [`advertised.listeners=PLAINTEXT://${servers.clientAddress(3)}`], joining);
-    await servers.ready(1, 2, 3);
-    const client = await servers.client(1);
+    await one.end();
+    one.launch({ settings: advertised(one) });
+    two.launch({ args, settings: advertised(two) });
+    three.launch({ args, settings: { 'advertised.listeners': `PLAINTEXT://${three.client}` } });
+    for (const node of servers.nodes) await node.ready();
+    const client = await servers.connect([one]);
     await until('three nodes vote', () => hasThreeVoters(client));
     await using load = await AcceptanceLoad.start(client, { storedBytes: 5e6 });
     await client.admin.createTopic({ name: 'local', partitions: 6, replicationFactor: 3 });
     const lines = Array.from({ length: 600 }, (_, index) => `key-${index}\t${index}\n`).join('');
-    await run(servers, 2, ['produce', 'local', '--key-separator', '\t', '--bootstrap', 'localhost:9092'], lines);
+    const [program, ...words] = network.on(2, moldau, 'produce', 'local', '--key-separator', '\t');
+    await runProgram(program!, [...words, '--bootstrap', 'localhost:9092'], {
+      input: Buffer.from(lines),
+      timeoutMs: WAIT.timeout,
+    });
     await servers.kill(1);
     const goal = load.ledger.acknowledged + 10_000;
     await until('writes resume', () => load.ledger.acknowledged >= goal);
@@ -97,21 +108,25 @@ export const joinedAcrossMachines: Scenario = {
 export const kafkaSamples: Scenario = {
   name: 'kafka-samples',
   async run(context) {
-    const servers = context.servers();
-    const [broker, controller] = [servers.clientAddress(1), servers.peer(1)].map((address) =>
+    const servers = context.servers(2);
+    const [broker, controller] = [servers.node(1).client, servers.node(1).peer].map((address) =>
       address.replace('127.0.0.1', 'localhost'),
     );
-    const common = [`controller.quorum.bootstrap.servers=${controller}`, 'controller.listener.names=CONTROLLER'];
-    const listeners = [`listeners=PLAINTEXT://${broker}`, `advertised.listeners=PLAINTEXT://${broker}`];
-    void servers.start(1, [...common, 'process.roles=broker', 'node.id=2', ...listeners]);
-    void servers.start(2, [
-      ...common,
-      'process.roles=controller',
-      'node.id=1',
-      `listeners=CONTROLLER://${controller!.replace('localhost', '')}`,
-      `advertised.listeners=CONTROLLER://${controller}`,
-    ]);
-    const client = await until('the broker serves clients', () => servers.client(1));
+    const common = { 'controller.quorum.bootstrap.servers': controller!, 'controller.listener.names': 'CONTROLLER' };
+    servers.node(1).configure({
+      'process.roles': 'broker',
+      'node.id': 2,
+      listeners: `PLAINTEXT://${broker}`,
+      'advertised.listeners': `PLAINTEXT://${broker}`,
+    });
+    servers.node(2).configure({
+      'process.roles': 'controller',
+      'node.id': 1,
+      listeners: `CONTROLLER://${controller!.replace('localhost', '')}`,
+      'advertised.listeners': `CONTROLLER://${controller}`,
+    });
+    for (const node of servers.nodes) node.launch({ settings: common });
+    const client = await until('the broker serves clients', () => servers.connect([servers.node(1)]));
     await using load = await AcceptanceLoad.start(client, { replicationFactor: 1, storedBytes: 1e6 });
     await load.finish();
     const { voters, observers } = await client.admin.describeQuorum();
@@ -119,8 +134,3 @@ export const kafkaSamples: Scenario = {
     return `${load.ledger.acknowledged} records`;
   },
 };
-
-async function run(servers: ServerProcesses, machine: number, words: readonly string[], input = ''): Promise<void> {
-  const { code, output } = await servers.command(machine, words, input);
-  assert.equal(code, 0, `moldau ${words.join(' ')}: ${output}`);
-}

@@ -10,7 +10,7 @@ export const controllerKilled: Scenario = {
   async run(context) {
     const cluster = context.cluster();
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     const created = new Set<string>();
     let longestGapMs = 0;
     let last = performance.now();

@@ -17,7 +17,7 @@ export const coordinatorKilled: Scenario = {
   async run({ cluster: make, quick }) {
     const cluster = make();
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic(TOPIC);
     const brokers = cluster.brokers.map(({ client }) => client);
     const groups = Array.from({ length: quick ? 200 : 1000 }, (_, i) => makeGroup(i, brokers));

@@ -23,7 +23,7 @@ export const diskFull: Scenario = {
     const disk = new SmallDisk(cluster, 1, DISK_MB);
     try {
       await cluster.up();
-      const client = await cluster.client();
+      const client = await cluster.connect();
       await client.admin.createTopic({ name: 'web', partitions: 1 });
       const ledger = new Ledger('web', 1, VALUE_BYTES);
       const load = new NumberedLoad(client, ledger, { count: RECORDS });
@@ -54,7 +54,7 @@ export const oneDiskFull: Scenario = {
     const disk = new SmallDisk(cluster, 2, DISK_MB);
     try {
       await cluster.up();
-      const client = await cluster.client();
+      const client = await cluster.connect();
       await client.admin.createTopic({ name: 'web', partitions: 3 });
       const ledger = new Ledger('web', 3, VALUE_BYTES);
       const load = new NumberedLoad(client, ledger, { count: RECORDS });

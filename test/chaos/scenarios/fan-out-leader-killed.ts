@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord } from '@moldau/client';
-import type { RealNode } from '../../kit/clusters/real-cluster.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { until, within } from '../../kit/until.ts';
 import { metricOf } from '../kit/metric-of.ts';
@@ -19,7 +19,7 @@ export const fanOutLeaderKilled: Scenario = {
   async run({ cluster: make }) {
     const cluster = make();
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic({ name: 'web', assignment: Array.from({ length: PARTITIONS }, () => [1, 2, 3]) });
     const ledger = new Ledger('web', PARTITIONS);
     const ending = new AbortController();
@@ -30,7 +30,7 @@ export const fanOutLeaderKilled: Scenario = {
     const failure = Promise.all([sent, ...consumers.map(({ done }) => done)]);
     const meanwhile = (step: Promise<unknown>) => Promise.race([step, failure]);
 
-    const isCoalescing = async (nodes: RealNode[]) =>
+    const isCoalescing = async (nodes: NodeProcess[]) =>
       (await Promise.all(nodes.map(coalescedFetches))).some((n) => n >= COALESCED);
     await meanwhile(until('the leader coalesces fetches', () => isCoalescing([cluster.node(1)])));
     await cluster.kill(1);
@@ -68,6 +68,6 @@ async function trickle(client: Cluster, ledger: Ledger, signal: AbortSignal): Pr
   if (producer.metrics.failed > 0) throw new Error(`${producer.metrics.failed} records failed`);
 }
 
-function coalescedFetches(node: RealNode): Promise<number> {
+function coalescedFetches(node: NodeProcess): Promise<number> {
   return metricOf(node, 'moldau_fetches_gathered');
 }

@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
-import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { verify } from '../../kit/load/verify.ts';
@@ -77,7 +77,7 @@ export const recordDamaged: Scenario = {
 async function fillAndStop(context: ScenarioContext) {
   const cluster = context.cluster();
   await cluster.up();
-  const client = await cluster.client();
+  const client = await cluster.connect();
   await client.admin.createTopic({ name: 'web', assignment: [[VICTIM, 1, 3]], configs });
   const ledger = new Ledger('web', 1, VALUE_BYTES);
   await new NumberedLoad(client, ledger, { count: RECORDS }).done();
@@ -86,14 +86,14 @@ async function fillAndStop(context: ScenarioContext) {
 }
 
 /** Starts the victim, and returns a function that gives its log lines since then. */
-async function startAgain(cluster: RealCluster): Promise<() => string[]> {
-  const logLength = cluster.logOf(VICTIM).length;
+async function startAgain(cluster: ProcessCluster): Promise<() => string[]> {
+  const logLength = cluster.node(VICTIM).log.length;
   await cluster.start(VICTIM);
-  return () => cluster.logOf(VICTIM).slice(logLength).split('\n');
+  return () => cluster.node(VICTIM).log.slice(logLength).split('\n');
 }
 
 /** Resolves when the victim leads. */
-async function leadAgain(cluster: RealCluster, client: Cluster): Promise<() => string[]> {
+async function leadAgain(cluster: ProcessCluster, client: Cluster): Promise<() => string[]> {
   const logLines = await startAgain(cluster);
   await until('the node leads again', async () => {
     await client.admin.electLeaders();

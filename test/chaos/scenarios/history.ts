@@ -60,8 +60,8 @@ async function runSeed(
     },
   );
   const keep = outcome === 'failed';
-  await machines.close({ keep });
-  const kept = keep ? `history.jsonl, anomalies.txt and the node logs are in ${machines.directory}` : '';
+  await machines.cluster.close({ keep });
+  const kept = keep ? `history.jsonl, anomalies.txt and the node logs are in ${machines.cluster.directory}` : '';
   context.log([`${outcome}  seed ${seed}`, why, kept].filter((text) => text !== '').join('; '));
   return outcome;
 }

@@ -2,7 +2,7 @@
 import { existsSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
-import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { journalBytes, journalFiles } from '../../kit/journal-files.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
@@ -73,7 +73,7 @@ export const journalDeleted: Scenario = {
     for (const path of journalFiles(machine.directory)) rmSync(path);
     await machine.cluster.up();
     // If a checkpoint has counted the missing records as flushed, the node notices the loss and does not serve the log.
-    const reported = machine.cluster.logOf(1).split('replica lost on this broker').length - 1;
+    const reported = machine.cluster.node(1).log.split('replica lost on this broker').length - 1;
     if (reported > 0) return `the node reported ${reported} of ${PARTITIONS} replicas as lost, as expected`;
     const { lost } = ledger.check(await readAll(machine.client, ledger.topic));
     if (lost.length === 0) throw new Error('nothing was lost without the journal, so no record depended on it');
@@ -82,7 +82,7 @@ export const journalDeleted: Scenario = {
 };
 
 interface Machine {
-  readonly cluster: RealCluster;
+  readonly cluster: ProcessCluster;
   readonly disk: ForgetfulDisk;
   readonly client: Cluster;
   /** The node's log directory. */
@@ -92,9 +92,9 @@ interface Machine {
 async function start(context: ScenarioContext): Promise<Machine> {
   const cluster = context.cluster({ options: ['--nodes', '1'] });
   const disk = new ForgetfulDisk(cluster.directory);
-  Object.assign(cluster.environment, disk.environment);
+  Object.assign(cluster.env, disk.environment);
   await cluster.up();
-  return { cluster, disk, client: await cluster.client(), directory: cluster.node(1).dir };
+  return { cluster, disk, client: await cluster.connect(), directory: cluster.node(1).dir };
 }
 
 async function createTopic(client: Cluster, name: string, valueBytes?: number): Promise<Ledger> {
@@ -107,7 +107,7 @@ async function failFlushUnderLoad({ cluster, disk, client, directory }: Machine,
   const load = smallBatches(client, ledger);
   await until('the node uses its journal', () => load.acknowledged >= ACKNOWLEDGED_MIN && journalBytes(directory) > 0);
   disk.failNextFlush('.journal');
-  await until('the node has halted', () => cluster.logOf(1).includes('halted'));
+  await until('the node has halted', () => cluster.node(1).log.includes('halted'));
   await cluster.killRemaining();
   await load.abandon();
   await cluster.up();

@@ -16,7 +16,7 @@ export const leaderKilled: Scenario = {
     const count = quick ? 50_000 : 200_000;
     const cluster = make();
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const ledger = new Ledger('web', PARTITIONS);
     const load = new NumberedLoad(client, ledger, { count });

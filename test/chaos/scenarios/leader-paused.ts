@@ -22,20 +22,20 @@ export const leaderPaused: Scenario = {
   async run(context) {
     const cluster = context.cluster();
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopics(['web', 'patient'].map((name) => ({ name, assignment })));
     const ledger = new Ledger('web', 1);
     const load = new NumberedLoad(client, ledger);
     const patient = await PatientProducer.connect(cluster.node(LEADER).client);
     await until('the load makes progress', () => load.acknowledged >= BEFORE);
 
-    cluster.pause(LEADER);
+    cluster.node(LEADER).signal('SIGSTOP');
     const wakeAt = performance.now() + PAUSE_MS;
     for (let number = 0; number < 100; number++) patient.send(`${number}`);
     const { acknowledged } = load;
     await until('another leader acknowledges', () => load.acknowledged >= acknowledged + BEFORE);
     await sleep(Math.max(0, wakeAt - performance.now()));
-    cluster.resume(LEADER);
+    cluster.node(LEADER).signal('SIGCONT');
 
     const results = await within('the old leader responds', patient.close());
     await load.stop();

@@ -31,7 +31,7 @@ export const leadersMoved: Scenario = {
   async run({ cluster: make }) {
     const cluster = make();
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     const brokers = cluster.nodes.map(({ client }) => client);
     await using open = new AsyncDisposableStack();
     const loads = acks.flatMap((wanted) => [

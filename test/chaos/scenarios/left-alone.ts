@@ -13,7 +13,7 @@ export const leftAlone: Scenario = {
   async run(context) {
     const cluster = context.cluster();
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const before = await describeEpochs(client);
     const producer = client.producer();

@@ -3,17 +3,20 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { javaOptions } from '../../kit/clients/java.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
+import { votersSetting } from '../../kit/clusters/process-cluster.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { verify } from '../../kit/load/verify.ts';
+import { runAsProcess } from '../../kit/programs/moldau.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { Skipped } from '../../kit/skipped.ts';
-import { until } from '../../kit/until.ts';
-import type { ServerProcesses } from '../kit/server-processes.ts';
+import { until, within } from '../../kit/until.ts';
 import type { Scenario } from '../scenario.ts';
 
-const NODES = [1, 2, 3];
 /** Three times the 5 s that two idle cores may take. */
 const FAILOVER_MS_MAX = 15_000;
 
@@ -21,20 +24,19 @@ const FAILOVER_MS_MAX = 15_000;
 export const logDirFailed: Scenario = {
   name: 'log-dir-failed',
   async run(context) {
-    const servers = context.servers();
-    const path = `${servers.dir(1)}-b`;
+    const servers = context.servers(3);
+    const first = servers.node(1);
+    const path = `${first.dir}-b`;
     using disk = new RemovableDisk(path);
-    const start = (id: number) => void servers.start(id, settingsOf(servers, id));
-    for (const id of NODES) start(id);
-    await servers.ready(...NODES);
-    const client = await servers.client(...NODES);
+    await startReady(...servers.nodes.map((node) => configure(node, servers.nodes)));
+    const client = await servers.connect();
     const single = new Ledger('single', 1);
     await client.admin.createTopic({ name: single.topic, assignment: [[1]] });
     await new NumberedLoad(client, single, { count: 10_000 }).done();
     await using load = await AcceptanceLoad.start(client, context.quick ? { storedBytes: 20e6 } : {});
 
     const leaders = await leadersOf(client);
-    const targets = chooseMoves(leaders, await replicasIn(client, path), path, `${servers.dir(1)}-c`);
+    const targets = chooseMoves(leaders, await replicasIn(client, path), path, `${first.dir}-c`);
     await moveWithKafkaTool(servers, client, targets);
     for (const [name, target] of targets)
       if (!readdirSync(target).includes(name)) throw new Error(`${name} has not moved to ${target}`);
@@ -54,16 +56,16 @@ export const logDirFailed: Scenario = {
     for (const [name, id] of await leadersOf(client))
       if (id !== leaders.get(name) && !affected.includes(name)) throw new Error(`the leader of ${name} has changed`);
 
-    await servers.stop(1);
-    start(1);
-    await servers.ready(1);
-    const { output } = await servers.command(2, ['logdirs', '--bootstrap', servers.clientAddress(2)]);
+    await first.end('SIGTERM');
+    await first.launch().ready();
+    const listing = runAsProcess(['logdirs', '--bootstrap', servers.node(2).client]);
+    const output = await within('moldau logdirs', listing).then(({ stdout, stderr }) => stdout + stderr);
     if (!output.includes(`no disk is mounted at ${path}`)) throw new Error(`moldau logdirs printed: ${output}`);
     if (readdirSync(path).length > 0) throw new Error('the broker wrote to the mount point of the missing disk');
 
-    await servers.stop(1);
+    await first.end('SIGTERM');
     disk.mount();
-    start(1);
+    first.launch();
     await until('all replicas are in sync', async () =>
       (await partitionsOf(client)).every(({ isr, replicas }) => isr.length === replicas.length),
     );
@@ -74,14 +76,14 @@ export const logDirFailed: Scenario = {
 };
 
 /** Automatic changes of leaders are off, so that every change comes from the failure. */
-function settingsOf(servers: ServerProcesses, id: number): string[] {
-  return [
-    `node.id=${id}`,
-    `controller.quorum.voters=${NODES.map((voter) => `${voter}@${servers.peer(voter)}`)}`,
-    `log.dirs=${['', '-b', '-c'].map((suffix) => servers.dir(id) + suffix)}`,
-    'balancer.mode=heal',
-    'auto.leader.rebalance.enable=false',
-  ];
+function configure(node: NodeProcess, voters: readonly NodeProcess[]): NodeProcess {
+  return node.configure({
+    'node.id': node.id,
+    ...votersSetting(voters),
+    'log.dirs': ['', '-b', '-c'].map((suffix) => node.dir + suffix).join(),
+    'balancer.mode': 'heal',
+    'auto.leader.rebalance.enable': false,
+  });
 }
 
 async function partitionsOf(client: Cluster) {
@@ -112,7 +114,7 @@ function chooseMoves(leaders: Map<string, number | undefined>, there: string[], 
 }
 
 /** Moves the replicas of broker 1 with `kafka-reassign-partitions`, under a throttle that `--verify` removes. */
-async function moveWithKafkaTool(servers: ServerProcesses, client: Cluster, targets: Map<string, string>) {
+async function moveWithKafkaTool(servers: ProcessCluster, client: Cluster, targets: Map<string, string>) {
   const partitions = (await partitionsOf(client))
     .filter(({ name }) => targets.has(name))
     .map(({ name, topic, partition, replicas }) => {
@@ -121,7 +123,7 @@ async function moveWithKafkaTool(servers: ServerProcesses, client: Cluster, targ
   const plan = join(servers.directory, 'plan.json');
   writeFileSync(plan, JSON.stringify({ version: 1, partitions }));
   const tool = [...(await javaOptions()), 'org.apache.kafka.tools.reassign.ReassignPartitionsCommand'];
-  const common = [...tool, '--bootstrap-server', servers.clientAddress(2), '--reassignment-json-file', plan];
+  const common = [...tool, '--bootstrap-server', servers.node(2).client, '--reassignment-json-file', plan];
   const run = async (...words: string[]) => String(await runProgram('java', [...common, ...words]));
   await run('--execute', '--replica-alter-log-dirs-throttle', '4000000');
   await until('the tool reports all moves as complete', async () => {

@@ -24,7 +24,7 @@ const QUICK = { storedBytes: 10e6 };
 export const majorityLost: Scenario = {
   name: 'majority-lost',
   async run(context) {
-    const nodes = context.nodes();
+    const nodes = context.cluster();
     const [survivor, ...lost] = await nodes.voters(SETTINGS);
     await startReady(survivor, ...lost);
     const client = await nodes.connect([survivor]);
@@ -70,7 +70,7 @@ export const majorityLost: Scenario = {
 export const backupsRestored: Scenario = {
   name: 'backups-restored',
   async run(context) {
-    const nodes = context.nodes();
+    const nodes = context.cluster();
     const all = await nodes.voters(SETTINGS);
     await startReady(...all);
     const client = await nodes.connect(all);

@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
 import { FormerVersion } from '../../kit/clusters/former-version.ts';
-import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { verify } from '../../kit/load/verify.ts';
@@ -22,13 +22,13 @@ export const mixedVersions: Scenario = {
   quick: true,
   async run({ cluster: make }) {
     using older = new FormerVersion(FORMAT);
-    const cluster = make({ upBy: older.moldau });
-    await cluster.up();
+    const cluster = make();
+    await cluster.up(older.moldau);
     for (const id of [1, 2]) {
       await cluster.stop(id);
       await cluster.start(id);
     }
-    const today = await cluster.client();
+    const today = await cluster.connect();
     await using former = await (await older.sdk()).connect({ bootstrap: cluster.node(1).client });
     let bytes = 0;
     for (const [topic, writer] of Object.entries({ today, former })) {
@@ -58,7 +58,7 @@ async function write(client: Cluster, topic: string): Promise<Ledger> {
 }
 
 /** The methods and transports that a node has served, such as `Data/Produce lane`. */
-async function transportsAt(cluster: RealCluster, id: number): Promise<Set<string>> {
+async function transportsAt(cluster: ProcessCluster, id: number): Promise<Set<string>> {
   const page = await (await fetch(`http://${cluster.node(id).http}/metrics`)).text();
   const lines = page.matchAll(/^moldau_record_streams\{method="[^"]*\.(\w+\/\w+)",way="(\w+)"/gm);
   return new Set([...lines].map(([, method, way]) => `${method} ${way}`));

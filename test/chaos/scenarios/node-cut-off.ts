@@ -1,4 +1,4 @@
-import type { RealNode } from '../../kit/clusters/real-cluster.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { verify } from '../../kit/load/verify.ts';
@@ -13,7 +13,7 @@ const VICTIM = 2;
 const WITNESS = 1;
 
 /** The metadata offset that a node has applied. */
-async function metadataOffset({ http }: RealNode): Promise<number> {
+async function metadataOffset({ http }: NodeProcess): Promise<number> {
   const metrics = await (await fetch(`http://${http}/metrics`)).text();
   return Number(/^moldau_metadata_applied_offset (\d+)/m.exec(metrics)![1]);
 }
@@ -25,7 +25,7 @@ const cutOff = (name: string, prepare: typeof NodeFirewall.bothWays): Scenario =
     const cluster = context.cluster();
     await cluster.up();
     const victim = await prepare(cluster, VICTIM);
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const ledger = new Ledger('web', PARTITIONS);
     const load = new NumberedLoad(client, ledger);

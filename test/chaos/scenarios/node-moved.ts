@@ -1,3 +1,5 @@
+import { type ClusterNode, changeCluster } from '../../../packages/cli/src/cluster/cluster-file.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { verify } from '../../kit/load/verify.ts';
@@ -16,7 +18,7 @@ export const nodeMoved: Scenario = {
     // The voters have fixed addresses, so only a broker can move.
     const cluster = context.cluster({ options: ['--brokers', '3', '--controllers', '1'] });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const ledger = new Ledger('web', PARTITIONS);
     const load = new NumberedLoad(client, ledger);
@@ -27,7 +29,8 @@ export const nodeMoved: Scenario = {
     await progress();
     await cluster.stop(MOVED);
     await progress();
-    const { client: address } = cluster.move(MOVED);
+    move(cluster, MOVED);
+    const { client: address } = cluster.node(MOVED);
     await cluster.start(MOVED);
     await until('the broker leads again at its new address', async () => {
       await client.admin.electLeaders();
@@ -44,3 +47,13 @@ export const nodeMoved: Scenario = {
     return `${ledger.acknowledged} records, longest gap ${Math.round(longestGapMs)} ms, ${bytes} bytes equal`;
   },
 };
+
+/** Gives a stopped node other ports, halfway to those of the next node. */
+function move({ directory }: ProcessCluster, id: number): void {
+  const elsewhere = (address: string) => address.replace(/\d+$/, (port) => String(Number(port) + 50));
+  const change = (node: ClusterNode) =>
+    node.id === id
+      ? { ...node, client: elsewhere(node.client), peer: elsewhere(node.peer), http: elsewhere(node.http) }
+      : node;
+  changeCluster(directory, (cluster) => ({ ...cluster!, nodes: cluster!.nodes.map(change) }));
+}

@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, NodeDescription } from '@moldau/client';
-import { moldau, type RealCluster } from '../../kit/clusters/real-cluster.ts';
+import { moldau } from '../../kit/clusters/node-process.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
 import { type Scenario, Unknown } from '../scenario.ts';
@@ -18,7 +19,7 @@ export const nodesDecommissioned: Scenario = {
   async run(context) {
     const cluster = context.cluster({ options: ['--nodes', '5'] });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await using load = await AcceptanceLoad.start(client);
     const created = new AbortController();
     const creations = createTopics(client, created.signal);
@@ -67,7 +68,7 @@ async function createTopics(client: Cluster, signal: AbortSignal): Promise<numbe
 }
 
 /** Starts the command, kills it and the active controller once replicas move, and restarts that node. */
-async function interruptDecommission(cluster: RealCluster, client: Cluster): Promise<number> {
+async function interruptDecommission(cluster: ProcessCluster, client: Cluster): Promise<number> {
   const replicasLeft = async () => (await leavingNodes(client)).reduce((sum, { replicas }) => sum + replicas, 0);
   const words = ['node', 'decommission', ...LEAVING.map(String), '--execute', '--wait', '--dir', cluster.directory];
   const command = spawn(moldau, words, { stdio: 'ignore' });
@@ -90,8 +91,8 @@ async function interruptDecommission(cluster: RealCluster, client: Cluster): Pro
   return leaderId;
 }
 
-async function checkThreeRemain(cluster: RealCluster, created: number): Promise<void> {
-  await using client = await cluster.client(1);
+async function checkThreeRemain(cluster: ProcessCluster, created: number): Promise<void> {
+  await using client = await cluster.connect([cluster.node(1)]);
   const { brokers, topics } = await client.admin.metadata({ internal: true });
   const { voters } = await client.admin.describeQuorum();
   const members = [brokers, voters].map((nodes) =>
@@ -111,11 +112,11 @@ async function checkThreeRemain(cluster: RealCluster, created: number): Promise<
 }
 
 /** The restarted node must stay up, unregistered and not ready. */
-async function checkStaysOut(cluster: RealCluster, id: number): Promise<void> {
+async function checkStaysOut(cluster: ProcessCluster, id: number): Promise<void> {
   await cluster.stop(id);
-  const logged = cluster.logOf(id).length;
+  const logged = cluster.node(id).log.length;
   await cluster.start(id);
-  await until(`node ${id} is rejected`, () => cluster.logOf(id).slice(logged).includes('was decommissioned'));
+  await until(`node ${id} is rejected`, () => cluster.node(id).log.slice(logged).includes('was decommissioned'));
   const { status } = await fetch(`http://${cluster.node(id).http}/readyz`);
   if (status !== 503) throw new Error(`decommissioned node ${id} reports the readiness ${status}`);
 }

@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
 import type { Scenario } from '../scenario.ts';
@@ -16,13 +16,13 @@ export const nodesRestarted: Scenario = {
   async run(context) {
     const cluster = context.cluster({ options: ['--restart', ...SETTINGS.flatMap((set) => ['--set', set])] });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await using load = await AcceptanceLoad.start(client);
     const stalls: number[] = [];
     const restarts = [
       () => cluster.command('node', 'roll'),
       () => {
-        for (const id of IDS) process.kill(cluster.node(id).pid!, 'SIGTERM');
+        for (const id of IDS) cluster.node(id).signal('SIGTERM');
       },
     ];
     for (const restart of restarts) {
@@ -40,10 +40,10 @@ export const nodesRestarted: Scenario = {
 };
 
 /** Resolves when every node has a new process and has caught up. Throws if two were ever down together. */
-async function restartAll(cluster: RealCluster, client: Cluster, restart: () => unknown): Promise<void> {
+async function restartAll(cluster: ProcessCluster, client: Cluster, restart: () => unknown): Promise<void> {
   const before = cluster.nodes.map(({ pid }) => pid);
   const incarnations = (await client.admin.describeNodes()).nodes.map(({ incarnationId }) => incarnationId);
-  const logged = IDS.map((id) => cluster.logOf(id).length);
+  const logged = IDS.map((id) => cluster.node(id).log.length);
   const hasRestarted = async () => {
     const { nodes } = await client.admin.describeNodes();
     return nodes.every(
@@ -53,7 +53,7 @@ async function restartAll(cluster: RealCluster, client: Cluster, restart: () => 
   await restart();
   await until('all nodes have restarted', hasRestarted, 240_000, 200);
   if (cluster.nodes.some(({ pid }) => before.includes(pid))) throw new Error('a node still runs its old process');
-  const absences = IDS.map((id, index) => absenceIn(cluster.logOf(id).slice(logged[index]))).sort(
+  const absences = IDS.map((id, index) => absenceIn(cluster.node(id).log.slice(logged[index]))).sort(
     (a, b) => a.from - b.from,
   );
   if (absences.some(({ from }, index) => index > 0 && from < absences[index - 1]!.to))
@@ -75,13 +75,13 @@ async function hasEvenLeaders(client: Cluster, topic: string): Promise<boolean> 
 }
 
 /** While one node is frozen and out of the ISRs, only that node may be granted. */
-async function holdFollower(cluster: RealCluster, client: Cluster): Promise<void> {
+async function holdFollower(cluster: ProcessCluster, client: Cluster): Promise<void> {
   const { leaderId } = await client.admin.describeQuorum();
   const held = IDS.find((id) => id !== leaderId)!;
   const others = IDS.filter((id) => id !== held);
   const options = { timeoutMs: 2_000 };
-  await using operator = await cluster.client(leaderId);
-  cluster.pause(held);
+  await using operator = await cluster.connect([cluster.node(leaderId)]);
+  cluster.node(held).signal('SIGSTOP');
   await until(`node ${held} has left the ISRs`, async () => {
     const { topics } = await operator.admin.metadata(options);
     return topics.every(({ partitions }) => partitions.every(({ isr }) => !isr.includes(held)));
@@ -93,7 +93,7 @@ async function holdFollower(cluster: RealCluster, client: Cluster): Promise<void
   }
   if (!(await operator.admin.requestMaintenance(held)).granted) throw new Error(`node ${held} was not granted`);
   for (const id of [...others, held]) await operator.admin.endMaintenance(id);
-  cluster.resume(held);
+  cluster.node(held).signal('SIGCONT');
   await until(`node ${held} has caught up`, async () =>
     (await operator.admin.describeNodes()).nodes.every(({ state }) => state === 'active'),
   );

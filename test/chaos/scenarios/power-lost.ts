@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { journalBytes } from '../../kit/journal-files.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
@@ -59,7 +59,7 @@ export const powerLostUnflushed: Scenario = {
 };
 
 interface Machines {
-  readonly cluster: RealCluster;
+  readonly cluster: ProcessCluster;
   readonly disk: ForgetfulDisk;
   readonly client: Cluster;
 }
@@ -67,9 +67,9 @@ interface Machines {
 async function start(context: ScenarioContext, durability: 'fsync' | 'page-cache'): Promise<Machines> {
   const cluster = context.cluster({ options: ['--set', `log.durability=${durability}`] });
   const disk = new ForgetfulDisk(cluster.directory);
-  Object.assign(cluster.environment, disk.environment);
+  Object.assign(cluster.env, disk.environment);
   await cluster.up();
-  return { cluster, disk, client: await cluster.client() };
+  return { cluster, disk, client: await cluster.connect() };
 }
 
 /**

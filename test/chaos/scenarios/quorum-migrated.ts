@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { Errors, type Uuid } from '@moldau/core';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
 import { FormerVersion } from '../../kit/clusters/former-version.ts';
-import { moldau } from '../../kit/clusters/real-cluster.ts';
+import { moldau } from '../../kit/clusters/node-process.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
+import { votersSetting } from '../../kit/clusters/process-cluster.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
-import { until, within } from '../../kit/until.ts';
+import { until } from '../../kit/until.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
-import type { ServerProcesses } from '../kit/server-processes.ts';
 import type { Scenario, ScenarioContext } from '../scenario.ts';
 
 /** A version whose voters are static. */
@@ -26,18 +27,17 @@ export const quorumMigratedKraft1: Scenario = {
 
 async function migrate(context: ScenarioContext, finalizesKraft: boolean): Promise<string> {
   using older = new FormerVersion(FORMAT);
-  const servers = context.servers();
-  const voters = `controller.quorum.voters=${NODES.map((id) => `${id}@${servers.peer(id)}`)}`;
-  const start = (id: number, program: string) => servers.start(id, [`node.id=${id}`, voters], [], program);
-  for (const id of NODES) void start(id, older.moldau);
-  await servers.ready(...NODES);
-  const client = await servers.client(...NODES);
+  const servers = context.servers(JOINER);
+  const founders = NODES.map((id) => servers.node(id));
+  for (const node of founders)
+    node.configure({ 'node.id': node.id, ...votersSetting(founders) }).launch({ program: older.moldau });
+  for (const node of founders) await node.ready();
+  const client = await servers.connect(founders);
   await using load = await AcceptanceLoad.start(client, context.quick ? { storedBytes: 5e6 } : {});
   const roll = async (program: string, ...ids: number[]) => {
     for (const id of ids) {
-      await servers.stop(id);
-      void start(id, program);
-      await servers.ready(id);
+      await servers.node(id).end('SIGTERM');
+      await servers.node(id).launch({ program }).ready();
       await allInSync(client);
     }
   };
@@ -56,8 +56,10 @@ async function migrate(context: ScenarioContext, finalizesKraft: boolean): Promi
   assert.match((await raise()).errorMessage ?? 'no error', /an earlier version on node 3 cannot/);
   await roll(moldau, 3);
 
-  void servers.start(JOINER, [], ['--join', servers.peer(1)]);
-  await servers.ready(JOINER);
+  await servers
+    .node(JOINER)
+    .launch({ args: ['--join', servers.node(1).peer] })
+    .ready();
   await until('the log records the voters', async () => (await levels(servers)).every((level) => level === 1));
   const { observers } = await client.admin.describeQuorum();
   const key = { voterId: observers[0]!.id, voterDirectoryId: observers[0]!.directoryId as Uuid };
@@ -66,22 +68,22 @@ async function migrate(context: ScenarioContext, finalizesKraft: boolean): Promi
   const addresses = (await client.admin.describeQuorum()).voters.map(({ address }) => address);
   assert.deepEqual(
     addresses,
-    [...NODES, JOINER].map((machine) => servers.peer(machine)),
+    servers.nodes.map(({ peer }) => peer),
   );
 
   // Three of the four voters are a majority only if the new one counts.
-  await servers.stop(3);
+  await servers.node(3).end('SIGTERM');
   await client.admin.createTopic({ name: 'after', partitions: 1, replicationFactor: 1 });
-  const logged = servers.logOf(3).length;
-  assert.notEqual(await within('the older version exits', start(3, older.moldau)), 0);
-  assert.match(servers.logOf(3).slice(logged), /later version of Moldau/);
+  const [code] = (await servers.node(3).launch({ program: older.moldau }).exited())!;
+  assert.notEqual(code, 0);
+  assert.match(servers.node(3).output, /later version of Moldau/);
   await roll(moldau, 3);
   await load.finish();
   return `${load.ledger.acknowledged} records; node ${key.voterId} is the fourth voter`;
 }
 
 /** The finalized levels of `operations.version` and `kraft.version`. */
-async function levels(servers: ServerProcesses): Promise<number[]> {
+async function levels(servers: ProcessCluster): Promise<number[]> {
   const software = { clientSoftwareName: 'chaos', clientSoftwareVersion: '1' };
   const { finalizedFeatures } = await request(servers, 'apiVersions', software);
   return ['operations.version', 'kraft.version'].map(
@@ -90,10 +92,10 @@ async function levels(servers: ServerProcesses): Promise<number[]> {
 }
 
 async function request<Name extends ApiName>(
-  servers: ServerProcesses,
+  servers: ProcessCluster,
   name: Name,
   body: RequestInputOf<Name>,
 ): Promise<ResponseOf<Name>> {
-  const conversation = await KafkaConversation.open(Number(servers.clientAddress(1).split(':')[1]));
+  const conversation = await KafkaConversation.open(servers.node(1).port);
   return await conversation.request(name, body).finally(() => conversation.close());
 }

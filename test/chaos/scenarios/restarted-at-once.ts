@@ -13,7 +13,7 @@ export const restartedAtOnce: Scenario = {
   async run({ cluster: make }) {
     const cluster = make({ options: ['--set', 'offsets.topic.num.partitions=3'] });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const stop = new AbortController();
     const producer = client.producer();

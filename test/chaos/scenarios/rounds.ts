@@ -73,9 +73,9 @@ async function runSeed(
     return { outcome: 'failed', why: error.message, acknowledged: 0, longestGapMs: 0, effects: new Map() };
   });
   const keep = result.outcome === 'failed';
-  await machines.close({ keep });
+  await machines.cluster.close({ keep });
   const seconds = Math.round((performance.now() - start) / 1000);
-  const more = [result.why, keep ? `see ${machines.directory}` : ''].filter((text) => text !== '');
+  const more = [result.why, keep ? `see ${machines.cluster.directory}` : ''].filter((text) => text !== '');
   context.log([`${result.outcome}  seed ${seed}  ${seconds} s  ${summarize([result])}`, ...more].join('; '));
   return result;
 }

@@ -16,7 +16,7 @@ export const topicDeleted: Scenario = {
   async run(context) {
     const cluster = context.cluster({ options: ['--set', `log.segment.delete.delay.ms=${DELAY_MS}`] });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     const deleted = await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
     const load = new NumberedLoad(client, new Ledger('web', PARTITIONS, VALUE_BYTES));
     await until('the topic is large', () => load.acknowledged * VALUE_BYTES >= TOPIC_BYTES);

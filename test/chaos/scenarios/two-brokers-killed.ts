@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { verify } from '../../kit/load/verify.ts';
@@ -51,7 +51,7 @@ async function loseTwo(context: ScenarioContext, minInSync: number) {
   const options = ['--brokers', '3', '--controllers', '3', '--set', `min.insync.replicas=${minInSync}`];
   const cluster = context.cluster({ options });
   await cluster.up();
-  const client = await cluster.client();
+  const client = await cluster.connect();
   for (const name of ['web', 'other']) await client.admin.createTopic({ name, partitions: PARTITIONS });
   const ledger = new Ledger('web', PARTITIONS);
   const load = new NumberedLoad(client, ledger);
@@ -71,7 +71,7 @@ function makeProgress(load: NumberedLoad): () => boolean {
   return () => load.acknowledged >= goal;
 }
 
-async function comeBack(cluster: RealCluster, client: Cluster, ledger: Ledger): Promise<string> {
+async function comeBack(cluster: ProcessCluster, client: Cluster, ledger: Ledger): Promise<string> {
   for (const { id, pid } of cluster.brokers) if (pid === null) await cluster.start(id);
   const bytes = await compareReplicas(cluster, client, ledger.topic);
   await verify(client, ledger);

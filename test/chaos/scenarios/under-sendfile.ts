@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { Errors } from '@moldau/core';
 import { batchBytes, checkBatch, decodeBatch } from '@moldau/records';
-import type { RealCluster, RealNode } from '../../kit/clusters/real-cluster.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { Ledger } from '../../kit/load/ledger.ts';
 import { NumberedLoad } from '../../kit/load/numbered-load.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
@@ -83,11 +84,11 @@ export const truncatedUnderSendfile: Scenario = {
     await cluster.stop(2);
     await new NumberedLoad(client, ledger, { count: RECORDS }).done();
     const records = await fetchSlowly(cluster.node(1), 'web', kept * 0.75, async () => {
-      cluster.pause(1);
+      cluster.node(1).signal('SIGSTOP');
       await cluster.start(2);
-      const other = await cluster.client();
+      const other = await cluster.connect();
       await new NumberedLoad(other, new Ledger('web', 1, VALUE_BYTES / 2), { count: RECORDS / 4 }).done();
-      cluster.resume(1);
+      cluster.node(1).signal('SIGCONT');
       await compareReplicas(cluster, other, 'web');
     });
     if (records === 'closed') throw new Error('the client lost its connection');
@@ -96,10 +97,10 @@ export const truncatedUnderSendfile: Scenario = {
   },
 };
 
-async function started(cluster: RealCluster): Promise<Cluster> {
+async function started(cluster: ProcessCluster): Promise<Cluster> {
   if (process.platform !== 'linux') throw new Skipped('sendfile is used on Linux only');
   await cluster.up();
-  return await cluster.client();
+  return await cluster.connect();
 }
 
 /** Starts one node, which has the only copy, and fills the topics. */
@@ -119,7 +120,7 @@ async function fill(client: Cluster, name: string, configs: Record<string, strin
  * Fetches everything from `offset`, and reads the response only after `meanwhile`. Returns the number of verified
  * records.
  */
-async function fetchSlowly(node: RealNode, topic: string, offset: number, meanwhile: () => Promise<void>) {
+async function fetchSlowly(node: NodeProcess, topic: string, offset: number, meanwhile: () => Promise<void>) {
   await readToEnd(node, topic);
   const before = await sendfileBytes(node);
   const conversation = await KafkaConversation.open(portOf(node));
@@ -138,7 +139,7 @@ async function fetchSlowly(node: RealNode, topic: string, offset: number, meanwh
 }
 
 /** Reads until the end of the log or an error. `share` is the fraction of the bytes that were sent with sendfile. */
-async function readToEnd(node: RealNode, topic: string) {
+async function readToEnd(node: NodeProcess, topic: string) {
   const before = await sendfileBytes(node);
   const conversation = await KafkaConversation.open(portOf(node));
   try {
@@ -175,11 +176,11 @@ async function fetchOnce(
   return { next, bytes: records!.length, error: errorCode };
 }
 
-function sendfileBytes(node: RealNode): Promise<number> {
+function sendfileBytes(node: NodeProcess): Promise<number> {
   return metricOf(node, 'moldau_region_bytes_sendfile');
 }
 
-function portOf({ client }: RealNode): number {
+function portOf({ client }: NodeProcess): number {
   return Number(client.split(':').at(-1));
 }
 
@@ -197,7 +198,7 @@ function damageOnDisk(path: string, position: number): void {
   execFileSync('dd', [`if=${path}`, 'iflag=nocache', 'count=0', 'status=none']);
 }
 
-function holdsDeletedSegment({ pid }: RealNode): boolean {
+function holdsDeletedSegment({ pid }: NodeProcess): boolean {
   const target = (fd: string) => {
     try {
       return readlinkSync(`/proc/${pid}/fd/${fd}`);

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Cluster } from '@moldau/client';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
 import { AcceptanceLoad } from '../../kit/load/acceptance-load.ts';
 import { until } from '../../kit/until.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
@@ -19,53 +21,51 @@ const NEW_MACHINES_FROM = 4;
 export const votersReplaced: Scenario = {
   name: 'voters-replaced',
   async run(context) {
-    const servers = context.servers();
-    const seeds = (...machines: number[]) =>
-      `controller.quorum.bootstrap.servers=${machines.map((one) => servers.peer(one))}`;
-    const placed = new Map(FOUNDERS.map((id) => [id, { machine: id, seeds: seeds(...FOUNDERS) }]));
-    // Without the balancer, the broker that stays down gets no replicas.
-    const common = ['balancer.mode=off', 'offsets.topic.replication.factor=3'];
-    const start = (id: number) =>
-      void servers.start(placed.get(id)!.machine, [...common, `node.id=${id}`, placed.get(id)!.seeds]);
-    const startBroker = (seed: number) =>
-      void servers.start(BROKER, [...common, `node.id=${BROKER}`, 'process.roles=broker', seeds(seed)]);
-    FOUNDERS.forEach(start);
-    await servers.ready(...FOUNDERS);
-    const client = await servers.client(...FOUNDERS);
+    const servers = context.servers(NEW_MACHINES_FROM + FOUNDERS.length);
+    const configure = (machine: number, id: number, seeds: readonly NodeProcess[]) =>
+      servers.node(machine).configure({
+        'node.id': id,
+        'controller.quorum.bootstrap.servers': seeds.map(({ peer }) => peer).join(),
+        'balancer.mode': 'off', // Without the balancer, the broker that stays down gets no replicas.
+        'offsets.topic.replication.factor': 3,
+      });
+    const founders = FOUNDERS.map((id) => servers.node(id));
+    const placed = new Map(FOUNDERS.map((id) => [id, configure(id, id, founders)]));
+    const startBroker = () =>
+      startReady(configure(BROKER, BROKER, [placed.get(1)!]).configure({ 'process.roles': 'broker' }));
+    await startReady(...founders);
+    const client = await servers.connect(founders);
     await using load = await AcceptanceLoad.start(client, context.quick ? { storedBytes: 5e6 } : {});
-    startBroker(1);
-    await servers.ready(BROKER);
+    await startBroker();
     await servers.kill(BROKER);
 
     const times: number[] = [];
     for (const id of FOUNDERS) {
       const former = await voterOf(client, id);
-      const machine = NEW_MACHINES_FROM + id;
-      await servers.wipe(id);
-      placed.set(id, { machine, seeds: seeds(placed.get((id % FOUNDERS.length) + 1)!.machine) });
+      await servers.node(id).wipe();
+      const node = configure(NEW_MACHINES_FROM + id, id, [placed.get((id % FOUNDERS.length) + 1)!]);
+      placed.set(id, node);
       const started = performance.now();
-      start(id);
+      node.launch();
       const hasNewKey = async () => {
         const voter = await voterOf(client, id);
-        return voter?.address === servers.peer(machine) && voter.directoryId !== former!.directoryId;
+        return voter?.address === node.peer && voter.directoryId !== former!.directoryId;
       };
       await until(`node ${id} votes under its new key`, hasNewKey, VOTES_MS);
       times.push(Math.round(performance.now() - started));
       await allInSync(client);
 
       const { leaderId } = await client.admin.describeQuorum();
-      await servers.kill(placed.get(leaderId)!.machine);
+      await placed.get(leaderId)!.end();
       await until('another voter leads', async () => (await client.admin.describeQuorum()).leaderId !== leaderId);
       await client.admin.createTopic({ name: `after-${id}`, partitions: 1, replicationFactor: 1 });
       await client.admin.deleteTopics([`after-${id}`]); // Its only replica may be on the next disk to be wiped.
-      start(leaderId);
-      await servers.ready(placed.get(leaderId)!.machine);
+      await startReady(placed.get(leaderId)!);
       await allInSync(client);
       context.log(`node ${id} voted after ${times.at(-1)} ms, and the quorum outlived node ${leaderId}`);
     }
 
-    startBroker(placed.get(1)!.machine);
-    await servers.ready(BROKER);
+    await startBroker();
     const { voters, observers } = await client.admin.describeQuorum();
     assert.deepEqual(
       voters.map(({ id }) => id),

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
-import type { RealCluster } from '../../kit/clusters/real-cluster.ts';
+import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { readAll } from '../../kit/load/read-all.ts';
 import { ChildProgram } from '../../kit/programs/child-program.ts';
 import { until } from '../../kit/until.ts';
@@ -34,7 +34,7 @@ export const workersKilled: Scenario = {
   async run({ cluster: make, rounds }) {
     const cluster = make({ options: settings.flatMap((setting) => ['--set', setting]) });
     await cluster.up();
-    const client = await cluster.client();
+    const client = await cluster.connect();
     for (const name of [INPUT, COPIES, DEAD_LETTERS]) await client.admin.createTopic({ name, partitions: PARTITIONS });
     using log = new HistoryLog(join(cluster.directory, 'history.jsonl'));
     await using workers = new Workers(cluster, log);
@@ -58,12 +58,12 @@ export const workersKilled: Scenario = {
 
 /** Two processes of each kind. One that has ended is replaced under the same transactional id. */
 class Workers implements AsyncDisposable {
-  readonly #cluster: RealCluster;
+  readonly #cluster: ProcessCluster;
   readonly #log: HistoryLog;
   readonly #running = new Map<string, ChildProgram>();
   #started = 0;
 
-  constructor(cluster: RealCluster, log: HistoryLog) {
+  constructor(cluster: ProcessCluster, log: HistoryLog) {
     this.#cluster = cluster;
     this.#log = log;
     for (const kind of KINDS) for (const slot of [0, 1]) this.#start(kind, slot);

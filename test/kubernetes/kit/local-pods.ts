@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
-import { moldau } from '../../kit/clusters/real-cluster.ts';
+import { moldau } from '../../kit/clusters/node-process.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
 import type { Manifest, Release } from './chart.ts';
