@@ -4,7 +4,8 @@ import { connect } from 'node:net';
 import { connect as connectClient } from '@moldau/client';
 import { methods } from '@moldau/rpc';
 import { SeededRandom } from '@moldau/simulator';
-import type { WatchedNode } from '../kit/clusters/watched-node.ts';
+import type { NodeProcess } from '../kit/clusters/node-process.ts';
+import { measureNode } from '../kit/clusters/watched-node.ts';
 import { damage } from '../kit/protocol/mutations.ts';
 import { ALL_TOPICS, frameOf, sized } from '../kit/protocol/raw-client.ts';
 import { type Check, GROWTH_MAX, settled } from './fuzz.ts';
@@ -32,7 +33,7 @@ const guesses: readonly (readonly [mechanism: string, ...tokens: string[]])[] = 
 
 /** Sends malformed authentication attempts over the Kafka protocol and gRPC, each followed by a Metadata request. */
 export async function fuzzBeforeAuthentication(
-  node: WatchedNode,
+  node: NodeProcess,
   attempts: number,
   seed: string,
   check: Check,
@@ -40,7 +41,7 @@ export async function fuzzBeforeAuthentication(
   const random = new SeededRandom(`${seed}/logins`);
   const tally = { bytes: 0, served: 0 };
   const round = async (count: number) => {
-    for (let done = 0; done < count && !node.hasExited; done += AT_ONCE)
+    for (let done = 0; done < count && node.isRunning; done += AT_ONCE)
       for (const { bytes, response } of await Promise.all(
         Array.from({ length: AT_ONCE }, (_, index) => (index % 5 === 0 ? overGrpc : overKafka)(node.port, random)),
       )) {
@@ -49,7 +50,7 @@ export async function fuzzBeforeAuthentication(
       }
   };
   await round(attempts); // a warm-up, because JIT compilation also uses memory
-  const [before, bytesBefore] = [await node.measure('reset'), tally.bytes];
+  const [before, bytesBefore] = [await measureNode(node, 'reset'), tally.bytes];
   await round(attempts);
   const received = tally.bytes - bytesBefore;
   const growth =

@@ -1,5 +1,5 @@
 import { SeededRandom } from '@moldau/simulator';
-import type { WatchedNode } from '../kit/clusters/watched-node.ts';
+import type { NodeProcess } from '../kit/clusters/node-process.ts';
 import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
 import { mutate } from '../kit/protocol/mutations.ts';
 import { Attacker, type Tally } from './attacker.ts';
@@ -13,18 +13,18 @@ const names = ['known-0', 'known-1', 'known-2'];
 
 /** Sends `frames` frames, most of them malformed, over several connections. It stops early if the node exits. */
 export async function bombard(
-  node: WatchedNode,
+  node: NodeProcess,
   { frames, seed }: { readonly frames: number; readonly seed: string },
 ): Promise<Tally> {
   const random = new SeededRandom(seed);
   const tally: Tally = { frames: 0, bytes: 0, responded: 0, closed: 0, abandoned: 0 };
-  while (tally.frames < frames && !node.hasExited) {
+  while (tally.frames < frames && node.isRunning) {
     const { topics, served } = await prepare(node.port);
     const requests = new ValidRequests(random, topics);
     const valid = Array.from({ length: 10 }, () => requests.ofEach(served)).flat();
     const end = Math.min(tally.frames + ROUND, frames);
     const oneOf = () => valid[random.integer(valid.length)]!;
-    const next = () => (tally.frames < end && !node.hasExited ? mutate(random, oneOf(), oneOf()) : undefined);
+    const next = () => (tally.frames < end && node.isRunning ? mutate(random, oneOf(), oneOf()) : undefined);
     await attack(node.port, next, tally);
   }
   return tally;

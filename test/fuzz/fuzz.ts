@@ -4,7 +4,9 @@ import { connect } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { apis, requestFrame } from '@moldau/kafka-protocol';
 import { SeededRandom } from '@moldau/simulator';
-import { type Measurement, WatchedNode } from '../kit/clusters/watched-node.ts';
+import type { NodeProcess } from '../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
+import { errorsOf, type Measurement, measureNode, startWatched } from '../kit/clusters/watched-node.ts';
 import { within } from '../kit/until.ts';
 import { bombard, prepare } from './bombard.ts';
 import { heavyRequests } from './heavy-requests.ts';
@@ -18,6 +20,8 @@ export type Check = (holds: boolean, what: string) => void;
 interface Frames {
   readonly frames: number;
   readonly seed: string;
+  /** The settings of the node, as `name=value`. */
+  readonly sets: readonly string[];
 }
 
 const ITERATION_MS_MAX = 50;
@@ -41,23 +45,24 @@ const LANES = 300;
 const BURST = 50_000;
 
 /** Sends malformed input to a node, and checks everything that must remain true. */
-export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: Check): Promise<void> {
+export async function fuzz(node: NodeProcess, plan: Frames, check: Check): Promise<void> {
+  const { seed } = plan;
   const silent = connect({ port: node.port, host: '127.0.0.1' }).resume();
   const ticketless = connect({ port: node.port, host: '127.0.0.1' }).resume();
   ticketless.write('MLD1');
   const idle = [silent, ticketless, connectHttp2(`http://127.0.0.1:${node.port}`)]; // an idle gRPC client
   const idleEnds = Promise.all(idle.map((connection) => once(connection, 'close')));
-  const { before, tally, received, failure, records } = await sendDamagedFrames(node, { frames, seed });
+  const { before, tally, received, failure, records } = await sendDamagedFrames(node, plan);
   check(failure === undefined, `well-behaved client: ${failure ?? `${records} records produced and consumed`}`);
   check(
     tally.responded >= HANDLED_MIN * tally.frames,
     `${tally.responded} of ${tally.frames} frames reached a handler`,
   );
-  if (node.hasExited) return;
+  if (!node.isRunning) return;
 
   const after = await settled(node, before.heapBytes + GROWTH_MAX * received);
   const growth = (after.heapBytes - before.heapBytes) / received;
-  await checkLongestIteration(node, after.iteration, { frames, seed }, check);
+  await checkLongestIteration(node, after.iteration, plan, check);
   check(growth < GROWTH_MAX, `the heap grew by ${growth.toFixed(2)} bytes for each of ${received} received`);
 
   const batches = await sendInvalidRecords(node.port, new SeededRandom(`${seed}/sealed`), INVALID_BATCHES);
@@ -73,12 +78,12 @@ export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: C
   );
 
   const heavy = heavyRequests(await prepare(node.port, { wide: WIDE }));
-  await node.measure('reset');
+  await measureNode(node, 'reset');
   let worst = { what: '', ms: 0 };
   for (const { what, frame } of heavy) {
     await exchange(node.port, frame);
-    if (node.hasExited) return check(false, `the node exited at ${what}, or at the request before`);
-    const { iteration } = await node.measure('peek');
+    if (!node.isRunning) return check(false, `the node exited at ${what}, or at the request before`);
+    const { iteration } = await measureNode(node, 'peek');
     if (iteration.ms > worst.ms) worst = { what, ms: iteration.ms };
   }
   check(
@@ -95,14 +100,14 @@ export async function fuzz(node: WatchedNode, { frames, seed }: Frames, check: C
 }
 
 /** Sends the malformed frames and a burst of small requests, while a well-behaved client produces and consumes. */
-async function sendDamagedFrames(node: WatchedNode, { frames, seed }: Frames) {
+async function sendDamagedFrames(node: NodeProcess, { frames, seed }: Frames) {
   const client = await WellBehavedClient.start(node.port);
   await bombard(node, { frames: WARM_UP, seed: `${seed}/warm-up` });
-  const before = await node.measure('reset');
+  const before = await measureNode(node, 'reset');
   const sentBefore = client.bytesSent;
   const tally = await bombard(node, { frames, seed });
   const metadata = requestFrame(apis.metadata, { apiVersion: 13, correlationId: 1, clientId: null }, { topics: [] });
-  if (!node.hasExited) await sendAtOnce(node, metadata, BURST);
+  if (node.isRunning) await sendAtOnce(node, metadata, BURST);
   const failure = await client.stop();
   const received = tally.bytes + BURST * metadata.length + client.bytesSent - sentBefore;
   return { before, tally, received, failure, records: client.records };
@@ -113,21 +118,18 @@ async function sendDamagedFrames(node: WatchedNode, { frames, seed }: Frames) {
  * only if it recurs on a fresh node, which gets the same frames and still has the same code to compile.
  */
 async function checkLongestIteration(
-  node: WatchedNode,
+  node: NodeProcess,
   first: Measurement['iteration'],
   frames: Frames,
   check: Check,
 ): Promise<void> {
   const iterations = [first];
   if (first.ms >= ITERATION_MS_MAX) {
-    const second = await WatchedNode.start(node.port + PORTS_PER_NODE, node.sets);
-    try {
-      await sendDamagedFrames(second, frames);
-      if (second.hasExited) return check(false, `a second node exited: ${second.errors.join('\n')}`);
-      iterations.push((await second.measure('peek')).iteration);
-    } finally {
-      await second.stop({ keep: false });
-    }
+    await using cluster = new ProcessCluster();
+    const second = await startWatched(cluster, node.port + PORTS_PER_NODE, frames.sets);
+    await sendDamagedFrames(second, frames);
+    if (!second.isRunning) return check(false, `a second node exited: ${errorsOf(second).join('\n')}`);
+    iterations.push((await measureNode(second, 'peek')).iteration);
   }
   const described = iterations.map(
     ({ ms, kernelMs, collectingMs }) =>
@@ -140,11 +142,11 @@ async function checkLongestIteration(
 }
 
 /** Measures until the heap is below the limit, for up to 5 s. Closed connections stay in memory for a moment. */
-export async function settled(node: WatchedNode, heapBytesMax: number): Promise<Measurement> {
-  let measurement = await node.measure('collect');
+export async function settled(node: NodeProcess, heapBytesMax: number): Promise<Measurement> {
+  let measurement = await measureNode(node, 'collect');
   for (let left = 20; left > 0 && measurement.heapBytes >= heapBytesMax; left--) {
     await sleep(250);
-    measurement = await node.measure('collect');
+    measurement = await measureNode(node, 'collect');
   }
   return measurement;
 }

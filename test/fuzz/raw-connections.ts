@@ -1,7 +1,8 @@
 import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
-import type { Measurement, WatchedNode } from '../kit/clusters/watched-node.ts';
+import type { NodeProcess } from '../kit/clusters/node-process.ts';
+import { logLines, type Measurement, measureNode } from '../kit/clusters/watched-node.ts';
 import { until, within } from '../kit/until.ts';
 
 const MiB = 1024 * 1024;
@@ -21,13 +22,13 @@ const clients: readonly (readonly [name: string, looksLike: string, call: (port:
 /**
  * Checks that the node disconnects each client, and logs one line that identifies the protocol. Returns the failures.
  */
-export async function connectWithWrongProtocols(node: WatchedNode): Promise<string[]> {
+export async function connectWithWrongProtocols(node: NodeProcess): Promise<string[]> {
   const faults: string[] = [];
   for (const [name, looksLike, call] of clients) {
-    const before = node.log.length;
+    const before = logLines(node).length;
     const from = await closed(call(node.port));
     const lines = () =>
-      node.log
+      logLines(node)
         .slice(before)
         .filter(({ msg }) => msg.includes(`:${from} `))
         .map(({ msg }) => msg);
@@ -40,13 +41,13 @@ export async function connectWithWrongProtocols(node: WatchedNode): Promise<stri
 /**
  * Opens connections that each announce a large frame and send only its start. Returns the heap growth per sent byte.
  */
-export async function announceLargeFrames(node: WatchedNode, connections = 100, claimed = 90 * MiB): Promise<number> {
+export async function announceLargeFrames(node: NodeProcess, connections = 100, claimed = 90 * MiB): Promise<number> {
   const start = Buffer.alloc(64 * 1024);
   start.writeInt32BE(claimed);
   const before = await atRest(node);
   const sockets = Array.from({ length: connections }, () => connectAndSend(node.port, start));
   await until('the frames have begun to arrive', async () => {
-    const { received } = await node.measure('collect');
+    const { received } = await measureNode(node, 'collect');
     return received.filter((bytes) => bytes === start.length).length === connections;
   });
   const holding = await atRest(node);
@@ -55,18 +56,18 @@ export async function announceLargeFrames(node: WatchedNode, connections = 100, 
 }
 
 /** Waits until the heap is stable. Memory that earlier requests release later would hide new growth. */
-async function atRest(node: WatchedNode): Promise<Measurement> {
-  let latest = await node.measure('collect');
+async function atRest(node: NodeProcess): Promise<Measurement> {
+  let latest = await measureNode(node, 'collect');
   return await until('the heap is stable', async () => {
     await sleep(REST_MS);
     const before = latest;
-    latest = await node.measure('collect');
+    latest = await measureNode(node, 'collect');
     return Math.abs(latest.heapBytes - before.heapBytes) < MiB && latest;
   });
 }
 
 /** Sends many small requests in one write. Other clients must not have to wait until the node has handled them all. */
-export async function sendAtOnce(node: WatchedNode, request: Buffer, times: number): Promise<void> {
+export async function sendAtOnce(node: NodeProcess, request: Buffer, times: number): Promise<void> {
   const socket = connectAndSend(node.port, Buffer.concat(Array.from({ length: times }, () => request)));
   let received = 0;
   let responseBytes = 0;

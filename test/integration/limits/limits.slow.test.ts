@@ -10,7 +10,9 @@ import { NetworkTransport } from '@moldau/rpc/grpc';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../../../packages/server/src/io/process/clock.ts';
 import { SystemTimers } from '../../../packages/server/src/io/process/timers.ts';
-import { type ProcessLimits, WatchedNode } from '../../kit/clusters/watched-node.ts';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
+import { errorsOf, measureNode, type ProcessLimits, startWatched } from '../../kit/clusters/watched-node.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { until } from '../../kit/until.ts';
 import { freePortRange } from './free-port-range.ts';
@@ -37,7 +39,7 @@ const SETTINGS = [
 ];
 
 interface Started extends Target {
-  readonly node: WatchedNode;
+  readonly node: NodeProcess;
   readonly others: TopicId;
 }
 
@@ -45,15 +47,16 @@ interface Started extends Target {
 function useNode(limits: ProcessLimits): () => Started {
   let started: Started;
   beforeAll(async () => {
-    const node = await WatchedNode.start(await freePortRange(3), SETTINGS, limits);
+    const cluster = new ProcessCluster();
+    const node = await startWatched(cluster, await freePortRange(3), SETTINGS, limits);
     const { port } = node;
     const compacted = await createTopic(port, 'compacted', 1, [{ name: 'cleanup.policy', value: 'compact' }]);
     const [plain, others] = [await createTopic(port, 'plain', 1), await createTopic(port, 'others', 1)];
     started = { node, port, plain, compacted, others };
     await http(port + 2, '/api/v1/cluster'); // The first request loads the console.
-    return () => node.stop({ keep: false });
+    return () => cluster.close();
   });
-  afterAll(() => expect(started.node.errors).toEqual([]));
+  afterAll(() => expect(errorsOf(started.node)).toEqual([]));
   return () => started;
 }
 
@@ -73,10 +76,10 @@ function produceRequest(topicId: TopicId, partitions = 1, bytes = 10) {
   return { acks: -1, timeoutMs: 60_000, topicData: [{ topicId, partitionData }] };
 }
 
-async function measure(node: WatchedNode, send: () => Promise<string>) {
-  const before = await node.measure('reset');
+async function measure(node: NodeProcess, send: () => Promise<string>) {
+  const before = await measureNode(node, 'reset');
   const outcome = await send();
-  const { cpuMs, iteration, peakBytes } = await node.measure('peek');
+  const { cpuMs, iteration, peakBytes } = await measureNode(node, 'peek');
   return { outcome, cpuMs: cpuMs - before.cpuMs, stallMs: iteration.ms, peakBytes };
 }
 
@@ -197,7 +200,7 @@ describe('with ulimit -n 512', () => {
       expect(await http(port + 2, '/readyz')).toBe('200');
       expect(await grpc(port + 1, methods.Broker.Ping.path, Buffer.alloc(0))).toBe('OK');
       expect(peer.ends).toEqual([]);
-      expect(node.logText).not.toContain('EMFILE');
+      expect(node.log).not.toContain('EMFILE');
     },
   );
 

@@ -1,10 +1,8 @@
-import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { v8Flags } from '../../../packages/cli/src/cluster/v8-flags.ts';
-import { until } from '../until.ts';
+import type { NodeProcess } from './node-process.ts';
+import type { ProcessCluster } from './process-cluster.ts';
 
 /**
  * `collect` runs the garbage collector before measuring, and `peek` does not. `reset` collects, and then restarts the
@@ -49,77 +47,35 @@ export interface ProcessLimits {
 }
 
 const ERROR = 50;
-const entrance = join(import.meta.dirname, '../../../packages/server/src/main.ts');
-const watcher = join(import.meta.dirname, 'watch-node.ts');
 
-/** A single node in its own process, instrumented by watch-node.ts. */
-export class WatchedNode {
-  readonly port: number;
-  readonly sets: readonly string[];
-  readonly directory = mkdtempSync(join(tmpdir(), 'moldau-fuzz-'));
-  readonly #process: ChildProcess;
-  readonly #logFile = join(this.directory, 'node.log');
+/** Starts a single node, instrumented by watch-node.ts. `port` and the two ports after it must be free. */
+export async function startWatched(
+  cluster: ProcessCluster,
+  port: number,
+  sets: readonly string[],
+  { descriptors, heapMegabytes }: ProcessLimits = {},
+): Promise<NodeProcess> {
+  const nodeFlags = [...v8Flags(), '--expose-gc', '--import', join(import.meta.dirname, 'watch-node.ts')];
+  if (heapMegabytes !== undefined) nodeFlags.push(`--max-old-space-size=${heapMegabytes}`);
+  const prefix = descriptors === undefined ? [] : ['sh', '-c', `ulimit -n ${descriptors} && exec "$@"`, 'sh'];
+  const id = port; // large, so that no random request matches it
+  const node = await cluster.add(id, {}, { ports: [port, port + 1, port + 2] });
+  await node.launch({ nodeFlags, prefix, ipc: true, args: sets.flatMap((set) => ['--set', set]) }).ready();
+  return node;
+}
 
-  private constructor(port: number, sets: readonly string[], { descriptors, heapMegabytes }: ProcessLimits) {
-    this.port = port;
-    this.sets = sets;
-    const log = openSync(this.#logFile, 'a');
-    const settings = [
-      `node.id=${port}`, // large, so that no random request matches it
-      `listeners=PLAINTEXT://127.0.0.1:${port}`,
-      `log.dirs=${join(this.directory, 'data')}`,
-      ...sets,
-    ];
-    const flags = [...v8Flags(), '--expose-gc'];
-    if (heapMegabytes !== undefined) flags.push(`--max-old-space-size=${heapMegabytes}`);
-    const options = [...flags, '--import', watcher, entrance, ...settings.flatMap((set) => ['--set', set])];
-    const shell = descriptors === undefined ? [] : ['sh', '-c', `ulimit -n ${descriptors} && exec "$@"`, 'sh'];
-    const [program, ...words] = [...shell, process.execPath, ...options];
-    this.#process = spawn(program!, words, { stdio: ['ignore', log, log, 'ipc'] });
-    closeSync(log);
-  }
+export async function measureNode({ child }: NodeProcess, mode: MeasureMode): Promise<Measurement> {
+  child!.send(mode);
+  const [measurement] = await once(child!, 'message');
+  return measurement;
+}
 
-  /** `port` and the two ports after it must be free. */
-  static async start(port: number, sets: readonly string[] = [], limits: ProcessLimits = {}): Promise<WatchedNode> {
-    const node = new WatchedNode(port, sets, limits);
-    const isReady = async () => {
-      if (node.hasExited) throw new Error(`the node did not start: ${node.logText.slice(-2000)}`);
-      return (await fetch(`http://127.0.0.1:${port + 2}/readyz`).catch(() => undefined))?.ok === true;
-    };
-    await until('the node is ready', isReady);
-    return node;
-  }
+export function logLines({ log }: NodeProcess): LogLine[] {
+  return log.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line) as LogLine] : []));
+}
 
-  get hasExited(): boolean {
-    return this.#process.exitCode !== null || this.#process.signalCode !== null;
-  }
-
-  async measure(mode: MeasureMode): Promise<Measurement> {
-    this.#process.send(mode);
-    const [measurement] = await once(this.#process, 'message');
-    return measurement;
-  }
-
-  get logText(): string {
-    return readFileSync(this.#logFile, 'utf8');
-  }
-
-  get log(): LogLine[] {
-    return this.logText.split('\n').flatMap((line) => (line.startsWith('{') ? [JSON.parse(line) as LogLine] : []));
-  }
-
-  /** The logged errors, and any output of the runtime that is not a log line, such as a stack trace. */
-  get errors(): string[] {
-    const lines = this.logText.split('\n').filter((line) => line !== '');
-    return lines.filter((line) => !line.startsWith('{') || (JSON.parse(line) as LogLine).level >= ERROR);
-  }
-
-  /** `keep` leaves the node's directory for inspection. */
-  async stop({ keep }: { readonly keep: boolean }): Promise<void> {
-    if (!this.hasExited) {
-      this.#process.kill('SIGKILL');
-      await once(this.#process, 'exit');
-    }
-    if (!keep) rmSync(this.directory, { recursive: true, force: true });
-  }
+/** The logged errors, and any output of the runtime that is not a log line, such as a stack trace. */
+export function errorsOf({ log }: NodeProcess): string[] {
+  const lines = log.split('\n').filter((line) => line !== '');
+  return lines.filter((line) => !line.startsWith('{') || (JSON.parse(line) as LogLine).level >= ERROR);
 }
