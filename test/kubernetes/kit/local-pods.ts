@@ -1,10 +1,8 @@
-import { type ChildProcess, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import { moldau } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
 import type { Manifest, Release } from './chart.ts';
@@ -14,14 +12,15 @@ const PORTS = [9092, 9093, 9094];
 
 /** Runs the pods of a release as processes. Only paths, host names and ports differ from those in a container. */
 export class LocalPods implements AsyncDisposable {
-  readonly #directory = mkdtempSync(join(tmpdir(), 'moldau-pods-'));
-  readonly #ports: readonly number[];
+  readonly #cluster = new ProcessCluster();
   readonly #secrets: Readonly<Record<string, string>>;
-  readonly #running = new Map<number, { child: ChildProcess; exit: Promise<unknown>; log: string[] }>();
+  readonly #ports: readonly number[];
 
   private constructor(ports: readonly number[], secrets: Readonly<Record<string, string>>) {
     this.#ports = ports;
     this.#secrets = secrets;
+    for (let id = 0; id < PODS_MAX; id++)
+      this.#cluster.place(id, { ports: PORTS.map((port) => this.port(id, port)), program: moldau });
   }
 
   /** `secrets` are the contents of files in `/etc/moldau`, by path. */
@@ -36,19 +35,14 @@ export class LocalPods implements AsyncDisposable {
 
   /** Starts or restarts the pods. */
   async launch(release: Release, ...ids: number[]): Promise<void> {
-    await this.stop(...ids);
-    for (const id of ids) {
-      const child = spawn(moldau, ['server', join(this.#prepare(release, `${id}`, id), 'server.properties')]);
-      const log: string[] = [];
-      for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk) => log.push(String(chunk)));
-      this.#running.set(id, { child, exit: once(child, 'exit'), log });
-    }
+    const nodes = ids.map((id) => this.#cluster.node(id));
+    await Promise.all(nodes.map((node) => node.end()));
+    for (const node of nodes)
+      node.launch({ file: join(this.#prepare(release, `${node.id}`, node.id), 'server.properties') });
   }
 
-  async untilLogged(id: number, text: string): Promise<void> {
-    const { child, log } = this.#running.get(id)!;
-    await until(`pod ${id} logs ${text}`, () => child.exitCode !== null || log.join('').includes(text));
-    if (child.exitCode !== null) throw new Error(`pod ${id} has exited: ${log.join('')}`);
+  untilLogged(id: number, text: string): Promise<void> {
+    return this.#cluster.node(id).logged(text);
   }
 
   /** Starts or restarts the pods, and waits until they are ready. */
@@ -66,13 +60,13 @@ export class LocalPods implements AsyncDisposable {
 
   /** Runs `moldau …` as `kubectl exec` does. */
   async exec(id: number, words: readonly string[], input = ''): Promise<string> {
-    const env = { MOLDAU_CONFIG: join(this.#directory, `${id}/client.properties`) };
+    const env = { MOLDAU_CONFIG: join(this.#cluster.directory, `${id}/client.properties`) };
     return String(await runProgram(moldau, words, { env, input: Buffer.from(input) }));
   }
 
   /** Runs the Job that precedes the upgrade from `installed` to `release`. Only the Job sees `changedSecrets`. */
   async resize(release: Release, installed?: Release, changedSecrets = {}): Promise<string> {
-    rmSync(join(this.#directory, 'job'), { recursive: true, force: true });
+    rmSync(join(this.#cluster.directory, 'job'), { recursive: true, force: true });
     const root = this.#prepare(release, 'job', 0, changedSecrets);
     const { containers, volumes } = release.job.spec.template.spec;
     const previous = join(root, 'etc/moldau/previous');
@@ -90,19 +84,12 @@ export class LocalPods implements AsyncDisposable {
     return String(await runProgram('sh', ['-c', command], { env: { PATH } }));
   }
 
-  async stop(...ids: number[]): Promise<void> {
-    const running = ids.flatMap((id) => this.#running.get(id) ?? []);
-    for (const { child } of running) child.kill('SIGKILL');
-    await Promise.all(running.map(({ exit }) => exit));
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.stop(...this.#running.keys());
-    rmSync(this.#directory, { recursive: true, force: true });
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#cluster.close();
   }
 
   #prepare(release: Release, name: string, id: number, changedSecrets = {}): string {
-    const root = join(this.#directory, name);
+    const root = join(this.#cluster.directory, name);
     for (const [path, contents] of Object.entries<string>({ ...this.#secrets, ...changedSecrets })) {
       mkdirSync(dirname(join(root, 'etc/moldau', path)), { recursive: true });
       writeFileSync(join(root, 'etc/moldau', path), contents, { mode: 0o640 });
