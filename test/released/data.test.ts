@@ -1,13 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Cluster, type ConsumerRecord, connect } from '@moldau/client';
 import { expect, test } from 'vitest';
 import { startReady } from '../kit/clusters/node-process.ts';
 import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
-import { moldau, start } from '../kit/programs/moldau.ts';
+import { moldau } from '../kit/programs/moldau.ts';
 
 /**
  * Data directories of released versions, each written by three nodes: topics in all codecs, one with several segments, a
@@ -231,23 +229,13 @@ async function opened(
   options: readonly string[],
   look: (client: Cluster, data: string) => Promise<void>,
 ): Promise<void> {
-  const directory = mkdtempSync(join(tmpdir(), 'moldau-released-'));
-  const data = join(directory, 'data');
-  mkdirSync(data);
+  await using cluster = new ProcessCluster({ options, quiet: true });
   const archive = new URL(`format-${format}.tar.gz`, import.meta.url).pathname;
-  expect(spawnSync('tar', ['-xzf', archive, '-C', data]).status).toBe(0);
-  const up = start(['up', '--dir', data, '--port', '0', '--json', ...options]);
-  try {
-    const [line] = (await once(up.stdout!, 'data')) as [Buffer];
-    const { bootstrap } = JSON.parse(line.toString());
-    await using client = await connect({ bootstrap });
-    await look(client, data);
-  } finally {
-    up.kill('SIGINT');
-    await once(up, 'close');
-    await moldau(['down', '--dir', data]);
-    rmSync(directory, { recursive: true, force: true });
-  }
+  expect(spawnSync('tar', ['-xzf', archive, '-C', cluster.directory]).status).toBe(0);
+  await cluster.up();
+  await look(await cluster.connect(), cluster.directory);
+  await cluster.closeClients();
+  await cluster.down();
 }
 
 function numbers(count: number): number[] {

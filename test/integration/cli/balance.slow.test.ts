@@ -1,16 +1,15 @@
 // `moldau balance`, and how `moldau reassign` and the balancer coexist (O7), on a real cluster.
-import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readCluster } from '../../../packages/cli/src/cluster/cluster-file.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { HttpClient } from '../../kit/http-client.ts';
-import { moldau, type Result, start } from '../../kit/programs/moldau.ts';
+import { moldau, type Result } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
+const cluster = new ProcessCluster({
+  options: ['--nodes', '3', '--set', 'balancer.disk.max.percent=100'],
+  quiet: true,
+});
 let bootstrap: string;
 let api: HttpClient;
 
@@ -20,18 +19,12 @@ const replicasOf = async (topic: string): Promise<number[][]> =>
   (await json(`topics describe ${topic}`)).topics[0].partitions.map(({ replicas }: { replicas: number[] }) => replicas);
 
 beforeAll(async () => {
-  const sets = ['balancer.disk.max.percent=100'];
-  const words = ['up', '--dir', directory, '--port', '0', '--nodes', '3', '--json'];
-  const up = start([...words, ...sets.flatMap((set) => ['--set', set])]);
-  const [line] = await once(createInterface({ input: up.stdout! }), 'line');
-  bootstrap = JSON.parse(line as string).bootstrap;
-  api = new HttpClient(readCluster(directory)!.nodes[0]!.http!);
+  await cluster.up();
+  ({ bootstrap } = cluster);
+  api = new HttpClient(cluster.node(1).http);
 });
 
-afterAll(async () => {
-  await moldau(['down', '--dir', directory]);
-  rmSync(directory, { recursive: true });
-});
+afterAll(() => cluster.close());
 
 test('an explicit assignment pins a topic until --unpin, and an unknown topic is rejected', async () => {
   await run('configs alter broker --set balancer.mode=heal');

@@ -1,16 +1,17 @@
 // The group commands against a real cluster, with active and empty groups.
+
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { startCluster } from '@moldau/testing';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { moldau, type Result, start } from '../../kit/programs/moldau.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
+const cluster = new ProcessCluster({ quiet: true });
 const RECORDS = 10;
 let bootstrap: string;
 
@@ -23,19 +24,15 @@ const reset = async (how: string, group = 'billing'): Promise<number[]> => {
 };
 
 beforeAll(async () => {
-  const up = start(['up', '--dir', directory, '--port', '0', '--json']);
-  const [line] = await once(createInterface({ input: up.stdout! }), 'line');
-  bootstrap = JSON.parse(line as string).bootstrap;
+  await cluster.up();
+  ({ bootstrap } = cluster);
   await run('topics create web --partitions 2 --config retention.ms=-1');
   const old = Array.from({ length: RECORDS }, (_, index) => `old ${index}\n`).join('');
   await run('produce web --partition 0 --timestamp 2026-01-31', old);
   await run('produce web --partition 0', 'new\n');
 });
 
-afterAll(async () => {
-  await moldau(['down', '--dir', directory]);
-  rmSync(directory, { recursive: true });
-});
+afterAll(() => cluster.close());
 
 test('an active group can be described, but not changed', async () => {
   const kafka = new Kafka({ brokers: bootstrap.split(','), clientId: 'till', logLevel: logLevel.NOTHING });
@@ -111,7 +108,7 @@ test("offsets are reset with each option of Kafka's tool, and only with --execut
   expect(made.stdout).toMatch(/^web +0 +- +4$/m);
   expect(made.stderr).toBe("there is no group 'billing' yet; it will be created\n");
 
-  const saved = join(directory, 'offsets.csv');
+  const saved = join(cluster.directory, 'offsets.csv');
   writeFileSync(saved, '\ufeffweb;0;6\r\n');
   const ways = [
     ['--topic web --to-earliest', [0, 0]],

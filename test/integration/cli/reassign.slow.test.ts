@@ -1,29 +1,25 @@
 // Drains a broker of a real cluster while records are being produced.
+
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { moldau, type Result, start } from '../../kit/programs/moldau.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
+const cluster = new ProcessCluster({ options: ['--brokers', '4', '--controllers', '1'], quiet: true });
 let bootstrap: string;
 
 const run = (line: string, input = ''): Promise<Result> => moldau(line.split(' '), input, bootstrap);
 const json = async (line: string) => JSON.parse((await run(`${line} --json`)).stdout);
 
 beforeAll(async () => {
-  const up = start(['up', '--dir', directory, '--port', '0', '--brokers', '4', '--controllers', '1', '--json']);
-  const [line] = await once(createInterface({ input: up.stdout! }), 'line');
-  bootstrap = JSON.parse(line as string).bootstrap;
+  await cluster.up();
+  ({ bootstrap } = cluster);
 });
 
-afterAll(async () => {
-  await moldau(['down', '--dir', directory]);
-  rmSync(directory, { recursive: true });
-});
+afterAll(() => cluster.close());
 
 test('elect-leaders rejects a partition without a topic', async () => {
   const { stdout, stderr } = await run('elect-leaders --partition 0 --unclean');
@@ -44,10 +40,10 @@ test('a drained broker ends empty, and nothing sent meanwhile is lost', async ()
   expect(moved).toMatchObject(plan.map(({ topic, partition }: never) => ({ topic, partition, bytesLeft: 0 })));
   const { brokers } = await json('brokers list');
   expect(brokers).toContainEqual(expect.objectContaining({ id: 2, leaders: 0, replicas: 0 }));
-  expect(readdirSync(join(directory, 'node-2')).filter((name) => /^web-\d+$/.test(name))).toEqual([]);
+  expect(readdirSync(join(cluster.directory, 'node-2')).filter((name) => /^web-\d+$/.test(name))).toEqual([]);
   expect((await run('configs describe topic web')).stdout).not.toContain('throttled');
-  const logs = readdirSync(directory).filter((name) => name.endsWith('.log'));
-  const audited = logs.map((name) => readFileSync(join(directory, name), 'utf8')).join('');
+  const logs = readdirSync(cluster.directory).filter((name) => name.endsWith('.log'));
+  const audited = logs.map((name) => readFileSync(join(cluster.directory, name), 'utf8')).join('');
   expect(audited).toContain('request = AlterPartitionReassignments');
   expect(audited).toContain('request = AlterBalancer with result = NONE: drain 2');
 

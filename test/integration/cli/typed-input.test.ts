@@ -1,14 +1,13 @@
 // Records, times and plans as people save and type them, given to the real command.
+
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { moldau, type Result, start } from '../../kit/programs/moldau.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
+const cluster = new ProcessCluster({ quiet: true });
 const DAY_MS = 86_400_000;
 let bootstrap: string;
 
@@ -33,16 +32,12 @@ async function recordsFrom(offset: number | undefined, count: number): Promise<R
 }
 
 beforeAll(async () => {
-  const up = start(['up', '--dir', directory, '--port', '0', '--json']);
-  const [line] = await once(createInterface({ input: up.stdout! }), 'line');
-  bootstrap = JSON.parse(line as string).bootstrap;
+  await cluster.up();
+  ({ bootstrap } = cluster);
   await run(['topics', 'create', 'web', '--partitions', '1', '--replication-factor', '2']);
 });
 
-afterAll(async () => {
-  await moldau(['down', '--dir', directory]);
-  rmSync(directory, { recursive: true });
-});
+afterAll(() => cluster.close());
 
 test('records are produced as intended, however their file was saved', async () => {
   const [begin] = await offsets();
@@ -119,7 +114,7 @@ test('an invalid plan is rejected in the preview', async () => {
     [3, 2, 2],
   ])
     rejections.push(await run(['reassign', 'apply', '-'], plan(...replicas)));
-  rejections.push(await run(['reassign', 'apply', join(directory, 'nowhere.json')]));
+  rejections.push(await run(['reassign', 'apply', join(cluster.directory, 'nowhere.json')]));
   for (const { code, stdout } of rejections) expect([code, stdout]).toEqual([2, '']);
   expect(rejections.map(({ stderr }) => stderr)).toEqual([
     'moldau: web-0: there is no broker 7; the cluster has 1, 2, 3; nothing was moved\n',

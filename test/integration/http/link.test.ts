@@ -1,23 +1,15 @@
-import { once } from 'node:events';
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { writeStage } from '../../../packages/cli/src/secure/write-secrets.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { HttpClient } from '../../kit/http-client.ts';
-import { moldau, start } from '../../kit/programs/moldau.ts';
+import { moldau } from '../../kit/programs/moldau.ts';
 
 test('the link of moldau console opens each node with its own token, a controller alone too', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
-  onTestFinished(async () => {
-    await moldau(['down', '--dir', directory]);
-    rmSync(directory, { recursive: true });
-  });
-  const roles = ['--controllers', '1', '--brokers', '1'];
-  const up = start(['up', '--dir', directory, '--port', '0', '--json', ...roles, '--set', 'console.access=token']);
-  const [line] = await once(createInterface({ input: up.stdout! }), 'line');
-  const { nodes } = JSON.parse(line) as { nodes: { id: number; roles: string[]; http: string; dir: string }[] };
+  const options = ['--controllers', '1', '--brokers', '1', '--set', 'console.access=token'];
+  await using cluster = await ProcessCluster.up(options, { quiet: true });
+  const { directory, nodes } = cluster;
   const links = (await moldau(['console', '--dir', directory])).stdout.trimEnd().split('\n');
   expect(links).toEqual(nodes.map(({ http }) => expect.stringMatching(`^http://${http}/#token=[\\w-]{32}$`)));
   const at = nodes.findIndex((node) => !node.roles.includes('broker'));
