@@ -50,7 +50,7 @@ async function restart(cluster: ProcessCluster): Promise<number> {
 }
 
 async function coordinatorPort(cluster: ProcessCluster): Promise<number> {
-  const any = await KafkaConversation.open(Number(cluster.nodes[0]!.client.split(':')[1]));
+  const any = await KafkaConversation.open(cluster.node(1).port);
   const found = await until('the group has a coordinator', async () => {
     const { coordinators } = await any.request('findCoordinator', { keyType: 0, coordinatorKeys: [GROUP] });
     return coordinators[0]?.errorCode === Errors.NONE && coordinators[0];

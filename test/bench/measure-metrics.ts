@@ -41,9 +41,7 @@ export async function measureMetrics(partitions: number): Promise<string> {
 }
 
 async function commitAll({ nodes }: ProcessCluster, topics: readonly string[]): Promise<void> {
-  const conversations = await Promise.all(
-    nodes.map(({ client }) => KafkaConversation.open(Number(client.split(':')[1]))),
-  );
+  const conversations = await Promise.all(nodes.map(({ port }) => KafkaConversation.open(port)));
   const coordinatorKeys = topics.map((topic) => `readers-of-${topic}`);
   const partitions = Array.from({ length: PARTITIONS }, (_, partitionIndex) => ({
     partitionIndex,

@@ -187,6 +187,6 @@ export async function flippedByte(bench: TieredBench): Promise<Row[]> {
 }
 
 async function conversationWith({ nodes }: TieredBench, nodeId: number): Promise<KafkaConversation & Disposable> {
-  const conversation = await KafkaConversation.open(Number(nodes[nodeId - 1]!.client.split(':')[1]));
+  const conversation = await KafkaConversation.open(nodes[nodeId - 1]!.port);
   return Object.assign(conversation, { [Symbol.dispose]: () => conversation.close() });
 }

@@ -144,8 +144,8 @@ async function write(client: Cluster, ledger: Ledger): Promise<void> {
 }
 
 /** Uses one connection. The SDK would also learn the survivor's client address, and rightly be served there. */
-async function createTopicAt({ client }: NodeProcess, name: string): Promise<void> {
-  const broker = await KafkaConversation.open(Number(client.split(':')[1]));
+async function createTopicAt({ port }: NodeProcess, name: string): Promise<void> {
+  const broker = await KafkaConversation.open(port);
   const topics = [{ name, numPartitions: 1, replicationFactor: 2, assignments: [], configs: [] }];
   const response = await broker.request('createTopics', { topics, timeoutMs: 30_000 }).finally(() => broker.close());
   if (response.topics[0]!.errorCode !== Errors.NONE)
@@ -155,8 +155,8 @@ async function createTopicAt({ client }: NodeProcess, name: string): Promise<voi
 /** Takes a producer id from each broker, so that each has a block of them. */
 async function producerIds(nodes: readonly NodeProcess[]): Promise<number[]> {
   const ids: number[] = [];
-  for (const { client } of nodes) {
-    const broker = await KafkaConversation.open(Number(client.split(':')[1]));
+  for (const { port } of nodes) {
+    const broker = await KafkaConversation.open(port);
     const { producerId } = await until('the broker issues a producer id', async () => {
       const response = await broker.request(
         'initProducerId',

@@ -56,7 +56,7 @@ export const deletedUnderSendfile: Scenario = {
     const { node } = await filled(context, ['web'], configs);
     const path = join(node.dir, 'web-0', FIRST_FILE);
     const records = await fetchSlowly(node, 'web', 0, async () => {
-      const operator = await KafkaConversation.open(portOf(node));
+      const operator = await KafkaConversation.open(node.port);
       const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset: RECORDS - 1 }] }];
       await operator.request('deleteRecords', { topics, timeoutMs: 30_000 }).finally(() => operator.close());
       await until('the segment is gone', () => !existsSync(path) && !existsSync(`${path}.deleted`));
@@ -123,7 +123,7 @@ async function fill(client: Cluster, name: string, configs: Record<string, strin
 async function fetchSlowly(node: NodeProcess, topic: string, offset: number, meanwhile: () => Promise<void>) {
   await readToEnd(node, topic);
   const before = await sendfileBytes(node);
-  const conversation = await KafkaConversation.open(portOf(node));
+  const conversation = await KafkaConversation.open(node.port);
   try {
     const { next } = await fetchOnce(conversation, { topic, offset, bytes: 50 * MB }, async () => {
       await until('sendfile has begun', async () => (await sendfileBytes(node)) > before);
@@ -141,7 +141,7 @@ async function fetchSlowly(node: NodeProcess, topic: string, offset: number, mea
 /** Reads until the end of the log or an error. `share` is the fraction of the bytes that were sent with sendfile. */
 async function readToEnd(node: NodeProcess, topic: string) {
   const before = await sendfileBytes(node);
-  const conversation = await KafkaConversation.open(portOf(node));
+  const conversation = await KafkaConversation.open(node.port);
   try {
     for (let offset = 0, all = 0; ; ) {
       const { next, bytes, error } = await fetchOnce(conversation, { topic, offset, bytes: MB });
@@ -178,10 +178,6 @@ async function fetchOnce(
 
 function sendfileBytes(node: NodeProcess): Promise<number> {
   return metricOf(node, 'moldau_region_bytes_sendfile');
-}
-
-function portOf({ client }: NodeProcess): number {
-  return Number(client.split(':').at(-1));
 }
 
 /** Flips a byte, and evicts all pages of the file that no socket references. */

@@ -109,7 +109,7 @@ async function commit({ nodes }: ProcessCluster, groupId: string): Promise<boole
     const node = await KafkaConversation.open(port);
     return await send(node).finally(() => node.close());
   };
-  const any = Number(nodes[0]!.client.split(':')[1]);
+  const any = nodes[0]!.port;
   const { coordinators } = await withConnection(any, (node) =>
     node.request('findCoordinator', { keyType: 0, coordinatorKeys: [groupId] }),
   );

@@ -1,14 +1,14 @@
 // A real node under a seccomp filter or with a stub for mincore. sandbox.c describes the variables.
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { closeSync, fsyncSync, mkdtempSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { execFileSync } from 'node:child_process';
+import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
 import { batchBytes, checkBatch } from '@moldau/records';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
+import { logLines } from '../../kit/clusters/watched-node.ts';
 import { compile } from '../../kit/compile.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 
@@ -19,44 +19,24 @@ const LOG_BYTES = RECORDS * VALUE.length;
 /** The last Fetch version that identifies topics by name. */
 const FETCH_VERSION = 12;
 
-interface LogLine {
-  readonly msg: string;
-  readonly clients: readonly number[];
-  readonly http: number;
-}
-
 /** Starts one node and writes RECORDS records to its topic `web`. */
 async function startNode(sandbox: Record<string, string>, ...settings: string[]) {
   const library = await compile([join(import.meta.dirname, 'sandbox.c')], ['-shared', '-fPIC']);
-  const directory = mkdtempSync(join(tmpdir(), 'moldau-sandbox-'));
-  const listeners = ['listeners=PLAINTEXT://127.0.0.1:0', 'http.listener=127.0.0.1:0', 'peer.listener=127.0.0.1:0'];
-  const sets = [`log.dirs=${directory}`, ...listeners, ...settings].flatMap((setting) => ['--set', setting]);
-  const env = { ...process.env, ...sandbox, LD_PRELOAD: library, MOLDAU_LOG_LEVEL: 'info' };
-  const child = spawn(process.execPath, [NODE, ...sets], { env, stdio: ['ignore', 'pipe', 'inherit'] });
-  const exited = once(child, 'exit');
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await exited;
-    rmSync(directory, { recursive: true });
-  });
-  const log: LogLine[] = [];
-  const { clients, http } = await new Promise<LogLine>((resolve, reject) => {
-    createInterface({ input: child.stdout }).on('line', (text) => {
-      log.push(JSON.parse(text));
-      if (log.at(-1)!.msg === 'listening') resolve(log.at(-1)!);
-    });
-    exited.then((status) => reject(new Error(`the node exited: ${status}`)));
-  });
-  const read = async (path: string) => await fetch(`http://127.0.0.1:${http}${path}`);
-  await using client = await connect({ bootstrap: `127.0.0.1:${clients[0]}` });
+  const cluster = new ProcessCluster();
+  onTestFinished(() => cluster.close());
+  const node = await cluster.add(1);
+  const args = settings.flatMap((setting) => ['--set', setting]);
+  await node.launch({ program: NODE, args, env: { ...sandbox, LD_PRELOAD: library } }).ready();
+  const read = async (path: string) => await fetch(`http://${node.http}${path}`);
+  await using client = await connect({ bootstrap: node.client });
   await client.admin.createTopic({ name: 'web', partitions: 1 });
   const producer = client.producer();
   await Promise.all(Array.from({ length: RECORDS }, () => producer.send({ topic: 'web', value: VALUE })));
   return {
-    port: clients[0]!,
-    segment: join(directory, 'web-0', '00000000000000000000.log'),
-    startupLines: log.filter(({ msg }) => msg.startsWith('native calls')),
-    hasKoffi: () => readFileSync(`/proc/${child.pid}/maps`, 'utf8').includes('koffi.node'),
+    port: node.port,
+    segment: join(node.dir, 'web-0', '00000000000000000000.log'),
+    startupLines: logLines(node).filter(({ msg }) => msg.startsWith('native calls')),
+    hasKoffi: () => readFileSync(`/proc/${node.pid}/maps`, 'utf8').includes('koffi.node'),
     sendfileBytes: async () =>
       Number(/^moldau_region_sendfile_bytes_total (\d+)/m.exec(await (await read('/metrics')).text())![1]),
   };
