@@ -115,6 +115,27 @@ describe('a directory', () => {
     expect([river(again), again.get(heir.topicId, 0)?.endOffset]).toEqual([undefined, 2]);
   });
 
+  test('removes the files of a deleted topic, at whichever step a crash interrupted its first write', async () => {
+    for (let calls = 0; calls < 12; calls++) {
+      const machine = new FakeMachine({ 'file.delete.delay.ms': 0 });
+      const log = createRiver(await machine.open(), machine);
+      await machine.run();
+      appendBatches(log, machine, 1);
+      await machine.steps(calls);
+      machine.crash(() => 'kept');
+      const manager = await machine.open();
+      const found = river(manager);
+      if (found !== undefined) manager.delete(found);
+      await machine.run();
+      await machine.advance(1000);
+      const left = machine.names('/data').flatMap((name) => machine.names(`/data/${name}`));
+      expect(
+        left.filter((name) => /^partition\.metadata$|\.log$/.test(name)),
+        `after ${calls} calls`,
+      ).toEqual([]);
+    }
+  });
+
   test('leaves no timer running, and leaves delayed removals to the next startup', async () => {
     const machine = await stopped();
     const manager = await machine.open();

@@ -15,6 +15,8 @@ export class ReplicaDirectories {
   readonly #path: string;
   /** The directory names in use that contain a topic ID. */
   readonly #namesById = new Set<string>();
+  /** The replicas, by `nameById`, whose directory was there at startup although their checkpoint records none. */
+  readonly #unrecorded = new Set<string>();
   /** The directories that are being created, by `sharedName`. */
   readonly #making = new Map<string, Promise<unknown>>();
   /** The directories that are being deleted, by `sharedName`. A new topic with the same name must wait for them. */
@@ -42,22 +44,29 @@ export class ReplicaDirectories {
   }
 
   /** Finds the directories of these replicas among `names`, and returns the remaining names. */
-  recognize(replicas: readonly Replica[], names: readonly string[]): string[] {
+  recognize(replicas: readonly ReplicaCheckpoint[], names: readonly string[]): string[] {
     const present = new Set(names);
     for (const replica of replicas) {
-      if (present.delete(nameById(replica))) this.#namesById.add(nameById(replica));
-      else present.delete(nameOf(replica));
+      const byId = nameById(replica);
+      const name = present.has(byId) ? byId : nameOf(replica);
+      if (name === byId) this.#namesById.add(byId);
+      if (present.delete(name) && !replica.materialised) this.#unrecorded.add(byId);
     }
     return [...present];
   }
 
+  /** Whether an earlier process may have died between the creation of this replica's directory and its checkpoint. */
+  isUnrecorded(replica: Replica): boolean {
+    return this.#unrecorded.has(nameById(replica));
+  }
+
   /** Whether this replica's directory belongs to another topic. */
   async isOccupied(replica: Replica): Promise<boolean> {
-    return (await this.#isOwn(replica)) === false;
+    return (await this.isOwn(replica)) === false;
   }
 
   /** Whether the directory's `partition.metadata` has this replica's topic ID. Undefined if there is no such file. */
-  async #isOwn(replica: Replica): Promise<boolean | undefined> {
+  async isOwn(replica: Replica): Promise<boolean | undefined> {
     const owner = await this.#files.readFile(`${this.pathOf(replica)}/partition.metadata`);
     return owner?.equals(metadataOf(replica));
   }
@@ -68,7 +77,7 @@ export class ReplicaDirectories {
     const before = this.#making.get(name);
     const made = (async () => {
       await before?.catch(() => {});
-      const isOwn = await this.#isOwn(replica);
+      const isOwn = await this.isOwn(replica);
       if (isOwn === false) this.#namesById.add(nameById(replica));
       const path = this.pathOf(replica);
       await this.#files.makeDirectory(path);

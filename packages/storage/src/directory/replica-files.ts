@@ -415,6 +415,8 @@ export class ReplicaFiles {
   /** Closes the files and renames the directory. The rename is durable when this resolves. */
   async moveTo(path: string): Promise<void> {
     await this.close();
+    const { replicas } = this.#directory;
+    if (replicas.isUnrecorded(this.#replica)) this.exists ||= (await replicas.isOwn(this.#replica)) === true;
     if (!this.exists) return;
     if (!this.#moved) await this.#directory.files.rename(this.path, path);
     this.#moved = true;
