@@ -249,6 +249,7 @@ export class ClusterWorld implements FaultContext {
 
   join(spare: ClusterMember): void {
     spare.presence = 'present';
+    spare.isUpgraded = true; // The former version cannot join, and would found a cluster of its own.
     this.start(spare.machine);
   }
 
