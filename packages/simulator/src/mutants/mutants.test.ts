@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Mutant, mutate } from './mutant.ts';
 import { mutants } from './mutants.ts';
@@ -19,7 +20,7 @@ test('mutant names are unique', () => {
 
 test('docs/development/mutants.md lists them all, and what finds each', () => {
   const found = ({ test: path, model, profile }: Mutant) => {
-    if (path !== undefined) return `[a test](../../packages/${path})`;
+    if (path !== undefined) return `[a test](${posix.join('../../packages', path)})`;
     if (profile !== undefined) return `seeds of \`${profile}\``;
     return model === undefined ? 'seeds' : `model \`${model}\``;
   };
