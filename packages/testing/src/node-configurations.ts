@@ -130,7 +130,7 @@ function listenerOf(settings: GivenSettings): ClientListenerChoice {
 }
 
 /** The replication settings of a production cluster of this size, so that tests get the same guarantees. */
-function replication(brokers: number): GivenSettings {
+export function replication(brokers: number): GivenSettings {
   const replicas = Math.min(3, brokers);
   const inSync = replicas === 3 ? 2 : 1;
   return {

@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream';
 import { WAIT } from '@moldau/test-kit';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { threeNodes } from '../../kit/clusters/node-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 
 const IMPATIENT = { defaultApiTimeoutMs: 1500 };
@@ -51,21 +51,21 @@ describe('one broker with the replication factors of three', { concurrent: true 
 });
 
 test('a consumer keeps waiting for a voter that is still starting', async () => {
-  await using cluster = await NodeCluster.create({ 'offsets.topic.num.partitions': 1 });
-  await cluster.start([1, 2]);
+  await using cluster = await threeNodes({ 'offsets.topic.num.partitions': 1 });
+  await cluster.startReady([1, 2]);
   const client = await cluster.client([1, 2]);
   await client.admin.createTopic({ name: 'web', replicationFactor: 2 });
   await client.producer().send({ topic: 'web', value: 'a' });
   const consumer = (await cluster.client([1, 2], IMPATIENT)).consumer(GROUP);
   expect(await consumer.poll({ timeoutMs: 3 * IMPATIENT.defaultApiTimeoutMs })).toEqual([]);
-  await cluster.start([3]);
+  await cluster.startReady([3]);
   expect(await consumer.poll({ timeoutMs: 30_000 })).toHaveLength(1);
 });
 
 test('nodes that disagree on log.durability acknowledge with a full ISR, and report the disagreement', async () => {
-  await using cluster = await NodeCluster.create();
-  await cluster.start([1, 3]);
-  await cluster.start([2], { 'log.durability': 'page-cache' });
+  await using cluster = await threeNodes();
+  await cluster.startReady([1, 3]);
+  await cluster.startReady([2], { 'log.durability': 'page-cache' });
   const client = await cluster.client([1, 2, 3]);
   await client.admin.createTopic({ name: 'web', assignment: [[1, 2, 3]] });
   await client.producer().send({ topic: 'web', value: 'a' });
@@ -86,10 +86,10 @@ async function listAsNode(peerAddress: string, clusterId: string) {
 }
 
 describe('settings that differ from those of the first start', async () => {
-  const cluster = await NodeCluster.create({ 'transaction.state.log.num.partitions': 1 });
+  const cluster = await threeNodes({ 'transaction.state.log.num.partitions': 1 });
   afterAll(() => cluster[Symbol.asyncDispose]());
-  await cluster.start([1, 2]);
-  await cluster.start([3], { 'min.insync.replicas': 3 });
+  await cluster.startReady([1, 2]);
+  await cluster.startReady([3], { 'min.insync.replicas': 3 });
 
   test('the node logs a min.insync.replicas that has no effect, and doctor names it', async () => {
     const warning = 'the static min.insync.replicas=3 has no effect, because the cluster has recorded 2';

@@ -1,7 +1,7 @@
 import type { Cluster, Consumer } from '@moldau/client';
 import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
-import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { threeNodes } from '../../kit/clusters/node-cluster.ts';
 
 const ONE_SHARD = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 };
 
@@ -21,8 +21,8 @@ async function readTo(consumer: Consumer, last: number): Promise<number[]> {
 }
 
 test('a standby member with stale metadata keeps the committed offset at a deposed leader', async () => {
-  await using cluster = await NodeCluster.create(ONE_SHARD);
-  await cluster.start([1, 2, 3]);
+  await using cluster = await threeNodes(ONE_SHARD);
+  await cluster.startReady([1, 2, 3]);
   const { admin } = await cluster.client([1, 2, 3]);
   const { coordinator } = (await admin.describeGroups(['billing']))[0]!;
   const [deposed, ...others] = [1, 2, 3].map((step) => ((coordinator + step - 1) % 3) + 1) as [number, number, number];
@@ -40,7 +40,7 @@ test('a standby member with stale metadata keeps the committed offset at a depos
   const takeover = standby.poll({ timeoutMs: WAIT.timeout });
   await vi.waitUntil(async () => (await admin.describeGroups(['billing']))[0]!.members.length === 2, WAIT);
 
-  await cluster.isolate(deposed);
+  cluster.isolate(deposed);
   await send(await cluster.client(others), 11, 110);
   await readTo(first, 109);
   await first.commit();
@@ -49,14 +49,14 @@ test('a standby member with stale metadata keeps the committed offset at a depos
   // The standby member takes over, and its metadata leads it to the deposed leader, whose log ends at 11.
   const offsets: number[] = (await takeover).map(({ offset }) => offset);
   expect(offsets[0]).toBe(110);
-  await cluster.heal();
+  cluster.heal();
   if (!offsets.includes(209)) offsets.push(...(await readTo(standby, 209)));
   expect(offsets).toEqual(Array.from({ length: 100 }, (_, index) => 110 + index));
 });
 
 test('a transaction commits within seconds after its coordinator was cut off from its peers', async () => {
-  await using cluster = await NodeCluster.create(ONE_SHARD);
-  await cluster.start([1, 2, 3]);
+  await using cluster = await threeNodes(ONE_SHARD);
+  await cluster.startReady([1, 2, 3]);
   const client = await cluster.client([1, 2, 3]);
   await client.admin.createTopic({ name: 'web' });
   // The client sends its lookups to each broker in turn, so one of three producers queries the deposed coordinator.
@@ -72,7 +72,7 @@ test('a transaction commits within seconds after its coordinator was cut off fro
   );
   await vi.waitUntil(() => written === producers.length, WAIT);
   const { topics } = await client.admin.metadata({ topics: ['__transaction_state'] });
-  await cluster.isolate(topics[0]!.partitions[0]!.leader);
+  cluster.isolate(topics[0]!.partitions[0]!.leader);
   const isolatedAt = performance.now();
   isolated.resolve();
   await Promise.all(commits);

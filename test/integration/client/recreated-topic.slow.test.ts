@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { threeNodes } from '../../kit/clusters/node-cluster.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { until } from '../../kit/until.ts';
 
@@ -9,17 +9,17 @@ async function fill(client: Cluster): Promise<void> {
 }
 
 test('a consumer does not start at the log start offset of a deleted topic that an isolated broker still has', async () => {
-  await using cluster = await NodeCluster.create();
-  await cluster.start([1, 2, 3]);
+  await using cluster = await threeNodes();
+  await cluster.startReady([1, 2, 3]);
   const client = await cluster.client([1, 2]);
   const { admin } = client;
   await admin.createTopic({ name: 'web', assignment: [[3, 1, 2]] });
   await fill(client);
-  const leader = await KafkaConversation.open(Number(cluster.address(3).split(':')[1]));
+  const leader = await KafkaConversation.open(cluster.portsOf(3).client);
   const topics = [{ name: 'web', partitions: [{ partitionIndex: 0, offset: 5 }] }];
   const deleted = await leader.request('deleteRecords', { topics, timeoutMs: 30_000 }).finally(() => leader.close());
   expect(deleted.topics[0]!.partitions).toMatchObject([{ errorCode: 0, lowWatermark: 5 }]);
-  await cluster.isolate(3);
+  cluster.isolate(3);
   await until('the topic is deleted', async () => {
     const { error } = (await admin.deleteTopics(['web'], { timeoutMs: 5000 }))[0]!;
     return error === undefined || error.error === 'UNKNOWN_TOPIC_OR_PARTITION';

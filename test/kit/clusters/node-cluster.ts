@@ -1,94 +1,217 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, type ConnectOptions, connect } from '@moldau/client';
-import type { Configuration, Logger } from '@moldau/core';
+import { type Configuration, type Logger, resolveConfiguration } from '@moldau/core';
+import type { MoldauNode } from '@moldau/server';
 import { Server } from '@moldau/server/io';
-import { WAIT } from '@moldau/test-kit';
-import { vi } from 'vitest';
+import type { SecurityTimeouts } from '../../../packages/server/src/io/authentication/security-timeouts.ts';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
-import { type GivenSettings, nodeConfigurations, portsFor } from '../../../packages/testing/src/node-configurations.ts';
+import { replication } from '../../../packages/testing/src/node-configurations.ts';
+import { until, within } from '../until.ts';
 
-/** Three nodes in this process. A test starts each with its own settings, and can cut one off from its peers. */
+/** Node settings by their Kafka names. `undefined` restores the product's default. */
+export type Settings = Readonly<Record<string, string | number | boolean | undefined>>;
+
+const NODES_MAX = 6;
+
+/** Nodes in this process that communicate over sockets. Each has a directory and three ports, and starts with its own settings. */
 export class NodeCluster implements AsyncDisposable {
-  /** The messages of all warnings that the nodes have logged. */
+  readonly directory = mkdtempSync(join(tmpdir(), 'moldau-nodes-'));
+  /** The log lines of all nodes, as `ID: MESSAGE FIELDS`. Debug lines begin with `debug`. */
+  readonly log: string[] = [];
+  /** The messages of all warnings and errors. */
   readonly warnings: string[] = [];
-  readonly #directory: string;
-  readonly #ports: readonly number[];
-  readonly #settings: GivenSettings;
-  readonly #servers = new Map<number, Server>();
+  /** The running nodes. An empty node is missing until it has found its cluster. */
+  readonly servers = new Map<number, Server>();
+  readonly #ports: number[];
+  readonly #settings: Settings;
+  readonly #voters: readonly number[];
+  readonly #starts = new Map<number, { readonly abort: AbortController; readonly started: Promise<unknown> }>();
   readonly #clients: Cluster[] = [];
 
-  private constructor(directory: string, ports: readonly number[], settings: GivenSettings) {
-    this.#directory = directory;
+  private constructor(ports: number[], settings: Settings, voters: readonly number[]) {
     this.#ports = ports;
-    this.#settings = { 'cluster.id': 'AAAAAAAAAAAAAAAAAAAAQQ', ...settings };
+    this.#settings = settings;
+    this.#voters = voters;
   }
 
-  /** No node runs yet. */
-  static async create(settings: GivenSettings = {}): Promise<NodeCluster> {
-    const directory = await mkdtemp(join(tmpdir(), 'moldau-'));
-    return new NodeCluster(directory, await freePorts(portsFor(3)), settings);
+  /** Starts no node. With `voters` the quorum is static, and the other nodes are only brokers. */
+  static async create(settings: Settings = {}, voters: readonly number[] = []): Promise<NodeCluster> {
+    return new NodeCluster(await freePorts(3 * NODES_MAX), settings, voters);
   }
 
-  /** The client address of a node. */
+  portsOf(id: number): Readonly<Record<'client' | 'peer' | 'http', number>> {
+    const [client, peer, http] = this.#ports.slice(3 * (id - 1)) as [number, number, number];
+    return { client, peer, http };
+  }
+
+  /** The address of the client listener, whose name is CLIENTS. */
   address(id: number): string {
-    return this.#configuration(id).listeners[0]!.replace(/^.*:\/\//, '');
+    return `127.0.0.1:${this.portsOf(id).client}`;
   }
 
   peerAddress(id: number): string {
-    return this.#configuration(id)['peer.listener']!;
+    return `127.0.0.1:${this.portsOf(id).peer}`;
   }
 
-  /** Resolves when these nodes are ready. */
-  async start(ids: readonly number[], settings: GivenSettings = {}): Promise<void> {
-    const warn = (message: string) => void this.warnings.push(message);
-    const logger: Logger = { debug() {}, info() {}, warn, error: warn, child: () => logger };
+  /** The setting that lists these nodes as static voters. */
+  voters(...ids: number[]): Settings {
+    return { 'controller.quorum.voters': ids.map((id) => `${id}@${this.peerAddress(id)}`).join() };
+  }
+
+  /** The setting with which a node finds its cluster through these nodes. */
+  seeds(...ids: number[]): Settings {
+    return { 'controller.quorum.bootstrap.servers': ids.map((id) => this.peerAddress(id)).join() };
+  }
+
+  node(id: number): MoldauNode {
+    return this.servers.get(id)!.node;
+  }
+
+  configuration(id: number, settings: Settings = {}): Configuration {
+    const all: Settings = {
+      'node.id': id,
+      listeners: `CLIENTS://${this.address(id)}`,
+      'listener.security.protocol.map': 'CLIENTS:PLAINTEXT',
+      'peer.listener': this.peerAddress(id),
+      'http.listener': `127.0.0.1:${this.portsOf(id).http}`,
+      'log.dirs': join(this.directory, String(id)),
+      'native.calls.enable': false,
+      ...(this.#voters.length > 0 && {
+        ...this.voters(...this.#voters),
+        'cluster.id': 'AAAAAAAAAAAAAAAAAAAAQQ',
+        'process.roles': this.#voters.includes(id) ? 'broker,controller' : 'broker',
+      }),
+      ...this.#settings,
+      ...settings,
+    };
+    const sets = Object.entries(all).flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`));
+    const { configuration, errors } = resolveConfiguration({ sets });
+    if (errors.length > 0) throw new Error(errors.join('\n'));
+    return configuration;
+  }
+
+  /** Kills the node if it runs, and starts it. Resolves when it has a cluster. A test may leave the promise pending. */
+  start(id: number, settings: Settings = {}, timeouts: SecurityTimeouts = {}): Promise<MoldauNode> {
+    const abort = new AbortController();
     const halt = (reason: string): never => {
-      throw new Error(`a node halted: ${reason}`);
+      throw new Error(`node ${id} halted: ${reason}`);
     };
-    // Empty nodes wait for each other before they found a cluster, so they must start at the same time.
-    const start = async (id: number) => {
-      const configuration = this.#configuration(id, settings);
-      this.#servers.set(id, await Server.start({ configuration, logger, halt, cutFile: this.#cutFile(id) }));
-    };
-    await Promise.all(ids.map(start));
-    await vi.waitUntil(() => ids.every((id) => this.#servers.get(id)!.isReady), WAIT);
+    const options = { logger: this.#logger(id), halt, timeouts, signal: abort.signal, cutFile: this.#cutFile(id) };
+    const started = this.kill(id).then(async () => {
+      this.servers.set(id, await Server.start({ ...options, configuration: this.configuration(id, settings) }));
+      return this.node(id);
+    });
+    this.#starts.set(id, { abort, started });
+    const limited = within(`the start of node ${id}`, started);
+    limited.catch(({ message }: Error) => abort.signal.aborted || this.log.push(`${id} did not start: ${message}`));
+    return limited;
   }
 
-  async client(ids: readonly number[], options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<Cluster> {
-    const client = await connect({ ...options, bootstrap: ids.map((id) => this.address(id)).join() });
+  /** Starts the nodes at the same time, because empty voters wait for each other. Resolves when they are ready. */
+  async startReady(ids: readonly number[], settings: Settings | ((id: number) => Settings) = {}): Promise<void> {
+    await Promise.all(ids.map((id) => this.start(id, typeof settings === 'function' ? settings(id) : settings)));
+    await this.ready(...ids);
+  }
+
+  async ready(...ids: number[]): Promise<void> {
+    await this.until(`the nodes ${ids} are ready`, () => ids.every((id) => this.servers.get(id)?.isReady));
+  }
+
+  /** Resolves to the first log line that has all of `fragments`. */
+  logged(...fragments: (string | RegExp)[]): Promise<string> {
+    const matches = (line: string) =>
+      fragments.every((each) => (typeof each === 'string' ? line.includes(each) : each.test(line)));
+    return this.until(`a node logs ${fragments}`, () => this.log.find(matches));
+  }
+
+  /** Like `until`, but the error of a timeout includes the end of the log. */
+  until<Result>(what: string, condition: () => Result): ReturnType<typeof until<Result>> {
+    return until(what, condition).catch(({ message }: Error) => {
+      throw new Error(`${message}; the log ends with\n${this.log.slice(-30).join('\n')}`);
+    });
+  }
+
+  /** The cluster closes this client when it is disposed of. */
+  async client(ids: readonly number[], options: ConnectOptions = {}): Promise<Cluster> {
+    const client = await connect({ bootstrap: ids.map((id) => this.address(id)).join(), ...options });
     this.#clients.push(client);
     return client;
   }
 
+  /** A controlled shutdown. */
+  stop(id: number): Promise<void> {
+    return this.#end(id, 'stop');
+  }
+
+  async kill(...ids: number[]): Promise<void> {
+    await Promise.all(ids.map((id) => this.#end(id, 'kill')));
+  }
+
+  /** Kills the nodes and deletes their data. */
+  async wipe(...ids: number[]): Promise<void> {
+    await this.kill(...ids);
+    for (const id of ids) rmSync(join(this.directory, String(id)), { recursive: true });
+  }
+
+  /** Gives a stopped node other ports. */
+  async move(id: number): Promise<void> {
+    this.#ports.splice(3 * (id - 1), 3, ...(await freePorts(3)));
+  }
+
   /** The node loses its peers and keeps its clients. */
-  async isolate(isolated: number): Promise<void> {
-    const ids = [1, 2, 3];
-    const peerPort = (id: number) => Number(this.peerAddress(id).split(':')[1]);
+  isolate(isolated: number): void {
+    const ids = [...this.servers.keys()];
     for (const id of ids) {
-      const ports = ids.filter((other) => other !== id && [id, other].includes(isolated)).map(peerPort);
-      await writeFile(this.#cutFile(id), JSON.stringify({ pid: process.pid, ports }));
+      const lost = ids.filter((other) => other !== id && [id, other].includes(isolated));
+      const ports = lost.map((other) => this.portsOf(other).peer);
+      writeFileSync(this.#cutFile(id), JSON.stringify({ pid: process.pid, ports }));
     }
     process.emit('SIGURG');
   }
 
-  async heal(): Promise<void> {
-    for (const id of this.#servers.keys()) await rm(this.#cutFile(id));
+  heal(): void {
+    for (const id of this.servers.keys()) rmSync(this.#cutFile(id));
     process.emit('SIGURG');
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     await Promise.all(this.#clients.map((client) => client.close({ timeoutMs: 0 })));
-    await Promise.all(Array.from(this.#servers.values(), (server) => server.kill()));
-    await rm(this.#directory, { recursive: true, force: true });
+    await this.kill(...this.#starts.keys());
+    rmSync(this.directory, { recursive: true, force: true });
   }
 
-  #configuration(id: number, own: GivenSettings = {}): Configuration {
-    return nodeConfigurations(3, this.#ports, this.#directory, { ...this.#settings, ...own })[id - 1]!;
+  /** Also ends a start that still waits for a cluster. */
+  async #end(id: number, how: 'stop' | 'kill'): Promise<void> {
+    const start = this.#starts.get(id);
+    if (start === undefined) return;
+    this.#starts.delete(id);
+    start.abort.abort();
+    await start.started.catch(() => {}); // `start` has reported the error
+    const server = this.servers.get(id);
+    this.servers.delete(id);
+    await server?.[how]();
+  }
+
+  #logger(id: number): Logger {
+    const record = (prefix: string, message: string, fields: object = {}) =>
+      void this.log.push(`${prefix}${id}: ${message} ${JSON.stringify(fields)}`);
+    const warn = (message: string, fields?: object) => {
+      this.warnings.push(message);
+      record('', message, fields);
+    };
+    const [debug, info] = [record.bind(null, 'debug '), record.bind(null, '')];
+    const logger: Logger = { debug, info, warn, error: warn, child: () => logger };
+    return logger;
   }
 
   #cutFile(id: number): string {
-    return join(this.#directory, `cut-${id}.json`);
+    return join(this.directory, `cut-${id}.json`);
   }
+}
+
+/** Three static voters with the replication settings of `startCluster`. No node runs yet. */
+export function threeNodes(settings: Settings = {}): Promise<NodeCluster> {
+  return NodeCluster.create({ ...replication(3), 'group.initial.rebalance.delay.ms': 0, ...settings }, [1, 2, 3]);
 }
