@@ -1,56 +1,51 @@
 // Rolls real nodes that run in this process. They share a host.
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Cluster, connect } from '@moldau/client';
+import type { Cluster } from '@moldau/client';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { ChangingCluster } from '../../kit/clusters/changing-cluster.ts';
+import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
 const BROKER = { 'process.roles': 'broker' };
 
-let cluster: ChangingCluster;
+let cluster: NodeCluster;
 let client: Cluster;
-let directory: string;
 
 const describeNode = async (id: number) => (await client.admin.describeNodes()).nodes.find((node) => node.id === id)!;
 const roll = (...words: string[]) => {
-  vi.stubEnv('XDG_STATE_HOME', directory);
-  return moldau(['node', 'roll', ...words, '--bootstrap', cluster.client(1)]);
+  vi.stubEnv('XDG_STATE_HOME', cluster.directory);
+  return moldau(['node', 'roll', ...words, '--bootstrap', cluster.address(1)]);
 };
 
 /** Broker 4 is lost, and has no replicas. */
 beforeAll(async () => {
-  directory = mkdtempSync(join(tmpdir(), 'moldau-roll-'));
-  cluster = await ChangingCluster.create();
+  cluster = await NodeCluster.create();
   await cluster.start(1);
-  await Promise.all([2, 3, 4].map((id) => cluster.join(id, 1, BROKER)));
-  await until('all nodes are ready', () => [1, 2, 3, 4].every((id) => cluster.node(id).isReady));
-  client = await connect({ bootstrap: cluster.client(1) });
-  await cluster.end(4, 'kill');
+  await Promise.all([2, 3, 4].map((id) => cluster.start(id, { ...cluster.seeds(1), ...BROKER })));
+  await cluster.ready(1, 2, 3, 4);
+  client = await cluster.client([1]);
+  await cluster.kill(4);
   await client.admin.alterConfigs({ type: 'broker', name: '' }, { set: { 'balancer.node.lost.ms': '4000' } });
   await until('broker 4 is lost', async () => (await describeNode(4)).isLost);
 });
 
-afterAll(async () => {
-  await client.close();
-  await cluster[Symbol.asyncDispose]();
-  rmSync(directory, { recursive: true });
-});
+afterAll(() => cluster[Symbol.asyncDispose]());
 
 test('a roll skips a lost broker without replicas', async () => {
-  const file = join(directory, 'first');
+  const file = join(cluster.directory, 'first');
   const { stderr } = await roll('--exec', `echo {id} > ${file}; false`);
   expect([readFileSync(file, 'utf8'), stderr]).toEqual(['2\n', expect.stringMatching(/skipping node 4/)]);
 });
 
 test('a command for a whole host runs once for all its nodes', async () => {
-  const [runs, done] = [join(directory, 'runs'), join(directory, 'done')];
+  const [runs, done] = [join(cluster.directory, 'runs'), join(cluster.directory, 'done')];
   const exec = `echo {host} >> ${runs}; while [ -e ${runs} -a ! -e ${done} ]; do sleep 0.1; done`;
   const rolling = roll('2', '3', '--exec', exec, '--timeout', '60s', '--json');
   await until('the command runs', () => existsSync(runs));
-  await Promise.all([2, 3].map((id) => cluster.end(id, 'stop').then(() => cluster.join(id, 1, BROKER))));
+  await Promise.all(
+    [2, 3].map((id) => cluster.stop(id).then(() => cluster.start(id, { ...cluster.seeds(1), ...BROKER }))),
+  );
   writeFileSync(done, '');
   expect(JSON.parse((await rolling).stdout).restarted).toMatchObject([{ id: 2 }, { id: 3 }]);
   expect([readFileSync(runs, 'utf8'), (await describeNode(1)).maintenance]).toEqual(['127.0.0.1\n', undefined]);
@@ -59,7 +54,7 @@ test('a command for a whole host runs once for all its nodes', async () => {
 test('a command for a whole host does not run while another node there must not stop', async () => {
   await client.admin.createTopic({ name: 'web', assignment: [[2, 3]] });
   await client.admin.requestMaintenance(2);
-  const file = join(directory, 'unsafe');
+  const file = join(cluster.directory, 'unsafe');
   const { code, stderr } = await roll('4', '--exec', `echo {host} > ${file}`, '--timeout', '1s');
   expect([code, existsSync(file)]).toEqual([1, false]);
   expect(stderr).toMatch(/node 3, which is on the same host, must wait: web-0.*\{id\}/);
