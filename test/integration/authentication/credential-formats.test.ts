@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { makeAuthority } from '../../kit/certificates.ts';
+import { authorityOf } from '../../kit/clusters/secured-nodes.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { CANARY, passwordOf, SaslNode } from './sasl-node.ts';
 
@@ -55,7 +56,7 @@ test.each([
 
 test('the CLI accepts a librdkafka file', async () => {
   const properties = `security.protocol=sasl_ssl\nsasl.mechanisms=scram-sha-512\nsasl.username=admin
-sasl.password=${passwordOf('admin')}\nssl.ca.location=${node.nodes.authority.file}\n`;
+sasl.password=${passwordOf('admin')}\nssl.ca.location=${authorityOf(node.nodes).file}\n`;
   expect(await run(['users', 'list'], properties, '', node.ports.SECURE)).toMatchObject({ code: 0, stderr: '' });
 });
 
@@ -94,7 +95,7 @@ test('a node reads a JAAS file by its URL, and a JWKS from an endpoint with a pr
   });
   await expect(node.restart(settings('ssl.truststore.location="/none"'))).rejects.toThrow('/none cannot be read');
   await expect(node.restart(settings('ssl.trustore.location="/none"'))).rejects.toThrow('ssl.trustore.location');
-  await node.restart(settings(`ssl.truststore.location="${node.nodes.authority.file}"`));
+  await node.restart(settings(`ssl.truststore.location="${authorityOf(node.nodes).file}"`));
   await node.nodes.logged('cannot read the JWKS of the token issuer', 'certificate');
   await node.restart(
     settings(`ssl.truststore.location="${authority.file}" ssl.truststore.type=PEM ssl.protocol=TLSv1.2`),

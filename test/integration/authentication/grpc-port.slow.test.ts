@@ -10,6 +10,7 @@ import { LANE_PREFACE, type Method, methods } from '@moldau/rpc';
 import { SeededRandom } from '@moldau/simulator';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { authorityOf } from '../../kit/clusters/secured-nodes.ts';
 import { endingIn } from '../../kit/issuer.ts';
 import { damage } from '../../kit/protocol/mutations.ts';
 import { sized } from '../../kit/protocol/raw-client.ts';
@@ -88,7 +89,7 @@ afterAll(() => node[Symbol.asyncDispose]());
 describe('gRPC', () => {
   test('every method, including Lanes.Open, requires authentication (W10)', async () => {
     using channel = new Channel();
-    const paths = [...node.nodes.servers.get(1)!.node.clientServices('CLIENTS').keys(), methods.Lanes.Open.path];
+    const paths = [...node.nodes.node(1).clientServices('CLIENTS').keys(), methods.Lanes.Open.path];
     expect(paths.length).toBeGreaterThan(20);
     for (const path of paths)
       expect(await channel.call(path, {}, message(Buffer.alloc(0))), path).toMatchObject({
@@ -193,7 +194,7 @@ describe('gRPC', () => {
     const random = new SeededRandom('after a login');
     const valid = message(ALL_TOPICS);
     const compressed = message(gzipSync(ALL_TOPICS), true);
-    for (const path of [...node.nodes.servers.get(1)!.node.clientServices('CLIENTS').keys(), methods.Lanes.Open.path]) {
+    for (const path of [...node.nodes.node(1).clientServices('CLIENTS').keys(), methods.Lanes.Open.path]) {
       using channel = new Channel();
       expect(await channel.topics(authorization), `before ${path}`).toEqual(['alice']);
       for (const encoding of ['identity', 'gzip', 'deflate', 'unknown'])
@@ -333,7 +334,7 @@ test('the CLI takes credentials from --config, from environment variables and fr
   const plain = `127.0.0.1:${node.ports.CLIENTS}`;
   writeFileSync(
     file,
-    `bootstrap.servers=127.0.0.1:${node.ports.SECURE}\nsecurity.protocol=SASL_SSL\nssl.truststore.location=${node.nodes.authority.file}
+    `bootstrap.servers=127.0.0.1:${node.ports.SECURE}\nsecurity.protocol=SASL_SSL\nssl.truststore.location=${authorityOf(node.nodes).file}
 sasl.mechanism=SCRAM-SHA-512\nsasl.jaas.config=a.ScramLoginModule required username="admin" password="${passwordOf('admin')}";`,
   );
   writeFileSync(tokenFile, `${node.issuer.token()}\n`);

@@ -1,5 +1,6 @@
 import { type Cluster, type ConnectOptions, connect } from '@moldau/client';
-import { type Overrides, SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { NodeCluster, Settings } from '../../kit/clusters/node-cluster.ts';
+import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 import { Issuer } from '../../kit/issuer.ts';
 
 /** Every password in these tests contains this marker, so a test can detect a password that leaks into output. */
@@ -17,27 +18,27 @@ const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule';
  * `admin` is a SCRAM super user, `paul` is a PLAIN user in the JAAS configuration, and `issuer` signs tokens.
  */
 export class SaslNode implements AsyncDisposable {
-  readonly nodes: SecuredNodes;
+  readonly nodes: NodeCluster;
   readonly issuer: Issuer;
   readonly ports: Readonly<Record<'CLIENTS' | 'SHORT' | 'SECURE', number>>;
   admin!: Cluster;
 
-  private constructor(nodes: SecuredNodes, issuer: Issuer) {
+  private constructor(nodes: NodeCluster, issuer: Issuer) {
     this.nodes = nodes;
     this.issuer = issuer;
     this.ports = { CLIENTS: nodes.portsOf(1).client, SHORT: nodes.portsOf(2).client, SECURE: nodes.portsOf(2).peer };
   }
 
   static async start(): Promise<SaslNode> {
-    const node = new SaslNode(await SecuredNodes.plan(2), await Issuer.start());
+    const node = new SaslNode(await securedNodes(), await Issuer.start());
     await node.restart();
     node.admin = await node.connect({ username: 'admin', password: passwordOf('admin') });
     return node;
   }
 
-  async restart(more: Overrides = {}): Promise<void> {
-    await this.nodes.start(1, {
-      ...this.nodes.tlsSettings(1),
+  async restart(more: Settings = {}): Promise<void> {
+    await this.nodes.startReady([1], {
+      ...tlsSettings(this.nodes, 1),
       ...this.issuer.settings,
       listeners: Object.entries(this.ports)
         .map(([name, port]) => `${name}://127.0.0.1:${port}`)
@@ -60,11 +61,10 @@ export class SaslNode implements AsyncDisposable {
       'group.initial.rebalance.delay.ms': 0,
       ...more,
     });
-    await this.nodes.ready(1);
   }
 
   connect(options: ConnectOptions, listener: keyof SaslNode['ports'] = 'CLIENTS'): Promise<Cluster> {
-    const tls = { securityProtocol: 'SASL_SSL', sslTruststoreLocation: this.nodes.authority.file } as const;
+    const tls = { securityProtocol: 'SASL_SSL', sslTruststoreLocation: authorityOf(this.nodes).file } as const;
     const protocol = listener === 'SECURE' ? tls : ({ securityProtocol: 'SASL_PLAINTEXT' } as const);
     return connect({ bootstrap: `127.0.0.1:${this.ports[listener]}`, ...protocol, ...options });
   }
@@ -90,7 +90,7 @@ export class SaslNode implements AsyncDisposable {
 
   /** Returns the audit log entries for this user's failed authentications. */
   failedAuthenticationsOf(user: string): { readonly text: string; readonly count: number }[] {
-    const lines = this.nodes.servers.get(1)!.node.audit.newest(1000);
+    const lines = this.nodes.node(1).audit.newest(1000);
     return lines.filter(({ kind, principal }) => kind === 'login' && principal === `User:${user}`);
   }
 

@@ -1,31 +1,32 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@moldau/client';
-import { nodeSettings, type Settings } from '@moldau/core';
+import { nodeSettings, type Settings as SettingsTable } from '@moldau/core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type Overrides, SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { NodeCluster, Settings } from '../../kit/clusters/node-cluster.ts';
+import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 import { Issuer } from '../../kit/issuer.ts';
 import { CANARY } from './sasl-node.ts';
 
-let nodes: SecuredNodes;
+let nodes: NodeCluster;
 let issuer: Issuer;
-let tlsSettings: Overrides;
+let certificate: Settings;
 const JAAS = 'listener.name.clients.plain.sasl.jaas.config';
 const KEYS = 'sasl.oauthbearer.jwks.endpoint.url';
 const PLAIN = { 'sasl.enabled.mechanisms': 'PLAIN' };
-const tokens = (more: Overrides) => ({ 'sasl.enabled.mechanisms': 'OAUTHBEARER', ...issuer.settings, ...more });
-const start = (overrides: Overrides) =>
-  nodes.start(1, { ...tlsSettings, 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', ...overrides });
+const tokens = (more: Settings) => ({ 'sasl.enabled.mechanisms': 'OAUTHBEARER', ...issuer.settings, ...more });
+const start = (overrides: Settings) =>
+  nodes.start(1, { ...certificate, 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', ...overrides });
 const client = (options: object) =>
-  connect({ bootstrap: nodes.bootstrap(), securityProtocol: 'SASL_PLAINTEXT', ...options });
+  connect({ bootstrap: nodes.address(1), securityProtocol: 'SASL_PLAINTEXT', ...options });
 
 beforeAll(async () => {
-  [nodes, issuer] = await Promise.all([SecuredNodes.plan(1), Issuer.start()]);
-  tlsSettings = nodes.tlsSettings(1);
+  [nodes, issuer] = await Promise.all([securedNodes(), Issuer.start()]);
+  certificate = tlsSettings(nodes, 1);
 });
 afterAll(() => Promise.all([nodes[Symbol.asyncDispose](), issuer[Symbol.asyncDispose]()]));
 
-test.each<[string, () => Overrides]>([
+test.each<[string, () => Settings]>([
   ['(GSSAPI is not supported); set sasl.enabled.mechanisms=SCRAM-SHA-512', () => ({})],
   [
     'sasl.enabled.mechanisms names the unsupported mechanism SCRAM-SHA-1; use any of PLAIN',
@@ -52,7 +53,7 @@ test.each<[string, () => Overrides]>([
     `${KEYS} is not a secure URL for signing keys`,
     () => tokens({ [KEYS]: issuer.url.replace('//', `//a:${CANARY}@`) }),
   ],
-  ['is not a JSON Web Key Set', () => tokens({ [KEYS]: `file://${nodes.authority.file}` })],
+  ['is not a JSON Web Key Set', () => tokens({ [KEYS]: `file://${authorityOf(nodes).file}` })],
 ])('the node fails to start (W12): %s', async (expected, overrides) => {
   const error = await start(overrides()).catch((thrown) => thrown);
   expect(error).toMatchObject({ name: 'StartRefused', message: expect.stringContaining(expected) });
@@ -78,7 +79,7 @@ test("a node reads users from its listener's JAAS section and keys from a file, 
   const staticNames =
     /(?:location|url|class|classes|class\.name|config|file|dirs|providers)$|^(?:super\.users|sasl\.|peer\.)/;
   // `cordoned.log.dirs` is dynamic, as in Kafka. A node never opens the paths in it.
-  const guarded = Object.entries(nodeSettings as Settings).filter(
+  const guarded = Object.entries(nodeSettings as SettingsTable).filter(
     ([name, row]) => row.sensitive || (staticNames.test(name) && name !== 'cordoned.log.dirs'),
   );
   const names = guarded.flatMap(([name, { per, reloads }]) => [

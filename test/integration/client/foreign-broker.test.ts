@@ -6,15 +6,15 @@ import { connect } from '@moldau/client';
 import type { ClientOptions } from '@moldau/core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { makeAuthority } from '../../kit/certificates.ts';
-import { SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 
 const NOT_MOLDAU = /speaks Kafka's protocol but not gRPC.*use a Kafka client/;
-let nodes: SecuredNodes;
+let nodes: NodeCluster;
 
 beforeAll(async () => {
-  nodes = await SecuredNodes.plan(2);
-  await nodes.start(1, {});
-  await nodes.ready(1);
+  nodes = await securedNodes();
+  await nodes.startReady([1]);
 });
 afterAll(() => nodes[Symbol.asyncDispose]());
 
@@ -39,29 +39,28 @@ async function proxy(rejections: number, keystore?: string): Promise<string> {
 
 test("connect fails without waiting for its timeout at a broker that speaks only Kafka's protocol", async () => {
   const timeoutMs = 3_600_000;
-  const bootstrap = [await proxy(Infinity), nodes.bootstrap(2)];
+  const bootstrap = [await proxy(Infinity), nodes.address(2)];
   await expect(connect({ bootstrap, timeoutMs })).rejects.toThrow(NOT_MOLDAU);
-  const secured = await proxy(Infinity, nodes.authority.issue({ name: 'kafka' }).keystore);
-  const tls = { securityProtocol: 'SSL', sslTruststoreLocation: nodes.authority.file } as const;
+  const secured = await proxy(Infinity, authorityOf(nodes).issue({ name: 'kafka' }).keystore);
+  const tls = { securityProtocol: 'SSL', sslTruststoreLocation: authorityOf(nodes).file } as const;
   await expect(connect({ bootstrap: secured, timeoutMs, ...tls })).rejects.toThrow(NOT_MOLDAU);
 });
 
 test('a Moldau broker that closes one connection, or follows a Kafka broker in the list, is still reached', async () => {
-  for (const bootstrap of [[await proxy(1)], [await proxy(Infinity), nodes.bootstrap()]]) {
+  for (const bootstrap of [[await proxy(1)], [await proxy(Infinity), nodes.address(1)]]) {
     await using client = await connect({ bootstrap });
     expect((await client.admin.metadata({ topics: [] })).brokers).toHaveLength(1);
   }
 });
 
 test('a client certificate that the broker does not trust is named as the likely cause', async () => {
-  await using secured = await SecuredNodes.plan(1);
+  await using secured = await securedNodes();
   const listener = { 'listener.security.protocol.map': 'CLIENTS:SSL', 'ssl.client.auth': 'required' };
-  await secured.start(1, { ...secured.tlsSettings(1), ...listener });
-  await secured.ready(1);
+  await secured.startReady([1], { ...tlsSettings(secured, 1), ...listener });
   const options = {
-    bootstrap: secured.bootstrap(),
+    bootstrap: secured.address(1),
     securityProtocol: 'SSL',
-    sslTruststoreLocation: secured.authority.file,
+    sslTruststoreLocation: authorityOf(secured).file,
     sslKeystoreLocation: makeAuthority(secured.directory, 'other').issue({ name: 'app' }).keystore,
     timeoutMs: 300,
   } as const;
@@ -71,28 +70,28 @@ test('a client certificate that the broker does not trust is named as the likely
 });
 
 test('a TLS broker without a quorum is not reported as a certificate problem alone', async () => {
-  await using secured = await SecuredNodes.plan(2, [1, 2]);
+  await using secured = await securedNodes([1, 2]);
   const settings = {
     'listener.security.protocol.map': 'CLIENTS:SSL',
     'peer.principals': 'User:CN=node-1; User:CN=node-2',
   };
-  const start = (id: number) => secured.start(id, { ...secured.tlsSettings(id), ...settings });
+  const start = (id: number) => secured.start(id, { ...tlsSettings(secured, id), ...settings });
   await Promise.all([1, 2].map(start));
   await secured.ready(1, 2);
   await secured.kill(2);
   await start(1);
   const failure = (options: ClientOptions) =>
     connect({
-      bootstrap: secured.bootstrap(),
+      bootstrap: secured.address(1),
       securityProtocol: 'SSL',
-      sslTruststoreLocation: secured.authority.file,
+      sslTruststoreLocation: authorityOf(secured).file,
       timeoutMs: 300,
       ...options,
     }).catch(String);
   await expect
     .poll(() => failure({}))
     .toMatch(/after the TLS handshake.*\(BROKER_NOT_AVAILABLE\); check that a majority of the controllers/);
-  const sslKeystoreLocation = secured.authority.issue({ name: 'app' }).keystore;
+  const sslKeystoreLocation = authorityOf(secured).issue({ name: 'app' }).keystore;
   await expect
     .poll(() => failure({ sslKeystoreLocation }))
     .toMatch(/may not trust the client certificate.*majority of the controllers/);

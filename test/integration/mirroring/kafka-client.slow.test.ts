@@ -4,21 +4,22 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readKafkaClientFile } from '../../../packages/cli/src/client/kafka-client-file.ts';
 import { promotedTopics } from '../../../packages/cli/src/copy/promoted-topics.ts';
 import { KAFKA_USER } from '../../kit/clusters/apache-kafka.ts';
-import { SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { authorityOf, securedNodes } from '../../kit/clusters/secured-nodes.ts';
 import { securedClientSuite } from '../../kit/mirroring/secured-client-suite.ts';
 
 describe('the Kafka protocol client against Moldau', () => {
   const protocols = ['PLAINTEXT', 'SSL', 'SASL_SSL'] as const;
   /** A node has one client listener, so each protocol has a cluster of its own. */
-  const clusters: SecuredNodes[] = [];
+  const clusters: NodeCluster[] = [];
 
   beforeAll(async () => {
     const { username, password } = KAFKA_USER;
     for (const protocol of protocols) {
-      const nodes = await SecuredNodes.plan(1);
+      const nodes = await securedNodes();
       clusters.push(nodes);
-      const { authority } = clusters[0]!;
-      await nodes.start(1, {
+      const authority = authorityOf(clusters[0]!);
+      await nodes.startReady([1], {
         'listener.security.protocol.map': `CLIENTS:${protocol}`,
         ...(protocol !== 'PLAINTEXT' && {
           'ssl.keystore.location': authority.issue({ name: protocol }).keystore,
@@ -30,7 +31,6 @@ describe('the Kafka protocol client against Moldau', () => {
           'add.scram': ['256', '512'].map((bits) => `SCRAM-SHA-${bits}=[name=${username},password=${password}]`).join(),
         }),
       });
-      await nodes.ready(1);
     }
   });
 
@@ -45,13 +45,13 @@ describe('the Kafka protocol client against Moldau', () => {
   }
 
   it.each(['SSL', 'SASL_SSL'] as const)('looks up promotion offsets with the same %s settings', async (protocol) => {
-    const { authority } = clusters[0]!;
+    const authority = authorityOf(clusters[0]!);
     const identity =
       protocol === 'SSL'
         ? [`ssl.keystore.location=${authority.issue({ name: 'copy' }).keystore}`]
         : [`username=${KAFKA_USER.username}`, `password=${KAFKA_USER.password}`];
     const settings = readFile([
-      `bootstrap.servers=${clusters[protocols.indexOf(protocol)]!.bootstrap()}`,
+      `bootstrap.servers=${clusters[protocols.indexOf(protocol)]!.address(1)}`,
       `security.protocol=${protocol}`,
       `ssl.truststore.location=${authority.file}`,
       ...identity,
@@ -72,7 +72,7 @@ describe('the Kafka protocol client against Moldau', () => {
 
   securedClientSuite(() => ({
     directory: clusters[0]!.directory,
-    authority: clusters[0]!.authority,
-    addressOf: (listener) => clusters[protocols.indexOf(listener)]!.bootstrap(),
+    authority: authorityOf(clusters[0]!),
+    addressOf: (listener) => clusters[protocols.indexOf(listener)]!.address(1),
   }));
 });

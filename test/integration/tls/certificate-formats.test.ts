@@ -10,14 +10,15 @@ import { tlsContext } from '@moldau/security/tls';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { shownCertificate } from '../../../packages/cli/src/secure/shown-certificate.ts';
 import { makeAuthority } from '../../kit/certificates.ts';
-import { SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 
 /** A self-signed certificate with an empty subject, and its key. */
 const NO_SUBJECT = join(import.meta.dirname, '../../kit/fixtures/keys/no-subject.pem');
-let nodes: SecuredNodes;
+let nodes: NodeCluster;
 
 beforeAll(async () => {
-  nodes = await SecuredNodes.plan(1);
+  nodes = await securedNodes();
 });
 afterAll(() => nodes[Symbol.asyncDispose]());
 
@@ -37,12 +38,12 @@ test.each<[string, (pem: string) => string | Buffer]>([
   ['PEM in base64', (pem) => `${btoa(pem).replace(/.{76}/g, '$&\n')}\n`],
   ['PEM in UTF-16', (pem) => Buffer.from(`\ufeff${pem}`, 'utf16le')],
 ])('a truststore may be %s', (_, encode) => {
-  const sslTruststoreLocation = file(encode(readFileSync(nodes.authority.file, 'utf8')));
+  const sslTruststoreLocation = file(encode(readFileSync(authorityOf(nodes).file, 'utf8')));
   expect(contextOf({ sslTruststoreLocation }).truststore).toMatchObject([{ subject: 'CN=authority' }]);
 });
 
 test('PEM text in a setting may be in base64, and a key file may be DER', () => {
-  const { key, certificate } = nodes.authority.issue({ name: 'app' });
+  const { key, certificate } = authorityOf(nodes).issue({ name: 'app' });
   const [sslKeystoreKey, sslKeystoreCertificateChain] = [key, certificate].map((path) => readFileSync(path, 'base64'));
   const der = createPrivateKey(readFileSync(key)).export({ type: 'pkcs8', format: 'der' });
   for (const options of [
@@ -53,7 +54,7 @@ test('PEM text in a setting may be in base64, and a key file may be DER', () => 
 });
 
 test('the error explains an incomplete keystore or an unreadable truststore', () => {
-  const { key, certificate } = nodes.authority.issue({ name: 'app' });
+  const { key, certificate } = authorityOf(nodes).issue({ name: 'app' });
   expect(() => contextOf({ sslKeystoreLocation: certificate })).toThrow('ssl.keystore.key.location');
   expect(() => contextOf({ sslKeystoreKeyLocation: key })).toThrow('ssl.keystore.location');
   expect(() => contextOf({ sslTruststoreLocation: file('') })).toThrow('is empty');
@@ -61,30 +62,29 @@ test('the error explains an incomplete keystore or an unreadable truststore', ()
 });
 
 test('a node serves and reloads a key and a certificate from two files, and accepts a client without a subject', async () => {
-  const { key, certificate } = nodes.authority.issue({ name: 'node' });
-  const server = await nodes.start(1, {
+  const { key, certificate } = authorityOf(nodes).issue({ name: 'node' });
+  await nodes.startReady([1], {
     'listener.security.protocol.map': 'CLIENTS:SSL',
     'security.inter.broker.protocol': 'SSL',
     'ssl.keystore.location': certificate,
     'ssl.keystore.key.location': key,
-    'ssl.truststore.location': nodes.authority.file,
+    'ssl.truststore.location': authorityOf(nodes).file,
     'listener.name.clients.ssl.truststore.location': NO_SUBJECT,
     'ssl.client.auth': 'required',
     'authorizer.class.name': 'moldau',
   });
-  await nodes.ready(1);
   await using client = await connect({
-    bootstrap: nodes.bootstrap(),
+    bootstrap: nodes.address(1),
     securityProtocol: 'SSL',
-    sslTruststoreLocation: nodes.authority.file,
+    sslTruststoreLocation: authorityOf(nodes).file,
     sslKeystoreLocation: NO_SUBJECT,
   });
   await expect(client.admin.createTopic({ name: 'orders', partitions: 1 })).rejects.toThrow('User: needs CREATE');
 
-  nodes.authority.issue({ name: 'node' });
-  await server.reloadCertificates();
+  authorityOf(nodes).issue({ name: 'node' });
+  await nodes.servers.get(1)!.reloadCertificates();
   const pem = readFileSync(NO_SUBJECT);
-  const options = { host: '127.0.0.1', port: nodes.portsOf(1).client, ca: readFileSync(nodes.authority.file) };
+  const options = { host: '127.0.0.1', port: nodes.portsOf(1).client, ca: readFileSync(authorityOf(nodes).file) };
   const socket = connectTls({ ...options, key: pem, cert: pem });
   await once(socket, 'secureConnect');
   expect(socket.getPeerX509Certificate()?.raw).toEqual(new X509Certificate(readFileSync(certificate)).raw);
@@ -92,16 +92,15 @@ test('a node serves and reloads a key and a certificate from two files, and acce
 });
 
 test('both files can be replaced by changing their settings, but only within their directory', async () => {
-  await using own = await SecuredNodes.plan(1);
-  const first = nodes.authority.issue({ name: 'node' });
-  await own.start(1, {
+  await using own = await securedNodes();
+  const first = authorityOf(nodes).issue({ name: 'node' });
+  await own.startReady([1], {
     'listener.security.protocol.map': 'CLIENTS:SSL',
     'ssl.keystore.location': first.certificate,
     'ssl.keystore.key.location': first.key,
   });
-  await own.ready(1);
-  const tls = { securityProtocol: 'SSL', sslTruststoreLocation: nodes.authority.file } as const;
-  await using client = await connect({ bootstrap: own.bootstrap(), ...tls });
+  const tls = { securityProtocol: 'SSL', sslTruststoreLocation: authorityOf(nodes).file } as const;
+  await using client = await connect({ bootstrap: own.address(1), ...tls });
   const alter = (certificate: string, key: string) => {
     const prefix = 'listener.name.clients.ssl.keystore';
     const set = { [`${prefix}.location`]: certificate, [`${prefix}.key.location`]: key };
@@ -119,14 +118,13 @@ test('both files can be replaced by changing their settings, but only within the
 });
 
 test('a node fails to start if its certificate has an empty subject', async () => {
-  const start = nodes.start(1, { ...nodes.tlsSettings(1), 'ssl.keystore.location': NO_SUBJECT });
+  const start = nodes.start(1, { ...tlsSettings(nodes, 1), 'ssl.keystore.location': NO_SUBJECT });
   await expect(start).rejects.toThrow(/has an empty subject.*commonName/);
 });
 
 test('a client that offers ALPN has to include h2', async () => {
-  await nodes.start(1, { ...nodes.tlsSettings(1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
-  await nodes.ready(1);
-  const options = { host: '127.0.0.1', port: nodes.portsOf(1).client, ca: readFileSync(nodes.authority.file) };
+  await nodes.startReady([1], { ...tlsSettings(nodes, 1), 'listener.security.protocol.map': 'CLIENTS:SSL' });
+  const options = { host: '127.0.0.1', port: nodes.portsOf(1).client, ca: readFileSync(authorityOf(nodes).file) };
   const outcomes = [['kafka'], ['kafka', 'h2'], []].map(async (ALPNProtocols) => {
     const socket = connectTls({ ...options, ALPNProtocols });
     const outcome = await once(socket, 'secureConnect').then(

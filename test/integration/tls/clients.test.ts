@@ -12,44 +12,44 @@ import { type ClusterOptions, connect } from '@moldau/client';
 import { Kafka, logLevel } from 'kafkajs';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { type Issued, makeAuthority } from '../../kit/certificates.ts';
-import { SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 
 /** An ApiVersions v0 request with its size prefix. */
 const REQUEST = Buffer.from('0000000a0012000000000001ffff', 'hex');
 
-let nodes: SecuredNodes;
+let nodes: NodeCluster;
 let alice: Issued;
 let truststore: string;
 
 beforeAll(async () => {
-  nodes = await SecuredNodes.plan(1);
-  alice = nodes.authority.issue({ name: 'alice' });
+  nodes = await securedNodes();
+  alice = authorityOf(nodes).issue({ name: 'alice' });
   truststore = join(nodes.directory, 'clients.pem');
-  copyFileSync(nodes.authority.file, truststore);
-  await nodes.start(1, {
-    ...nodes.tlsSettings(1),
+  copyFileSync(authorityOf(nodes).file, truststore);
+  await nodes.startReady([1], {
+    ...tlsSettings(nodes, 1),
     'listener.security.protocol.map': 'CLIENTS:SSL,HTTP:SSL',
     'listener.name.clients.ssl.client.auth': 'requested',
     'listener.name.clients.ssl.truststore.location': truststore,
     'listener.name.clients.ssl.principal.mapping.rules': 'RULE:^CN=([a-z]+)$/$1/U',
   });
-  await nodes.ready(1);
 });
 
 afterAll(() => nodes[Symbol.asyncDispose]());
 
 const sdk = (options: ClusterOptions = {}) =>
   connect({
-    bootstrap: nodes.bootstrap(),
+    bootstrap: nodes.address(1),
     securityProtocol: 'SSL',
-    sslTruststoreLocation: nodes.authority.file,
+    sslTruststoreLocation: authorityOf(nodes).file,
     ...options,
   });
 
 const presenting = ({ key, certificate }: Issued) => ({ key: readFileSync(key), cert: readFileSync(certificate) });
 
 async function dial(options: ConnectionOptions = {}): Promise<TLSSocket> {
-  const ca = readFileSync(nodes.authority.file);
+  const ca = readFileSync(authorityOf(nodes).file);
   const socket = connectTls({ host: '127.0.0.1', port: nodes.portsOf(1).client, ca, ...options });
   await once(socket, 'secureConnect');
   return socket.on('error', () => {});
@@ -74,7 +74,7 @@ async function presentedSerial(): Promise<string | undefined> {
 
 async function metrics(): Promise<string> {
   const where = { host: '127.0.0.1', port: nodes.portsOf(1).http, path: '/metrics', agent: false };
-  const [response] = await once(get({ ...where, ca: readFileSync(nodes.authority.file) }), 'response');
+  const [response] = await once(get({ ...where, ca: readFileSync(authorityOf(nodes).file) }), 'response');
   return text(response);
 }
 
@@ -86,8 +86,8 @@ test('records of any size arrive intact over lanes and over the Kafka protocol',
   await client.admin.createTopic({ name: 'mixed', partitions: 1 });
   const values = [1, 900_000, 16_384, 70_000, 900_000, 900_000, 3].map((bytes) => randomBytes(bytes));
   await client.producer().sendMany(values.map((value) => ({ topic: 'mixed', value })));
-  const ssl = { ca: readFileSync(nodes.authority.file), ...presenting(alice) };
-  const producer = new Kafka({ brokers: [nodes.bootstrap()], ssl, logLevel: logLevel.NOTHING }).producer();
+  const ssl = { ca: readFileSync(authorityOf(nodes).file), ...presenting(alice) };
+  const producer = new Kafka({ brokers: [nodes.address(1)], ssl, logLevel: logLevel.NOTHING }).producer();
   await producer.connect();
   for (const value of values) await producer.send({ topic: 'mixed', messages: [{ value }] });
   await producer.disconnect();
@@ -110,7 +110,7 @@ test('a plaintext client gets an error that says the port requires TLS', async (
     {},
     { securityProtocol: 'SASL_PLAINTEXT', username: 'alice', password: 'her-own' } as const,
   ])
-    await expect(connect({ bootstrap: nodes.bootstrap(), ...credentials })).rejects.toMatchObject(rejection);
+    await expect(connect({ bootstrap: nodes.address(1), ...credentials })).rejects.toMatchObject(rejection);
   const [response] = (await once(getPlain({ host: '127.0.0.1', port: nodes.portsOf(1).http }), 'response')) as [
     IncomingMessage,
   ];
@@ -127,7 +127,7 @@ test('the SDK rejects a node outside its truststore, and reports an unusable key
   await expect(sdk({ sslTruststoreLocation: null })).rejects.toThrow(/is not trusted.*ssl.truststore.location/);
   const elsewhere = makeAuthority(join(nodes.directory, 'elsewhere'));
   await expect(sdk({ sslTruststoreLocation: elsewhere.file })).rejects.toThrow('is not trusted');
-  const expired = nodes.authority.issue({ name: 'late', days: -1 });
+  const expired = authorityOf(nodes).issue({ name: 'late', days: -1 });
   await expect(sdk({ sslKeystoreLocation: expired.keystore })).rejects.toThrow(/late.pem expired on/);
   await expect(sdk({ sslKeystoreLocation: '/no/such.pem' })).rejects.toThrow('ENOENT');
   await using client = await sdk();
@@ -139,17 +139,17 @@ test('with ssl.client.auth=requested, a certificate that the client presents mus
   expect(await serves({})).toBe(true);
   expect(await serves(presenting(alice))).toBe(true);
   expect(await serves(presenting(foreign))).toBe(false);
-  expect(await serves(presenting(nodes.authority.issue({ name: 'late', days: -1 })))).toBe(false);
+  expect(await serves(presenting(authorityOf(nodes).issue({ name: 'late', days: -1 })))).toBe(false);
   await nodes.logged('not trusted (CERT_HAS_EXPIRED)');
   await expect(sdk({ sslKeystoreLocation: foreign.keystore })).rejects.toThrow('a certificate that is not trusted');
-  const unmapped = nodes.authority.issue({ name: 'no-rule-7' });
+  const unmapped = authorityOf(nodes).issue({ name: 'no-rule-7' });
   await expect(sdk({ sslKeystoreLocation: unmapped.keystore })).rejects.toThrow(
     'no rule of ssl.principal.mapping.rules matches',
   );
 });
 
 test('a resumed TLS session is not served after its certificate has expired', async () => {
-  const brief = presenting(nodes.authority.issue({ name: 'brief', days: 1 }));
+  const brief = presenting(authorityOf(nodes).issue({ name: 'brief', days: 1 }));
   const first = await dial(brief);
   const [session] = (await once(first.resume(), 'session')) as [Buffer];
   first.destroy();
@@ -173,13 +173,13 @@ test('removing a CA from the truststore takes effect at once, also for resumed s
   expect([await serves(presenting(bob)), await serves(presenting(carol))]).toEqual([true, false]);
   expect(await isServed(first)).toBe(true);
   for (const socket of [first, resumed]) socket.destroy();
-  copyFileSync(nodes.authority.file, truststore);
+  copyFileSync(authorityOf(nodes).file, truststore);
   await reload();
 });
 
 test('new connections use a certificate that was replaced on disk, and existing connections stay open', async () => {
   const open = await dial();
-  const { keystore, certificate } = nodes.authority.issue({ name: 'node-1' });
+  const { keystore, certificate } = authorityOf(nodes).issue({ name: 'node-1' });
   const serial = serialIn(certificate);
   await reload();
   expect([await presentedSerial(), await isServed(open)]).toEqual([serial, true]);
@@ -188,8 +188,8 @@ test('new connections use a certificate that was replaced on disk, and existing 
   const invalidReplacements = [
     [() => writeFileSync(keystore, good.subarray(0, 400)), 'holds 1 private keys and 0 certificates'],
     [() => copyFileSync(alice.keystore, keystore), 'is for CN=alice, not CN=node-1'],
-    [() => nodes.authority.issue({ name: 'node-1', hosts: ['localhost'] }), 'lacks IP Address:127.0.0.1'],
-    [() => nodes.authority.issue({ name: 'node-1', days: -1 }), 'the new certificate expired'],
+    [() => authorityOf(nodes).issue({ name: 'node-1', hosts: ['localhost'] }), 'lacks IP Address:127.0.0.1'],
+    [() => authorityOf(nodes).issue({ name: 'node-1', days: -1 }), 'the new certificate expired'],
   ] as const;
   for (const [write, cause] of invalidReplacements) {
     write();
@@ -218,26 +218,25 @@ test('no dynamic setting makes the node read a file outside its keystore directo
   expect(await alter(location, join(nodes.directory, 'other', '..', '..', 'node-1.pem'))).toBeUndefined();
   await nodes.logged('is outside the directory');
   const moved = join(nodes.directory, 'moved.pem');
-  copyFileSync(nodes.authority.issue({ name: 'node-1' }).keystore, moved);
+  copyFileSync(authorityOf(nodes).issue({ name: 'node-1' }).keystore, moved);
   await alter(location, moved);
   await expect.poll(presentedSerial).toBe(serialIn(moved));
   await client.admin.alterConfigs({ type: 'broker', name: '1' }, { remove: [location] });
 });
 
 test('with ssl.client.auth=required, the certificate determines the principal of every request, also on lanes', async () => {
-  await using own = await SecuredNodes.plan(1);
-  await own.start(1, {
-    ...own.tlsSettings(1),
+  await using own = await securedNodes();
+  await own.startReady([1], {
+    ...tlsSettings(own, 1),
     'listener.security.protocol.map': 'CLIENTS:SSL',
     'ssl.client.auth': 'required',
     'ssl.principal.mapping.rules': 'RULE:^CN=([a-z]+)$/$1/,DEFAULT',
     'authorizer.class.name': 'moldau',
     'super.users': 'User:root',
   });
-  await own.ready(1);
-  const [root, viewer] = [own.authority.issue({ name: 'root' }), own.authority.issue({ name: 'viewer' })];
+  const [root, viewer] = [authorityOf(own).issue({ name: 'root' }), authorityOf(own).issue({ name: 'viewer' })];
   const as = (sslKeystoreLocation: string | null) =>
-    sdk({ bootstrap: own.bootstrap(), sslTruststoreLocation: own.authority.file, sslKeystoreLocation });
+    sdk({ bootstrap: own.address(1), sslTruststoreLocation: authorityOf(own).file, sslKeystoreLocation });
   await expect(as(null)).rejects.toThrow(/certificate required.*ssl.keystore.location/);
   await using rootClient = await as(root.keystore);
   await rootClient.admin.createTopic({ name: 'kept', partitions: 1 });
@@ -251,8 +250,8 @@ test('with ssl.client.auth=required, the certificate determines the principal of
     'User:viewer needs WRITE',
   );
   const send = async (identity: Issued) => {
-    const ssl = { ca: readFileSync(own.authority.file), ...presenting(identity) };
-    const producer = new Kafka({ brokers: [own.bootstrap()], ssl, logLevel: logLevel.NOTHING }).producer();
+    const ssl = { ca: readFileSync(authorityOf(own).file), ...presenting(identity) };
+    const producer = new Kafka({ brokers: [own.address(1)], ssl, logLevel: logLevel.NOTHING }).producer();
     await producer.connect();
     await producer.send({ topic: 'kept', messages: [{ value: 'c' }] }).finally(() => producer.disconnect());
   };

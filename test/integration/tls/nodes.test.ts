@@ -11,14 +11,15 @@ import { clientTls } from '@moldau/security/tls';
 import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { makeAuthority } from '../../kit/certificates.ts';
-import { type Overrides, SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { NodeCluster, Settings } from '../../kit/clusters/node-cluster.ts';
+import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 
 const principals = { 'peer.principals': 'User:CN=node-1;User:CN=node-2;User:CN=node-3' };
 
 /** Calls every method of the peer port and returns the distinct outcomes. */
-async function callOutcomes(nodes: SecuredNodes, secure?: Secure): Promise<Set<string>> {
+async function callOutcomes(nodes: NodeCluster, secure?: Secure): Promise<Set<string>> {
   const outcomes = new Set<string>();
-  for (const method of [...nodes.servers.get(1)!.node.peerServices.keys(), '/moldau.lane.v1.Lanes/Open']) {
+  for (const method of [...nodes.node(1).peerServices.keys(), '/moldau.lane.v1.Lanes/Open']) {
     const transport = new GrpcTransport({ secure });
     const stream = transport.open(`127.0.0.1:${nodes.portsOf(1).peer}`, method, 'control');
     const end = await new Promise<StreamEnd | 'responded'>((resolve) => {
@@ -32,8 +33,8 @@ async function callOutcomes(nodes: SecuredNodes, secure?: Secure): Promise<Set<s
 }
 
 /** Creates a topic and produces to each partition. Resolves when every replica has the records. */
-async function replicate(nodes: SecuredNodes, topic: string, replicationFactor: number): Promise<void> {
-  await using client = await connect({ bootstrap: nodes.bootstrap() });
+async function replicate(nodes: NodeCluster, topic: string, replicationFactor: number): Promise<void> {
+  await using client = await connect({ bootstrap: nodes.address(1) });
   const configs = { 'min.insync.replicas': String(replicationFactor) };
   const { error } = await client.admin.createTopic({
     name: topic,
@@ -51,39 +52,38 @@ async function replicate(nodes: SecuredNodes, topic: string, replicationFactor: 
 }
 
 test('W13: a node without a certificate cannot join, vote or replicate', async () => {
-  await using nodes = await SecuredNodes.plan(3, [1, 2, 3]);
-  await Promise.all([1, 2].map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...principals })));
-  await nodes.ready(1, 2);
+  await using nodes = await securedNodes([1, 2, 3]);
+  await nodes.startReady([1, 2], (id) => ({ ...tlsSettings(nodes, id), ...principals }));
   await replicate(nodes, 'authenticated', 2);
 
   const presenting = (sslKeystoreLocation: string | null) =>
-    clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file, sslKeystoreLocation }));
+    clientTls(clientConfiguration({ sslTruststoreLocation: authorityOf(nodes).file, sslKeystoreLocation }));
   const foreign = makeAuthority(join(nodes.directory, 'foreign')).issue({ name: 'node-3' });
   expect([...(await callOutcomes(nodes))]).toEqual([expect.stringContaining('does not prove itself by TLS')]);
   expect([...(await callOutcomes(nodes, presenting(null)))]).toEqual(['unreachable']);
   expect([...(await callOutcomes(nodes, presenting(foreign.keystore)))]).toEqual(['unreachable']);
-  const alice = presenting(nodes.authority.issue({ name: 'alice' }).keystore);
+  const alice = presenting(authorityOf(nodes).issue({ name: 'alice' }).keystore);
   expect([...(await callOutcomes(nodes, alice))]).toEqual([
     expect.stringContaining('is User:CN=alice, not in peer.principals'),
   ]);
   await nodes.logged('peer 127.0.0.1 presented a certificate that is not trusted');
 
-  await nodes.startWaiting(3, {});
+  void nodes.start(3);
   await nodes.logged('rejects this node: peer 127.0.0.1 does not prove itself');
-  const status = (id: number) => nodes.servers.get(id)!.node.quorum.status();
+  const status = (id: number) => nodes.node(id).quorum.status();
   const leader = await vi.waitUntil(() => [1, 2].find((id) => status(id).voters.length > 1), WAIT);
   const follower = 3 - leader;
   await nodes.kill(follower); // The leader now needs node 3 for a majority.
   await expect.poll(() => status(leader).role).not.toBe('leader');
   expect(nodes.servers.has(3), 'node 3 has joined the cluster').toBe(false);
 
-  await Promise.all([follower, 3].map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...principals })));
+  await Promise.all([follower, 3].map((id) => nodes.start(id, { ...tlsSettings(nodes, id), ...principals })));
   await nodes.ready(3);
 });
 
 test('nodes authenticate with the passwords in their JAAS configuration, and never log them', async () => {
-  await using nodes = await SecuredNodes.plan(2);
-  const saslSettings = (user: string, password: string, more: Overrides = {}): Overrides => ({
+  await using nodes = await securedNodes();
+  const saslSettings = (user: string, password: string, more: Settings = {}): Settings => ({
     'security.inter.broker.protocol': 'SASL_PLAINTEXT',
     'sasl.mechanism.inter.broker.protocol': 'PLAIN',
     'listener.name.sasl_plaintext.plain.sasl.jaas.config': `org.apache.kafka.common.security.plain.PlainLoginModule required username="${user}" password="${password}" user_one="canary-1" user_two="canary-2" user_other="canary-3";`,
@@ -91,10 +91,10 @@ test('nodes authenticate with the passwords in their JAAS configuration, and nev
   });
   const both = { 'peer.principals': 'User:one; User:two' };
   await nodes.start(1, saslSettings('one', 'canary-1', both));
-  await nodes.startWaiting(2, saslSettings('two', 'canary-wrong'));
-  await nodes.logged('1 peer 127.0.0.1 failed SASL authentication: wrong password');
-  await nodes.logged('2 cannot connect to another node', 'rejected the authentication of User:two');
-  await nodes.startWaiting(2, saslSettings('other', 'canary-3'));
+  void nodes.start(2, saslSettings('two', 'canary-wrong'));
+  await nodes.logged('1: peer 127.0.0.1 failed SASL authentication: wrong password');
+  await nodes.logged('2: cannot connect to another node', 'rejected the authentication of User:two');
+  void nodes.start(2, saslSettings('other', 'canary-3'));
   await nodes.logged('is User:other, not in peer.principals');
   expect([...(await callOutcomes(nodes))]).toEqual([expect.stringContaining('did not authenticate with SASL')]);
   const oversized = connectPlain(nodes.portsOf(1).peer, '127.0.0.1');
@@ -107,26 +107,25 @@ test('nodes authenticate with the passwords in their JAAS configuration, and nev
 });
 
 test('with SASL_SSL, nodes present a server certificate and authenticate with SASL', async () => {
-  await using nodes = await SecuredNodes.plan(2);
+  await using nodes = await securedNodes();
   const sasl = {
     'listener.security.protocol.map': 'CLIENTS:PLAINTEXT,PEER:SASL_SSL',
     'listener.name.peer.scram-sha-512.sasl.jaas.config':
       'org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=canary;',
   };
-  await Promise.all([1, 2].map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...sasl })));
-  await nodes.ready(1, 2);
+  await nodes.startReady([1, 2], (id) => ({ ...tlsSettings(nodes, id), ...sasl }));
   await replicate(nodes, 'both', 2);
-  const trusting = clientTls(clientConfiguration({ sslTruststoreLocation: nodes.authority.file }));
+  const trusting = clientTls(clientConfiguration({ sslTruststoreLocation: authorityOf(nodes).file }));
   expect([...(await callOutcomes(nodes, trusting))]).toEqual([
     expect.stringContaining('did not authenticate with SASL'),
   ]);
 });
 
 test('a standalone node reports to another node why it cannot join', async () => {
-  await using nodes = await SecuredNodes.plan(2);
+  await using nodes = await securedNodes();
   const sasl = { 'listener.security.protocol.map': 'CLIENTS:SASL_PLAINTEXT', 'sasl.enabled.mechanisms': 'PLAIN' };
   await nodes.start(1, { ...sasl, 'controller.quorum.voters': '' });
-  await nodes.startWaiting(2, {});
+  void nodes.start(2);
   await nodes.logged(
     'rejects this node',
     'this node accepts no other node until both have security.inter.broker.protocol',
@@ -134,30 +133,29 @@ test('a standalone node reports to another node why it cannot join', async () =>
 });
 
 test('a cluster migrates to TLS one node at a time', async () => {
-  await using nodes = await SecuredNodes.plan(2);
-  const migrating = (id: number) => ({ ...nodes.tlsSettings(id), ...principals, 'peer.security.migration': true });
+  await using nodes = await securedNodes();
+  const migrating = (id: number) => ({ ...tlsSettings(nodes, id), ...principals, 'peer.security.migration': true });
   await Promise.all([nodes.start(1, {}), nodes.start(2, migrating(2))]);
   await nodes.ready(1, 2);
   await replicate(nodes, 'half', 2);
-  await nodes.logged('2 peer.security.migration allows unauthenticated connections');
-  await nodes.servers.get(1)!.stop();
-  nodes.servers.delete(1);
-  await nodes.start(1, { ...nodes.tlsSettings(1), ...principals });
+  await nodes.logged('2: peer.security.migration allows unauthenticated connections');
+  await nodes.stop(1);
+  await nodes.start(1, { ...tlsSettings(nodes, 1), ...principals });
   await nodes.ready(1, 2);
   await replicate(nodes, 'nearly', 2);
 });
 
 test('W12: a node fails to start with a security setting that it cannot apply, and names the fix', async () => {
-  await using nodes = await SecuredNodes.plan(1);
-  const good = nodes.tlsSettings(1);
+  await using nodes = await securedNodes();
+  const good = tlsSettings(nodes, 1);
   const twoVoters = `1@127.0.0.1:${nodes.portsOf(1).peer},2@127.0.0.1:${nodes.portsOf(1).http}`;
-  const cases: readonly (readonly [Overrides, string])[] = [
+  const cases: readonly (readonly [Settings, string])[] = [
     [
       { 'security.inter.broker.protocol': 'PLAINTEXT', 'controller.quorum.voters': twoVoters },
       'set security.inter.broker.protocol to SSL',
     ],
     [{ 'ssl.keystore.location': '' }, 'listener CLIENTS uses TLS but has no certificate; set ssl.keystore.location'],
-    [{ 'ssl.keystore.location': nodes.authority.issue({ name: 'late', days: -1 }).keystore }, 'late.pem expired on'],
+    [{ 'ssl.keystore.location': authorityOf(nodes).issue({ name: 'late', days: -1 }).keystore }, 'late.pem expired on'],
     [{ 'ssl.truststore.location': '' }, 'it would trust every public CA; set ssl.truststore.location'],
     [{ 'ssl.client.auth': 'yes' }, 'ssl.client.auth is yes; write required, requested or none'],
     [
@@ -177,9 +175,9 @@ test('W12: a node fails to start with a security setting that it cannot apply, a
 });
 
 test('a node warns about an old Node.js version, and about a certificate that has expired since its start', async () => {
-  await using nodes = await SecuredNodes.plan(1);
-  const overrides = nodes.tlsSettings(1);
-  nodes.authority.issue({ name: 'node-1', days: -1 });
+  await using nodes = await securedNodes();
+  const overrides = tlsSettings(nodes, 1);
+  authorityOf(nodes).issue({ name: 'node-1', days: -1 });
   const real = Object.getOwnPropertyDescriptor(process.versions, 'node')!;
   Object.defineProperty(process.versions, 'node', { value: '24.9.0', configurable: true });
   vi.setSystemTime(Date.now() - 2 * 86_400_000); // OpenSSL still uses the real time.

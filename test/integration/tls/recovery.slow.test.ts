@@ -1,8 +1,9 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { type Overrides, SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { Settings } from '../../kit/clusters/node-cluster.ts';
+import { securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 import { HttpClient } from '../../kit/http-client.ts';
 import { readAll } from '../../kit/load/read-all.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
@@ -14,12 +15,12 @@ const SETTINGS = {
 };
 
 test('a quorum with mTLS is recovered with the certificate of a node, and then works in full', async () => {
-  await using nodes = await SecuredNodes.plan(3, [1, 2, 3]);
+  await using nodes = await securedNodes([1, 2, 3]);
   const start = (...ids: number[]) =>
-    Promise.all(ids.map((id) => nodes.start(id, { ...nodes.tlsSettings(id), ...SETTINGS })));
+    Promise.all(ids.map((id) => nodes.start(id, { ...tlsSettings(nodes, id), ...SETTINGS })));
   await start(1, 2, 3);
   await nodes.ready(1, 2, 3);
-  await using client = await connect({ bootstrap: nodes.bootstrap() });
+  await using client = await connect({ bootstrap: nodes.address(1) });
   await client.admin.createTopic({
     name: 'web',
     assignment: [
@@ -35,14 +36,11 @@ test('a quorum with mTLS is recovered with the certificate of a node, and then w
     });
   };
   await transact('before');
-  for (const id of [2, 3]) {
-    await nodes.kill(id);
-    rmSync(join(nodes.directory, String(id)), { recursive: true });
-  }
+  await nodes.wipe(2, 3);
 
-  const recover = (settings: Overrides, ...words: string[]) => {
+  const recover = (settings: Settings, ...words: string[]) => {
     const file = join(nodes.directory, 'node-1.properties');
-    const all = { ...settings, 'peer.listener': `127.0.0.1:${nodes.portsOf(1).peer}` };
+    const all = { ...settings, 'peer.listener': nodes.peerAddress(1) };
     writeFileSync(
       file,
       Object.entries(all)
@@ -51,7 +49,7 @@ test('a quorum with mTLS is recovered with the certificate of a node, and then w
     );
     return moldau(['quorum', 'recover', file, '--lost', '2,3', ...words]);
   };
-  const certificate = nodes.tlsSettings(1);
+  const certificate = tlsSettings(nodes, 1);
   await until('the preview succeeds', async () => (await recover(certificate)).code === 0);
   expect(await recover({}, '--execute')).toMatchObject({ code: 2, stderr: expect.stringContaining('credentials') });
   expect(await recover(certificate, '--execute')).toMatchObject({ code: 0 });
@@ -72,7 +70,7 @@ test('a quorum with mTLS is recovered with the certificate of a node, and then w
   expect((await http.send('GET /metrics')).text).toMatch(
     /method="\/moldau.peer.v1.Replication\/Fetch"[^}]*"lane"[^}]*\} [1-9]/,
   );
-  expect(await moldau(['doctor'], '', nodes.bootstrap())).toMatchObject({
+  expect(await moldau(['doctor'], '', nodes.address(1))).toMatchObject({
     code: 0,
     stdout: expect.stringContaining('warning: the quorum was recovered from node 1'),
   });

@@ -5,7 +5,8 @@ import { connect as connectPlain } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { afterAll, beforeAll, test } from 'vitest';
 import type { SecurityTimeouts } from '../../../packages/server/src/io/authentication/security-timeouts.ts';
-import { SecuredNodes } from '../../kit/clusters/secured-nodes.ts';
+import type { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 import { RawClient } from '../../kit/protocol/raw-client.ts';
 
 /** An ApiVersions v0 request with its size prefix. */
@@ -15,14 +16,14 @@ const EARLY_MS = 1000;
 
 /** Defines the tests of a secured node's timers. The node starts with `timeouts`, and its deadlines must be `deadlineMs`. */
 export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: number): void {
-  let nodes: SecuredNodes;
+  let nodes: NodeCluster;
   beforeAll(async () => {
     nodes = await startNode(timeouts);
   });
   afterAll(() => nodes[Symbol.asyncDispose]());
 
   test.concurrent('a node loads a new certificate by itself', async ({ expect }) => {
-    const { certificate } = nodes.authority.issue({ name: 'node-1' });
+    const { certificate } = authorityOf(nodes).issue({ name: 'node-1' });
     const { serialNumber } = new X509Certificate(readFileSync(certificate));
     await expect.poll(() => presentedSerial(nodes), { interval: 250 }).toBe(serialNumber);
   });
@@ -53,11 +54,11 @@ export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: num
 }
 
 /** One node with a TLS listener, and a SASL listener on the client port that was reserved for a second node. */
-async function startNode(timeouts: SecurityTimeouts): Promise<SecuredNodes> {
-  const nodes = await SecuredNodes.plan(2);
+async function startNode(timeouts: SecurityTimeouts): Promise<NodeCluster> {
+  const nodes = await securedNodes();
   const settings = {
-    ...nodes.tlsSettings(1),
-    listeners: `CLIENTS://${nodes.bootstrap(1)},SASL://${nodes.bootstrap(2)}`,
+    ...tlsSettings(nodes, 1),
+    listeners: `CLIENTS://${nodes.address(1)},SASL://${nodes.address(2)}`,
     'listener.security.protocol.map': 'CLIENTS:SSL,SASL:SASL_PLAINTEXT',
     'sasl.enabled.mechanisms': 'SCRAM-SHA-512',
   };
@@ -66,8 +67,8 @@ async function startNode(timeouts: SecurityTimeouts): Promise<SecuredNodes> {
   return nodes;
 }
 
-async function dial(nodes: SecuredNodes): Promise<TLSSocket> {
-  const ca = readFileSync(nodes.authority.file);
+async function dial(nodes: NodeCluster): Promise<TLSSocket> {
+  const ca = readFileSync(authorityOf(nodes).file);
   const socket = connectTls({ host: '127.0.0.1', port: nodes.portsOf(1).client, ca });
   await once(socket, 'secureConnect');
   return socket.on('error', () => {});
@@ -78,7 +79,7 @@ function isServed(socket: TLSSocket): Promise<boolean> {
   return new Promise((resolve) => socket.once('data', () => resolve(true)).once('close', () => resolve(false)));
 }
 
-async function presentedSerial(nodes: SecuredNodes): Promise<string | undefined> {
+async function presentedSerial(nodes: NodeCluster): Promise<string | undefined> {
   const socket = await dial(nodes);
   const serial = socket.getPeerX509Certificate()?.serialNumber;
   socket.destroy();
