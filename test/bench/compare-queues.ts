@@ -1,7 +1,7 @@
 // Runs Kafka's kafka-share-consumer-perf-test against Moldau and against Apache Kafka, each after a warm-up.
 import { connect } from '@moldau/client';
 import { javaOptions } from '../kit/clients/java.ts';
-import { startKafka } from '../kit/clusters/start-kafka.ts';
+import { startKafkaCluster } from '../kit/clusters/apache-kafka.ts';
 import { startMoldau } from '../kit/clusters/start-moldau.ts';
 import type { System } from '../kit/clusters/system.ts';
 import { fill, newQueue } from '../kit/queues/scenarios.ts';
@@ -31,7 +31,7 @@ export async function* compareQueues(only: string, runs: number): AsyncGenerator
       'share.coordinator.state.topic.replication.factor': nodes,
       'share.coordinator.state.topic.min.isr': Math.max(1, nodes - 1),
     };
-    const [kafka, flushing] = await withSystem(startKafka(nodes, state), async (system) => {
+    const [kafka, flushing] = await withSystem(startKafkaCluster(nodes, state), async (system) => {
       await prepare(system);
       const byDefault = await medianRates(system, 'a', runs);
       await alterConfig(system, 'topics', '__share_group_state', 'flush.messages=1');

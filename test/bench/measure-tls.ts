@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeAuthority } from '../kit/certificates.ts';
-import { startKafka } from '../kit/clusters/start-kafka.ts';
+import { startKafkaCluster } from '../kit/clusters/apache-kafka.ts';
 import { startMoldau } from '../kit/clusters/start-moldau.ts';
 import { QUICK_DELETION, type System } from '../kit/clusters/system.ts';
 import { spread } from '../kit/statistics.ts';
@@ -38,7 +38,7 @@ export async function measureTls(seconds: number): Promise<string> {
     };
     const trusting = (system: System): System => Object.assign(system, { authority: authority.file });
     systems.set('Moldau, TLS', trusting(await startMoldau(1, 'page-cache', tls)));
-    systems.set('Kafka, TLS', trusting(await startKafka(1, { ...QUICK_DELETION, ...tls })));
+    systems.set('Kafka, TLS', trusting(await startKafkaCluster(1, { ...QUICK_DELETION, ...tls })));
     systems.set('Moldau, plain', await startMoldau(1, 'page-cache'));
     return report(await runAlternately(systems, seconds));
   } finally {

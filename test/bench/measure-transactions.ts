@@ -1,4 +1,4 @@
-import { startKafka } from '../kit/clusters/start-kafka.ts';
+import { startKafkaCluster } from '../kit/clusters/apache-kafka.ts';
 import { startMoldau } from '../kit/clusters/start-moldau.ts';
 import { QUICK_DELETION, type System } from '../kit/clusters/system.ts';
 import { runProgram } from '../kit/run-program.ts';
@@ -29,7 +29,7 @@ const LOADS = [
  * Compares librdkafka's transactions on three nodes of Moldau and of Apache Kafka. The order is reversed in each round.
  */
 export async function measureTransactions(seconds: number): Promise<string> {
-  const systems = [await startKafka(3, QUICK_DELETION), await startMoldau(3, 'page-cache')];
+  const systems = [await startKafkaCluster(3, QUICK_DELETION), await startMoldau(3, 'page-cache')];
   try {
     const lines: string[] = [];
     for (const load of LOADS) {

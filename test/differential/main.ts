@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Errors } from '@moldau/core';
 import { type ApiName, apis } from '@moldau/kafka-protocol';
 import { java } from '../kit/clients/java.ts';
-import { startKafka } from '../kit/clusters/start-kafka.ts';
+import { startKafkaCluster } from '../kit/clusters/apache-kafka.ts';
 import { startMoldau } from '../kit/clusters/start-moldau.ts';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { Peer } from '../kit/protocol/peer.ts';
@@ -52,7 +52,7 @@ if (authorizer && wanted === undefined) exitWithUsageError('--authorizer needs -
 
 const given = { ...settings, ...(authorizer && withAuthorizer) };
 const kafkaVersion = await java.install();
-const systems = await Promise.all([startKafka(NODES, given), startMoldau(NODES, 'page-cache', given)]);
+const systems = await Promise.all([startKafkaCluster(NODES, given), startMoldau(NODES, 'page-cache', given)]);
 const stop = () => Promise.all(systems.map((system) => system.stop()));
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop().then(() => process.exit(1)));
 

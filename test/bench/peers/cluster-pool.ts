@@ -1,4 +1,4 @@
-import { startKafka } from '../../kit/clusters/start-kafka.ts';
+import { startKafkaCluster } from '../../kit/clusters/apache-kafka.ts';
 import { startMoldau } from '../../kit/clusters/start-moldau.ts';
 import { QUICK_DELETION, type Settings, type System } from '../../kit/clusters/system.ts';
 import { SlowFlush } from '../systems/slow-flush.ts';
@@ -135,10 +135,10 @@ export class ClusterPool {
   #launch(name: string, nodes: number, settings: Settings, { env }: SlowFlush): Promise<System> {
     const launch = (portsAbove: number) => ({ env, port: this.#port && this.#port + portsAbove });
     const kafkaSettings = { ...QUICK_DELETION, ...settings };
-    if (name === KAFKAS.default) return startKafka(nodes, kafkaSettings, launch(10));
+    if (name === KAFKAS.default) return startKafkaCluster(nodes, kafkaSettings, launch(10));
     if (name === KAFKAS.tuned) {
       const heap = nodes === 1 ? {} : { heapMB: TUNED_HEAP_MB };
-      return startKafka(nodes, { ...TUNED, ...kafkaSettings }, { ...launch(20), ...heap });
+      return startKafkaCluster(nodes, { ...TUNED, ...kafkaSettings }, { ...launch(20), ...heap });
     }
     const [durability, above] = name.endsWith(FSYNC) ? (['fsync', 5] as const) : (['page-cache', 0] as const);
     const isOurs = [MOLDAU, durable(MOLDAU)].includes(name);

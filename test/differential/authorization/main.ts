@@ -5,7 +5,7 @@ import { apis } from '@moldau/kafka-protocol';
 import { startCluster } from '@moldau/testing';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import { java } from '../../kit/clients/java.ts';
-import { startKafka } from '../../kit/clusters/start-kafka.ts';
+import { startKafkaCluster } from '../../kit/clusters/apache-kafka.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
 import { differenceOf, isDenied } from '../../kit/protocol/decisions.ts';
 import { type Case, cases } from './cases.ts';
@@ -39,7 +39,7 @@ const settings = {
 
 const kafkaVersion = await java.install();
 const [forUsers, forBrokers, forVoters] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
-const theirs = await startKafka(1, {
+const theirs = await startKafkaCluster(1, {
   ...settings,
   'share.coordinator.state.topic.num.partitions': 1,
   'share.coordinator.state.topic.replication.factor': 1,

@@ -11,6 +11,7 @@ import { kafkaJars } from '../clients/java.ts';
 import { mavenJars } from '../installation.ts';
 import { runProgram } from '../run-program.ts';
 import { until } from '../until.ts';
+import { type Launch, PARTITIONS, type Settings, type System } from './system.ts';
 
 export const kafkaVersions = ['4.4.0', '3.9.1'] as const;
 export type KafkaVersion = (typeof kafkaVersions)[number];
@@ -33,17 +34,63 @@ export interface KafkaOptions {
 }
 
 const SHORT_RUN = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
+/** The heap size and JVM options of Kafka's own start script. */
+const HEAP_MB = 1024;
+const JVM_OPTIONS = [
+  '-server',
+  '-XX:+UseG1GC',
+  '-XX:MaxGCPauseMillis=20',
+  '-XX:InitiatingHeapOccupancyPercent=35',
+  '-XX:+ExplicitGCInvokesConcurrent',
+  '-Djava.awt.headless=true',
+];
 const START_TIMEOUT_MS = 240_000;
+
+const TEST_SETTINGS = {
+  'offsets.topic.replication.factor': 1,
+  'offsets.topic.num.partitions': 3,
+  'transaction.state.log.replication.factor': 1,
+  'transaction.state.log.min.isr': 1,
+  'transaction.state.log.num.partitions': 3,
+  'group.initial.rebalance.delay.ms': 0,
+};
+
+/** What the nodes of one cluster share. */
+interface Plan {
+  readonly classPath: string;
+  readonly clusterId: string;
+  /** The ports of each node, in the order of `listenerNames`. A node has as many listeners as ports. */
+  readonly ports: readonly (readonly number[])[];
+  readonly jvmOptions: readonly string[];
+  readonly env?: Launch['env'];
+}
+
+const newClusterId = () => randomBytes(16).toString('base64url').replace(/^-/, 'A');
 
 /** Installs and starts one node of the released Apache Kafka on loopback. Resolves when it accepts requests. */
 export async function startKafka(options: KafkaOptions = {}): Promise<ApacheKafka> {
-  const { version = '4.4.0' } = options;
+  const { version = '4.4.0', secured = false, jvmOptions = SHORT_RUN } = options;
   const jars = await (version === '4.4.0'
     ? kafkaJars()
     : mavenJars('kafka-3.9.1', join(import.meta.dirname, 'pom.xml')));
-  const kafka = new ApacheKafka(join(jars, '*'), await freePorts(listenerNames.length), options);
+  const names = listenerNames.slice(0, secured ? undefined : 2);
+  const kafka = new ApacheKafka(1, {
+    classPath: join(jars, '*'),
+    clusterId: newClusterId(),
+    ports: [await freePorts(names.length)],
+    jvmOptions: [...jvmOptions, '-Xmx768M'],
+  });
+  const protocols = names.map((name) => `${name}:${name.replace('CONTROLLER', 'PLAINTEXT')}`).join();
+  const settings = {
+    'listener.security.protocol.map': protocols,
+    ...TEST_SETTINGS,
+    ...(secured && securitySettings(kafka.authority)),
+    ...options.settings,
+  };
+  const credential = `[name=${KAFKA_USER.username},password=${KAFKA_USER.password}]`;
+  const users = secured ? ['256', '512'].flatMap((bits) => ['--add-scram', `SCRAM-SHA-${bits}=${credential}`]) : [];
   try {
-    await kafka.format();
+    await kafka.format(settings, users);
     await kafka.start();
     return kafka;
   } catch (error) {
@@ -52,8 +99,50 @@ export async function startKafka(options: KafkaOptions = {}): Promise<ApacheKafk
   }
 }
 
+/**
+ * Starts a cluster for a measurement or a comparison, with Kafka's defaults except for `settings`. Resolves before its
+ * nodes serve.
+ */
+export async function startKafkaCluster(
+  count: number,
+  settings: Settings = {},
+  { port = 0, env, heapMB = HEAP_MB }: Launch & { readonly heapMB?: number } = {},
+): Promise<System> {
+  const classPath = join(await kafkaJars(), '*');
+  const all = port === 0 ? await freePorts(2 * count) : Array.from({ length: 2 * count }, (_, index) => port + index);
+  const ports = Array.from({ length: count }, (_, index) => all.slice(2 * index, 2 * index + 2));
+  const jvmOptions = [`-Xmx${heapMB}M`, `-Xms${heapMB}M`, ...JVM_OPTIONS];
+  const plan: Plan = { classPath, clusterId: newClusterId(), ports, jvmOptions, env };
+  const nodes = ports.map((_, index) => new ApacheKafka(index + 1, plan));
+  const defaults = {
+    'num.partitions': PARTITIONS,
+    'default.replication.factor': count,
+    'min.insync.replicas': Math.max(1, count - 1),
+    'offsets.topic.replication.factor': count,
+  };
+  await Promise.all(nodes.map((node) => node.format({ ...defaults, ...settings })));
+  const launchedAt = performance.now();
+  for (const node of nodes) node.launch();
+  return {
+    name: 'kafka',
+    bootstrap: nodes.map(({ bootstrap }) => bootstrap).join(),
+    get pids() {
+      return nodes.map(({ pid }) => pid!);
+    },
+    directories: nodes.map(({ logDirectory }) => logDirectory),
+    launchedAt,
+    kill: (id) => nodes[id - 1]!.kill(),
+    start: async (id) => void nodes[id - 1]!.launch(),
+    async restart() {
+      await Promise.all(nodes.map((node) => node.kill('SIGTERM')));
+      for (const node of nodes) node.launch();
+    },
+    stop: async () => void (await Promise.all(nodes.map((node) => node.stop()))),
+  };
+}
+
+/** One node of Apache Kafka in KRaft mode. It is broker and controller. */
 export class ApacheKafka implements AsyncDisposable {
-  readonly clusterId = randomBytes(16).toString('base64url').replace(/^-/, 'A');
   readonly directory = mkdtempSync(join(tmpdir(), 'apache-kafka-'));
   /** The broker's `log.dirs`. */
   readonly logDirectory = join(this.directory, 'data');
@@ -61,16 +150,17 @@ export class ApacheKafka implements AsyncDisposable {
   readonly authority: Authority = makeAuthority(join(this.directory, 'certificates'));
   /** The Java class path of this version, with its clients and tools. */
   readonly classPath: string;
-  readonly #ports: readonly number[];
-  readonly #options: KafkaOptions;
+  readonly #id: number;
+  readonly #plan: Plan;
+  readonly #output = join(this.directory, 'output');
   readonly #file = join(this.directory, 'server.properties');
   readonly #killAtExit = () => void this.#process?.kill('SIGKILL');
   #process: ChildProcess | undefined;
 
-  constructor(classPath: string, ports: readonly number[], options: KafkaOptions) {
-    this.classPath = classPath;
-    this.#ports = ports;
-    this.#options = options;
+  constructor(id: number, plan: Plan) {
+    this.classPath = plan.classPath;
+    this.#id = id;
+    this.#plan = plan;
     process.once('exit', this.#killAtExit);
   }
 
@@ -84,7 +174,7 @@ export class ApacheKafka implements AsyncDisposable {
   }
 
   addressOf(listener: KafkaListener): string {
-    return `127.0.0.1:${this.#ports[listenerNames.indexOf(listener)]}`;
+    return `127.0.0.1:${this.#plan.ports[this.#id - 1]![listenerNames.indexOf(listener)]}`;
   }
 
   /** Runs a main class or a `.java` file with this version's jars, and returns its standard output. */
@@ -92,47 +182,43 @@ export class ApacheKafka implements AsyncDisposable {
     return String(await runProgram('java', [...SHORT_RUN, '-cp', this.classPath, ...args], { timeoutMs }));
   }
 
-  async format(): Promise<void> {
-    const { secured = false, settings } = this.#options;
-    const all = { ...this.#defaults(), ...(secured && this.#securitySettings()), ...settings };
-    writeFileSync(
-      this.#file,
-      Object.entries(all)
-        .map(([name, value]) => `${name}=${value}\n`)
-        .join(''),
-    );
-    const credential = `[name=${KAFKA_USER.username},password=${KAFKA_USER.password}]`;
-    const users = secured ? ['256', '512'].flatMap((bits) => ['--add-scram', `SCRAM-SHA-${bits}=${credential}`]) : [];
-    await this.java([
-      'kafka.tools.StorageTool',
-      'format',
-      '--cluster-id',
-      this.clusterId,
-      '--config',
-      this.#file,
-      ...users,
-    ]);
+  /** Writes the settings, and formats the log directory with these additional arguments. */
+  async format(settings: KafkaOptions['settings'], args: readonly string[] = []): Promise<void> {
+    const { ports } = this.#plan;
+    const names = listenerNames.slice(0, ports[0]!.length);
+    const all = {
+      'node.id': this.#id,
+      'process.roles': 'broker,controller',
+      'controller.quorum.voters': ports.map(([, controller], index) => `${index + 1}@127.0.0.1:${controller}`).join(),
+      'controller.listener.names': 'CONTROLLER',
+      listeners: names.map((name) => `${name}://${this.addressOf(name)}`).join(),
+      'log.dirs': this.logDirectory,
+      ...settings,
+    };
+    const lines = Object.entries(all).map(([name, value]) => `${name}=${value}\n`);
+    writeFileSync(this.#file, lines.join(''));
+    const tool = ['kafka.tools.StorageTool', 'format'];
+    await this.java([...tool, '--cluster-id', this.#plan.clusterId, '--config', this.#file, ...args]);
+  }
+
+  /** Starts the process without waiting for the broker. */
+  launch(): ChildProcess {
+    const output = openSync(this.#output, 'a');
+    const args = [...this.#plan.jvmOptions, '-cp', this.classPath, 'kafka.Kafka', this.#file];
+    const env = { ...process.env, ...this.#plan.env };
+    this.#process = spawn('java', args, { stdio: ['ignore', output, output], env });
+    closeSync(output);
+    return this.#process;
   }
 
   /** Starts the broker, also after `kill`, and waits until it lists itself. */
   async start(): Promise<void> {
-    const path = join(this.directory, 'output');
-    const output = openSync(path, 'a');
-    const args = [
-      ...(this.#options.jvmOptions ?? SHORT_RUN),
-      '-Xmx768M',
-      '-cp',
-      this.classPath,
-      'kafka.Kafka',
-      this.#file,
-    ];
-    const child = spawn('java', args, { stdio: ['ignore', output, output] });
-    closeSync(output);
-    this.#process = child;
+    const child = this.launch();
     const client = openKafkaClient({ bootstrapServers: [this.bootstrap] });
     const isUp = async () => child.exitCode !== null || (await client.metadata([]));
     await until('Apache Kafka has started', isUp, START_TIMEOUT_MS).finally(() => client.close());
-    if (child.exitCode !== null) throw new Error(`Apache Kafka exited: ${readFileSync(path, 'utf8').slice(-2000)}`);
+    if (child.exitCode !== null)
+      throw new Error(`Apache Kafka exited: ${readFileSync(this.#output, 'utf8').slice(-2000)}`);
   }
 
   /** Ends the broker and keeps its data. SIGTERM is a controlled shutdown. */
@@ -153,44 +239,23 @@ export class ApacheKafka implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
   }
+}
 
-  #defaults() {
-    const names = listenerNames.slice(0, this.#options.secured ? undefined : 2);
-    return {
-      'node.id': 1,
-      'process.roles': 'broker,controller',
-      'controller.quorum.voters': `1@${this.addressOf('CONTROLLER')}`,
-      'controller.listener.names': 'CONTROLLER',
-      listeners: names.map((name) => `${name}://${this.addressOf(name)}`).join(),
-      'listener.security.protocol.map': names
-        .map((name) => `${name}:${name.replace('CONTROLLER', 'PLAINTEXT')}`)
-        .join(),
-      'log.dirs': this.logDirectory,
-      'offsets.topic.replication.factor': 1,
-      'offsets.topic.num.partitions': 3,
-      'transaction.state.log.replication.factor': 1,
-      'transaction.state.log.min.isr': 1,
-      'transaction.state.log.num.partitions': 3,
-      'group.initial.rebalance.delay.ms': 0,
-    };
-  }
-
-  #securitySettings() {
-    const scram = 'org.apache.kafka.common.security.scram.ScramLoginModule required;';
-    const plain = `org.apache.kafka.common.security.plain.PlainLoginModule required user_${KAFKA_USER.username}="${KAFKA_USER.password}";`;
-    const modules = ['sasl_ssl', 'sasl_plaintext'].flatMap((listener) => [
-      [`listener.name.${listener}.plain.sasl.jaas.config`, plain],
-      [`listener.name.${listener}.scram-sha-256.sasl.jaas.config`, scram],
-      [`listener.name.${listener}.scram-sha-512.sasl.jaas.config`, scram],
-    ]);
-    return {
-      'ssl.keystore.type': 'PEM',
-      'ssl.keystore.location': this.authority.issue({ name: 'kafka' }).keystore,
-      'ssl.truststore.type': 'PEM',
-      'ssl.truststore.location': this.authority.file,
-      'listener.name.ssl.ssl.client.auth': 'required',
-      'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512',
-      ...Object.fromEntries(modules),
-    };
-  }
+function securitySettings(authority: Authority) {
+  const scram = 'org.apache.kafka.common.security.scram.ScramLoginModule required;';
+  const plain = `org.apache.kafka.common.security.plain.PlainLoginModule required user_${KAFKA_USER.username}="${KAFKA_USER.password}";`;
+  const modules = ['sasl_ssl', 'sasl_plaintext'].flatMap((listener) => [
+    [`listener.name.${listener}.plain.sasl.jaas.config`, plain],
+    [`listener.name.${listener}.scram-sha-256.sasl.jaas.config`, scram],
+    [`listener.name.${listener}.scram-sha-512.sasl.jaas.config`, scram],
+  ]);
+  return {
+    'ssl.keystore.type': 'PEM',
+    'ssl.keystore.location': authority.issue({ name: 'kafka' }).keystore,
+    'ssl.truststore.type': 'PEM',
+    'ssl.truststore.location': authority.file,
+    'listener.name.ssl.ssl.client.auth': 'required',
+    'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512',
+    ...Object.fromEntries(modules),
+  };
 }
