@@ -10,12 +10,10 @@ import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { authorizationRequests } from '../../../packages/broker/src/testing/authorization-requests.ts';
 import { HttpClient } from '../../kit/http-client.ts';
+import { PASSWORD, PLAIN, SECURED, userOf } from '../../kit/plain-users.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { isDenied } from '../../kit/protocol/decisions.ts';
 import { Peer } from '../../kit/protocol/peer.ts';
-
-const PASSWORD = 'hunter2';
-const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
 
 let cluster: TestCluster;
 let root: Cluster;
@@ -24,9 +22,6 @@ let webId: TopicId;
 const directory = mkdtempSync(join(tmpdir(), 'moldau-authorization-'));
 const denials: string[] = [];
 const creations: string[] = [];
-
-const as = (username: string) =>
-  cluster.client({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD });
 
 async function grant(template: TemplateName, what: Grant): Promise<void> {
   const entries = templateEntries(template, what);
@@ -40,18 +35,13 @@ beforeAll(async () => {
     else if (line.includes('for request = CreateTopics')) creations.push(line);
   };
   const logger: Logger = { debug() {}, info, warn() {}, error() {}, child: () => logger };
-  const users = ['root', 'reader', 'app'].map((user) => `user_${user}="${PASSWORD}"`).join(' ');
   const settings = {
-    'authorizer.class.name': 'moldau',
-    'super.users': 'User:root',
-    'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
-    'sasl.enabled.mechanisms': 'PLAIN',
-    'listener.name.plaintext.plain.sasl.jaas.config': `${PLAIN} username="node" password="${PASSWORD}" ${users};`,
+    ...SECURED,
     'offsets.topic.num.partitions': 2,
     'transaction.state.log.num.partitions': 2,
   };
   cluster = await startCluster({ brokers: 3, logger, settings });
-  [root, reader] = await Promise.all([as('root'), as('reader')]);
+  [root, reader] = await Promise.all([userOf(cluster, 'root'), userOf(cluster, 'reader')]);
   const [web] = await root.admin.createTopics([
     { name: 'web', partitions: 1 },
     { name: 'pay', partitions: 3 },
@@ -188,7 +178,7 @@ test('the templates suffice for groups and transactions, because brokers authori
   await root.admin.alterConfigs({ type: 'broker', name: '' }, { set: { 'role.members': 'billing:app' } });
   await grant('reader', { principal: 'Role:billing', topic: 'web', group: 'billing' });
   await grant('writer', { principal: 'Role:billing', topic: 'pay', transactionalId: 'billing-*' });
-  const app = await as('app');
+  const app = await userOf(cluster, 'app');
   const before = denials.length;
   await using producer = app.producer({ transactionalId: 'billing-1' });
   await using consumer = app.consumer({ group: 'billing', topics: ['web'], from: 'beginning' });

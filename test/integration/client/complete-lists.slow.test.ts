@@ -1,17 +1,12 @@
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { HttpClient } from '../../kit/http-client.ts';
+import { SECURED, userOf } from '../../kit/plain-users.ts';
 import { until } from '../../kit/until.ts';
-
-const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
 
 test('a client that may not describe the internal topics gets complete lists in an outage, or an error', async () => {
   const settings = {
-    'authorizer.class.name': 'moldau',
-    'super.users': 'User:root',
-    'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
-    'sasl.enabled.mechanisms': 'PLAIN',
-    'listener.name.plaintext.plain.sasl.jaas.config': `${PLAIN} username="node" password="secret" user_root="secret" user_app="secret";`,
+    ...SECURED,
     'offsets.topic.num.partitions': 1,
     'offsets.topic.replication.factor': 1,
     'transaction.state.log.num.partitions': 1,
@@ -19,9 +14,7 @@ test('a client that may not describe the internal topics gets complete lists in 
     'transaction.state.log.min.isr': 1,
   };
   await using cluster = await startCluster({ brokers: 3, settings });
-  const as = (username: string) =>
-    cluster.client({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: 'secret' });
-  const [root, app] = await Promise.all([as('root'), as('app')]);
+  const [root, app] = await Promise.all([userOf(cluster, 'root'), userOf(cluster, 'app')]);
   const allow = { permission: 'allow', principal: 'User:app', operation: 'describe', resourceName: 'billing' } as const;
   await root.admin.addAcls([
     { ...allow, resourceType: 'group' },

@@ -4,18 +4,7 @@ import { join } from 'node:path';
 import type { Logger } from '@moldau/core';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
-
-const PASSWORD = 'hunter2';
-const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
-const SECURED = {
-  'authorizer.class.name': 'moldau',
-  'super.users': 'User:root',
-  'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
-  'sasl.enabled.mechanisms': 'PLAIN',
-  'listener.name.plaintext.plain.sasl.jaas.config': `${PLAIN} username="node" password="${PASSWORD}" user_root="${PASSWORD}" user_viewer="${PASSWORD}";`,
-};
-const login = (username: string) =>
-  ({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD }) as const;
+import { PASSWORD, SECURED, userOf } from '../../kit/plain-users.ts';
 
 test('a mirror needs Alter on the cluster, is audited, and offers ACLs', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'moldau-mirror-'));
@@ -27,11 +16,8 @@ test('a mirror needs Alter on the cluster, is audited, and offers ACLs', async (
   const logger: Logger = { debug: log, info: log, warn: log, error: log, child: () => logger };
   await using source = await startCluster({ brokers: 1, settings: SECURED });
   await using target = await startCluster({ brokers: 1, logger, settings: { ...SECURED, 'mirror.secret.file': keys } });
-  const { admin: there } = await source.client(login('root'));
-  const [{ admin: root }, { admin: viewer }] = [
-    await target.client(login('root')),
-    await target.client(login('viewer')),
-  ];
+  const { admin: there } = await userOf(source, 'root');
+  const [{ admin: root }, { admin: viewer }] = [await userOf(target, 'root'), await userOf(target, 'viewer')];
   await there.createTopics([{ name: 'orders' }, { name: 'other' }]);
   const read = { principal: 'User:app', operation: 'read', resourceType: 'topic' };
   await there.addAcls([

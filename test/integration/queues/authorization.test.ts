@@ -6,17 +6,17 @@ import { findTopic } from '@moldau/operations';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { sendBack } from '../../../packages/operations/src/redrive/send-back.ts';
+import { PASSWORD, SECURED, userOf } from '../../kit/plain-users.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { fill, lagOf, newQueue } from '../../kit/queues/scenarios.ts';
 import { until } from '../../kit/until.ts';
-import { PASSWORD, SECURED, userOf } from './secured.ts';
 
 let cluster: TestCluster;
 let root: Cluster;
 let worker: Cluster;
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, settings: SECURED });
+  cluster = await startCluster({ brokers: 1, settings: { ...SECURED, 'offsets.topic.num.partitions': 1 } });
   [root, worker] = [await userOf(cluster, 'root'), await userOf(cluster, 'worker')];
 });
 afterAll(() => cluster.stop());

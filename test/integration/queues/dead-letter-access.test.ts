@@ -2,8 +2,8 @@
 import type { Cluster, NewAcl } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { SECURED, userOf } from '../../kit/plain-users.ts';
 import { newQueue } from '../../kit/queues/scenarios.ts';
-import { SECURED, userOf } from './secured.ts';
 
 const TOPIC = 'errors.deadletterqueue.topic.name';
 const COPIES = 'errors.deadletterqueue.copy.record.enable';
@@ -12,7 +12,7 @@ let root: Cluster;
 let worker: Cluster;
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1, settings: SECURED });
+  cluster = await startCluster({ brokers: 1, settings: { ...SECURED, 'offsets.topic.num.partitions': 1 } });
   [root, worker] = [await userOf(cluster, 'root'), await userOf(cluster, 'worker')];
   await root.admin.addAcls(
     (['topic', 'group'] as const).map((type) => ({ ...acl('all', type, 'shop'), pattern: 'prefixed' })),

@@ -4,19 +4,8 @@ import { join } from 'node:path';
 import type { Logger } from '@moldau/core';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { SECURED, userOf } from '../../kit/plain-users.ts';
 import { until } from '../../kit/until.ts';
-
-const PASSWORD = 'hunter2';
-const PLAIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required';
-const SECURED = {
-  'authorizer.class.name': 'moldau',
-  'super.users': 'User:root',
-  'listener.security.protocol.map': 'PLAINTEXT:SASL_PLAINTEXT',
-  'sasl.enabled.mechanisms': 'PLAIN',
-  'listener.name.plaintext.plain.sasl.jaas.config': `${PLAIN} username="node" password="${PASSWORD}" user_root="${PASSWORD}" user_viewer="${PASSWORD}";`,
-};
-const login = (username: string) =>
-  ({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD }) as const;
 
 test('the store needs Describe on the cluster; restore and purge need Alter, and are audited', async () => {
   await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
@@ -25,8 +14,8 @@ test('the store needs Describe on the cluster; restore and purge need Alter, and
   const logger: Logger = { debug: log, info: log, warn: log, error: log, child: () => logger };
   const store = { 'remote.log.storage.url': `file://${directory.path}`, 'remote.log.manager.task.interval.ms': 200 };
   await using cluster = await startCluster({ brokers: 1, logger, settings: { ...SECURED, ...store } });
-  const root = await cluster.client(login('root'));
-  const { storage: viewer } = (await cluster.client(login('viewer'))).admin;
+  const root = await userOf(cluster, 'root');
+  const { storage: viewer } = (await userOf(cluster, 'viewer')).admin;
   const configs = { 'remote.storage.enable': 'true', 'remote.copy.interval.ms': '100' };
   await root.admin.createTopic({ name: 'web', partitions: 1, configs });
   await root.producer().send({ topic: 'web', value: 'a' });
