@@ -2,16 +2,9 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import {
-  type ApiName,
-  apis,
-  decodeResponse,
-  type RequestInputOf,
-  type ResponseOf,
-  readResponseHeader,
-  requestFrame,
-} from '@moldau/kafka-protocol';
+import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
 import { within } from '../until.ts';
+import { frameOf, responseOf } from './raw-client.ts';
 
 /** A connection that sends Kafka requests one at a time, as a well-behaved client does. */
 export class KafkaConversation {
@@ -38,19 +31,16 @@ export class KafkaConversation {
     version = apis[name].versions.max,
     meanwhile?: () => Promise<void>,
   ): Promise<ResponseOf<Name>> {
-    const api = apis[name];
-    const header = { apiVersion: version, correlationId: ++this.#correlationId, clientId: 'honest' };
-    // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
-    this.#socket.write(requestFrame(api as any, header, request as any));
+    const correlationId = ++this.#correlationId;
+    this.#socket.write(frameOf(name, request, version, { correlationId, clientId: 'honest' }));
     if (meanwhile !== undefined) {
       await within(`the response to ${name} begins`, once(this.#socket.pause(), 'readable'));
       await meanwhile();
     }
-    const frame = await within(`the response to ${name}`, this.#frame());
-    const { correlationId, bodyAt } = readResponseHeader(api, version, frame, 4);
-    if (correlationId !== header.correlationId) throw new Error(`${name} received the response to another request`);
-    // biome-ignore lint/suspicious/noExplicitAny: as above
-    return decodeResponse(api as any, version, frame, bodyAt) as ResponseOf<Name>;
+    const frame = await within(`the response to ${name}`, readFrame(this.#socket));
+    if (frame === undefined) throw new Error('the node closed the connection instead of responding');
+    if (frame.readInt32BE(4) !== correlationId) throw new Error(`${name} received the response to another request`);
+    return responseOf(name, version, frame.subarray(4));
   }
 
   get bytesSent(): number {
@@ -60,25 +50,23 @@ export class KafkaConversation {
   close(): void {
     this.#socket.destroy();
   }
+}
 
-  #frame(): Promise<Buffer> {
-    return new Promise((resolve, reject) => {
-      const chunks: Buffer[] = [];
-      let bytes = 0;
-      const take = (chunk: Buffer) => {
-        chunks.push(chunk);
-        bytes += chunk.length;
-        if (bytes >= 4 && bytes >= 4 + Buffer.concat(chunks, 4).readInt32BE(0))
-          finish(() => resolve(Buffer.concat(chunks)));
-      };
-      const closed = () => finish(() => reject(new Error('the node closed the connection instead of responding')));
-      const finish = (how: () => void) => {
-        this.#socket.off('data', take);
-        this.#socket.off('close', closed);
-        how();
-      };
-      this.#socket.on('data', take).resume();
-      this.#socket.once('close', closed);
-    });
-  }
+/** Resolves to the next frame with its size prefix, or to undefined if the connection closes first. */
+export function readFrame(socket: Socket): Promise<Buffer | undefined> {
+  return new Promise((resolve) => {
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    const take = (chunk: Buffer) => {
+      chunks.push(chunk);
+      bytes += chunk.length;
+      if (bytes >= 4 && bytes >= 4 + Buffer.concat(chunks, 4).readInt32BE(0)) finish(Buffer.concat(chunks));
+    };
+    const closed = () => finish(undefined);
+    const finish = (frame: Buffer | undefined) => {
+      socket.off('data', take).off('close', closed);
+      resolve(frame);
+    };
+    socket.on('data', take).once('close', closed).resume();
+  });
 }

@@ -1,18 +1,10 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { Errors, type TopicId } from '@moldau/core';
-import {
-  type ApiName,
-  apis,
-  decodeResponse,
-  type RequestInputOf,
-  type ResponseOf,
-  readResponseHeader,
-  requestFrame,
-} from '@moldau/kafka-protocol';
+import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
 import { within } from '../until.ts';
-
-const SIZE_BYTES = 4;
+import { readFrame } from './kafka-conversation.ts';
+import { frameOf, responseOf } from './raw-client.ts';
 
 /** A connection to a broker of one of the two clusters under comparison. */
 export class Peer {
@@ -21,7 +13,9 @@ export class Peer {
   readonly other: Peer | undefined;
   readonly #host: string;
   readonly #port: number;
-  #socket: Socket | undefined; /** `bootstrap` lists the address of this broker first, and then those of the others. */
+  #socket: Socket | undefined;
+
+  /** `bootstrap` lists the address of this broker first, and then those of the others. */
   constructor(name: string, bootstrap: string) {
     const [address, ...others] = bootstrap.split(',');
     const [host, port] = address!.split(':');
@@ -34,7 +28,7 @@ export class Peer {
   /** Sends a frame. Resolves to the response frame, or to undefined if the broker closes the connection. */
   async exchange(frame: Buffer): Promise<Buffer | undefined> {
     this.#socket ??= await this.#connect();
-    const response = this.#readFrame(this.#socket);
+    const response = readFrame(this.#socket);
     this.#socket.write(frame);
     return await within(`a response from ${this.name}`, response);
   }
@@ -45,14 +39,9 @@ export class Peer {
     request: RequestInputOf<Name>,
     version = apis[name].versions.max,
   ): Promise<ResponseOf<Name>> {
-    const api = apis[name];
-    const header = { apiVersion: version, correlationId: 1, clientId: 'differential' };
-    // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
-    const frame = await this.exchange(requestFrame(api as any, header, request as any));
+    const frame = await this.exchange(frameOf(name, request, version, { clientId: 'differential' }));
     if (frame === undefined) throw new Error(`${this.name} closed the connection instead of responding to ${name}`);
-    const { bodyAt } = readResponseHeader(api, version, frame, SIZE_BYTES);
-    // biome-ignore lint/suspicious/noExplicitAny: as above
-    return decodeResponse(api as any, version, frame, bodyAt) as ResponseOf<Name>;
+    return responseOf(name, version, frame.subarray(4));
   }
 
   /** Resolves to undefined while the broker does not know the topic. */
@@ -74,23 +63,5 @@ export class Peer {
       if (this.#socket === socket) this.#socket = undefined;
     });
     return socket;
-  }
-
-  #readFrame(socket: Socket): Promise<Buffer | undefined> {
-    return new Promise((resolve) => {
-      let bytes = Buffer.alloc(0);
-      const finish = (response?: Buffer) => {
-        socket.off('data', take);
-        socket.off('close', closed);
-        resolve(response);
-      };
-      const closed = () => finish();
-      const take = (chunk: Buffer) => {
-        bytes = Buffer.concat([bytes, chunk]);
-        if (bytes.length >= SIZE_BYTES && bytes.length >= SIZE_BYTES + bytes.readInt32BE(0)) finish(bytes);
-      };
-      socket.on('data', take);
-      socket.once('close', closed);
-    });
   }
 }

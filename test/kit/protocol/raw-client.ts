@@ -52,9 +52,7 @@ export class RawClient implements Disposable {
     version = apis[name].versions.max,
   ): Promise<ResponseOf<Name> | 'closed'> {
     const frame = await this.frame();
-    if (frame === 'closed') return frame;
-    const api = apis[name] as Api;
-    return decodeResponse(api, version, frame, readResponseHeader(api, version, frame, 0).bodyAt) as ResponseOf<Name>;
+    return frame === 'closed' ? frame : responseOf(name, version, frame);
   }
 
   async request<Name extends ApiName>(name: Name, request: RequestInputOf<Name>, version = apis[name].versions.max) {
@@ -91,8 +89,15 @@ export function frameOf<Name extends ApiName>(
   name: Name,
   request: RequestInputOf<Name>,
   apiVersion = apis[name].versions.max,
+  { correlationId = 1, clientId = 'raw' } = {},
 ): Buffer {
-  return requestFrame(apis[name] as Api, { apiVersion, correlationId: 1, clientId: 'raw' }, request as never);
+  return requestFrame(apis[name] as Api, { apiVersion, correlationId, clientId }, request as never);
+}
+
+/** Decodes a response frame without its size prefix. */
+export function responseOf<Name extends ApiName>(name: Name, version: number, frame: Buffer): ResponseOf<Name> {
+  const api = apis[name] as Api;
+  return decodeResponse(api, version, frame, readResponseHeader(api, version, frame, 0).bodyAt) as ResponseOf<Name>;
 }
 
 export function sized(bytes: Uint8Array, claimed = bytes.length): Buffer {
