@@ -3,65 +3,49 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { defaultConfiguration, type Logger, silentLogger } from '@moldau/core';
+import { type Configuration, defaultConfiguration, type Logger, silentLogger } from '@moldau/core';
 import { methods, openStream } from '@moldau/rpc';
 import { NetworkTransport } from '@moldau/rpc/grpc';
 import { WAIT } from '@moldau/test-kit';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { systemClock } from './process/clock.ts';
 import { SystemTimers } from './process/timers.ts';
 import { Server } from './server.ts';
 
-test('a single node becomes ready, whatever address it advertises', async () => {
+/** Starts a node on free ports. `end` says how it ends after the test. */
+async function startServer(settings: Partial<Configuration> = {}, end: 'stop' | 'kill' = 'kill') {
   const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
-  const configuration = defaultConfiguration({
-    'log.dirs': [directory],
-    listeners: ['PLAINTEXT://127.0.0.1:0'],
-    'http.listener': '127.0.0.1:0',
-    'advertised.listeners': ['PLAINTEXT://127.0.0.9:9092'],
+  const ports = { clients: [0], peers: 0, http: 0 };
+  const info: Logger['info'] = (message, fields) => message === 'listening' && Object.assign(ports, fields);
+  const own = { 'log.dirs': [directory], listeners: ['PLAINTEXT://127.0.0.1:0'], 'http.listener': '127.0.0.1:0' };
+  const configuration = defaultConfiguration({ ...own, ...settings });
+  const server = await Server.start({ configuration, logger: { ...silentLogger, info } });
+  onTestFinished(async () => {
+    await server[end]();
+    rmSync(directory, { recursive: true });
   });
-  const server = await Server.start({ configuration, logger: silentLogger });
+  return { server, ports };
+}
+
+test('a single node becomes ready, whatever address it advertises', async () => {
+  const { server } = await startServer({ 'advertised.listeners': ['PLAINTEXT://127.0.0.9:9092'] }, 'stop');
   await vi.waitUntil(() => server.isReady, WAIT);
-  await server.stop();
-  rmSync(directory, { recursive: true });
 });
 
 test('a node without metadata disconnects clients, and reports that it is not ready', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
-  const ports = { clients: [0], http: 0 };
-  const logger: Logger = {
-    debug() {},
-    info: (message, fields) => message === 'listening' && Object.assign(ports, fields),
-    warn() {},
-    error() {},
-    child: () => logger,
-  };
-  const configuration = defaultConfiguration({
-    'log.dirs': [directory],
-    listeners: ['PLAINTEXT://127.0.0.1:0'],
+  const { ports } = await startServer({
     'controller.quorum.voters': ['1@127.0.0.1:1', '2@127.0.0.1:2'], // the other one never comes
     'operations.version.enable': false, // Otherwise the start itself waits for that node.
   });
-  const server = await Server.start({ configuration, logger });
   await once(connect(ports.clients[0]!, '127.0.0.1'), 'close');
   expect((await fetch(`http://127.0.0.1:${ports.http}/readyz`)).status).toBe(503);
   const livez = await fetch(`http://127.0.0.1:${ports.http}/livez?from=a-prober`);
   expect([livez.status, await livez.text()]).toEqual([200, 'alive\n']);
   expect((await fetch(`http://127.0.0.1:${ports.http}/elsewhere`)).status).toBe(404);
-  await server.kill();
-  rmSync(directory, { recursive: true });
 });
 
 test('the peer port closes a connection with neither preface, and survives invalid HTTP/2', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
-  const ports = { peers: 0 };
-  const info: Logger['info'] = (message, fields) => message === 'listening' && Object.assign(ports, fields);
-  const configuration = defaultConfiguration({
-    'log.dirs': [directory],
-    listeners: ['PLAINTEXT://127.0.0.1:0'],
-    'http.listener': '127.0.0.1:0',
-  });
-  const server = await Server.start({ configuration, logger: { ...silentLogger, info } });
+  const { server, ports } = await startServer();
   const bytesInResponseTo = async (request: string) => {
     const socket = connect(ports.peers, '127.0.0.1').resume();
     socket.on('error', () => {}).write(request);
@@ -71,21 +55,10 @@ test('the peer port closes a connection with neither preface, and survives inval
   expect(await bytesInResponseTo('GET / HTTP/1.1\r\nHost: moldau\r\n\r\n')).toBe(0);
   await bytesInResponseTo('PRI is not the preface of HTTP/2');
   await vi.waitUntil(() => server.isReady, WAIT);
-  await server.kill();
-  rmSync(directory, { recursive: true });
 });
 
 test('a lane counts as a connection; beyond the limit streams stay with gRPC, and the metrics show it', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'moldau-server-'));
-  const ports = { clients: [0], http: 0 };
-  const info: Logger['info'] = (message, fields) => message === 'listening' && Object.assign(ports, fields);
-  const configuration = defaultConfiguration({
-    'log.dirs': [directory],
-    listeners: ['PLAINTEXT://127.0.0.1:0'],
-    'http.listener': '127.0.0.1:0',
-    'max.connections': 2,
-  });
-  const server = await Server.start({ configuration, logger: { ...silentLogger, info } });
+  const { server, ports } = await startServer({ 'max.connections': 2 });
   await vi.waitUntil(() => server.isReady, WAIT);
   const warn = vi.fn();
   const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
@@ -112,6 +85,4 @@ test('a lane counts as a connection; beyond the limit streams stay with gRPC, an
     ],
   ]);
   transport.close();
-  await server.kill();
-  rmSync(directory, { recursive: true });
 });
