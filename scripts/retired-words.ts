@@ -66,7 +66,7 @@ const allowed: readonly (readonly [name: RegExp, paths?: RegExp])[] = [
 
 /** Released programs and data, other people's files, generated code, and this check itself. */
 const exempt =
-  /^(?:test\/(?:released|fixtures)\/|LICENSE$|scripts\/retired-words\.)|\/generated\/|lock\.|\.(?:png|gz|tgz|p12|jks|sum)$/;
+  /^(?:test\/(?:released|kit\/fixtures)\/|LICENSE$|scripts\/retired-words\.)|\/generated\/|lock\.|\.(?:png|gz|tgz|p12|jks|sum)$/;
 
 const patterns = retired.map(([word, instead]) => ({ word: new RegExp(`^(?:${word})$`), instead }));
 const mayHaveRetired = new RegExp(retired.map(([word]) => word).join('|'), 'i');

@@ -27,7 +27,8 @@ const steps: readonly StepKind<RebalanceHarness>[] = [
 
 testHistories(
   'no history assigns a partition twice in one generation, accepts a stale commit, or fails to converge',
-  { file: 'random-rebalances', runs: scaled(300, 10_000), steps },
+  // Fewer histories have too few commits to prove anything.
+  { file: 'random-rebalances', runs: Math.max(300, scaled(300, 10_000)), steps },
   (history) => {
     const group = new RebalanceHarness();
     for (const [, run] of history) run(group);
