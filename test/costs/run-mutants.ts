@@ -35,7 +35,7 @@ function failuresWith(mutant: string, tests: RegExp): Failure[] {
     const args = [
       'test',
       '--',
-      'test/costs/costs.test.ts',
+      'test/costs/costs.slow.test.ts',
       '-t',
       tests.source,
       '--reporter=json',

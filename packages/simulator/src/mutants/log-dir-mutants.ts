@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.ts';
 
-const MOVE_TEST = 'storage/src/move/replica-move.test.ts';
+const MOVE_TEST = 'storage/src/move/replica-move.slow.test.ts';
 const DIRECTORY_TEST = 'storage/src/directory/directory-set.test.ts';
 const CONTROLLER_TEST = 'controller/src/partitions/offline-replicas.test.ts';
 

@@ -1,7 +1,7 @@
 import type { Mutant } from './mutant.ts';
 
 const TRUNCATED_TEST = 'storage/src/log/truncated-transactions.test.ts';
-const COPYING_TEST = 'simulator/src/scenarios/mirrors/mirror-copying.test.ts';
+const COPYING_TEST = 'simulator/src/scenarios/mirrors/mirror-copying.slow.test.ts';
 const PROMOTION_TEST = 'simulator/src/scenarios/mirrors/mirror-promotion.test.ts';
 const BATCHES_TEST = 'mirror/src/fetch/source-batches.test.ts';
 const EPOCHS_TEST = 'mirror/src/fetch/source-epochs.test.ts';

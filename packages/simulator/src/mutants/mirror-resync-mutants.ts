@@ -80,7 +80,7 @@ export const mirrorResyncMutants: readonly Mutant[] = [
     id: 318,
     name: 'a stalled partition holds up the others of its fetcher',
     edits: [{ file: 'mirror/src/fetch/backlog-limits.ts', from: 'backlog.waitedMs < STALLED_AFTER_MS', to: 'true' }],
-    test: 'simulator/src/scenarios/mirrors/mirror-copying.test.ts',
+    test: 'simulator/src/scenarios/mirrors/mirror-copying.slow.test.ts',
   },
   {
     id: 490,

@@ -39,7 +39,7 @@ export const unfinishedRecordMutants: readonly Mutant[] = [
     id: 235,
     name: 'a transactional run counts the uncommitted rest of a poll as processed',
     edits: [{ file: run, from: 'settleLastPoll(this.#committed === this.#polled.length)', to: 'settleLastPoll(true)' }],
-    test: '../test/integration/client/transactional-run.test.ts',
+    test: '../test/integration/client/transactional-run.slow.test.ts',
   },
   {
     id: 236,
@@ -47,6 +47,6 @@ export const unfinishedRecordMutants: readonly Mutant[] = [
     edits: [
       { file: run, from: 'if (work.current === context) work.outputs = outputs;', to: 'work.outputs ??= outputs;' },
     ],
-    test: '../test/integration/client/transactional-run.test.ts',
+    test: '../test/integration/client/transactional-run.slow.test.ts',
   },
 ];
