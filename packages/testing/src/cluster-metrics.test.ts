@@ -52,19 +52,21 @@ test('every node reports the metrics of the whole cluster', async () => {
   }
 });
 
-test('the metrics of all nodes add up to those of the cluster', async () => {
-  const lines = (await Promise.all([1, 2, 3].map((id) => linesOf(id, '/metrics')))).flat();
-  const sum = (series: string) =>
-    lines.filter((line) => line.startsWith(`${series} `)).reduce((sum, line) => sum + Number(line.split(' ')[1]), 0);
-  expect(sum('kafka_controller_kafkacontroller_activecontrollercount')).toBe(1);
-  expect(sum('kafka_controller_kafkacontroller_globalpartitioncount')).toBe(6);
-  expect(sum('kafka_server_replicamanager_leadercount')).toBe(6);
-  expect(sum('kafka_server_brokertopicmetrics_messagesin_total')).toBe(4);
-  expect(sum('kafka_server_brokertopicmetrics_messagesin_total{topic="web"}')).toBe(4);
-  expect(sum('kafka_cluster_partition_insyncreplicascount{topic="web",partition="0"}')).toBe(3);
-  expect(sum('kafka_server_raftmetrics_current_state{current_state="leader"}')).toBe(1);
-  expect(sum('kafka_server_raftchannelmetrics_incoming_byte_total')).toBeGreaterThan(0);
-});
+// A busy machine can cause an election, during which there is no active controller.
+test('the metrics of all nodes add up to those of the cluster', () =>
+  vi.waitFor(async () => {
+    const lines = (await Promise.all([1, 2, 3].map((id) => linesOf(id, '/metrics')))).flat();
+    const sum = (series: string) =>
+      lines.filter((line) => line.startsWith(`${series} `)).reduce((sum, line) => sum + Number(line.split(' ')[1]), 0);
+    expect(sum('kafka_controller_kafkacontroller_activecontrollercount')).toBe(1);
+    expect(sum('kafka_controller_kafkacontroller_globalpartitioncount')).toBe(6);
+    expect(sum('kafka_server_replicamanager_leadercount')).toBe(6);
+    expect(sum('kafka_server_brokertopicmetrics_messagesin_total')).toBe(4);
+    expect(sum('kafka_server_brokertopicmetrics_messagesin_total{topic="web"}')).toBe(4);
+    expect(sum('kafka_cluster_partition_insyncreplicascount{topic="web",partition="0"}')).toBe(3);
+    expect(sum('kafka_server_raftmetrics_current_state{current_state="leader"}')).toBe(1);
+    expect(sum('kafka_server_raftchannelmetrics_incoming_byte_total')).toBeGreaterThan(0);
+  }, WAIT));
 
 test('only one broker exports the cluster-wide metrics', async () => {
   expect(await linesOf(2, '/metrics/cluster')).toEqual(['# broker 1 reports the cluster metrics', '']);
