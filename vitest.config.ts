@@ -39,36 +39,29 @@ const browser = {
 const slowFiles = ['packages/*/{src,web}/**/*.slow.test.ts', 'scripts/*.slow.test.ts', 'test/**/*.slow.test.ts'];
 
 const unitFiles = ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'];
+const integrationFiles = ['test/**/*.test.ts'];
 const separateSuites = [...containers.include, ...browser.include, ...apacheKafka.include, 'test/package/**'];
+
+/** Returns the files of `npm test` whose text matches. */
+function filesWith(pattern: RegExp): string[] {
+  const options = { cwd: import.meta.dirname, exclude: [...slowFiles, ...separateSuites] };
+  const paths = globSync([...unitFiles, ...integrationFiles], options);
+  return paths.filter((path) => pattern.test(readFileSync(join(import.meta.dirname, path), 'utf8')));
+}
 
 /**
  * `vi.mock` cannot replace a module that an earlier file has loaded, and the heap that earlier files leave behind slows a forced
  * garbage collection and distorts measurements. Such files each need a process of their own.
  */
-const needsOwnProcess = /\bvi\.(?:mock|doMock)\(|expose-gc|\b(?:memoryUsage|cpuUsage)\(/;
-const isolatedFiles = globSync(unitFiles, { cwd: import.meta.dirname, exclude: slowFiles }).filter((path) =>
-  needsOwnProcess.test(readFileSync(join(import.meta.dirname, path), 'utf8')),
-);
+const isolated = { name: 'isolated', include: filesWith(/\bvi\.(?:mock|doMock)\(|expose-gc|\b(?:memory|cpu)Usage\(/) };
 
-/** The files share their worker's modules, which saves half a second of imports for each file. */
-const unit = {
-  name: 'unit',
-  include: unitFiles,
-  exclude: [...slowFiles, ...isolatedFiles],
-  isolate: false,
-  restoreMocks: true,
-  unstubEnvs: true,
-  unstubGlobals: true,
-};
-
-const isolated = { name: 'isolated', include: isolatedFiles };
-
-const integration = {
-  name: 'test',
-  include: ['test/**/*.test.ts'],
-  exclude: [...separateSuites, ...slowFiles],
-};
-
+/** Files share their worker's modules, which saves up to two seconds of imports for each. */
+const shared = { isolate: false, restoreMocks: true, unstubEnvs: true, unstubGlobals: true };
+const exclude = [...slowFiles, ...separateSuites, ...isolated.include];
+/** The random tests and sweeps, which CI repeats at their normal size. */
+const sweeps = { name: 'sweeps', include: filesWith(/\bscaled\(/), exclude, ...shared };
+const unit = { name: 'unit', include: unitFiles, exclude: [...exclude, ...sweeps.include], ...shared };
+const integration = { name: 'test', include: integrationFiles, exclude: unit.exclude, ...shared };
 const slow = { name: 'slow', include: slowFiles, exclude: separateSuites };
 
 /** The limits of every test. Only a hang reaches them: a test or a download takes minutes, or an hour in a soak. */
@@ -82,6 +75,7 @@ export default defineConfig({
     reporters: ['./scripts/slowest-files.ts', ...configDefaults.reporters],
     projects: [
       unit,
+      sweeps,
       isolated,
       integration,
       slow,
