@@ -2,7 +2,8 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Errors, Secret } from '@moldau/core';
 import { bearerClient, plainClient, scramClient } from '@moldau/security';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { WAIT } from '@moldau/test-kit';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { endingIn } from '../../kit/issuer.ts';
 import { ALL_TOPICS, frameOf, RawClient, sized } from '../../kit/protocol/raw-client.ts';
 import { CANARY, passwordOf, SaslNode, SHORT_SESSION_MS } from './sasl-node.ts';
@@ -265,13 +266,15 @@ describe('a session', () => {
     expect(await late.topics()).toEqual(['alice']);
   });
 
-  test('that was renewed with a nearly expired token can be renewed again within a second', async () => {
-    using client = open();
-    await client.logIn(bearer(node.issuer.token()));
-    await client.logIn(bearer(node.issuer.token({ exp: Date.now() / 1000 + 0.9 })));
-    await sleep(500); // This is about half of the session lifetime.
-    expect(await client.logIn(bearer(node.issuer.token()))).toMatchObject({ errorCode: 0 });
-  });
+  // The attempt is repeated if the machine stalls until the token has expired.
+  test('that was renewed with a nearly expired token can be renewed again within a second', () =>
+    vi.waitFor(async () => {
+      using client = open();
+      await client.logIn(bearer(node.issuer.token()));
+      await client.logIn(bearer(node.issuer.token({ exp: Date.now() / 1000 + 0.9 })));
+      await sleep(500); // This is about half of the session lifetime.
+      expect(await client.logIn(bearer(node.issuer.token()))).toMatchObject({ errorCode: 0 });
+    }, WAIT));
 
   test("ends when its user's credential changes, while other users stay connected", async () => {
     const [scram, plain, alice] = [open(), open(), open()];

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
-import { until } from '../../kit/until.ts';
 
 test('log.level changes what a running node logs, and outlasts a restart', async () => {
   await using cluster = new ProcessCluster();
@@ -12,7 +11,7 @@ test('log.level changes what a running node logs, and outlasts a restart', async
   expect(node.output).toBe('');
   expect((await alter('--set', 'log.level=loud')).stderr).toContain('must be one of');
   expect((await alter('--set', 'log.level=info')).code).toBe(0);
-  await until('the node reports the level', () => node.output.includes('the log level is now info'), 2000);
+  await node.logged('the log level is now info');
   await node.end('SIGTERM');
   expect(node.output).toContain('"msg":"stopping"');
 

@@ -2,6 +2,7 @@ import type { Cluster, Consumer } from '@moldau/client';
 import { WAIT } from '@moldau/test-kit';
 import { expect, test, vi } from 'vitest';
 import { threeNodes } from '../../kit/clusters/node-cluster.ts';
+import { within } from '../../kit/until.ts';
 
 const ONE_SHARD = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 };
 
@@ -54,13 +55,15 @@ test('a standby member with stale metadata keeps the committed offset at a depos
   expect(offsets).toEqual(Array.from({ length: 100 }, (_, index) => 110 + index));
 });
 
-test('a transaction commits within seconds after its coordinator was cut off from its peers', async () => {
+test('a transaction commits without a request timeout after its coordinator was cut off from its peers', async () => {
   await using cluster = await threeNodes(ONE_SHARD);
   await cluster.startReady([1, 2, 3]);
-  const client = await cluster.client([1, 2, 3]);
+  const client = await cluster.client([1, 2, 3], { requestTimeoutMs: 3_600_000, defaultApiTimeoutMs: 3_600_000 });
   await client.admin.createTopic({ name: 'web' });
   // The client sends its lookups to each broker in turn, so one of three producers queries the deposed coordinator.
-  const producers = ['a', 'b', 'c'].map((transactionalId) => client.producer({ transactionalId }));
+  const producers = ['a', 'b', 'c'].map((transactionalId) =>
+    client.producer({ transactionalId, deliveryTimeoutMs: 7_200_000 }),
+  );
   const isolated = Promise.withResolvers<void>();
   let written = 0;
   const commits = producers.map((producer) =>
@@ -73,9 +76,6 @@ test('a transaction commits within seconds after its coordinator was cut off fro
   await vi.waitUntil(() => written === producers.length, WAIT);
   const { topics } = await client.admin.metadata({ topics: ['__transaction_state'] });
   cluster.isolate(topics[0]!.partitions[0]!.leader);
-  const isolatedAt = performance.now();
   isolated.resolve();
-  await Promise.all(commits);
-  // The request timeout is 30 s. No request may wait for it.
-  expect(performance.now() - isolatedAt).toBeLessThan(20_000);
+  await expect(within('the commits', Promise.all(commits))).resolves.toHaveLength(3);
 });
