@@ -28,6 +28,10 @@ export class OffsetStore {
     return this.#pending.get(key) !== undefined;
   }
 
+  hasPending(group: string): boolean {
+    return this.#pending.has(group);
+  }
+
   has(group: string): boolean {
     return this.#committed.has(group) || this.#pending.has(group);
   }

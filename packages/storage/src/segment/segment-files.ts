@@ -3,6 +3,8 @@ import type { Offset } from '@moldau/core';
 /** The suffixes of a segment's files. All but `log` may be missing, and can be rebuilt from it (S7). */
 export const SEGMENT_KINDS = ['log', 'index', 'timeindex', 'txnindex', 'txncheck'] as const;
 
+export type SegmentKind = (typeof SEGMENT_KINDS)[number];
+
 /** Kafka's name for a segment or snapshot file: the offset in 20 digits, then the suffix. */
 export function fileName(offset: Offset, kind: string): string {
   return `${String(offset).padStart(20, '0')}.${kind}`;
