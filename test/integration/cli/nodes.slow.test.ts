@@ -11,7 +11,7 @@ import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
-const SAFE_WAIT = ['--set', 'controlled.shutdown.safe.wait.ms=120000'];
+const SAFE_WAIT = ['--set', 'controlled.shutdown.safe.wait.ms=3600000'];
 
 let cluster: ProcessCluster;
 const node = (id: number) => cluster.node(id);

@@ -210,7 +210,8 @@ describe('with ulimit -n 512', () => {
     socket.on('data', (chunk) => (response += chunk)).write('GET /livez HTTP/1.1\r\nX-Slow: ');
     const timer = setInterval(() => response || socket.write('x'), 3000);
     onTestFinished(() => clearInterval(timer));
-    await until('the connection is closed', () => socket.destroyed);
+    // The wait is shorter than Node's own limit of 60 s.
+    await until('the connection is closed', () => socket.destroyed, 50_000);
     expect(response).toMatch(/^HTTP\/1.1 408/);
   });
 });

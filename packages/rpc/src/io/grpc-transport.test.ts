@@ -10,6 +10,7 @@ import * as messages from '../messages.ts';
 import * as methods from '../methods.ts';
 import { serveUnary } from '../serve-unary.ts';
 import { transportContract } from '../testing/transport-contract.ts';
+import { channelOptions } from './channel-options.ts';
 import { GrpcServer, type GrpcServerOptions } from './grpc-server.ts';
 import { GrpcTransport } from './grpc-transport.ts';
 
@@ -235,6 +236,8 @@ test('a peer that falls silent counts as gone; a slow one does not', async () =>
   await vi.waitUntil(() => pongs > 5, WAIT);
   expect(ends).toEqual([]);
   isResponding = false;
+  // The default of grpc-js, 20 s, would also end the wait below.
+  expect(channelOptions({ silenceMs: 300 })['grpc.keepalive_timeout_ms']).toBe(300);
   await vi.waitUntil(() => ends.length > 0, WAIT);
   expect(ends[0]?.kind).toBe('unavailable');
   await server.close(0);

@@ -1,7 +1,8 @@
+import { Server } from 'node:http';
 import { connect } from 'node:net';
 import type { Logger } from '@moldau/core';
 import { defaultConfiguration } from '@moldau/core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Port } from '../net/port.ts';
 import { ProcessMetrics } from '../process/process-metrics.ts';
 import { HttpPages } from './http-pages.ts';
@@ -41,7 +42,10 @@ test.each([
   const metrics = new ProcessMetrics();
   const port = await Port.bind({ host: '127.0.0.1', port: 0 }, 'http.listener', 10);
   const node = { configuration: defaultConfiguration(), listeners: { clients: [] }, running: () => undefined };
+  const emit = vi.spyOn(Server.prototype, 'emit');
   const pages = new HttpPages(port, { ...node, metrics, logger: {} as Logger, deadlines });
+  // Node's own limit of 60 s would also end the wait below.
+  expect(emit.mock.contexts[0]).toHaveProperty('headersTimeout', deadlines.headMs);
   const socket = connect(port.port, '127.0.0.1').on('error', () => {});
   socket.resume().write(start);
   const timer = setInterval(() => socket.write(trickle), 20);
