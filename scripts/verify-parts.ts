@@ -49,7 +49,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     ...size([], ['quota-tools --quota-seconds 30', 'compaction --megabytes 500 --kills 100']).map((client) =>
       part('conformance', `conformance --client ${client}`),
     ),
-    part('handover', 'test:all test/integration/handover/planned-changes', scale),
+    part('handover', 'test:all test/integration/handover/planned-changes', size(undefined, { HANDOVER_FULL: '1' })),
     part('mirroring', 'mirroring', scale),
     part('queues', `bench queues ${size('--seconds 3', '')}`),
     part('tiering', `bench tiering ${size('--scale 0.05', '')}`),

@@ -112,7 +112,7 @@ function runParts(parts: readonly Part[]): void {
   print(`MOLDAU_FRESH_SEED=${MOLDAU_FRESH_SEED}`);
   writeRecord(recordPath, record);
   const results = parts.map((part) => {
-    const key = keyOf(part);
+    const key = describe(part);
     if (hasPassed(part)) return { part, ...record.results[key]! };
     print(`== ${describe(part)}`);
     const [started, commit] = [performance.now(), currentCommit()];
@@ -135,12 +135,8 @@ function runParts(parts: readonly Part[]): void {
   process.exitCode = total('failed') === 0 ? 0 : 1;
 }
 
-function keyOf(part: Part): string {
-  return `${describe(part)} ${JSON.stringify(part.env ?? {})}`;
-}
-
 function hasPassed(part: Part): boolean {
-  return record.results[keyOf(part)]?.failed === 0;
+  return record.results[describe(part)]?.failed === 0;
 }
 
 function runTests(part: Part): Counts {
@@ -168,7 +164,8 @@ function npmArguments({ command: [script, ...options] }: Part): string[] {
 }
 
 function describe(part: Part): string {
-  return `${part.name.padEnd(12)}  npm ${npmArguments(part).join(' ')}`;
+  const variables = Object.entries(part.env ?? {}).map(([name, value]) => `${name}=${value} `);
+  return `${part.name.padEnd(12)}  ${variables.join('')}npm ${npmArguments(part).join(' ')}`;
 }
 
 function print(line: string): void {

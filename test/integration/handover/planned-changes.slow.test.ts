@@ -1,8 +1,7 @@
 // Planned leader changes of every kind on real processes, under continuous writes with acks=1 (P29).
-// A `TEST_SCALE` above 1 makes more than 100 of them, and holds the pauses to their bound. It takes about eight minutes.
+// `HANDOVER_FULL=1` makes more than 100 of them, and holds the pauses to their bound. It takes about eight minutes.
 
 import type { Admin } from '@moldau/client';
-import { TEST_SCALE } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import type { NodeProcess } from '../../kit/clusters/node-process.ts';
 import { startReady } from '../../kit/clusters/node-process.ts';
@@ -10,7 +9,7 @@ import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { until } from '../../kit/until.ts';
 import { SteadyWrites } from './steady-writes.ts';
 
-const IS_FULL = TEST_SCALE > 1;
+const IS_FULL = process.env.HANDOVER_FULL === '1';
 const ROUNDS = IS_FULL ? 5 : 1;
 /** How often a round makes the changes that start no process. */
 const REPEATS = IS_FULL ? 6 : 1;
