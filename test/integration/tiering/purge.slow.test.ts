@@ -14,6 +14,8 @@ test('a completed purge only warns if the store rejects its mark and the next li
     await lost.create();
     await lost.write(['a']);
     await lost.offloaded(1);
+    // The heir would delete an older manifest only in its first sweep, after more than two minutes.
+    await until('the replaced manifests are deleted', () => keysWith('/manifests/').length === 1);
     lostId = (await lost.client.admin.storage.list())[0]!.remoteId;
   }
   {
