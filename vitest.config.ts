@@ -30,7 +30,7 @@ const apacheKafka = {
 const browser = {
   name: 'console',
   include: ['test/console/*.test.ts'],
-  globalSetup: './test/console/chromium.ts',
+  globalSetup: './test/kit/browser/chromium.ts',
   fileParallelism: false, // a browser and a cluster fill two cores
   isolate: false, // the files share clusters
 };
