@@ -58,7 +58,7 @@ export const producerMutants: readonly Mutant[] = [
     id: 66,
     name: 'the producer state is not truncated with the log',
     edits: [{ file: 'storage/src/log/log.ts', from: 'this.producers.truncateTo(offset);', to: '' }],
-    test: 'storage/src/log/log-transactions.test.ts',
+    test: 'storage/src/log/log-transactions.slow.test.ts',
   },
   {
     id: 122,

@@ -100,7 +100,7 @@ export const storageMutants: readonly Mutant[] = [
     id: 56,
     name: 'a completed flush ignores the log generation',
     edits: [{ file: durability, from: 'isOpen && generation === this.#writer.generation', to: 'isOpen' }],
-    test: 'storage/src/append/log-writer.test.ts',
+    test: 'storage/src/append/log-writer.slow.test.ts',
   },
   {
     id: 60,

@@ -3,7 +3,7 @@ import type { Mutant } from './mutant.ts';
 const READS_TEST = 'simulator/src/scenarios/tiering/tiered-reads.test.ts';
 const REPLICAS_TEST = 'simulator/src/scenarios/tiering/tiered-replicas.test.ts';
 const DELETION_TEST = 'simulator/src/scenarios/tiering/tiered-deletion.test.ts';
-const RESTORE_TEST = 'simulator/src/scenarios/tiering/tiered-restore.test.ts';
+const RESTORE_TEST = 'simulator/src/scenarios/tiering/tiered-restore.slow.test.ts';
 const TAKE_OVER_TEST = 'simulator/src/scenarios/tiering/tiered-take-over.slow.test.ts';
 const SWEEPS_TEST = 'simulator/src/scenarios/tiering/tiered-sweeps.test.ts';
 const UPLOADS_TEST = 'simulator/src/scenarios/tiering/tiered-uploads.test.ts';
