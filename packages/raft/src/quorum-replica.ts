@@ -141,6 +141,7 @@ export class QuorumReplica {
     const call = this.#nextCall++;
     this.#calls.set(call, (response) => {
       if (response.error === Errors.DUPLICATE_VOTER) this.#duplicates.noteRequest(request);
+      if (response.type === 'fetch' && response.error === Errors.NONE) this.#duplicates.noteFetch();
       reply(response);
     });
     this.#foreignNodes.noteRequest(request);
@@ -150,6 +151,11 @@ export class QuorumReplica {
   /** Whether `handle` would reject the request now, because another process may run under its sender's key (R37). */
   mayBeDuplicate(request: RaftRequest): boolean {
     return mayBeDuplicate(this.#node.state, request, this.#ports.clock.now());
+  }
+
+  /** Whether this node is the only voter, and no other node has yet shown that it follows this process (R37). */
+  get mayBeCopy(): boolean {
+    return this.#node.state.isOnlyVoter && !this.#duplicates.hasBeenAccepted;
   }
 
   /**

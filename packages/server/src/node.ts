@@ -49,7 +49,7 @@ import {
 } from './node-identity.ts';
 import type { NodeOptions } from './node-options.ts';
 import { openLogs } from './open-logs.ts';
-import { checkOriginalIsGone } from './original-process.ts';
+import { checkOriginalIsGone, withoutCallsOfCopy } from './original-process.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
 import { fetchFields, ownAnnouncement } from './quorum/node-announcement.ts';
@@ -216,7 +216,7 @@ export class MoldauNode {
     await closingOnError(logs, () => checkLoneNodeSeeds(options, quorum, ports));
     logOutdatedVoterList(options, quorum, ports.logger);
     follower.follow(quorum);
-    const guarded = new HistoryGuard(identity.quorumId).ports(ports);
+    const guarded = withoutCallsOfCopy(options, quorum, new HistoryGuard(identity.quorumId).ports(ports));
     const parts = { identity, liveIdentity, logs, quorum, quorumChannel, loader, metadataLog: log, log, snapshots };
     const roles = openRoles(options, parts, announcement, guarded);
     const node = new MoldauNode({ ...parts, ...roles, follower, drill }, guarded, options);

@@ -1,12 +1,22 @@
 import { type Ports, StartRefused } from '@moldau/core';
+import type { QuorumReplica } from '@moldau/raft';
 import { messages, methods } from '@moldau/rpc';
 import { describeSettings } from './founding/discovery-service.ts';
 import type { Established } from './founding/establish-identity.ts';
 import { type CallPorts, callPeer } from './peer-call.ts';
 import { knownNodes, type LogEndImage } from './recovery/log-contents.ts';
 import { storedRecovery } from './recovery/stored-recovery.ts';
+import { restrictedTransport } from './restricted-transport.ts';
 
 const KEY = 'node/peer-address';
+
+const { Broker, Participants, Replication, Shares } = methods;
+/** The methods by which a broker changes the partitions of another. */
+const partitionMethods: ReadonlySet<string> = new Set(
+  [Replication, Participants, Shares, [Broker.Forward, Broker.Ask, Broker.HandOver]]
+    .flatMap((service) => Object.values<{ readonly path: string }>(service))
+    .map(({ path }) => path),
+);
 
 /**
  * Throws if the directory is a copy, and its original still runs at the peer address of the directory's last start
@@ -28,6 +38,20 @@ export async function checkOriginalIsGone(
       'to move or restore that node, stop it first; for a restore drill, first run: moldau storage mark-restored FILE --drill',
     );
   state.write([[KEY, peerAddress]]);
+}
+
+/**
+ * Returns the ports for the roles of a node. A copy of the only voter that has passed the check above elects itself, and
+ * registers its own broker. That broker must not act on other brokers, which still follow the original (R37).
+ */
+export function withoutCallsOfCopy(node: Established, quorum: Pick<QuorumReplica, 'mayBeCopy'>, ports: Ports): Ports {
+  const { peerAddress } = describeSettings(node);
+  const transport = restrictedTransport(ports, (address, path) =>
+    quorum.mayBeCopy && partitionMethods.has(path) && address !== peerAddress
+      ? 'no other node has fetched metadata from this voter since its start'
+      : undefined,
+  );
+  return { ...ports, transport };
 }
 
 /** An older version has stored no address. A log that cannot be read is reported when the node loads it. */

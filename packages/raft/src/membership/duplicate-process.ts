@@ -45,6 +45,9 @@ export function mayBeDuplicate(quorum: QuorumState, request: RaftRequest, now: I
   if (role.name === 'leader') return runsAlready(quorum, role, request, preferred, now);
   if (role.name !== 'follower' || !role.hasFetched) return false;
   if (request.type === 'fetch' && sender.id === leader && hasVoterKey) return true;
+  // The only voter elects itself, and so does its clone at the same address. The original's new epoch ends the fetch.
+  if (request.type === 'beginQuorumEpoch' && voters.ids.length === 1 && sender.id === leader && request.epoch > epoch)
+    return true;
   const isOwnLeader = 'leaderId' in request && request.leaderId === leader && request.epoch === epoch;
   return !isOwnLeader && recorded !== undefined && recorded !== sender.address;
 }

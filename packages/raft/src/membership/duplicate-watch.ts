@@ -31,6 +31,18 @@ export class DuplicateWatch {
     this.#ports = ports;
   }
 
+  /** Whether this process has ever completed a fetch, as follower or as leader. */
+  get hasBeenAccepted(): boolean {
+    return this.#accepted !== undefined;
+  }
+
+  /** Called for each successful fetch from or by this node. */
+  noteFetch(): void {
+    this.#rejected = undefined;
+    this.#accepted = this.#extended(this.#accepted);
+    this.#isEstablished ||= this.#lasts(this.#accepted, TIMEOUTS_TO_HALT);
+  }
+
   /** Called for each request that this node rejects as a duplicate's. */
   noteRequest(request: RaftRequest): void {
     const { id, address } = senderOf(request);
@@ -47,19 +59,16 @@ export class DuplicateWatch {
 
   /** A duplicate halts, because it would take the original's place, with older data, at that one's next restart. */
   noteResponse({ type, error }: RaftResponse): void {
-    if (this.#isEstablished || type !== 'fetch') return;
-    if (error === Errors.NONE) {
-      this.#rejected = undefined;
-      this.#accepted = this.#extended(this.#accepted);
-      this.#isEstablished = this.#lasts(this.#accepted, TIMEOUTS_TO_HALT);
-    } else if (error === Errors.DUPLICATE_VOTER) {
-      this.#rejected = this.#extended(this.#rejected);
-      if (this.#lasts(this.#rejected, TIMEOUTS_TO_HALT))
-        this.#ports.halt(
-          `another process runs as node ${this.#quorum.settings.nodeId}, and this directory is a copy of its directory; ` +
-            'empty this one, or for a restore drill mark it with moldau storage mark-restored --drill',
-        );
-    }
+    if (type === 'fetch' && error === Errors.NONE) this.noteFetch();
+    // A copy of the only voter never fetches. The observers reject its BeginQuorumEpoch.
+    const counts = type === 'fetch' || (type === 'beginQuorumEpoch' && this.#quorum.isOnlyVoter);
+    if (this.#isEstablished || !counts || error !== Errors.DUPLICATE_VOTER) return;
+    this.#rejected = this.#extended(this.#rejected);
+    if (this.#lasts(this.#rejected, TIMEOUTS_TO_HALT))
+      this.#ports.halt(
+        `another process runs as node ${this.#quorum.settings.nodeId}, and this directory is a copy of its directory; ` +
+          'empty this one, or for a restore drill mark it with moldau storage mark-restored --drill',
+      );
   }
 
   #extended(series: Series | undefined): Series {

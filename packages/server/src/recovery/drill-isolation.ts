@@ -1,7 +1,6 @@
 import {
   type ByteReceiver,
   isLoopback,
-  type MessageStream,
   type ObjectStore,
   type OutgoingStream,
   type Ports,
@@ -13,10 +12,9 @@ import { STORES_PREFIX } from '@moldau/tiering';
 import { type AddressFilter, describeSettings, hostOf, registeredNodes } from '../founding/discovery-service.ts';
 import type { Established } from '../founding/establish-identity.ts';
 import { wildcards } from '../listeners.ts';
+import { restrictedTransport } from '../restricted-transport.ts';
 import { knownNodes, type LogEndImage } from './log-contents.ts';
 import { type StoredRecovery, storedRecovery } from './stored-recovery.ts';
-
-type TimePorts = Pick<Ports, 'clock' | 'timers'>;
 
 /**
  * Keeps a node of a restore drill away from all that its metadata names: the original's nodes, its objects, and the
@@ -72,13 +70,14 @@ export class DrillIsolation implements AddressFilter {
   }
 
   ports(ports: Ports): Ports {
-    const { transport, objectStore } = ports;
+    const { objectStore } = ports;
     return {
       ...ports,
-      transport: {
-        open: (address, method, traffic) =>
-          this.#mayDial(address) ? transport.open(address, method, traffic) : unreachableStream(address, ports),
-      },
+      transport: restrictedTransport(ports, (address) =>
+        this.#mayDial(address)
+          ? undefined
+          : `a restore drill does not connect to ${address}, which may belong to the original cluster`,
+      ),
       dial: (address) => unreachableConnection(address, ports),
       objectStore: objectStore && drillStore(objectStore, (remoteId) => this.#owns(remoteId)),
     };
@@ -113,19 +112,10 @@ function addressOf({ host, port }: { readonly host: string; readonly port: numbe
   return `${host}:${port}`;
 }
 
-function unreachableStream(address: string, { clock, timers }: TimePorts): MessageStream {
-  const message = `a restore drill does not connect to ${address}, which may belong to the original cluster`;
-  return {
-    receive: (handler) => void timers.at(clock.now(), () => handler.closed({ kind: 'unreachable', message })),
-    send: () => true,
-    end() {},
-    cancel() {},
-    pause() {},
-    resume() {},
-  };
-}
-
-function unreachableConnection(remoteAddress: string, { clock, timers }: TimePorts): OutgoingStream {
+function unreachableConnection(
+  remoteAddress: string,
+  { clock, timers }: Pick<Ports, 'clock' | 'timers'>,
+): OutgoingStream {
   return {
     failure: { kind: 'unreachable', message: 'a restore drill does not connect to other clusters' },
     localAddress: '',

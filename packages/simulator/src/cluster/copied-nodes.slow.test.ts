@@ -1,4 +1,5 @@
 import { sleep } from '@moldau/core';
+import { methods } from '@moldau/rpc';
 import { drillRows, QuorumRecovery, recoveryPeers, restoredRows, surveyNodes } from '@moldau/server';
 import { expect, test, vi } from 'vitest';
 import { PEER_PORT } from './node-options.ts';
@@ -188,4 +189,38 @@ test('a single node that was killed does not wait for its own session at a new a
   nodes.start('moved');
   await nodes.ready('moved');
   expect(nodes.scheduler.now - startedAt).toBeLessThan(1000);
+});
+
+test.each([
+  ['its own address', 'x', {}],
+  ['the same address', 'a', {}],
+  ['its own address, as a static voter', 'x', STATIC],
+])('a clone of the only voter that advertises %s reaches no partition of the cluster', async (_, host, mode) => {
+  const settings = (id: number) => ({
+    ...mode,
+    'node.id': id,
+    'process.roles': id === 1 ? 'broker,controller' : 'broker',
+    'controller.quorum.voters': `1@a:${PEER_PORT}`,
+  });
+  const nodes = new ScriptedNodes();
+  for (const [index, name] of ORIGINALS.entries()) nodes.start(name, settings(index + 1));
+  await nodes.ready(...ORIGINALS);
+  await nodes.asClient('a', ({ admin }) => admin.createTopic({ name: 'orders', partitions: 3, replicationFactor: 3 }));
+  await nodes.pass(1000);
+  const before = controlState(nodes);
+  const sent = new Set<string>();
+  nodes.network.intercept(({ incarnation, method }) => {
+    if (incarnation.name === 'x') sent.add(method);
+    return 0;
+  });
+  nodes.copyDisk('a', 'x');
+  nodes.mayHalt.add('x');
+  for (const name of ORIGINALS) nodes.network.cut('x', name);
+  nodes.start('x', { ...settings(1), 'controller.quorum.voters': `1@${host}:${PEER_PORT}` }, host);
+  await nodes.until('the clone leads', () => nodes.node('x')?.quorum.status().leader === 1);
+  nodes.network.heal();
+  await nodes.pass(15_000);
+  expect(controlState(nodes)).toEqual(before);
+  expect(sent).not.toContain(methods.Replication.Fetch.path);
+  if (mode !== STATIC) expect(nodes.logged).toContainEqual(expect.stringMatching('^x: halted: another process runs'));
 });
