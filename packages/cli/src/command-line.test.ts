@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runCommandLine } from './command-line.ts';
+import { parseCommandLine, runCommandLine } from './command-line.ts';
 
 const running = (line: string) => expect(runCommandLine(line.split(' ').filter(Boolean)));
 
@@ -101,4 +101,13 @@ test('a repeated number is not added to the first', async () => {
   await running('topics create web --partitions 3 --partitions 1 --bootstrap nowhere').rejects.toThrow(
     'can be given only once',
   );
+});
+
+test.each([
+  ['queues create q --from earliest', { from: 'beginning' }],
+  ['queues create q --from LATEST --isolation READ-COMMITTED', { from: 'end', isolation: 'read_committed' }],
+  ['produce t --acks ALL --format Json', { acks: 'all', format: 'json' }],
+  ['produce t --acks -1 --compression ZSTD', { acks: '-1', compression: 'zstd' }],
+])('%s has keywords in any spelling', async (line, args) => {
+  expect((await parseCommandLine(line.split(' ')))?.args).toMatchObject(args);
 });

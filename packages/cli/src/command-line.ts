@@ -1,3 +1,4 @@
+import { keywordOf, logEdgeOf } from '@moldau/core/text';
 import type { Argv } from 'yargs';
 import type { Command, CommandEntry, Help, Options } from './command.ts';
 import { CommandFailure } from './command-failure.ts';
@@ -92,7 +93,7 @@ function addCommands(
           for (const [name, describe] of Object.entries(command.help.positionals ?? {}))
             inner.positional(name, { describe });
         return inner
-          .options(withNumbersAsText(reached.options))
+          .options(withKeywords(withNumbersAsText(reached.options)))
           .nargs(withOneValue(usage, command.options))
           .epilogue(formatExamples(command.help));
       },
@@ -125,6 +126,17 @@ function withOneValue(usage: string, options: Options): Record<string, number> {
 function withNumbersAsText(options: Options): Options {
   const asText = (option: Options[string]) => (option.type === 'number' ? { ...option, string: true } : option);
   return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, asText(option)]));
+}
+
+/** Lets an option with choices take them in any letter case, and `earliest` and `latest` for `beginning` and `end`. */
+function withKeywords(options: Options): Options {
+  const lenient = (option: Options[string]): Options[string] => {
+    const choices = option.choices?.map(String);
+    if (choices === undefined) return option;
+    const chosen = (text: unknown) => (typeof text === 'string' && keywordOf(logEdgeOf(text) ?? text, choices)) || text;
+    return { ...option, coerce: (given: unknown) => (Array.isArray(given) ? given.map(chosen) : chosen(given)) };
+  };
+  return Object.fromEntries(Object.entries(options).map(([name, option]) => [name, lenient(option)]));
 }
 
 /** Parses the numeric options. Throws a CommandFailure if an option that is not repeatable was given twice. */

@@ -1,11 +1,9 @@
 // Parses form input. Each function throws an Error that describes the accepted format.
 
-import { byteSizeOf } from '@moldau/operations/terminal';
+import { byteSizeOf, durationOf, idsOf } from '@moldau/operations/terminal';
 
 const TIME =
   /^(?:(\d{4})-(\d\d)-(\d\d))?(?:(?:^|[T ])(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?)? ?(Z|UTC|[+-]\d\d:\d\d)?$/i;
-
-const DURATION_UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1e3, m: 6e4, min: 6e4, h: 36e5, d: 864e5 };
 
 /** Returns the time as ISO 8601 in UTC. `14:03` means today, and a time without a zone is in the browser's zone. */
 export function typedTime(text: string, now = new Date()): string {
@@ -40,9 +38,17 @@ export function typedSize(text: string): number {
 
 /** Parses a duration such as `7 d` or `90s` into milliseconds. */
 export function typedDuration(text: string): number {
-  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(ms|s|min|m|h|d)$/.exec(text.trim()) ?? [];
-  if (amount === undefined) throw new Error(`"${text}" is not a valid duration: write 30 s, 15 min, 2 h or 7 d`);
-  return Math.round(Number(amount) * DURATION_UNITS[unit]!);
+  // A form does not say which unit a bare number would have.
+  const ms = /[a-z]/i.test(text) ? durationOf(text) : undefined;
+  if (ms === undefined) throw new Error(`"${text}" is not a valid duration: write 30 s, 15 min, 2 h or 7 d`);
+  return Math.round(ms);
+}
+
+/** Parses broker ids such as `1,2,3` or `1-3`. */
+export function typedBrokers(text: string): number[] {
+  const ids = idsOf(text);
+  if (ids === undefined) throw new Error(`"${text}" is not a valid list of brokers: write 1,2,3 or 1-3`);
+  return ids;
 }
 
 /** Parses one `name=value` per line. */

@@ -1,4 +1,4 @@
-export { isAddress, joinAddress, splitAddress } from './address.ts';
+export { addressesOf, isAddress, joinAddress, promisesTls, splitAddress, withoutListenerName } from './address.ts';
 export { backoffDelay, exponentialBackoffMs, retryDelayMs } from './backoff-delay.ts';
 export * from './configuration/index.ts';
 export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './deadline-scheduler.ts';
@@ -29,6 +29,7 @@ export { noMetrics, silentLogger } from './silent-ports.ts';
 export * from './start-refused.ts';
 export { counted } from './text/counted.ts';
 export { type DecodedText, decodeText } from './text/decode-text.ts';
+export * from './text/index.ts';
 export { NameFilter } from './text/name-filter.ts';
 export { NamePattern } from './text/name-pattern.ts';
 export { PatternSyntaxError } from './text/pattern-syntax.ts';

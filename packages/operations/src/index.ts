@@ -1,6 +1,6 @@
 // What the command line and the console share, so that both describe, plan and report in the same way.
 
-export { partitionName as topicPartitionName } from '@moldau/core';
+export { byteSizeOf, durationOf, partitionName as topicPartitionName } from '@moldau/core';
 export { type Reassignment, reassignmentTo } from '@moldau/placement';
 export { balanceReport } from './describe/balance-report.ts';
 export { BrokerLoads } from './describe/broker-loads.ts';
@@ -87,8 +87,8 @@ export { planRedrive, type RedrivePlan, runRedrive } from './redrive/plan-redriv
 export { RedriveStopped } from './redrive/redrive-stopped.ts';
 export type { RedriveOutcome } from './redrive/send-back.ts';
 export type * from './shapes/index.ts';
-export { byteSizeOf, formatByteSize } from './text/byte-size.ts';
-export { durationOf, formatDuration } from './text/duration.ts';
+export { formatByteSize } from './text/byte-size.ts';
+export { formatDuration } from './text/duration.ts';
 export { findJson } from './text/find-json.ts';
 export { printable } from './text/printable.ts';
 export { shellWord } from './text/shell-word.ts';

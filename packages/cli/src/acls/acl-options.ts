@@ -1,3 +1,4 @@
+import { listOf } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
 import { type AclFilterWords, CLUSTER_NAME, Operation, wordFault } from '@moldau/security';
 import { type Arguments, repeatable } from '../command.ts';
@@ -38,7 +39,9 @@ export function aclCombinations(args: Given, principalOf = parsePrincipal): AclF
     ...args.deny.map((text) => ({ permission: 'deny', principal: principalOf('deny', text) })),
     ...(args.principal ?? []).map((text) => ({ principal: principalOf('principal', text) })),
   ];
-  const operations = args.operation.flatMap((text) => text.split(',')).map(parseOperation);
+  const operations = args.operation
+    .flatMap((text) => (listOf(text).length > 0 ? listOf(text) : text))
+    .map(parseOperation);
   const choices: AclFilterWords[][] = [
     whose,
     operations.map((operation) => ({ operation })),

@@ -1,8 +1,8 @@
 import type { Cluster } from '@moldau/client';
 import { type ClientOptions, jaasFileIn, type MoldauError, splitAddress } from '@moldau/core';
 import { hostResolver } from '@moldau/core/host-resolver';
-import { CommandFailure } from '../command-failure.ts';
 import type { SettingsSource } from './client-settings.ts';
+import { parseAddresses } from './parse-addresses.ts';
 import { checkAdvertisedListeners } from './unreachable-brokers.ts';
 
 const group = 'Connection options:';
@@ -48,7 +48,7 @@ export async function connectionOptions(
 ): Promise<ClientOptions & { readonly bootstrapServers: readonly string[] }> {
   const { connectionSettings } = await import('./client-settings.ts');
   const given = { ...connectionSettings(args), ...options };
-  const servers = await bootstrapServers(args.bootstrap, given.bootstrapServers);
+  const servers = bootstrapServers(args.bootstrap, given.bootstrapServers, given.securityProtocol?.endsWith('SSL'));
   const credentials =
     args.user === undefined
       ? await jaasFileCredentials(given)
@@ -95,7 +95,8 @@ export async function connectWith(connection: Awaited<ReturnType<typeof connecti
 export async function connectToLeaders(args: ConnectArguments, options: ClientOptions): Promise<Cluster> {
   const cluster = await connectCluster(args, options);
   try {
-    await checkAdvertisedListeners(cluster, await bootstrapServers(args.bootstrap, options.bootstrapServers));
+    // Connecting has already compared the addresses with the security protocol.
+    await checkAdvertisedListeners(cluster, bootstrapServers(args.bootstrap, options.bootstrapServers, true));
     return cluster;
   } catch (error) {
     await cluster.close();
@@ -107,17 +108,12 @@ export async function connectToLeaders(args: ConnectArguments, options: ClientOp
  * Returns the brokers from the first of `--bootstrap`, `bootstrap.servers` and `MOLDAU_BOOTSTRAP` that is set, or
  * localhost.
  */
-export async function bootstrapServers(option?: string, configured?: readonly string[]): Promise<string[]> {
+export function bootstrapServers(option?: string, configured?: readonly string[], usesTls = false): string[] {
   const sources = [
     ['--bootstrap', option],
     ['bootstrap.servers', configured?.join(',')],
     ['MOLDAU_BOOTSTRAP', process.env.MOLDAU_BOOTSTRAP || undefined],
   ] as const;
-  const [source, text = '127.0.0.1:9092'] = sources.find(([, text]) => text !== undefined) ?? [];
-  const { bootstrapAddresses } = await import('@moldau/client');
-  try {
-    return bootstrapAddresses(text);
-  } catch (error) {
-    throw new CommandFailure('usage', `${source} '${text}': ${(error as { hint: string }).hint}`);
-  }
+  const [source = '--bootstrap', text = '127.0.0.1:9092'] = sources.find(([, text]) => text !== undefined) ?? [];
+  return parseAddresses(source, text, usesTls, 'set security.protocol to SSL or SASL_SSL in the --config file');
 }

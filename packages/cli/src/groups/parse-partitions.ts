@@ -1,5 +1,5 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
-import { distinctBy, partitionName } from '@moldau/core';
+import { distinctBy, type NamedPartitions, partitionName, partitionsOf } from '@moldau/core';
 import { findTopic } from '@moldau/operations';
 import { checkPartition } from '../client/check-position.ts';
 import { repeatable } from '../command.ts';
@@ -10,21 +10,17 @@ export const topicOption = {
   describe: 'All partitions of a topic, as TOPIC, or some of them, as TOPIC:0,1',
 } as const;
 
-interface Named {
-  readonly topic: string;
-  /** Undefined for all partitions. */
-  readonly partitions: readonly number[] | undefined;
-}
-
-/** Parses `web` or `web:0,1`, the syntax of `kafka-consumer-groups.sh`. */
-export function parseTopic(text: string): Named {
-  const [, topic, numbers] = /^([^:\s]+)(?::(\d+(?:,\d+)*))?$/.exec(text) ?? [];
-  if (topic === undefined) throw new CommandFailure('usage', `--topic ${text}: expected TOPIC or TOPIC:0,1`);
-  return { topic, partitions: numbers === undefined ? undefined : [...new Set(numbers.split(',').map(Number))] };
+/** Parses the values of `--topic`, such as `web` or `web:0,1`, the syntax of `kafka-consumer-groups.sh`. */
+export function parseTopics(texts: readonly string[]): NamedPartitions[] {
+  return texts.flatMap((text) => {
+    const named = partitionsOf(text, 'topic');
+    if (named === undefined) throw new CommandFailure('usage', `--topic ${text}: expected TOPIC or TOPIC:0,1`);
+    return named;
+  });
 }
 
 /** Throws a CommandFailure if a topic or partition does not exist. */
-export async function findPartitions(cluster: Cluster, topics: readonly Named[]): Promise<TopicPartition[]> {
+export async function findPartitions(cluster: Cluster, topics: readonly NamedPartitions[]): Promise<TopicPartition[]> {
   const found = await Promise.all(
     topics.map(async ({ topic, partitions }) => {
       const known = await findTopic(cluster, topic);

@@ -1,6 +1,6 @@
 // The actions of `kafka-acls.sh`. They are not translated to `moldau acls`, which applies every operation and host to
 // every resource and principal, and so cannot express `--producer` or `--allow-host`.
-import { distinctBy } from '@moldau/core';
+import { distinctBy, listOf } from '@moldau/core';
 import { operationProblem } from '@moldau/operations';
 import { type AclFilterWords, aclFromWords, aclInWords, CLUSTER_NAME, type NewAcl } from '@moldau/security';
 import { parseOperation, parsePrincipal, storedPrincipal } from '../acls/acl-options.ts';
@@ -77,7 +77,10 @@ function operationsOf(given: KafkaOptions): AclFilterWords[] {
   checkRoles(given, roles);
   const resources = requiredResources(given);
   if (roles.length === 0) {
-    const typed = given.all('operation').flatMap((text) => text.split(',').map((word) => parseOperation(word.trim())));
+    const typed = given
+      .all('operation')
+      .flatMap((text) => (listOf(text).length > 0 ? listOf(text) : text))
+      .map(parseOperation);
     return combined(
       resources,
       (typed.length > 0 ? typed : ['all']).map((operation) => ({ operation })),

@@ -1,3 +1,4 @@
+import { listOf } from '@moldau/core';
 import { printNotice } from '../terminal/print.ts';
 import type { ConfigEntity } from './config-change.ts';
 import { type KafkaOptions, usage } from './kafka-options.ts';
@@ -20,7 +21,7 @@ export const configsTool: Tool = {
     });
     const entities = entitiesOf(given);
     const added = given.all('add-config').flatMap(settingsIn);
-    const removed = given.all('delete-config').flatMap((names) => names.split(',').map((name) => name.trim()));
+    const removed = listOf(given.all('delete-config'));
     const unnamed = action === 'alter' ? entities.find(({ name }) => name === undefined) : undefined;
     if (unnamed?.type === 'broker') printNotice('warning: without --entity-name the change applies to all brokers');
     else if (unnamed !== undefined) throw usage(PAIRING);

@@ -1,4 +1,4 @@
-import { byteSizeOf } from '@moldau/operations';
+import { byteSizeOf } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { rejectThousandsSeparator } from './parse-number.ts';
 

@@ -4,6 +4,7 @@ import { formatDuration, parseDuration } from './parse-duration.ts';
 test.each([
   ['15s', 15_000],
   ['500ms', 500],
+  ['1m30s', 90_000],
   ['250', 250],
   ['1.5m', 90_000],
   ['7d', 604_800_000],
@@ -13,7 +14,7 @@ test.each([
   expect(parseDuration('timeout', text)).toBe(ms);
 });
 
-test.each(['', 's', '5 s', '-1s', '3w', 'P', 'P1M', 'PT', 'P1D2H'])("'%s' is rejected", (text) => {
+test.each(['', 's', '1M', '-1s', '3y', 'P', 'P1M', 'PT', 'P1D2H'])("'%s' is rejected", (text) => {
   expect(() => parseDuration('timeout', text)).toThrow('expected a duration such as');
 });
 

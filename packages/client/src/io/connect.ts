@@ -45,7 +45,9 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   const { signal, timeoutMs, bootstrap, token, logger: ownLogger, ...given } = options;
   const { logger, ...reporting } = reportingTo(ownLogger);
   const servers = bootstrap ?? given.bootstrapServers;
-  const clusterOptions = servers === undefined ? given : { ...given, bootstrapServers: bootstrapAddresses(servers) };
+  const usesTls = /ssl\s*$/i.test(given.securityProtocol ?? '');
+  const clusterOptions =
+    servers === undefined ? given : { ...given, bootstrapServers: bootstrapAddresses(servers, usesTls) };
   // Imported lazily, so that a client with other I/O ports, as in the simulator, loads no networking code.
   const { NetworkTransport, dial } = await import('@moldau/rpc/grpc');
   const fatal = new AbortController();

@@ -1,5 +1,5 @@
 import type { Cluster, GroupMember, TopicPartition } from '@moldau/client';
-import { type MoldauError, maxOf, partitionName } from '@moldau/core';
+import { logEdgeOf, type MoldauError, maxOf, partitionName, partitionsOf } from '@moldau/core';
 import type { DescribedGroup, GroupList, GroupRow, GroupTrend, LagStatus, ResetResult } from '@moldau/operations';
 import {
   describedGroup,
@@ -176,7 +176,8 @@ async function readTarget({ node, cluster, user }: RequestContext, to: string): 
   const number = /^[+-]?\d{1,15}$/.test(rest) ? Number(rest) : undefined;
   const ms = word === 'duration' ? durationOf(rest) : undefined;
   const now = node.clock.wall();
-  if (to === 'earliest' || to === 'latest') return { kind: 'place', at: to === 'earliest' ? 'beginning' : 'end' };
+  const edge = logEdgeOf(to);
+  if (edge !== undefined) return { kind: 'place', at: edge };
   if (word === 'offset' && number !== undefined && number >= 0) return { kind: 'offset', offset: number };
   if (word === 'shift' && number !== undefined) return { kind: 'shift', by: number };
   if (word === 'time') return { kind: 'place', at: { timestamp: readTime('to', rest, now) } };
@@ -193,16 +194,18 @@ async function readTarget({ node, cluster, user }: RequestContext, to: string): 
 async function partitionsNamed(cluster: Cluster, texts: readonly string[]): Promise<TopicPartition[]> {
   const places = new Map<string, TopicPartition>();
   for (const given of new Set(texts)) {
-    const [, topic, numbers] = /^([^:]+)(?::(\d+(?:,\d+)*))?$/.exec(given) ?? [];
-    if (topic === undefined)
+    const named = partitionsOf(given, 'topic');
+    if (named === undefined)
       throw invalidRequest(
         `topics: ${given} is not a topic or a topic with partitions`,
         'write it as web, or as web:0,1',
       );
-    const count = (await findTopic(cluster, topic)).partitions.length;
-    for (const partition of numbers?.split(',').map(Number) ?? Array(count).keys()) {
-      if (partition >= count) throw invalidRequest(`${topic} has no partition ${partition}, only 0 to ${count - 1}`);
-      places.set(partitionName({ topic, partition }), { topic, partition });
+    for (const { topic, partitions } of named) {
+      const count = (await findTopic(cluster, topic)).partitions.length;
+      for (const partition of partitions ?? Array(count).keys()) {
+        if (partition >= count) throw invalidRequest(`${topic} has no partition ${partition}, only 0 to ${count - 1}`);
+        places.set(partitionName({ topic, partition }), { topic, partition });
+      }
     }
   }
   return [...places.values()];

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Cluster, TopicDescription, TopicResult } from '@moldau/client';
+import { wordsOf } from '@moldau/core';
 import type { ChangedTopic, TopicOffsets, TopicReplicas, TopicStats } from '@moldau/operations';
 import { describedTopics, describeTopics, invalidRequest, rowError, topicOffsets } from '@moldau/operations';
 import { ratesOf } from '../cache/node-stats.ts';
@@ -49,7 +50,7 @@ async function listTopics({ node, user, query }: RequestContext): Promise<unknow
 }
 
 async function topicStats({ node, user, query }: RequestContext): Promise<TopicStats[]> {
-  const names = readQuery(query, { names: optional(text) }, ['names']).names?.split(',') ?? [];
+  const names = wordsOf(readQuery(query, { names: optional(text) }, ['names']).names ?? '');
   if (names.length > NAMES_MAX)
     throw invalidRequest(`the request for topic statistics has ${names.length} names`, `request at most ${NAMES_MAX}`);
   for (const name of names) user.authorize('describe', 'topic', name);

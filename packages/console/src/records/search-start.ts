@@ -1,3 +1,4 @@
+import { keywordOf, logEdgeOf } from '@moldau/core';
 import { invalidRequest, timeOf } from '@moldau/operations';
 
 /** Where a search begins. */
@@ -21,7 +22,8 @@ export function readTime(name: string, text: string, now: number): number {
 
 /** Parses the `from` parameter. Throws an HttpError if it is invalid. */
 export function readStart(text: string, now: number): Start {
-  if (text === 'newest' || text === 'beginning' || text === 'end') return { kind: text };
+  const edge = keywordOf(text, ['newest']) ?? logEdgeOf(text);
+  if (edge !== undefined) return { kind: edge };
   const [, kind, rest = ''] = /^(\w+):(.*)$/s.exec(text) ?? [];
   if (kind === 'time') return { kind, timestamp: readTime('from', rest, now) };
   if (kind === 'offset' && /^\d{1,15}$/.test(rest)) return { kind, offset: Number(rest) };

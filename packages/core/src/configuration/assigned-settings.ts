@@ -1,5 +1,6 @@
 // `moldau up` and `startCluster` start several nodes from one set of settings, and assign each node its own id,
 // directories and addresses. This file reconciles the user's settings with those assigned values.
+import { listOf } from '../text/lists.ts';
 import type { GivenSetting } from './given-setting.ts';
 import { isSecured } from './security-checks.ts';
 import { listenerProtocol, type SecurityProtocol } from './security-protocol.ts';
@@ -81,5 +82,5 @@ export function settingLabel(given: Given, name: string): string {
 }
 
 function listIn(given: Given, setting: string): string[] {
-  return (given.get(setting)?.text ?? '').split(',').flatMap((word) => word.trim() || []);
+  return listOf(given.get(setting)?.text ?? '');
 }

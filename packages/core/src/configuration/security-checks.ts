@@ -1,3 +1,4 @@
+import { listOf } from '../text/lists.ts';
 import type { GivenSetting } from './given-setting.ts';
 import { listenerRow } from './listener-settings.ts';
 import { networkSettings } from './network-settings.ts';
@@ -86,7 +87,7 @@ function customPrincipalBuilder(given: Given): string[] {
  * Rejects placeholders that a Kafka config provider or a shell should have expanded. They would be guessable passwords.
  */
 function placeholders(given: Given): string[] {
-  const providers = (given.get('config.providers')?.text ?? '').split(',').flatMap((name) => name.trim() || []);
+  const providers = listOf(given.get('config.providers')?.text ?? '');
   const [secured, isIdle] = [isSecured(given), disabledSecuritySettings(given)];
   return [...given].flatMap(([name, { origin, text }]) => {
     const provider = secured ? providers.find((one) => text.includes(`\${${one}:`)) : undefined;

@@ -3,7 +3,7 @@ import { connectCluster, connectOptions } from '../../client/connect-options.ts'
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainGroupError, isQueue, throwExplained } from '../../groups/explain-group-error.ts';
-import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
+import { findPartitions, parseTopics, topicOption } from '../../groups/parse-partitions.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = { ...connectOptions, topic: topicOption } as const;
@@ -16,7 +16,7 @@ export const help: Help = {
 /** Deletes a group's offsets for topics that it no longer consumes, so that they no longer add to its lag. */
 export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<number> {
   const { group } = args;
-  const named = args.topic.map(parseTopic);
+  const named = parseTopics(args.topic);
   if (named.length === 0) throw new CommandFailure('usage', '--topic is missing');
   await using cluster = await connectCluster(args);
   const partitions = await findPartitions(cluster, named);

@@ -6,7 +6,7 @@ import { type Arguments, type Help, jsonOption, repeatable } from '../../command
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { explainGroupError, isQueue, throwExplained } from '../../groups/explain-group-error.ts';
 import { parseOffsets } from '../../groups/parse-offsets.ts';
-import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
+import { findPartitions, parseTopics, topicOption } from '../../groups/parse-partitions.ts';
 import { readTextFile } from '../../read-text-file.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { parseTime } from '../../terminal/parse-time.ts';
@@ -78,7 +78,7 @@ export async function run(args: Reset): Promise<number> {
   if (groups.includes('')) throw new CommandFailure('usage', 'the group id must not be empty');
   const targetOf = parseTarget(args);
   const targets = groups.map((group) => ({ group, target: targetOf(group) }));
-  if (args.topic.map(parseTopic).length === 0 && args.fromFile === undefined && !args.allTopics)
+  if (parseTopics(args.topic).length === 0 && args.fromFile === undefined && !args.allTopics)
     throw new CommandFailure(
       'usage',
       'no partitions are selected; give --topic TOPIC, --topic TOPIC:0,1, or --all-topics',
@@ -92,7 +92,7 @@ export async function run(args: Reset): Promise<number> {
 }
 
 async function plan(cluster: Cluster, group: string, target: ResetTarget, args: Reset): Promise<PlannedReset[]> {
-  const named = args.topic.map(parseTopic);
+  const named = parseTopics(args.topic);
   const isNew = await checkUnused(cluster, group);
   const committed = new Map((await cluster.admin.groupOffsets(group)).map((entry) => [partitionName(entry), entry]));
   const scope = named.length > 0 ? await findPartitions(cluster, named) : [...committed.values()];

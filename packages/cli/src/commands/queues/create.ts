@@ -1,4 +1,5 @@
 import type { NewQueue } from '@moldau/client';
+import { wordsOf } from '@moldau/core';
 import { describedQueue, findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT32_MAX, repeatable } from '../../command.ts';
@@ -66,10 +67,7 @@ export async function run(args: Create): Promise<void> {
 
 function newQueue(args: Create): NewQueue & { readonly topics: readonly string[] } {
   const { group, from, isolation, maxAttempts, lock, backoff, maxBackoff, discardFailed, deadLetterTopic } = args;
-  const topics = args.topic
-    .flatMap((text) => text.split(','))
-    .map((name) => name.trim())
-    .filter(Boolean);
+  const topics = wordsOf(args.topic);
   if (group === '') throw new CommandFailure('usage', 'the group id must not be empty');
   if (topics.length === 0) throw new CommandFailure('usage', 'no topic is given; add --topic TOPIC');
   if (deadLetterTopic === '')

@@ -3,7 +3,7 @@ import { planReset, type ResetTarget } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
-import { findPartitions, parseTopic, topicOption } from '../../groups/parse-partitions.ts';
+import { findPartitions, parseTopics, topicOption } from '../../groups/parse-partitions.ts';
 import { hasWorkers, throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { parseTime } from '../../terminal/parse-time.ts';
@@ -42,7 +42,7 @@ type Reset = Arguments<typeof options, { readonly group: string }>;
 export async function run(args: Reset): Promise<number> {
   const { group } = args;
   const target = parseTarget(args);
-  const named = args.topic.map(parseTopic);
+  const named = parseTopics(args.topic);
   if (named.length > 0 === args.allTopics)
     throw new CommandFailure(
       'usage',

@@ -5,6 +5,7 @@ import type {
   ReassignmentResults,
   ReassignmentRow,
 } from '@moldau/operations/shapes';
+import { wordsOf } from '@moldau/operations/terminal';
 import { useState } from 'preact/hooks';
 import { timeToFinish } from '../../../src/stats/rate.ts';
 import { callApi, HttpError } from '../../api.ts';
@@ -18,7 +19,7 @@ import { type Column, Table } from '../../parts/table.tsx';
 import { go, route, setQuery } from '../../route.ts';
 import { may } from '../../session.ts';
 import type { Word } from '../../shell-line.ts';
-import { tryParse, typedNumber, typedSize } from '../../typed.ts';
+import { tryParse, typedBrokers, typedNumber, typedSize } from '../../typed.ts';
 import { useLive } from '../../use-live.ts';
 import { useDryRun } from '../../use-query.ts';
 import { TooLow } from './too-low.tsx';
@@ -173,7 +174,7 @@ function ThrottleStep({ value, onChange }: { value: string; onChange: (text: str
 /** Returns undefined while the form is incomplete. Throws an Error if it is invalid. */
 function requestOf(file: Upload | undefined): { goal: ReassignmentGoal; words: Word[] } | undefined {
   const what = given('what') || 'drain';
-  const list = (name: string) => given(name).split(/[ ,]+/).filter(Boolean);
+  const list = (name: string) => wordsOf(given(name));
   if (what === 'balance') return { goal: { balance: true }, words: ['balance'] };
   if (what === 'drain' && given('broker') !== '')
     return { goal: { drain: [typedNumber(given('broker'), 'broker')] }, words: ['drain', '--broker', given('broker')] };
@@ -183,7 +184,7 @@ function requestOf(file: Upload | undefined): { goal: ReassignmentGoal; words: W
     return { goal: { file: file.text }, words: ['apply', file.name] };
   }
   if (what !== 'topic' || list('topic').length === 0 || given('factor') + given('to') === '') return undefined;
-  const replicasTo = list('to').map((id) => typedNumber(id, 'broker'));
+  const replicasTo = list('to').length === 0 ? [] : typedBrokers(given('to'));
   const replicationFactor = given('factor') === '' ? undefined : typedNumber(given('factor'), 'number of replicas', 1);
   return {
     goal: {
