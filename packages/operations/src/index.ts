@@ -92,4 +92,4 @@ export { formatDuration } from './text/duration.ts';
 export { findJson } from './text/find-json.ts';
 export { printable } from './text/printable.ts';
 export { shellWord } from './text/shell-word.ts';
-export { timeOf } from './text/time.ts';
+export { futureTimeWarning, timeOf } from './text/time.ts';

@@ -1,5 +1,5 @@
 import { timeOf } from '@moldau/operations';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { parseTime } from './parse-time.ts';
 
 const noon = Date.UTC(2026, 0, 31, 12);
@@ -38,4 +38,34 @@ test('a date without dashes is not taken for milliseconds', () => {
   expect(() => timeOf('202603011230', Date.now())).toThrow(/write the date as 2026-03-01T12:30$/);
   expect(() => timeOf('20260301123045', Date.now())).toThrow(/write the date as 2026-03-01T12:30:45$/);
   expect(timeOf('2026030112304', Date.now())).toBe(2_026_030_112_304);
+});
+
+test.each([
+  ['2026', '2026-01-01'],
+  ['1999', '1999-01-01'],
+  ['2062', '2062-01-01'],
+  ['202603', '2026-03-01'],
+  ['202512', '2025-12-01'],
+])('%s is not taken for milliseconds', (text, date) => {
+  expect(() => parseTime('start', text)).toThrow(
+    `--start ${text}: a number counts as ms since 1970; write the date as ${date}`,
+  );
+});
+
+test.each([
+  ['2062-01-01', true],
+  ['2026-02-01', true],
+  ['2026-01-31T13:00', true],
+  ['2026-01-31T12:00-01:00', true],
+  ['2206-01-31 12:00', true],
+  [`${noon * 10}`, true],
+  ['2026-01-31T12:00:30', false],
+  ['2026-01-31T13:00+01:00', false],
+  ['0', false],
+  ['1000', false],
+])('%s gets a warning about the future: %s', (text, isFuture) => {
+  vi.spyOn(Date, 'now').mockReturnValue(noon);
+  const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  parseTime('start', text);
+  expect(/^warning: --start .* in the future/.test(stderr.mock.calls.join())).toBe(isFuture);
 });

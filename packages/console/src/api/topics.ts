@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Cluster, TopicDescription, TopicResult } from '@moldau/client';
-import { wordsOf } from '@moldau/core';
+import { logEdgeOf, wordsOf } from '@moldau/core';
 import type { ChangedTopic, TopicOffsets, TopicReplicas, TopicStats } from '@moldau/operations';
 import { describedTopics, describeTopics, invalidRequest, rowError, topicOffsets } from '@moldau/operations';
 import { ratesOf } from '../cache/node-stats.ts';
@@ -101,7 +101,7 @@ async function replicas({ cluster, params }: RequestContext): Promise<TopicRepli
 
 async function offsets({ node, cluster, params, query }: RequestContext): Promise<TopicOffsets> {
   const { at = 'end' } = readQuery(query, { at: optional(text) }, ['at']);
-  const place = at === 'beginning' || at === 'end' ? at : { timestamp: readTime('at', at, node.clock.wall()) };
+  const place = logEdgeOf(at) ?? { timestamp: readTime('at', at, node.clock.wall()) };
   return await topicOffsets(cluster, await findTopic(cluster, params.topic!), place);
 }
 

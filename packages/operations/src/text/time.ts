@@ -1,10 +1,15 @@
 import { mistakenTime } from '@moldau/core';
+import { formatDuration } from './duration.ts';
 
 const DATE = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z|([+-]\d\d):?(\d\d))?)?$/i;
 /**
  * A date without separators. Read as milliseconds, it would be a time around 1970 or 2600, which is surely a mistake.
  */
 const DATE_IN_DIGITS = /^(20\d\d)(0[1-9]|1[0-2])(0[1-9]|[12]\d|3[01])(?:(\d\d)(\d\d)(\d\d)?)?$/;
+/** A year, or a year and a month. Read as milliseconds, it would be in the first minutes of 1970. */
+const YEAR_IN_DIGITS = /^(199\d|20\d\d)(0[1-9]|1[0-2])?$/;
+/** Clocks differ a little, so a time is in the future only beyond this margin. */
+const CLOCK_SKEW_MS = 60_000;
 const FORM = 'give a time as 2026-01-31 or 2026-01-31T12:00 in UTC, as 2026-01-31T12:00+01:00, or in ms since 1970';
 
 /**
@@ -20,8 +25,13 @@ export function timeOf(text: string, now: number): number {
   return time;
 }
 
+/** Returns a warning if the time is in the future, which is usually a typo or a local time without its zone. */
+export function futureTimeWarning(time: number, now: number): string | undefined {
+  return time > now + CLOCK_SKEW_MS ? `the time is ${formatDuration(time - now)} in the future` : undefined;
+}
+
 function mistakenDate(text: string): string | undefined {
-  const [, year, month, day, ...clock] = DATE_IN_DIGITS.exec(text) ?? [];
+  const [, year, month = '01', day = '01', ...clock] = DATE_IN_DIGITS.exec(text) ?? YEAR_IN_DIGITS.exec(text) ?? [];
   if (year === undefined) return undefined;
   const time = clock[0] === undefined ? '' : `T${clock.filter((part) => part !== undefined).join(':')}`;
   return `a number counts as ms since 1970; write the date as ${year}-${month}-${day}${time}`;

@@ -168,13 +168,14 @@ function parseTarget(args: Reset): (group: string) => ResetTarget {
   const { toOffset, shiftBy, toDatetime, byDuration, fromFile, fromGroup } = args;
   if (fromGroup !== undefined && fromFile === undefined)
     throw new CommandFailure('usage', '--from-group selects rows of a file; give --from-file too');
+  const time = toDatetime === undefined ? undefined : parseTime('to-datetime', toDatetime);
   const targets: (false | undefined | ((group: string) => ResetTarget))[] = [
     args.toEarliest && (() => ({ kind: 'place', at: 'beginning' })),
     args.toLatest && (() => ({ kind: 'place', at: 'end' })),
     args.toCurrent && (() => ({ kind: 'current' })),
     toOffset === undefined ? undefined : () => ({ kind: 'offset', offset: toOffset }),
     shiftBy === undefined ? undefined : () => ({ kind: 'shift', by: parseShift(shiftBy) }),
-    toDatetime === undefined ? undefined : () => after(parseTime('to-datetime', toDatetime)),
+    time === undefined ? undefined : () => after(time),
     byDuration === undefined ? undefined : () => after(Date.now() - parseDuration('by-duration', byDuration)),
     fromFile === undefined ? undefined : fileTarget(fromFile, args),
   ];
