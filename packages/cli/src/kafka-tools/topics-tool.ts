@@ -1,3 +1,4 @@
+import { NamePattern } from '@moldau/core';
 import { connectCluster } from '../client/connect-options.ts';
 import { printLine } from '../terminal/print.ts';
 import { usage } from './kafka-options.ts';
@@ -38,15 +39,25 @@ export const topicsTool: Tool = {
 
 /** Kafka's `--topic` is a regular expression, in which a comma separates alternatives. */
 function listMatching(topic: string, internal: boolean): Action {
-  let pattern: RegExp;
-  try {
-    pattern = new RegExp(`^(?:${topic.replaceAll(' ', '').replaceAll(',', '|')})$`);
-  } catch {
-    throw usage(`--topic ${topic}: give a name or a regular expression, such as 'web.*'`);
-  }
+  const pattern = patternOf(topic);
   return async (connection) => {
     await using cluster = await connectCluster(connection);
     const { topics } = await cluster.admin.metadata({ internal });
-    for (const name of topics.map(({ name }) => name).sort()) if (pattern.test(name)) printLine(name);
+    for (const name of topics.map(({ name }) => name).sort()) if (pattern.matches(name)) printLine(name);
   };
+}
+
+function patternOf(topic: string): Pick<NamePattern, 'matches'> {
+  const source = topic.replaceAll(' ', '').replaceAll(',', '|');
+  try {
+    return new NamePattern(source);
+  } catch {
+    // Java also has lookaheads and backreferences, which only RegExp can match.
+  }
+  try {
+    const pattern = new RegExp(`^(?:${source})$`);
+    return { matches: (name) => pattern.test(name) };
+  } catch {
+    throw usage(`--topic ${topic}: give a name or a regular expression, such as 'web.*'`);
+  }
 }

@@ -1,4 +1,4 @@
-import { Errors, MoldauError } from '@moldau/core';
+import { Errors, MoldauError, NamePattern } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { callBroker } from '../cluster/call-broker.ts';
@@ -35,9 +35,9 @@ export async function checkDeadLetterTopic(
 function includes({ topics, pattern }: Subscription, topic: string): boolean {
   if (topics.includes(topic)) return true;
   try {
-    return pattern !== '' && new RegExp(`^(?:${pattern})$`).test(topic);
+    return pattern !== '' && new NamePattern(pattern).matches(topic);
   } catch {
-    return false; // The pattern is in RE2 syntax, which JavaScript cannot always parse.
+    return false; // The coordinator rejects an invalid pattern.
   }
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { addressesOf } from '../address.ts';
 import { byteSizeOf, durationOf, idsOf, keywordOf, listOf, logEdgeOf, partitionsOf, wordsOf } from './index.ts';
+import { NameFilter } from './name-filter.ts';
 
 test.each([
   '90000',
@@ -107,3 +108,15 @@ test('a long malformed text takes linear time', () => {
     expect(partitionsOf(text, 'partition')).toBeDefined();
   }
 });
+
+test.each([
+  ['^(?!pii).*', /a lookahead/],
+  ['((?!pii).)*', /a lookahead/],
+  ['(?i)orders-(?!test|dev).+', /a lookahead/],
+  ['.*(?<!-dlq)', /a lookbehind/],
+  ['(?<!a)(?<name>b)', /a lookbehind/],
+  ['(?=orders).*', /a lookahead/],
+  ['.*(?<=-eu)', /a lookbehind/],
+])('the error about the pattern %s names the construct', (pattern, message) =>
+  expect(() => new NameFilter([pattern])).toThrow(message),
+);

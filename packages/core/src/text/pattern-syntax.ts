@@ -143,13 +143,15 @@ class PatternParser {
 
   #group(): PatternNode {
     const ignoresCase = this.#ignoresCase;
-    const name = this.#take(/\(\?P?<([^>]*)>/y)?.[1];
+    const name = this.#take(/\(\?P?<(?![=!])([^>]*)>/y)?.[1];
     if (name !== undefined) {
       if (!/^\w+$/.test(name) || this.#names.has(name)) this.#fail(`'${name}' is an invalid or duplicate group name`);
       this.#names.add(name);
     } else {
       const flags = this.#take(/\(\?([imsU]*)(?:-([imsU]+))?:/y);
       if (flags !== undefined) this.#setFlags(flags);
+      else if (this.#take(/\(\?[=!]/y)) this.#fail('a lookahead, (?!…) or (?=…), is not supported');
+      else if (this.#take(/\(\?<[=!]/y)) this.#fail('a lookbehind, (?<!…) or (?<=…), is not supported');
       else if (this.#take(/\(\?/y)) this.#fail('this kind of group is not supported');
       else this.#take(/\(/y);
     }
