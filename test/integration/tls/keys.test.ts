@@ -62,6 +62,20 @@ test('Java cipher suite names also determine the TLS versions', () => {
   expect(contextOf({ sslCipherSuites: ['TLS_AES_128_GCM_SHA256'] }).options.minVersion).toBe('TLSv1.3');
 });
 
+test.each([
+  'TLSv1.2,TLSv1.1,TLSv1',
+  'TLSv1,TLSv1.1,TLSv1.2',
+  'SSLv2Hello, TLSv1.2',
+  'SSLv3,TLSv1.0,TLSv1.2,',
+  'tlsv1.2,tlsv1.1',
+  'TLSv1.2 TLSv1.1',
+])('%s enables only TLSv1.2', (text) => {
+  expect(contextOf({ sslEnabledProtocols: [text] }).options).toMatchObject({
+    minVersion: 'TLSv1.2',
+    maxVersion: 'TLSv1.2',
+  });
+});
+
 test.each<[ClientOptions, string]>([
   [keystore('openssl.p12', WRONG_PASSWORD), 'wrong password; set ssl.keystore.password'],
   [keystore('locked.pem', WRONG_PASSWORD), 'wrong password for its key; set ssl.key.password'],
@@ -74,7 +88,8 @@ test.each<[ClientOptions, string]>([
   [keystore('.'), 'cannot be read'],
   [{ ...keystore('locked.pem'), sslKeystoreKey: PASSWORD }, 'are both set'],
   [{ sslKeystoreType: 'PKCS11' }, 'use PEM or PKCS12'],
-  [{ sslEnabledProtocols: ['TLSv1.2', 'TLSv1.1'] }, 'holds TLSv1.1; write TLSv1.2,TLSv1.3'],
+  [{ sslEnabledProtocols: ['TLSv1.1', 'TLSv1'] }, 'holds TLSv1.1; write TLSv1.2,TLSv1.3'],
+  [{ sslEnabledProtocols: ['TLSv1.2', 'TLSv13'] }, 'holds TLSv13; write TLSv1.2,TLSv1.3'],
   [{ sslCipherSuites: ['TLS_RSA_WITH_RC4_128_MD5'] }, 'unknown or too weak'],
 ])('invalid options are rejected without leaking the password (%#): %j', (options, cause) => {
   expect(() => contextOf(options)).toThrow(cause);

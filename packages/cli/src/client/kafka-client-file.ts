@@ -6,6 +6,7 @@ import {
   MoldauError,
   resolveClientConfiguration,
   Secret,
+  tlsVersionsOf,
 } from '@moldau/core';
 import type { KafkaClientSettings, SaslSettings } from '@moldau/kafka-client';
 import { passwordLogin } from '@moldau/security';
@@ -13,6 +14,7 @@ import { clientTlsContext } from '@moldau/security/tls';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
 import { printNotice } from '../terminal/print.ts';
+import { parseAddresses } from './parse-addresses.ts';
 
 /** The settings of a client file that have an effect on a Kafka protocol connection. */
 const applied =
@@ -47,6 +49,22 @@ export function readKafkaClientFile(path: string | undefined, option: string): O
   }
 }
 
+/**
+ * Returns the addresses of `--source` or `--target`, else those of that side's client file, else none. Throws a
+ * CommandFailure if one is malformed, or promises TLS that the file does not turn on.
+ */
+export function clusterAddresses(
+  side: string,
+  option: string | undefined,
+  file: Pick<KafkaClientSettings, 'bootstrapServers' | 'tls'> | undefined,
+): string[] {
+  const text = option ?? file?.bootstrapServers.join();
+  if (text === undefined || (option === undefined && text === '')) return [];
+  const where = option === undefined ? `--${side}-config: bootstrap.servers` : `--${side}`;
+  const remedy = `set security.protocol to SSL or SASL_SSL in the --${side}-config file, or remove the prefix`;
+  return parseAddresses(where, text, file?.tls !== undefined, remedy);
+}
+
 function saslOf(configuration: ClientConfiguration): SaslSettings | undefined {
   const usesToken =
     configuration['sasl.mechanism'] === 'OAUTHBEARER' || configuration['sasl.oauthbearer.token.file'] !== null;
@@ -60,7 +78,7 @@ function saslOf(configuration: ClientConfiguration): SaslSettings | undefined {
 
 function tlsOf(configuration: ClientConfiguration): ClientTls {
   const { keystore, truststore, checksHost } = clientTlsContext(configuration);
-  const enabled = configuration['ssl.enabled.protocols'];
+  const enabled = tlsVersionsOf(configuration['ssl.enabled.protocols']).supported;
   const isCapped = configuration['ssl.protocol'] === 'TLSv1.2' && (enabled.length === 0 || enabled.includes('TLSv1.2'));
   return {
     trustedCertificates: truststore?.join(''),

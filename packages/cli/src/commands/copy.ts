@@ -1,7 +1,7 @@
 import { ClusterCopy, CopyError, type CopyReport, isCompleteCopy } from '@moldau/copy';
 import { NameFilter, PatternSyntaxError } from '@moldau/core';
 import type { KafkaClientSettings } from '@moldau/kafka-client';
-import { readKafkaClientFile } from '../client/kafka-client-file.ts';
+import { clusterAddresses, readKafkaClientFile } from '../client/kafka-client-file.ts';
 import { kafkaClientPorts, openKafkaClient } from '../client/open-kafka-client.ts';
 import { type Arguments, type Help, INT16_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
@@ -142,15 +142,10 @@ function checkUsage({ topics, groups, excludeGroups, timeout, untilEnd, prefix, 
 /** The option overrides the `bootstrap.servers` of the file. There is no default, because the command writes. */
 async function clusterSettings(side: string, servers?: string, path?: string): Promise<KafkaClientSettings> {
   const file = readKafkaClientFile(path, `--${side}-config`);
-  const text = servers ?? file.bootstrapServers.join();
-  if (servers === undefined && text === '')
+  const bootstrapServers = clusterAddresses(side, servers, file);
+  if (bootstrapServers.length === 0)
     throw new CommandFailure('usage', `--${side} is required, unless --${side}-config sets bootstrap.servers`);
-  const { bootstrapAddresses } = await import('@moldau/client');
-  try {
-    return { ...file, clientId: file.clientId ?? 'moldau-copy', bootstrapServers: bootstrapAddresses(text) };
-  } catch (error) {
-    throw new CommandFailure('usage', `--${side} '${text}': ${(error as { hint: string }).hint}`);
-  }
+  return { ...file, clientId: file.clientId ?? 'moldau-copy', bootstrapServers };
 }
 
 /** A copy that follows its source can only be stopped, and its groups may be ahead of it. Neither is a failure. */

@@ -1,6 +1,7 @@
 import type { MirrorChanges, MirrorSecurity } from '@moldau/client';
+import { logEdgeOf } from '@moldau/core';
 import { connectOptions } from '../client/connect-options.ts';
-import { readKafkaClientFile } from '../client/kafka-client-file.ts';
+import { clusterAddresses, readKafkaClientFile } from '../client/kafka-client-file.ts';
 import { type Arguments, INT16_MAX } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { parseByteSize } from '../terminal/byte-size.ts';
@@ -54,7 +55,7 @@ export async function mirrorChanges(args: MirrorArguments): Promise<MirrorChange
   const file = sourceConfig === undefined ? undefined : readKafkaClientFile(sourceConfig, '--source-config');
   const unused = (['clientId', 'requestTimeoutMs', 'connectionSetupTimeoutMs'] as const).some((name) => file?.[name]);
   if (unused) printNotice(`--source-config ${sourceConfig}: a mirror chooses its own client id and timeouts`);
-  const bootstrapServers = source === undefined ? (file?.bootstrapServers ?? []) : await parseSource(source);
+  const bootstrapServers = clusterAddresses('source', source, file);
   const lists = (['topics', 'exclude', 'groups', 'excludeGroups'] as const).flatMap((field) =>
     args[field] === undefined ? [] : [[field, parsePatterns(args[field])]],
   );
@@ -68,18 +69,10 @@ export async function mirrorChanges(args: MirrorArguments): Promise<MirrorChange
   };
 }
 
-async function parseSource(text: string): Promise<string[]> {
-  const { bootstrapAddresses } = await import('@moldau/client');
-  try {
-    return bootstrapAddresses(text);
-  } catch (error) {
-    throw new CommandFailure('usage', `--source '${text}': ${(error as { hint: string }).hint}`);
-  }
-}
-
 function parseStart(text: string): 'earliest' | 'latest' | number {
-  if (/^(?:earliest|beginning)$/i.test(text)) return 'earliest';
-  return /^(?:latest|end)$/i.test(text) ? 'latest' : parseTime('start', text);
+  const edge = logEdgeOf(text);
+  if (edge === undefined) return parseTime('start', text);
+  return edge === 'beginning' ? 'earliest' : 'latest';
 }
 
 function securityOf({ tls, sasl }: ReturnType<typeof readKafkaClientFile>): MirrorSecurity {

@@ -62,5 +62,6 @@ export { ownNameOf } from './setting-names.ts';
 export { DEAD_LETTER_TOPIC_CONFIGS, ISO_DURATION, SHARE_DELAY_MS_MAX } from './share-settings.ts';
 export { jaasFileIn, systemProperties } from './system-properties.ts';
 export { commonTlsSettings } from './tls-settings.ts';
+export { TLS_VERSIONS, type TlsVersion, tlsVersionsOf } from './tls-versions.ts';
 export { topicSettings } from './topic-settings.ts';
 export { unknownSetting } from './unknown-setting.ts';

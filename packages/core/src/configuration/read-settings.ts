@@ -7,6 +7,7 @@ import { placeholderIn } from './placeholders.ts';
 import { principalRemarks } from './principal-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
 import type { Setting, Settings, SettingValue } from './setting.ts';
+import { obsoleteTlsNote } from './tls-versions.ts';
 import { unknownSetting } from './unknown-setting.ts';
 
 export interface ReadSettings {
@@ -61,7 +62,7 @@ export function readSettings(
     for (const remark of 'error' in parsed ? [] : principalRemarks(name, text))
       (remark.isFatal ? problems : notes).push(`${origin}: ${remark.text}`);
     const isText = setting.type === 'string' || setting.type === 'list';
-    const doubt = isText ? doubtAbout(text, lostBackslash) : undefined;
+    const doubt = isText ? (doubtAbout(text, lostBackslash) ?? obsoleteTlsNote(name, text)) : undefined;
     if (doubt !== undefined) notes.push(`${origin}: ${doubt}`);
   }
   return { values, notes, errors };

@@ -28,7 +28,7 @@ export const commonTlsSettings = {
   'ssl.truststore.certificates': { type: 'string', default: null, per: 'listener', sensitive: true,
     meaning: 'Trusted CA certificates as PEM text, instead of a truststore file.' },
   'ssl.enabled.protocols': { type: 'list', default: ['TLSv1.2', 'TLSv1.3'], per: 'listener',
-    meaning: 'TLS versions that may be negotiated. Versions before TLSv1.2 are not supported.' },
+    meaning: 'TLS versions that may be negotiated. Versions before TLSv1.2 are never used, even if they are listed.' },
   'ssl.protocol': { type: 'string', default: 'TLSv1.3', per: 'listener',
     meaning: 'Newest TLS version that an outgoing connection offers.' },
   'ssl.cipher.suites': { type: 'list', default: [], per: 'listener',

@@ -1,5 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import { createSecureContext, getCiphers, type SecureContext, type SecureContextOptions } from 'node:tls';
+import { TLS_VERSIONS, type TlsVersion, tlsVersionsOf } from '@moldau/core';
 import { type Keystore, readKeystore, readTruststore } from './key-files.ts';
 import { TlsFault } from './tls-fault.ts';
 import type { TlsSource } from './tls-source.ts';
@@ -14,9 +15,6 @@ export interface TlsContext {
   readonly outgoing: SecureContext;
   readonly checksHost: boolean;
 }
-
-const VERSIONS = ['TLSv1.2', 'TLSv1.3'] as const;
-type Version = (typeof VERSIONS)[number];
 
 /** Reads the key files. Throws a TlsFault for any setting that cannot be applied (W12). */
 export function tlsContext(source: TlsSource): TlsContext {
@@ -57,20 +55,21 @@ export function tlsContext(source: TlsSource): TlsContext {
 }
 
 /** Returns the enabled TLS versions that have a cipher suite, oldest first. */
-function versionsOf(source: TlsSource, ciphers: readonly string[]): Version[] {
+function versionsOf(source: TlsSource, ciphers: readonly string[]): TlsVersion[] {
   const enabled = source.value('ssl.enabled.protocols');
-  const isKnown = (word: string) => VERSIONS.some((version) => version === word);
-  const old = enabled.find((word) => !isKnown(word));
-  if (old !== undefined)
-    throw new TlsFault(`${source.nameOf('ssl.enabled.protocols')} holds ${old}`, `write ${VERSIONS}`);
+  const { supported, obsolete, unknown } = tlsVersionsOf(enabled);
+  const [unusable] = supported.length > 0 ? unknown : [...unknown, ...obsolete];
+  if (unusable !== undefined || (supported.length === 0 && enabled.length > 0))
+    throw new TlsFault(
+      `${source.nameOf('ssl.enabled.protocols')} holds ${unusable ?? 'no version'}`,
+      `write ${TLS_VERSIONS}`,
+    );
   const newest = source.value('ssl.protocol');
-  if (newest !== 'TLS' && !isKnown(newest))
+  if (newest !== 'TLS' && !TLS_VERSIONS.some((version) => version === newest))
     throw new TlsFault(`${source.nameOf('ssl.protocol')} is ${newest}`, 'write TLSv1.3');
-  const hasSuite = (version: Version) =>
+  const hasSuite = (version: TlsVersion) =>
     ciphers.length === 0 || ciphers.some((name) => name.startsWith('TLS_') === (version === 'TLSv1.3'));
-  const versions = VERSIONS.filter(
-    (version) => (enabled.length === 0 || enabled.includes(version)) && hasSuite(version),
-  );
+  const versions = (supported.length > 0 ? supported : TLS_VERSIONS).filter(hasSuite);
   if (versions.length > 0) return versions;
   throw new TlsFault(
     `${source.nameOf('ssl.cipher.suites')} holds no suite of ${enabled}`,

@@ -58,7 +58,7 @@ export interface ClientOptions {
   readonly sslTruststorePassword?: Value<'ssl.truststore.password'> | string;
   /** Trusted CA certificates as PEM text, instead of a truststore file. Default: unset. */
   readonly sslTruststoreCertificates?: Value<'ssl.truststore.certificates'> | string;
-  /** TLS versions that may be negotiated. Versions before TLSv1.2 are not supported. Default: `TLSv1.2,TLSv1.3`. */
+  /** TLS versions that may be negotiated. Versions before TLSv1.2 are never used, even if they are listed. Default: `TLSv1.2,TLSv1.3`. */
   readonly sslEnabledProtocols?: Value<'ssl.enabled.protocols'>;
   /** Newest TLS version that an outgoing connection offers. Default: `TLSv1.3`. */
   readonly sslProtocol?: Value<'ssl.protocol'>;
