@@ -16,7 +16,9 @@ function methodsOf(prototype: object): string[] {
 test('every alert links to a runbook procedure that names it', () => {
   const runbook = read('docs/operations/runbook.md');
   const procedures = new Map(runbook.split(/^(?=## )/m).map((text) => [[...anchorsOf(text)][0], text]));
-  const alerts = read('deploy/monitoring/alerts.yaml').split('- alert: ').slice(1);
+  const alerts = ['deploy/monitoring/alerts.yaml', 'deploy/helm/moldau/templates/pod-alerts.yaml'].flatMap((path) =>
+    read(path).split('- alert: ').slice(1),
+  );
   expect(alerts).not.toEqual([]);
   for (const alert of alerts) {
     const [name] = alert.split('\n');

@@ -1,4 +1,5 @@
 # Each alert has a firing case and a silent one: `promtool test rules alerts.test.yaml`.
+# test/kubernetes/alerts.slow.test.ts has the cases with several clusters, Apache Kafka and long outages.
 rule_files: [alerts.yaml]
 evaluation_interval: 10s
 
@@ -6,6 +7,7 @@ tests:
   - name: "PartitionsWithoutLeader fires: partitions stay without a leader"
     interval: 10s
     input_series:
+      - { series: 'moldau_build_info{cluster="c"}', values: 1x20 }
       - { series: 'kafka_controller_kafkacontroller_offlinepartitionscount{cluster="c",node="1"}', values: 0 4x6 }
     alert_rule_test:
       - alertname: PartitionsWithoutLeader
@@ -19,6 +21,7 @@ tests:
   - name: "PartitionsWithoutLeader is silent: a failover"
     interval: 10s
     input_series:
+      - { series: 'moldau_build_info{cluster="c"}', values: 1x20 }
       - { series: 'kafka_controller_kafkacontroller_offlinepartitionscount{cluster="c",node="1"}', values: 0 4 0x6 }
     alert_rule_test:
       - { alertname: PartitionsWithoutLeader, eval_time: 10s, exp_alerts: [] }
@@ -48,6 +51,7 @@ tests:
   - name: "NoController fires: the majority is gone"
     interval: 10s
     input_series:
+      - { series: 'moldau_build_info{cluster="c"}', values: 1x20 }
       - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="1"}', values: 1 0x6 }
       - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="2"}', values: 0x7 }
     alert_rule_test:
@@ -62,6 +66,7 @@ tests:
   - name: "NoController is silent: an election"
     interval: 10s
     input_series:
+      - { series: 'moldau_build_info{cluster="c"}', values: 1x20 }
       - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="1"}', values: 1 0x6 }
       - { series: 'kafka_controller_kafkacontroller_activecontrollercount{cluster="c",node="2"}', values: 0 0 1x5 }
     alert_rule_test:
@@ -114,6 +119,7 @@ tests:
   - name: "WritesRefused fires: two of three replicas stay down"
     interval: 10s
     input_series:
+      - { series: 'moldau_build_info{cluster="c"}', values: 1x20 }
       - { series: 'kafka_server_replicamanager_underminisrpartitioncount{cluster="c",node="1"}', values: 0 2x9 }
     alert_rule_test:
       - alertname: WritesRefused
@@ -127,6 +133,7 @@ tests:
   - name: "WritesRefused is silent: a restart of 40 s"
     interval: 10s
     input_series:
+      - { series: 'moldau_build_info{cluster="c"}', values: 1x20 }
       - { series: 'kafka_server_replicamanager_underminisrpartitioncount{cluster="c",node="1"}', values: 0 2x4 0x4 }
     alert_rule_test:
       - { alertname: WritesRefused, eval_time: 50s, exp_alerts: [] }
@@ -135,6 +142,7 @@ tests:
   - name: "ReplicasBehind fires: a replica does not catch up"
     interval: 1m
     input_series:
+      - { series: 'moldau_build_info{cluster="c"}', values: 1x20 }
       - { series: 'kafka_server_replicamanager_underreplicatedpartitions{cluster="c",node="1"}', values: 0 9x12 }
     alert_rule_test:
       - alertname: ReplicasBehind
@@ -148,6 +156,7 @@ tests:
   - name: "ReplicasBehind is silent: a replica catches up in five minutes"
     interval: 1m
     input_series:
+      - { series: 'moldau_build_info{cluster="c"}', values: 1x20 }
       - { series: 'kafka_server_replicamanager_underreplicatedpartitions{cluster="c",node="1"}', values: 0 9x4 0x8 }
     alert_rule_test:
       - { alertname: ReplicasBehind, eval_time: 5m, exp_alerts: [] }
@@ -156,6 +165,7 @@ tests:
   - name: "UncleanElection fires: the first one"
     interval: 1m
     input_series:
+      - { series: moldau_build_info, values: 1x20 }
       - { series: 'kafka_controller_controllerstats_uncleanleaderelections_total{node="1"}', values: 0 0 1x3 }
     alert_rule_test:
       - alertname: UncleanElection
@@ -169,6 +179,7 @@ tests:
   - name: "UncleanElection is silent: the node restarts long after one"
     interval: 1m
     input_series:
+      - { series: moldau_build_info, values: 1x20 }
       - { series: 'kafka_controller_controllerstats_uncleanleaderelections_total{node="1"}', values: 1x15 0x3 }
     alert_rule_test:
       - { alertname: UncleanElection, eval_time: 15m, exp_alerts: [] }
@@ -177,7 +188,7 @@ tests:
   - name: "NobodySpeaksForTheCluster fires: no broker responds"
     interval: 1m
     input_series:
-      - { series: 'kafka_brokers{cluster="c"}', values: 3 3 stale }
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0 0 stale }
     alert_rule_test:
       - alertname: NobodySpeaksForTheCluster
         eval_time: 5m
@@ -190,7 +201,7 @@ tests:
   - name: "NobodySpeaksForTheCluster is silent: another broker takes over"
     interval: 10s
     input_series:
-      - { series: 'kafka_brokers{cluster="c"}', values: 3 3 stale _ 2x30 }
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0 0 stale _ 0x30 }
     alert_rule_test:
       - { alertname: NobodySpeaksForTheCluster, eval_time: 30s, exp_alerts: [] }
       - { alertname: NobodySpeaksForTheCluster, eval_time: 3m, exp_alerts: [] }
@@ -219,6 +230,7 @@ tests:
   - name: "NodeRestartsAgainAndAgain fires: three restarts"
     interval: 1m
     input_series:
+      - { series: 'moldau_build_info{job="moldau"}', values: 1x20 }
       - { series: 'process_start_time_seconds{job="moldau",node="1"}', values: 1x3 200x3 500x3 700x3 }
     alert_rule_test:
       - alertname: NodeRestartsAgainAndAgain
@@ -232,6 +244,7 @@ tests:
   - name: "NodeRestartsAgainAndAgain is silent: an upgrade and its rollback"
     interval: 1m
     input_series:
+      - { series: 'moldau_build_info{job="moldau"}', values: 1x20 }
       - { series: 'process_start_time_seconds{job="moldau",node="1"}', values: 1x3 200x3 500x7 }
     alert_rule_test:
       - { alertname: NodeRestartsAgainAndAgain, eval_time: 14m, exp_alerts: [] }
@@ -390,6 +403,7 @@ tests:
   - name: "ConsumerStands fires: a consumer hangs"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - {
           series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}',
           values: 1+10x20,
@@ -410,6 +424,7 @@ tests:
   - name: "ConsumerStands is silent: a consumer that is done"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - { series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}', values: 0x20 }
       - {
           series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
@@ -421,6 +436,7 @@ tests:
   - name: "ConsumerStands is silent: a group without a commit"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - {
           series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}',
           values: "-1x20",
@@ -435,6 +451,7 @@ tests:
   - name: "ConsumerStands is silent: a new group that commits every ten minutes"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - { series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}', values: 30x20 }
       - {
           series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
@@ -447,6 +464,7 @@ tests:
   - name: "ConsumerStands is silent: a group that was deleted"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - {
           series: 'kafka_consumergroup_lag{cluster="c",consumergroup="shop",topic="web",partition="0"}',
           values: 30x20 stale,
@@ -461,6 +479,7 @@ tests:
   - name: "ConsumerFallsBehind fires: it reads half of what comes"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="shop",topic="web"}', values: 2000+50x40 }
       - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="web",partition="0"}', values: 5000+100x40 }
     alert_rule_test:
@@ -475,6 +494,7 @@ tests:
   - name: "ConsumerFallsBehind is silent: it is far behind, and catches up"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="shop",topic="web"}', values: 9000-50x40 }
       - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="web",partition="0"}', values: 9000+100x40 }
     alert_rule_test:
@@ -483,6 +503,7 @@ tests:
   - name: "ConsumerFallsBehind is silent: its lag grows, and is small"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="shop",topic="web"}', values: 0+5x40 }
       - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="web",partition="0"}', values: 5000+100x40 }
     alert_rule_test:
@@ -491,6 +512,7 @@ tests:
   - name: "RecordsDeletedUnread fires: retention overtakes a group"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - {
           series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
           values: 50x3,
@@ -508,6 +530,7 @@ tests:
   - name: "RecordsDeletedUnread is silent: all that was read is deleted"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - {
           series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
           values: 80x3,
@@ -519,6 +542,7 @@ tests:
   - name: "RecordsDeletedUnread is silent: a group without a commit"
     interval: 1m
     input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x40 }
       - {
           series: 'kafka_consumergroup_current_offset{cluster="c",consumergroup="shop",topic="web",partition="0"}',
           values: "-1x3",

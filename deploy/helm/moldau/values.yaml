@@ -72,8 +72,10 @@ serviceMonitor:
   enabled: false
   # Adds Moldau's alerts as a PrometheusRule. They cover every cluster that a Prometheus scrapes, so it needs them once.
   alerts: true
+  # Adds the alerts on this release's missing pods, which each release needs. null means true unless Kubernetes lacks the PrometheusRule CRD.
+  podAlerts: null
   interval: 15s
-  # The labels by which your Prometheus selects both objects.
+  # The labels by which your Prometheus selects these objects.
   labels: {}
   # With SASL: a Secret with the username and password of a user who has Describe on the cluster.
   existingSecret: ""

@@ -1,17 +1,26 @@
 # Generated from deploy/monitoring/alerts.yaml by scripts/generate.js; change it there.
 # docs/operations/monitoring.md explains the thresholds. Test with `promtool test rules alerts.test.yaml`.
+#
+# Apache Kafka's exporters use the names kafka_* and process_* too. A rule therefore accepts such a series only from a target that
+# also reports moldau_build_info (on /metrics) or moldau_cluster_coordinators_missing (on /metrics/cluster).
 groups:
   - name: moldau-cluster
     rules:
       - alert: PartitionsWithoutLeader
-        expr: sum by (cluster) (kafka_controller_kafkacontroller_offlinepartitionscount) > 0
+        expr: |
+          sum by (cluster) (
+            kafka_controller_kafkacontroller_offlinepartitionscount and on (cluster, job, instance) moldau_build_info
+          ) > 0
         for: 30s
         labels: { severity: critical }
         annotations:
           summary: Some partitions have no leader, so clients cannot read or write them. `moldau doctor` names the brokers to start.
           runbook: docs/operations/runbook.md#leaderless-partition
       - alert: NoController
-        expr: sum by (cluster) (kafka_controller_kafkacontroller_activecontrollercount) != 1
+        expr: |
+          sum by (cluster) (
+            kafka_controller_kafkacontroller_activecontrollercount and on (cluster, job, instance) moldau_build_info
+          ) != 1
         for: 30s
         labels: { severity: critical }
         annotations:
@@ -31,21 +40,29 @@ groups:
           summary: The metadata quorum was recovered in the last hour, so records and recent changes may be lost. Keep the lost machines off. `moldau doctor` names them.
           runbook: docs/operations/runbook.md#recovered-quorum
       - alert: WritesRefused
-        expr: sum by (cluster) (kafka_server_replicamanager_underminisrpartitioncount) > 0
+        expr: |
+          sum by (cluster) (
+            kafka_server_replicamanager_underminisrpartitioncount and on (cluster, job, instance) moldau_build_info
+          ) > 0
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: Some partitions are below min.insync.replicas and reject writes with acks=all. `moldau doctor` names the brokers.
           runbook: docs/operations/runbook.md#under-replicated-partitions
       - alert: ReplicasBehind
-        expr: sum by (cluster) (kafka_server_replicamanager_underreplicatedpartitions) > 0
+        expr: |
+          sum by (cluster) (
+            kafka_server_replicamanager_underreplicatedpartitions and on (cluster, job, instance) moldau_build_info
+          ) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
           summary: Some partitions are under-replicated. `moldau doctor` names the lagging brokers.
           runbook: docs/operations/runbook.md#under-replicated-partitions
       - alert: UncleanElection
-        expr: increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0
+        expr: |
+          increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0
+          and on (cluster, job, instance) last_over_time(moldau_build_info[10m])
         labels: { severity: critical }
         annotations:
           summary: An unclean leader election may have lost acknowledged records. The log of node {{ $labels.node }} names the partitions.
@@ -65,7 +82,13 @@ groups:
           summary: A decommission cannot finish. `moldau node list` names the reason.
           runbook: docs/operations/runbook.md#blocked-decommission
       - alert: NobodySpeaksForTheCluster
-        expr: absent(kafka_brokers)
+        # Among several clusters, each silent one gets an alert of its own.
+        expr: |
+          absent(moldau_cluster_coordinators_missing)
+          or (
+            (group by (cluster) (moldau:node:info) unless on (cluster) moldau_cluster_coordinators_missing)
+            and on () count(group by (cluster) (moldau:node:info or moldau_cluster_coordinators_missing)) > 1
+          )
         for: 2m
         labels: { severity: warning }
         annotations:
@@ -74,15 +97,45 @@ groups:
 
   - name: moldau-nodes
     rules:
+      # A node that is down has no series but `up`, so these three rules remember whose target it is. Each reads its own last result,
+      # which lasts through an outage of any length. The range of a day bridges a stop of Prometheus itself.
+      #
+      # The jobs that have scraped a node, and when each last had a target. A job is forgotten 30 days later.
+      - record: moldau:job:last_seen_timestamp_seconds
+        expr: |
+          time() * group by (cluster, job) (
+            moldau_build_info
+            or up{job="moldau"}
+            or up and on (cluster, job) last_over_time(moldau:job:last_seen_timestamp_seconds[1d])
+          )
+          or max by (cluster, job) (last_over_time(moldau:job:last_seen_timestamp_seconds[1d])) > time() - 30 * 86400
+      # Those of the jobs that have scraped other programs too.
+      - record: moldau:job:shared
+        expr: |
+          group by (cluster, job) (
+            (up == 1 unless on (cluster, job, instance) moldau_build_info) or last_over_time(moldau:job:shared[1d])
+          )
+          and on (cluster, job) moldau:job:last_seen_timestamp_seconds
+      # The targets that are nodes. In a shared job, a target must have responded as a node once.
+      - record: moldau:node:info
+        expr: |
+          group by (cluster, job, instance) (
+            moldau_build_info
+            or up{job="moldau"}
+            or up == 0 and on (cluster, job, instance) last_over_time(moldau:node:info[1d])
+            or up == 0 and on (cluster, job) moldau:job:last_seen_timestamp_seconds unless on (cluster, job) moldau:job:shared
+          )
       - alert: NodeDown
-        expr: up{job="moldau"} == 0
+        expr: up == 0 and on (cluster, job, instance) moldau:node:info
         for: 1m
         labels: { severity: critical }
         annotations:
           summary: Node {{ $labels.node }} does not respond to scrapes. Check that it is running and reachable.
           runbook: docs/operations/runbook.md#node-down
       - alert: NodeRestartsAgainAndAgain
-        expr: changes(process_start_time_seconds{job="moldau"}[30m]) > 2
+        expr: |
+          changes(process_start_time_seconds[30m]) > 2
+          and on (cluster, job, instance) last_over_time(moldau_build_info[30m])
         labels: { severity: warning }
         annotations:
           summary: Node {{ $labels.node }} keeps restarting. Its log shows why it exits.
@@ -138,6 +191,7 @@ groups:
           and kafka_consumergroup_lag offset 15m > 0
           and min_over_time(kafka_consumergroup_lag[15m]) > 0
           and changes(kafka_consumergroup_current_offset[15m]) == 0
+          and on (cluster, job, instance) moldau_cluster_coordinators_missing
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -145,10 +199,17 @@ groups:
           runbook: docs/operations/runbook.md#growing-consumer-lag
       - alert: ConsumerFallsBehind
         expr: |
-          sum by (cluster, consumergroup, topic) (kafka_consumergroup_lag_sum)
-            > on (cluster, topic) group_left ()
-            (600 * sum by (cluster, topic) (rate(kafka_topic_partition_current_offset[15m])))
-          and sum by (cluster, consumergroup, topic) (deriv(kafka_consumergroup_lag_sum[15m])) > 0
+          sum by (cluster, consumergroup, topic) (
+            kafka_consumergroup_lag_sum and on (cluster, job, instance) moldau_cluster_coordinators_missing
+          )
+          > on (cluster, topic) group_left () 600 * sum by (cluster, topic) (
+            rate(kafka_topic_partition_current_offset[15m])
+            and on (cluster, job, instance) last_over_time(moldau_cluster_coordinators_missing[15m])
+          )
+          and sum by (cluster, consumergroup, topic) (
+            deriv(kafka_consumergroup_lag_sum[15m])
+            and on (cluster, job, instance) last_over_time(moldau_cluster_coordinators_missing[15m])
+          ) > 0
         for: 15m
         labels: { severity: warning }
         annotations:
@@ -156,9 +217,9 @@ groups:
           runbook: docs/operations/runbook.md#growing-consumer-lag
       - alert: RecordsDeletedUnread
         expr: |
-          kafka_consumergroup_current_offset >= 0
-          and kafka_consumergroup_current_offset
-            < on (cluster, topic, partition) group_left () kafka_topic_partition_oldest_offset
+          (kafka_consumergroup_current_offset >= 0 and on (cluster, job, instance) moldau_cluster_coordinators_missing)
+          < on (cluster, topic, partition) group_left ()
+          (kafka_topic_partition_oldest_offset and on (cluster, job, instance) moldau_cluster_coordinators_missing)
         labels: { severity: warning }
         annotations:
           summary: Records of {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} read them.
