@@ -10,6 +10,7 @@ import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
 import type { ConformanceTest, TestContext } from '../conformance-test.ts';
+import { checkDashboardsBesideKafka } from './beside-kafka.ts';
 import { installPrometheus, MONITORING, Prometheus } from './prometheus.ts';
 import { alertInputs, alertRules, dashboardQueries, noneIsEmpty } from './queries.ts';
 
@@ -47,6 +48,7 @@ export const monitoring: ConformanceTest = {
         step('each alert fires in one test case and stays silent in another', testRules),
         step('promtool accepts the metrics of all nodes', () => checkPages(cluster)),
         step('no dashboard query and no input of an alert is empty', () => checkQueries(prometheus)),
+        step('no dashboard query shows the series of Apache Kafka', checkDashboardsBesideKafka),
         step('hostile group names are escaped', () => checkGroupNames(prometheus)),
         step("the cluster's series continue when the broker that reports them is killed", () =>
           killReporter(context, prometheus),
@@ -153,7 +155,8 @@ async function checkPages({ nodes }: ProcessCluster): Promise<string> {
 async function checkQueries(prometheus: Prometheus): Promise<string> {
   const hasRates = async () => (await prometheus.query('count_over_time(up[1m]) >= 2')).length === 6;
   await until('all nodes were scraped twice', hasRates, TIMEOUT_MS, POLL_MS);
-  const [dashboards, inputs] = [dashboardQueries(), alertInputs(await alertRules(prometheus))];
+  const dashboards = dashboardQueries({ job: 'moldau-cluster', instance: 'moldau' });
+  const inputs = alertInputs(await alertRules(prometheus));
   await until('no query is empty', () => noneIsEmpty(prometheus, [...dashboards, ...inputs]), TIMEOUT_MS, POLL_MS);
   const broken = (await alertRules(prometheus)).filter(({ health }) => health === 'err');
   deepStrictEqual(broken, []);

@@ -9,14 +9,16 @@ interface Dashboard {
 
 /**
  * Returns the queries that Grafana sends when a dashboard opens: those of its variables, and of its panels with "All".
+ * Grafana fills the hidden variables from their queries, and `hidden` stands in for that.
  */
-export function dashboardQueries(): string[] {
+export function dashboardQueries(hidden: { job: string; instance: string }): string[] {
   return globSync(join(MONITORING, 'grafana/*.json')).flatMap((path) => {
     const { templating, panels } = JSON.parse(readFileSync(path, 'utf8')) as Dashboard;
     const variables = templating.list.filter(({ type }) => type === 'query');
     const values = new Map([
       ['__rate_interval', '1m'],
       ...variables.map(({ name, allValue }) => [name, allValue ?? 'moldau'] as const),
+      ...Object.entries(hidden),
     ]);
     const choices = variables.map(({ query }) => query.replace(/^label_values\((.*)\}, (\w+)\)$/, '$1,$2!=""}'));
     return [...choices, ...panels.flatMap(({ targets }) => targets.map(({ expr }) => expr))].map((query) =>

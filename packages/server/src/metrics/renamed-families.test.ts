@@ -46,10 +46,14 @@ test('milliseconds become seconds in values, sums and bucket bounds, but not in 
   );
 });
 
-test('the dashboards and alerts use no deprecated metric', () => {
+test('the dashboards and alerts use only metrics that exist and are not deprecated', () => {
   const files = readdirSync(join(root, 'deploy/monitoring'), { recursive: true, withFileTypes: true });
   const texts = files.filter((file) => file.isFile()).map((file) => readFileSync(join(file.parentPath, file.name)));
-  const used = Array.from(texts.join().matchAll(/\bmoldau_(\w+?)(?:_bucket|_sum|_count)?\b/g), ([, name]) => name!);
-  expect(used).toContain('log_flush_seconds');
-  expect(used.filter((name) => metricTable.get(`moldau_${name}`)?.replacedBy !== undefined)).toEqual([]);
+  const used = new Set(texts.join().match(/\b(?:moldau|kafka|process|nodejs)_\w+/g));
+  const isCurrent = (name: string) => {
+    const metric = metricTable.get(name) ?? metricTable.get(name.replace(/_(?:bucket|sum|count)$/, ''));
+    return metric !== undefined && metric.replacedBy === undefined;
+  };
+  expect(used).toContain('moldau_remote_cache_bytes');
+  expect([...used].filter((name) => !isCurrent(name))).toEqual([]);
 });
