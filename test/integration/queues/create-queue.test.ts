@@ -120,3 +120,33 @@ test("a worker uses the queue's jitter, unless its run has its own", async () =>
   const wrong = { group: 'steady', topics: ['steady'], backoff: { jitter: 20 } };
   await expect(client.admin.createQueue(wrong)).rejects.toThrow(/backoff.jitter=20.*from 0 to 1/);
 });
+
+const HASHED = /^dlq\.[\w.-]*-[\da-f]{12}$/;
+
+test.each([
+  ['订单', '邮件', HASHED],
+  ['📦', '📨', HASHED],
+  ['büro', 'bäro', HASHED],
+  [`${'x'.repeat(246)}1`, `${'x'.repeat(246)}2`, HASHED],
+  ['eu.mail', 'eu_mail', /^dlq\.eu\.mail$/],
+  ['us:mail', 'us/mail', /^dlq\.us-mail$/],
+  ['uk mail', 'uk-mail', /^dlq\.uk-mail$/],
+  ['ch-mail', 'ch:mail', /^dlq\.ch-mail$/],
+])('the queues %s and %s get and keep different dead-letter topics', async (first, second, firstName) => {
+  await client.admin.createTopics([{ name: 'common', partitions: 1 }]);
+  const create = async (group: string) => {
+    await client.admin.createQueue({ group, topics: ['common'] });
+    return (await client.admin.describeQueue(group, { ages: false })).deadLetterTopic;
+  };
+  const names = [await create(first), await create(second)];
+  expect(names).toEqual([expect.stringMatching(firstName), expect.stringMatching(HASHED)]);
+  expect(names[0]).not.toBe(names[1]);
+  expect([await create(first), await create(second)]).toEqual(names);
+});
+
+test('a queue keeps the dead-letter topic that an earlier version chose', async () => {
+  await client.admin.createTopic({ name: 'earlier', partitions: 1 });
+  await client.admin.createQueue({ group: '旧的', topics: ['earlier'], deadLetterTopic: 'dlq.--' });
+  await client.admin.createQueue({ group: '旧的', topics: ['earlier'] });
+  expect(await client.admin.describeQueue('旧的')).toMatchObject({ deadLetterTopic: 'dlq.--' });
+});

@@ -8,6 +8,7 @@ import { type CallOptions, callOptions, type OffsetResult } from './admin-contra
 import type { AdminParts } from './admin-parts.ts';
 import type { ClusterAdmin } from './cluster-admin.ts';
 import { type CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
+import { defaultDeadLetterTopic } from './default-dead-letter-topic.ts';
 import type { GroupAdmin } from './group-admin.ts';
 import type { DeleteGroupOptions, GroupDescription, GroupOffsetResult } from './group-contract.ts';
 import { DEAD_LETTERS_WAIT, groupError } from './group-error.ts';
@@ -70,7 +71,10 @@ export class QueueAdmin {
     if (configs!.error !== undefined) throw configs!.error;
     const own = configs!.entries.filter(({ source }) => source === 'group');
     const set = queueConfigs(queue, new Map(own.map(({ name, value }) => [name, value])));
-    const deadLetterTopic = set[DEAD_LETTER_TOPIC] ?? '';
+    set[DEAD_LETTER_TOPIC] ??=
+      own.find(({ name }) => name === DEAD_LETTER_TOPIC)?.value ??
+      (await defaultDeadLetterTopic(this.#others, group, options));
+    const deadLetterTopic = set[DEAD_LETTER_TOPIC];
     const stored = existing === undefined ? [] : (await this.#progress(group, options)).partitions;
     const readsOwnLetters = (hint: string) =>
       new MoldauError('INVALID_CONFIG', `queue ${group} would read its own dead-letter topic ${deadLetterTopic}`, {

@@ -30,11 +30,10 @@ export function checkNewQueue(queue: NewQueue): void {
 
 /** Returns the group configs of a queue: its options, else the `own` configs that the group has, else the defaults. */
 export function queueConfigs(queue: NewQueue, own: ReadonlyMap<string, string>): Record<string, string> {
-  const { group, from, isolation, deadLetterTopic, maxAttempts, lockMs, backoff } = queue;
+  const { from, isolation, deadLetterTopic, maxAttempts, lockMs, backoff } = queue;
   const defaults = {
     [OFFSET_RESET]: 'earliest',
     'share.isolation.level': 'read_committed',
-    [DEAD_LETTER_TOPIC]: `dlq.${group.replace(/[^\w.-]/g, '-')}`,
     'errors.deadletterqueue.copy.record.enable': 'true',
   };
   const given = {

@@ -22,8 +22,8 @@ export interface NewQueue {
    */
   readonly backoff?: { readonly initialMs?: number; readonly maxMs?: number; readonly jitter?: number };
   /**
-   * The topic for the records that fail for good. Its name must begin with `dlq.`, and defaults to `dlq.` and the group.
-   * It is created if it is missing, and must not be compacted. With null, such records are discarded.
+   * The topic for the records that fail for good. Its name must begin with `dlq.`, and defaults to `dlq.` and the group,
+   * with a hash if that name does not identify the queue. It is created if it is missing, and must not be compacted. With null, such records are discarded.
    */
   readonly deadLetterTopic?: string | null;
   /** Defaults to `read_committed`, which skips aborted transactions and waits for open ones. */

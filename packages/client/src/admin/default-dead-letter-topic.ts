@@ -1,0 +1,49 @@
+import { hash } from 'node:crypto';
+import { MoldauError } from '@moldau/core';
+import type { CallOptions } from './admin-contract.ts';
+import type { ClusterAdmin } from './cluster-admin.ts';
+import type { GroupAdmin } from './group-admin.ts';
+import { DEAD_LETTER_TOPIC } from './queue-configs.ts';
+
+interface Parts {
+  readonly cluster: ClusterAdmin;
+  readonly groups: GroupAdmin;
+}
+
+const TOPIC_NAME_MAX = 249;
+const HASH_LENGTH = 12;
+/** Listing the queues needs every broker, and one that is down must not hold up a service's start. */
+const LIST_TIMEOUT_MS = 5000;
+
+/**
+ * Chooses the dead-letter topic of a queue that has none yet. It is `dlq.GROUP`, with `-` for each character that a topic
+ * name cannot have. A hash of the group is appended if that name does not identify the queue.
+ */
+export async function defaultDeadLetterTopic(parts: Parts, group: string, options: CallOptions): Promise<string> {
+  const plain = plainName(group);
+  if (plain.length <= TOPIC_NAME_MAX && /^[ -~]*$/.test(group) && !(await isTaken(parts, group, options))) return plain;
+  const suffix = `-${hash('sha256', group).slice(0, HASH_LENGTH)}`;
+  return plain.slice(0, TOPIC_NAME_MAX - suffix.length) + suffix;
+}
+
+function plainName(group: string): string {
+  return `dlq.${group.replace(/[^\w.-]/g, '-')}`;
+}
+
+/** Whether another queue has the same default, and uses it. Topic names that differ only in `.` and `_` collide too. */
+async function isTaken({ cluster, groups }: Parts, group: string, options: CallOptions): Promise<boolean> {
+  if (/^[a-z\d]*$/i.test(group)) return false;
+  const collides = (topic: string) => topic.replaceAll('.', '_') === plainName(group).replaceAll('.', '_');
+  const timeoutMs = Math.min(options.timeoutMs ?? Infinity, LIST_TIMEOUT_MS);
+  const listed = await groups.listGroups({ ...options, timeoutMs, types: ['share'] }).catch((error: unknown) => {
+    if (!(error instanceof MoldauError)) throw error;
+  });
+  if (listed === undefined) return plainName(group) !== `dlq.${group}`;
+  const rivals = listed.filter((other) => other.group !== group && collides(plainName(other.group)));
+  if (rivals.length === 0) return false;
+  const resources = rivals.map((rival) => ({ type: 'group', name: rival.group }) as const);
+  return (await cluster.describeConfigs(resources, options)).some(
+    ({ error, entries }) =>
+      error !== undefined || entries.some(({ name, value }) => name === DEAD_LETTER_TOPIC && collides(value)),
+  );
+}
