@@ -164,10 +164,19 @@ export class Cluster {
     const typedTopics = typedTopicsOf({ topics: options.topics });
     const named = { ...options, topics: typedTopics?.map(({ name }) => name) ?? options.topics } as QueueOptions;
     checkQueueOptions(named);
-    const { group, topics, prefetch, timeoutMs, signal, ...own } = named;
+    const { group, topics, prefetch, rateLimit, timeoutMs, signal, ...own } = named;
     const parts = this.#parts(clientConfiguration({ ...this.#options, ...own }, []), () => queue);
     const unique = [...new Set(topics)];
-    const queue: Queue = new Queue({ ...parts, group, topics: unique, typedTopics, prefetch, timeoutMs, signal });
+    const queue: Queue = new Queue({
+      ...parts,
+      group,
+      topics: unique,
+      typedTopics,
+      prefetch,
+      rateLimit,
+      timeoutMs,
+      signal,
+    });
     this.#open.add(queue);
     return queue;
   }

@@ -11,7 +11,7 @@ import { AckType } from './queue/acknowledgement.ts';
 import { ActiveJob, type JobHost } from './queue/active-job.ts';
 import { JobIteration } from './queue/job-iteration.ts';
 import { JobStarts } from './queue/job-starts.ts';
-import type { Job, QueueEvents, QueueRunOptions } from './queue/queue-contract.ts';
+import type { Job, QueueEvents, QueueRunOptions, RateLimit } from './queue/queue-contract.ts';
 import type { QueueEffect, QueueInput } from './queue/queue-effects.ts';
 import { onAbort, type QueueLoop } from './queue/queue-loop.ts';
 import { QueueMachine } from './queue/queue-machine.ts';
@@ -29,6 +29,7 @@ export interface QueueParts extends ClientParts {
   readonly topics: readonly string[];
   readonly typedTopics: readonly Topic[] | undefined;
   readonly prefetch: number | undefined;
+  readonly rateLimit: RateLimit | undefined;
   readonly timeoutMs: number | undefined;
   readonly signal: AbortSignal | undefined;
 }
@@ -65,13 +66,14 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
   #loop: QueueLoop | undefined;
   #whenQuiet: (() => void)[] = [];
   #closed: Promise<void> | undefined;
+  #isPaused = false;
   #hasStopped = false;
 
   /** @internal Applications call {@link Cluster.queue} instead. */
   constructor(parts: QueueParts) {
     super();
     this.#parts = parts;
-    const { ports, metadata, configuration, group, topics } = parts;
+    const { ports, metadata, configuration, group, topics, rateLimit } = parts;
     this.#member = new GroupMember(parts, new Coordinator('group', group, parts), {
       isShare: true,
       subscription: { topics, pattern: '' },
@@ -80,7 +82,11 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
       lost: () => {}, // The leaders keep the locks, and the member rejoins by itself.
       failed: (error) => this.#loop?.end({ error }),
     });
-    this.#machine = new QueueMachine(configuration, { group, topics, memberId: this.#member.id }, ports.random);
+    this.#machine = new QueueMachine(
+      configuration,
+      { group, topics, rateLimit, memberId: this.#member.id },
+      ports.random,
+    );
     this.#host = new MachineHost<QueueInput, QueueEffect>(this.#machine, ports, (effect) => this.#perform(effect));
     this.#streams = new BrokerStreams(ports.transport, methods.Queues.Consume, (event) => {
       if (event.type === 'response') metadata.noteResponse(event.message);
@@ -189,6 +195,30 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
     }
   }
 
+  /** Whether {@link Queue.pause} is in effect. */
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
+  /**
+   * Makes this worker start no further job until {@link Queue.resume}. Other workers continue. It returns the records whose
+   * jobs have not started, which does not count as an attempt. Running jobs continue and keep their locks, and the
+   * worker stays in its group. It may be called from a handler, and before `run` or a loop.
+   */
+  pause(): void {
+    this.#setPaused(true);
+  }
+
+  /** Lets a paused worker take records again. */
+  resume(): void {
+    this.#setPaused(false);
+  }
+
+  #setPaused(isPaused: boolean): void {
+    this.#isPaused = isPaused;
+    if (!this.#hasStopped) this.#host.handle({ type: isPaused ? 'pause' : 'resume' });
+  }
+
   /**
    * Waits for the running handlers of `run` and for all acknowledgements, returns the records that no handler has begun,
    * and leaves the group. It never rejects, and may be called more than once.
@@ -231,14 +261,23 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
   }
 
   #start(lock: Lock): void {
-    if (lock.state !== 'lost') return this.#loop!.start(new ActiveJob(this.#jobHost, lock));
-    this.#skip(lock);
-    this.#host.handle({ type: 'want', count: 1 });
+    if (lock.state === 'lost' || this.#isPaused) {
+      this.#skip(lock);
+      this.#host.handle({ type: 'want', count: 1 });
+    } else {
+      this.#loop!.start(new ActiveJob(this.#jobHost, lock));
+      this.#countStart();
+    }
+  }
+
+  #countStart(): void {
+    if (this.#parts.rateLimit !== undefined) this.#host.handle({ type: 'started' });
   }
 
   /** Gives up a record that the application has not seen. */
   #skip(lock: Lock): void {
     this.#host.handle({ type: 'settle', lock, ...(lock.state !== 'lost' && { decision: { type: AckType.return } }) });
+    this.#countStart();
   }
 
   /** Waits for the last acknowledgements of a run. It gives up on them after the time that `close` would wait. */

@@ -117,6 +117,15 @@ export class ActiveJob {
     this.#host.handle({ type: 'settle', lock: this.#lock, ...(decision && { decision, confirm: confirmed }) });
   }
 
+  /** Accepts the record. `result` is what the handler returned. */
+  complete(result: unknown, confirm?: Confirm): void {
+    this.settle({ type: AckType.accept }, (error) => {
+      const { record, attempt: attempts } = this;
+      if (error === undefined) this.#host.reporter.completed({ record, decoded: this.#decoded, result, attempts });
+      confirm?.(error);
+    });
+  }
+
   /** Releases the record for another attempt, or rejects it if none can succeed. */
   fail(error: unknown, backoff: Backoff = {}): void {
     const { ports, reporter, settings } = this.#host;

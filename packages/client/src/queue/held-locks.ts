@@ -4,10 +4,13 @@ import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord } from '../record.ts';
 import { type Acknowledgement, AckType, type Decision } from './acknowledgement.ts';
 import type { Lock, QueuePartition } from './queue-partition.ts';
+import type { StartWindow } from './start-window.ts';
 
 /** What `HeldLocks` needs of the queue's state machine. */
 export interface LockOwner {
   readonly now: () => Instant;
+  /** Undefined without a rate limit. */
+  readonly window: StartWindow | undefined;
   readonly settings: () => messages.client.QueueSettings;
   readonly acknowledge: (lock: Lock, decision: Decision, done?: Acknowledgement['done']) => Acknowledgement;
   readonly lost: (lock: Lock, error: MoldauError) => void;
@@ -24,6 +27,7 @@ export class HeldLocks {
   wanted = 0;
   /** How many records may wait beyond those. */
   prefetch = 0;
+  isPaused = false;
   /** When `check` is due. */
   checkAt = NEVER;
   readonly #owner: LockOwner;
@@ -40,9 +44,10 @@ export class HeldLocks {
     this.#owner = owner;
   }
 
-  /** The number of further records that the worker can take. */
+  /** The number of further records that the worker can take. It takes none that would have to wait for the rate limit. */
   get free(): number {
-    return this.wanted + this.prefetch - this.#readyCount;
+    if (this.isPaused) return 0;
+    return Math.min(this.wanted + this.prefetch, this.#owner.window?.available ?? Infinity) - this.#readyCount;
   }
 
   get holdsSuspect(): boolean {
@@ -106,6 +111,7 @@ export class HeldLocks {
     this.#readySuspects.delete(lock);
     this.#readyCount--;
     this.wanted--;
+    this.#owner.window?.admit();
     return lock;
   }
 
@@ -121,6 +127,11 @@ export class HeldLocks {
   /** Wants no more records, and returns those that wait. */
   stop(): void {
     this.wanted = this.prefetch = 0;
+    this.returnReady();
+  }
+
+  /** Returns the records that wait, which does not count as an attempt. */
+  returnReady(): void {
     for (const lock of this.#all) if (lock.state === 'ready') this.settle(lock, { type: AckType.return });
     this.#ready = new Fifo();
   }

@@ -5,6 +5,7 @@ import { usageError } from '../usage-error.ts';
 import { AckType, type Decision } from './acknowledgement.ts';
 import { type ActiveJob, type JobHost, jobTimedOut } from './active-job.ts';
 import type { Job } from './queue-contract.ts';
+import type { Confirm } from './queue-effects.ts';
 import type { QueueLoop } from './queue-loop.ts';
 import { checkDelay } from './queue-options.ts';
 
@@ -116,8 +117,10 @@ class ManualJob implements Job<AnyConsumerRecord> {
 
   #send(decision: Decision): Promise<void> {
     const outcome = new Promise<void>((resolve, reject) => {
+      const confirm: Confirm = (error) => (error === undefined ? resolve() : reject(error));
       if (this.#job.isSettled) reject(this.#job.abortReason);
-      else this.#job.settle(decision, (error) => (error === undefined ? resolve() : reject(error)));
+      else if (decision.type === AckType.accept) this.#job.complete(undefined, confirm);
+      else this.#job.settle(decision, confirm);
     });
     // A caller need not wait for the outcome, because the `lockLost` event reports a failure too.
     outcome.catch(() => {});

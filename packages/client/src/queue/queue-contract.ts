@@ -16,6 +16,14 @@ export type QueueClientOptions = Pick<
   | 'reconnectBackoffMaxMs'
 >;
 
+/** How many jobs one worker may start in a period. */
+export interface RateLimit {
+  /** The maximum number of jobs that start within any period of `durationMs`. Each attempt counts. */
+  readonly max: number;
+  /** The length of the period. */
+  readonly durationMs: number;
+}
+
 /** Options for {@link Cluster.queue}. */
 export interface QueueOptions<From extends string | Topic = string> extends QueueClientOptions {
   /** The share group. Its workers share the records of the topics. */
@@ -24,6 +32,11 @@ export interface QueueOptions<From extends string | Topic = string> extends Queu
   readonly topics: readonly From[];
   /** How many records the worker holds beyond those that it is working on. No other worker gets them. Defaults to 0. */
   readonly prefetch?: number | undefined;
+  /**
+   * Limits this worker, not the queue: three workers together start three times as many jobs. Records beyond the limit
+   * stay with the brokers, so they use no attempt, and other workers can take them.
+   */
+  readonly rateLimit?: RateLimit | undefined;
   /** How long a job may take. Until then its lock is renewed, and then the job counts as failed. Defaults to 5 minutes. */
   readonly timeoutMs?: number | undefined;
   /** When it aborts, `for await` loops and `run` take no more records and end. The queue stays open. */
@@ -86,8 +99,25 @@ export interface JobFailure<Received = unknown> extends RecordFailure {
   readonly decoded: Received | undefined;
 }
 
+/** A job whose record a broker has accepted. */
+export interface JobCompletion<Received = unknown> {
+  /** The record as it was read, with its bytes. */
+  readonly record: ConsumerRecord;
+  /** The record as the handler got it, decoded if its topic is typed. */
+  readonly decoded: Received;
+  /** What the handler of `run` returned. It is undefined after `job.ack()`. The brokers do not store it. */
+  readonly result: unknown;
+  /** The number of attempts, including this one. */
+  readonly attempts: number;
+}
+
 /** The events that a {@link Queue} emits. A listener that throws is reported as a warning, and stops nothing. */
 export interface QueueEvents<Received = unknown> {
+  /**
+   * A job has succeeded, and the broker has confirmed that its acknowledgement is durable. It is emitted before `job.ack()`
+   * and `run` resolve. Without that confirmation, `lockLost` is emitted instead.
+   */
+  completed: [event: JobCompletion<Received>];
   /** A job has failed, and the group delivers its record again after the delay. */
   retry: [event: JobFailure<Received> & { readonly delayMs: number }];
   /**

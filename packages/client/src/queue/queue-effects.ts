@@ -17,6 +17,9 @@ export type QueueInput =
   | { readonly type: 'begin'; readonly prefetch: number; readonly needsDeadLetterTopic: boolean }
   /** The application is ready for this many further jobs. */
   | { readonly type: 'want'; readonly count: number }
+  /** A job has reached the application, or was skipped. Only a rate limit needs this. */
+  | { readonly type: 'started' }
+  | { readonly type: 'pause' | 'resume' }
   /** The loop or the run takes no more records. */
   | { readonly type: 'end' }
   /** A job is over. It has no decision if its lock was lost. */

@@ -21,11 +21,13 @@ import { DecodedBatches } from './decoded-batches.ts';
 import { divideCredit } from './divide-credit.ts';
 import { HeldLocks } from './held-locks.ts';
 import { Outbox } from './outbox.ts';
+import type { RateLimit } from './queue-contract.ts';
 import type { QueueEffect, QueueInput } from './queue-effects.ts';
 import { QueueLink, type SentRange } from './queue-link.ts';
 import type { QueuePartition } from './queue-partition.ts';
 import { QueueRoutes } from './queue-routes.ts';
 import { readDelivery } from './read-delivery.ts';
+import { StartWindow } from './start-window.ts';
 
 type ConsumeResponse = messages.client.ConsumeResponse;
 type Request = Sendable<messages.client.ConsumeRequest>;
@@ -34,6 +36,7 @@ export interface QueueMachineOptions {
   readonly group: string;
   readonly memberId: string;
   readonly topics: readonly string[];
+  readonly rateLimit?: RateLimit | undefined;
 }
 
 /**
@@ -61,6 +64,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
   readonly #links: BrokerConnections<QueueLink>;
   readonly #routes: QueueRoutes;
   readonly #locks: HeldLocks;
+  readonly #window: StartWindow | undefined;
   readonly #outbox: Outbox;
   readonly #decoded = new DecodedBatches();
   readonly #search: LeaderSearch;
@@ -85,7 +89,9 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
       client: () => this.#routes.view,
       backOff: (partition, needsMetadata) => this.#backOff(partition, needsMetadata),
     });
+    this.#window = options.rateLimit && new StartWindow({ ...options.rateLimit });
     this.#locks = new HeldLocks({
+      window: this.#window,
       now: () => this.#now,
       settings: () => this.settings!,
       acknowledge: (lock, decision, done) => {
@@ -127,6 +133,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
 
   handle(input: QueueInput, now: Instant): void {
     this.#now = now;
+    this.#window?.advance(now);
     // Returned records leave at once, because a handler that starts now may stop the process.
     if (this.#apply(input) || input.type === 'tick') this.#drain();
     else this.#wakeAt(now);
@@ -168,6 +175,14 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
         break;
       case 'want':
         if (this.#loop !== undefined) this.#locks.wanted += input.count;
+        break;
+      case 'started':
+        this.#window?.started(this.#now);
+        break;
+      case 'pause':
+      case 'resume':
+        this.#locks.isPaused = input.type === 'pause';
+        if (this.#locks.isPaused) this.#locks.returnReady();
         break;
       case 'end':
         this.#endLoop();
@@ -322,6 +337,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
     const credits = this.#credits();
     for (const link of this.#links) this.#update(link, credits.get(link) ?? 0, ranges.get(link) ?? []);
     this.#wakeAt(this.#locks.checkAt);
+    if (this.#window !== undefined && this.#loop !== undefined) this.#wakeAt(this.#window.opensAt);
     this.#wakeAt(this.#routes.changesAt);
     if (needsMetadata && this.#search.isDue(now)) this.#effects.push({ type: 'refresh-metadata' });
     if (needsMetadata) this.#wakeAt(this.#search.nextAt);
@@ -359,8 +375,8 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
   }
 
   #credits(): Map<QueueLink, number> {
-    const sources =
-      this.#loop === undefined ? [] : [...this.#links].filter((l) => l.hasSettings && l.partitions.length > 0);
+    if (this.#loop === undefined || this.#locks.isPaused) return new Map();
+    const sources = [...this.#links].filter((link) => link.hasSettings && link.partitions.length > 0);
     // A silent broker must not tie up the worker's slots.
     for (const link of sources) link.more &&= isResponsive(link, this.#now);
     const credits = divideCredit(sources, this.#locks.free, this.#turn);

@@ -1,7 +1,7 @@
 import { checkOptions, invalidConfig } from '@moldau/core';
 import { checkSignal } from '../check-signal.ts';
 import { checkBackoff } from '../consumer/run-options.ts';
-import type { QueueOptions, QueueRunOptions } from './queue-contract.ts';
+import type { QueueOptions, QueueRunOptions, RateLimit } from './queue-contract.ts';
 
 /** The brokers delay no record for longer. */
 export const DELAY_MAX_MS = 12 * 3_600_000;
@@ -10,6 +10,7 @@ const queueOptions: Record<keyof QueueOptions, true> = {
   group: true,
   topics: true,
   prefetch: true,
+  rateLimit: true,
   timeoutMs: true,
   signal: true,
   clientId: true,
@@ -30,6 +31,7 @@ const misplaced: Readonly<Record<string, string>> = {
   deadLetterTopic: IN_GROUP,
   maxAttempts: IN_GROUP,
   retries: 'the group counts the attempts, so pass maxAttempts to admin.createQueue()',
+  limiter: 'pass rateLimit: { max, durationMs } to client.queue(); it limits each worker by itself',
   by: 'a queue keeps no order; use consumer.run() for order by key',
   transactionalId: 'a transaction cannot acknowledge the records of a queue; use consumer.run()',
 };
@@ -42,6 +44,7 @@ export function checkQueueOptions(options: QueueOptions): void {
   const { prefetch = 0 } = options;
   if (!Number.isSafeInteger(prefetch) || prefetch < 0)
     throw invalidConfig(`queue() with prefetch=${prefetch}`, 'use an integer of at least 0');
+  checkRateLimit(options);
   checkTimeout(options, 'queue()');
   checkSignal(options, 'queue()');
 }
@@ -56,6 +59,8 @@ export function checkGroupAndTopics({ group, topics }: Pick<QueueOptions, 'group
 /** Throws INVALID_CONFIG if an option is unknown or has an invalid value. */
 export function checkQueueRunOptions(options: QueueRunOptions<never>): void {
   checkPlaces(options, 'run()');
+  if (Object(options).rateLimit !== undefined)
+    throw invalidConfig("the `rateLimit` option of a queue's run()", 'pass it to client.queue()');
   const known = { handle: true, concurrency: true, timeoutMs: true, backoff: true, discardFailed: true } as const;
   checkOptions(options, { ...known, signal: true });
   const { handle, concurrency = 1, backoff = {}, discardFailed = false } = options;
@@ -76,6 +81,20 @@ export function checkQueueRunOptions(options: QueueRunOptions<never>): void {
 export function checkDelay(ms: number | undefined, what: string): void {
   if (ms !== undefined && !(Number.isFinite(ms) && ms >= 0 && ms <= DELAY_MAX_MS))
     throw invalidConfig(`${what}=${ms}`, `use a number from 0 to ${DELAY_MAX_MS}, which is 12 hours`);
+}
+
+function checkRateLimit({ rateLimit }: QueueOptions): void {
+  if (rateLimit === undefined) return;
+  checkOptions(rateLimit, { max: true, durationMs: true });
+  const invalid = (name: keyof RateLimit, hint: string) => {
+    const value: unknown = rateLimit[name];
+    const shown = typeof value === 'string' ? `${JSON.stringify(value)}, which is a string` : String(value);
+    return invalidConfig(`queue() with rateLimit.${name}=${shown}`, hint);
+  };
+  if (!Number.isSafeInteger(rateLimit.max) || rateLimit.max < 1)
+    throw invalid('max', 'use an integer of at least 1; pause() stops a worker');
+  if (!Number.isFinite(rateLimit.durationMs) || rateLimit.durationMs <= 0)
+    throw invalid('durationMs', 'use a finite number above 0');
 }
 
 function checkTimeout({ timeoutMs = 1 }: { readonly timeoutMs?: number | undefined }, call: string): void {

@@ -1,11 +1,15 @@
 import type { MoldauError } from '@moldau/core';
 import { fieldsOf, Reporter } from '../consumer/consumer-reporter.ts';
 import type { ConsumerRecord } from '../record.ts';
-import type { JobFailure, QueueEvents } from './queue-contract.ts';
+import type { JobCompletion, JobFailure, QueueEvents } from './queue-contract.ts';
 
 /** Reports what happens in a queue's worker to its listeners and to the client's logger. */
 export class QueueReporter extends Reporter<QueueEvents> {
   protected readonly subject = 'queue';
+
+  completed(completion: JobCompletion): void {
+    this.emit('completed', completion);
+  }
 
   retry(failure: JobFailure, delayMs: number): void {
     this.log('warn', { ...fieldsOf(failure), delayMs }, 'a job failed, and will be retried');

@@ -42,7 +42,7 @@ export class QueueRun implements QueueLoop {
     if (this.#isEnding) return job.settle({ type: AckType.return });
     this.#running.add(job);
     this.#inCallersContext(() => this.#traced(job)).then(
-      () => this.#finish(job, undefined),
+      (result) => this.#finish(job, undefined, result),
       (error) => this.#finish(job, { error }),
     );
   }
@@ -63,14 +63,14 @@ export class QueueRun implements QueueLoop {
     this.end();
   }
 
-  #traced(job: ActiveJob): Promise<void> {
+  #traced(job: ActiveJob): Promise<unknown> {
     if (!processChannel.hasSubscribers) return this.#call(job);
     const message = { ...this.#identity, records: [job.record], attempt: job.attempt };
     return traceWrapped(processChannel, message, () => this.#call(job));
   }
 
   /** After the timeout it still waits a little, so that a handler that obeys its signal never overlaps its retry. */
-  #call(job: ActiveJob): Promise<void> {
+  #call(job: ActiveJob): Promise<unknown> {
     const { timeoutMs, handle } = this.#options;
     return new Promise((resolve, reject) => {
       let timedOut: MoldauError | undefined;
@@ -84,18 +84,18 @@ export class QueueRun implements QueueLoop {
       });
       const handled = async () => andThen(job.decode(), (record) => handle(record, new Context(job)));
       handled().then(
-        () => (timedOut === undefined ? resolve() : reject(timedOut)),
+        (result) => (timedOut === undefined ? resolve(result) : reject(timedOut)),
         (error) => reject(timedOut ?? error),
       );
     });
   }
 
-  #finish(job: ActiveJob, failure: Failure | undefined): void {
+  #finish(job: ActiveJob, failure: Failure | undefined, result?: unknown): void {
     if (!this.#running.delete(job)) return;
     // A misuse of the SDK would recur for every record.
     if (failure !== undefined && isUsageError(failure.error)) this.end(failure);
     // Finished work is worth an attempt even after its lock was lost: the broker accepts it unless another worker has it.
-    if (failure === undefined && !job.wasInterrupted) job.settle({ type: AckType.accept });
+    if (failure === undefined && !job.wasInterrupted) job.complete(result);
     else if (job.isLost) job.settle(undefined);
     // The shutdown may have caused the failure.
     else if (this.#isEnding) job.settle({ type: AckType.return });

@@ -1,0 +1,120 @@
+// The rate limit of a queue's worker, its pauses, and its `completed` event.
+import type { Cluster, JobCompletion, QueueOptions } from '@moldau/client';
+import { startCluster, type TestCluster } from '@moldau/testing';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { fill, lagOf, newQueue } from '../../kit/queues/scenarios.ts';
+import { until } from '../../kit/until.ts';
+
+let cluster: TestCluster;
+let client: Cluster;
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, settings: { 'offsets.topic.num.partitions': 1 } });
+  client = await cluster.client();
+});
+afterAll(() => cluster.stop());
+
+async function queueWith(name: string, jobs: number): Promise<QueueOptions> {
+  await newQueue({ client }, name, 1);
+  await fill({ client }, name, jobs);
+  return { group: name, topics: [name] };
+}
+
+test('no period has more starts than the rate limit, also while handlers block', async () => {
+  await using queue = client.queue({ ...(await queueWith('paced', 12)), rateLimit: { max: 3, durationMs: 60 } });
+  const starts: number[] = [];
+  const handle = () => {
+    if (starts.push(performance.now()) === 1) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+  };
+  void queue.run({ concurrency: 8, handle });
+  await until('all jobs have started', () => starts.length === 12);
+  expect(Math.min(...starts.slice(3).map((at, index) => at - starts[index]!))).toBeGreaterThan(59);
+});
+
+test('records beyond the rate limit stay available to other workers, with all their attempts', async () => {
+  const options = await queueWith('limited', 6);
+  await using slow = client.queue({ ...options, prefetch: 10, rateLimit: { max: 2, durationMs: 3_600_000 } });
+  const attempts: string[] = [];
+  void slow.run({ concurrency: 4, handle: (_, { attempt }) => attempts.push(`slow ${attempt}`) });
+  await until('two jobs are finished', async () => (await lagOf({ client }, 'limited')) === 4);
+  await using other = client.queue(options);
+  for await (const { attempt } of other) if (attempts.push(`other ${attempt}`) === 6) break;
+  expect(attempts).toEqual(['slow 1', 'slow 1', ...Array(4).fill('other 1')]);
+});
+
+test.each([
+  [{ rateLimit: 10 }, /max, durationMs/],
+  [{ rateLimit: { max: 10, duration: 1000 } }, /duration.*durationMs/],
+  [{ rateLimit: { max: 10 } }, /durationMs=undefined/],
+  [{ rateLimit: { max: '10', durationMs: 1000 } }, /max="10", which is a string/],
+  [{ rateLimit: { max: 0, durationMs: 1000 } }, /max=0.*pause\(\)/],
+  [{ rateLimit: { max: 0.5, durationMs: 1000 } }, /max=0.5.*integer/],
+  [{ limiter: { max: 10, duration: 1000 } }, /pass rateLimit/],
+])('the mistake in %j is named', (given, cause) => {
+  expect(() => client.queue({ group: 'g', topics: ['t'], ...(given as object) })).toThrow(cause);
+});
+
+test.each([
+  ['prefetch', { prefetch: 10 }, 1],
+  ['concurrency', {}, 10],
+])('a paused worker with a high %s returns what it has not started, and stays a member', async (name, own, slots) => {
+  const options = await queueWith(name, 5);
+  await using queue = client.queue({ ...options, ...own });
+  const [attempts, running] = [[] as number[], Promise.withResolvers<void>()];
+  const handle = (_: unknown, { attempt }: { attempt: number }) => {
+    if (attempts.push(attempt) === 1) queue.pause();
+    return running.promise;
+  };
+  void queue.run({ concurrency: slots, handle });
+  const counts = async () => {
+    const { members, partitions } = await client.admin.describeQueue(name, { ages: false });
+    return [members.length, partitions[0]!.inflight, partitions[0]!.ready];
+  };
+  await expect.poll(counts).toEqual([1, 1, 4]);
+  running.resolve();
+  await fill({ client }, name, 1);
+  await expect.poll(counts).toEqual([1, 0, 5]);
+  expect([attempts, queue.isPaused]).toEqual([[1], true]);
+  queue.resume();
+  await expect.poll(() => attempts).toEqual(Array(6).fill(1));
+});
+
+test('a loop that begins paused yields nothing until it is resumed, and a paused worker closes', async () => {
+  const queue = client.queue(await queueWith('waiting', 2));
+  queue.pause();
+  const jobs = queue[Symbol.asyncIterator]();
+  const first = jobs.next();
+  await until('it has joined', async () => (await client.admin.describeQueue('waiting')).members.length === 1);
+  expect(await client.admin.listInflight('waiting')).toEqual([]);
+  queue.resume();
+  await (await first).value!.ack();
+  queue.pause();
+  const second = jobs.next();
+  await queue.close();
+  expect([(await second).done, await lagOf({ client }, 'waiting')]).toEqual([true, 1]);
+  queue.resume();
+});
+
+test('completed follows the acknowledgement of each job that succeeds', async () => {
+  await using queue = client.queue(await queueWith('done', 1));
+  const events: JobCompletion[] = [];
+  const lags: Promise<number>[] = [];
+  queue.on('completed', (event) => events.push(event) && lags.push(lagOf({ client }, 'done')));
+  const stop = new AbortController();
+  await queue.run({
+    signal: stop.signal,
+    backoff: { initialMs: 1 },
+    handle(_, { attempt }) {
+      if (attempt === 1) throw new Error('not yet');
+      stop.abort();
+      return 'sent';
+    },
+  });
+  expect(events).toMatchObject([{ record: { offset: 0 }, decoded: { offset: 0 }, result: 'sent', attempts: 2 }]);
+  expect(await lags[0]).toBe(0);
+  await fill({ client }, 'done', 2);
+  const jobs = queue[Symbol.asyncIterator]();
+  await (await jobs.next()).value!.reject();
+  await (await jobs.next()).value!.ack();
+  expect(events.slice(1)).toMatchObject([{ record: { offset: 2 }, result: undefined, attempts: 1 }]);
+});
