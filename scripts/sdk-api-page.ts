@@ -30,7 +30,14 @@ const subjects: Readonly<Record<string, readonly string[]>> = {
   Admin: ['Admin'],
   StorageAdmin: ['StorageAdmin'],
   'Typed topics': ['topic', 'Topic', 'Codec', 'bytes', 'json', 'nullable', 'text'],
-  Errors: ['MoldauError', 'CodecError', 'NonRetriableError', 'SendAbortedError', 'WrongGroupTypeError'],
+  Errors: [
+    'MoldauError',
+    'CodecError',
+    'NonRetriableError',
+    'RedriveStoppedError',
+    'SendAbortedError',
+    'WrongGroupTypeError',
+  ],
 };
 const SHARED = 'Shared types';
 

@@ -22,6 +22,9 @@ import type { QueueOptions } from './queue/queue-contract.ts';
 import { checkQueueOptions } from './queue/queue-options.ts';
 import { Queue } from './queue.ts';
 import type { ConsumerRecord } from './record.ts';
+import { planRedrive } from './redrive/plan-redrive.ts';
+import type { RedriveClient } from './redrive/redrive-client.ts';
+import type { RedriveOptions, RedrivePlan } from './redrive/redrive-contract.ts';
 import type { AnyConsumerRecord, RecordOf, Topic } from './topic/topic.ts';
 
 const connectionOption = /^(?:securityProtocol$|ssl|sasl|socketConnectionSetup|username$|password$)/;
@@ -124,12 +127,16 @@ export class Cluster {
     return this.#consumer(named as ConsumerOptions, typed);
   }
 
-  #consumer(options: ConsumerOptions, typedTopics: readonly Topic[] | undefined): Consumer {
+  #consumer(
+    options: ConsumerOptions,
+    typedTopics: readonly Topic[] | undefined,
+    inherited: ClientOptions = this.#options,
+  ): Consumer {
     checkConnectionOptions(this.#options, options);
     const { group: groupId = options.groupId, from, signal, onAssigned, onRevoked, onLost, ...rest } = options;
     const { topics = [], pattern = '', assignments: partitions = [], isolation, ...own } = rest;
     const given = {
-      ...this.#options,
+      ...inherited,
       ...own,
       ...(groupId !== undefined && { groupId }),
       ...(isolation !== undefined && { isolationLevel: isolation }),
@@ -179,6 +186,25 @@ export class Cluster {
     });
     this.#open.add(queue);
     return queue;
+  }
+
+  /**
+   * Reads the dead letters of a topic that have not been sent back yet, and changes nothing. {@link RedrivePlan.execute}
+   * then sends them. The group `redrive.TOPIC` stores which were sent, as for `moldau redrive`.
+   * @throws INVALID_REQUEST if a selected letter names no original topic, if another redrive of all letters is running, or
+   *   if the selected letters are too scattered for the group to store.
+   * @throws UNKNOWN_TOPIC_OR_PARTITION if the topic or a destination does not exist.
+   */
+  planRedrive(topic: string, options: RedriveOptions = {}): Promise<RedrivePlan> {
+    // The client's defaults for the application's own consumers and producers must not make a redrive skip a letter.
+    const { transactionalId: _id, groupId: _group, groupInstanceId: _instance, ...inherited } = this.#options;
+    const reading = { isolationLevel: 'read_committed', autoOffsetReset: 'earliest' } as const;
+    const client: RedriveClient = {
+      admin: this.admin,
+      consumer: (own) => this.#consumer({ ...reading, ...own }, undefined, inherited),
+      producer: (own) => this.#producer({ ...inherited, acks: 'all', ...own }, undefined),
+    };
+    return planRedrive(client, topic, options);
   }
 
   /**

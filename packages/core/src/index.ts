@@ -1,6 +1,14 @@
 export { addressesOf, isAddress, joinAddress, promisesTls, splitAddress, withoutListenerName } from './address.ts';
 export { backoffDelay, exponentialBackoffMs, retryDelayMs } from './backoff-delay.ts';
 export * from './configuration/index.ts';
+export {
+  describeOmission,
+  errorTextOf,
+  originOf,
+  queueOf,
+  redrivenRecord,
+  timesRedriven,
+} from './dead-letter-headers.ts';
 export { type CoalescedTask, DeadlineScheduler, type IterationTask } from './deadline-scheduler.ts';
 export { deliverBytes } from './deliver-bytes.ts';
 export { distinctBy } from './distinct-by.ts';

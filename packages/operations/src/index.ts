@@ -81,11 +81,6 @@ export {
   validateReassignments,
 } from './plan/validate-reassignments.ts';
 export { formatJsonRecord, fromJson, isBlank, parseJsonRecord, recordLine } from './records/json-record.ts';
-export { describeOmission, originOf, queueOf, redrivenRecord, timesRedriven } from './records/redrive.ts';
-export { positionOf } from './redrive/dead-letters.ts';
-export { planRedrive, type RedrivePlan, runRedrive } from './redrive/plan-redrive.ts';
-export { RedriveStopped } from './redrive/redrive-stopped.ts';
-export type { RedriveOutcome } from './redrive/send-back.ts';
 export type * from './shapes/index.ts';
 export { formatByteSize } from './text/byte-size.ts';
 export { formatDuration } from './text/duration.ts';

@@ -4,11 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { MoldauError } from '@moldau/client';
-import { findTopic } from '@moldau/operations';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
-import { findDestinations } from '../../../packages/operations/src/redrive/destinations.ts';
-import { sendBack } from '../../../packages/operations/src/redrive/send-back.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 
 async function clusterWithTopic() {
@@ -21,18 +18,19 @@ async function clusterWithTopic() {
 
 test('redrive fails if the cluster disappears while it plans or sends', async () => {
   const { cluster, client } = await clusterWithTopic();
-  const destination = await findTopic(client, 'web');
   await client.admin.createTopic({ name: 'web.dead', partitions: 1 });
-  await client.producer().send({ topic: 'web.dead', value: 'a' });
+  for (const value of 'ab') await client.producer().send({ topic: 'web.dead', value });
   const impatient = await cluster.client({ defaultApiTimeoutMs: 2000 });
+  const plan = await impatient.planRedrive('web.dead', { to: 'web' });
+  const selection = await impatient.planRedrive('web.dead', { to: 'web', select: ({ offset }) => offset === 0 });
   await cluster.kill(1);
-  const job = { topic: 'web.dead', group: 'redrive.web.dead', to: [1], signal: new AbortController().signal };
   const outcomes = await Promise.allSettled([
-    findDestinations(impatient, 'web.dead', { from: [0], to: [1] }, 'web'),
-    sendBack(impatient, { ...job, destinationOf: () => destination }),
+    impatient.planRedrive('web.dead', { to: 'web' }),
+    plan.execute(),
+    selection.execute(),
   ]);
   const failure = { status: 'rejected', reason: expect.any(MoldauError) };
-  expect(outcomes).toEqual([failure, failure]);
+  expect(outcomes).toEqual([failure, failure, failure]);
 });
 
 test('perf produce stops sending once its records time out', async () => {

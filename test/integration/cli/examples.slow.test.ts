@@ -101,6 +101,11 @@ async function createInputs(bootstrap: string): Promise<void> {
   await client.admin.createTopic({ name: 'orders.dlq' });
   const producer = client.producer({ transactionalId: 'checkout' });
   await producer.transaction((transaction) =>
-    transaction.send({ topic: 'orders.dlq', value: 'failed', headers: [['x-original-topic', 'orders']] }),
+    transaction.send({
+      topic: 'orders.dlq',
+      key: 'order-17',
+      value: 'failed',
+      headers: [['x-original-topic', 'orders']],
+    }),
   );
 }

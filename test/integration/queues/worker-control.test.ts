@@ -117,4 +117,5 @@ test('completed follows the acknowledgement of each job that succeeds', async ()
   await (await jobs.next()).value!.reject();
   await (await jobs.next()).value!.ack();
   expect(events.slice(1)).toMatchObject([{ record: { offset: 2 }, result: undefined, attempts: 1 }]);
+  await Promise.all(lags);
 });

@@ -1,7 +1,11 @@
-import { planRedrive, positionOf, type RedriveOutcome, type RedrivePlan, runRedrive } from '@moldau/operations';
+import type { Cluster, RedriveOutcome, RedrivePlan } from '@moldau/client';
+import { counted, MoldauError } from '@moldau/core';
+import { findTopic } from '@moldau/operations';
+import { checkPartition } from '../client/check-position.ts';
 import { connectCluster, connectOptions } from '../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
+import { type LetterSelection, selectionOptions, selectLetters } from '../queues/select-letters.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
 
 export const options = {
@@ -11,6 +15,7 @@ export const options = {
     describe: 'Send all records to this topic',
     defaultDescription: "the topic in each record's x-original-topic or __dlq.errors.topic header",
   },
+  ...selectionOptions,
   execute: {
     type: 'boolean',
     default: false,
@@ -23,7 +28,8 @@ export const help: Help = {
   positionals: { topic: 'The dead-letter topic' },
   examples: [
     ['Preview where the dead letters would go', 'moldau redrive orders.dlq'],
-    ['Send them back', 'moldau redrive orders.dlq --execute'],
+    ['Preview only the letters of one key', 'moldau redrive orders.dlq --key order-17'],
+    ['Send all of them back', 'moldau redrive orders.dlq --execute'],
   ],
 };
 
@@ -35,36 +41,57 @@ const EXIT_INTERRUPTED = 130;
 export async function run(args: Redrive): Promise<number> {
   if (args.to === args.topic)
     throw new CommandFailure('usage', `--to ${args.to}: the destination must differ from the dead-letter topic`);
-  await using cluster = await connectCluster(args, { isolationLevel: 'read_committed' });
-  const plan = await planRedrive(cluster, args.topic, args.to, (record, why) => {
-    if (!args.execute) printNotice(`moldau: ${positionOf(record)} will be skipped: ${why}`);
-  });
-  const { destinations, missingPermissions: missing } = plan;
-  for (const { name, queues } of destinations.values())
-    if (queues.size > 0)
-      printNotice(`every group that reads ${name} receives these records again, not only ${[...queues].join(', ')}`);
-  if (!args.execute) show(args, destinations, { sent: 0, rejected: 0 });
-  if (missing.length > 0) throw new CommandFailure('rejected', missing);
+  const selection = selectLetters(args);
+  await using cluster = await connectCluster(args);
+  const plan = await makePlan(cluster, args, selection);
+  if (!args.execute) for (const line of plan.skipped) printNotice(`moldau: ${line}`);
+  for (const { topic, queues } of plan.destinations)
+    if (queues.length > 0)
+      printNotice(`every group that reads ${topic} receives these records again, not only ${queues.join(', ')}`);
+  if (!args.execute) show(args, plan, { sent: 0, rejected: 0 });
+  if (plan.missingPermissions.length > 0) throw new CommandFailure('rejected', plan.missingPermissions);
   if (!args.execute) return 0;
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
-  const outcome = await runRedrive(cluster, plan, { signal: stop.signal, notify: printNotice });
-  show(args, destinations, outcome);
+  const outcome = await plan.execute({
+    signal: stop.signal,
+    onSkipped: (line) => printNotice(`moldau: ${line}`),
+    onStalled: (line) => printNotice(`still trying: ${line}`),
+  });
+  show(args, plan, outcome);
   if (outcome.rejected > 0) return Exit.failed;
   return stop.signal.aborted ? EXIT_INTERRUPTED : 0;
 }
 
-function show(
-  { topic, execute, json }: Redrive,
-  found: RedrivePlan['destinations'],
-  { sent, rejected }: RedriveOutcome,
-): void {
-  const destinations = Array.from(found.values(), ({ name, records, again }) => ({ topic: name, records, again }));
-  if (json) printJson({ topic, destinations, sent, refused: rejected });
+async function makePlan(cluster: Cluster, args: Redrive, selection: LetterSelection | undefined): Promise<RedrivePlan> {
+  const { topic, to, partition } = args;
+  const source = await findTopic(cluster, topic);
+  if (partition !== undefined) checkPartition(source, partition);
+  else if (args.offset.length > 0 && source.partitions.length > 1)
+    throw new CommandFailure('usage', `--offset needs --partition, because ${topic} has several partitions`);
+  const plan = await cluster.planRedrive(topic, { to, select: selection?.select }).catch(throwInCommandTerms);
+  if (selection === undefined) return plan;
+  const unmatched = selection.unmatched();
+  if (unmatched.length === 0 && plan.destinations.length > 0) return plan;
+  const what = `${unmatched.join(', ') || 'the selection'} selects no letter of ${topic} that is left to send back`;
+  throw new CommandFailure('rejected', `${what}; nothing was sent`);
+}
+
+function throwInCommandTerms(error: unknown): never {
+  if (!(error instanceof MoldauError) || error.error !== 'INVALID_REQUEST') throw error;
+  const remedy = error.hint === undefined ? '' : `; ${error.hint.replace('`to`', '--to TOPIC')}`;
+  throw new CommandFailure('rejected', error.parts().what + remedy);
+}
+
+function show({ topic, execute, json }: Redrive, plan: RedrivePlan, { sent, rejected }: RedriveOutcome): void {
+  const { unselected } = plan;
+  const destinations = plan.destinations.map(({ topic, records, again }) => ({ topic, records, again }));
+  if (json) printJson({ topic, destinations, sent, refused: rejected, ...(unselected > 0 && { unselected }) });
   else if (destinations.length === 0) printLine(`${topic} has no records left to send back`);
   else {
     const rows = destinations.map(({ topic, records, again }) => [topic, records, again]);
     printTable([['to', 'records', 'sent back before'], ...rows]);
+    if (unselected > 0) printLine(`the selection leaves ${counted(unselected, 'letter')} for a later redrive`);
     const done = rejected === 0 ? `${sent} records sent back` : `${sent} records sent back, ${rejected} rejected`;
     printLine(`${execute ? done : 'nothing was sent; add --execute to send them'}`);
   }

@@ -32,7 +32,7 @@ export class StartWindow {
     this.#admitted++;
   }
 
-  /** The period of an admitted job begins only here, so that late starts cannot crowd together. */
+  /** The period of an admitted job begins only here, so that late starts cannot exceed the limit. */
   started(now: Instant): void {
     this.#admitted--;
     this.#expiries.push(instantAfter(now, this.#limit.durationMs));

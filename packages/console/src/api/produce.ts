@@ -1,17 +1,8 @@
 import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
 import type { MoldauError } from '@moldau/core';
+import { describeOmission, originOf, redrivenRecord } from '@moldau/core';
 import type { JsonBytes, Produced, RecordLine, Redriven } from '@moldau/operations';
-import {
-  describeOmission,
-  fromJson,
-  HttpError,
-  invalidRequest,
-  originOf,
-  parseJsonRecord,
-  redrivenRecord,
-  rowError,
-  toHttpError,
-} from '@moldau/operations';
+import { fromJson, HttpError, invalidRequest, parseJsonRecord, rowError, toHttpError } from '@moldau/operations';
 import { topicNamed } from '../cache/visible-cluster.ts';
 import { acquireSlot } from '../concurrency-slots.ts';
 import { REQUEST_TIMEOUT_MS } from '../forwarding.ts';

@@ -1,6 +1,7 @@
+import { RedriveStoppedError } from '@moldau/client';
 import type { Ports } from '@moldau/core';
 import { MoldauError } from '@moldau/core';
-import { HttpError, RedriveStopped } from '@moldau/operations';
+import { HttpError } from '@moldau/operations';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
@@ -24,7 +25,7 @@ export class CommandMachine {
     const end = await new Promise<CommandEnd<Result>>((resolve, reject) => {
       this.#end = resolve;
       const failed = (error: Error) =>
-        [MoldauError, HttpError, RedriveStopped].some((kind) => error instanceof kind)
+        [MoldauError, HttpError, RedriveStoppedError].some((kind) => error instanceof kind)
           ? resolve({ problem: error.message })
           : reject(error);
       this.#machine.start((ports) => void main(ports).then((result) => resolve({ result }), failed));

@@ -33,7 +33,8 @@ export type Effect =
   | 'deletions in a full store'
   | `restore ${'after a drill' | 'killed' | 'by id' | 'fails with the store' | 'outlasts failures'}`
   | `restore ${'waits for' | 'skips'} a partition`
-  | `redrive ${'completed' | 'interrupted' | 'killed' | 'denied'}`
+  | `redrive ${'completed' | 'interrupted' | 'killed' | 'denied' | 'of a selection'}`
+  | `worker ${'paused' | 'at its rate limit'}`
   | 'offline replica released'
   | 'response lost'
   | `life: ${'promoted' | 'compacted' | 'tiered' | 'tiered in a cleaning pass' | 'restored' | 'grown'}`

@@ -1,4 +1,4 @@
-import type { RedrivePlan } from '@moldau/operations';
+import type { RedrivePlan } from '@moldau/client';
 import type { DecodedRecord } from '@moldau/records';
 import { failIncomplete, failUnshown } from '../checks/procedure-checks.ts';
 import { valueText } from './committed-records.ts';
@@ -13,10 +13,13 @@ interface Failure {
   marked: number;
 }
 
-/** By partition, the letters that one execution may send. */
+/** One run of the command. Each list has the offsets of each partition. */
 export interface Execution {
+  /** The letters that the operator has selected. If the execution ends without an error, only those that it has marked. */
+  readonly selected: readonly Set<number>[];
+  /** The letters that have been marked ever since it began to plan: those below `from`, and those in `listed`. */
   readonly from: readonly number[];
-  to: readonly number[];
+  readonly listed: ReadonlySet<number>[];
 }
 
 /** Compares the committed dead letters with their committed copies, and with the committed progress of the redrive. */
@@ -25,12 +28,19 @@ export class RedriveHistory {
   readonly marks: number[];
   /** By partition and offset. A letter without its record has no entry, because a redrive skips it. */
   readonly #letters: (Failure | undefined)[][];
+  /** By partition, the later letters that the metadata of the last commit lists as sent. */
+  readonly #listed: ReadonlySet<number>[];
+  /** By partition, the letters that have ever been marked. */
+  readonly #everMarked: Set<number>[];
+  #latest: Execution | undefined;
   readonly #failures = new Map<string, Failure>();
   readonly #executions: Execution[] = [];
 
   constructor(partitions: number) {
     this.marks = Array.from({ length: partitions }, () => 0);
     this.#letters = this.marks.map(() => []);
+    this.#listed = this.marks.map(() => new Set());
+    this.#everMarked = this.marks.map(() => new Set());
   }
 
   /** By partition, the end of the committed letters. */
@@ -51,7 +61,9 @@ export class RedriveHistory {
   copied(copy: Content): void {
     const failure = this.#failures.get(identityOf(copy));
     const allowed = (failure?.letters ?? []).flatMap(({ partition, offset }) =>
-      this.#executions.filter(({ from, to }) => from[partition]! <= offset && offset < to[partition]!),
+      this.#executions.filter(
+        (execution) => execution.selected[partition]!.has(offset) && !wasMarked(execution, partition, offset),
+      ),
     );
     if (allowed.length === 0) failUnshown(`a redrive has sent ${originOf(copy)}, whose letter no plan had`);
     if (++failure!.copies > allowed.length)
@@ -60,34 +72,66 @@ export class RedriveHistory {
       );
   }
 
-  marked(partition: number, offset: number): void {
-    for (; this.marks[partition]! < offset; this.marks[partition]!++) {
-      const failure = this.#letters[partition]![this.marks[partition]!];
-      if (failure !== undefined && ++failure.marked > failure.copies)
-        failIncomplete(
-          `the dead letter at offset ${this.marks[partition]} of partition ${partition} is marked as sent, but was not`,
-        );
-    }
+  marked(partition: number, offset: number, metadata: string): void {
+    for (; this.marks[partition]! < offset; this.marks[partition]!++) this.#mark(partition, this.marks[partition]!);
+    const listed = listedIn(metadata);
+    for (const each of listed) this.#mark(partition, each);
+    this.#listed[partition] = listed;
+    // A member's commit clears the metadata, and its process may be killed before it has restored it.
+    const latest = this.#latest?.listed;
+    if (latest) latest[partition] = new Set([...latest[partition]!].filter((each) => this.#isMarked(partition, each)));
   }
 
-  /** `from` is a copy of `marks` from before the plan was made. */
-  begin(from: readonly number[], plan: RedrivePlan): Execution {
-    const execution = { from, to: plan.pending.to };
+  /** Call it before the plan is made. */
+  planning(): Execution {
+    this.#latest = { selected: this.marks.map(() => new Set()), from: [...this.marks], listed: [...this.#listed] };
+    return this.#latest;
+  }
+
+  begin(execution: Execution, plan: RedrivePlan): void {
+    const selected = execution.selected.reduce((sum, { size }) => sum + size, 0);
+    const shown = plan.destinations.reduce((sum, { records }) => sum + records, 0);
+    if (selected !== shown) failUnshown(`a redrive has selected ${selected} letters, but its plan has ${shown}`);
     this.#executions.push(execution);
-    return execution;
   }
 
-  /** An execution has ended without an error. `before` is a copy of `marks` from its beginning. */
-  ended(execution: Execution, plan: RedrivePlan, before: readonly number[], isInterrupted: boolean): void {
-    const { marks } = this;
-    const left = execution.to.findIndex((to, partition) => marks[partition]! < to);
-    if (left >= 0 && !isInterrupted)
-      failIncomplete(`a redrive up to offset ${execution.to[left]} of partition ${left} succeeds at ${marks[left]}`);
-    const done = marks.reduce((sum, mark, partition) => sum + mark - before[partition]!, 0);
-    const shown = plan.destinations.values().reduce((sum, { records }) => sum + records, 0);
-    if (done > shown) failUnshown(`a redrive has handled ${done} letters, but its plan had ${shown}`);
-    execution.to = [...marks];
+  /** An execution has ended without an error. */
+  ended({ selected }: Execution, isInterrupted: boolean): void {
+    for (const [partition, offsets] of selected.entries())
+      for (const offset of offsets) {
+        if (this.#isMarked(partition, offset)) continue;
+        if (!isInterrupted) failIncomplete(`a redrive succeeds without offset ${offset} of partition ${partition}`);
+        if (!this.#everMarked[partition]!.has(offset)) offsets.delete(offset);
+      }
   }
+
+  #isMarked(partition: number, offset: number): boolean {
+    return offset < this.marks[partition]! || this.#listed[partition]!.has(offset);
+  }
+
+  #mark(partition: number, offset: number): void {
+    if (this.#everMarked[partition]!.has(offset)) return;
+    this.#everMarked[partition]!.add(offset);
+    const letter = `the dead letter at offset ${offset} of partition ${partition}`;
+    const failure = this.#letters[partition]![offset];
+    if (failure !== undefined && ++failure.marked > failure.copies)
+      failIncomplete(`${letter} is marked as sent, but was not`);
+    if (!this.#executions.some(({ selected }) => selected[partition]!.has(offset)))
+      failUnshown(`${letter} is marked as sent, but no plan had it`);
+  }
+}
+
+function wasMarked({ from, listed }: Execution, partition: number, offset: number): boolean {
+  return offset < from[partition]! || listed[partition]!.has(offset);
+}
+
+/** The numbers of the metadata count, in turn, the offsets that stay and those that are sent. */
+function listedIn(metadata: string): Set<number> {
+  const listed = new Set<number>();
+  let offset = 0;
+  for (const [index, count] of (metadata.match(/\d+/g) ?? []).entries())
+    for (let left = Number(count); left > 0; left--, offset++) if (index % 2 === 1) listed.add(offset);
+  return listed;
 }
 
 function originOf({ headers }: Content): string {

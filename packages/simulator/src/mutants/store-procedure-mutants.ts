@@ -49,7 +49,7 @@ export const storeProcedureMutants: readonly Mutant[] = [
     name: 'a redrive marks the letters as sent that its destination has denied',
     edits: [
       {
-        file: 'operations/src/redrive/send-back.ts',
+        file: 'client/src/redrive/send-back.ts',
         from: 'if (!isRecordError(error)) continue;',
         to: 'if (error.retriable) continue;',
       },

@@ -1,7 +1,6 @@
-import { type Admin, Cluster, type NewAcl } from '@moldau/client';
+import { type Admin, Cluster, type ConsumerRecord, type NewAcl } from '@moldau/client';
 import { type Ports, sleep } from '@moldau/core';
 import { groupRecords } from '@moldau/kafka-protocol';
-import { planRedrive, runRedrive } from '@moldau/operations';
 import { type DecodedRecord, decodeBatch, isControl } from '@moldau/records';
 import { CommittedBatches } from '../../checks/partition/committed-batches.ts';
 import { asRestrictedUser, RESTRICTED_USER } from '../../cluster/client-services.ts';
@@ -59,7 +58,7 @@ export class RedriveOperator {
     for (; !isStopped(); await sleep(ports, ports.random.next() * 2 * PAUSE_MS)) {
       if (image.topicNamed(this.#topics.letters) === undefined) continue;
       if (admin !== undefined) await attempt(admin.addAcls(this.#acls));
-      await this.#command(fates[ports.random.integer(fates.length)]!, admin);
+      await this.#command(fates[ports.random.integer(fates.length)]!, admin, ports.random.integer(3) === 0 ? 0.5 : 1);
     }
   }
 
@@ -67,7 +66,7 @@ export class RedriveOperator {
   async finish(ports: Ports, waitFor: (what: string) => void): Promise<void> {
     const { ends, marks } = this.#history;
     for (; ends.some((end, partition) => marks[partition]! < end); await sleep(ports, RETRY_MS))
-      waitFor(`a redrive up to [${ends}] has reached [${marks}]: ${await this.#command('completion', undefined)}`);
+      waitFor(`a redrive up to [${ends}] has reached [${marks}]: ${await this.#command('completion', undefined, 1)}`);
   }
 
   /** The last one is Write on the destination. */
@@ -82,19 +81,21 @@ export class RedriveOperator {
     ];
   }
 
-  /** With `admin`, the command is subject to ACLs. Resolves to its last words. */
-  async #command(fate: Fate, admin: Admin | undefined): Promise<string> {
+  /** With `admin`, the command is subject to ACLs. It selects this `share` of the letters. Resolves to its last words. */
+  async #command(fate: Fate, admin: Admin | undefined, share: number): Promise<string> {
     const world = this.#world;
     const history = this.#history;
     const { letters, destination, needsOverride } = this.#topics;
     const end = await this.#machine.run(async (ports) => {
       const transport = admin === undefined ? ports.transport : asRestrictedUser(ports.transport);
-      const cluster = new Cluster(
-        { bootstrap: world.addresses, isolationLevel: 'read_committed' },
-        { ...ports, transport },
-      );
-      const from = [...history.marks];
-      const plan = await planRedrive(cluster, letters, needsOverride ? destination : undefined);
+      const cluster = new Cluster({ bootstrap: world.addresses }, { ...ports, transport });
+      const execution = history.planning();
+      const select = ({ partition, offset }: ConsumerRecord) => {
+        const isSelected = ports.random.next() < share;
+        if (isSelected) execution.selected[partition]!.add(offset);
+        return isSelected;
+      };
+      const plan = await cluster.planRedrive(letters, { to: needsOverride ? destination : undefined, select });
       if (fate === 'preview' || plan.missingPermissions.length > 0) return;
       if (fate === 'denial') await attempt(admin!.removeAcls(this.#acls.slice(-1)));
       const stop = new AbortController();
@@ -105,10 +106,10 @@ export class RedriveOperator {
         const how = fate === 'SIGKILL' ? 'process' : 'power';
         this.#machine.kill(ports.random.next() * COMMIT_MS, how, () => world.observed('redrive killed'));
       };
-      const before = [...history.marks];
-      const execution = history.begin(from, plan);
-      const { sent } = await runRedrive(cluster, plan, { signal: stop.signal });
-      history.ended(execution, plan, before, stop.signal.aborted);
+      history.begin(execution, plan);
+      const { sent } = await plan.execute({ signal: stop.signal });
+      history.ended(execution, stop.signal.aborted);
+      if (sent > 0 && plan.unselected > 0) world.observed('redrive of a selection');
       if (sent > 0) world.observed(stop.signal.aborted ? 'redrive interrupted' : 'redrive completed');
     });
     this.#onCopy = undefined;
@@ -132,7 +133,7 @@ export class RedriveOperator {
     return ({ key, value }) => {
       const record = groupRecords.decode(key, value);
       if (record?.type === 'OffsetCommit' && record.key.group === `redrive.${letters}` && record.value)
-        history.marked(record.key.partition, record.value.offset);
+        history.marked(record.key.partition, record.value.offset, record.value.metadata);
     };
   }
 }

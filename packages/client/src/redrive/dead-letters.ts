@@ -1,7 +1,12 @@
-import type { Cluster, Consumer, ConsumerRecord, TopicDescription, TopicPartition } from '@moldau/client';
 import { partitionName } from '@moldau/core';
-import { RedriveStopped } from './redrive-stopped.ts';
+import type { Consumer } from '../consumer.ts';
+import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import type { RedriveClient } from './redrive-client.ts';
+import { encodeProgress, type Progress } from './redrive-progress.ts';
+import { RedriveStoppedError } from './redrive-stopped-error.ts';
 
+/** The timeout for closing after a failure, when the cluster may be unreachable. */
+export const LEAVE_MS = 5000;
 /** The poll timeout. It is short, because a read ends only after a poll that returns no wanted record. */
 const POLL_MS = 200;
 /** After this many polls without a record the cluster is checked. */
@@ -13,20 +18,22 @@ const EMPTY_POLLS_MAX = 40 * POLLS_PER_CHECK;
  * The range of dead letters to redrive. Later records are left for the next run, because this run may have caused them.
  */
 export interface PendingRange {
-  /** By partition, the first offset to send, and the end offset when the command started. */
+  readonly topic: string;
+  /** By partition, the first offset to send, and the end offset when the plan was made. */
   readonly from: readonly number[];
   readonly to: readonly number[];
 }
 
 /** Returns the range that the group has not redriven yet. Throws a MoldauError if a partition has no leader. */
 export async function findPending(
-  cluster: Cluster,
-  { name: topic, partitions }: TopicDescription,
-  group: string,
+  client: RedriveClient,
+  topic: string,
+  partitions: number,
+  progress: Progress,
 ): Promise<PendingRange> {
-  const topicPartitions = partitions.map((_, partition) => ({ topic, partition }));
+  const topicPartitions = Array.from({ length: partitions }, (_, partition) => ({ topic, partition }));
   const offsetsAt = async (at: 'beginning' | 'end') => {
-    const found = await cluster.admin.listOffsets(
+    const found = await client.admin.listOffsets(
       topicPartitions.map((entry) => ({ ...entry, at })),
       { readCommitted: true },
     );
@@ -35,13 +42,27 @@ export async function findPending(
       return offset as number;
     });
   };
-  const [starts, to, committed] = await Promise.all([
-    offsetsAt('beginning'),
-    offsetsAt('end'),
-    cluster.admin.groupOffsets(group),
-  ]);
-  const done = new Map(committed.filter((entry) => entry.topic === topic).map((at) => [at.partition, at.offset]));
-  return { from: starts.map((start, partition) => Math.max(start, done.get(partition) ?? 0)), to };
+  const [starts, to] = await Promise.all([offsetsAt('beginning'), offsetsAt('end')]);
+  const from = starts.map((start, partition) => Math.max(start, encodeProgress(progress.get(partition) ?? []).offset));
+  return { topic, from, to };
+}
+
+/** Yields the records of the range, without joining a group. */
+export async function* readPending(
+  client: RedriveClient,
+  { topic, from, to }: PendingRange,
+  { maxPollRecords, signal }: { readonly maxPollRecords?: number; readonly signal?: AbortSignal | undefined } = {},
+): AsyncGenerator<readonly ConsumerRecord[], void> {
+  const assignments = from.flatMap((offset, partition) =>
+    offset < to[partition]! ? [{ topic, partition, from: { offset } }] : [],
+  );
+  if (assignments.length === 0) return;
+  const consumer = client.consumer({ assignments, ...(maxPollRecords && { maxPollRecords }) });
+  try {
+    yield* readUpTo(client, consumer, { to, signal });
+  } finally {
+    await consumer.close({ timeoutMs: LEAVE_MS });
+  }
 }
 
 export function positionOf({ topic, partition, offset }: ConsumerRecord): string {
@@ -53,7 +74,7 @@ export interface ReadOptions {
   readonly to: readonly number[];
   /** The consumer's group, if it has one. */
   readonly group?: string;
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /**
@@ -61,7 +82,7 @@ export interface ReadOptions {
  * throws if the cluster stops serving it.
  */
 export async function* readUpTo(
-  cluster: Cluster,
+  client: RedriveClient,
   consumer: Consumer,
   options: ReadOptions,
 ): AsyncGenerator<readonly ConsumerRecord[], void> {
@@ -77,7 +98,7 @@ export async function* readUpTo(
     else if (consumer.assignment.length > 0 && !consumer.assignment.some(isUnread)) return;
     else if (emptyPolls > 0 && emptyPolls % POLLS_PER_CHECK === 0) {
       const unread = consumer.assignment.filter(isUnread);
-      await checkReachable(cluster, unread, options);
+      await checkReachable(client, unread, options);
       // Without assigned partitions, wait indefinitely, because another redrive in the group may be working on them.
       if (group !== undefined && unread.length === 0) emptyPolls = 0;
       if (emptyPolls >= EMPTY_POLLS_MAX) throw stalled(unread);
@@ -87,7 +108,7 @@ export async function* readUpTo(
 
 /** Throws a MoldauError if the coordinator or a leader does not respond within the timeout of admin calls. */
 async function checkReachable(
-  { admin }: Cluster,
+  { admin }: RedriveClient,
   unread: readonly TopicPartition[],
   { group }: ReadOptions,
 ): Promise<void> {
@@ -98,8 +119,8 @@ async function checkReachable(
   for (const { error } of results.flat()) if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
 }
 
-function stalled(unread: readonly TopicPartition[]): RedriveStopped {
+function stalled(unread: readonly TopicPartition[]): RedriveStoppedError {
   const names = unread.map(partitionName).join(', ') || 'the topic';
   const seconds = (EMPTY_POLLS_MAX * POLL_MS) / 1000;
-  return new RedriveStopped(`no record arrived from ${names} for ${seconds} s; run moldau doctor`);
+  return new RedriveStoppedError(`no record arrived from ${names} for ${seconds} s; run moldau doctor`);
 }

@@ -1,37 +1,57 @@
-import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
+// Reads the headers of a dead letter, and builds the record that redrives it.
+
+/** The content of a dead letter. */
+interface Letter {
+  readonly key: Buffer | null;
+  readonly value: Buffer | null;
+  readonly headers: readonly (readonly [name: string, value: Buffer | null])[];
+}
+
+interface RedrivenRecord extends Pick<Letter, 'key' | 'value'> {
+  readonly topic: string;
+  readonly partition?: number;
+  readonly headers: readonly (readonly [name: string, value: Buffer | string | null])[];
+}
 
 const COUNT = 'moldau.redriven';
 /** The headers in which Moldau, Kafka Connect and Spring store a dead letter's original topic. */
 const TOPICS = ['x-original-topic', '__connect.errors.topic', 'kafka_dlt-original-topic'];
+const ERRORS = ['x-exception-message', '__connect.errors.exception.message', 'kafka_dlt-exception-message'];
 const PARTITION = 'x-original-partition';
 /** The prefix of the headers that a broker adds to the dead letter of a share group (KIP-1191). */
 const QUEUE = '__dlq.errors.';
 
 /** Returns how often a record has been redriven. */
-export function timesRedriven(record: Pick<ConsumerRecord, 'headers'>): number {
+export function timesRedriven(record: Pick<Letter, 'headers'>): number {
   const times = Number(headerOf(record, COUNT));
   return Number.isSafeInteger(times) && times > 0 ? times : 0;
 }
 
 /** Returns the original topic from a dead letter's headers. */
-export function originOf(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
+export function originOf(record: Pick<Letter, 'headers'>): string | undefined {
   if (isFromQueue(record)) return headerOf(record, `${QUEUE}topic`);
   return TOPICS.map((name) => headerOf(record, name)).find((topic) => topic !== undefined && topic !== '');
 }
 
 /** Returns the share group that wrote a dead letter, if one did. */
-export function queueOf(record: Pick<ConsumerRecord, 'headers'>): string | undefined {
+export function queueOf(record: Pick<Letter, 'headers'>): string | undefined {
   return isFromQueue(record) ? headerOf(record, `${QUEUE}group`) : undefined;
 }
 
+/** Returns the error with which the record of a dead letter has failed. */
+export function errorTextOf(record: Pick<Letter, 'headers'>): string | undefined {
+  if (isFromQueue(record)) return headerOf(record, `${QUEUE}message`);
+  return ERRORS.map((name) => headerOf(record, name)).find((text) => text !== undefined);
+}
+
 /** A record that has failed several times has the headers of each failure. The last ones describe this dead letter. */
-function isFromQueue({ headers }: Pick<ConsumerRecord, 'headers'>): boolean {
+function isFromQueue({ headers }: Pick<Letter, 'headers'>): boolean {
   const [last] = headers.findLast(([name]) => name === `${QUEUE}topic` || TOPICS.includes(name)) ?? [];
   return last === `${QUEUE}topic`;
 }
 
 /** Explains why a dead letter cannot be redriven: it was written without the content of its record. */
-export function describeOmission(record: Pick<ConsumerRecord, 'key' | 'value' | 'headers'>): string | undefined {
+export function describeOmission(record: Letter): string | undefined {
   if (isFromQueue(record)) {
     if (record.key !== null || record.value !== null) return undefined;
     const [offset, partition] = ['offset', 'partition'].map((name) => Number(headerOf(record, `${QUEUE}${name}`)));
@@ -49,11 +69,7 @@ export function describeOmission(record: Pick<ConsumerRecord, 'key' | 'value' | 
  * Builds the record that redrives a dead letter. It keeps its original partition if `topic` is its origin and still has
  * that partition. All headers are kept, and the redrive count is incremented.
  */
-export function redrivenRecord(
-  record: Pick<ConsumerRecord, 'key' | 'value' | 'headers'>,
-  topic: string,
-  partitions: number,
-): ProducerRecord {
+export function redrivenRecord(record: Letter, topic: string, partitions: number): RedrivenRecord {
   const header = isFromQueue(record) ? `${QUEUE}partition` : PARTITION;
   const partition = originOf(record) === topic ? headerOf(record, header) : undefined;
   const isThere = partition !== undefined && /^\d+$/.test(partition) && Number(partition) < partitions;
@@ -67,6 +83,6 @@ export function redrivenRecord(
 }
 
 /** Returns the value of the last header with this name. */
-function headerOf({ headers }: Pick<ConsumerRecord, 'headers'>, wanted: string): string | undefined {
+function headerOf({ headers }: Pick<Letter, 'headers'>, wanted: string): string | undefined {
   return headers.findLast(([name]) => name === wanted)?.[1]?.toString();
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeOmission, originOf, queueOf, redrivenRecord, timesRedriven } from './redrive.ts';
+import { describeOmission, originOf, queueOf, redrivenRecord, timesRedriven } from './dead-letter-headers.ts';
 
 const dead = (headers: readonly (readonly [string, string | null])[]) => ({
   key: Buffer.from([0xff, 0]),
