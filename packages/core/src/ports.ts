@@ -375,6 +375,8 @@ export interface ObjectStore {
   delete(key: string, signal: AbortSignal): Promise<void>;
   /** Deletes up to 1,000 objects with one request. Resolves to the keys whose deletion the store has not confirmed. */
   deleteMany?(keys: readonly string[], signal: AbortSignal): Promise<readonly string[]>;
+  /** Whether a response has shown that the store keeps deleted objects as versions. It sends no request. */
+  isVersioned?(): boolean;
 }
 
 /** The structured fields of a log line. */

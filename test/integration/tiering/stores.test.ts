@@ -114,6 +114,55 @@ test.each([
   expect(requests).toBe(4);
 });
 
+test.each([
+  [403, 'AccessDenied', 'Access Denied', 'with SSE-KMS also kms:GenerateDataKey and kms:Decrypt'],
+  [403, 'AccessDenied', 'An explicit deny', 'requires an encryption, set remote.log.storage.s3.server.side.encryption'],
+  [403, 'AccessDenied', 'Not authorized to perform kms:Decrypt', 'has kms:GenerateDataKey and kms:Decrypt on it'],
+  [400, 'KMS.DisabledException', 'The key is disabled', 'has the KMS key of remote.log.storage.s3.kms.key.id'],
+  [400, 'InvalidArgument', 'This encryption is not supported', 'check remote.log.storage.s3.server.side.encryption'],
+  [404, 'NoSuchKey', 'No such key', 'endpoint must not contain the bucket'],
+])('status %i with %s and "%s" has a remedy', async (status, code, message, remedy) => {
+  await withServer(
+    (_, response) => response.writeHead(status).end(`<Error><Code>${code}</Code><Message>${message}</Message></Error>`),
+    (store) => expect(store.put('a', Buffer.alloc(1), signal)).rejects.toThrow(remedy),
+  );
+});
+
+test.each([
+  [400, 'Client sent an HTTP request to an HTTPS server.\n'],
+  [400, '<html><body>The plain HTTP request was sent to HTTPS port<hr></body></html>'],
+  [400, ''],
+  [301, ''],
+  [308, '<html><body>Moved</body></html>'],
+])('status %i with %j suggests the scheme https', async (status, body) => {
+  await withServer(
+    (_, response) => response.writeHead(status).end(body),
+    (store) => expect(store.list('a/', {}, signal)).rejects.toThrow('write https://127.0.0.1:'),
+  );
+});
+
+test.each<[number, Record<string, string>, string, number, number, boolean]>([
+  [200, { 'content-length': '3' }, 'abc', 0, 3, true],
+  [200, { 'content-length': '3' }, 'abc', 0, 9, true],
+  [200, { 'transfer-encoding': 'chunked' }, 'abc', 0, 3, true],
+  [200, { 'content-range': 'bytes 2-4/9' }, 'cde', 2, 3, true],
+  [200, { 'content-length': '0' }, '', 1, 3, true],
+  [200, { 'content-length': '3' }, 'abc', 1, 3, false],
+  [200, { 'transfer-encoding': 'chunked' }, 'abcd', 0, 3, false],
+  [206, { 'content-range': 'bytes 0-2/9' }, 'abc', 2, 3, false],
+])(
+  'status %i with %j and %j for the range at %i of %i bytes is right: %s',
+  async (status, headers, body, position, length, isRight) => {
+    await withServer(
+      (_, response) => response.writeHead(status, headers).end(body),
+      async (store) => {
+        const result = await store.get('a', { position, length }, signal).then(String, (error) => error.message);
+        expect(result).toEqual(isRight ? body : expect.stringContaining('does not support requests for a range'));
+      },
+    );
+  },
+);
+
 test('a web server is not taken for a store', async () => {
   await withServer(
     (_, response) => response.end('<html><body>It works</body></html>'),

@@ -22,6 +22,8 @@ export class MemoryS3 implements AsyncDisposable {
   readonly objects = new Map<string, Buffer>();
   /** Each request with a multiple of this number fails: in turn with a status of 503 or 500, or with a reset. */
   failsEvery = Number.POSITIVE_INFINITY;
+  /** Which ranges get the status 200 and the whole object. */
+  ignoredRanges: 'none' | 'whole' | 'all' = 'none';
   requests = 0;
   failures = 0;
   listedKeys = 0;
@@ -89,6 +91,8 @@ export class MemoryS3 implements AsyncDisposable {
     if (bytes === undefined) return fail(response, 404, 'NoSuchKey');
     if (range === undefined) return response.end(bytes);
     const [first, last] = range.match(/\d+/g)!.map(Number) as [number, number];
+    const isWhole = first === 0 && last + 1 >= bytes.length;
+    if (this.ignoredRanges === 'all' || (this.ignoredRanges === 'whole' && isWhole)) return response.end(bytes);
     if (first >= bytes.length) return fail(response, 416, 'InvalidRange');
     return response.writeHead(206).end(bytes.subarray(first, last + 1));
   }

@@ -1,10 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { Agent } from 'node:https';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
+import type { Issued } from '../certificates.ts';
 import { condaPrograms } from '../conda-programs.ts';
 import { until } from '../until.ts';
 import { BUCKET, KEYS } from './s3-settings.ts';
@@ -16,6 +19,8 @@ export interface S3Server extends AsyncDisposable {
   stop(): Promise<void>;
   /** Freezes or continues the process. */
   signal(name: 'SIGSTOP' | 'SIGCONT'): void;
+  /** Calls a method of the AWS SDK on the bucket, without any proxy. */
+  call(method: string, input?: object): Promise<Record<string, unknown>>;
 }
 
 interface Launch {
@@ -26,6 +31,8 @@ interface Launch {
 interface S3Program {
   readonly condaPackage: string;
   readonly program: string;
+  /** The file with the CA of a server that uses TLS. */
+  readonly authority?: string;
   /** The first port is that of the S3 API. */
   launch(directory: string, ports: readonly number[]): Launch | Promise<Launch>;
 }
@@ -69,15 +76,31 @@ export const s3Programs: Readonly<Record<'MinIO' | 'SeaweedFS', S3Program>> = {
   },
 };
 
+/** MinIO with TLS, and with its built-in KMS, which has one key. */
+export function securedMinio(authority: string, { key, certificate }: Issued, kmsKey: string): S3Program {
+  return {
+    ...s3Programs.MinIO,
+    authority,
+    async launch(directory, ports) {
+      const { words, env } = await s3Programs.MinIO.launch(directory, ports);
+      await copyFile(key, join(directory, 'private.key'));
+      await copyFile(certificate, join(directory, 'public.crt'));
+      const MINIO_KMS_SECRET_KEY = `${kmsKey}:${randomBytes(32).toString('base64')}`;
+      return { words: [...words, `--certs-dir=${directory}`], env: { ...env, MINIO_KMS_SECRET_KEY } };
+    },
+  };
+}
+
 /** Starts a server with one empty bucket on loopback. Throws Skipped if it cannot be installed. */
-export async function startS3Server({ condaPackage, program, launch }: S3Program): Promise<S3Server> {
+export async function startS3Server({ condaPackage, program, authority, launch }: S3Program): Promise<S3Server> {
   const folder = await condaPrograms(condaPackage);
   const directory = await mkdtemp(join(tmpdir(), 'moldau-s3-'));
   const ports = await freePorts(PORTS);
   const { words, env } = await launch(directory, ports);
   let child: ChildProcess | undefined;
   const server: S3Server = {
-    endpoint: `http://127.0.0.1:${ports[0]}`,
+    endpoint: `${authority === undefined ? 'http' : 'https'}://127.0.0.1:${ports[0]}`,
+    call: (method, input) => callS3(server.endpoint, authority, method, input),
     signal: (name) => void child!.kill(name),
     async start() {
       child = spawn(join(folder, program), words, {
@@ -85,7 +108,7 @@ export async function startS3Server({ condaPackage, program, launch }: S3Program
         env: { HOME: directory, ...env },
         stdio: 'ignore',
       });
-      await until(`${program} has a bucket`, () => createBucket(server.endpoint), 180_000, 500);
+      await until(`${program} has a bucket`, () => createBucket(server), 180_000, 500);
     },
     async stop() {
       if (child?.exitCode === null && child.signalCode === null && child.kill('SIGKILL')) await once(child, 'exit');
@@ -105,7 +128,20 @@ export async function startS3Server({ condaPackage, program, launch }: S3Program
 }
 
 /** Also writes an object, because SeaweedFS accepts requests before it has a volume. */
-async function createBucket(endpoint: string): Promise<true> {
+async function createBucket(server: S3Server): Promise<true> {
+  await server.call('createBucket').catch((error: Error) => {
+    if (!error.name.startsWith('BucketAlready')) throw error;
+  });
+  await server.call('putObject', { Key: 'ready', Body: 'ready' });
+  return true;
+}
+
+async function callS3(
+  endpoint: string,
+  authority: string | undefined,
+  method: string,
+  input: object = {},
+): Promise<Record<string, unknown>> {
   const { S3 } = createRequire(new URL('../../../packages/server/package.json', import.meta.url))('@aws-sdk/client-s3');
   const client = new S3({
     endpoint,
@@ -113,13 +149,10 @@ async function createBucket(endpoint: string): Promise<true> {
     forcePathStyle: true,
     credentials: { ...KEYS },
     maxAttempts: 1,
+    ...(authority && { requestHandler: { httpsAgent: new Agent({ ca: await readFile(authority) }) } }),
   });
   try {
-    await client.createBucket({ Bucket: BUCKET }).catch((error: Error) => {
-      if (!error.name.startsWith('BucketAlready')) throw error;
-    });
-    await client.putObject({ Bucket: BUCKET, Key: 'ready', Body: 'ready' });
-    return true;
+    return await client[method]({ Bucket: BUCKET, ...input });
   } finally {
     client.destroy();
   }

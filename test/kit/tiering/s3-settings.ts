@@ -1,6 +1,7 @@
-import { type ObjectStore, resolveConfiguration } from '@moldau/core';
+import { type Configuration, type ObjectStore, type Resolved, resolveConfiguration } from '@moldau/core';
 import { configurationSources } from '@moldau/server/io';
 import { objectStoreOf } from '../../../packages/server/src/io/object-store/object-store-of.ts';
+import { s3Route } from '../../../packages/server/src/io/object-store/s3-route.ts';
 
 export const BUCKET = 'records';
 export const KEYS = { accessKeyId: 'moldau-test', secretAccessKey: 'not-a-real-secret' } as const;
@@ -21,12 +22,18 @@ export function s3Settings(endpoint: string, path = `${BUCKET}/cluster`): StoreS
   };
 }
 
-/** The port that a broker with these settings gets. */
-export function openStore(settings: StoreSettings): ObjectStore & AsyncDisposable {
+export function resolveSettings(settings: StoreSettings): Resolved<Configuration> {
   const sets = Object.entries(settings).map((setting) => setting.join('='));
-  const { configuration, errors } = resolveConfiguration(configurationSources({ file: undefined, sets }, {}));
+  return resolveConfiguration(configurationSources({ file: undefined, sets }, {}));
+}
+
+/** The port that a broker with these settings and variables gets. */
+export function openStore(settings: StoreSettings, environment: StoreSettings = {}): ObjectStore & AsyncDisposable {
+  const { configuration, errors } = resolveSettings(settings);
   if (errors.length > 0) throw new Error(errors.join('\n'));
   const undo: (() => unknown)[] = [];
   const close = async () => void (await Promise.all(undo.map((step) => step())));
-  return Object.assign(objectStoreOf(configuration, undo)!, { [Symbol.asyncDispose]: close });
+  return Object.assign(objectStoreOf(configuration, undo, s3Route(configuration, environment))!, {
+    [Symbol.asyncDispose]: close,
+  });
 }

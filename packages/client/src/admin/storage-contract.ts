@@ -34,6 +34,8 @@ export interface BrokerStorageStatus {
   readonly diskFullInMs: number;
   /** Up to 20 partitions that make no progress for a reason of their own. */
   readonly stalled: StalledPartition[];
+  /** Whether a deletion since the broker started has shown that the bucket keeps deleted objects as versions. */
+  readonly isVersioned: boolean;
 }
 
 /** A partition whose records cannot be uploaded, or whose replica cannot start. */

@@ -5,7 +5,7 @@ export {
   settingLabel,
 } from './assigned-settings.ts';
 export { checkAreOptions, checkIsList, checkOptions } from './check-options.ts';
-export { type StoreLocation, storeLocation } from './check-remote-storage.ts';
+export { bucketInEndpoint, type StoreLocation, storeLocation, unexpandedStoreUrl } from './check-remote-storage.ts';
 export {
   type ClientConfiguration,
   clientConfiguration,

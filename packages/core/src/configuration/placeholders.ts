@@ -56,3 +56,11 @@ export function placeholderInClientValue(value: string | Secret | null | undefin
   const text = (value instanceof Secret ? value.reveal() : (value ?? '')).trim();
   return shellVariable.test(text) ? undefined : placeholderInNewPassword(text);
 }
+
+/** Also the notations of Windows, of scripts and of manuals. Two hexadecimal digits between `%` are an encoded byte. */
+const IN_NAME = /\$\{[^}]*\}?|\$\([^)]*\)|\$[A-Za-z_]\w*|\{\{.*?\}\}|[#%]?\{[\w.-]+\}|%[A-Za-z_]\w{2,}%|<[\w .-]+>/;
+
+/** Returns the first placeholder in a value that is not secret, such as a URL or the name of a key. */
+export function placeholderInName(text: string): string | undefined {
+  return IN_NAME.exec(text)?.[0];
+}

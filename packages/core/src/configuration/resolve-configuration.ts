@@ -1,5 +1,5 @@
 import { checkLogDirs, type PathExists, secretInLogDirs } from './check-log-dirs.ts';
-import { remoteStorageErrors, remoteStorageNotes } from './check-remote-storage.ts';
+import { remoteStorageNotes, withRemoteStorageErrors } from './check-remote-storage.ts';
 import { type ClientConfiguration, defaultClientConfiguration } from './client-configuration.ts';
 import { clientSettings } from './client-settings.ts';
 import { type Configuration, defaultConfiguration } from './configuration.ts';
@@ -104,10 +104,9 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
     ],
     errors: [
       ...errors,
-      ...read.errors,
+      ...withRemoteStorageErrors(read.errors, configuration, given),
       ...securityErrors(given),
       ...secretInLogDirs(configuration, given),
-      ...remoteStorageErrors(configuration, given),
       ...(isThere ? checkLogDirs(given.get('log.dirs'), defaults?.get('log.dirs'), isThere) : []),
     ],
   };

@@ -2939,6 +2939,8 @@ export interface BrokerStorage {
   diskFullInMs: number;
   /** at most 20 */
   stalled: StalledUpload[];
+  /** a deletion since the broker started has left a delete marker */
+  isVersioned: boolean;
 }
 export const BrokerStorage = message<BrokerStorage>('BrokerStorage', [
   [1, 'id', 'int32'],
@@ -2951,6 +2953,7 @@ export const BrokerStorage = message<BrokerStorage>('BrokerStorage', [
   [8, 'lagMs', 'int64'],
   [9, 'diskFullInMs', 'int64'],
   [10, 'stalled', StalledUpload, 'repeated'],
+  [11, 'isVersioned', 'bool'],
 ]);
 
 export interface TieredTopic {

@@ -48,7 +48,7 @@ import { correctLocalAddress } from './net/published-port.ts';
 import { resolveSeed } from './net/resolve-seed.ts';
 import { RpcServer, type RpcServerOptions } from './net/rpc-server.ts';
 import { byteStreamOf } from './net/socket-stream.ts';
-import { objectStoreOf } from './object-store/object-store-of.ts';
+import { openObjectStore } from './object-store/open-object-store.ts';
 import { systemClock } from './process/clock.ts';
 import { descriptorLimit } from './process/descriptor-limit.ts';
 import { followLogLevel } from './process/follow-log-level.ts';
@@ -208,15 +208,15 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
 
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
-  await checkDirectory(options, state, directory);
+  const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
   const files = await useNativeCalls(options, directory, security, [http, peers, ...clients]);
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
   const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, inProcess);
   undo.push(() => transport.close());
   if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
-  const own = { state, files, transport, frames, logger, metrics, objectStore: objectStoreOf(configuration, undo) };
-  const ports = systemPorts({ ...own, halt: halt ?? haltProcess(logger) });
+  const own = { state, files, transport, frames, logger, metrics };
+  const ports = systemPorts({ ...own, objectStore, halt: halt ?? haltProcess(logger) });
   const forRpc = { ...time, frames, logger, metrics };
   const peerServer = new PeerServer(peerPort(peers, security, shares, logger), forRpc, GRACE_MS);
   undo.push(() => peerServer.close());
@@ -278,6 +278,7 @@ async function checkDirectory({ configuration, logger }: ServerOptions, state: L
   const clusterId = (configuration['cluster.id'] ?? undefined) as Uuid | undefined;
   if (stored !== undefined) checkOwner(stored, { nodeId, clusterId }, directory);
   await warnOfNetworkDisk(directory, logger);
+  return { isNewNode: stored === undefined };
 }
 
 /** Gives the ports and the returned file system the native calls that pass their probes. */

@@ -145,6 +145,7 @@ function drillStore(store: ObjectStore, owns: (remoteId: string) => boolean): Ob
   return {
     get: (...request) => store.get(...request),
     list: (...request) => store.list(...request),
+    isVersioned: () => store.isVersioned?.() ?? false,
     async put(key, bytes, signal) {
       if (key.startsWith(STORES_PREFIX)) markers.add(key);
       check(key);

@@ -1,7 +1,6 @@
 import { maxOf } from '@moldau/core';
 import { type BrokerRegistration, type ClusterImage, peerAddress, ResourceType } from '@moldau/metadata';
 import { call, messages, methods } from '@moldau/rpc';
-import { STORES_PREFIX } from '../format/object-keys.ts';
 import { Lifetime } from '../lifetime.ts';
 import { expected } from '../remote-error.ts';
 import type { Tier } from '../tier.ts';
@@ -82,13 +81,14 @@ async function describeOwn(storage: TieredStorage): Promise<BrokerStorage> {
     lagMs,
     diskFullInMs: growth > 0 && space !== undefined ? Math.round(space.usable / growth) : -1,
     stalled: stalled.slice(0, STALLED_MAX),
+    isVersioned: host.objectStore?.isVersioned?.() ?? false,
   };
 }
 
 /** Tries the store now. Resolves to what is wrong with it, if anything. */
 async function probe({ host, store, marker }: Tier): Promise<string | undefined> {
   const waiting = new Lifetime(host);
-  const tried = host.image.remote.isUsed ? marker.verify() : store.during(waiting).list(STORES_PREFIX);
+  const tried = host.image.remote.isUsed ? marker.verify() : marker.checkUnused(store.during(waiting));
   const { requests } = store;
   const earlierError = requests.lastError;
   // The request may have failed by then, and be waiting for its next attempt.

@@ -1,4 +1,4 @@
-import type { Uuid } from '@moldau/core';
+import { bucketInEndpoint, type Uuid, unexpandedStoreUrl } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { markerKey, STORES_PREFIX } from '../format/object-keys.ts';
 import type { Lifetime } from '../lifetime.ts';
@@ -8,6 +8,8 @@ import type { RemoteStore } from './remote-store.ts';
 
 const IMAGE_POLL_MS = 50;
 const MARKER_TEXT = 'The brokers of a Moldau cluster recognize their store by this object. Do not delete it.\n';
+/** Consumers read ranges. A server that ignores them must fail here, before the replicas delete their records. */
+const PROBED_RANGE = { position: 1, length: 64 };
 
 /**
  * Proves that this broker reaches the same store as the others. Without that proof, a missing mount or a wrong bucket
@@ -45,15 +47,25 @@ export class StoreMarker {
     return this.#verifying;
   }
 
+  /** Checks the store of a cluster that has no marker yet, and changes nothing. */
+  async checkUnused(store: RemoteStore = this.#store): Promise<void> {
+    // Some servers create a mistyped bucket on the first PUT, but fail to list it.
+    const markers = await store.list(STORES_PREFIX);
+    const { requests } = store;
+    const unexpanded = markers.length === 0 && requests.url.startsWith('s3:') && unexpandedStoreUrl(requests.url);
+    if (unexpanded) throw requests.failed(`${unexpanded}; write the value itself, and restart the broker`);
+  }
+
   async #verify(): Promise<void> {
     const storeId = this.#host.image.remote.storeId ?? (await this.#propose());
     try {
-      await this.#store.get(markerKey(storeId));
+      await this.#store.get(markerKey(storeId), PROBED_RANGE);
     } catch (error) {
       if (!(error instanceof MissingObject)) throw error;
       this.#seenId = undefined;
+      const remedy = bucketInEndpoint(this.#host.configuration) ?? 'check the URL and the mount';
       throw this.#store.requests.failed(
-        `${this.#store.requests.url} lacks the object ${error.key}, so it is not the store that this cluster uses; check the URL and the mount`,
+        `${this.#store.requests.url} lacks the object ${error.key}, so it is not the store that this cluster uses; ${remedy}`,
       );
     }
     this.#seenId = storeId;
@@ -64,8 +76,7 @@ export class StoreMarker {
 
   async #propose(): Promise<Uuid> {
     const { image, random } = this.#host;
-    // Some servers create a mistyped bucket on the first PUT, but fail to list it.
-    await this.#store.list(STORES_PREFIX);
+    await this.checkUnused();
     this.#proposedId ??= random.uuid();
     const storeId = this.#proposedId;
     await this.#store.put(markerKey(storeId), Buffer.from(MARKER_TEXT));

@@ -25,6 +25,11 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   for (const { id, state } of brokers)
     if (state === 'unknown')
       problems.push(`broker ${id} does not respond, so it is unknown whether it reaches the store`);
+  // `doctor` omits this warning, because the right lifecycle rule does not end it.
+  if (brokers.some(({ isVersioned }) => isVersioned))
+    warnings.push(
+      'the bucket is versioned, so it keeps the records that retention and deletions remove: make sure that it has a lifecycle rule with NoncurrentVersionExpiration and ExpiredObjectDeleteMarker',
+    );
   if (args.json) printJson(status);
   else {
     printTable([['broker', 'store', 'state', 'to upload', 'waiting for', 'disk full in'], ...brokers.map(brokerRow)]);

@@ -1,44 +1,60 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { type Configuration, type ObjectStore, storeLocation } from '@moldau/core';
+import { bucketInEndpoint, type Configuration, type ObjectStore, storeLocation } from '@moldau/core';
 import { isCurrent } from '@moldau/core/is-current';
 import { DirectoryStore } from './directory-store.ts';
+import type { S3Route } from './s3-route.ts';
 import type { S3Options, S3Store } from './s3-store.ts';
 
 /** The store of `remote.log.storage.url`, if any. It does no I/O until its first request. `undo` gets its cleanup. */
-export function objectStoreOf(configuration: Configuration, undo: (() => unknown)[]): ObjectStore | undefined {
+export function objectStoreOf(
+  configuration: Configuration,
+  undo: (() => unknown)[],
+  route?: S3Route,
+): ObjectStore | undefined {
   const url = configuration['remote.log.storage.url'];
   if (url === null) return undefined;
   const location = storeLocation(url);
   if (location.kind === 'directory') return new DirectoryStore(location.path);
-  const options = { ...location, ...s3Options(configuration) };
+  const options = { ...location, ...s3Options(configuration), route };
+  let loaded: S3Store | undefined;
   let loading: Promise<S3Store> | undefined;
   const store = () => {
-    loading ??= loadS3().then(({ S3Store }) => new S3Store(options));
+    loading ??= loadS3().then(({ S3Store }) => {
+      loaded = new S3Store(options);
+      return loaded;
+    });
     return loading;
   };
-  undo.push(() => loading?.then((loaded) => loaded.close()).catch(() => {}));
+  undo.push(() => loading?.then((opened) => opened.close()).catch(() => {}));
   return {
     put: async (...request) => (await store()).put(...request),
     get: async (...request) => (await store()).get(...request),
     list: async (...request) => (await store()).list(...request),
     delete: async (...request) => (await store()).delete(...request),
     deleteMany: async (...request) => (await store()).deleteMany(...request),
+    isVersioned: () => loaded?.isVersioned() ?? false,
   };
 }
 
-function s3Options(configuration: Configuration): Omit<S3Options, 'bucket' | 'prefix'> {
+function s3Options(configuration: Configuration): Omit<S3Options, 'bucket' | 'prefix' | 'route'> {
   const endpoint = configuration['remote.log.storage.s3.endpoint'] ?? undefined;
   const keys = {
     accessKeyId: configuration['remote.log.storage.s3.access.key.id'] ?? '',
     secretAccessKey: configuration['remote.log.storage.s3.secret.access.key']?.reveal() ?? '',
   };
+  const kmsKeyId = configuration['remote.log.storage.s3.kms.key.id'] ?? undefined;
   return {
     endpoint,
     region: configuration['remote.log.storage.s3.region'],
     isPathStyle: configuration['remote.log.storage.s3.path.style'] ?? endpoint !== undefined,
     credentials: configuration['remote.log.storage.s3.credentials'] === 'aws' ? 'aws' : keys,
+    timeoutMs: configuration['remote.log.storage.request.timeout.ms'],
+    encryption:
+      configuration['remote.log.storage.s3.server.side.encryption'] ?? (kmsKeyId === undefined ? undefined : 'aws:kms'),
+    kmsKeyId,
+    bucketInEndpoint: bucketInEndpoint(configuration),
   };
 }
 

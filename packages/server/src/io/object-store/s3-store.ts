@@ -1,15 +1,20 @@
 import { createHash } from 'node:crypto';
-import type { Readable } from 'node:stream';
+import { addAbortSignal, type Readable } from 'node:stream';
 import { setImmediate as nextIteration } from 'node:timers/promises';
 import {
   DeleteObjectCommand,
   DeleteObjectsCommand,
   GetObjectCommand,
+  type GetObjectCommandOutput,
   ListObjectsV2Command,
   PutObjectCommand,
   S3Client,
+  type ServerSideEncryption,
 } from '@aws-sdk/client-s3';
-import type { ByteRange, ListOptions, ObjectListing, ObjectStore, StoreFailure } from '@moldau/core';
+import type { ByteRange, ListOptions, ObjectListing, ObjectStore } from '@moldau/core';
+import { ForwardAgent, TunnelAgent } from './s3-agents.ts';
+import { explained, type FailureContext, isPermanent, permanent, type S3Error } from './s3-failures.ts';
+import type { S3Route } from './s3-route.ts';
 
 export interface S3Options {
   readonly bucket: string;
@@ -20,46 +25,36 @@ export interface S3Options {
   readonly isPathStyle: boolean;
   /** `aws` selects the credential chain of the SDK. */
   readonly credentials: 'aws' | { readonly accessKeyId: string; readonly secretAccessKey: string };
-}
-
-interface S3Error extends StoreFailure {
-  readonly code?: string;
-  readonly $metadata?: { readonly httpStatusCode?: number };
+  /** Without it, the client connects directly, and trusts the CAs of the process. */
+  readonly route: S3Route | undefined;
+  readonly timeoutMs: number;
+  readonly encryption: ServerSideEncryption | undefined;
+  readonly kmsKeyId: string | undefined;
+  readonly bucketInEndpoint: FailureContext['bucketInEndpoint'];
 }
 
 /** Hashing this much blocks the event loop for about a millisecond. */
 const HASH_STEP_BYTES = 512 * 1024;
 const PARTIAL_CONTENT = 206;
 const RANGE_NOT_SATISFIABLE = 416;
-/** Below 500, only these can pass by themselves. From 500 on, all can, except "not implemented" and "storage full". */
-const TRANSIENT_STATUSES = [408, 409, 429];
-const TRANSIENT_NAMES = ['RequestTimeout', 'IncompleteBody', 'BadDigest', 'ExpiredToken', 'SlowDown'];
-const PERMANENT_STATUSES = [501, 507];
-
-const WRONG_KEY = 'check remote.log.storage.s3.access.key.id and remote.log.storage.s3.secret.access.key';
-const WRONG_REGION = 'check remote.log.storage.s3.region';
-const remedies: Readonly<Record<string, string>> = {
-  NoSuchBucket: 'create the bucket, or correct remote.log.storage.url',
-  InvalidAccessKeyId: WRONG_KEY,
-  SignatureDoesNotMatch: WRONG_KEY,
-  AccessDenied: 'the key needs s3:GetObject, s3:PutObject, s3:DeleteObject and s3:ListBucket',
-  PermanentRedirect: WRONG_REGION,
-  AuthorizationHeaderMalformed: WRONG_REGION,
-};
 
 /** Amazon S3, or a server with its API. It needs only requests and headers that the compatible servers understand. */
 export class S3Store implements ObjectStore {
   readonly #client: S3Client;
   readonly #options: S3Options;
+  readonly #closing = new AbortController();
   #rejectsBatches = false;
+  #isVersioned = false;
 
   constructor(options: S3Options) {
-    const { endpoint, region, isPathStyle, credentials } = options;
+    const { endpoint, region, isPathStyle, credentials, route, timeoutMs } = options;
     this.#options = options;
+    const agents = route && { ...route, timeoutMs, closed: this.#closing.signal };
     this.#client = new S3Client({
       region,
       ...(endpoint !== undefined && { endpoint }),
       ...(credentials !== 'aws' && { credentials }),
+      ...(agents && { requestHandler: { httpAgent: new ForwardAgent(agents), httpsAgent: new TunnelAgent(agents) } }),
       forcePathStyle: isPathStyle,
       // StoreRequests retries for all callers, where the simulator runs it too.
       maxAttempts: 1,
@@ -86,26 +81,37 @@ export class S3Store implements ObjectStore {
   }
 
   async put(key: string, bytes: Buffer, abortSignal: AbortSignal): Promise<void> {
-    const command = new PutObjectCommand({ ...this.#object(key), Body: bytes, ContentMD5: await md5(bytes) });
-    await this.#client.send(command, { abortSignal }).catch(this.#explain);
+    const { encryption, kmsKeyId } = this.#options;
+    const command = new PutObjectCommand({
+      ...this.#object(key),
+      Body: bytes,
+      ContentMD5: await md5(bytes),
+      ServerSideEncryption: encryption,
+      SSEKMSKeyId: kmsKeyId,
+    });
+    const response = await this.#client.send(command, { abortSignal }).catch(this.#explain);
+    if (encryption !== undefined && response.ServerSideEncryption === undefined)
+      throw permanent(
+        `the server does not confirm the encryption ${encryption}; enable it there, or remove remote.log.storage.s3.server.side.encryption and remote.log.storage.s3.kms.key.id`,
+      );
   }
 
   async get(key: string, range: ByteRange | undefined, abortSignal: AbortSignal): Promise<Buffer | undefined> {
     const Range = range && `bytes=${range.position}-${range.position + range.length - 1}`;
+    let bytes: Buffer | undefined;
     try {
       const response = await this.#client.send(new GetObjectCommand({ ...this.#object(key), Range }), { abortSignal });
-      const body = response.Body as Readable;
-      if (range !== undefined && response.$metadata.httpStatusCode !== PARTIAL_CONTENT) {
-        body.destroy();
-        throw permanent('the server does not support requests for a range of an object');
-      }
-      return Buffer.concat(await body.toArray({ signal: abortSignal }));
+      bytes = await readBody(response, range, abortSignal);
     } catch (error) {
       const { name, $metadata } = error as S3Error;
       if (name === 'NoSuchKey') return undefined;
       if ($metadata?.httpStatusCode === RANGE_NOT_SATISFIABLE) return Buffer.alloc(0);
       return this.#explain(error);
     }
+    if (bytes !== undefined) return bytes;
+    throw permanent(
+      'the server does not support requests for a range of an object, which consumers need; check that it, and any proxy before it, honors the header Range',
+    );
   }
 
   async list(prefix: string, { isShallow, after }: ListOptions, abortSignal: AbortSignal): Promise<ObjectListing> {
@@ -125,9 +131,10 @@ export class S3Store implements ObjectStore {
   }
 
   async delete(key: string, abortSignal: AbortSignal): Promise<void> {
-    await this.#client
+    const response = await this.#client
       .send(new DeleteObjectCommand(this.#object(key)), { abortSignal })
-      .catch((error: S3Error) => error.name === 'NoSuchKey' || this.#explain(error));
+      .catch((error: S3Error) => (error.name === 'NoSuchKey' ? undefined : this.#explain(error)));
+    if (response?.DeleteMarker) this.#isVersioned = true;
   }
 
   /** Some compatible servers lack this request. Once one has rejected it, all keys are left to `delete`. */
@@ -140,6 +147,7 @@ export class S3Store implements ObjectStore {
     });
     try {
       const { Deleted = [] } = await this.#client.send(command, { abortSignal });
+      if (Deleted.some(({ DeleteMarker }) => DeleteMarker)) this.#isVersioned = true;
       const deleted = new Set(Deleted.map(({ Key }) => Key));
       return keys.filter((key) => !deleted.has(prefix + key));
     } catch (error) {
@@ -149,7 +157,12 @@ export class S3Store implements ObjectStore {
     }
   }
 
+  isVersioned(): boolean {
+    return this.#isVersioned;
+  }
+
   close(): void {
+    this.#closing.abort();
     this.#client.destroy();
   }
 
@@ -158,29 +171,34 @@ export class S3Store implements ObjectStore {
   }
 
   readonly #explain = (thrown: unknown): never => {
-    const { name, code, message, $metadata } = thrown as S3Error;
-    const status = $metadata?.httpStatusCode;
-    const firstLine = message.split('\n')[0]!.replace(/\.$/, '');
-    const cause = status === undefined ? firstLine || code : `${name} (HTTP ${status}): ${firstLine}`;
-    const { endpoint } = this.#options;
-    const isFromS3 = status !== undefined && name !== 'Error' && name !== 'Unknown';
-    const remedy =
-      remedies[name] ?? (isFromS3 ? undefined : endpoint && `check that ${endpoint} is an S3 server and runs`);
-    const failure = new Error(remedy ? `${cause}; ${remedy}` : cause);
-    throw Object.assign(failure, { isPermanent: isPermanent(thrown as S3Error) });
+    const { endpoint, bucketInEndpoint, route, encryption } = this.#options;
+    const uses = { hasProxy: route?.proxyFor !== undefined, isEncrypted: encryption !== undefined };
+    throw explained(thrown as S3Error, { endpoint, bucketInEndpoint, ...uses });
   };
 }
 
-function permanent(message: string): StoreFailure {
-  return Object.assign(new Error(message), { isPermanent: true });
-}
-
-/** An error without a status is one of the connection, and one with the status 200 that of a body which broke off. */
-function isPermanent({ name, $metadata, isPermanent = false }: S3Error): boolean {
-  const status = $metadata?.httpStatusCode ?? 0;
-  if (status < 300) return isPermanent;
-  if (status >= 500) return PERMANENT_STATUSES.includes(status);
-  return !TRANSIENT_STATUSES.includes(status) && !TRANSIENT_NAMES.includes(name);
+/**
+ * Resolves to undefined if the body is not the range. A server may respond with the status 200 and the whole object
+ * (RFC 9110, section 14.2), which is right if the range covers it.
+ */
+async function readBody(
+  { Body, ContentRange, $metadata }: GetObjectCommandOutput,
+  range: ByteRange | undefined,
+  signal: AbortSignal,
+): Promise<Buffer | undefined> {
+  const body = addAbortSignal(signal, Body as Readable);
+  const { position, length } = range ?? { position: 0, length: Number.POSITIVE_INFINITY };
+  const implied = $metadata.httpStatusCode === PARTIAL_CONTENT ? position : 0;
+  const start = Number(/\d+/.exec(ContentRange ?? '')?.[0] ?? implied);
+  const chunks: Buffer[] = [];
+  let received = 0;
+  // Leaving the loop destroys the body.
+  for await (const chunk of body) {
+    received += chunk.length;
+    if (start !== position || received > length) return undefined;
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
 }
 
 async function md5(bytes: Buffer): Promise<string> {

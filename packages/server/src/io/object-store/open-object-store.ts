@@ -1,0 +1,35 @@
+import {
+  type Configuration,
+  type Logger,
+  type ObjectStore,
+  StartRefused,
+  storeLocation,
+  unexpandedStoreUrl,
+} from '@moldau/core';
+import { STORES_PREFIX } from '@moldau/tiering';
+import { objectStoreOf } from './object-store-of.ts';
+
+const LOOKUP_MS = 10_000;
+
+/** The store of a starting broker, if it has one. Throws a StartRefused if its settings cannot be applied. */
+export async function openObjectStore(
+  { configuration, logger }: { readonly configuration: Configuration; readonly logger: Logger },
+  { isNewNode }: { readonly isNewNode: boolean },
+  undo: (() => unknown)[],
+): Promise<ObjectStore | undefined> {
+  const url = configuration['remote.log.storage.url'];
+  if (url === null || !configuration['process.roles'].includes('broker')) return undefined;
+  const isS3 = storeLocation(url).kind === 's3';
+  const route = isS3 ? (await import('./s3-route.ts')).s3Route(configuration, process.env) : undefined;
+  for (const warning of route?.warnings ?? []) logger.warn(warning);
+  const store = objectStoreOf(configuration, undo, route)!;
+  const unexpanded = isNewNode ? unexpandedStoreUrl(url) : undefined;
+  if (unexpanded === undefined) return store;
+  // A new node may join or restore a cluster that has its objects there. A directory was created on purpose.
+  const isMeant = await store.list(STORES_PREFIX, {}, AbortSignal.timeout(LOOKUP_MS)).then(
+    ({ objects }) => !isS3 || objects.length > 0,
+    () => false,
+  );
+  if (!isMeant) throw new StartRefused(`${unexpanded}, and no store was found there`, 'write the value itself');
+  return store;
+}
