@@ -30,4 +30,10 @@ export {
   shareStarts,
   unknownStartMessage,
 } from './share-groups.ts';
-export { ACCEPTS_DEAD_LETTERS, portableConfigs, portableValue, topicConfigs } from './topic-configs.ts';
+export {
+  ACCEPTS_DEAD_LETTERS,
+  describeTopicConfigs,
+  portableConfigs,
+  portableValue,
+  topicConfigs,
+} from './topic-configs.ts';

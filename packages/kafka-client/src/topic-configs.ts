@@ -1,4 +1,5 @@
 import { Errors } from '@moldau/core';
+import type { ResponseOf } from '@moldau/kafka-protocol';
 import type { KafkaClient } from './kafka-client.ts';
 import { brokerError, KafkaClientError } from './kafka-client-error.ts';
 
@@ -30,10 +31,7 @@ export async function topicConfigs(
 ): Promise<Map<string, Map<string, string> | KafkaClientError>> {
   const found = new Map<string, Map<string, string> | KafkaClientError>();
   for (let at = 0; at < topics.length; at += TOPICS_PER_REQUEST) {
-    const resources = topics
-      .slice(at, at + TOPICS_PER_REQUEST)
-      .map((resourceName) => ({ resourceType: TOPIC_RESOURCE, resourceName, configurationKeys: null }));
-    const { results } = await client.request('describeConfigs', { resources });
+    const results = await describeTopicConfigs(client, topics.slice(at, at + TOPICS_PER_REQUEST));
     for (const { resourceName, errorCode, configs } of results)
       found.set(
         resourceName,
@@ -46,6 +44,27 @@ export async function topicConfigs(
   return new Map(topics.map((topic) => [topic, found.get(topic) ?? omitted(topic)]));
 }
 
+/** Sends one request. Defaults are no substitute for it: they would expire a topic that the source keeps or compacts. */
+export async function describeTopicConfigs(
+  client: KafkaClient,
+  topics: readonly string[],
+): Promise<ResponseOf<'describeConfigs'>['results']> {
+  const resources = topics.map((resourceName) => ({
+    resourceType: TOPIC_RESOURCE,
+    resourceName,
+    configurationKeys: null,
+  }));
+  try {
+    return (await client.request('describeConfigs', { resources })).results;
+  } catch (error) {
+    if (!(error instanceof KafkaClientError) || error.kind !== 'unsupported') throw error;
+    throw new KafkaClientError(
+      'unsupported',
+      `cannot read the retention and the cleanup policy of topics, without which a copy could lose records: ${error.message}`,
+    );
+  }
+}
+
 /** Keeps the configs that a copy of the topic in another cluster should have too. */
 export function portableConfigs(configs: ReadonlyMap<string, string>): Map<string, string> {
   const kept = [...configs]
@@ -56,9 +75,9 @@ export function portableConfigs(configs: ReadonlyMap<string, string>): Map<strin
   return new Map(acceptsDeadLetters ? [...kept, [ACCEPTS_DEAD_LETTERS, 'true']] : kept);
 }
 
-/** Kafka takes any negative `retention.bytes` for no limit, and Moldau only -1. */
+/** Kafka takes any negative retention for no limit, and Moldau only -1. */
 export function portableValue(name: string, value: string): string {
-  return name === 'retention.bytes' && Number(value) < 0 ? '-1' : value;
+  return (name === 'retention.bytes' || name === 'retention.ms') && Number(value) < 0 ? '-1' : value;
 }
 
 function failure(topic: string): string {

@@ -3,6 +3,7 @@ import { Errors, NameFilter, uuidToBytes } from '@moldau/core';
 import {
   brokerError,
   COPY_CHECKPOINT_TOPIC,
+  describeTopicConfigs,
   type KafkaClient,
   portableValue,
   type TopicMetadata,
@@ -46,7 +47,7 @@ const DYNAMIC_TOPIC_CONFIG = 1;
 const REMOVED_CONFIG = 'message.timestamp.difference.max.ms';
 
 const LOOP =
-  "it is a copy of this mirror's own copy, because the clusters mirror each other; --exclude each mirror's prefix from the other";
+  "it is a copy of this mirror's own copy, because the clusters mirror each other; exclude each mirror's prefix from the other with --add-exclude";
 
 /** Compares the source's topics with this cluster's. A topic that the mirror has stays, even if it no longer matches. */
 export async function planTopics(
@@ -182,11 +183,8 @@ async function readConfigs(
   );
   const isCopied = (name: string) => isMirroredConfig(name) && name !== REMOVED_CONFIG;
   for (let at = 0; at < topics.length; at += TOPICS_PER_REQUEST) {
-    const resources = topics
-      .slice(at, at + TOPICS_PER_REQUEST)
-      .map(({ name }) => ({ resourceType: ResourceType.TOPIC, resourceName: name, configurationKeys: null }));
-    for (const { resourceName, errorCode, configs } of (await client.request('describeConfigs', { resources }))
-      .results) {
+    const names = topics.slice(at, at + TOPICS_PER_REQUEST).map(({ name }) => name);
+    for (const { resourceName, errorCode, configs } of await describeTopicConfigs(client, names)) {
       const copied = configs.flatMap(({ name, value }) =>
         isCopied(name) && value !== null ? { name, value: portableValue(name, value) } : [],
       );
