@@ -38,10 +38,11 @@ const retired: readonly (readonly [word: string, instead: string])[] = [
  * search, either everywhere or only in the paths that the second pattern matches.
  */
 const allowed: readonly (readonly [name: RegExp, paths?: RegExp])[] = [
-  // Terms of POSIX, the visitor pattern, and other projects' files.
+  // Terms of POSIX, the visitor pattern, and other projects' names and files.
   [/\bECONNREFUSED\b|\bconnections? (?:is |are |was )?refused\b/gi],
   [/Visitor\b/g, /^packages\/(?:records|storage)\//],
   [/LICENCE/g, /third-party-licenses/],
+  [/ClickHouse/g],
   [/authoriser\.class/g, /setting-names\.test/],
   // Exports, and types that the SDK's API reaches.
   [/StartRefused|start-refused/g],
