@@ -1,5 +1,6 @@
 import { Errors } from '@moldau/core';
-import { brokerError, type KafkaClient, KafkaClientError, listGroups, topicConfigs } from '@moldau/kafka-client';
+import { brokerError, type KafkaClient, KafkaClientError, topicConfigs } from '@moldau/kafka-client';
+import { checkPatterns } from './check-patterns.ts';
 import { CHECKPOINT_TOPIC, loadCheckpoints, type StoredCopy } from './checkpoints.ts';
 import { CopyError, SessionLost } from './copy-error.ts';
 import type { CopyOptions } from './copy-options.ts';
@@ -85,7 +86,9 @@ export class ClusterCopy {
       if (from === to)
         throw new CopyError('rejected', `the source and the target are the same cluster, with the id ${from}`);
       if (findPromoted !== undefined) this.#options = { ...this.#options, promoted: await findPromoted(to) };
-      await source.retrying(RETRY_MS, () => this.#checkPatterns());
+      const { faults, warnings } = await source.retrying(RETRY_MS, () => checkPatterns(this.#options));
+      for (const fault of faults) this.#state.noteFault(fault);
+      for (const warning of warnings) this.#options.notify(warning);
       await target.retrying(RETRY_MS, () => this.#provideCheckpointTopic());
       return this.#report(await this.#runSessions(`moldau-copy-${from}-${name}`));
     } catch (error) {
@@ -105,24 +108,6 @@ export class ClusterCopy {
     const topics = this.#topics();
     const sum = (field: 'records' | 'bytes' | 'lag') => topics.reduce((total, topic) => total + topic[field], 0);
     return { records: sum('records'), bytes: sum('bytes'), lag: sum('lag'), passedOffsets: this.#state.passedOffsets };
-  }
-
-  async #checkPatterns(): Promise<void> {
-    const names = (await selectedTopics(this.#options)).map(({ name }) => name);
-    const { source, topics, groups, untilEnd, notify } = this.#options;
-    const noTopic = (patterns: readonly string[]) =>
-      `${patterns.map((pattern) => `'${pattern}'`).join(' or ')} selects no topic of the source; a pattern must match the whole name of a topic that is not excluded`;
-    if (names.length === 0) throw new CopyError('rejected', noTopic(topics.unmatched(names)));
-    // A pattern may select nothing, but a copy that ends without a topic or group that was named is incomplete.
-    const report = (pattern: string, message: string) =>
-      untilEnd !== undefined && /^(?:[\w-]|\\?\.)+$/.test(pattern) ? this.#state.noteFault(message) : notify(message);
-    for (const pattern of topics.unmatched(names)) report(pattern, noTopic([pattern]));
-    const groupIds = groups === undefined ? [] : (await listGroups(source)).map(({ groupId }) => groupId);
-    for (const pattern of groups?.unmatched(groupIds) ?? [])
-      report(
-        pattern,
-        `'${pattern}' selects no group of the source so far; the source hides those for which it denies Describe`,
-      );
   }
 
   async #provideCheckpointTopic(): Promise<void> {

@@ -1,5 +1,5 @@
 // Decides, without changing anything, where the copy of each partition begins or continues.
-import { Errors, partitionName, type TopicPartition, ZERO_UUID } from '@moldau/core';
+import { Errors, type NameFilter, partitionName, type TopicPartition, ZERO_UUID } from '@moldau/core';
 import {
   brokerError,
   EARLIEST,
@@ -42,10 +42,11 @@ interface TopicState {
 
 /** Returns the topics of the source that the copy selects. */
 export async function selectedTopics({ source, topics: filter }: CopyOptions): Promise<TopicMetadata[]> {
-  const { topics } = await source.metadata(null);
-  return [...topics.values()].filter(
-    ({ name, isInternal }) => !isInternal && name !== CHECKPOINT_TOPIC && filter.accepts(name),
-  );
+  return [...(await source.metadata(null)).topics.values()].filter((topic) => isSelected(topic, filter));
+}
+
+export function isSelected({ name, isInternal }: TopicMetadata, filter: NameFilter): boolean {
+  return !isInternal && name !== CHECKPOINT_TOPIC && filter.accepts(name);
 }
 
 function targetTopicOf({ promoted, prefix }: SurveyOptions, topic: string): string {

@@ -40,6 +40,7 @@ export { type DecodedText, decodeText } from './text/decode-text.ts';
 export * from './text/index.ts';
 export { NameFilter } from './text/name-filter.ts';
 export { NamePattern } from './text/name-pattern.ts';
+export * from './text/pattern-mistakes.ts';
 export { PatternSyntaxError } from './text/pattern-syntax.ts';
 export { instantAfter, NEVER, runAfter, sleep, type TimePorts } from './time.ts';
 export type { Expiring, WheelEntry } from './timing-wheel.ts';

@@ -51,14 +51,23 @@ export function canRunInProcess(words: readonly string[]): boolean {
 }
 
 /** Runs a command with its own standard streams and environment. */
-export async function runInProcess(
+export function runInProcess(
   words: readonly string[],
   input: string | Buffer,
   bootstrap: string,
   translate?: Translate,
 ) {
+  return runWithInput(words, Readable.from([Buffer.from(input)], { objectMode: false }), bootstrap, translate);
+}
+
+/** Like `runInProcess`, with a standard input that claims to be a terminal. */
+export function runInTerminal(words: readonly string[], typed: string, bootstrap: string) {
+  const stdin = Readable.from([Buffer.from(typed)], { objectMode: false });
+  return runWithInput(words, Object.assign(stdin, { isTTY: true }), bootstrap);
+}
+
+async function runWithInput(words: readonly string[], stdin: Readable, bootstrap: string, translate?: Translate) {
   const [stdout, stderr] = [new CapturedOutput(), new CapturedOutput()];
-  const stdin = Readable.from([Buffer.from(input)], { objectMode: false });
   const env = { ...process.env, ...(bootstrap !== '' && { MOLDAU_BOOTSTRAP: bootstrap }) };
   const once = () => process; // the command's signal handlers must not outlive it
   const code = await overrides.run({ stdin, stdout, stderr, env, once }, () => runAndReport(words, translate));

@@ -1,5 +1,5 @@
 import { ClusterCopy, CopyError, type CopyReport, isCompleteCopy } from '@moldau/copy';
-import { NameFilter, PatternSyntaxError } from '@moldau/core';
+import { DEFAULT_TOPIC_EXCLUSION, NameFilter, PatternSyntaxError } from '@moldau/core';
 import type { KafkaClientSettings } from '@moldau/kafka-client';
 import { clusterAddresses, readKafkaClientFile } from '../client/kafka-client-file.ts';
 import { kafkaClientPorts, openKafkaClient } from '../client/open-kafka-client.ts';
@@ -8,11 +8,10 @@ import { CommandFailure, Exit } from '../command-failure.ts';
 import { printReport, showProgress } from '../copy/print-copy.ts';
 import { promotedTopics } from '../copy/promoted-topics.ts';
 import { parsePatterns } from '../mirror/parse-patterns.ts';
+import { editedPatterns, patterns } from '../mirror/pattern-options.ts';
 import { parseDuration } from '../terminal/parse-duration.ts';
 import { printJson, printNotice } from '../terminal/print.ts';
 import { ProgressBar } from '../terminal/progress-bar.ts';
-
-const patterns = { type: 'array', string: true } as const;
 
 export const options = {
   from: { type: 'string', describe: 'Brokers of the source, as HOST:PORT,…' },
@@ -20,7 +19,12 @@ export const options = {
   to: { type: 'string', describe: 'Brokers of the target, as HOST:PORT,…' },
   'to-config': { type: 'string', describe: 'A Kafka client .properties file with TLS and SASL for the target' },
   topics: { ...patterns, describe: 'Names or patterns of the topics to copy; a pattern must match the whole name' },
-  exclude: { ...patterns, describe: 'Patterns of topics to leave out', defaultDescription: '__.*' },
+  'add-exclude': { ...patterns, describe: 'Patterns of topics to leave out, besides the default of --exclude' },
+  exclude: {
+    ...patterns,
+    describe: 'Patterns of topics to leave out; they replace the default',
+    defaultDescription: '__.*',
+  },
   groups: { ...patterns, describe: 'Names or patterns of the groups whose offsets are translated' },
   'exclude-groups': { ...patterns, describe: 'Patterns of groups to leave out' },
   prefix: { type: 'string', describe: 'Put this before the name of each topic on the target' },
@@ -77,6 +81,7 @@ const PROGRESS_INTERVAL_MS = 200;
 export async function run(args: Copy): Promise<number> {
   checkUsage(args);
   const untilEnd = args.untilEnd ? { timeoutMs: parseDuration('timeout', args.timeout ?? '2m') } : undefined;
+  const excluded = [...(args.exclude ?? [DEFAULT_TOPIC_EXCLUSION]), ...editedPatterns('add-exclude', args.addExclude)];
   const from = await clusterSettings('from', args.from, args.fromConfig);
   const to = await clusterSettings('to', args.to, args.toConfig);
   const [source, target] = [openKafkaClient(from), openKafkaClient(to)];
@@ -93,7 +98,7 @@ export async function run(args: Copy): Promise<number> {
       name: args.name,
       prefix: args.prefix ?? '',
       replicationFactor: args.replicationFactor,
-      topics: new NameFilter(parsePatterns(args.topics ?? []), parsePatterns(args.exclude ?? ['__.*'])),
+      topics: new NameFilter(parsePatterns(args.topics ?? []), parsePatterns(excluded)),
       groups: args.groups && new NameFilter(parsePatterns(args.groups), parsePatterns(args.excludeGroups ?? [])),
       mayAppend: args.append,
       mayMissDeletions: args.acceptMissedDeletions,

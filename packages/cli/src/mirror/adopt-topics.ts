@@ -1,6 +1,6 @@
-import { createInterface } from 'node:readline/promises';
 import type { AdoptionPlan, OffsetRange } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
+import { confirm } from '../terminal/confirm.ts';
 import { printNotice } from '../terminal/print.ts';
 
 const PARTITIONS_SHOWN = 5;
@@ -15,10 +15,7 @@ export async function confirmAdoption(adoption: AdoptionPlan, isConfirmed: boole
   if (isConfirmed && records !== undefined) printNotice(`warning: ${records}`);
   if (what === '' || isConfirmed) return;
   if (!process.stdin.isTTY) throw new CommandFailure('rejected', `${what}; add --yes to agree`);
-  printNotice(what);
-  using lines = createInterface({ input: process.stdin, output: process.stderr });
-  if (/^y(?:es)?$/i.test((await lines.question('Continue? [y/N] ')).trim())) return;
-  throw new CommandFailure('rejected', 'nothing has changed');
+  await confirm(what);
 }
 
 /** Names the records that an adoption deletes, if any. */

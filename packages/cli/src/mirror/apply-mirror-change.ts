@@ -1,4 +1,4 @@
-import type { Cluster, MirrorChangeOptions, MirrorPlan } from '@moldau/client';
+import type { Cluster, MirrorChangeOptions, MirrorChanges, MirrorPlan } from '@moldau/client';
 import { finishAdoption, planAdoption, recordsBelowSource } from '@moldau/operations';
 import { connectCluster } from '../client/connect-options.ts';
 import { Exit } from '../command-failure.ts';
@@ -13,7 +13,12 @@ const TIMEOUT_MS = 60_000;
 type Change = (cluster: Cluster, options: MirrorChangeOptions) => Promise<MirrorPlan>;
 
 /** Runs `moldau mirror create` or `alter`, and resolves to the exit code. */
-export async function applyMirrorChange(args: MirrorArguments, done: string, change: Change): Promise<number> {
+export async function applyMirrorChange(
+  args: MirrorArguments,
+  done: string,
+  changes: MirrorChanges,
+  change: Change,
+): Promise<number> {
   const { name, adopt, dryRun, json } = args;
   await using cluster = await connectCluster(args, { requestTimeoutMs: TIMEOUT_MS });
   const send = (validateOnly: boolean) => change(cluster, { adopt, validateOnly, timeoutMs: TIMEOUT_MS });
@@ -31,7 +36,8 @@ export async function applyMirrorChange(args: MirrorArguments, done: string, cha
   for (const failure of failures) printNotice(`moldau: ${failure}`);
   if (args.wait) await awaitCopy(cluster, name);
   // A change of the rate or the credentials does not select the topics again.
-  const selectsTopics = args.topics !== undefined || args.exclude !== undefined || adopt || args.wait;
+  const editsTopics = [changes.add, changes.remove].some((edit) => edit?.topics?.length || edit?.exclude?.length);
+  const selectsTopics = (changes.topics ?? changes.exclude) !== undefined || editsTopics || adopt || args.wait;
   return failures.length === 0 && !(selectsTopics && skipped.length > 0) ? 0 : Exit.failed;
 }
 

@@ -8,8 +8,7 @@ import { parseByteSize } from '../terminal/byte-size.ts';
 import { parseTime } from '../terminal/parse-time.ts';
 import { printNotice } from '../terminal/print.ts';
 import { parsePatterns } from './parse-patterns.ts';
-
-const patterns = { type: 'array', string: true } as const;
+import { patterns } from './pattern-options.ts';
 
 /** The options of `moldau mirror create` and `alter`. */
 export const mirrorOptions = {
@@ -17,7 +16,11 @@ export const mirrorOptions = {
   source: { type: 'string', describe: 'Brokers of the source, as HOST:PORT,…' },
   'source-config': { type: 'string', describe: 'A Kafka client .properties file with TLS and SASL for the source' },
   topics: { ...patterns, describe: 'Names or patterns of the topics to copy; a pattern must match the whole name' },
-  exclude: { ...patterns, describe: 'Patterns of topics to leave out', defaultDescription: '__.*' },
+  exclude: {
+    ...patterns,
+    describe: 'Patterns of topics to leave out; they replace the default',
+    defaultDescription: '__.*',
+  },
   groups: { ...patterns, describe: 'Patterns of the groups whose offsets are copied', defaultDescription: '.*' },
   'exclude-groups': { ...patterns, describe: 'Patterns of groups to leave out' },
   'replication-factor': { type: 'number', max: INT16_MAX, describe: 'The number of replicas of new topics' },
@@ -50,7 +53,6 @@ export type MirrorArguments = Arguments<typeof mirrorOptions, { readonly name: s
 /** Returns only the options that were given. `--source` overrides the `bootstrap.servers` of `--source-config`. */
 export async function mirrorChanges(args: MirrorArguments): Promise<MirrorChanges> {
   const { source, sourceConfig, replicationFactor, maxRate, start } = args;
-  if (args.yes && !args.adopt) throw new CommandFailure('usage', '--yes requires --adopt');
   if (args.wait && args.dryRun) throw new CommandFailure('usage', '--wait cannot be combined with --dry-run');
   const file = sourceConfig === undefined ? undefined : readKafkaClientFile(sourceConfig, '--source-config');
   const unused = (['clientId', 'requestTimeoutMs', 'connectionSetupTimeoutMs'] as const).some((name) => file?.[name]);

@@ -11,6 +11,7 @@ import type {
   MirrorCut,
   MirrorDescription,
   MirrorOptions,
+  MirrorPatterns,
   MirrorPlan,
   MirrorSecurity,
   MirrorTopicDescription,
@@ -35,6 +36,7 @@ const NO_OPTIONS: MirrorOptions = {
 const changeFields = {
   ...({ bootstrapServers: true, topics: true, exclude: true, groups: true, excludeGroups: true } as const),
   ...({ prefix: true, replicationFactor: true, maxRate: true, start: true, security: true } as const),
+  ...({ add: true, remove: true } as const),
 };
 
 export async function changeMirror(
@@ -46,22 +48,76 @@ export async function changeMirror(
 ): Promise<MirrorPlan> {
   checkOptions(changes, changeFields);
   checkOptions(options, { ...callOptions, validateOnly: true, adopt: true });
-  const { security, ...rest } = changes;
-  const given = Object.entries(rest).filter(([, value]) => value !== undefined);
-  for (const [field, value] of given)
-    if (Array.isArray(NO_OPTIONS[field as keyof MirrorOptions])) checkIsList(value, `${field}: ['…']`);
+  const { security, add, remove, ...rest } = changes;
+  const given = Object.entries(rest)
+    .filter(([, value]) => value !== undefined)
+    .map(([field, value]) => {
+      const isList = Array.isArray(NO_OPTIONS[field as keyof MirrorOptions]);
+      return [field, isList ? stringsOf(field, value as readonly string[]) : value] as const;
+    });
   const all: MirrorOptions = { ...NO_OPTIONS, ...Object.fromEntries(given) };
   const request = {
     name,
     id: parts.ports.random.uuid(),
     options: { ...all, start: startToSend(all.start) },
-    given: given.map(([field]) => field),
+    given: [...given.map(([field]) => field), ...(add ? ['add'] : []), ...(remove ? ['remove'] : [])],
+    add: add && patternsToSend(add),
+    remove: remove && patternsToSend(remove),
     security: security && securityToSend(security),
     adopt: options.adopt ?? false,
     validateOnly: options.validateOnly ?? false,
   };
-  const { error, message, ...plan } = await callOperation(parts, Mirrors[method], request, options);
+  if (method === 'AlterMirror' && request.remove) {
+    const { timeoutMs = parts.timeoutMs, signal } = options;
+    const [mirror] = await describeMirrors(parts, { names: [name], timeoutMs, ...(signal && { signal }) });
+    checkRemovals({ ...mirror!.options, ...Object.fromEntries(given) }, request.remove);
+  }
+  const { error, message, ...plan } = await callOperation(parts, Mirrors[method], request, options).catch(
+    explainOldBroker,
+  );
   return plan;
+}
+
+/** The broker cannot reject an absent pattern, because a retried request finds its own removal done. */
+function checkRemovals(options: MirrorOptions, remove: Required<MirrorPatterns>): void {
+  for (const field of Object.keys(remove) as (keyof MirrorPatterns)[]) {
+    const [absent] = new Set(remove[field]).difference(new Set(options[field]));
+    if (absent === undefined) continue;
+    const listed = options[field].map((pattern) => `'${pattern}'`).join(', ') || 'no pattern';
+    throw invalidCall(`cannot remove '${absent}', because the mirror's list has ${listed}`, {
+      hint: 'write the pattern as it is listed; to leave out a name that a pattern selects, add an exclusion',
+    });
+  }
+}
+
+function explainOldBroker(cause: unknown): never {
+  if (!(cause instanceof MoldauError) || !/has no option '(?:add|remove)'/.test(cause.message)) throw cause;
+  throw new MoldauError('UNSUPPORTED_VERSION', "the broker is too old to add to or remove from a mirror's lists", {
+    cause,
+    isLocal: true,
+    hint: 'upgrade all nodes, or give the whole list',
+  });
+}
+
+function patternsToSend(patterns: MirrorPatterns): Required<MirrorPatterns> {
+  if (typeof patterns !== 'object' || Array.isArray(patterns))
+    throw invalidCall('add and remove take an object of lists', { hint: "write add: { exclude: ['pii.*'] }" });
+  checkOptions(patterns, { topics: true, exclude: true, groups: true, excludeGroups: true });
+  const { topics = [], exclude = [], groups = [], excludeGroups = [] } = patterns;
+  return {
+    topics: stringsOf('topics', topics),
+    exclude: stringsOf('exclude', exclude),
+    groups: stringsOf('groups', groups),
+    excludeGroups: stringsOf('excludeGroups', excludeGroups),
+  };
+}
+
+function stringsOf(field: string, list: readonly string[]): string[] {
+  checkIsList(list, `${field}: ['…']`);
+  return Array.from(list, (item) => {
+    if (typeof item === 'string') return item;
+    throw invalidCall(`${field} contains ${String(item)}, which is not a string`, { hint: `write ${field}: ['…']` });
+  });
 }
 
 function startToSend(start: MirrorOptions['start']): number {

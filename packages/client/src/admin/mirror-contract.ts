@@ -57,8 +57,24 @@ export interface MirrorSasl {
   readonly password: string;
 }
 
-/** The options of a mirror that are to change. */
+/** Patterns for the lists of a mirror. */
+export interface MirrorPatterns {
+  /** Patterns of the topics to copy. */
+  readonly topics?: readonly string[];
+  /** Patterns of topics to leave out. */
+  readonly exclude?: readonly string[];
+  /** Patterns of the groups whose offsets are copied. */
+  readonly groups?: readonly string[];
+  /** Patterns of groups to leave out. */
+  readonly excludeGroups?: readonly string[];
+}
+
+/** The options of a mirror that are to change. A list replaces the former one, so prefer `add` and `remove`. */
 export interface MirrorChanges extends Partial<MirrorOptions> {
+  /** Adds patterns to the mirror's lists, or to the defaults of a new mirror. */
+  readonly add?: MirrorPatterns;
+  /** Removes patterns from the lists. The call changes nothing if one of them is not in its list. */
+  readonly remove?: MirrorPatterns;
   /** Replaces all TLS and SASL settings. A change of `bootstrapServers` needs it if there is a password or a key. */
   readonly security?: MirrorSecurity;
 }
@@ -109,7 +125,7 @@ export interface MirrorPlan {
   readonly topics: readonly PlannedMirrorTopic[];
   /** The groups that match. */
   readonly groups: readonly string[];
-  /** Problems that do not prevent the change, such as a missing permission for groups. */
+  /** Problems that do not prevent the change, such as an exclusion that matches nothing or that the change drops. */
   readonly warnings: readonly string[];
 }
 
@@ -193,6 +209,8 @@ export interface MirrorDescription {
   readonly groups: readonly MirrorGroupDescription[];
   /** What keeps topics, settings or group offsets from being copied. */
   readonly problems: readonly string[];
+  /** Names each topic that is still copied although the patterns no longer select it. */
+  readonly notes: readonly string[];
 }
 
 /** The options of {@link Admin.describeMirrors}. */

@@ -29,11 +29,11 @@ export function Mirrors() {
 }
 
 function Mirror({
-  mirror: { name, source, sourceClusterId, securityProtocol, topics, problems },
+  mirror: { name, source, sourceClusterId, securityProtocol, topics, problems, notes: unselected },
 }: {
   mirror: MirrorRow;
 }) {
-  const notes = [...topics.flatMap(({ message }) => message || []), ...problems];
+  const notes = [...topics.flatMap(({ message }) => message || []), ...unselected, ...problems];
   return (
     <>
       <h2>{visible(name)}</h2>

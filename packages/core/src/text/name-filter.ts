@@ -3,11 +3,15 @@ import { PatternSyntaxError } from './pattern-syntax.ts';
 
 /** Accepts the names that match one of the included patterns as a whole, and none of the excluded ones. */
 export class NameFilter {
+  readonly included: readonly string[];
+  readonly excluded: readonly string[];
   readonly #included: ReadonlyMap<string, NamePattern>;
   readonly #excluded: readonly NamePattern[];
 
   /** Throws a PatternSyntaxError that names the first invalid pattern. */
   constructor(included: readonly string[], excluded: readonly string[] = []) {
+    this.included = included;
+    this.excluded = excluded;
     this.#included = new Map(included.map((pattern) => [pattern, compile(pattern)]));
     this.#excluded = excluded.map(compile);
   }

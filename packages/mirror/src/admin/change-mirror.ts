@@ -1,5 +1,6 @@
 // Creates and alters mirrors. Nothing is stored before this broker has reached every broker of the source.
 import {
+  DEFAULT_TOPIC_EXCLUSION,
   Errors,
   mapConcurrently,
   NameFilter,
@@ -14,6 +15,7 @@ import {
   type KafkaClient,
   KafkaClientError,
   type ListedGroup,
+  listGroups,
   listOffsets,
   ownGroupConfigs,
   readShareGroup,
@@ -30,6 +32,7 @@ import { splitSecurity } from '../source/stored-security.ts';
 import { matchingGroups } from '../sync/group-sync.ts';
 import { invalidDeadLetterName, unreadConfigs } from '../sync/share-configs.ts';
 import { applyTopics, type PlannedTopic, planTopics, topicProblem } from '../sync/topic-sync.ts';
+import { droppedPatterns, editedLists, patternWarnings, unwantedTopics } from './pattern-lists.ts';
 
 type Request = messages.client.MirrorChangeRequest;
 type Options = messages.client.MirrorOptions;
@@ -43,7 +46,7 @@ const LEADERS_RETRY_MS = 10_000;
 const defaults: Options = {
   bootstrapServers: [],
   topics: [],
-  exclude: ['__.*'],
+  exclude: [DEFAULT_TOPIC_EXCLUSION],
   groups: ['.*'],
   excludeGroups: [],
   prefix: '',
@@ -86,11 +89,13 @@ export async function changeMirror(host: MirrorHost, action: 'create' | 'alter',
     const planned = await withSourceStarts(client, found);
     if (action === 'create' && planned.length > 0 && planned.every((topic) => topic.action === 'skip'))
       throw new MirrorError(Errors.INVALID_REQUEST, topicProblem(planned[0]!));
-    const { groups, warnings } = await surveySource(host, client, mirror, planned);
+    const { groups, warnings } = await surveySource(host, client, mirror, request, planned);
+    const dropped = existing ? droppedPatterns(optionsOf(existing), optionsOf(mirror), request) : [];
+    const unwanted = unwantedTopics(image, mirror, request, planned);
     if (!request.validateOnly) await store(false);
     const topics = request.validateOnly ? planned : await applyTopics(host, mirror, planned);
     const stale = topics.filter((topic) => topic.action === 'keep' && topic.reason !== '').map(topicProblem);
-    return { sourceClusterId, topics, groups, warnings: [...stale, ...warnings] };
+    return { sourceClusterId, topics, groups, warnings: [...stale, ...warnings, ...dropped, ...unwanted] };
   } catch (error) {
     // The client must not retry, because the address or the credentials are most likely wrong.
     throw error instanceof KafkaClientError ? new MirrorError(Errors.INVALID_CONFIG, expected(error).message) : error;
@@ -102,14 +107,13 @@ export async function changeMirror(host: MirrorHost, action: 'create' | 'alter',
 /** Applies the given options to the existing mirror or to the defaults. */
 function definitionOf({ image, random }: MirrorHost, request: Request, existing: Mirror | undefined): Mirror {
   const invalid = (message: string) => new MirrorError(Errors.INVALID_REQUEST, message);
-  const { name, given } = request;
+  const { name } = request;
+  const given = request.given.filter((field) => field !== 'add' && field !== 'remove');
   const unknown = given.find((field) => !Object.hasOwn(request.options ?? {}, field));
   if (unknown !== undefined) throw invalid(`the request has no option '${unknown}'`);
   const changes = Object.fromEntries(given.map((field) => [field, request.options![field as keyof Options]]));
-  const { exclude, excludeGroups, maxRate, ...options } = {
-    ...(existing ? optionsOf(existing) : defaults),
-    ...changes,
-  };
+  const replaced = { ...(existing ? optionsOf(existing) : defaults), ...changes };
+  const { exclude, excludeGroups, maxRate, ...options } = { ...replaced, ...editedLists(replaced, request) };
   const id = existing?.id ?? (/^[\w-]{21}[AQgw]$/.test(request.id) ? (request.id as Uuid) : random.uuid());
   if ((image.mirrors.all.get(name)?.id ?? id) !== id)
     throw invalid(`mirror '${name}' exists already; change it with moldau mirror alter`);
@@ -166,17 +170,25 @@ async function surveySource(
   host: MirrorHost,
   client: KafkaClient,
   mirror: Mirror,
+  request: Request,
   planned: readonly PlannedTopic[],
 ): Promise<Pick<Plan, 'groups' | 'warnings'>> {
-  const names = planned.map(({ sourceName }) => sourceName);
+  const ofTopics = await patternWarnings('topic', mirror, request, {
+    selected: planned.map(({ sourceName }) => sourceName),
+    all: async () => [...(await client.metadata(null)).topics.keys()],
+  });
   const added = planned.filter(({ action }) => action === 'create' || action === 'adopt').slice(0, PROBES_MAX);
-  const warnings = [...unmatched('topic', mirror.topics, names), ...(await probeTopics(client, mirror, added))];
+  const warnings = [...ofTopics, ...(await probeTopics(client, mirror, added))];
   try {
     const listed = await matchingGroups(client, mirror);
     const groups = listed.map(({ groupId }) => groupId);
     const ofShares = await probeShareGroups(host, client, listed.filter(isShareGroup), planned);
     const ofConfigs = await probeGroupConfigs(client, listed);
-    return { groups, warnings: [...warnings, ...unmatched('group', mirror.groups, groups), ...ofShares, ...ofConfigs] };
+    const ofGroups = await patternWarnings('group', mirror, request, {
+      selected: groups,
+      all: async () => (await listGroups(client)).map(({ groupId }) => groupId),
+    });
+    return { groups, warnings: [...warnings, ...ofGroups, ...ofShares, ...ofConfigs] };
   } catch (error) {
     return { groups: [], warnings: [...warnings, `cannot list the groups: ${expected(error).message}`] };
   }
@@ -218,16 +230,6 @@ function validatePatterns(patterns: readonly string[]): void {
   } catch (error) {
     throw error instanceof PatternSyntaxError ? new MirrorError(Errors.INVALID_REQUEST, error.message) : error;
   }
-}
-
-/** Returns a warning for each pattern that matches none of the names. */
-function unmatched(kind: 'topic' | 'group', patterns: readonly string[], names: readonly string[]): string[] {
-  return new NameFilter(patterns)
-    .unmatched(names)
-    .map(
-      (pattern) =>
-        `no ${kind} matches '${pattern}' so far; a pattern is a regular expression for the whole name, and the source hides the ${kind}s for which it denies Describe`,
-    );
 }
 
 /** Reads the first batch of each topic's first partition. A failure that may pass is left to the fetchers. */

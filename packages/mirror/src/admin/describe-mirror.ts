@@ -5,6 +5,7 @@ import { securityProtocolOf } from '../source/stored-security.ts';
 import { collectReports, leaderReports, type OwnReport } from '../sync/collect-reports.ts';
 import { partitionStatus } from '../sync/partition-status.ts';
 import { optionsOf } from './change-mirror.ts';
+import { unselectedTopics } from './pattern-lists.ts';
 
 /** It is short, because a failover begins with a description. */
 const TIMEOUT_MS = 2000;
@@ -34,5 +35,6 @@ export async function describeMirror(
     securityProtocol: securityProtocolOf(mirror),
     groups: [...groups.keys()].sort().map((key) => groups.get(key)!),
     problems: [...new Set(reports.flatMap(({ problems }) => problems))],
+    notes: unselectedTopics(host.image, mirror),
   };
 }

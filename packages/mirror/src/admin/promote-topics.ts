@@ -1,4 +1,5 @@
 // The conditions of a planned promotion (MI4). The client waits for them, and compares the records in between.
+import { missingNames } from '@moldau/core';
 import type { Mirror, PartitionRegistration } from '@moldau/metadata';
 import { type messages, methods } from '@moldau/rpc';
 import { expected } from '../mirror-error.ts';
@@ -55,13 +56,17 @@ async function checkPromotion(
   result: Result,
   findings: Findings,
 ) {
-  const stale = (await syncTopics(host, mirror)).filter(({ reason }) => reason !== '');
+  const planned = await syncTopics(host, mirror);
+  const stale = planned.filter(({ reason }) => reason !== '');
+  const selected = planned.map(({ sourceName }) => sourceName);
+  for (const name of request.topics.length === 0 ? missingNames(mirror.topics, selected) : [])
+    result.warnings.push(`the mirror names the topic '${name}', but it is excluded or the source does not list it`);
   const topics = unpromotedTopics(host, mirror.name, request.topics);
   const names = new Set(topics.map(({ name }) => name));
   for (const topic of stale)
     if (names.has(topic.name) || request.topics.length === 0)
       findings.lasting.push(
-        `${topicProblem(topic)}; resolve that${topic.action === 'skip' ? ', or exclude it with moldau mirror alter' : ''}`,
+        `${topicProblem(topic)}; resolve that${topic.action === 'skip' ? ', or exclude it with moldau mirror alter --add-exclude' : ''}`,
       );
   if (topics.length === 0) return;
   result.ends = await readEnds(host, mirror, topics, result);

@@ -62,7 +62,8 @@ export async function checkGroups(
       passing.push(`${notCopied}, and it would repeat or skip records; let it catch up, or delete its offsets here`);
     else if (row.local > 0) warnings.push(notCopied);
     const problems = [...row.problems, ...(row.isShareGroup ? deadLetterProblems(host, group, topics) : [])];
-    for (const problem of problems) lasting.push(`${problem}, or exclude the group with moldau mirror alter`);
+    for (const problem of problems)
+      lasting.push(`${problem}, or exclude the group with moldau mirror alter --add-exclude-groups`);
   }
 }
 

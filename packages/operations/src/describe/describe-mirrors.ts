@@ -3,9 +3,9 @@ import { maxOf } from '@moldau/core';
 import type { MirrorRow, MirrorTopicRow } from '../shapes/index.ts';
 
 export function mirrorRow(mirror: MirrorDescription): MirrorRow {
-  const { name, options, sourceClusterId, securityProtocol, problems } = mirror;
+  const { name, options, sourceClusterId, securityProtocol, problems, notes } = mirror;
   const topics = mirror.topics.map(mirrorTopicRow);
-  return { name, source: options.bootstrapServers, sourceClusterId, securityProtocol, topics, problems };
+  return { name, source: options.bootstrapServers, sourceClusterId, securityProtocol, topics, problems, notes };
 }
 
 export function mirrorTopicRow({ name, sourceName, state, partitions }: MirrorTopicDescription): MirrorTopicRow {

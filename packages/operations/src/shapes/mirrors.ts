@@ -23,6 +23,8 @@ export interface MirrorRow {
   readonly securityProtocol: string;
   readonly topics: readonly MirrorTopicRow[];
   readonly problems: readonly string[];
+  /** Names each topic that is still copied although the patterns no longer select it. */
+  readonly notes: readonly string[];
 }
 
 export interface MirrorList {

@@ -1755,6 +1755,19 @@ export const MirrorSecurity = message<MirrorSecurity>('MirrorSecurity', [
   [2, 'sasl', MirrorSasl],
 ]);
 
+export interface MirrorPatterns {
+  topics: string[];
+  exclude: string[];
+  groups: string[];
+  excludeGroups: string[];
+}
+export const MirrorPatterns = message<MirrorPatterns>('MirrorPatterns', [
+  [1, 'topics', 'string', 'repeated'],
+  [2, 'exclude', 'string', 'repeated'],
+  [3, 'groups', 'string', 'repeated'],
+  [4, 'excludeGroups', 'string', 'repeated'],
+]);
+
 export interface MirrorChangeRequest {
   name: string;
   options?: MirrorOptions | undefined;
@@ -1767,6 +1780,10 @@ export interface MirrorChangeRequest {
   validateOnly: boolean;
   /** a UUID in base64url that makes CreateMirror safe to repeat; empty: the broker draws one */
   id: string;
+  /** These two edit the lists after options has been applied. Name them in given too, so that an older broker rejects them. */
+  add?: MirrorPatterns | undefined;
+  /** a pattern that is not in its list is ignored, so that the request is safe to repeat */
+  remove?: MirrorPatterns | undefined;
 }
 export const MirrorChangeRequest = message<MirrorChangeRequest>('MirrorChangeRequest', [
   [1, 'name', 'string'],
@@ -1776,6 +1793,8 @@ export const MirrorChangeRequest = message<MirrorChangeRequest>('MirrorChangeReq
   [5, 'adopt', 'bool'],
   [6, 'validateOnly', 'bool'],
   [7, 'id', 'string'],
+  [8, 'add', MirrorPatterns],
+  [9, 'remove', MirrorPatterns],
 ]);
 
 export interface PlannedMirrorTopic {
@@ -1941,6 +1960,8 @@ export interface MirrorStatus {
   groups: MirrorGroupStatus[];
   /** what keeps topics, settings or group offsets from being copied */
   problems: string[];
+  /** names the topics that are still copied although the patterns no longer select them */
+  notes: string[];
 }
 export const MirrorStatus = message<MirrorStatus>('MirrorStatus', [
   [1, 'name', 'string'],
@@ -1950,6 +1971,7 @@ export const MirrorStatus = message<MirrorStatus>('MirrorStatus', [
   [5, 'topics', MirrorTopicStatus, 'repeated'],
   [6, 'groups', MirrorGroupStatus, 'repeated'],
   [7, 'problems', 'string', 'repeated'],
+  [8, 'notes', 'string', 'repeated'],
 ]);
 
 export interface DescribeMirrorsResponse {

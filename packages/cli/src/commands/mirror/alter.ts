@@ -1,19 +1,43 @@
-import type { Help } from '../../command.ts';
+import type { Arguments, Help } from '../../command.ts';
 import { applyMirrorChange } from '../../mirror/apply-mirror-change.ts';
-import { type MirrorArguments, mirrorChanges, mirrorOptions } from '../../mirror/mirror-options.ts';
+import { lostExclusions } from '../../mirror/lost-exclusions.ts';
+import { mirrorChanges, mirrorOptions } from '../../mirror/mirror-options.ts';
+import { listEditOptions, listEdits, patterns } from '../../mirror/pattern-options.ts';
+import { confirm } from '../../terminal/confirm.ts';
 
-export const options = mirrorOptions;
+export const options = {
+  ...mirrorOptions,
+  topics: { ...patterns, describe: 'Replace all patterns of the topics to copy' },
+  exclude: { ...patterns, describe: 'Replace all patterns of the topics to leave out' },
+  groups: { ...patterns, describe: 'Replace all patterns of the groups to copy' },
+  'exclude-groups': { ...patterns, describe: 'Replace all patterns of the groups to leave out' },
+  yes: {
+    ...mirrorOptions.yes,
+    describe: 'Do not prompt before --adopt deletes data, or before exclusions are dropped',
+  },
+  ...listEditOptions,
+} as const;
 
 export const help: Help = {
   positionals: { name: 'The name of the mirror' },
   examples: [
+    ['Leave out more topics, and keep the other exclusions', "moldau mirror alter old --add-exclude 'tmp-.*'"],
     ['Limit the rate', 'moldau mirror alter old --max-rate 20MB'],
     ['Change the password for the source', 'moldau mirror alter old --source-config client.properties'],
   ],
 };
 
 /** Options that are not given keep their values. */
-export async function run(args: MirrorArguments): Promise<number> {
-  const changes = await mirrorChanges(args);
-  return applyMirrorChange(args, 'altered', ({ admin }, options) => admin.alterMirror(args.name, changes, options));
+export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<number> {
+  const changes = { ...(await mirrorChanges(args)), ...listEdits(args) };
+  const mayPrompt = process.stdin.isTTY && !args.yes && (changes.exclude ?? changes.excludeGroups) !== undefined;
+  return applyMirrorChange(args, 'altered', changes, async ({ admin }, options) => {
+    if (mayPrompt && !options.validateOnly) {
+      const [before] = await admin.describeMirrors({ names: [args.name] });
+      const preview = await admin.alterMirror(args.name, changes, { ...options, validateOnly: true });
+      const lost = lostExclusions(before!.options, changes, preview);
+      if (lost !== undefined) await confirm(lost);
+    }
+    return admin.alterMirror(args.name, changes, options);
+  });
 }

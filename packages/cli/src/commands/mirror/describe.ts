@@ -91,5 +91,6 @@ function notesOf(mirror: MirrorDescription): string[] {
   const throttled = mirror.topics
     .filter(({ partitions }) => partitions.some(({ isThrottled }) => isThrottled))
     .map(({ name }) => `${name}: throttled by the source, which has a quota for this client`);
-  return [...notes, ...throttled, ...mirror.problems, ...new Set(mirror.groups.flatMap(({ problems }) => problems))];
+  const ofGroups = new Set(mirror.groups.flatMap(({ problems }) => problems));
+  return [...notes, ...throttled, ...mirror.notes, ...mirror.problems, ...ofGroups];
 }

@@ -7,7 +7,7 @@ import {
   selectionOptions,
   selectionPositionals,
 } from '../../mirror/selected-topics.ts';
-import { printJson, printLine } from '../../terminal/print.ts';
+import { printJson, printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = {
   ...selectionOptions,
@@ -29,4 +29,6 @@ export async function run(args: Arguments<typeof options, SelectionWords>): Prom
   const topics = await cluster.admin.resumeMirror(args.name, { topics: selected, force: args.force });
   if (args.json) printJson({ topics });
   else printLine(changedLine('resumed', topics));
+  const [mirror] = await cluster.admin.describeMirrors({ names: [args.name] });
+  for (const note of mirror!.notes) printNotice(`warning: ${note}`);
 }

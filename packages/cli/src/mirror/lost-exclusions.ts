@@ -1,0 +1,20 @@
+import type { MirrorChanges, MirrorOptions, MirrorPlan } from '@moldau/client';
+import { NameFilter } from '@moldau/core';
+
+/** Names what a plan copies only because it replaces a list of exclusions, if anything. */
+export function lostExclusions(before: MirrorOptions, changes: MirrorChanges, plan: MirrorPlan): string | undefined {
+  const added = plan.topics.filter(({ action }) => action === 'create' || action === 'adopt');
+  const lists = [
+    { list: 'exclude', option: 'exclude', noun: 'topics', names: added.map(({ sourceName }) => sourceName) },
+    { list: 'excludeGroups', option: 'exclude-groups', noun: 'groups', names: plan.groups },
+  ] as const;
+  const losses = lists.flatMap(({ list, option, noun, names }) => {
+    const intended = new Set([...(changes[list] ?? before[list]), ...(changes.remove?.[list] ?? [])]);
+    const dropped = before[list].filter((pattern) => !intended.has(pattern));
+    const filter = new NameFilter(dropped);
+    const exposed = names.filter((name) => filter.accepts(name));
+    if (exposed.length === 0) return [];
+    return `--${option} drops '${dropped.join("', '")}', so the mirror would also copy these ${noun}: ${exposed.join(', ')}; --add-${option} keeps the list`;
+  });
+  return losses.length === 0 ? undefined : losses.join('; ');
+}
