@@ -31,7 +31,8 @@ COPY --from=node /usr/share/common-licenses/ /usr/share/common-licenses/
 
 ENV PATH=/usr/local/bin:/usr/bin:/opt/kafka/bin NODE_ENV=production UV_THREADPOOL_SIZE=16 NODE_COMPILE_CACHE=/tmp/moldau \
   MOLDAU_DEFAULTS=/opt/moldau/deploy/defaults.properties MOLDAU_PROPERTIES=/mnt/shared/config/server.properties
-USER node
+# The user node. Kubernetes can check runAsNonRoot only for a number.
+USER 1000
 WORKDIR /opt/moldau
 VOLUME /var/lib/moldau
 EXPOSE 9092 9093 9094

@@ -24,7 +24,7 @@ export async function writeImage(directory: string): Promise<void> {
   const dockerfile = readFileSync(DOCKERFILE, 'utf8').replaceAll('\\\n', '');
   const configs = {
     'moldau/moldau:dev': {
-      User: 'node',
+      User: /^USER (.*)/m.exec(dockerfile)![1],
       WorkingDir: '/opt/moldau',
       Env: /^ENV (.*)/m.exec(dockerfile)![1]!.split(/ +/),
     },
