@@ -20,3 +20,11 @@ test('systemd does not kill a node that waits for its grant and then shuts down'
   const timeoutMs = Number(/^TimeoutStopSec=(\d+)$/m.exec(unit)?.[1]) * 1000;
   expect(timeoutMs).toBeGreaterThan(configuration['controlled.shutdown.safe.wait.ms'] + shutdownMs);
 });
+
+test('the manual makes systemd wait for each disk that it lets the node write to', () => {
+  const manual = read('../../docs/operations/systemd.md');
+  const [, mounted, writable] = /^\[Unit]\nRequiresMountsFor=(.+)\s+\[Service]\nReadWritePaths=(.+)$/m.exec(manual)!;
+  expect(mounted).toBe(writable);
+  // StateDirectory implies both lines for the default directory.
+  expect(configuration['log.dirs']).toEqual([`/var/lib/${/^StateDirectory=(.+)$/m.exec(unit)?.[1]}`]);
+});
