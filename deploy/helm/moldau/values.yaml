@@ -5,9 +5,11 @@
 replicas: 3
 
 image:
+  # If it names no registry, global.imageRegistry applies.
   repository: moldau/moldau
   tag: dev
   pullPolicy: IfNotPresent
+# The pods get those of global.imagePullSecrets too.
 imagePullSecrets: []
 
 # Node settings by their names in docs/reference/configuration.md. A change restarts the pods one at a time.
@@ -22,8 +24,10 @@ persistence:
   # The number of volumes of each pod. Each has this size, and is one log directory.
   volumes: 1
   size: 20Gi
-  # Empty selects the default StorageClass.
+  # Empty selects global.storageClass, global.defaultStorageClass or the default StorageClass. A dash selects no class.
   storageClass: ""
+  # Keeps the default class in spite of a global one. Under Argo CD, a release whose claims have the default class needs it.
+  ignoreGlobalStorageClass: false
 
 # A node uses little more than one core. The page cache counts toward the memory limit, so more memory serves more reads.
 resources:
@@ -51,8 +55,23 @@ tieredStorage:
   # The URL of an S3-compatible server. Empty selects Amazon S3.
   endpoint: ""
   region: us-east-1
-  # A Secret with access-key-id and secret-access-key. Without it, the nodes use the AWS role of serviceAccountName.
+  # A Secret with access-key-id and secret-access-key. Without it or keys in extraEnv, the nodes use the AWS role of serviceAccountName.
   existingSecret: ""
+  # The CAs of a server with a private certificate, as PEM or PKCS12, under this key of either a Secret or a ConfigMap.
+  truststore:
+    existingSecret: ""
+    existingConfigMap: ""
+    key: ca.crt
+  proxy:
+    # The URL of an HTTP proxy, or `environment` to follow HTTPS_PROXY and NO_PROXY in extraEnv. Empty: the nodes connect directly.
+    url: ""
+    # A Secret with the username and password for the proxy.
+    existingSecret: ""
+  encryption:
+    # AES256, aws:kms or aws:kms:dsse. Empty selects aws:kms if there is a key, and otherwise the bucket's default.
+    type: ""
+    # The id, alias or ARN of a KMS key.
+    kmsKeyId: ""
 
 # One Service for each pod, for clients outside Kubernetes.
 external:
@@ -103,6 +122,7 @@ priorityClassName: ""
 serviceAccountName: ""
 podLabels: {}
 podAnnotations: {}
+# On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000
@@ -114,7 +134,7 @@ securityContext:
   allowPrivilegeEscalation: false
   readOnlyRootFilesystem: true
   capabilities: { drop: [ALL] }
-# A variable MOLDAU_* overrides a setting. Give secret settings here, with a secretKeyRef.
+# A variable MOLDAU_* overrides a setting, and the chart checks it like one in config. Give secret settings here, with a secretKeyRef.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []

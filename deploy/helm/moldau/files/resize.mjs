@@ -14,7 +14,7 @@ const CREDENTIALS_REJECTED =
 
 const text = { type: 'string' };
 const { values } = parseArgs({
-  options: { 'as-node': text, name: text, replicas: text, previous: text, timeout: text },
+  options: { 'as-node': text, name: text, replicas: text, previous: text, timeout: text, 'global-class': text },
 });
 const replicas = Number(values.replicas);
 const previousReplicas = Number(readPrevious('replicas') ?? 0);
@@ -52,6 +52,16 @@ function checkChanges() {
   reject('the security protocol', before.protocol, after.protocol, reinstall('tls.enabled and sasl.enabled'));
   const volumes = ({ settings }) => settings['log.dirs'].split(',').length;
   reject('persistence.volumes', volumes(before), volumes(after), reinstall('value'));
+  checkGlobalClass(values['global-class']);
+}
+
+/** A revision that records no class had a chart that ignored the global one. */
+function checkGlobalClass(name) {
+  if (name === undefined || previousReplicas === 0 || readPrevious('storageClass') === name) return;
+  fail(
+    `the upgrade would give the claims the global storage class ${name}, but Kubernetes cannot change their class; ` +
+      'set persistence.ignoreGlobalStorageClass=true if they have the default class, or else name theirs in persistence.storageClass',
+  );
 }
 
 function resize(nodes) {

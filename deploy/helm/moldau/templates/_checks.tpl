@@ -1,5 +1,6 @@
 {{/* Fails for values that the schema admits, but that cannot work. */}}
 {{- define "moldau.checks" -}}
+{{- include "moldau.checkForms" . -}}
 {{- $name := include "moldau.name" . -}}
 {{- if not (regexMatch "^[a-z]([a-z0-9-]{0,50}[a-z0-9])?$" $name) -}}
   {{- fail (printf "%q cannot name a StatefulSet and a Service; set fullnameOverride to at most 52 lower-case letters, digits and dashes, with a letter first" $name) -}}
@@ -17,17 +18,9 @@
 {{- include "moldau.checkImage" . -}}
 {{- include "moldau.checkSettings" . -}}
 {{- include "moldau.checkSecretSettings" . -}}
-{{- include "moldau.checkEnvironment" . -}}
 {{- include "moldau.checkSecurity" . -}}
 {{- include "moldau.checkExternal" . -}}
 {{- include "moldau.checkTieredStorage" . -}}
-{{- end -}}
-
-{{- define "moldau.checkTieredStorage" -}}
-{{- $store := default dict .Values.tieredStorage -}}
-{{- if and (or $store.endpoint $store.existingSecret) (not (hasPrefix "s3:" (default "" $store.url))) -}}
-  {{- fail "tieredStorage has an endpoint or a Secret, but no bucket; set tieredStorage.url to s3://BUCKET/PREFIX" -}}
-{{- end -}}
 {{- end -}}
 
 {{- define "moldau.checkImage" -}}
@@ -72,53 +65,47 @@ add.scram: use the value sasl.existingSecret
 remote.log.storage.url: use the value tieredStorage.url
 remote.log.storage.s3.region: use the value tieredStorage.region
 remote.log.storage.s3.endpoint: use the value tieredStorage.endpoint
-remote.log.storage.s3.credentials: use the value tieredStorage.existingSecret
+remote.log.storage.s3.credentials: use the value tieredStorage.existingSecret, or give both keys in extraEnv
+remote.log.storage.s3.ssl.truststore.location: use the value tieredStorage.truststore
+remote.log.storage.s3.proxy.url: use the value tieredStorage.proxy.url
+remote.log.storage.s3.server.side.encryption: use the value tieredStorage.encryption.type
+remote.log.storage.s3.kms.key.id: use the value tieredStorage.encryption.kmsKeyId
 {{- end -}}
 
 {{- define "moldau.checkSettings" -}}
-{{- $user := include "moldau.userSettings" . | fromJson -}}
+{{- $given := include "moldau.givenSettings" . | fromJson -}}
 {{- range $name, $remedy := include "moldau.reservedSettings" . | fromYaml -}}
-  {{- with get $user (include "moldau.comparable" $name) -}}
-    {{- fail (printf "config.%s is controlled by the chart: %s" .name $remedy) -}}
+  {{- with get $given (include "moldau.comparable" $name) -}}
+    {{- fail (printf "%s is controlled by the chart: %s" .origin $remedy) -}}
   {{- end -}}
+{{- end -}}
+{{- if and .Values.sasl.enabled ($given.superusers).prefix -}}
+  {{- fail (printf "%s is controlled by the chart: use config.super.users, which keeps the first user" $given.superusers.origin) -}}
 {{- end -}}
 {{- $replicas := int .Values.replicas -}}
-{{- range $comparable, $setting := $user -}}
+{{- range $comparable, $setting := $given -}}
   {{- if and (hasSuffix "replicationfactor" $comparable) (gt (atoi (trim $setting.text)) $replicas) -}}
-    {{- fail (printf "config.%s is %s, but replicas is %d, and each replica of a partition needs a pod of its own; raise replicas or lower the setting" $setting.name $setting.text $replicas) -}}
+    {{- fail (printf "%s is %s, but replicas is %d, and each replica of a partition needs a pod of its own; raise replicas or lower the setting" $setting.origin $setting.text $replicas) -}}
   {{- end -}}
 {{- end -}}
-{{- $factor := dig "defaultreplicationfactor" "text" (min 3 $replicas | toString) $user | trim | atoi -}}
-{{- with $user.mininsyncreplicas -}}
+{{- $factor := min 3 $replicas -}}
+{{- with $given.defaultreplicationfactor }}{{ $factor = ternary $replicas (atoi (trim .text)) (not (empty .deferred)) }}{{ end -}}
+{{- with $given.mininsyncreplicas -}}
   {{- if gt (atoi (trim .text)) (max 2 $factor) -}}
-    {{- fail (printf "config.%s is %s, but a partition has only %d replicas by default; lower it, or raise default.replication.factor and replicas" .name .text $factor) -}}
+    {{- fail (printf "%s is %s, but a partition has only %d replicas by default; lower it, or raise default.replication.factor and replicas" .origin .text $factor) -}}
   {{- end -}}
 {{- end -}}
 {{- end -}}
 
 {{/* A JAAS text and a URL are secrets only if they hold credentials. */}}
 {{- define "moldau.checkSecretSettings" -}}
-{{- range $comparable, $setting := include "moldau.userSettings" . | fromJson -}}
+{{- range $comparable, $setting := include "moldau.configSettings" . | fromJson -}}
   {{- $isSecret := regexMatch `(password|secret|secretaccesskey|consoletoken|sslkeystorekey)$` $comparable -}}
   {{- $hasLogin := and (hasSuffix "sasljaasconfig" $comparable) (regexMatch `(?i)(password|secret|user_\S+)\s*=` $setting.text) -}}
   {{- if and $setting.text (or $isSecret $hasLogin (regexMatch `://[^/]*@` $setting.text)) -}}
     {{- $variable := $setting.name | upper | replace "_" "__" | replace "-" "___" | replace "." "_" -}}
     {{- fail (printf "config.%s contains a secret, which the chart would write into a ConfigMap; give it in extraEnv as MOLDAU_%s, with valueFrom.secretKeyRef" $setting.name $variable) -}}
   {{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{/* An environment variable takes precedence over the settings that the chart writes. */}}
-{{- define "moldau.checkEnvironment" -}}
-{{- $remedies := dict -}}
-{{- if .Values.sasl.enabled }}{{ $_ := set $remedies "superusers" "use config.super.users, which keeps the first user" }}{{ end -}}
-{{- range $name, $remedy := include "moldau.reservedSettings" . | fromYaml -}}
-  {{- $_ := set $remedies (include "moldau.comparable" $name) $remedy -}}
-{{- end -}}
-{{- range .Values.extraEnv -}}
-  {{- $prefix := regexFind `^(MOLDAU|KAFKA_CFG|KAFKA)_` .name -}}
-  {{- $remedy := get $remedies (include "moldau.comparable" (trimPrefix $prefix .name)) -}}
-  {{- if and $prefix $remedy }}{{ fail (printf "extraEnv: %s is controlled by the chart: %s" .name $remedy) }}{{ end -}}
 {{- end -}}
 {{- end -}}
 
@@ -137,12 +124,12 @@ remote.log.storage.s3.credentials: use the value tieredStorage.existingSecret
 {{- if not (without .Values.sasl.mechanisms "OAUTHBEARER") -}}
   {{- fail "sasl.mechanisms needs a SCRAM mechanism or PLAIN, because the first user has a password" -}}
 {{- end -}}
-{{- $user := include "moldau.userSettings" . | fromJson -}}
+{{- $given := include "moldau.givenSettings" . | fromJson -}}
 {{- $monitor := .Values.serviceMonitor -}}
-{{- if and $monitor.enabled (not (contains "/metrics" (dig "httpopenpages" "text" "" $user))) -}}
+{{- if and $monitor.enabled (not (contains "/metrics" (dig "httpopenpages" "text" "" $given))) (not ($given.httpopenpages).deferred) -}}
   {{- if and .Values.sasl.enabled (not $monitor.existingSecret) -}}
     {{- fail "with SASL, Prometheus must authenticate: set serviceMonitor.existingSecret to a Secret with username and password, or set config.http.open.pages=/metrics" -}}
-  {{- else if and (not .Values.sasl.enabled) (or (eq .Values.tls.clientAuth "required") (dig "authorizerclassname" "text" "" $user)) -}}
+  {{- else if and (not .Values.sasl.enabled) (or (eq .Values.tls.clientAuth "required") (dig "authorizerclassname" "text" "" $given)) -}}
     {{- fail "Prometheus cannot authenticate without SASL; set config.http.open.pages=/metrics" -}}
   {{- end -}}
 {{- end -}}

@@ -3,7 +3,10 @@
 automountServiceAccountToken: false
 # The variables of a Service named moldau or kafka would look like settings.
 enableServiceLinks: false
-{{- range list "imagePullSecrets" "tolerations" "priorityClassName" "serviceAccountName" }}
+{{- with include "moldau.imagePullSecrets" . }}
+{{ . }}
+{{- end }}
+{{- range list "tolerations" "priorityClassName" "serviceAccountName" }}
 {{- if get $.Values . }}
 {{ toYaml (pick $.Values .) }}
 {{- end }}
@@ -17,7 +20,7 @@ securityContext: {{- toYaml . | nindent 2 }}
 {{- end -}}
 
 {{- define "moldau.container" -}}
-image: {{ printf "%s:%s" .Values.image.repository (include "moldau.text" .Values.image.tag) | toJson }}
+image: {{ printf "%s:%s" (include "moldau.imageRepository" .) (include "moldau.text" .Values.image.tag) | toJson }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 terminationMessagePolicy: FallbackToLogsOnError
 {{- with .Values.securityContext }}
@@ -27,15 +30,11 @@ securityContext: {{- toYaml . | nindent 2 }}
 
 {{- define "moldau.env" -}}
 - { name: HOST_IP, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }
-{{- with (default dict .Values.tieredStorage).existingSecret }}
-- name: MOLDAU_REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID
-  valueFrom: { secretKeyRef: { name: {{ quote . }}, key: access-key-id } }
-- name: MOLDAU_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY
-  valueFrom: { secretKeyRef: { name: {{ quote . }}, key: secret-access-key } }
-{{- end }}
+{{- include "moldau.storeEnv" . }}
 {{- range .Values.extraEnv }}
 {{- $variable := omit . "value" }}
-{{- if not (kindIs "invalid" .value) }}{{ $_ := set $variable "value" (include "moldau.text" .value) }}{{ end }}
+{{- $setting := include "moldau.variableSetting" . | fromJson }}
+{{- if not (kindIs "invalid" .value) }}{{ $_ := set $variable "value" (dig "text" (include "moldau.text" .value) $setting) }}{{ end }}
 {{ toYaml (list $variable) }}
 {{- end }}
 {{- end -}}
@@ -49,6 +48,9 @@ securityContext: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- if .Values.sasl.enabled }}
 - { name: sasl, mountPath: /etc/moldau/sasl, readOnly: true }
+{{- end }}
+{{- if include "moldau.storeTruststore" . }}
+- { name: store-truststore, mountPath: /etc/moldau/store, readOnly: true }
 {{- end }}
 {{- with .Values.extraVolumeMounts }}
 {{ toYaml . }}
@@ -81,6 +83,10 @@ securityContext: {{- toYaml . | nindent 2 }}
       {{- if not .Values.tls.enabled }}
       - { key: node-password, path: node-password }
       {{- end }}
+{{- end }}
+{{- with include "moldau.storeTruststore" . }}
+- name: store-truststore
+  {{- . | nindent 2 }}
 {{- end }}
 {{- with .Values.extraVolumes }}
 {{ toYaml . }}

@@ -1,48 +1,3 @@
-{{/* A node ignores the case and the separators in the name of a setting. */}}
-{{- define "moldau.comparable" -}}
-{{- regexReplaceAll "[._-]" (lower .) "" -}}
-{{- end -}}
-
-{{/* Adds the settings in .map to .into, by comparable name. `--set config.log.level=debug` arrives as nested maps. */}}
-{{- define "moldau.flatten" -}}
-{{- range $key, $value := .map -}}
-  {{- $name := print $.prefix $key -}}
-  {{- if kindIs "map" $value -}}
-    {{- include "moldau.flatten" (dict "map" $value "prefix" (print $name ".") "into" $.into) -}}
-  {{- else if not (kindIs "invalid" $value) -}}
-    {{- if not (regexMatch `^\w[\w.-]*$` $name) -}}
-      {{- fail (printf "config has the key %q, which is not the name of a setting; write each setting as `name: value`" $name) -}}
-    {{- end -}}
-    {{- $parts := list -}}
-    {{- range ternary $value (list $value) (kindIs "slice" $value) -}}
-      {{- if or (kindIs "map" .) (kindIs "slice" .) (kindIs "invalid" .) -}}
-        {{- fail (printf "config.%s has an item that is neither text nor a number; put it in quotes" $name) -}}
-      {{- end -}}
-      {{- if and (kindIs "float64" .) (or (gt . 9007199254740991.0) (lt . -9007199254740991.0)) -}}
-        {{- fail (printf "config.%s is a number that Helm cannot read exactly; put it in quotes" $name) -}}
-      {{- end -}}
-      {{- $parts = append $parts (include "moldau.text" .) -}}
-    {{- end -}}
-    {{- $comparable := include "moldau.comparable" $name -}}
-    {{- $separator := ternary ";" "," (has $comparable (list "superusers" "peerprincipals")) -}}
-    {{- $text := join $separator $parts -}}
-    {{- with get $.into $comparable -}}
-      {{- if ne .text $text -}}
-        {{- fail (printf "config gives %s twice with different values; spell it in one way, which for --set is 'config.%s'" $name (replace "." `\.` $name)) -}}
-      {{- end -}}
-    {{- end -}}
-    {{- $_ := set $.into $comparable (dict "name" $name "text" $text) -}}
-  {{- end -}}
-{{- end -}}
-{{- end -}}
-
-{{/* The user's settings as JSON: the name and the text of each, by comparable name. */}}
-{{- define "moldau.userSettings" -}}
-{{- $settings := dict -}}
-{{- include "moldau.flatten" (dict "map" .Values.config "prefix" "" "into" $settings) -}}
-{{- toJson $settings -}}
-{{- end -}}
-
 {{/* The settings that `config` may override. */}}
 {{- define "moldau.defaultSettings" -}}
 default.replication.factor: {{ min 3 .Values.replicas }}
@@ -99,21 +54,12 @@ listener.name.external.ssl.client.auth: {{ .Values.tls.clientAuth }}
 {{- if .Values.sasl.enabled }}
 sasl.enabled.mechanisms: {{ join "," .Values.sasl.mechanisms }}
 {{- end }}
-{{- with .Values.tieredStorage }}{{ if .url }}
-remote.log.storage.url: {{ quote .url }}
-{{- if hasPrefix "s3:" .url }}
-remote.log.storage.s3.region: {{ default "us-east-1" .region | quote }}
-remote.log.storage.s3.credentials: {{ ternary "aws" "static" (empty .existingSecret) }}
-{{- with .endpoint }}
-remote.log.storage.s3.endpoint: {{ quote . }}
-{{- end }}
-{{- end }}
-{{- end }}{{ end }}
+{{- include "moldau.storeSettings" . }}
 {{- end -}}
 
 {{/* Everything that write-settings.mjs needs, except the founders. A change restarts the pods. */}}
 {{- define "moldau.clusterFile" -}}
-{{- $user := include "moldau.userSettings" . | fromJson -}}
+{{- $user := include "moldau.configSettings" . | fromJson -}}
 {{- $settings := dict -}}
 {{- range $name, $value := merge (include "moldau.fixedSettings" . | fromYaml) (include "moldau.defaultSettings" . | fromYaml) -}}
   {{- if not (hasKey $user (include "moldau.comparable" $name)) }}{{ $_ := set $settings $name (include "moldau.text" $value) }}{{ end -}}

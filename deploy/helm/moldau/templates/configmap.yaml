@@ -6,8 +6,9 @@ metadata:
   labels: {{- include "moldau.labels" . | nindent 4 }}
 data:
   {{- include "moldau.files" . | nindent 2 }}
-  # The Job before the next upgrade reads this.
+  # The Job before the next upgrade reads these.
   replicas: {{ int .Values.replicas | quote }}
+  storageClass: {{ (include "moldau.storageClass" . | fromJson).name | quote }}
 ---
 # The Job rejects an upgrade that changes the name, because Kubernetes would replace the cluster with an empty one.
 apiVersion: v1

@@ -1,5 +1,6 @@
 {{- $name := include "moldau.name" . -}}
 {{- $labels := set (include "moldau.selector" . | fromYaml) "app.kubernetes.io/component" "resize" -}}
+{{- $class := include "moldau.storageClass" . | fromJson -}}
 {{- $timeout := .Values.decommissionTimeout -}}
 {{- $seconds := mul (regexFind `\d+` $timeout) (get (dict "s" 1 "m" 60 "h" 3600) (trunc -1 $timeout)) -}}
 # The Job reads the new settings, so a setting that a node would reject fails the upgrade before any pod restarts.
@@ -50,6 +51,7 @@ spec:
               node /etc/moldau/chart/write-settings.mjs /run/moldau &&
               exec node /etc/moldau/chart/resize.mjs --as-node /run/moldau/server.properties --replicas {{ int .Values.replicas }}
               --name {{ $name }} --previous /etc/moldau/previous --timeout {{ $timeout }}
+              {{- if $class.isUnchecked }} --global-class={{ $class.name }}{{ end }}
           env:
             # The Job connects with the settings of the first node.
             - { name: POD_NAME, value: {{ $name }}-0 }

@@ -4,6 +4,8 @@
 {{- $scheme := ternary "HTTPS" "HTTP" .Values.tls.enabled -}}
 {{- /* The founders are not in the checksum, so that adding or removing pods restarts no other pod. */ -}}
 {{- $checksum := print (include "moldau.clusterFile" .) (.Files.Get "files/write-settings.mjs") | sha256sum -}}
+{{- $class := include "moldau.storageClass" . | fromJson -}}
+{{- range include "moldau.warnings" . | splitList "\n" | compact }}{{ printf "# %s\n" . }}{{ end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -89,8 +91,8 @@ spec:
         name: {{ .name }}
       spec:
         accessModes: [ReadWriteOnce]
-        {{- with $.Values.persistence.storageClass }}
-        storageClassName: {{ quote . }}
+        {{- with $class.name }}
+        storageClassName: {{ ternary "" . (eq . "-") | quote }}
         {{- end }}
         resources:
           requests: { storage: {{ $.Values.persistence.size | quote }} }
