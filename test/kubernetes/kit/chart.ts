@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { helmProgram } from '../../kit/conda-programs.ts';
 import { runProgram } from '../../kit/run-program.ts';
@@ -18,13 +18,18 @@ export const helm = await helmProgram().catch((error) => {
   return undefined;
 });
 
-/** Runs `helm template` for the release `moldau` in the namespace `streams`. */
-export async function renderText(values: object = {}, ...options: string[]): Promise<string> {
-  const words = ['template', 'moldau', CHART, '--namespace', 'streams', '--values', '-', ...options];
-  return String(await runProgram(helm!, words, { input: Buffer.from(JSON.stringify(values)) }));
+/** Runs `helm template` for the release `moldau` in the namespace `streams`. Text is a values file as a user wrote it. */
+export async function renderChart(chart: string, values: object | string, ...options: string[]): Promise<string> {
+  const words = ['template', 'moldau', chart, '--namespace', 'streams', '--values', '-', ...options];
+  const input = Buffer.from(typeof values === 'string' ? values : JSON.stringify(values));
+  return String(await runProgram(helm!, words, { input }));
 }
 
-export async function render(values: object = {}, ...options: string[]): Promise<Release> {
+export function renderText(values: object | string = {}, ...options: string[]): Promise<string> {
+  return renderChart(CHART, values, ...options);
+}
+
+export async function render(values: object | string = {}, ...options: string[]): Promise<Release> {
   return parseRelease(await renderText(values, ...options));
 }
 
@@ -54,6 +59,15 @@ export class Release {
     return this.get('StatefulSet').spec.template;
   }
 
+  /** The variables of a node's container, except those that describe its pod. A value from a Secret contains its key. */
+  get environment(): Record<string, string> {
+    const variables: Manifest[] = this.pod.spec.containers[0].env;
+    const given = variables.filter(({ valueFrom }) => valueFrom?.fieldRef === undefined);
+    const textOf = ({ value = '', valueFrom }: Manifest) =>
+      valueFrom ? `the-secret-${valueFrom.secretKeyRef.key}-of-a-test` : value;
+    return Object.fromEntries(given.map((variable) => [variable.name, textOf(variable)]));
+  }
+
   /** The Job that precedes an upgrade. */
   get job(): Manifest {
     return this.manifests.find(({ kind }) => kind === 'Job')!;
@@ -61,9 +75,17 @@ export class Release {
 
   /**
    * Does in `directory` what a container does before its node starts, and returns the settings files. The paths of the
-   * container move below `directory`, so its Secrets are in `etc/moldau/tls` and `etc/moldau/sasl` there.
+   * container move below `directory`, where `secrets` become files in `etc/moldau`.
    */
-  writeSettings(directory: string, env: Readonly<Record<string, string>>): { server: string; client: string } {
+  writeSettings(
+    directory: string,
+    env: Readonly<Record<string, string>>,
+    secrets: Readonly<Record<string, string>> = {},
+  ): { server: string; client: string } {
+    for (const [path, contents] of Object.entries(secrets)) {
+      mkdirSync(dirname(join(directory, 'etc/moldau', path)), { recursive: true });
+      writeFileSync(join(directory, 'etc/moldau', path), contents, { mode: 0o640 });
+    }
     const chart = join(directory, 'etc/moldau/chart');
     mkdirSync(chart, { recursive: true });
     for (const [name, text] of Object.entries<string>(this.get('ConfigMap', this.job.metadata.name).data))

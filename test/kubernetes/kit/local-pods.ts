@@ -7,11 +7,13 @@ import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
 import type { Manifest, Release } from './chart.ts';
 
-const PODS_MAX = 4;
-const PORTS = [9092, 9093, 9094];
+const PODS_MAX = 5;
+const PORTS = [9092, 9093, 9094, 9095];
 
 /** Runs the pods of a release as processes. Only paths, host names and ports differ from those in a container. */
 export class LocalPods implements AsyncDisposable {
+  /** Additional variables for the nodes that start later. */
+  readonly env: NodeJS.ProcessEnv = {};
   readonly #cluster = new ProcessCluster();
   readonly #secrets: Readonly<Record<string, string>>;
   readonly #ports: readonly number[];
@@ -38,7 +40,7 @@ export class LocalPods implements AsyncDisposable {
     const nodes = ids.map((id) => this.#cluster.node(id));
     await Promise.all(nodes.map((node) => node.end()));
     for (const node of nodes)
-      node.launch({ file: join(this.#prepare(release, `${node.id}`, node.id), 'server.properties') });
+      node.launch({ file: join(this.#prepare(release, `${node.id}`, node.id), 'server.properties'), env: this.env });
   }
 
   untilLogged(id: number, text: string): Promise<void> {
@@ -90,13 +92,12 @@ export class LocalPods implements AsyncDisposable {
 
   #prepare(release: Release, name: string, id: number, changedSecrets = {}): string {
     const root = join(this.#cluster.directory, name);
-    for (const [path, contents] of Object.entries<string>({ ...this.#secrets, ...changedSecrets })) {
-      mkdirSync(dirname(join(root, 'etc/moldau', path)), { recursive: true });
-      writeFileSync(join(root, 'etc/moldau', path), contents, { mode: 0o640 });
-    }
+    const secrets = { ...this.#secrets, ...changedSecrets };
     const address = /(?:\w+-(\d)\.[\w.-]+|(?<=[=/])):(909\d)/g;
     const local = (_: string, other = `${id}`, port: string) => `127.0.0.1:${this.port(Number(other), Number(port))}`;
-    for (const [file, text] of Object.entries(release.writeSettings(root, { POD_NAME: `moldau-${id}` })))
+    for (const [file, text] of Object.entries(
+      release.writeSettings(root, { POD_NAME: `moldau-${id}`, HOST_IP: '127.0.0.1' }, secrets),
+    ))
       writeFileSync(join(root, `${file}.properties`), text.replace(address, local));
     return root;
   }

@@ -1,0 +1,122 @@
+// Upgrades of a release that the chart of the latest release has installed.
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { RELEASES } from '../kit/clusters/releases.ts';
+import { apiServer } from './kit/api-server.ts';
+import {
+  CHART,
+  helm,
+  type Manifest,
+  parseRelease,
+  type Release,
+  render,
+  renderChart,
+  renderText,
+} from './kit/chart.ts';
+import { MANUAL } from './kit/documented-examples.ts';
+import { everyFeature } from './kit/every-feature.ts';
+import { LocalPods } from './kit/local-pods.ts';
+
+const scratch = mkdtempSync(join(tmpdir(), 'moldau-chart-'));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+const FORMER = join(scratch, 'deploy/helm/moldau');
+const install = async (values: object) => parseRelease(await renderChart(FORMER, values));
+const { url, endpoint, existingSecret } = everyFeature.tieredStorage;
+const formerFeatures = { ...everyFeature, tieredStorage: { url, endpoint, existingSecret } };
+const global = { storageClass: 'fast' };
+
+/** The fields that Kubernetes does not let an upgrade change. */
+function immutableFields(release: Release): object {
+  const { replicas: _, template: __, updateStrategy: ___, ...statefulSet } = release.get('StatefulSet').spec;
+  const services = release.manifests.filter(({ kind }) => kind === 'Service');
+  return { statefulSet, services: services.map(({ metadata, spec }) => [metadata.name, spec.clusterIP]) };
+}
+
+describe.skipIf(helm === undefined)('a release of the former chart', () => {
+  beforeAll(() => {
+    const input = execFileSync('git', ['archive', RELEASES[12], 'deploy/helm'], { cwd: join(CHART, '../../..') });
+    execFileSync('tar', ['-x'], { cwd: scratch, input });
+  });
+
+  test.each([
+    {},
+    formerFeatures,
+    { replicas: 1, tieredStorage: { url }, extraEnv: [{ name: 'KAFKA_NUM_PARTITIONS', value: 3 }] },
+    {
+      global: { ...global, imageRegistry: 'a.example' },
+      persistence: { storageClass: 'slow' },
+      image: { repository: 'b.example/moldau' },
+    },
+  ])('keeps its immutable fields and its pods (%#)', async (values) => {
+    const [before, after] = [await install(values), await render(values)];
+    expect(immutableFields(after)).toEqual(immutableFields(before));
+    expect(after.pod).toEqual(before.pod);
+  });
+
+  test('upgrades with --reuse-values, which keeps the former defaults', async () => {
+    const chart = join(scratch, 'reused');
+    cpSync(CHART, chart, { recursive: true });
+    cpSync(join(FORMER, 'values.yaml'), join(chart, 'values.yaml'));
+    const after = parseRelease(await renderChart(chart, formerFeatures));
+    expect(after.get('StatefulSet').spec).toEqual((await install(formerFeatures)).get('StatefulSet').spec);
+  });
+
+  test.each([
+    [{ global }, { global }],
+    [
+      { global: { defaultStorageClass: 'fast' }, persistence: { volumes: 2 } },
+      { global, persistence: { volumes: 2 } },
+    ],
+    [{ persistence: { storageClass: 'slow' } }, { global }],
+  ])('with %j keeps the class of its claims under helm upgrade', async (former, values) => {
+    const before = await install(former);
+    using api = await apiServer(before.get('StatefulSet'));
+    const text = await renderText(values, '--is-upgrade', ...api.options);
+    expect(immutableFields(parseRelease(text))).toEqual(immutableFields(before));
+    expect(text).toContain('WARNING: The global storage class "fast" does not apply, because an upgrade cannot');
+    expect(text).not.toContain('--global-class');
+  });
+
+  test('stops in the Job where Helm cannot see the claims, and the advice keeps their class', async () => {
+    const before = await install({ global });
+    await using pods = await LocalPods.create();
+    const message = await pods.resize(await render({ global }), before).catch(String);
+    const advice = /set (persistence\S+)/.exec(message)![1]!;
+    const after = await render({ global }, '--set', advice);
+    expect(immutableFields(after)).toEqual(immutableFields(before));
+    await pods.resize(after, before);
+  });
+});
+
+describe.skipIf(helm === undefined)('the Job', () => {
+  test('passes a first installation with a global class, and its next upgrade', async () => {
+    using api = await apiServer();
+    const release = await render({ global }, ...api.options);
+    expect(release.get('StatefulSet').spec.volumeClaimTemplates[0].spec.storageClassName).toBe('fast');
+    await using pods = await LocalPods.create();
+    await pods.resize(release);
+    await pods.resize(release, release);
+  });
+
+  test("is applied before everything else by the manual's commands for kubectl", async () => {
+    const commands = readFileSync(MANUAL, 'utf8').matchAll(/helm template .* values\.yaml (.*) \| kubectl apply/g);
+    const [first, second] = await Promise.all(Array.from(commands, ([, words]) => render({}, ...words!.split(' '))));
+    const names = ({ manifests }: Release) => manifests.map(({ kind, metadata }) => `${kind}/${metadata.name}`).sort();
+    expect(names(first!)).toEqual(['ConfigMap/moldau-resize', 'Job/moldau-resize']);
+    expect([...names(first!), ...names(second!)].sort()).toEqual(names(await render()));
+  });
+
+  test('needs no object of the release but its own ConfigMap, because Argo CD runs it first', async () => {
+    const { job, manifests } = await render(everyFeature);
+    const sources = job.spec.template.spec.volumes.flatMap((volume: Manifest) => volume.projected?.sources ?? volume);
+    const required = sources.flatMap(({ configMap }: Manifest) =>
+      configMap && !configMap.optional ? configMap.name : [],
+    );
+    expect(required).toEqual(['moldau-resize']);
+    expect(manifests.filter(({ kind }) => kind === 'Secret' || kind === 'ServiceAccount')).toEqual([]);
+  });
+});

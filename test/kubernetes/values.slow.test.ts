@@ -1,0 +1,185 @@
+// Values as people write them: each gives the clean result, or one message that names the cause.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { nodeSettings, type Setting } from '@moldau/core';
+import { describe, expect, test } from 'vitest';
+import { CHART, helm, type Release, render, renderText } from './kit/chart.ts';
+
+const KEY_ID = 'REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID';
+const SECRET_KEY = 'REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY';
+const url = 's3://records';
+const sasl = { enabled: true, existingSecret: 'admin' };
+const serviceMonitor = { enabled: true };
+
+const settingsOf = (release: Release) => JSON.parse(release.get('ConfigMap').data['cluster.json']).settings;
+const fromSecret = (name: string) => ({ name, valueFrom: { secretKeyRef: { name: 'mine', key: name } } });
+const env = (variables: object) => ({ extraEnv: Object.entries(variables).map(([name, value]) => ({ name, value })) });
+
+describe.skipIf(helm === undefined)('the values of the Helm chart', () => {
+  test.each(['off', 'OFF', 'no', 'false'])(
+    'give %s without quotes to every setting with the keyword off',
+    async (word) => {
+      const takesOff = ({ allowed, spellings }: Setting) => allowed?.includes('off') || spellings?.off !== undefined;
+      const names = Object.entries<Setting>(nodeSettings).flatMap(([name, setting]) => (takesOff(setting) ? name : []));
+      expect(names).toContain('balancer.mode');
+      const release = await render(`
+      config: { ${names.map((name) => `${name}: ${word}`).join(', ')}, auto.create.topics.enable: ${word} }
+      extraEnv: [{ name: KAFKA_CFG_AUDIT_LOG, value: ${word} }, { name: DEBUG, value: ${word} }]`);
+      const expected = Object.fromEntries(names.map((name) => [name, 'off']));
+      expect(settingsOf(release)).toMatchObject({ ...expected, 'auto.create.topics.enable': 'false' });
+      expect(release.environment).toMatchObject({ KAFKA_CFG_AUDIT_LOG: 'off', DEBUG: 'false' });
+    },
+  );
+
+  test('give a list in extraEnv as they do in config', async () => {
+    const { environment } = await render(
+      env({ MOLDAU_LOG_CLEANUP_POLICY: ['compact', 'delete'], KAFKA_SUPER_USERS: ['User:a', 'User:b'] }),
+    );
+    expect(environment).toMatchObject({
+      MOLDAU_LOG_CLEANUP_POLICY: 'compact,delete',
+      KAFKA_SUPER_USERS: 'User:a;User:b',
+    });
+  });
+
+  test.each<[string, object]>([
+    ['static', { extraEnv: [`MOLDAU_${KEY_ID}`, `MOLDAU_${SECRET_KEY}`].map(fromSecret) }],
+    ['static', { extraEnv: [`KAFKA_${KEY_ID}`, `KAFKA_CFG_${SECRET_KEY}`].map(fromSecret) }],
+    ['static', env({ [`MOLDAU_${KEY_ID}`]: 12_345_678, [`MOLDAU_${SECRET_KEY}`]: '$(PASSWORD)' })],
+    [
+      'static',
+      { config: { 'remote.log.storage.s3.access.key.id': 'id' }, extraEnv: [fromSecret(`MOLDAU_${SECRET_KEY}`)] },
+    ],
+    ['static', { tieredStorage: { url, existingSecret: 'bucket' }, extraEnv: [fromSecret(`MOLDAU_${KEY_ID}`)] }],
+    ['aws', env({ [`MOLDAU_${KEY_ID}`]: '', [`MOLDAU_${SECRET_KEY}`]: null })],
+    ['aws', { extraEnv: ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY'].map(fromSecret) }],
+  ])('select %s credentials for %j', async (credentials, values) => {
+    const release = await render({ tieredStorage: { url }, ...values });
+    expect(settingsOf(release)['remote.log.storage.s3.credentials']).toBe(credentials);
+  });
+
+  test('give the nodes and the Job a truststore, a proxy and encryption', async () => {
+    const truststore = { existingConfigMap: 'bundle', key: 'cas.p12' };
+    const proxy = { url: 'environment', existingSecret: 'proxy' };
+    const release = await render({
+      tieredStorage: { url, truststore, proxy, encryption: { type: 'aws:kms', kmsKeyId: 'alias/a' } },
+    });
+    expect(settingsOf(release)).toMatchObject({
+      'remote.log.storage.s3.ssl.truststore.location': '/etc/moldau/store/truststore',
+      'remote.log.storage.s3.proxy.url': 'environment',
+      'remote.log.storage.s3.server.side.encryption': 'aws:kms',
+      'remote.log.storage.s3.kms.key.id': 'alias/a',
+    });
+    for (const { spec } of [release.pod, release.job.spec.template]) {
+      const configMap = { name: 'bundle', items: [{ key: 'cas.p12', path: 'truststore' }] };
+      expect(spec.volumes).toContainEqual({ name: 'store-truststore', configMap });
+      const valueFrom = { secretKeyRef: { name: 'proxy', key: 'password' } };
+      expect(spec.containers[0].env).toContainEqual({ name: 'MOLDAU_REMOTE_LOG_STORAGE_S3_PROXY_PASSWORD', valueFrom });
+    }
+  });
+
+  test.each<[object, object, string | undefined]>([
+    [{ storageClass: 'fast' }, {}, 'fast'],
+    [{ defaultStorageClass: 'usual' }, {}, 'usual'],
+    [{ storageClass: 'fast', defaultStorageClass: 'usual' }, {}, 'fast'],
+    [{ storageClass: '', defaultStorageClass: null }, {}, undefined],
+    [{ storageClass: '-' }, {}, ''],
+    [{ storageClass: 'fast' }, { storageClass: 'own' }, 'own'],
+    [{ storageClass: 'fast' }, { ignoreGlobalStorageClass: true }, undefined],
+  ])('take the class of all claims from global %j and persistence %j', async (global, persistence, name) => {
+    const { spec } = (await render({ global, persistence: { volumes: 2, ...persistence } })).get('StatefulSet');
+    expect(spec.volumeClaimTemplates.map((claim: typeof spec) => claim.spec.storageClassName)).toEqual([name, name]);
+  });
+
+  test.each([
+    ['a.example', 'moldau/moldau', 'a.example/moldau/moldau:dev'],
+    ['a.example:5000/cache/', 'moldau', 'a.example:5000/cache/moldau:dev'],
+    ['a.example', 'localhost/moldau', 'localhost/moldau:dev'],
+    ['a.example', 'b:5000/moldau', 'b:5000/moldau:dev'],
+    ['a.example', 'a.example/moldau', 'a.example/moldau:dev'],
+  ])('take the image from the global registry %s and the repository %s', async (imageRegistry, repository, image) => {
+    const global = { imageRegistry, imagePullSecrets: ['a', { name: 'b' }] };
+    const values = { global, image: { repository }, imagePullSecrets: [{ name: 'b' }, 'c'] };
+    const { pod, job } = await render(values);
+    for (const { spec } of [pod, job.spec.template])
+      expect(spec).toMatchObject({
+        containers: [{ image }],
+        imagePullSecrets: ['a', 'b', 'c'].map((name) => ({ name })),
+      });
+    expect((await renderText(values)).includes('WARNING: global.imageRegistry')).toBe(!image.startsWith('a.example'));
+  });
+
+  test('leave the ids to OpenShift, and the image then still proves that it is not root', async () => {
+    const { pod, job } = await render({ podSecurityContext: { runAsUser: null, runAsGroup: null, fsGroup: null } });
+    for (const { spec } of [pod, job.spec.template])
+      expect(Object.keys(spec.securityContext)).toEqual(['fsGroupChangePolicy', 'runAsNonRoot', 'seccompProfile']);
+    const [, id] = /^USER (.*)/m.exec(readFileSync(join(CHART, '../../Dockerfile'), 'utf8'))!;
+    expect(readFileSync(join(CHART, '../../root/etc/passwd'), 'utf8')).toContain(`\nnode:x:${id}:`);
+  });
+
+  test.each<object>([
+    { sasl, serviceMonitor, ...env({ MOLDAU_HTTP_OPEN_PAGES: '/metrics' }) },
+    { sasl, serviceMonitor, extraEnv: [fromSecret('MOLDAU_HTTP_OPEN_PAGES')] },
+    { replicas: 5, config: { 'min.insync.replicas': 4 }, ...env({ KAFKA_DEFAULT_REPLICATION_FACTOR: 5 }) },
+    { replicas: 5, config: { 'min.insync.replicas': 4 }, extraEnv: [fromSecret('KAFKA_DEFAULT_REPLICATION_FACTOR')] },
+    env({ MOLDAU_DEFAULT_REPLICATION_FACTOR: 3, KAFKA_DEFAULT_REPLICATION_FACTOR: 9, BACKUP_REPLICATION_FACTOR: 9 }),
+    env({ MOLDAU_CONSOLE_TOKEN: 'in-the-open' }),
+    { resources: { requests: { cpu: 0.5, memory: 1e9 }, limits: { cpu: '2', memory: '1.5G' } } },
+  ])('accept %j', async (values) => {
+    expect(await renderText(values)).toContain('kind: StatefulSet');
+  });
+
+  test.each<[object | string, string]>([
+    ['config: { balancer.mode: on }', 'config.balancer.mode is on, yes or true, but takes a keyword'],
+    [
+      { replicas: 1, ...env({ KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: '3' }) },
+      'extraEnv: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR is 3, but replicas is 1',
+    ],
+    [env({ KAFKA_CFG_DEFAULT_REPLICATION_FACTOR: 4 }), 'is 4, but replicas is 3'],
+    [env({ MOLDAU_MIN_INSYNC_REPLICAS: 4 }), 'a partition has only 3 replicas'],
+    [{ config: { 'min.insync.replicas': 3 }, ...env({ KAFKA_DEFAULT_REPLICATION_FACTOR: 2 }) }, 'only 2 replicas'],
+    [{ serviceMonitor, ...env({ KAFKA_AUTHORIZER_CLASS_NAME: 'moldau' }) }, 'Prometheus cannot authenticate'],
+    [env({ MOLDAU_LOG_RETENTION_MS: 2 ** 63 }), 'put it in quotes'],
+    [env({ MOLDAU_LOG_LEVEL: { a: 'b' } }), 'neither text nor a number'],
+    [env({ 'MOLDAU_LOG_LEVEL=debug': null }), 'is not the name of a setting'],
+    [{ extraEnv: [1, 2].map((value) => ({ name: 'KAFKA_NUM_PARTITIONS', value })) }, 'KAFKA_NUM_PARTITIONS twice'],
+    [{ tieredStorage: { url }, extraEnv: [fromSecret(`MOLDAU_${SECRET_KEY}`)] }, 'only one of the two S3 keys'],
+    [{ tieredStorage: { truststore: { existingSecret: 'ca' } } }, 'has a truststore, but no bucket'],
+    [{ tieredStorage: { url: 'file:///a', proxy: { url: 'environment' } } }, 'has a proxy, but no bucket'],
+    [{ tieredStorage: { encryption: { type: 'AES256' } } }, 'has encryption, but no bucket'],
+    [
+      { tieredStorage: { url, truststore: { existingSecret: 'a', existingConfigMap: 'b' } } },
+      'both a Secret and a ConfigMap',
+    ],
+    [{ tieredStorage: { url, proxy: { existingSecret: 'proxy' } } }, 'no effect without a proxy'],
+    [{ tieredStorage: { url, encryption: { type: 'AES256', kmsKeyId: 'a' } } }, 'uses no KMS key'],
+    [{ persistence: { size: '100GB' } }, 'persistence.size is "100GB", which is not valid; write 100Gi'],
+    [{ persistence: { size: '1.5 tib' } }, 'write 1.5Ti'],
+    [{ persistence: { size: 100 } }, 'write a size such as 100Gi'],
+    [{ resources: { limits: { memory: '4GB' } } }, 'write 4Gi'],
+    [{ resources: { requests: { memory: '512m' } } }, 'write 512Mi'],
+    [{ resources: { requests: { cpu: '2 cores' } } }, 'such as 2 or 500m'],
+    [{ tieredStorage: { url, endpoint: 'minio:9000' } }, 'write http://minio:9000, or https://minio:9000 if'],
+    [{ tieredStorage: { url, proxy: { url: 'squid:3128' } } }, 'write http://squid:3128'],
+    [
+      { tieredStorage: { url, endpoint: 'https://a:tea@minio' } },
+      'endpoint is not valid; write a URL without credentials',
+    ],
+    [{ tieredStorage: { url, proxy: { url: 'http://a:tea@squid' } } }, 'proxy.url is not valid; write'],
+    [{ tieredStorage: { url: 'records/shop' } }, 'write s3://BUCKET/PREFIX'],
+    [{ tieredStorage: { url, region: 'EU (Frankfurt)' } }, 'such as eu-central-1'],
+    [{ decommissionTimeout: '1h30m' }, 'with one unit, such as 30s, 90m'],
+    [{ serviceMonitor: { interval: 30 } }, 'with one unit'],
+    [{ tls: { enabled: true, existingSecret: 'certs/moldau' } }, "an object in the release's namespace"],
+    [{ imagePullSecrets: [{ name: 'My_Registry' }] }, 'a name in imagePullSecrets is "My_Registry"'],
+    [{ clusterDomain: 'cluster.local.' }, 'without a dot at either end'],
+    [{ image: { tag: 'v 1' } }, 'a tag such as'],
+    [{ global: { imageRegistry: 'https://a.example' } }, 'a host without a scheme'],
+    [{ global: { storageClass: 'Fast SSD' } }, 'the name of a StorageClass'],
+  ])('reject %j', async (values, reason) => {
+    await expect(renderText(values)).rejects.toThrow(reason);
+  });
+
+  test('have no pattern in the schema, because Helm would print it as the message', () => {
+    expect(readFileSync(join(CHART, 'values.schema.json'), 'utf8')).not.toContain('"pattern"');
+  });
+});
