@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Manifest } from './chart.ts';
 
-const APPS = { groupVersion: 'apps/v1', version: 'v1' };
+const group = (name: string) => ({ name, versions: [{ groupVersion: `${name}/v1`, version: 'v1' }] });
 const resources = (groupVersion: string, ...kinds: string[]) => ({
   kind: 'APIResourceList',
   groupVersion,
@@ -19,7 +19,8 @@ export async function apiServer(installed?: Manifest): Promise<{ options: string
     '/version': { major: '1', minor: '34', gitVersion: 'v1.34.0' },
     '/api': { kind: 'APIVersions', versions: ['v1'] },
     '/api/v1': resources('v1', 'ConfigMap', 'Service'),
-    '/apis': { kind: 'APIGroupList', groups: [{ name: 'apps', versions: [APPS], preferredVersion: APPS }] },
+    '/apis': { kind: 'APIGroupList', groups: ['apps', 'policy'].map(group) },
+    '/apis/policy/v1': resources('policy/v1', 'PodDisruptionBudget'),
     '/apis/apps/v1': resources('apps/v1', 'StatefulSet'),
     '/apis/apps/v1/namespaces/streams/statefulsets/moldau': installed,
   };
