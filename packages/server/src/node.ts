@@ -157,7 +157,7 @@ export class MoldauNode {
     const repair = repairServices(repaired, options, ports);
     this.#repairForClients = repair.forClients;
     const withoutQuorum = [this.stats.peerService(), discoveryService(describe), ...repair.forPeers];
-    const history = new HistoryGuard(this.identity.quorumId);
+    const history = new HistoryGuard(this.identity.quorumId, this.loader.image);
     const all = new Map([
       ...withoutQuorum,
       ...quorumService(this.quorum, versions, this.controller, history),
@@ -216,7 +216,7 @@ export class MoldauNode {
     await closingOnError(logs, () => checkLoneNodeSeeds(options, quorum, ports));
     logOutdatedVoterList(options, quorum, ports.logger);
     follower.follow(quorum);
-    const guarded = withoutCallsOfCopy(options, quorum, new HistoryGuard(identity.quorumId).ports(ports));
+    const guarded = withoutCallsOfCopy(options, quorum, new HistoryGuard(identity.quorumId, loader.image).ports(ports));
     const parts = { identity, liveIdentity, logs, quorum, quorumChannel, loader, metadataLog: log, log, snapshots };
     const roles = openRoles(options, parts, announcement, guarded);
     const node = new MoldauNode({ ...parts, ...roles, follower, drill }, guarded, options);
@@ -432,7 +432,7 @@ function openRoles(
   const broker = new Broker(
     {
       ...identity,
-      recoveryId: new HistoryGuard(identity.quorumId).recoveryId,
+      recoveryId: new HistoryGuard(identity.quorumId, loader.image).recoveryId,
       configuration,
       endpoints,
       cleanShutdownEpoch: logs.cleanShutdownEpoch,

@@ -4,19 +4,12 @@ import { messages, methods } from '@moldau/rpc';
 import { describeSettings } from './founding/discovery-service.ts';
 import type { Established } from './founding/establish-identity.ts';
 import { type CallPorts, callPeer } from './peer-call.ts';
+import { partitionMethods } from './peer-methods.ts';
 import { knownNodes, type LogEndImage } from './recovery/log-contents.ts';
 import { storedRecovery } from './recovery/stored-recovery.ts';
 import { restrictedTransport } from './restricted-transport.ts';
 
 const KEY = 'node/peer-address';
-
-const { Broker, Participants, Replication, Shares } = methods;
-/** The methods by which a broker changes the partitions of another. */
-const partitionMethods: ReadonlySet<string> = new Set(
-  [Replication, Participants, Shares, [Broker.Forward, Broker.Ask, Broker.HandOver]]
-    .flatMap((service) => Object.values<{ readonly path: string }>(service))
-    .map(({ path }) => path),
-);
 
 /**
  * Throws if the directory is a copy, and its original still runs at the peer address of the directory's last start

@@ -1,16 +1,19 @@
 import type { Logger, Ports, Services, StreamAcceptor, Transport, Uuid } from '@moldau/core';
+import { type ClusterImage, SAFEGUARDS_VERSION, supportedLevel } from '@moldau/metadata';
 import { quorumIdOrigin } from '@moldau/raft';
 import { historyPath, methods } from '@moldau/rpc';
+import { partitionMethods, pathsOf } from '../peer-methods.ts';
 
 /**
  * The peer methods by which one node changes another's state. Raft's are not among them, because its messages carry the
  * quorum id (R24). Nor is AssignNodeId, whose caller has no history yet.
  */
 const guarded: ReadonlySet<string> = new Set(
-  [methods.Controller, methods.Replication, methods.Participants, [methods.Broker.Forward]]
-    .flatMap((service) => Object.values<{ readonly path: string }>(service).map(({ path }) => path))
-    .filter((path) => path !== methods.Controller.AssignNodeId.path),
+  [...pathsOf(methods.Controller), ...partitionMethods].filter((path) => path !== methods.Controller.AssignNodeId.path),
 );
+
+/** Version 0.1.0 calls and serves these under their plain paths. */
+const shareMethods: ReadonlySet<string> = new Set(pathsOf(methods.Shares));
 
 const WARNINGS_MAX = 16;
 
@@ -21,8 +24,10 @@ const WARNINGS_MAX = 16;
  */
 export class HistoryGuard {
   readonly #quorumId: Uuid | undefined;
+  readonly #image: Pick<ClusterImage, 'brokers'>;
 
-  constructor(quorumId: Uuid | undefined) {
+  constructor(quorumId: Uuid | undefined, image: Pick<ClusterImage, 'brokers'>) {
+    this.#image = image;
     this.#quorumId = quorumId !== undefined && quorumIdOrigin(quorumId) === 'recovery' ? quorumId : undefined;
   }
 
@@ -41,7 +46,7 @@ export class HistoryGuard {
     if (quorumId === undefined) return transport;
     return {
       open: (address, path, traffic) =>
-        transport.open(address, guarded.has(path) ? historyPath(path, quorumId) : path, traffic),
+        transport.open(address, this.#guards(path) ? historyPath(path, quorumId) : path, traffic),
     };
   }
 
@@ -64,8 +69,19 @@ export class HistoryGuard {
       );
     };
     const served = new Map(services);
-    for (const [path, accept] of services)
-      if (guarded.has(path)) served.set(path, reject).set(historyPath(path, quorumId), accept);
+    for (const [path, accept] of services) {
+      // No warning here: at the end of an upgrade, a broker of this cluster may use the plain path a moment longer.
+      const duringUpgrade: StreamAcceptor = (stream, peer) =>
+        this.#guards(path) ? stream.cancel() : accept(stream, peer);
+      if (guarded.has(path))
+        served.set(path, shareMethods.has(path) ? duringUpgrade : reject).set(historyPath(path, quorumId), accept);
+    }
     return served;
+  }
+
+  #guards(path: string): boolean {
+    if (!shareMethods.has(path)) return guarded.has(path);
+    const brokers = [...this.#image.brokers.values()];
+    return brokers.every(({ fenced, features }) => fenced || supportedLevel(features, SAFEGUARDS_VERSION) > 0);
   }
 }
