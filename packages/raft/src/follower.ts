@@ -71,6 +71,7 @@ export function handleFollowerResponse(
     return;
   }
   role.hasFetched = true;
+  role.hasReportedDuplicate = false;
   role.expiresAt = instantAfter(now, quorum.settings.fetchTimeoutMs);
   if (response.type === 'fetch') handleFetchResponse(quorum, role, response);
   if (response.type === 'fetchSnapshot') handleSnapshotPart(quorum, role, response, now);

@@ -29,6 +29,8 @@ export interface Follower {
   expiresAt: Instant;
   /** A fetch has succeeded, and nothing has suggested since that the leader is gone. Pre-votes are then rejected. */
   hasFetched: boolean;
+  /** Since its last successful fetch, this follower has told a process that it is a duplicate of the leader. */
+  hasReportedDuplicate: boolean;
   inFlight: RaftRequest | undefined;
   fetchAt: Instant;
   /** An effect is changing the log. No request is sent until it is done. */

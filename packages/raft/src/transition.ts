@@ -64,6 +64,7 @@ export function becomeFollower(
       leader,
       expiresAt,
       hasFetched: false,
+      hasReportedDuplicate: false,
       inFlight: undefined,
       fetchAt: now,
       changingLog: false,

@@ -45,20 +45,29 @@ export function mayBeDuplicate(quorum: QuorumState, request: RaftRequest, now: I
   if (role.name === 'leader') return runsAlready(quorum, role, request, preferred, now);
   if (role.name !== 'follower' || !role.hasFetched) return false;
   if (request.type === 'fetch' && sender.id === leader && hasVoterKey) return true;
-  // The only voter elects itself, and so does its clone at the same address. The original's new epoch ends the fetch.
-  if (request.type === 'beginQuorumEpoch' && voters.ids.length === 1 && sender.id === leader && request.epoch > epoch)
-    return true;
+  if (request.type === 'beginQuorumEpoch' && voters.ids.length === 1 && sender.id === leader) {
+    // A clone of the only voter elects itself, in any epoch and at any address. The original's new epoch ends the fetch.
+    const isElsewhere = voters.isKeyed && sender.address !== quorum.addresses.ofLeader;
+    if (request.epoch > epoch || isElsewhere) return true;
+  }
   const isOwnLeader = 'leaderId' in request && request.leaderId === leader && request.epoch === epoch;
   return !isOwnLeader && recorded !== undefined && recorded !== sender.address;
 }
 
-/** Rejects such a request. The leader probes the previous process, and a follower is certain only about its own leader. */
+/**
+ * Rejects such a request. The leader probes the previous process. A follower is certain only about its own leader, and
+ * only once for each response, because a leader that has moved from a silent machine must not halt.
+ */
 export function rejectDuplicate(quorum: QuorumState, request: RaftRequest, now: Instant): RaftResponse {
   const { role, leader } = quorum;
   const { id, directoryId } = senderOf(request);
   const previous = role.name === 'leader' && directoryId ? role.replicas.get(keyText(id, directoryId)) : undefined;
   if (previous !== undefined) probe(quorum, previous, now);
-  const isCertain = role.name === 'leader' || leader === id;
+  let isCertain = role.name === 'leader';
+  if (role.name === 'follower' && leader === id) {
+    isCertain = !role.hasReportedDuplicate;
+    role.hasReportedDuplicate = true;
+  }
   return baseResponse(quorum, request, isCertain ? Errors.DUPLICATE_VOTER : Errors.NOT_LEADER_OR_FOLLOWER);
 }
 

@@ -4,12 +4,14 @@ import type { QuorumPorts } from '../quorum-ports.ts';
 import type { QuorumState } from '../quorum-state.ts';
 import { senderOf } from './duplicate-process.ts';
 
-/** Events that follow each other within the fetch timeout. */
+/** Events that follow each other within TIMEOUTS_BETWEEN fetch timeouts. */
 interface Series {
   readonly since: Instant;
   readonly last: Instant;
 }
 
+/** Fetches and announcements each come twice per timeout, and an announcement counts only after a fetch. */
+const TIMEOUTS_BETWEEN = 2;
 /** After a restart the rejections end within one fetch timeout. These many timeouts prove a second process. */
 const TIMEOUTS_TO_WARN = 2;
 const TIMEOUTS_TO_HALT = 3;
@@ -60,20 +62,23 @@ export class DuplicateWatch {
   /** A duplicate halts, because it would take the original's place, with older data, at that one's next restart. */
   noteResponse({ type, error }: RaftResponse): void {
     if (type === 'fetch' && error === Errors.NONE) this.noteFetch();
-    // A copy of the only voter never fetches. The observers reject its BeginQuorumEpoch.
-    const counts = type === 'fetch' || (type === 'beginQuorumEpoch' && this.#quorum.isOnlyVoter);
-    if (this.#isEstablished || !counts || error !== Errors.DUPLICATE_VOTER) return;
+    // The only voter never fetches. If the observers follow another process, it halts even if it is the original, because
+    // it would go on as a second cluster.
+    const isDeserted = type === 'beginQuorumEpoch' && this.#quorum.isOnlyVoter;
+    const counts = isDeserted || (type === 'fetch' && !this.#isEstablished);
+    if (!counts || error !== Errors.DUPLICATE_VOTER) return;
     this.#rejected = this.#extended(this.#rejected);
-    if (this.#lasts(this.#rejected, TIMEOUTS_TO_HALT))
-      this.#ports.halt(
-        `another process runs as node ${this.#quorum.settings.nodeId}, and this directory is a copy of its directory; ` +
-          'empty this one, or for a restore drill mark it with moldau storage mark-restored --drill',
-      );
+    if (!this.#lasts(this.#rejected, TIMEOUTS_TO_HALT)) return;
+    const advice = isDeserted
+      ? 'the other nodes follow it; one directory is a copy of the other, so find out which has the newer records before you empty one'
+      : 'this directory is a copy of its directory; empty this one, or for a restore drill mark it with moldau storage mark-restored --drill';
+    this.#ports.halt(`another process runs as node ${this.#quorum.settings.nodeId}, and ${advice}`);
   }
 
   #extended(series: Series | undefined): Series {
     const now = this.#ports.clock.now();
-    const continues = series !== undefined && now - series.last <= this.#quorum.settings.fetchTimeoutMs;
+    const gapMs = TIMEOUTS_BETWEEN * this.#quorum.settings.fetchTimeoutMs;
+    const continues = series !== undefined && now - series.last <= gapMs;
     return { since: continues ? series.since : now, last: now };
   }
 

@@ -191,36 +191,80 @@ test('a single node that was killed does not wait for its own session at a new a
   expect(nodes.scheduler.now - startedAt).toBeLessThan(1000);
 });
 
-test.each([
-  ['its own address', 'x', {}],
-  ['the same address', 'a', {}],
-  ['its own address, as a static voter', 'x', STATIC],
-])('a clone of the only voter that advertises %s reaches no partition of the cluster', async (_, host, mode) => {
-  const settings = (id: number) => ({
-    ...mode,
-    'node.id': id,
-    'process.roles': id === 1 ? 'broker,controller' : 'broker',
-    'controller.quorum.voters': `1@a:${PEER_PORT}`,
-  });
+/** Node 1 is the only voter, and listens on `host`. */
+function besideOnlyVoter(id: number, host = 'a') {
+  const roles = id === 1 ? 'broker,controller' : 'broker';
+  return { 'node.id': id, 'process.roles': roles, 'controller.quorum.voters': `1@${host}:${PEER_PORT}` };
+}
+
+async function clusterWithOneVoter(ofVoter = {}, ofBrokers = ofVoter): Promise<ScriptedNodes> {
   const nodes = new ScriptedNodes();
-  for (const [index, name] of ORIGINALS.entries()) nodes.start(name, settings(index + 1));
+  for (const [index, name] of ORIGINALS.entries())
+    nodes.start(name, { ...besideOnlyVoter(index + 1), ...(index === 0 ? ofVoter : ofBrokers) });
   await nodes.ready(...ORIGINALS);
   await nodes.asClient('a', ({ admin }) => admin.createTopic({ name: 'orders', partitions: 3, replicationFactor: 3 }));
   await nodes.pass(1000);
-  const before = controlState(nodes);
-  const sent = new Set<string>();
-  nodes.network.intercept(({ incarnation, method }) => {
-    if (incarnation.name === 'x') sent.add(method);
-    return 0;
-  });
+  return nodes;
+}
+
+test.each([
+  ['its own address', 'x', {}, 'running'],
+  ['the same address', 'a', {}, 'running'],
+  ['its own address, as a static voter', 'x', STATIC, 'running'],
+  ['its own address, and leads the same epoch,', 'x', {}, 'stopped'],
+])(
+  'a clone of the only voter that advertises %s reaches no partition of the cluster',
+  async (_, host, mode, copied) => {
+    const nodes = await clusterWithOneVoter(mode);
+    if (copied === 'stopped') nodes.machine('a').crash('process');
+    nodes.copyDisk('a', 'x');
+    if (copied === 'stopped') {
+      nodes.start('a', besideOnlyVoter(1));
+      await nodes.ready(...ORIGINALS);
+      const partitions = () => controlState(nodes).flatMap(({ partitions }) => partitions);
+      await nodes.until('the preferred replicas lead', () =>
+        partitions().every((one) => one.leader === one.replicas[0]),
+      );
+      await nodes.pass(5000);
+    }
+    const before = controlState(nodes);
+    const sent = new Set<string>();
+    nodes.network.intercept(({ incarnation, method }) => {
+      if (incarnation.name === 'x') sent.add(method);
+      return 0;
+    });
+    nodes.mayHalt.add('x');
+    for (const name of ORIGINALS) nodes.network.cut('x', name);
+    nodes.start('x', { ...mode, ...besideOnlyVoter(1, host) }, host);
+    await nodes.until('the clone leads', () => nodes.node('x')?.quorum.status().leader === 1);
+    nodes.network.heal();
+    await nodes.pass(15_000);
+    expect(controlState(nodes)).toEqual(before);
+    expect(sent).not.toContain(methods.Replication.Fetch.path);
+    if (mode !== STATIC) expect(nodes.logged).toContainEqual(expect.stringMatching('^x: halted: another process runs'));
+  },
+);
+
+test('the only voter moves from a silent machine, although the brokers wait long for that one', async () => {
+  const nodes = await clusterWithOneVoter({}, { 'controller.quorum.fetch.timeout.ms': 30_000 });
+  for (const name of ['b', 'c', 'x']) nodes.network.cut('a', name);
   nodes.copyDisk('a', 'x');
-  nodes.mayHalt.add('x');
-  for (const name of ORIGINALS) nodes.network.cut('x', name);
-  nodes.start('x', { ...settings(1), 'controller.quorum.voters': `1@${host}:${PEER_PORT}` }, host);
-  await nodes.until('the clone leads', () => nodes.node('x')?.quorum.status().leader === 1);
+  nodes.start('x', besideOnlyVoter(1, 'x'));
+  const recorded = () => nodes.node('b')!.loader.image.voters![0]!.address;
+  await nodes.until('the brokers follow it', () => recorded() === `x:${PEER_PORT}`);
+});
+
+test('the only voter halts when it finds that the brokers follow its clone', async () => {
+  const nodes = await clusterWithOneVoter();
+  await nodes.pass(10_000);
+  for (const name of ['b', 'c', 'x']) nodes.network.cut('a', name);
+  nodes.copyDisk('a', 'x');
+  nodes.mayHalt.add('a');
+  nodes.start('x', besideOnlyVoter(1, 'x'));
+  await nodes.until('the brokers follow the clone', () => nodes.node('b')!.quorum.status().epoch > 1);
+  await nodes.pass(2000);
   nodes.network.heal();
   await nodes.pass(15_000);
-  expect(controlState(nodes)).toEqual(before);
-  expect(sent).not.toContain(methods.Replication.Fetch.path);
-  if (mode !== STATIC) expect(nodes.logged).toContainEqual(expect.stringMatching('^x: halted: another process runs'));
+  expect(nodes.logged).toContainEqual(expect.stringMatching('^a: halted: another process runs.*newer records'));
+  expect(nodes.node('x')!.quorum.status().leader).toBe(1);
 });
