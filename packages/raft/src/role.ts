@@ -29,7 +29,7 @@ export interface Follower {
   expiresAt: Instant;
   /** A fetch has succeeded, and nothing has suggested since that the leader is gone. Pre-votes are then rejected. */
   hasFetched: boolean;
-  /** Since its last successful fetch, this follower has told a process that it is a duplicate of the leader. */
+  /** Since its last successful fetch, this follower has rejected a duplicate of its leader with DUPLICATE_VOTER. */
   hasReportedDuplicate: boolean;
   inFlight: RaftRequest | undefined;
   fetchAt: Instant;

@@ -96,8 +96,8 @@ export const recoveryMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'server/src/recovery/history-guard.ts',
-        from: 'served.set(path, reject)',
-        to: 'served.set(path, accept)',
+        from: 'duringUpgrade : reject',
+        to: 'accept : accept',
       },
     ],
     test: 'server/src/recovery/history-guard.test.ts',
