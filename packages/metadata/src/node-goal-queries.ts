@@ -1,4 +1,5 @@
 import type { NodeId, Uuid } from '@moldau/core';
+import { listOf } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import type { ClusterImage } from './cluster-image.ts';
 import { ResourceType } from './configuration-image.ts';
@@ -71,7 +72,7 @@ export function cordonReason(image: ClusterImage, id: NodeId): string | undefine
   if (setting === undefined ? !image.brokers.get(id)?.cordoned : setting === '') return undefined;
   // A broker with one log directory registers no paths, and any value cordons it.
   const { logDirs = [] } = image.brokers.get(id) ?? {};
-  if (setting !== undefined && logDirs.some((path) => !isCordonedPath(setting.split(','), path))) return undefined;
+  if (setting !== undefined && logDirs.some((path) => !isCordonedPath(listOf(setting), path))) return undefined;
   return `broker ${id} is cordoned; to give it new replicas, remove its setting ${CORDONED_LOG_DIRS}`;
 }
 

@@ -1,4 +1,4 @@
-import { type Configuration, groupOwnSettings, ISO_DURATION, parseSetting } from '@moldau/core';
+import { type Configuration, durationOf, groupOwnSettings, parseSetting } from '@moldau/core';
 import type { ClusterImage } from './cluster-image.ts';
 import { ResourceType } from './configuration-image.ts';
 import { SHARE_STATE_VERSION, SHARE_VERSION } from './features.ts';
@@ -60,8 +60,7 @@ export function shareGroupSettings(image: Image, configuration: Configuration, g
 function offsetResetOf(text: string): ShareGroupSettings['offsetReset'] {
   const lower = text.toLowerCase();
   if (lower === 'latest' || lower === 'earliest') return lower;
-  const [, days = 0, hours = 0, minutes = 0, seconds = 0] = ISO_DURATION.exec(text.toUpperCase())!;
-  return Math.round((((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000);
+  return Math.round(durationOf(text.slice(text.indexOf(':') + 1))!);
 }
 
 /** Whether a group config belongs to share groups, and so needs `share.state.version`. */

@@ -189,3 +189,28 @@ test('the logger root stands for log.level of its broker, and no other logger ex
   expect(alter('2', 'root', null).errorCode).toBe(Errors.NONE);
   expect(level()).toBeUndefined();
 });
+
+test.each([
+  ['log.cleanup.policy', 'COMPACT, Delete', 'compact, delete'],
+  ['compression.type', 'ZSTD', 'zstd'],
+  ['log.message.timestamp.type', 'logappendtime', 'LogAppendTime'],
+  ['log.durability', 'PAGE_CACHE', 'page-cache'],
+  ['log.level', 'OFF', 'off'],
+])('%s=%s is stored as earlier versions spell it', (name, value, stored) => {
+  const resources = [
+    { resourceType: ResourceType.BROKER, resourceName: '', configs: [{ name, configOperation: 0, value }] },
+  ];
+  for (const api of ['incrementalAlterConfigs', 'alterConfigs'] as const) {
+    const cluster = twoBrokers();
+    cluster.call(api, { resources, validateOnly: false });
+    expect(cluster.image.configs.of(ResourceType.BROKER, '').get(name)).toBe(stored);
+  }
+});
+
+test('a new topic stores its keywords as earlier versions spell them', () => {
+  const cluster = twoBrokers();
+  const configs = [{ name: 'cleanup.policy', value: 'Compact' }];
+  const topics = [{ name: 'web', numPartitions: 1, replicationFactor: 1, assignments: [], configs }];
+  cluster.call('createTopics', { topics, timeoutMs: 1000, validateOnly: false });
+  expect(cluster.image.configs.of(ResourceType.TOPIC, 'web').get('cleanup.policy')).toBe('compact');
+});

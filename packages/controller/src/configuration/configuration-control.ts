@@ -6,6 +6,7 @@ import {
   idleListenerRow,
   idleSettings,
   listenerRow,
+  listOf,
   type NodeId,
   nodeSettings,
   parseSetting,
@@ -14,6 +15,7 @@ import {
   type Setting,
   topicSettings,
   unknownSetting,
+  withExactKeywords,
 } from '@moldau/core';
 import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import {
@@ -89,7 +91,10 @@ export class ConfigurationControl {
         return apiError(Errors.INVALID_REQUEST, 'a setting has no value; omit it to restore its default');
       const current = this.#image.configs.of(resource.type, resource.name).keys();
       const cleared = [...current].map((name) => [name, null] as const);
-      return new Map([...cleared, ...configs.map(({ name, value }) => [name, value] as const)]);
+      const given = configs.map(
+        ({ name, value }) => [name, withExactKeywords(settingOf(resource, name), value!)] as const,
+      );
+      return new Map([...cleared, ...given]);
     });
   }
 
@@ -192,7 +197,7 @@ export class ConfigurationControl {
       if (groupError) return groupError;
       const { logDirs } =
         (name === CORDONED_LOG_DIRS && this.#image.brokers.get(Number(resource.name) as NodeId)) || {};
-      const unknownDirectory = logDirs && unknownLogDir(value.split(','), logDirs);
+      const unknownDirectory = logDirs && unknownLogDir(listOf(value), logDirs);
       if (unknownDirectory) return apiError(Errors.INVALID_REQUEST, unknownDirectory);
       if (name === 'max.connections.per.ip' && parsed.value === 0)
         return apiError(
@@ -236,7 +241,7 @@ export class ConfigurationControl {
         apiError(Errors.INVALID_CONFIG, `${name}: ${unknownSetting(settingsOf(resource), name)}`)
       );
     if (value === null) return apiError(Errors.INVALID_REQUEST, `${name}: no value given`);
-    if (operation === Operation.SET) return value;
+    if (operation === Operation.SET) return withExactKeywords(setting, value);
     if (operation !== Operation.APPEND && operation !== Operation.SUBTRACT)
       return apiError(
         Errors.INVALID_REQUEST,
@@ -244,10 +249,10 @@ export class ConfigurationControl {
       );
     if (setting.type !== 'list')
       return apiError(Errors.INVALID_CONFIG, `${name}: append and subtract apply only to list settings`);
-    const current = listItems(
+    const current = listOf(
       this.#image.configs.of(resource.type, resource.name).get(name) ?? this.#default(name, setting),
     );
-    const given = listItems(value);
+    const given = listOf(withExactKeywords(setting, value));
     const rest = current.filter((item) => !given.includes(item));
     if (operation === Operation.SUBTRACT) return rest.join(',');
     return [...current, ...given.filter((item) => !current.includes(item))].join(',');
@@ -326,8 +331,4 @@ function validateScope(resource: ConfigResource, name: string): ApiError | undef
     Errors.INVALID_CONFIG,
     `${name}: must be the same on all brokers; set it cluster-wide, with an empty broker name`,
   );
-}
-
-function listItems(list: string): string[] {
-  return list.split(',').flatMap((item) => item.trim() || []);
 }

@@ -1,4 +1,11 @@
-import { type Configuration, type NodeId, parseSetting, topicSettings } from '@moldau/core';
+import {
+  type Configuration,
+  type NodeId,
+  parseSetting,
+  type Settings,
+  topicSettings,
+  withExactKeywords,
+} from '@moldau/core';
 import type { ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ClusterImage, topicSettingOrigins } from '@moldau/metadata';
 
@@ -11,6 +18,11 @@ export function validateTopicSetting(name: string, value: string | null): string
   if (value === null) return `${name}: no value given`;
   const parsed = parseSetting(name, value, topicSettings);
   return 'error' in parsed ? parsed.error : undefined;
+}
+
+/** Returns a valid value in the form in which it is stored. */
+export function storedTopicSetting(name: string, value: string): string {
+  return withExactKeywords((topicSettings as Settings)[name], value.trim());
 }
 
 /** Lists the effective value of every setting for a topic with these overrides. */

@@ -19,7 +19,12 @@ import {
   topicNameError,
 } from '@moldau/metadata';
 import { CompactionLags } from '../configuration/compaction-lags.ts';
-import { type DescribeSettings, settingsDescriber, validateTopicSetting } from '../configuration/topic-settings.ts';
+import {
+  type DescribeSettings,
+  settingsDescriber,
+  storedTopicSetting,
+  validateTopicSetting,
+} from '../configuration/topic-settings.ts';
 import { type Decision, respond } from '../decision.ts';
 import { firstLeaderEpoch } from '../remote/restored-epochs.ts';
 import type { TieredTopics } from '../remote/tiered-topics.ts';
@@ -184,7 +189,7 @@ export class TopicControl {
     if ('error' in assignments) return assignments;
     const topicId = this.#random.uuid();
     const { name, configs } = topic;
-    const overrides = new Map(configs.map((config) => [config.name, config.value!.trim()]));
+    const overrides = new Map(configs.map((config) => [config.name, storedTopicSetting(config.name, config.value!)]));
     const pinned = topic.assignments.length > 0 && hasOperations(this.#image);
     const records = [
       metadataRecord('TopicRecord', { name, topicId }),

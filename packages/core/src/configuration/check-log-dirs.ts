@@ -1,9 +1,9 @@
+import { listOf } from '../text/lists.ts';
 import type { Configuration } from './configuration.ts';
-import { doubtAboutDirectory } from './doubtful-value.ts';
+import { doubtAboutDirectory, type PathExists } from './doubtful-value.ts';
 import type { GivenSetting } from './given-setting.ts';
 
-/** Whether a file or directory exists. */
-export type PathExists = (path: string) => boolean;
+const LIST_ADVICE = 'write each path in full, and separate the paths with commas';
 
 /**
  * Returns one error for each suspicious entry of `log.dirs`. The node would work in such a directory, but its data
@@ -19,11 +19,26 @@ export function checkLogDirs(
   // An empty path would resolve to the working directory.
   if (paths.length > 1 && paths.includes(''))
     return [`${given.origin}=${given.text.trim()}: an entry is empty; remove the extra comma`];
-  const problems = paths.filter((path) => !exists(path)).map((path) => newDirectoryProblem(path, given, exists));
+  const problems = paths
+    .filter((path) => !exists(path))
+    .map((path) => newDirectoryProblem(path, given, exists, LIST_ADVICE));
   const reasons = [...problems, dataInDefaultDirectory(given, byDefault, exists)].filter(
     (reason) => reason !== undefined,
   );
   return reasons.map((reason) => `${given.origin}=${reason}`);
+}
+
+/** Like `checkLogDirs`, for `metadata.log.dir`. Only a new node with several log directories creates it. */
+export function checkMetadataLogDir(
+  configuration: Configuration,
+  given: GivenSetting | undefined,
+  exists: PathExists,
+): string[] {
+  const { 'log.dirs': logDirs, 'metadata.log.dir': path } = configuration;
+  if (given === undefined || path === null || logDirs.length < 2 || logDirs.includes(path)) return [];
+  if (exists(path) || logDirs.some((each) => exists(`${each}/state.mdb`))) return [];
+  const problem = newDirectoryProblem(path, given, exists);
+  return problem === undefined ? [] : [`${given.origin}=${problem}`];
 }
 
 /** Rejects a key file inside a log directory, because every copy of the data would then reveal the credentials. */
@@ -41,10 +56,15 @@ export function logDirContaining(configuration: Configuration, inner: string): s
   return configuration['log.dirs'].find((path) => plain(inner).startsWith(plain(path)));
 }
 
-function newDirectoryProblem(path: string, { lostBackslash }: GivenSetting, exists: PathExists): string | undefined {
+function newDirectoryProblem(
+  path: string,
+  { lostBackslash }: GivenSetting,
+  exists: PathExists,
+  listAdvice?: string,
+): string | undefined {
   const misread = Buffer.from(path, 'latin1').toString(); // An earlier version decoded the file as Latin-1.
   if (exists(misread)) return `${path}: its data is in ${misread}; rename that directory`;
-  const doubt = doubtAboutDirectory(path, lostBackslash);
+  const doubt = doubtAboutDirectory(path, exists, { lostBackslash, listAdvice });
   const inOneLine = path.replace(/\p{Cc}/gu, (control) => JSON.stringify(control).slice(1, -1));
   return doubt === undefined ? undefined : `${inOneLine}: ${doubt}`;
 }
@@ -59,7 +79,7 @@ function dataInDefaultDirectory(
   exists: PathExists,
 ): string | undefined {
   if (byDefault === undefined || /^(--set|MOLDAU_)/.test(origin)) return undefined;
-  const hasState = (paths: string) => paths.split(',').some((path) => exists(`${path.trim()}/state.mdb`));
+  const hasState = (paths: string) => listOf(paths).some((path) => exists(`${path}/state.mdb`));
   const [here, there] = [text, byDefault.text].map(hasState);
   return there && !here
     ? `${text}: the data of this node is in ${byDefault.text}; move it, or name that directory`

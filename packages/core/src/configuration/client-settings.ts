@@ -36,7 +36,6 @@ export const clientSettings = {
     meaning: 'Time after which the client refreshes its cluster metadata.' },
 
   'security.protocol': { type: 'enum', default: 'PLAINTEXT', allowed: ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'],
-    spellings: { plaintext: 'PLAINTEXT', ssl: 'SSL', sasl_plaintext: 'SASL_PLAINTEXT', sasl_ssl: 'SASL_SSL' },
     meaning: 'Protocol of the listener that the client connects to. SSL enables TLS, and SASL enables authentication.' },
   ...commonTlsSettings,
   ...clientSaslSettings,

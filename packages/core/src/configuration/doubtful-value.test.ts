@@ -16,6 +16,7 @@ describe('a suspicious data directory', () => {
     ['~/water', 'only a shell'],
     ['/disk-a,~/water', 'only a shell'],
     ['$HOME/water', 'only a shell'],
+    ['file:///water', 'a URL'],
     ['wat\ufffdr', 'UTF-8'],
   ])('%s is rejected with the reason', (value, reason) => {
     expect(errorsOf(value)).toEqual([expect.stringMatching(/^log\.dirs=.*create it first$/)]);
@@ -69,4 +70,44 @@ test.each(['/a,/b,', '/a, ,/b', ',/a'])('log.dirs=%s is rejected for its empty e
   expect(resolveConfiguration({ properties: `log.dirs=${value}`, isThere: () => true }).errors).toEqual([
     expect.stringContaining(`log.dirs=${value}: an entry is empty; remove the extra comma`),
   ]);
+});
+
+describe('several disks in one path', () => {
+  const paths = [
+    '/mnt/a/moldau /mnt/b/moldau',
+    '/mnt/a/moldau;/mnt/b/moldau',
+    '/mnt/d*/moldau',
+    '/mnt/a:/mnt/b',
+    '/mnt/a | /mnt/b',
+    '/mnt/a，/mnt/b',
+    './a ./b',
+    'a;b',
+    '/mnt/d?/moldau',
+    '/mnt/d[1-4]/moldau',
+    '/mnt/d{1..4}/moldau',
+    '[/mnt/a /mnt/b]',
+    String.raw`/mnt/a\n/mnt/b`,
+  ];
+  const resolve = (...sets: string[]) => resolveConfiguration({ sets, isThere: (path) => path === '/mnt' }).errors;
+
+  test.each([...paths, '/mnt/{a,b}/moldau', '[/mnt/a, /mnt/b]'])('log.dirs=%s is rejected', (path) => {
+    expect(resolve(`log.dirs=${path.replace('\\n', '\n')}`)[0]).toMatch(/log\.dirs=.*one directory; .* with commas/);
+  });
+
+  test.each(['/mnt/a,/mnt/b', '/mnt/a /mnt/b', '/mnt/m*'])(
+    'metadata.log.dir=%s is rejected where it has an effect',
+    (path) => {
+      expect(resolve('log.dirs=/a,/b', `metadata.log.dir=${path}`)).toEqual([
+        expect.stringMatching(/metadata\.log\.dir=.*name one directory/),
+      ]);
+      expect(resolve('log.dirs=/a', `metadata.log.dir=${path}`)).toEqual([]);
+    },
+  );
+
+  test.each(paths.slice(0, -1))('%s stays usable if it exists', (path) => expect(errorsOf(path, path)).toEqual([]));
+
+  test('a new directory may be below an existing one with such a name', () => {
+    expect(errorsOf('/mnt/[ssd]/moldau', '/mnt', '/mnt/[ssd]')).toEqual([]);
+    expect(errorsOf('/mnt/a/moldau /mnt/b', '/mnt', '/mnt/a', '/mnt/a/moldau', '/mnt/b')).toHaveLength(1);
+  });
 });

@@ -31,7 +31,7 @@ export { idleListenerRow, idleSettings, reasonUnsafeToIgnore } from './idle-sett
 export { listenerKey, listenerRow, listenerSetting, listenerSettingName } from './listener-settings.ts';
 export { nearestName } from './nearest-name.ts';
 export { nodeSettings, nodeSettingTables } from './node-settings.ts';
-export { formatSetting, type ParsedSetting, parseSetting } from './parse-setting.ts';
+export { formatSetting, type ParsedSetting, parseSetting, withExactKeywords } from './parse-setting.ts';
 export {
   placeholderIn,
   placeholderInClientValue,
@@ -59,7 +59,7 @@ export {
 } from './security-protocol.ts';
 export { MINUTE, MiB, SECOND, type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
 export { ownNameOf } from './setting-names.ts';
-export { DEAD_LETTER_TOPIC_CONFIGS, ISO_DURATION, SHARE_DELAY_MS_MAX } from './share-settings.ts';
+export { DEAD_LETTER_TOPIC_CONFIGS, SHARE_DELAY_MS_MAX } from './share-settings.ts';
 export { jaasFileIn, systemProperties } from './system-properties.ts';
 export { commonTlsSettings } from './tls-settings.ts';
 export { TLS_VERSIONS, type TlsVersion, tlsVersionsOf } from './tls-versions.ts';

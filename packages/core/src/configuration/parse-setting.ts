@@ -1,5 +1,6 @@
 import { INT32_MAX } from '../ids.ts';
 import { Secret } from '../secret.ts';
+import { keywordOf } from '../text/keywords.ts';
 import { doubtAbout } from './doubtful-value.ts';
 import { nodeSettings } from './node-settings.ts';
 import { type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
@@ -72,8 +73,21 @@ function hasForm({ type, form }: Setting, text: string): boolean {
 
 function member(setting: Setting, word: string): string | undefined {
   if (setting.allowed === undefined) return word;
-  const value = setting.spellings?.[word] ?? word;
+  const spelled = knownSpelling(setting, word);
+  const value = setting.spellings?.[spelled] ?? spelled;
   return setting.allowed.find((allowed) => allowed === value);
+}
+
+function knownSpelling({ allowed = [], spellings = {} }: Setting, word: string): string {
+  return keywordOf(word, [...allowed, ...Object.keys(spellings)]) ?? word;
+}
+
+/**
+ * Writes the keywords of a value in the letter case of their definition. The controller stores this form, because
+ * earlier versions and Kafka's clients know no other.
+ */
+export function withExactKeywords(setting: Setting | undefined, text: string): string {
+  return setting?.allowed === undefined ? text : text.replace(/[^\s,]+/g, (word) => knownSpelling(setting, word));
 }
 
 const LONG_MAX = 2n ** 63n - 1n;

@@ -211,3 +211,24 @@ test('a node starts with a warning if its minimum compaction lag exceeds the max
     notes: [expect.stringContaining(`${sets[0]} exceeds ${sets[1]}`)],
   });
 });
+
+test.each([
+  ['balancer.mode', 'OFF', 'off'],
+  ['balancer.mode', 'Heal', 'heal'],
+  ['console.access', 'TOKEN', 'token'],
+  ['process.roles', 'Broker,CONTROLLER', ['broker', 'controller']],
+  ['log.level', 'Off', 'silent'],
+  ['group.consumer.migration.policy', 'UPGRADE', 'upgrade'],
+])('%s=%s is a keyword in another letter case', (name, text, value) => {
+  expect(resolveConfiguration({ sets: [`${name}=${text}`] })).toMatchObject({
+    configuration: { [name]: value },
+    errors: [],
+  });
+});
+
+test('a listener name before a seed is ignored', () => {
+  const { configuration } = resolveConfiguration({
+    sets: ['controller.quorum.bootstrap.servers=CONTROLLER://a:9093,b:9093'],
+  });
+  expect(configuration['controller.quorum.bootstrap.servers']).toEqual(['a:9093', 'b:9093']);
+});

@@ -1,15 +1,17 @@
-import { checkLogDirs, type PathExists, secretInLogDirs } from './check-log-dirs.ts';
+import { promisesTls, withoutListenerName } from '../address.ts';
+import { checkLogDirs, checkMetadataLogDir, secretInLogDirs } from './check-log-dirs.ts';
 import { remoteStorageNotes, withRemoteStorageErrors } from './check-remote-storage.ts';
 import { type ClientConfiguration, defaultClientConfiguration } from './client-configuration.ts';
 import { clientSettings } from './client-settings.ts';
 import { type Configuration, defaultConfiguration } from './configuration.ts';
+import type { PathExists } from './doubtful-value.ts';
 import { settingsFromEnvironment } from './environment.ts';
 import type { GivenSetting } from './given-setting.ts';
 import { withoutLibrdkafkaNames } from './librdkafka-names.ts';
 import { withListenerSpelling } from './listener-spelling.ts';
 import { nodeSettings } from './node-settings.ts';
 import { parseProperties } from './properties.ts';
-import { readSets, readSettings } from './read-settings.ts';
+import { type ReadSettings, readSets, readSettings } from './read-settings.ts';
 import { reasonWithoutEffect } from './reason-without-effect.ts';
 import {
   disabledSecuritySettings,
@@ -88,7 +90,7 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
   const read = readSettings(nodeSettings, given, typosIn(layers, nodeTypoTargets()), disabledSecuritySettings(given));
   const voters = read.values['controller.quorum.voters'] ?? [];
   const isStandalone = Array.isArray(voters) && voters.length === 0;
-  const configuration = defaultConfiguration(read.values, isStandalone ? standaloneDefaults : {});
+  const configuration = defaultConfiguration(withPlainSeeds(read.values), isStandalone ? standaloneDefaults : {});
   return {
     configuration,
     given: new Set(Object.keys(read.values)),
@@ -108,8 +110,17 @@ export function resolveConfiguration(sources: ConfigurationSources): Resolved<Co
       ...securityErrors(given),
       ...secretInLogDirs(configuration, given),
       ...(isThere ? checkLogDirs(given.get('log.dirs'), defaults?.get('log.dirs'), isThere) : []),
+      ...(isThere ? checkMetadataLogDir(configuration, given.get('metadata.log.dir'), isThere) : []),
     ],
   };
+}
+
+/** Removes a `NAME://` before the seeds, as Kafka does. One that promises TLS stays, so that the node rejects it. */
+function withPlainSeeds(values: ReadSettings['values']): ReadSettings['values'] {
+  const seeds = values['controller.quorum.bootstrap.servers'];
+  if (!Array.isArray(seeds)) return values;
+  const plain = seeds.map((seed) => (promisesTls(seed) ? seed : withoutListenerName(seed)));
+  return { ...values, 'controller.quorum.bootstrap.servers': plain };
 }
 
 /** Returns the unvalidated text that takes precedence for each node setting, by canonical name. */

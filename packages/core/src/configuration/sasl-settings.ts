@@ -47,7 +47,6 @@ export const saslSettings = {
 // biome-ignore format: one line of properties and one line of description per setting
 export const clientSaslSettings = {
   'sasl.mechanism': { type: 'enum', default: null, allowed: ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'],
-    spellings: { plain: 'PLAIN', 'scram-sha-256': 'SCRAM-SHA-256', 'scram-sha-512': 'SCRAM-SHA-512', oauthbearer: 'OAUTHBEARER' },
     meaning: 'SASL mechanism. If unset, it is OAUTHBEARER with a token, PLAIN with a PlainLoginModule, and otherwise SCRAM-SHA-512.' },
   'username': { type: 'string', default: null, moldauOnly: true,
     meaning: 'User name for PLAIN or SCRAM authentication.' },

@@ -59,7 +59,7 @@ export const shareSettings = {
 } as const satisfies Settings;
 
 /** An ISO 8601 duration in days, hours, minutes and seconds, as Java's `Duration` parses it. */
-export const ISO_DURATION = /P(?=\d|T\d)(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?/;
+const ISO_DURATION = /P(?=\d|T\d)(?:(\d+)D)?(?:T(?=\d)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?/;
 
 /** Settings of a share group that have no broker-level default. */
 // biome-ignore format: one line of properties and one line of description per setting

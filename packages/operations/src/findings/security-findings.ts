@@ -4,6 +4,7 @@ import {
   isLoopback,
   listenerKey,
   listenerProtocol,
+  listOf,
   type SecurityProtocol,
   splitAddress,
 } from '@moldau/core';
@@ -41,9 +42,9 @@ export function securityFindings(brokers: readonly ExaminedBroker[], now: Date):
 
 /** Returns the client listeners in `listeners` or `advertised.listeners`. */
 export function listenersIn(settings: BrokerSettings, setting: string): Listener[] {
-  const map = { 'listener.security.protocol.map': words(settings.get('listener.security.protocol.map')) };
-  const ofControllers = words(settings.get('controller.listener.names')?.toUpperCase());
-  return words(settings.get(setting)).flatMap((listener) => {
+  const map = { 'listener.security.protocol.map': listOf(settings.get('listener.security.protocol.map') ?? '') };
+  const ofControllers = listOf(settings.get('controller.listener.names')?.toUpperCase() ?? '');
+  return listOf(settings.get(setting) ?? '').flatMap((listener) => {
     const [typed = '', address = ''] = listener.split('://');
     const name = typed.toUpperCase();
     return ofControllers.includes(name)
@@ -76,14 +77,14 @@ function findingsOf({ settings, certificateEnds }: ExaminedBroker, now: Date): s
 
 /** Whether any port uses TLS or SASL. If so, the node also requires other nodes to authenticate (W13). */
 function isSecured(settings: BrokerSettings): boolean {
-  const map = { 'listener.security.protocol.map': words(settings.get('listener.security.protocol.map')) };
+  const map = { 'listener.security.protocol.map': listOf(settings.get('listener.security.protocol.map') ?? '') };
   const names = [
     'listeners',
     'advertised.listeners',
     'controller.listener.names',
     'inter.broker.listener.name',
     'security.inter.broker.protocol',
-  ].flatMap((setting) => words(settings.get(setting)).map((word) => word.split('://')[0]!));
+  ].flatMap((setting) => listOf(settings.get(setting) ?? '').map((word) => word.split('://')[0]!));
   return ['PEER', 'HTTP', ...names].some((name) => listenerProtocol(map, name) !== 'PLAINTEXT');
 }
 
@@ -92,7 +93,7 @@ function exposure({ name, protocol }: Listener, settings: BrokerSettings, hasAut
   if (protocol === 'PLAINTEXT')
     return `listener ${name} is open to the network without TLS or authentication: run moldau secure, or see docs/security/README.md`;
   if (!hasTls(protocol))
-    return words(own('sasl.enabled.mechanisms').toUpperCase()).includes('PLAIN')
+    return listOf(own('sasl.enabled.mechanisms').toUpperCase()).includes('PLAIN')
       ? `listener ${name} accepts PLAIN without TLS, so passwords cross the network in clear text: make it SASL_SSL`
       : `listener ${name} has no TLS, so the network can read and change records: make it SASL_SSL`;
   const isForAll = protocol === 'SSL' && !hasAuthorizer && own('ssl.client.auth').toLowerCase() !== 'required';
@@ -106,8 +107,4 @@ export function certificateExpiry(end: Date, now: Date): string | undefined {
   const days = (end.getTime() - now.getTime()) / DAY_MS;
   const when = `${days < 0 ? 'expired' : 'expires'} on ${end.toISOString().slice(0, 10)}`;
   return days <= DAYS_LEFT_MIN ? `a certificate ${when}` : undefined;
-}
-
-function words(list = ''): string[] {
-  return list.split(',').flatMap((word) => word.trim() || []);
 }

@@ -1,4 +1,5 @@
 import type { CallOptions, Cluster } from '@moldau/client';
+import { listOf } from '@moldau/core';
 import type { Reassignment } from '@moldau/placement';
 
 export const THROTTLE_RATE_SETTINGS = ['leader.replication.throttled.rate', 'follower.replication.throttled.rate'];
@@ -65,9 +66,7 @@ export async function throttle(
     const lists = [sources, copies].flatMap((replicas, side) => {
       const present = before.byTopic.get(topic)?.get(THROTTLE_REPLICA_SETTINGS[side]!) ?? '';
       if (present.includes('*') || replicas.length === 0) return [];
-      return [
-        [THROTTLE_REPLICA_SETTINGS[side]!, [...new Set(present.split(',').filter(Boolean).concat(replicas))].join(',')],
-      ];
+      return [[THROTTLE_REPLICA_SETTINGS[side]!, [...new Set(listOf(present).concat(replicas))].join(',')]];
     });
     if (lists.length > 0)
       await cluster.admin.alterConfigs({ type: 'topic', name: topic }, { set: Object.fromEntries(lists) });

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { resolveConfiguration, StartRefused } from '@moldau/core';
 import { type Arguments, type Help, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
@@ -32,7 +33,10 @@ export async function run(args: Arguments<typeof options, { readonly file?: stri
   const { configurationSources, formatStandalone } = await import('@moldau/server/io');
   const read = () => {
     try {
-      return resolveConfiguration(configurationSources({ file: args.file, sets: args.set }, process.env));
+      return resolveConfiguration({
+        ...configurationSources({ file: args.file, sets: args.set }, process.env),
+        isThere: existsSync,
+      });
     } catch (error) {
       throw new CommandFailure('rejected', (error as Error).message);
     }

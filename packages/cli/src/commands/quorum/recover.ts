@@ -1,6 +1,7 @@
 import { isDrill } from '@moldau/metadata';
 import { nodesText, QuorumRecovery, RecoveryFailure, type RecoverySummary, recoveryPeers } from '@moldau/server';
 import { openAsNode } from '../../client/as-node.ts';
+import { parseAddresses } from '../../client/parse-addresses.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
@@ -36,12 +37,15 @@ const classes = [
 export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<void> {
   if (args.execute && args.cancel) throw new CommandFailure('usage', 'give either --execute or --cancel');
   const lost = args.lost === undefined ? [] : parseBrokers('lost', args.lost);
-  const moved = args.survivors?.split(',').map((address) => address.trim()) ?? [];
-  if (moved.some((address) => !/^.+:\d+$/.test(address)))
-    throw new CommandFailure(
-      'usage',
-      `--survivors ${args.survivors}: expected peer addresses, such as two:9093,three:9093`,
-    );
+  const moved =
+    args.survivors === undefined
+      ? []
+      : parseAddresses(
+          '--survivors',
+          args.survivors,
+          false,
+          "remove the prefix, because the node's file decides about TLS",
+        );
   using access = await openAsNode(args.file);
   const addresses = [...access.knownAddresses, ...moved];
   const recovery = new QuorumRecovery({

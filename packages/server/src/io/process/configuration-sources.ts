@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import type { ConfigurationSources } from '@moldau/core';
+import { addressesOf, type ConfigurationSources } from '@moldau/core';
 import { readSettingsFile } from '@moldau/core/settings-file';
 
 /** The command line of a node: `[FILE.properties] [--set name=value]... [--join SEED]... [--add-scram CREDENTIAL]...`. */
@@ -22,9 +22,10 @@ export function parseArguments(args: readonly string[]): NodeArguments {
   });
   if (positionals.length > 1) throw new Error(`expected at most one properties file, but got ${positionals.join(' ')}`);
   const users = values['add-scram'];
-  const seeds = values.join?.join();
-  if (seeds?.split(',').some((seed) => !/^\S+:\d{1,5}$/.test(seed.trim())))
-    throw new Error(`--join ${seeds}: expected the peer address of a node, as host:port`);
+  const seeds =
+    values.join && addressesOf(values.join, false, "remove the prefix, because the node's settings decide about TLS");
+  if (seeds !== undefined && 'invalid' in seeds)
+    throw new Error(`--join ${values.join}: expected the peer address of a node; ${seeds.hint}`);
   const sets = [
     ...values.set,
     ...(seeds ? [`controller.quorum.bootstrap.servers=${seeds}`] : []),
