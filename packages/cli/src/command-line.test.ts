@@ -111,3 +111,20 @@ test.each([
 ])('%s has keywords in any spelling', async (line, args) => {
   expect((await parseCommandLine(line.split(' ')))?.args).toMatchObject(args);
 });
+
+test.each([
+  ['--cluster-id abc', /^--cluster-id: .*--set cluster.id=ID$/],
+  ['--initial-controllers 1@a:9093:abc', 'controller.quorum.voters'],
+  ['--no-initial-controllers', '--join'],
+  ['--add-scram=SCRAM-SHA-256=[name=a,password=b]', /^--add-scram: .*moldau server FILE --add-scram …$/],
+  ['--ignore-formatted', 'leave this step out'],
+  ['--release-version 4.1', 'feature levels'],
+  ['--standalone -t abc -c server.properties', /^-t: .*cluster.id.* -c: .*format FILE/],
+])('storage format %s names the equivalent', (options, message) =>
+  running(`storage format ${options}`).rejects.toThrow(message),
+);
+
+test.each(['up --dir /dev/null/a;b', 'up --dir /dev/null/a,/dev/null/b', 'up --dir /dev/null/d*'])(
+  '%s creates no directory',
+  (line) => running(line).rejects.toThrow('it would become one directory'),
+);

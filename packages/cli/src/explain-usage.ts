@@ -11,6 +11,29 @@ const replaced: Readonly<Record<string, string>> = {
   'resource-pattern-type': 'moldau acls takes names literally, or as prefixes with --prefixed',
 };
 
+/** Options of `kafka-storage.sh format`, with their replacements. */
+const replacedInFormat: Readonly<Record<string, string>> = {
+  'cluster-id': 'Moldau generates the cluster id; to choose one, give --set cluster.id=ID',
+  'initial-controllers':
+    'list the founders in controller.quorum.voters=1@HOST:PORT,…, without directory ids, and start them; they need no formatting',
+  'no-initial-controllers': 'a node that joins needs no formatting; run moldau server FILE --join HOST:PORT',
+  config: 'give the file without an option, as in moldau node format FILE --standalone',
+  'add-scram': 'give it at the first start of each controller, as in moldau server FILE --add-scram …',
+  'ignore-formatted': 'a node formats only an empty directory when it starts, so leave this step out',
+  'release-version': 'a new cluster chooses its feature levels by itself, so leave this option out',
+  feature: 'a new cluster chooses its feature levels by itself, so leave this option out',
+};
+const shortInFormat: Readonly<Record<string, string>> = {
+  t: 'cluster-id',
+  I: 'initial-controllers',
+  N: 'no-initial-controllers',
+  c: 'config',
+  S: 'add-scram',
+  g: 'ignore-formatted',
+  r: 'release-version',
+  f: 'feature',
+};
+
 /** Rewrites a yargs error as one line that names the unknown word and suggests the closest valid one. */
 export async function explainUsage(
   errorMessage: string,
@@ -28,6 +51,8 @@ export async function explainUsage(
       (errorMessage.startsWith('Not enough') ? `an argument is missing; usage: ${reached.form}` : errorMessage)
     );
   }
+  const ofFormat = reached.form.includes(' format ') ? explainFormat(words) : [];
+  if (ofFormat.length > 0) return ofFormat.join('. ');
   if (words.includes(unknown)) {
     if (commands.length === 0) return `unexpected argument '${unknown}'; usage: ${reached.form}`;
     return `unknown command '${unknown}'${await suggestion(unknown, commands, '')}`;
@@ -35,6 +60,15 @@ export async function explainUsage(
   const reason = replaced[unknown];
   if (reason !== undefined) return `--${unknown}: ${reason}`;
   return `unknown option --${unknown}${await suggestion(unknown, Object.keys(reached.options), '--')}`;
+}
+
+/** Explains all options of a pasted `kafka-storage.sh format` command at once. */
+function explainFormat(words: readonly string[]): string[] {
+  return words.flatMap((word) => {
+    const [option, long, short = ''] = /^--([\w-]+)|^-(\w)$/.exec(word) ?? [];
+    const name = long ?? shortInFormat[short] ?? '';
+    return Object.hasOwn(replacedInFormat, name) ? `${option}: ${replacedInFormat[name]}` : [];
+  });
 }
 
 /** Explains a missing option or an invalid value. Returns undefined for other errors. */
