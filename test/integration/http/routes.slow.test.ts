@@ -298,6 +298,9 @@ describe('groups', () => {
       /^409 group 'shop' has members; till-7 at .*; stop its consumers first$/,
     );
     expect(await errorOf('DELETE groups/shop')).toMatch(/^409 group 'shop' has members/);
+    expect(await errorOf('POST groups/shop/offsets', { to: 'time:2026' })).toContain('write the date as 2026-01-01');
+    const late = await api.json('POST groups/shop/offsets', { to: 'time:2262-01-01', dryRun: true });
+    expect(late.partitions[0].note).toContain('in the future');
     expect(await errorOf('POST groups/shop/offsets', { to: 'time:yesterday' })).toMatch(
       /^400 to yesterday: invalid time; give a time as/,
     );

@@ -4,6 +4,7 @@ import type { DescribedGroup, GroupList, GroupRow, GroupTrend, LagStatus, ResetR
 import {
   describedGroup,
   durationOf,
+  futureTimeWarning,
   HttpError,
   invalidRequest,
   planReset,
@@ -162,7 +163,11 @@ async function reset(context: RequestContext): Promise<ResetResult> {
     throw new HttpError(409, 'NO_OFFSET', 'no offsets to reset', '', 'name the topics for which to set offsets');
   for (const topic of new Set(partitions.map((place) => place.topic))) user.authorize('read', 'topic', topic);
   const before = new Map(committed.map((place) => [partitionName(place), place.offset]));
-  const planned = await planReset(cluster, partitions, before, target);
+  const time = target.kind === 'place' && typeof target.at === 'object' ? target.at.timestamp : 0;
+  const warning = futureTimeWarning(time, context.node.clock.wall());
+  const planned = (await planReset(cluster, partitions, before, target)).map((row) =>
+    warning === undefined ? row : { ...row, note: [row.note || [], warning].flat().join('; ') },
+  );
   if (dryRun) return { group, partitions: planned };
   const results = await cluster.admin.alterGroupOffsets(group, planned).catch((error: MoldauError) => {
     throw explained(group, error);
