@@ -72,6 +72,10 @@ test('metadata.log.dir keeps replicas out of the home directory, and a disk can 
   await using nodes = new ProcessCluster();
   const node = await nodes.add(1, {});
   const [home, a, b] = [node.dir, `${node.dir}-a`, `${node.dir}-b`];
+  expect(await moldau(['node', 'format', '--standalone', '--set', `log.dirs=${a} ${b}`])).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('separate the paths with commas'),
+  });
   node.configure({ 'metadata.log.dir': home, 'log.dirs': `${a},${b}` });
   await startReady(node);
   const client = await nodes.connect([node]);
@@ -87,9 +91,15 @@ test('metadata.log.dir keeps replicas out of the home directory, and a disk can 
   await until('the directory is cordoned', async () => (await cli('logdirs')).stdout.includes('cordoned'));
   expect((await move(b, ...(await replicasIn(client, a)))).stderr).toContain('is in cordoned.log.dirs');
   expect((await move('/nowhere', 'web-0')).stderr).toContain(`the log directories of broker 1 are ${a}, ${b}`);
-  expect((await move(a, 'web-9')).stderr).toContain('broker 1 knows no such partition');
-  const [moved] = await Promise.all([move(a, ...(await replicasIn(client, b))), write(client, ledger, 20_000)]);
+  const inB = await replicasIn(client, b);
+  for (const [typo, code] of Object.entries({ 'wbe-1': 1, 'web:0-4': 1, wbe: 2 })) {
+    const stderr = expect.stringMatching(/broker 1 has no replica.*nothing was moved/s);
+    expect(await move(a, ...inB, typo)).toMatchObject({ code, stdout: '', stderr });
+  }
+  expect(await replicasIn(client, b)).toEqual(inB);
+  const [moved] = await Promise.all([move(a, inB.join()), write(client, ledger, 20_000)]);
   expect(moved.code).toBe(0);
+  expect((await move(a, 'web', 'web:0,1')).stdout.match(/ is in /g)).toHaveLength(4);
   await verify(client, ledger);
 
   await node.end();
@@ -98,4 +108,57 @@ test('metadata.log.dir keeps replicas out of the home directory, and a disk can 
   await verify(client, ledger);
   expect(JSON.parse((await cli('logdirs', '--json')).stdout)).toMatchObject([{ path: a, state: 'online' }]);
   expect(existsSync(join(home, 'state.mdb'))).toBe(true);
+});
+
+test('a plan moves present and new replicas to its log_dirs, from the command and from the console', async () => {
+  await using nodes = new ProcessCluster();
+  const all = await nodes.voters({ 'balancer.mode': 'OFF' });
+  for (const node of all) node.configure({ 'log.dirs': `${node.dir},${node.dir}-b` });
+  await startReady(...all);
+  const [one, two, three] = all;
+  const client = await nodes.connect(all);
+  const ledger = new Ledger('web', 1);
+  await client.admin.createTopic({ name: 'web', assignment: [[1]] });
+  await write(client, ledger);
+  const planOf = (replicas: number[], paths: string[]) =>
+    JSON.stringify({ version: 1, partitions: [{ topic: 'web', partition: 0, replicas, log_dirs: paths }] });
+  const apply = (plan: string, ...options: string[]) =>
+    moldau(['reassign', 'apply', '-', ...options], plan, one.client);
+  const used = async () =>
+    (await client.admin.describeLogDirs({ replicas: true }))
+      .filter(({ replicas }) => replicas.some(({ topic }) => topic === 'web'))
+      .map(({ path }) => path)
+      .sort();
+  const [home] = await used();
+  const other = home === one.dir ? `${one.dir}-b` : one.dir;
+
+  const wrong = await apply(planOf([1, 2], [other, one.dir]), '--execute');
+  expect(wrong).toMatchObject({ code: 2, stderr: expect.stringContaining('the log directories of broker 2 are') });
+  const preview = await apply(planOf([1], [other]), '--json');
+  expect(JSON.parse(preview.stdout).logDirMoves).toMatchObject([{ broker: 1, path: other, state: 'planned' }]);
+  expect([await used(), await client.admin.listPartitionReassignments()]).toEqual([[home], []]);
+
+  expect(await apply(preview.stdout, '--execute', '--wait')).toMatchObject({ code: 0 });
+  expect(await used()).toEqual([other]);
+  expect((await apply(planOf([1], [other]))).stdout).toBe('nothing to move\n');
+
+  // The new replicas go to a first and a second directory, so that the brokers' own choice cannot satisfy the plan.
+  const paths = [other, two.dir, `${three.dir}-b`];
+  expect(await apply(planOf([1, 2, 3], ['any', ...paths.slice(1)]), '--execute', '--wait')).toMatchObject({ code: 0 });
+  expect(await used()).toEqual(paths.toSorted());
+
+  const post = async (path: string, body: unknown) => {
+    const headers = { 'content-type': 'application/json' };
+    const response = await fetch(`http://${one.http}/api/v1/${path}`, {
+      method: 'POST',
+      headers,
+      body: JSON.stringify(body),
+    });
+    return await response.json();
+  };
+  const back = [home!, `${two.dir}-b`];
+  const started = await post('reassignments', await post('reassignments/plan', { file: planOf([1, 2], back) }));
+  expect(started).toEqual({ results: [{ topic: 'web', partition: 0 }] });
+  await until('the replicas have moved back', async () => String(await used()) === String(back.toSorted()));
+  await verify(client, ledger);
 });

@@ -19,6 +19,14 @@ export function parseTopics(texts: readonly string[]): NamedPartitions[] {
   });
 }
 
+/** Rewrites a list such as `web:0,1,mail-2` as one name for each partition. Other words stay as they are. */
+export function partitionNames(text: string): string[] {
+  const named = partitionsOf(text, 'topic') ?? [{ topic: text, partitions: undefined }];
+  return named.flatMap(
+    ({ topic, partitions }) => partitions?.map((partition) => partitionName({ topic, partition })) ?? topic,
+  );
+}
+
 /** Throws a CommandFailure if a topic or partition does not exist. */
 export async function findPartitions(cluster: Cluster, topics: readonly NamedPartitions[]): Promise<TopicPartition[]> {
   const found = await Promise.all(

@@ -1,10 +1,19 @@
 import type { ReassignmentRow } from '@moldau/operations';
 import { formatByteSize } from '../terminal/byte-size.ts';
 import { printJson, printTable } from '../terminal/print.ts';
+import { type LogDirMove, printLogDirMoves } from './run-log-dir-moves.ts';
 
-export function printReassignments(moves: readonly ReassignmentRow[], { json }: { readonly json: boolean }): void {
-  if (json) return printJson({ reassignments: moves });
-  if (moves.length === 0) return;
+export function printReassignments(
+  moves: readonly ReassignmentRow[],
+  { json }: { readonly json: boolean },
+  logDirMoves: readonly LogDirMove[] = [],
+): void {
+  if (json) return printJson({ reassignments: moves, ...(logDirMoves.length > 0 && { logDirMoves }) });
+  if (moves.length > 0) printRows(moves);
+  printLogDirMoves(logDirMoves);
+}
+
+function printRows(moves: readonly ReassignmentRow[]): void {
   const withRate = moves.some(({ rate }) => rate > 0);
   printTable([
     ['partition', 'replicas', 'adding', 'removing', 'to copy', ...(withRate ? ['rate'] : [])],

@@ -1,4 +1,5 @@
-import type { Cluster } from '@moldau/client';
+import type { Cluster, ReplicaLogDir } from '@moldau/client';
+import { counted, partitionName } from '@moldau/core';
 import {
   type ClusterLayout,
   MIN_THROTTLE_RATE,
@@ -6,6 +7,7 @@ import {
   type PlanRequest,
   pinInPlace,
   pinsReplicas,
+  planLogDirMoves,
   plannedRows,
   planRequest,
   type Reassignment,
@@ -22,6 +24,7 @@ import { printLine, printNotice } from '../terminal/print.ts';
 import { awaitReassignments } from './await-reassignments.ts';
 import { printReassignments } from './print-reassignments.ts';
 import { removeThrottle, type ThrottleRemoval } from './remove-throttle.ts';
+import { runLogDirMoves } from './run-log-dir-moves.ts';
 
 /** The options of every command that plans reassignments. */
 export const reassignOptions = {
@@ -41,10 +44,18 @@ export const reassignOptions = {
 
 type ReassignArguments = Pick<Arguments<typeof reassignOptions>, 'execute' | 'wait' | 'throttle' | 'json'>;
 
-/** Prints the plan, starts it with `--execute`, and awaits it with `--wait`. Resolves to the exit code. */
-export async function runPlan(cluster: Cluster, request: PlanRequest, args: ReassignArguments): Promise<number> {
+/**
+ * Prints the plan, starts it with `--execute`, and awaits it with `--wait`. `logDirs` are the directories that the plan
+ * names for replicas. Resolves to the exit code.
+ */
+export async function runPlan(
+  cluster: Cluster,
+  request: PlanRequest,
+  args: ReassignArguments,
+  logDirs: readonly ReplicaLogDir[] = [],
+): Promise<number> {
   const layout = await readLayout(cluster);
-  const exitCode = await runOn(cluster, layout, request, args);
+  const exitCode = await runOn(cluster, layout, request, args, logDirs);
   const drained = request.kind === 'drain' ? layout.brokers.filter(({ id }) => request.brokers.includes(id)) : [];
   const unfinished = drained.filter(({ hiddenReplicas }) => hiddenReplicas);
   for (const { id, hiddenReplicas } of unfinished)
@@ -59,51 +70,82 @@ async function runOn(
   layout: ClusterLayout,
   request: PlanRequest,
   args: ReassignArguments,
+  logDirs: readonly ReplicaLogDir[],
 ): Promise<number> {
   const moves = planRequest(layout, request);
   const rate = parseRate(args.throttle);
   if (args.wait && !args.execute) throw new CommandFailure('usage', '--wait requires --execute');
   if (layout.tieringWarning !== undefined && moves.length > 0) printNotice(`warning: ${layout.tieringWarning}`);
   for (const note of await validateReassignments(cluster, moves, layout.tiering)) printNotice(note);
-  const say = (line: string) => void (args.json || printLine(line));
-  const planned = await plannedRows(cluster, moves);
-  const size = sizeOf(planned);
+  const dirMoves = await planLogDirMoves(cluster, logDirs, moves);
+  if (rate !== undefined && dirMoves.length > 0)
+    printNotice(
+      'warning: --throttle does not limit moves between log directories; set replica.alter.log.dirs.io.max.bytes.per.second',
+    );
+  const rows = await plannedRows(cluster, moves);
   if (args.execute) {
     await markDrainedBrokers(cluster, layout, request);
     await pinInPlace(cluster, layout, request, moves);
   }
-  if (moves.length === 0 || !args.execute) {
-    printReassignments(planned, args);
-    say(moves.length === 0 ? 'nothing to move' : `${size} to copy; add --execute to start`);
-    return 0;
-  }
-  const applied = rate === undefined ? undefined : await throttle(cluster, moves, rate);
+  const isEmpty = moves.length + dirMoves.length === 0;
+  if (args.execute && !isEmpty)
+    return await execute(cluster, { moves, rows, dirMoves, rate, pin: pinsReplicas(request) }, args);
+  printReassignments(
+    rows,
+    args,
+    dirMoves.map((move) => ({ ...move, state: 'planned', error: null })),
+  );
+  const toCopy = sizeOf(rows, dirMoves, ' to copy');
+  if (!args.json) printLine(isEmpty ? 'nothing to move' : `${toCopy}; add --execute to start`);
+  return 0;
+}
+
+interface Plan {
+  readonly moves: readonly Reassignment[];
+  /** One row for each of `moves`. */
+  readonly rows: readonly ReassignmentRow[];
+  readonly dirMoves: readonly ReplicaLogDir[];
+  readonly rate: number | undefined;
+  readonly pin: boolean;
+}
+
+async function execute(cluster: Cluster, plan: Plan, args: ReassignArguments): Promise<number> {
+  const { moves, rows, rate } = plan;
+  const say = (line: string) => void (args.json || printLine(line));
+  const applied = rate === undefined || moves.length === 0 ? undefined : await throttle(cluster, moves, rate);
   for (const warning of applied?.warnings ?? []) printNotice(`warning: ${warning}`);
   const removal = { json: args.json, applied };
-  const begun = await begin(cluster, moves, pinsReplicas(request));
-  if (begun.length === 0) {
+  const begun = moves.length === 0 ? [] : await begin(cluster, moves, plan.pin);
+  if (begun.length === 0 && moves.length > 0) {
     await removeThrottle(cluster, removal);
     return Exit.failed;
   }
-  const exitCode = begun.length === moves.length ? 0 : Exit.failed;
-  const shown = planned.filter((_, index) => begun.includes(moves[index]!));
-  if (!args.wait) {
-    printReassignments(shown, args);
-    say(
-      `started; moldau reassign wait shows the progress${rate === undefined ? '' : ' and removes the throttle at the end'}`,
-    );
-    return exitCode;
-  }
   const start = performance.now();
+  const rejected = new Set(moves.map(partitionName)).difference(new Set(begun.map(partitionName)));
+  const wanted = plan.dirMoves.filter((move) => !rejected.has(partitionName(move)));
+  const dirMoves = await runLogDirMoves(cluster, wanted, args.wait);
+  const isComplete = rejected.size === 0 && dirMoves.every(({ state }) => state !== 'failed');
+  const shown = rows.filter((row) => !rejected.has(partitionName(row)));
+  if (!args.wait) {
+    printReassignments(shown, args, dirMoves);
+    if (begun.length > 0)
+      say(
+        `started; moldau reassign wait shows the progress${rate === undefined ? '' : ' and removes the throttle at the end'}`,
+      );
+    if (dirMoves.some(({ state }) => state === 'moving')) say('moldau logdirs shows the moves between log directories');
+    return isComplete ? 0 : Exit.failed;
+  }
   await awaitReassignments(cluster, begun);
-  await finish(cluster, begun, removal);
+  if (begun.length > 0) await finish(cluster, begun, removal);
   const seconds = (performance.now() - start) / 1000;
   printReassignments(
     shown.map((move) => ({ ...move, bytesLeft: 0, rate: Math.round((move.bytesLeft ?? 0) / seconds) })),
     args,
+    dirMoves,
   );
-  say(`moved ${size} in ${seconds.toFixed(1)} s`);
-  return exitCode;
+  const moved = dirMoves.filter(({ state }) => state === 'moved');
+  say(`moved ${sizeOf(rows, moved)} in ${seconds.toFixed(1)} s`);
+  return isComplete ? 0 : Exit.failed;
 }
 
 function parseRate(throttle: string | undefined): number | undefined {
@@ -115,10 +157,13 @@ function parseRate(throttle: string | undefined): number | undefined {
   );
 }
 
-function sizeOf(moves: readonly ReassignmentRow[]): string {
+function sizeOf(moves: readonly ReassignmentRow[], dirMoves: readonly ReplicaLogDir[], suffix = ''): string {
   const bytes = formatByteSize(moves.reduce((sum, { bytesLeft }) => sum + (bytesLeft ?? 0), 0));
   const unknown = moves.filter(({ bytesLeft }) => bytesLeft === null).length;
-  return `${moves.length} partitions, ${bytes}${unknown > 0 ? ` and ${unknown} of unknown size` : ''}`;
+  const between = `${counted(dirMoves.length, 'replica')} between log directories`;
+  if (moves.length === 0) return `${between}${suffix}`;
+  const size = `${moves.length} partitions, ${bytes}${unknown > 0 ? ` and ${unknown} of unknown size` : ''}${suffix}`;
+  return dirMoves.length === 0 ? size : `${size}, and ${between}`;
 }
 
 /** Elects the preferred leaders and removes the throttle, after the reassignments have completed. */

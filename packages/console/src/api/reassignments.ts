@@ -1,4 +1,4 @@
-import type { Cluster } from '@moldau/client';
+import type { Cluster, MoldauError, ReplicaLogDir, TopicPartition } from '@moldau/client';
 import { type NodeId, partitionName, pushAll } from '@moldau/core';
 import { effectiveMinInsyncReplicas, mayReceiveReplicas, ResourceType } from '@moldau/metadata';
 import type { ClusterLayout, PlanRequest, ReassignmentResults, ReassignmentRow, Throttle } from '@moldau/operations';
@@ -10,13 +10,16 @@ import {
   MIN_THROTTLE_RATE,
   markDrainedBrokers,
   parseAssignments,
+  parsePlan,
   pinInPlace,
+  planLogDirMoves,
   plannedRows,
   type Reassignment,
   reassignmentProblem,
   reassignmentTo,
   rejectProblems,
   rowError,
+  startLogDirMoves,
   THROTTLE_RATE_SETTINGS,
   THROTTLE_REPLICA_SETTINGS,
   throttle,
@@ -94,7 +97,7 @@ async function inBatches<Item, Row>(items: readonly Item[], rowsOf: (part: Item[
 
 async function plan(context: RequestContext): Promise<unknown> {
   const { node, cluster, signal } = context;
-  const request = readPlanRequest(context);
+  const { logDirs = [], ...request } = readPlanRequest(context);
   acquireSlot(node, 'plans', signal);
   const slicer = slicerOf(node);
   const partitions: string[] = [];
@@ -116,7 +119,12 @@ async function plan(context: RequestContext): Promise<unknown> {
   await slicer.each(planned.moves, (move) => moves.push(JSON.parse(move)));
   await check(node, moves);
   const reassignments = await inBatches(moves, (part) => plannedRows(cluster, part));
-  return longJson(node, { reassignments, notes: planned.notes.length > 0 ? planned.notes : undefined });
+  const logDirMoves = await planLogDirMoves(cluster, logDirs, moves);
+  return longJson(node, {
+    reassignments,
+    logDirMoves: logDirMoves.length > 0 ? logDirMoves : undefined,
+    notes: planned.notes.length > 0 ? planned.notes : undefined,
+  });
 }
 
 function tieringOf({ image }: ConsoleNode): ClusterLayout['tiering'] {
@@ -128,7 +136,7 @@ function tieringOf({ image }: ConsoleNode): ClusterLayout['tiering'] {
 
 const topicNames: Reader<string[]> = (value, name) => list(text)(typeof value === 'string' ? [value] : value, name);
 
-function readPlanRequest({ node, user, body }: RequestContext): PlanRequest {
+function readPlanRequest({ node, user, body }: RequestContext): PlanRequest & { logDirs?: ReplicaLogDir[] } {
   const { replicasTo, replicationFactor, ...goals } = readBody(body, {
     drain: optional(ids),
     balance: optional(balance),
@@ -145,8 +153,7 @@ function readPlanRequest({ node, user, body }: RequestContext): PlanRequest {
   if ((goals.topic === undefined) !== (replicasTo === undefined && replicationFactor === undefined))
     throw invalidRequest('the topic change is incomplete', 'give topic together with replicasTo or replicationFactor');
   if (goals.drain !== undefined) return { kind: 'drain', brokers: goals.drain };
-  if (goals.file !== undefined)
-    return { kind: 'assign', source: 'file', assignments: parseAssignments('file', goals.file) };
+  if (goals.file !== undefined) return { kind: 'assign', source: 'file', ...parsePlan('file', goals.file) };
   if (goals.topic === undefined)
     return { kind: 'balance', brokers: goals.balance === true ? undefined : goals.balance };
   for (const name of goals.topic) {
@@ -184,9 +191,20 @@ const rowOfPlan = object({
   rate: optional(number),
 });
 
+/** It takes `state` and `error` too, so that the output of `moldau reassign apply --json` can be posted. */
+const logDirMove = object({
+  topic: text,
+  partition: whole(0),
+  broker: whole(0),
+  path: text,
+  state: optional(text),
+  error: optional(nullable(text)),
+});
+
 async function startReassignments({ node, user, cluster, body }: RequestContext): Promise<ReassignmentResults> {
   const given = readBody(body, {
     reassignments: list(rowOfPlan),
+    logDirMoves: optional(list(logDirMove)),
     throttle: optional(bytesPerSecond),
     notes: optional(list(text)),
     drain: optional(ids),
@@ -207,19 +225,37 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
     ({ topic, partition, target }) =>
       reassignmentTo(target, { topic, ...topicNamed(node, topic).partitions[partition]! }) ?? [],
   );
+  const dirMoves = await planLogDirMoves(cluster, given.logDirMoves ?? [], moves);
   const goal = brokerGoal(given);
   if (goal !== undefined) await markDrainedBrokers(cluster, { brokers: brokersOf(node) }, goal);
   else await pinInPlace(cluster, { partitions: [] }, namedInPlace({ node, user }, wanted, given), moves);
-  if (moves.length === 0) return { results: [] };
+  if (moves.length === 0) return await withLogDirMoves(node, cluster, [], dirMoves);
   let applied: AppliedThrottle | undefined;
   try {
     if (given.throttle !== undefined) applied = await applyThrottle(node, cluster, moves, given.throttle);
     const targets = moves.map(({ topic, partition, target: replicas }) => ({ topic, partition, replicas }));
     const results = await cluster.admin.alterPartitionReassignments(targets, { pin: goal === undefined });
-    return { results: results.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })) };
+    return await withLogDirMoves(node, cluster, results, dirMoves);
   } finally {
     void finishLater(node, user, moves, applied); // even on failure, a throttle may be left to remove
   }
+}
+
+/** Starts the moves of the partitions whose reassignment was not rejected, and returns one result for each partition. */
+async function withLogDirMoves(
+  node: ConsoleNode,
+  cluster: Cluster,
+  reassigned: readonly (TopicPartition & { readonly error: MoldauError | undefined })[],
+  dirMoves: readonly ReplicaLogDir[],
+): Promise<ReassignmentResults> {
+  const results = new Map(reassigned.map((result) => [partitionName(result), result]));
+  const isSound = (place: TopicPartition) => results.get(partitionName(place))?.error === undefined;
+  const errors = await startLogDirMoves(cluster, dirMoves.filter(isSound), (ms) => pause(node, ms, node.closing));
+  for (const move of dirMoves)
+    if (isSound(move)) results.set(partitionName(move), { ...move, error: errors.get(move) });
+  return {
+    results: [...results.values()].map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })),
+  };
 }
 
 /** The partitions that an explicit assignment names and that are at rest, with their present replicas. */

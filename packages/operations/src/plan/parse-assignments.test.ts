@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseAssignments } from './parse-assignments.ts';
+import { parseAssignments, parsePlan } from './parse-assignments.ts';
 
 const parse = (value: unknown) => parseAssignments('plan.json', JSON.stringify(value));
 
@@ -75,3 +75,22 @@ test.each([
 ])('%j is rejected: %s', (text, reason) => {
   expect(() => parseAssignments('moves.json', text)).toThrow(reason);
 });
+
+const logDirsOf = (given: unknown) =>
+  parsePlan(
+    'plan.json',
+    JSON.stringify({ partitions: [{ topic: 'web', partition: 0, replicas: [4, 2], log_dirs: given }] }),
+  ).logDirs;
+
+test('log_dirs names a directory for the replica at its position', () => {
+  const move = { topic: 'web', partition: 0, broker: 2, path: '/b' };
+  expect(logDirsOf(['ANY', '/b'])).toEqual([move]);
+  expect(parsePlan('plan.json', JSON.stringify({ reassignments: [], logDirMoves: [move] })).logDirs).toEqual([move]);
+  for (const none of [undefined, null, [], ['any'], 'any']) expect(logDirsOf(none)).toEqual([]);
+});
+
+test.each([[['/b']], [['/a', '/b', '/c']], ['/a,/b'], [[null, '/b']], [[0, 1]], [{ 4: '/b' }]])(
+  'log_dirs %j is rejected',
+  (given) =>
+    expect(() => logDirsOf(given)).toThrow('plan.json: web-0: log_dirs needs a path or "any" for each replica'),
+);

@@ -1,4 +1,5 @@
-import { distinctBy } from '@moldau/core';
+import type { ReplicaLogDir } from '@moldau/client';
+import { distinctBy, keywordOf, partitionName, pushAll } from '@moldau/core';
 import { invalidRequest } from '../http-error.ts';
 import { findJson } from '../text/find-json.ts';
 
@@ -13,30 +14,70 @@ export interface Assignment {
 
 interface Entry extends Assignment {
   readonly removing?: readonly number[];
+  readonly log_dirs?: unknown;
+}
+
+/** The replicas that a file assigns, and the log directories that it names for some of them. */
+export interface Plan {
+  readonly assignments: Assignment[];
+  readonly logDirs: ReplicaLogDir[];
+}
+
+/** Like `parsePlan`, for a caller that needs only the replicas. */
+export function parseAssignments(file: string, text: string): Assignment[] {
+  return parsePlan(file, text).assignments;
 }
 
 /**
- * Reads the JSON of Kafka's own tool, `{"version":1,"partitions":[{"topic","partition","replicas"}]}`, and plans as `--json`
+ * Reads the JSON of Kafka's own tool, `{"version":1,"partitions":[{"topic","partition","replicas","log_dirs"}]}`, and plans as `--json`
  * prints them, whose `removing` lists the replicas to drop. Text around the JSON is skipped, so the output of that tool's
  * `--generate` and `--execute` can be pasted whole.
  */
-export function parseAssignments(file: string, text: string): Assignment[] {
+export function parsePlan(file: string, text: string): Plan {
   const wrong = (what: string) => invalidRequest(`${file}: ${what}`);
-  const read = planIn(text, wrong) as Partial<Record<'partitions' | 'reassignments' | 'topics', unknown>> | null;
+  const read = planIn(text, wrong) as Partial<
+    Record<'partitions' | 'reassignments' | 'topics' | 'logDirMoves', unknown>
+  > | null;
   const entries = read?.partitions ?? read?.reassignments;
   if (read?.topics !== undefined)
     throw wrong('it lists topics but no assignments; use moldau reassign topic NAME to plan them');
   if (!Array.isArray(entries)) throw wrong('it has no list of partitions');
   const seen = new Set<string>();
-  return entries.map((entry: unknown, index) => {
+  const listed = read?.logDirMoves ?? [];
+  if (!Array.isArray(listed) || !listed.every(isLogDirMove))
+    throw wrong('logDirMoves is not a list of { "topic": "web", "partition": 0, "broker": 1, "path": "/mnt/a" }');
+  const logDirs = listed.map(({ topic, partition, broker, path }) => ({ topic, partition, broker, path }));
+  const assignments = entries.map((entry: unknown, index) => {
     if (!isEntry(entry))
       throw wrong(`entry ${index + 1} does not have the form { "topic": "web", "partition": 0, "replicas": [1,2,3] }`);
     const { topic, partition, replicas, removing = [] } = entry;
     const name = `${topic}-${partition}`;
     if (seen.has(name)) throw wrong(`${name} is listed twice`);
     seen.add(name);
+    pushAll(logDirs, logDirsOf(entry, wrong));
     return { topic, partition, replicas: replicas.filter((id) => !removing.includes(id)) };
   });
+  return { assignments, logDirs };
+}
+
+/** Pairs the entries of `log_dirs` with the replicas. The word `any` leaves the choice to the broker. */
+function logDirsOf(entry: Entry, wrong: (what: string) => Error): ReplicaLogDir[] {
+  const { topic, partition, replicas, removing = [] } = entry;
+  const paths = [entry.log_dirs ?? []].flat();
+  const isAny = (path: unknown) => typeof path === 'string' && keywordOf(path, ['any']) !== undefined;
+  if (paths.every(isAny)) return [];
+  if (paths.length !== replicas.length || !paths.every((path) => typeof path === 'string'))
+    throw wrong(`${partitionName(entry)}: log_dirs needs a path or "any" for each replica, in the order of replicas`);
+  return replicas.flatMap((broker, index) =>
+    isAny(paths[index]) || removing.includes(broker) ? [] : { topic, partition, broker, path: paths[index]! },
+  );
+}
+
+function isLogDirMove(move: unknown): move is ReplicaLogDir {
+  const { topic, partition, broker, path } = (move ?? {}) as Partial<Record<keyof ReplicaLogDir, unknown>>;
+  return (
+    typeof topic === 'string' && Number.isInteger(partition) && Number.isInteger(broker) && typeof path === 'string'
+  );
 }
 
 /** `kafka-reassign-partitions --generate` prints the current assignment first, and then the proposal under this heading. */

@@ -1,5 +1,11 @@
 import type { Failure, PartitionResult, TopicPartition } from './failure.ts';
 
+/** A replica, and the log directory of its broker to which it moves. */
+export interface LogDirMoveRow extends TopicPartition {
+  readonly broker: number;
+  readonly path: string;
+}
+
 /** `replicas` includes both old and new replicas until the reassignment completes. */
 export interface ReassignmentRow extends TopicPartition {
   readonly replicas: readonly number[];
@@ -25,6 +31,8 @@ export type ReassignmentGoal =
 /** The response to `POST reassignments/plan` and `GET reassignments`. */
 export interface ReassignmentList {
   readonly reassignments: readonly ReassignmentRow[];
+  /** The replicas that the `log_dirs` of a file move to another directory. Absent if there is none. */
+  readonly logDirMoves?: readonly LogDirMoveRow[];
   /** Warnings about a plan that is valid but may be unintended. */
   readonly notes?: readonly string[];
 }
@@ -34,6 +42,7 @@ export interface NewReassignments {
   readonly reassignments: readonly (TopicPartition &
     Pick<ReassignmentRow, 'replicas'> &
     Partial<Pick<ReassignmentRow, 'removing'>>)[];
+  readonly logDirMoves?: readonly LogDirMoveRow[];
   /** In bytes per second per broker, at least 1,000. */
   readonly throttle?: number;
   /** The goal of the plan, if it was one of these. The balancer may then move the partitions later, but not to a drained broker. */

@@ -1,11 +1,11 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster, ReplicaLogDir, TopicPartition } from '@moldau/client';
-import { partitionName } from '@moldau/core';
-import { isSamePath } from '@moldau/metadata';
+import type { ReplicaLogDir } from '@moldau/client';
+import { distinctBy, type NamedPartitions, partitionName, partitionsOf } from '@moldau/core';
+import { LogDirLayout } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT32_MAX, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
-import { printJson, printLine, printNotice } from '../../terminal/print.ts';
+import { type LogDirMove, printLogDirMoves, runLogDirMoves } from '../../reassign/run-log-dir-moves.ts';
+import { printJson, printNotice } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -19,16 +19,11 @@ export const options = {
 } as const;
 
 export const help: Help = {
-  positionals: { replicas: 'The partitions whose replicas move, such as web-0' },
+  positionals: { replicas: 'The partitions whose replicas move, such as web-0, web:0,1, or web for all on the broker' },
   examples: [['Move a replica to another disk', 'moldau logdirs move web-0 --broker 2 --to /mnt/b/moldau --wait']],
 };
 
-const POLL_MS = 250;
-
-interface Move extends ReplicaLogDir {
-  state: 'moving' | 'moved' | 'failed';
-  error: string | null;
-}
+const NOT_STARTED = 'the move was not started, because another one was rejected';
 
 export async function run(args: Arguments<typeof options, { readonly replicas: readonly string[] }>): Promise<number> {
   const { broker, to: path } = args;
@@ -37,46 +32,46 @@ export async function run(args: Arguments<typeof options, { readonly replicas: r
       'usage',
       'name the broker with --broker and the directory with --to; moldau logdirs lists both',
     );
-  const partitions = args.replicas.map(parsePartition);
+  const named = args.replicas.flatMap(parsePartitions);
   await using cluster = await connectCluster(args);
-  const moves: Move[] = [];
-  for (const partition of partitions) {
-    const move = { ...partition, broker, path };
-    const error = await cluster.admin.alterReplicaLogDir(move).then(
-      () => null,
-      (error: Error) => error.message,
-    );
-    moves.push({ ...move, state: error === null ? 'moving' : 'failed', error });
-  }
-  while ((await refresh(cluster, broker, moves)) && args.wait) await sleep(POLL_MS);
+  const layout = await LogDirLayout.read(cluster);
+  const listed = named.flatMap(({ topic, partitions }) =>
+    (partitions ?? partitionsOn(layout, broker, topic)).map((partition) => ({ topic, partition, broker, path })),
+  );
+  const wanted = distinctBy(listed, partitionName);
+  const rejected = rejectedMoves(layout, wanted);
+  const moves = rejected ?? (await runLogDirMoves(cluster, wanted, args.wait));
   if (args.json) printJson(moves);
-  for (const { topic, partition, state, error } of args.json ? [] : moves) {
-    if (error !== null) printNotice(`moldau: ${error}`);
-    else printLine(`${topic}-${partition} ${state === 'moved' ? 'is in' : 'is moving to'} ${path} on broker ${broker}`);
+  else if (rejected === undefined) printLogDirMoves(moves);
+  else {
+    printLogDirMoves(rejected.filter(({ error }) => error !== NOT_STARTED));
+    printNotice('moldau: nothing was moved');
   }
   return moves.some(({ state }) => state === 'failed') ? Exit.failed : 0;
 }
 
-function parsePartition(name: string): TopicPartition {
-  const [, topic, partition] = /^(.+)-(\d{1,9})$/.exec(name) ?? [];
-  if (topic === undefined) throw new CommandFailure('usage', `'${name}' is no partition; write it like ${name}-0`);
-  return { topic, partition: Number(partition) };
+function parsePartitions(text: string): NamedPartitions[] {
+  const named = partitionsOf(text, 'partition');
+  if (named === undefined) throw new CommandFailure('usage', `'${text}' is no partition; write web-0, web:0,1 or web`);
+  return named;
 }
 
-/** Updates the state of the moves. Returns whether one is still running. */
-async function refresh(cluster: Cluster, broker: number, moves: readonly Move[]): Promise<boolean> {
-  const running = moves.filter(({ state }) => state === 'moving');
-  if (running.length === 0) return false;
-  const dirs = (await cluster.admin.describeLogDirs({ replicas: true })).filter((dir) => dir.broker === broker);
-  if (dirs[0]?.path === '') throw dirs[0].error;
-  const target = dirs.find(({ path, error }) => error === undefined && isSamePath(running[0]!.path, path));
-  const there = new Map(target?.replicas.map(({ topic, partition, future }) => [`${topic}-${partition}`, future]));
-  for (const move of running) {
-    const name = partitionName(move);
-    if (there.get(name) === false) move.state = 'moved';
-    if (there.has(name)) continue;
-    move.state = 'failed';
-    move.error = `the move of ${name} was canceled or has failed; the log of broker ${broker} has the cause`;
-  }
-  return moves.some(({ state }) => state === 'moving');
+function partitionsOn(layout: LogDirLayout, broker: number, topic: string): number[] {
+  const partitions = layout.partitionsOn(broker, topic);
+  if (partitions.length > 0) return partitions;
+  const problem = layout.brokerProblem(broker) ?? `broker ${broker} has no replica of a topic '${topic}'`;
+  throw new CommandFailure('rejected', `${problem}; nothing was moved`);
+}
+
+/** Returns all moves as failed if the broker would reject one of them, and otherwise undefined. */
+function rejectedMoves(layout: LogDirLayout, wanted: readonly ReplicaLogDir[]): LogDirMove[] | undefined {
+  const moves = wanted.map((move): LogDirMove => {
+    const problem = layout.problemOf(move);
+    return {
+      ...move,
+      state: 'failed',
+      error: problem === undefined ? NOT_STARTED : `${partitionName(move)}: ${problem}`,
+    };
+  });
+  return moves.some(({ error }) => error !== NOT_STARTED) ? moves : undefined;
 }

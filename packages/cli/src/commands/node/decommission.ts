@@ -3,6 +3,7 @@ import { DecommissionWatch, decommission } from '@moldau/operations';
 import { connectOperator, operatorOptions } from '../../client/as-node.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
+import { partitionNames } from '../../groups/parse-partitions.ts';
 import { parseNodeIds } from '../../nodes/parse-node-ids.ts';
 import { currentNodes, parseTimeout, waitFor } from '../../nodes/watch-nodes.ts';
 import { printJson, printLine, printNotice } from '../../terminal/print.ts';
@@ -49,7 +50,7 @@ export async function run(args: Arguments<typeof options, { readonly ids?: reado
   const say = (line: string) => void (json || printLine(line));
 
   await using cluster = await connectOperator(args);
-  const partitions = args.partitions?.split(/[\s,]+/);
+  const partitions = args.partitions === undefined ? undefined : partitionNames(args.partitions);
   const request = { ids, allExcept: allExcept !== undefined, acceptDataLoss, partitions, execute };
   const { nodes, warnings, leaving, losses } = await decommission(cluster.admin, request);
   for (const warning of warnings) printNotice(`warning: ${warning}`);

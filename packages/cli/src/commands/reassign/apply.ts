@@ -1,12 +1,8 @@
-import { parseAssignments } from '@moldau/operations';
+import { parsePlan } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { readTextFile } from '../../read-text-file.ts';
 import { reassignOptions, runPlan } from '../../reassign/run-plan.ts';
-import { printNotice } from '../../terminal/print.ts';
-
-/** An entry of `log_dirs` that is a path, and not the word `any`. */
-const LOG_DIR_PATH = /"log_dirs"\s*:\s*\[[^\]/]*\//;
 
 export const options = reassignOptions;
 
@@ -16,10 +12,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<number> {
-  const text = readTextFile(args.file);
-  const assignments = parseAssignments(args.file, text);
-  if (LOG_DIR_PATH.test(text))
-    printNotice(`moldau: the log_dirs in ${args.file} are not applied; use moldau logdirs move for them`);
+  const { assignments, logDirs } = parsePlan(args.file, readTextFile(args.file));
   await using cluster = await connectCluster(args);
-  return await runPlan(cluster, { kind: 'assign', source: args.file, assignments }, args);
+  return await runPlan(cluster, { kind: 'assign', source: args.file, assignments }, args, logDirs);
 }

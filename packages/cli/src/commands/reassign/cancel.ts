@@ -3,19 +3,20 @@ import { drainedAmong } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
+import { partitionNames } from '../../groups/parse-partitions.ts';
 import { removeThrottle } from '../../reassign/remove-throttle.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = connectOptions;
 
 export const help: Help = {
-  positionals: { names: 'Topics, or partitions as TOPIC-PARTITION; if omitted, all reassignments are canceled' },
+  positionals: { names: 'Topics, or partitions as web-0 or web:0,1; if omitted, all reassignments are canceled' },
   examples: [['Cancel all reassignments', 'moldau reassign cancel']],
 };
 
 /** Cancels reassignments. The partitions keep their original replicas, and the partial copies are deleted. */
 export async function run(args: Arguments<typeof options, { readonly names?: readonly string[] }>): Promise<number> {
-  const { names = [] } = args;
+  const names = (args.names ?? []).flatMap(partitionNames);
   await using cluster = await connectCluster(args);
   const moves = await cluster.admin.listPartitionReassignments();
   const isNamed = (name: string) => (move: (typeof moves)[number]) =>

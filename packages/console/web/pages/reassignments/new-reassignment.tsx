@@ -51,7 +51,7 @@ export function NewReassignment() {
     /^(?:none)?$/.test(limitText) ? undefined : typedSize(limitText),
   );
   const plan = useDryRun<ReassignmentList>('POST', 'reassignments/plan', may('alter') && request?.goal);
-  const reassignments = plan.value?.reassignments ?? [];
+  const { reassignments = [], logDirMoves = [] } = plan.value ?? {};
   const setLimit = (text: string) => {
     setLimitText(text);
     setQuery({ limit: text || 'none' });
@@ -63,7 +63,7 @@ export function NewReassignment() {
       <Change
         action="Run"
         fault={fault ?? wrongLimit ?? plan.error}
-        isReady={reassignments.length > 0}
+        isReady={reassignments.length + logDirMoves.length > 0}
         command={
           request && [
             'reassign',
@@ -73,7 +73,7 @@ export function NewReassignment() {
             '--wait',
           ]
         }
-        run={() => run(reassignments, throttle, request!.goal)}
+        run={() => run(plan.value!, throttle, request!.goal)}
         isMade="check the Reassignments page; it is safe to run the same plan again"
         onDone={() => go(['moves'])}
       >
@@ -88,6 +88,11 @@ export function NewReassignment() {
                 <Loading what="the plan" />
               )}
               {plan.value && <PlanPreview plan={plan.value} brokers={brokers} throttle={throttle} />}
+              {logDirMoves.map((move) => (
+                <p key={`${move.broker} ${partitionName(move)}`}>
+                  {visible(`${partitionName(move)} will move to ${move.path} on broker ${move.broker}.`)}
+                </p>
+              ))}
             </div>
           </li>
         </ol>
@@ -97,7 +102,7 @@ export function NewReassignment() {
 }
 
 async function run(
-  planned: readonly ReassignmentRow[],
+  { reassignments: planned, logDirMoves }: ReassignmentList,
   throttle: number | undefined,
   goal: ReassignmentGoal,
 ): Promise<string> {
@@ -110,11 +115,14 @@ async function run(
   // The file and the rows together could exceed the size limit of a request, so its partitions are pinned first.
   if ('file' in goal) await callApi('POST', 'reassignments', { reassignments: [], file: goal.file });
   const named = 'topic' in goal && { topic: goal.topic };
-  const body = { reassignments, throttle, ...named, ...(('drain' in goal || 'balance' in goal) && goal) };
+  const body = { reassignments, logDirMoves, throttle, ...named, ...(('drain' in goal || 'balance' in goal) && goal) };
   const { results, error } = await callApi<ReassignmentResults>('POST', 'reassignments', body);
   if (error) throw new HttpError(400, error);
   throwFailed(results, 'partitions');
-  return `Started to reassign ${counted(reassignments.length, 'partition')}.`;
+  const started = `Started to reassign ${counted(reassignments.length, 'partition')}`;
+  return logDirMoves
+    ? `${started}, and to move ${counted(logDirMoves.length, 'replica')} between log directories.`
+    : `${started}.`;
 }
 
 function GoalStep({ brokers, onFile }: { brokers: readonly BrokerRow[]; onFile: (file: Upload | undefined) => void }) {
