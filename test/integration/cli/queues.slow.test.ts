@@ -2,7 +2,7 @@
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { HttpClient } from '../../kit/http-client.ts';
-import { moldau, type Result } from '../../kit/programs/moldau.ts';
+import { moldau, type Result, runAsProcess } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
 let cluster: TestCluster;
@@ -106,6 +106,13 @@ test('list shows each queue with its backlog, and no consumer group', async () =
   expect([code, stdout.includes('readers')]).toEqual([0, false]);
   expect(stdout).toMatch(/^listed +0 +3 +0 +0 +0 +0 +stalled$/m);
   expect((await json('queues list')).queues).toContainEqual(expect.objectContaining({ group: 'listed', ready: 3 }));
+});
+
+test('create warns of a longest delay below the first, and creates the queue', async () => {
+  await run('topics create capped --partitions 1');
+  const line = `queues create capped --topic capped --backoff 5m --max-backoff 1m --bootstrap ${cluster.bootstrap}`;
+  const stderr = expect.stringContaining('the delay stays at 300000 ms');
+  expect(await runAsProcess(line.split(' '))).toMatchObject({ code: 0, stderr });
 });
 
 test('each mistake is named with its remedy', async () => {

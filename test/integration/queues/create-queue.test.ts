@@ -85,11 +85,16 @@ test('it rejects a dead-letter topic that the queue has read before', async () =
   expect(await client.admin.describeQueue('second')).toMatchObject({ deadLetterTopic: 'dlq.second' });
 });
 
-test('it rejects a compacted dead-letter topic, and only warns if the queue already uses it', async () => {
+async function clientWithWarnings(): Promise<{ own: Cluster; warnings: string[] }> {
   const warnings: string[] = [];
   const ignore = () => {};
   const logger = { debug: ignore, info: ignore, error: ignore, warn: (_: object, text: string) => warnings.push(text) };
-  const { admin } = await cluster.client({ logger });
+  return { own: await cluster.client({ logger }), warnings };
+}
+
+test('it rejects a compacted dead-letter topic, and only warns if the queue already uses it', async () => {
+  const { own, warnings } = await clientWithWarnings();
+  const { admin } = own;
   const setPolicy = (policy: string) =>
     admin.alterConfigs({ type: 'topic', name: 'dlq.keyed' }, { set: { 'cleanup.policy': policy } });
   await admin.createTopics([{ name: 'keyed' }, { name: 'dlq.keyed', configs: { 'cleanup.policy': 'compact,delete' } }]);
@@ -149,4 +154,30 @@ test('a queue keeps the dead-letter topic that an earlier version chose', async 
   await client.admin.createQueue({ group: '旧的', topics: ['earlier'], deadLetterTopic: 'dlq.--' });
   await client.admin.createQueue({ group: '旧的', topics: ['earlier'] });
   expect(await client.admin.describeQueue('旧的')).toMatchObject({ deadLetterTopic: 'dlq.--' });
+});
+
+const [FIRST, MAX] = ['share.retry.backoff.ms', 'share.retry.backoff.max.ms'];
+
+test('each change that leaves the longest delay below the first names the delay that applies', async () => {
+  const { own, warnings } = await clientWithWarnings();
+  await client.admin.createTopic({ name: 'capped', partitions: 1 });
+  const create = (backoff: object) => () => own.admin.createQueue({ group: 'capped', topics: ['capped'], backoff });
+  const alter = (change: object) => () => own.admin.alterConfigs({ type: 'group', name: 'capped' }, change);
+  const steps: [() => Promise<void>, number?][] = [
+    [create({ initialMs: 120_000 }), 120_000],
+    [create({ initialMs: 300_000, maxMs: 60_000 }), 300_000],
+    [create({ jitter: 0.1 })],
+    [create({ initialMs: 2000, maxMs: 2000 })],
+    [create({ maxMs: 60 }), 2000],
+    [alter({ set: { [FIRST]: '90000', [MAX]: '900000' } })],
+    [alter({ remove: [MAX] }), 90_000],
+    [alter({ set: { [MAX]: '0' } }), 90_000],
+    [alter({ remove: [FIRST] })],
+    [alter({ set: { [FIRST]: '5' } }), 5],
+  ];
+  for (const [index, [change, delayMs]] of steps.entries()) {
+    await change();
+    const expected = delayMs === undefined ? [] : [expect.stringContaining(`the delay stays at ${delayMs} ms`)];
+    expect(warnings.splice(0), `step ${index}`).toEqual(expected);
+  }
 });

@@ -28,6 +28,7 @@ import {
   type ReassignmentResult,
 } from './reassignments.ts';
 import { sendRequest } from './send-request.ts';
+import { warnOfQueueBackoff } from './warn-of-queue-backoff.ts';
 
 /** Implements the methods of `Admin` for metadata, settings, leaders and replicas. */
 export class ClusterAdmin {
@@ -96,7 +97,7 @@ export class ClusterAdmin {
 
   async alterConfigs(resource: ConfigResource, change: ConfigChange, options: ChangeOptions): Promise<void> {
     checkOptions(options, { ...callOptions, validateOnly: true });
-    const { validateOnly = false } = options;
+    const { validateOnly = false, ...call } = options;
     checkOptions(change, { set: true, remove: true });
     const set = new Map(Object.entries(change.set ?? {}));
     const request = { resource, set, remove: change.remove ?? [], validateOnly };
@@ -104,6 +105,10 @@ export class ClusterAdmin {
     const { response } = await sendRequest(this.#parts, methods.Admin.AlterConfigs, request, options, isRetriable);
     const error = errorOf(response.error, `${resource.type} ${resource.name}`, response.message);
     if (error !== undefined) throw error;
+    if (resource.type === 'group' && !validateOnly)
+      await warnOfQueueBackoff(this.#parts.ports.warn, resource.name, change, () =>
+        this.describeConfigs([resource], call),
+      );
   }
 
   async describeQuorum(options: CallOptions): Promise<QuorumDescription> {
