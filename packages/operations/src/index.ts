@@ -45,7 +45,8 @@ export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-lay
 export { copyProgress, plannedRows } from './plan/copy-progress.ts';
 export { DecommissionWatch, decommission } from './plan/decommission.ts';
 export { drainedAmong, markDrainedBrokers, pinsReplicas } from './plan/drained-brokers.ts';
-export { LogDirLayout, planLogDirMoves, startLogDirMoves } from './plan/log-dir-moves.ts';
+export { LogDirLayout } from './plan/log-dir-layout.ts';
+export { planLogDirMoves, startLogDirMoves } from './plan/log-dir-moves.ts';
 export { parseAssignments, parsePlan } from './plan/parse-assignments.ts';
 export { pinInPlace } from './plan/pin-in-place.ts';
 export {

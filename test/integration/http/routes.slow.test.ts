@@ -284,6 +284,8 @@ describe('groups', () => {
     });
     await api.json('DELETE groups/copy');
     expect(await errorOf('GET groups/copy')).toBe("404 no group 'copy'; see moldau groups list");
+    const late = await api.json('POST groups/shop/offsets', { to: 'time:2262-01-01', dryRun: true });
+    expect(late.partitions[0].note).toContain('in the future');
   });
 
   test('one that is in use is not reset, and its members are named', async () => {
@@ -299,8 +301,6 @@ describe('groups', () => {
     );
     expect(await errorOf('DELETE groups/shop')).toMatch(/^409 group 'shop' has members/);
     expect(await errorOf('POST groups/shop/offsets', { to: 'time:2026' })).toContain('write the date as 2026-01-01');
-    const late = await api.json('POST groups/shop/offsets', { to: 'time:2262-01-01', dryRun: true });
-    expect(late.partitions[0].note).toContain('in the future');
     expect(await errorOf('POST groups/shop/offsets', { to: 'time:yesterday' })).toMatch(
       /^400 to yesterday: invalid time; give a time as/,
     );

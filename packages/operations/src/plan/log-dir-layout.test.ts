@@ -1,10 +1,16 @@
 import { type LogDirDescription, MoldauError } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { LogDirLayout } from './log-dir-moves.ts';
+import { LogDirLayout } from './log-dir-layout.ts';
 
 const replica = (partition: number, bytes = 10, future = false) => ({ topic: 'web', partition, bytes, future });
 const dir = (path: string, rest: Partial<LogDirDescription> = {}): LogDirDescription => ({
-  ...{ broker: 1, path, totalBytes: 100, usableBytes: 50, cordoned: false, replicas: [], error: undefined },
+  broker: 1,
+  path,
+  totalBytes: 100,
+  usableBytes: 50,
+  cordoned: false,
+  replicas: [],
+  error: undefined,
   ...rest,
 });
 const layout = new LogDirLayout([
