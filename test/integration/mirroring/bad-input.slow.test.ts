@@ -32,6 +32,7 @@ test('a mirror that cannot work is rejected in one line, and nothing is created'
     [`old --source 127.0.0.1:${closed} --topics .*`, `cannot connect to 127.0.0.1:${closed}`],
     [`old ${from} --topics *`, "write '.*'"],
     [`old ${from} --topics orders --groups (a`, "'(a' is not a valid pattern"],
+    [`old ${from} --topics ^(?!pii).*`, '; leave names out with --exclude'],
     [`old ${from} --topics taken`, 'a topic with this name exists here'],
     [`old ${from} --topics orders --replication-factor 2`, 'exceeds the 1 brokers'],
     [`old ${from} --topics orders --prefix a/b`, 'cannot begin a topic name'],
@@ -68,4 +69,16 @@ test('a name conflict and a pattern without a match are reported, and the other 
   expect((await mirror.describe('some')).options).toMatchObject(options);
   await mirror.ok(`create prefixed --source ${source.bootstrap} --topics taken --prefix eu. --wait`);
   expect(await mirror.ok('describe prefixed')).toMatch(/^eu\.taken +mirroring/m);
+});
+
+test('a listener name before the source is ignored, unless it promises TLS that is off', async () => {
+  const file = join(folder, 'named.properties');
+  writeFileSync(file, `bootstrap.servers=INTERNAL://${source.bootstrap}\n`);
+  await mirror.ok(`create named --source-config ${file} --topics orders --prefix named. --start EARLIEST --wait`);
+  const { admin } = await target.client();
+  await admin.alterMirror('named', { bootstrapServers: [`SASL_PLAINTEXT://${source.bootstrap}`] });
+  expect((await mirror.describe('named')).options).toMatchObject({ bootstrapServers: [source.bootstrap] });
+  await expect(admin.alterMirror('named', { bootstrapServers: [`SASL_SSL://${source.bootstrap}`] })).rejects.toThrow(
+    'SASL_SSL:// does not turn TLS on',
+  );
 });

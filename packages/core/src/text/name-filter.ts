@@ -32,7 +32,11 @@ function compile(pattern: string): NamePattern {
     return new NamePattern(pattern);
   } catch (error) {
     if (!(error instanceof PatternSyntaxError)) throw error;
-    const hint = pattern.startsWith('*') ? `; write '.${pattern}' to match any characters` : '';
-    throw new PatternSyntaxError(`'${pattern}' is not a valid pattern: ${error.message}${hint}`);
+    throw new PatternSyntaxError(`'${pattern}' is not a valid pattern: ${error.message}${hintFor(pattern)}`);
   }
+}
+
+function hintFor(pattern: string): string {
+  if (pattern.startsWith('*')) return `; write '.${pattern}' to match any characters`;
+  return /\(\?<?!/.test(pattern) ? '; leave names out with --exclude, or with --exclude-groups for groups' : '';
 }

@@ -110,11 +110,11 @@ test('a long malformed text takes linear time', () => {
 });
 
 test.each([
-  ['^(?!pii).*', /a lookahead/],
-  ['((?!pii).)*', /a lookahead/],
-  ['(?i)orders-(?!test|dev).+', /a lookahead/],
-  ['.*(?<!-dlq)', /a lookbehind/],
-  ['(?<!a)(?<name>b)', /a lookbehind/],
+  ['^(?!pii).*', /a lookahead.*--exclude/],
+  ['((?!pii).)*', /a lookahead.*--exclude/],
+  ['(?i)orders-(?!test|dev).+', /a lookahead.*--exclude/],
+  ['.*(?<!-dlq)', /a lookbehind.*--exclude/],
+  ['(?<!a)(?<name>b)', /a lookbehind.*--exclude/],
   ['(?=orders).*', /a lookahead/],
   ['.*(?<=-eu)', /a lookbehind/],
 ])('the error about the pattern %s names the construct', (pattern, message) =>

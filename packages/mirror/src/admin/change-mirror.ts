@@ -1,5 +1,6 @@
 // Creates and alters mirrors. Nothing is stored before this broker has reached every broker of the source.
 import {
+  addressesOf,
   DEFAULT_TOPIC_EXCLUSION,
   Errors,
   mapConcurrently,
@@ -117,14 +118,15 @@ function definitionOf({ image, random }: MirrorHost, request: Request, existing:
   const id = existing?.id ?? (/^[\w-]{21}[AQgw]$/.test(request.id) ? (request.id as Uuid) : random.uuid());
   if ((image.mirrors.all.get(name)?.id ?? id) !== id)
     throw invalid(`mirror '${name}' exists already; change it with moldau mirror alter`);
-  const malformed = options.bootstrapServers.find((address) => !/^\S+:\d{1,5}$/.test(address));
-  if (malformed !== undefined) throw invalid(`the source address '${malformed}' is not HOST:PORT`);
   if (options.bootstrapServers.length === 0) throw invalid('the mirror has no source address');
   if (given.includes('replicationFactor') && options.replicationFactor > image.brokers.size)
     throw invalid(`the replication factor ${options.replicationFactor} exceeds the ${image.brokers.size} brokers`);
   validatePatterns([...options.topics, ...exclude, ...options.groups, ...excludeGroups]);
   return {
     ...options,
+    ...(given.includes('bootstrapServers') && {
+      bootstrapServers: sourceAddresses(options.bootstrapServers, request, existing),
+    }),
     name,
     id,
     excludedTopics: exclude,
@@ -134,6 +136,18 @@ function definitionOf({ image, random }: MirrorHost, request: Request, existing:
     settings: [],
     sealedSecrets: Buffer.alloc(0),
   };
+}
+
+/** Without new security options, the stored ones say whether the connection uses TLS. */
+function sourceAddresses(given: readonly string[], { security }: Request, existing: Mirror | undefined): string[] {
+  const stored = existing?.settings.find(({ name }) => name === 'security.protocol')?.value ?? '';
+  const usesTls = security === undefined ? stored.endsWith('SSL') : security.tls !== undefined;
+  const addresses = addressesOf(given, usesTls, 'give security.tls, or remove the prefix');
+  if (!('invalid' in addresses)) return addresses;
+  throw new MirrorError(
+    Errors.INVALID_REQUEST,
+    `the source address '${addresses.invalid}' is invalid: ${addresses.hint}`,
+  );
 }
 
 /** Stored secrets are never sent to another address, where the caller could read them. */
