@@ -16,7 +16,7 @@ export const MANUAL = join(ROOT, 'docs/operations/kubernetes.md');
 const read = (path: string) => readFileSync(path, 'utf8');
 const valueNames = Object.keys(JSON.parse(read(join(CHART, 'values.schema.json'))).properties).join('|');
 
-/** The values that the manual, the README and the chart's own comments and messages tell users to write. */
+/** The values that the manual, the README and the chart's own comments and messages recommend. */
 export function documentedExamples(): Example[] {
   const pages = globSync(['README.md', 'docs/**/*.md'], { cwd: ROOT }).map((page) => join(ROOT, page));
   const valuesFile = join(CHART, 'values.yaml');
