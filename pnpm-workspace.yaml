@@ -16,6 +16,7 @@ publicHoistPattern:
   - "@opentelemetry/*"
   - "@types/node"
   - "@types/yargs"
+  - "arktype"
   - "axe-core"
   - "esbuild"
   - "fast-check"
