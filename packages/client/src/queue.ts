@@ -125,7 +125,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
         if (input.type === 'end') this.#starts.stop();
       },
       settings: () => this.#machine.settings!,
-      decode: (record) => (typed === undefined ? record : decodeRecord(typed.get(record.topic)!, record)),
+      decode: (record) => (typed === undefined ? record : decodeRecord(typed.get(record.topic)!, record, ports.warn)),
     };
   }
 

@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import type { ClientPorts } from '../client-ports.ts';
 import { sendChannel } from '../diagnostics.ts';
 import { andThen, isPromise } from '../maybe-promise.ts';
 import type { AnyProducerRecord } from '../record.ts';
@@ -20,7 +21,12 @@ export interface Output {
  */
 export class CollectedOutput {
   readonly #outputs: (Output | Promise<Output>)[] = [];
+  readonly #warn: ClientPorts['warn'];
   #isOpen = true;
+
+  constructor(warn: ClientPorts['warn']) {
+    this.#warn = warn;
+  }
 
   /** What the handler receives. */
   readonly tx: RunTransaction = { send: (record) => this.#add(record) };
@@ -40,7 +46,7 @@ export class CollectedOutput {
       throw usageError('INVALID_TXN_STATE', 'send: the handler has ended', 'await all its work before it returns');
     const inContext = sendChannel.hasSubscribers ? AsyncLocalStorage.snapshot() : undefined;
     const isTyped = isTopic(given?.topic);
-    const output = andThen(encodeRecord(copyOf(given)), (record): Output => {
+    const output = andThen(encodeRecord(copyOf(given), this.#warn), (record): Output => {
       return { record: isTyped ? copyOf(record) : record, inContext }; // A codec may reuse its buffer too.
     });
     if (isPromise(output)) output.then(undefined, () => {}); // `collect` reports it, unless the handler fails too.

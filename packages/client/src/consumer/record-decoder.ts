@@ -34,7 +34,7 @@ export class RecordDecoder {
 
   /** Decodes a record that was taken as bytes. Throws or rejects with a CodecError. */
   decode(record: ConsumerRecord): TypedRecord | Promise<TypedRecord> {
-    return decodeRecord(this.#topics.get(record.topic)!, record);
+    return decodeRecord(this.#topics.get(record.topic)!, record, this.#parts.ports.warn);
   }
 
   /** Cancels the timers, which would keep the process alive. */

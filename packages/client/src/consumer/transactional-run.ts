@@ -228,7 +228,7 @@ export class TransactionalRun implements Run {
 
   async #call(work: Work, context: HandlerContext): Promise<void> {
     const { handle, handleBatch } = this.#options;
-    const output = new CollectedOutput();
+    const output = new CollectedOutput(this.#host.ports.warn);
     work.current = context;
     const outputs = await output.collect(() =>
       andThen(this.#decode(work.records), (records) =>

@@ -5,6 +5,7 @@ import type { CallOptions } from '../admin/admin-contract.ts';
 import { type ClientLogger, guardLogger } from '../client-logger.ts';
 import { bootstrapAddresses } from '../cluster/bootstrap-addresses.ts';
 import { Cluster, type ClusterOptions } from '../cluster.ts';
+import { emitWarning } from './emit-warning.ts';
 import { SetupDiagnosis } from './setup-diagnosis.ts';
 import { systemClock, systemRandom, systemTimers } from './system-ports.ts';
 
@@ -91,12 +92,11 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
 
 /** Returns the client's `warn` and `log` ports, and the logger of its transport. */
 function reportingTo(own: ClientLogger | undefined) {
-  const emit = (message: string) => process.emitWarning(message, 'MoldauWarning');
   if (own === undefined) {
-    const logger = { warn: (message: string, fields?: object) => emit(`${message} ${JSON.stringify(fields)}`) };
-    return { warn: emit, logger };
+    const logger = { warn: (message: string, fields?: object) => emitWarning(`${message} ${JSON.stringify(fields)}`) };
+    return { warn: emitWarning, logger };
   }
-  const log = guardLogger(own, emit);
+  const log = guardLogger(own, emitWarning);
   const warn = (message: string, fields: object = {}) => void log.warn(fields, message);
   return { warn, log, logger: { warn } };
 }

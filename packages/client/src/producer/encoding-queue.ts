@@ -54,7 +54,7 @@ export class EncodingQueue {
     const topic = topicNameOf(record);
     const entry: Entry = { topic, listener, token, acceptedAt: this.#parts.ports.clock.now(), outcome: undefined };
     try {
-      const encoded = encodeRecord(record);
+      const encoded = encodeRecord(record, this.#parts.ports.warn);
       const settle = (outcome: Entry['outcome']) => {
         entry.outcome ??= outcome;
         this.#release();

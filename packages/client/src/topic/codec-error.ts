@@ -58,7 +58,8 @@ function issuesOf(cause: unknown): CodecIssue[] {
   return [{ path: '', message: [message, cause].find((each) => typeof each === 'string') ?? 'the codec threw' }];
 }
 
-function pathOf({ path }: SchemaIssue): string {
+/** Returns the path as a program would write it: `items[0].cents`. */
+export function pathOf({ path }: Pick<SchemaIssue, 'path'>): string {
   if (!Array.isArray(path)) return '';
   const keys = path.map((step) => (typeof step === 'object' ? step?.key : step));
   return keys

@@ -1,10 +1,16 @@
 import { isUtf8 } from 'node:buffer';
 import { MoldauError } from '@moldau/core';
+import { emitWarning } from '../io/emit-warning.ts';
 import { andThen } from '../maybe-promise.ts';
 import { lengthOf } from '../producer/pending-record.ts';
 import { typeName } from '../producer/validate-record.ts';
-import { findJsonLosses } from './find-json-losses.ts';
-import type { SchemaIssue, StandardSchema } from './standard-schema.ts';
+import { warnOnce } from '../warn-once.ts';
+import { pathOf } from './codec-error.ts';
+import { findLargeIntegers, mayHaveLargeIntegers, type Path } from './large-integers.ts';
+import { parseJson } from './parse-json.ts';
+import { keysOf, type SchemaIssue, type SchemaResult, type StandardSchema } from './standard-schema.ts';
+import { stringifyJson } from './stringify-json.ts';
+import { validateExactly } from './validate-exactly.ts';
 
 /** What a codec knows about the record that it encodes. */
 export interface EncodeContext {
@@ -14,6 +20,8 @@ export interface EncodeContext {
   readonly part: 'key' | 'value';
   /** The record's headers. The codec may append some, such as a schema id. */
   readonly headers: (readonly [name: string, value: string | Uint8Array | null])[];
+  /** Writes a warning to the client's `logger`, or else to `process.emitWarning`. */
+  readonly warn?: ((message: string) => void) | undefined;
 }
 
 /** What a codec knows about the record that it decodes. */
@@ -24,6 +32,8 @@ export interface DecodeContext {
   readonly part: 'key' | 'value';
   /** The record's headers. */
   readonly headers: readonly (readonly [name: string, value: Buffer | null])[];
+  /** Writes a warning to the client's `logger`, or else to `process.emitWarning`. */
+  readonly warn?: ((message: string) => void) | undefined;
 }
 
 /**
@@ -46,7 +56,10 @@ export const text: Codec<string> = {
     if (typeof value !== 'string') throw new TypeError(`expected a string, but got ${typeName(value)}`);
     return value;
   },
-  decode: decodeText,
+  decode(content) {
+    if (!isUtf8(content)) throw new TypeError('the bytes are not valid UTF-8');
+    return content.toString();
+  },
 };
 
 /** The codec that leaves bytes as they are. Producers may also pass a string. */
@@ -61,7 +74,8 @@ export const bytes: Codec<Buffer, string | Uint8Array> = {
 
 /**
  * Returns a codec for JSON. A producer writes the value as it was passed, after checking that the schema accepts its
- * JSON form. A consumer receives the schema's output, with defaults and transformations applied.
+ * JSON form. A consumer receives the schema's output, with defaults and transformations applied. An integer that is too
+ * large for a number arrives exactly where the schema takes a bigint or a string, and never reaches its output rounded.
  *
  * @param schema A schema of zod, valibot, ArkType or another library that implements Standard Schema. Without one,
  *   `json<Order>()` is checked only by the compiler.
@@ -73,24 +87,49 @@ export function json<Value = unknown, Input = Value>(schema?: StandardSchema<Inp
       hint: 'pass a schema of zod 3.24 or newer, valibot or ArkType',
       isLocal: true,
     });
-  const parse = (source: string): Value | Promise<Value> => {
-    if (schema === undefined) return parseJson(source) as Value;
-    return andThen(schema['~standard'].validate(parseJson(source)), (result) => {
-      if (result.issues !== undefined) throw new SchemaViolation(result.issues);
-      return result.value;
-    });
-  };
   return {
-    encode(value) {
-      const source = JSON.stringify(value);
-      if (source === undefined) throw new TypeError(`${typeName(value)} has no JSON form`);
-      const losses = findJsonLosses(value, source);
+    encode(value, context) {
+      const { source, losses, binary } = stringifyJson(value);
       if (losses.length > 0) throw new SchemaViolation(losses);
-      // The check is the consumer's own, so it also finds a type that JSON changes, such as that of a Date.
-      return schema === undefined ? source : andThen(parse(source), () => source);
+      if (binary !== undefined) warnOf('binary', context, () => [binary.path, `${binary.type}, ${BINARY}`]);
+      if (schema === undefined) return source;
+      // The schema checks the JSON form, so it also finds a type that JSON changes, such as that of a Date.
+      return andThen(andThen(schema['~standard'].validate(JSON.parse(source)), outputOf), () => source);
     },
-    decode: (content) => parse(decodeText(content)),
+    decode(content, context) {
+      const { source, parsed } = parseJson(content);
+      if (schema !== undefined) return andThen(validateExactly(schema, source, parsed), outputOf);
+      if (mayHaveLargeIntegers(source))
+        warnOf('rounded', context, () => {
+          const rounded = findLargeIntegers(source).find(({ isRounded }) => isRounded);
+          return rounded && [rounded.path, ROUNDED];
+        });
+      return parsed as Value;
+    },
   };
+}
+
+const BINARY =
+  "which a consumer receives as a plain object of numbers; send it as text, such as with toString('base64')";
+const ROUNDED =
+  'an integer that is too large for a JavaScript number, so the application receives it rounded; pass json() a schema that takes a bigint or a string there';
+
+/** Warns once for each kind of problem and topic. An application that calls a codec itself may pass no context. */
+function warnOf(
+  kind: string,
+  context: EncodeContext | DecodeContext | undefined,
+  find: () => readonly [path: Path, problem: string] | undefined,
+): void {
+  const { topic = 'a topic', part = 'value', warn = emitWarning } = context ?? {};
+  warnOnce(warn, `${kind} ${part} ${topic}`, () => {
+    const [path, problem] = find() ?? [];
+    return path && `${path.length > 0 ? `${pathOf({ path })} in ` : ''}a ${part} of ${topic} is ${problem}`;
+  });
+}
+
+function outputOf<Value>(result: SchemaResult<Value>): Value {
+  if (result.issues !== undefined) throw new SchemaViolation(result.issues);
+  return result.value;
 }
 
 /**
@@ -126,23 +165,6 @@ class SchemaViolation extends Error {
   constructor(issues: readonly SchemaIssue[]) {
     super('the schema rejects the data');
     // Some libraries attach the rejected data to an issue, from where it would reach the logs.
-    this.issues = Array.from(issues, ({ message, path }) => ({
-      message,
-      path: Array.from(path ?? [], (step) => (typeof step === 'object' ? step.key : step)),
-    }));
-  }
-}
-
-function decodeText(content: Buffer): string {
-  if (!isUtf8(content)) throw new TypeError('the bytes are not valid UTF-8');
-  return content.toString();
-}
-
-/** The error of `JSON.parse` quotes the text, which must not reach logs and traces. */
-function parseJson(source: string): unknown {
-  try {
-    return JSON.parse(source);
-  } catch {
-    throw new SyntaxError('the text is not valid JSON');
+    this.issues = Array.from(issues, (issue) => ({ message: issue.message, path: keysOf(issue) }));
   }
 }

@@ -3,7 +3,7 @@ import { andThen, isPromise } from '../maybe-promise.ts';
 import { lengthOf } from '../producer/pending-record.ts';
 import { typeName } from '../producer/validate-record.ts';
 import type { AnyProducerRecord, ConsumerRecord } from '../record.ts';
-import type { Codec, EncodeContext } from './codec.ts';
+import type { Codec, DecodeContext, EncodeContext } from './codec.ts';
 import { CodecError } from './codec-error.ts';
 import { isTopic, type OutgoingRecord, type RecordHeaders, type Topic, type TypedRecord } from './topic.ts';
 
@@ -11,7 +11,10 @@ type Part = 'key' | 'value';
 type Encoded = string | Uint8Array | null;
 
 /** Returns a copy of the record with its topic's name, bytes and header pairs. Throws or rejects with a CodecError. */
-export function encodeRecord(record: OutgoingRecord): AnyProducerRecord | Promise<AnyProducerRecord> {
+export function encodeRecord(
+  record: OutgoingRecord,
+  warn: EncodeContext['warn'],
+): AnyProducerRecord | Promise<AnyProducerRecord> {
   const { topic } = record;
   const pairs = headerPairs(record.headers);
   // The producer rejects a malformed topic or malformed headers, and names the field.
@@ -21,7 +24,7 @@ export function encodeRecord(record: OutgoingRecord): AnyProducerRecord | Promis
     return { ...copy, key: null, value: null } as AnyProducerRecord;
   const headers = pairs ?? [];
   const encode = (part: Part) =>
-    convert(topic.name, part, () => encodePart(topic[part], copy[part], { topic: topic.name, part, headers }));
+    convert(topic.name, part, () => encodePart(topic[part], copy[part], { topic: topic.name, part, headers, warn }));
   // Both codecs start at once, so that they see the record before the caller can change it.
   const key = encode('key');
   if (isPromise(key)) key.then(undefined, () => {}); // The value's codec may throw first.
@@ -48,11 +51,15 @@ function encodePart(codec: Codec, given: unknown, context: EncodeContext): Encod
 }
 
 /** Throws or rejects with a CodecError. */
-export function decodeRecord(topic: Topic, raw: ConsumerRecord): TypedRecord | Promise<TypedRecord> {
+export function decodeRecord(
+  topic: Topic,
+  raw: ConsumerRecord,
+  warn: DecodeContext['warn'],
+): TypedRecord | Promise<TypedRecord> {
   const decode = (part: Part) =>
     convert(raw, part, () => {
       const content = raw[part];
-      if (content !== null) return topic[part].decode(content, { topic: raw.topic, part, headers: raw.headers });
+      if (content !== null) return topic[part].decode(content, { topic: raw.topic, part, headers: raw.headers, warn });
       if (topic[part].isNullable) return null;
       throw new TypeError(`the ${part} is null, which only a nullable() codec allows`);
     });

@@ -20,3 +20,8 @@ export interface SchemaIssue {
   /** The keys that lead to the field. */
   readonly path?: readonly (PropertyKey | { readonly key: PropertyKey })[] | undefined;
 }
+
+/** Returns the issue's path as plain keys. Some libraries attach the rejected data to its steps. */
+export function keysOf({ path }: SchemaIssue): PropertyKey[] {
+  return Array.from(path ?? [], (step) => (typeof step === 'object' ? step.key : step));
+}

@@ -1,37 +1,78 @@
 import { typeName } from '../producer/validate-record.ts';
+import type { Path } from './large-integers.ts';
 import type { SchemaIssue } from './standard-schema.ts';
 
-/**
- * Returns an issue for each part of the value that `JSON.stringify` has replaced with null or an empty object. A schema
- * that allows null, or coerces it, would not notice that.
- */
-export function findJsonLosses(value: unknown, source: string): SchemaIssue[] {
-  const issues: SchemaIssue[] = [];
-  if (!source.includes('null') && !source.includes('{}')) return issues;
-  const paths = new Map<unknown, PropertyKey[]>();
-  JSON.stringify(value, function (this: Record<string, unknown>, key: string, converted: unknown) {
+/** The JSON text of a value, and what the text does not carry faithfully. */
+export interface Stringified {
+  readonly source: string;
+  /** The parts whose content the text lacks. A schema that allows null, or coerces it, would not notice them. */
+  readonly losses: readonly SchemaIssue[];
+  /** The first Buffer or typed array. The text has all its content, but a consumer receives a plain object. */
+  readonly binary?: { readonly path: Path; readonly type: string } | undefined;
+}
+
+const NO_LOSSES: readonly SchemaIssue[] = [];
+
+/** Throws a TypeError if the value as a whole has no JSON form. */
+export function stringifyJson(value: unknown): Stringified {
+  let source: string | undefined;
+  try {
+    source = JSON.stringify(value);
+  } catch (error) {
+    // The error for a bigint has no path.
+    const inspected = inspect(value);
+    if (inspected.losses.length === 0) throw error;
+    return inspected;
+  }
+  if (source === undefined) throw new TypeError(`${typeName(value)} has no JSON form`);
+  const isFaithful = !source.includes('null') && !source.includes('{}') && isPlain(value);
+  return isFaithful ? { source, losses: NO_LOSSES } : { ...inspect(value), source };
+}
+
+/** Whether the value consists of primitives, Dates, arrays and plain objects. It costs far less than `inspect`. */
+function isPlain(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null || value instanceof Date) return true;
+  if ('toJSON' in value) return false;
+  if (Array.isArray(value)) return value.every(isPlain);
+  if (Object.getPrototypeOf(value) !== Object.prototype) return false;
+  for (const key in value) if (!isPlain(value[key as keyof object])) return false;
+  return true;
+}
+
+function inspect(value: unknown): Stringified {
+  const losses: SchemaIssue[] = [];
+  let binary: Stringified['binary'];
+  const paths = new Map<unknown, Path>();
+  const source = JSON.stringify(value, function (this: Record<string, unknown>, key: string, converted: unknown) {
     const isItem = Array.isArray(this);
-    const lost = describeLoss(this[key], converted, isItem);
+    const given = this[key];
+    const lost = describeLoss(given, converted, isItem);
     if (lost === undefined && (typeof converted !== 'object' || converted === null)) return converted;
     const parent = paths.get(this);
     const path = parent === undefined ? [] : [...parent, isItem ? Number(key) : key];
-    if (lost === undefined) paths.set(converted, path);
-    else issues.push({ path, message: `JSON cannot represent ${lost}` });
+    if (lost !== undefined) {
+      losses.push({ path, message: `JSON cannot represent ${lost}` });
+      return null;
+    }
+    if (ArrayBuffer.isView(given)) binary ??= { path, type: Buffer.isBuffer(given) ? 'a Buffer' : typeName(given) };
+    paths.set(converted, path);
     return converted;
   });
-  return issues;
+  return { source, losses, binary };
 }
+
+const BIGINT = 'a BigInt; convert it with String()';
 
 /** `converted` is the result of the value's `toJSON` method, if it has one. */
 function describeLoss(given: unknown, converted: unknown, isItem: boolean): string | undefined {
   switch (typeof converted) {
+    case 'bigint':
+      return BIGINT;
     case 'number':
       return Number.isFinite(converted) ? undefined : typeName(converted);
-    case 'object': {
+    case 'object':
       if (converted === null) return typeName(given) === 'a Date' ? 'an invalid Date' : undefined;
-      const type = typeName(converted);
-      return type !== 'an object' && type !== 'an array' && JSON.stringify(converted) === '{}' ? type : undefined;
-    }
+      return describeLostObject(converted);
     case 'undefined':
     case 'function':
     case 'symbol':
@@ -39,4 +80,17 @@ function describeLoss(given: unknown, converted: unknown, isItem: boolean): stri
     default:
       return undefined;
   }
+}
+
+/** JSON has only an object's enumerable fields, and those of a built-in class do not include its content. */
+function describeLostObject(object: object): string | undefined {
+  const type = typeName(object);
+  if (type === 'a BigInt') return BIGINT;
+  const fields = () => Object.keys(object);
+  if ((type === 'an Error' || object instanceof Error) && (object as Error).message && !fields().includes('message'))
+    return 'an Error, whose message would be lost; write its fields, such as { message: error.message }';
+  if (type === 'an object' || type === 'an array') return undefined;
+  if ((type === 'a Map' || type === 'a Set') && (object as Set<unknown>).size > 0) return type;
+  const isEmpty = JSON.stringify(object, (_key, part) => (typeof part === 'bigint' ? 0 : part)) === '{}';
+  return isEmpty || type === 'a RegExp' || type === 'a Promise' ? type : undefined;
 }

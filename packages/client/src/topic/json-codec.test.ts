@@ -1,0 +1,246 @@
+import { gzipSync, zstdCompressSync } from 'node:zlib';
+import { type } from 'arktype';
+import * as v from 'valibot';
+import { describe, expect, test, vi } from 'vitest';
+import { z } from 'zod';
+import { Cluster } from '../cluster.ts';
+import { startHarness } from '../testing/client-harness.ts';
+import { json } from './codec.ts';
+import { CodecError } from './codec-error.ts';
+import type { StandardSchema } from './standard-schema.ts';
+import { topic } from './topic.ts';
+
+const ID = '1861234567890123457';
+const BIG = BigInt(ID);
+/** JavaScript prints this number with the same digits, although its binary value ends in 520. */
+const SAME = '1861234567890123500';
+const TOO_LARGE = 'the integer is too large for a JavaScript number';
+
+function start(schema?: StandardSchema) {
+  const warnings: string[] = [];
+  const context = { topic: 'orders', part: 'value' as const, headers: [], warn: (text: string) => warnings.push(text) };
+  const codec = json(schema);
+  const described = async (work: () => unknown) => {
+    try {
+      return await work();
+    } catch (cause) {
+      throw new CodecError('orders', 'value', cause);
+    }
+  };
+  return {
+    warnings,
+    decode: (content: string | Buffer) => described(() => codec.decode(Buffer.from(content), context)),
+    encode: (value: unknown) => described(() => codec.encode(value, context)),
+  };
+}
+
+const zod = (id: z.ZodType) => z.object({ id });
+const valibot = (id: v.GenericSchema) => v.object({ id });
+
+describe('an integer that a number cannot hold', () => {
+  test.each<[string, StandardSchema, unknown]>([
+    ['z.bigint', zod(z.bigint()), BIG],
+    ['z.int64', zod(z.int64()), BIG],
+    ['z.string', zod(z.string()), ID],
+    ['z.coerce.bigint', zod(z.coerce.bigint()), BIG],
+    ['z.coerce.string', zod(z.coerce.string()), ID],
+    ['z.unknown', zod(z.unknown()), BIG],
+    ['a loose object', z.looseObject({}), BIG],
+    ['a number or a string', zod(z.number().or(z.string())), ID],
+    ['a nullable bigint', zod(z.bigint().nullable()), BIG],
+    ['a union of objects', z.union([z.object({ name: z.string() }), zod(z.string())]), ID],
+    ['a computed value', zod(z.coerce.bigint().transform((id) => id.toString(16))), BIG.toString(16)],
+    ['a preprocessed value', zod(z.preprocess((id) => BigInt(id as string) % 1000n, z.bigint())), 457n],
+    ['an async refinement', zod(z.coerce.bigint().refine(async (id) => id > 0n)), BIG],
+    ['v.bigint', valibot(v.bigint()), BIG],
+    ['v.string', valibot(v.string()), ID],
+    ['a pipe of valibot', valibot(v.pipe(v.union([v.number(), v.bigint()]), v.transform(BigInt))), BIG],
+    ["ArkType's bigint", type({ id: 'bigint' }), BIG],
+    ["ArkType's string", type({ id: 'string' }), ID],
+    ["ArkType's number or bigint", type({ id: 'number | bigint' }), BIG],
+  ])('arrives exactly with %s', async (_, schema, id) => {
+    const { decode, warnings } = start(schema);
+    expect([await decode(`{"id":${ID}}`), warnings]).toEqual([{ id }, []]);
+  });
+
+  test.each([`-${ID}`, '9007199254740993', '9223372036854775807', SAME, '1'.repeat(39), '7'.repeat(400)])(
+    'keeps the digits of %s',
+    async (digits) => {
+      for (const schema of [z.bigint(), z.coerce.bigint()])
+        expect(await start(schema).decode(digits)).toBe(BigInt(digits));
+      expect(await start(zod(z.coerce.string())).decode(`{ "id" :\n\t${digits}.0 }`)).toEqual({ id: digits });
+    },
+  );
+
+  test.each<[string, StandardSchema]>([
+    ['zod', z.array(z.object({ a: z.bigint(), b: z.string(), c: z.number() }))],
+    ['valibot', v.array(v.object({ a: v.bigint(), b: v.string(), c: v.number() }))],
+    ['ArkType', type({ a: 'bigint', b: 'string', c: 'number' }).array()],
+  ])('takes the form of each field, and a small one becomes a bigint too, with %s', async (_, schema) => {
+    const { decode } = start(schema);
+    const items = Array(100).fill(`{"a":${ID},"b":${ID},"c":${SAME}}`);
+    expect(await decode(`[${items}]`)).toEqual(Array(100).fill({ a: BIG, b: ID, c: Number(SAME) }));
+    expect(await decode('[{"a":5,"b":"x","c":5}]')).toEqual([{ a: 5n, b: 'x', c: 5 }]);
+    await expect(decode('[{"a":5,"b":5,"c":5}]')).rejects.toMatchObject({ issues: [{ path: '[0].b' }] });
+    await expect(decode(`[{"a":${ID},"b":"x"}]`)).rejects.toMatchObject({ issues: [{ path: '[0].c' }] });
+  });
+
+  test.each<[string, StandardSchema]>([
+    ['z.number', zod(z.number())],
+    ['z.coerce.number', zod(z.coerce.number())],
+    ['a number with a fallback', zod(z.number().catch(0))],
+    ['a fallback beside its digits', z.object({ id: z.number().catch(0), text: z.string() })],
+    ['a number that becomes a string', zod(z.number().transform((id) => `order-${id}`))],
+    ['a number that becomes a bigint', zod(z.number().transform(BigInt))],
+    ['a renamed number', zod(z.number()).transform(({ id }) => new Map([['key', [id]]]))],
+    ['a union with a laxer object', z.union([zod(z.number()), z.object({})])],
+    ['v.number', valibot(v.number())],
+    ["ArkType's number", type({ id: 'number' })],
+  ])('is rejected with its path if it would arrive rounded, with %s', async (_, schema) => {
+    const rejected = start(schema).decode(`{"id":${ID},"text":"${ID}"}`);
+    await expect(rejected).rejects.toMatchObject({
+      issues: [{ path: 'id', message: expect.stringContaining(TOO_LARGE) }],
+    });
+  });
+
+  const seconds = z.number().transform((nanoseconds) => Math.floor(nanoseconds / 1e9));
+  test.each<[string, StandardSchema, string, unknown]>([
+    ['zod leaves it out', z.object({ n: z.number() }), `{"id":${ID},"n":1}`, { n: 1 }],
+    ['valibot leaves it out', v.object({ n: v.number() }), `{"id":${ID},"n":1}`, { n: 1 }],
+    ['ArkType leaves it out', type({ '+': 'delete', n: 'number' }), `{"id":${ID},"n":1}`, { n: 1 }],
+    ['its neighbor is left out', zod(z.coerce.string()), `{"id":${ID},"next":${BIG + 1n}}`, { id: ID }],
+    ['a string has its rounded digits', zod(z.string()), `{"n":${ID},"id":"${SAME}"}`, { id: SAME }],
+    ['it is scaled down', zod(seconds), `{"id":${ID}}`, { id: 1861234567 }],
+    ['it is scaled down, with a fallback', zod(seconds.catch(0)), `{"id":${ID}}`, { id: 1861234567 }],
+    ['it prints with the same digits', zod(z.number().or(z.string())), `{"id":${SAME}}`, { id: Number(SAME) }],
+    ['it is a power of ten', z.number(), `1${'0'.repeat(23)}`, 1e23],
+    ['it has an exponent', z.number(), '1.8612345678901235E18', Number(SAME)],
+    ['it has a fraction', z.number(), `${ID}.5`, Number(SAME)],
+    ['it is inside a string', z.string(), `"id: ${ID}"`, `id: ${ID}`],
+    ['a later field replaces it', zod(z.number()), `{"id":${ID},"id":1}`, { id: 1 }],
+  ])('is no error if %s', async (_, schema, source, value) => {
+    expect(await start(schema).decode(source)).toEqual(value);
+  });
+
+  test('does not hide the issue of an enclosing object, or what the schema throws', async () => {
+    const refined = zod(z.bigint()).refine(() => false, 'is closed');
+    await expect(start(refined).decode(`{"id":${ID}}`)).rejects.toThrow(': is closed');
+    const throwing = v.pipe(
+      v.unknown(),
+      v.transform(() => expect.unreachable('broken')),
+    );
+    await expect(start(throwing).decode(ID)).rejects.toThrow('broken');
+  });
+
+  test('causes one warning without a schema', async () => {
+    const { decode, warnings } = start();
+    for (const source of [SAME, `"a ${ID}"`, '0.12345678901234567', '1761234567890123']) await decode(source);
+    expect(warnings).toEqual([]);
+    for (const key of ['a', 'b']) expect(await decode(`{"${key}":[${ID}]}`)).toEqual({ [key]: [Number(ID)] });
+    expect(warnings).toEqual([expect.stringMatching(/^a\[0\] in a value of orders is an integer .* rounded/)]);
+  });
+
+  test('costs an ordinary value no second parse or validation', async () => {
+    const validate = vi.fn((value: unknown) => ({ value }));
+    const { decode } = start({ '~standard': { version: 1, validate } });
+    const parse = vi.spyOn(JSON, 'parse');
+    await decode(`{"id":"${ID}","micros":1761234567890123,"share":0.12345678901234567}`);
+    expect([parse.mock.calls.length, validate.mock.calls.length]).toEqual([1, 1]);
+  });
+});
+
+describe('a producer', () => {
+  const coded = (error: Error) => Object.assign(error, { code: 'E1' });
+  class Declined extends Error {
+    override name = 'Declined';
+  }
+
+  test.each<[unknown, string]>([
+    [{ e: coded(new Error('lost')) }, 'e: JSON cannot represent an Error'],
+    [{ e: [new Declined('lost')] }, 'e[0]: JSON cannot represent an Error'],
+    [{ e: coded(new AggregateError([], 'lost')) }, 'e: JSON cannot represent an Error'],
+    [{ e: { toJSON: () => coded(new Error('lost')) } }, 'e: JSON cannot represent an Error'],
+    [{ e: Object.assign(new Map([[1, 2]]), { name: 'a' }) }, 'e: JSON cannot represent a Map'],
+    [{ e: Object.assign(new Set([1]), { name: 'a' }) }, 'e: JSON cannot represent a Set'],
+    [{ e: Object.assign(/a/, { name: 'a' }) }, 'e: JSON cannot represent a RegExp'],
+    [{ a: { id: 5n } }, 'a.id: JSON cannot represent a BigInt'],
+    [[1, [5n]], '[1][0]: JSON cannot represent a BigInt'],
+    [{ a: Object(5n) }, 'a: JSON cannot represent a BigInt'],
+    [{ a: { toJSON: () => 5n } }, 'a: JSON cannot represent a BigInt'],
+    [{ a: BigInt64Array.of(5n) }, 'a.0: JSON cannot represent a BigInt'],
+    [{ a: 5n, b: Number.NaN }, 'String(); b: JSON cannot represent NaN'],
+  ])('rejects %o with its path', async (value, message) => {
+    await expect(start().encode(value)).rejects.toThrow(message);
+  });
+
+  test.each<[unknown, string]>([
+    [{ pdf: Buffer.from('ab') }, 'pdf in a value of orders is a Buffer'],
+    [Buffer.from('ab'), 'a value of orders is a Buffer'],
+    [{ files: [{ body: Buffer.alloc(0) }] }, 'files[0].body in a value of orders is a Buffer'],
+    [{ pdf: Uint8Array.of(1) }, 'is a Uint8Array'],
+    [{ vector: Float32Array.of(1) }, 'is a Float32Array'],
+    [{ samples: Int16Array.of(1) }, 'is an Int16Array'],
+  ])('writes %o, and warns once', async (value, message) => {
+    const { encode, warnings } = start();
+    expect([await encode(value), await encode(value)]).toEqual(Array(2).fill(JSON.stringify(value)));
+    expect(warnings).toEqual([expect.stringContaining(message)]);
+  });
+
+  test('writes Dates, class instances, and errors that keep their message', async () => {
+    const { encode, warnings } = start();
+    const value = {
+      at: new Date(0),
+      url: new URL('http://shop.example/'),
+      order: new (class {
+        cents = 5;
+      })(),
+      converted: Object.assign(new Error('kept'), { toJSON: () => 'kept' }),
+      assigned: Object.assign(new Error(), { message: 'kept' }),
+      lookalike: { type: 'Buffer', data: [1] },
+    };
+    expect([await encode(value), warnings]).toEqual([JSON.stringify(value), []]);
+  });
+});
+
+describe('bytes that are not plain JSON', () => {
+  const order = '{"id":1}';
+  const after = (hex: string) => Buffer.concat([Buffer.from(hex, 'hex'), Buffer.from(order)]);
+
+  test('may begin with a byte order mark', async () => {
+    expect(await start().decode(`\ufeff${order}`)).toEqual({ id: 1 });
+    expect(await start(z.bigint()).decode(`\ufeff${ID}`)).toBe(BIG);
+  });
+
+  test.each<[string, string | Buffer]>([
+    ['no bytes', ''],
+    ['only white space', ' \r\n'],
+    ['five-byte prefix of a schema registry', after('0000000007')],
+    ['five-byte prefix of a schema registry', after('00000186a1')],
+    ['AWS Glue', after(`0300${'ab'.repeat(16)}`)],
+    ['UTF-16', Buffer.from(`\ufeff${order}`, 'utf16le')],
+    ['UTF-16', Buffer.from(order, 'utf16le')],
+    ['UTF-16', Buffer.from(order, 'utf16le').swap16()],
+    ['gzip', gzipSync(order)],
+    ['zstd', zstdCompressSync(order)],
+    ['Avro file', after('4f626a01')],
+    ['Java object', after('aced0005')],
+    ['not valid JSON', '{'],
+  ])('are rejected with the cause "%s"', async (cause, content) => {
+    await expect(start().decode(content)).rejects.toThrow(cause);
+  });
+});
+
+test("a codec's warnings go to its client, or else to the process", async () => {
+  const { world, brokers } = startHarness();
+  brokers.create('orders', 1);
+  const warnings: string[] = [];
+  const client = new Cluster({ bootstrap: brokers.bootstrap }, { ...world.ports, warn: (text) => warnings.push(text) });
+  const orders = topic('orders', { value: json() });
+  await world.settle(client.producer().send({ topic: 'orders', value: ID }));
+  await world.settle(client.producer().send({ topic: orders, value: Buffer.from('a') }));
+  await world.settle(client.consumer({ topics: [orders], from: 'beginning' }).poll());
+  expect(warnings).toEqual([expect.stringContaining('a Buffer'), expect.stringContaining('rounded')]);
+  const emitted = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  orders.value.decode(Buffer.from(ID), { topic: 'orders', part: 'value', headers: [] });
+  expect(emitted).toHaveBeenCalledExactlyOnceWith(warnings[1], 'MoldauWarning');
+});
