@@ -132,6 +132,14 @@ describe('an integer that a number cannot hold', () => {
     await expect(start(throwing).decode(ID)).rejects.toThrow('broken');
   });
 
+  test('is found at every position of the text', async () => {
+    const { decode } = start(z.array(z.coerce.string()));
+    for (let length = 0; length < 40; length++) {
+      const before = '1'.repeat(length);
+      expect(await decode(`["${before}",9007199254740993]`)).toEqual([before, '9007199254740993']);
+    }
+  });
+
   test('causes one warning without a schema', async () => {
     const { decode, warnings } = start();
     for (const source of [SAME, `"a ${ID}"`, '0.12345678901234567', '1761234567890123']) await decode(source);

@@ -27,14 +27,29 @@ export class JsonInteger {
   }
 }
 
-const MANY_DIGITS = /\d{16}/;
+/** Number.MAX_SAFE_INTEGER has this many digits. */
+const DIGITS_MIN = 16;
 /** It passes over fractions, timestamps in microseconds and quoted ids, which are common. */
-const LARGE_NUMBER = /(?:^|[\s:,[])-?(?:\d{17}|9\d{15})/;
+const LARGE_NUMBER = /(?<=(?:^|[\s:,[])-?)(?:\d{17}|9\d{15})/y;
 const INTEGER = /^(-?\d+)(?:\.0+)?$/;
 
-/** A check that costs little beside `JSON.parse`. It may also be true for digits inside a string. */
+/** It runs for every record, so it looks only at every 16th character. It may also be true for digits inside a string. */
 export function mayHaveLargeIntegers(source: string): boolean {
-  return MANY_DIGITS.test(source) && LARGE_NUMBER.test(source);
+  for (let at = DIGITS_MIN - 1; at < source.length; at += DIGITS_MIN) {
+    if (!isDigit(source, at)) continue;
+    let start = at;
+    while (start > 0 && isDigit(source, start - 1)) start--;
+    while (at < source.length && isDigit(source, at)) at++;
+    if (at - start < DIGITS_MIN) continue;
+    LARGE_NUMBER.lastIndex = start;
+    if (LARGE_NUMBER.test(source)) return true;
+  }
+  return false;
+}
+
+function isDigit(source: string, at: number): boolean {
+  const code = source.charCodeAt(at);
+  return code >= 0x30 && code <= 0x39;
 }
 
 /** `source` must be valid JSON. A number with a fraction or an exponent is a floating-point number, and is left out. */
