@@ -185,7 +185,7 @@ export function clientOptions(): string {
     'export interface ClientOptions {',
     ...Object.entries<Setting>(clientSettings).flatMap(([name, setting]) => [
       `  /** ${setting.meaning}${withoutEffect(name)} Default: ${defaultOf(setting)}. */`,
-      `  readonly ${optionName(name)}?: Value<'${name}'>${name === 'acks' ? ' | 0 | 1 | -1' : ''}${setting.sensitive ? ' | string' : ''};`,
+      `  readonly ${optionName(name)}?: Value<'${name}'>${name === 'acks' ? ' | 0 | 1 | -1' : ''}${setting.sensitive ? ' | string' : ''} | undefined;`,
     ]),
     '}',
     '',
@@ -202,7 +202,7 @@ function roleOptions(role: 'Producer' | 'Consumer', foreign: RegExp): string[] {
     `export interface ${role}ClientOptions extends ClientOptions {`,
     ...options.flatMap((option) => [
       `  /** @deprecated A ${role.toLowerCase()} ignores this option. */`,
-      `  readonly ${option}?: Exclude<ClientOptions['${option}'], undefined>;`,
+      `  readonly ${option}?: ClientOptions['${option}'];`,
     ]),
     '}',
     '',

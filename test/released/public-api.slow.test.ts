@@ -84,7 +84,11 @@ const edits: readonly Edit[] = [
   ],
 
   ['client/src/admin.ts', 'groupOffsets(group: string,', 'groupOffsets(id: string | number,'],
-  ['client/src/admin.ts', 'deleteTopics(names: readonly string[]', 'deleteTopics(names: Iterable<string>'],
+  [
+    'client/src/admin.ts',
+    'deleteTopics(names: readonly (string | Topic)[]',
+    'deleteTopics(names: Iterable<string | Topic>',
+  ],
   [
     'client/src/admin.ts',
     'describeQuorum(options: CallOptions = {}',

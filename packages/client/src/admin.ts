@@ -7,6 +7,7 @@ import type {
   NewTopic,
   OffsetQuery,
   OffsetResult,
+  Optional,
   TopicResult,
 } from './admin/admin-contract.ts';
 import type { AdminParts } from './admin/admin-parts.ts';
@@ -111,12 +112,15 @@ import type {
 } from './admin/transaction-contract.ts';
 import { verifyMirror } from './admin/verify-mirror.ts';
 import type { TopicPartition } from './record.ts';
+import type { Topic } from './topic/topic.ts';
+import { type OrTopic, withNames } from './topic/topic-names.ts';
 
 /**
  * Manages topics, settings, consumer groups, queues, transactions and security. Use it through {@link Cluster.admin}.
  *
  * A method rejects with a {@link MoldauError} if the call fails as a whole, for example if no broker responds in time.
  * A method that returns a result for each topic, partition or group reports individual failures in that result's `error`.
+ * A typed topic may stand for the name of a topic.
  */
 export class Admin {
   /** Inspects the object store of tiered topics, and restores topics from it. */
@@ -157,8 +161,8 @@ export class Admin {
   }
 
   /** Deletes topics with all their records, and returns a result for each. */
-  deleteTopics(names: readonly string[], options: CallOptions = {}): Promise<TopicResult[]> {
-    return this.#topics.deleteTopics(names, options);
+  deleteTopics(names: readonly (string | Topic)[], options: CallOptions = {}): Promise<TopicResult[]> {
+    return this.#topics.deleteTopics(withNames(names), options);
   }
 
   /**
@@ -166,31 +170,38 @@ export class Admin {
    * @param partitions The new total number of partitions.
    * @throws `INVALID_PARTITIONS` if the topic already has at least that many.
    */
-  createPartitions(topic: string, partitions: number, options: CreatePartitionsOptions = {}): Promise<TopicResult> {
-    return this.#topics.createPartitions(topic, partitions, options);
+  createPartitions(
+    topic: string | Topic,
+    partitions: number,
+    options: CreatePartitionsOptions = {},
+  ): Promise<TopicResult> {
+    return this.#topics.createPartitions(withNames(topic), partitions, options);
   }
 
   /** Looks up an offset in each partition, and returns the results in the same order. */
-  listOffsets(partitions: readonly OffsetQuery[], options: ListOffsetsOptions = {}): Promise<OffsetResult[]> {
-    return this.#topics.listOffsets(partitions, options);
+  listOffsets(partitions: readonly OrTopic<OffsetQuery>[], options: ListOffsetsOptions = {}): Promise<OffsetResult[]> {
+    return this.#topics.listOffsets(withNames(partitions), options);
   }
 
   /** Returns the settings of each resource, in the same order. */
-  describeConfigs(resources: readonly ConfigResource[], options: CallOptions = {}): Promise<ConfigDescription[]> {
-    return this.#cluster.describeConfigs(resources, options);
+  describeConfigs(
+    resources: readonly OrTopic<ConfigResource>[],
+    options: CallOptions = {},
+  ): Promise<ConfigDescription[]> {
+    return this.#cluster.describeConfigs(withNames(resources), options);
   }
 
   /**
    * Sets and removes settings of one resource atomically.
    * @throws `INVALID_CONFIG` if a name or value is invalid.
    */
-  alterConfigs(resource: ConfigResource, change: ConfigChange, options: ChangeOptions = {}): Promise<void> {
-    return this.#cluster.alterConfigs(resource, change, options);
+  alterConfigs(resource: OrTopic<ConfigResource>, change: ConfigChange, options: ChangeOptions = {}): Promise<void> {
+    return this.#cluster.alterConfigs(withNames(resource), change, options);
   }
 
   /** Returns the cluster id, the active controller, the brokers, and the topics with their leaders and ISRs. */
-  metadata(options: MetadataOptions = {}): Promise<ClusterDescription> {
-    return this.#cluster.metadata(options);
+  metadata(options: OrTopic<MetadataOptions> = {}): Promise<ClusterDescription> {
+    return this.#cluster.metadata(withNames(options));
   }
 
   /** Returns the leader, voters and observers of the metadata quorum. */
@@ -209,18 +220,21 @@ export class Admin {
   }
 
   /** Starts to move a replica to another log directory of its broker. `describeLogDirs` shows the progress. */
-  alterReplicaLogDir(move: ReplicaLogDir, options: CallOptions = {}): Promise<void> {
-    return this.#cluster.alterReplicaLogDir(move, options);
+  alterReplicaLogDir(move: OrTopic<ReplicaLogDir>, options: CallOptions = {}): Promise<void> {
+    return this.#cluster.alterReplicaLogDir(withNames(move), options);
   }
 
   /** Returns the progress of each partition's replicas, as its leader sees it. */
-  describeReplicas(partitions: readonly TopicPartition[], options: CallOptions = {}): Promise<ReplicasDescription[]> {
-    return this.#cluster.describeReplicas(partitions, options);
+  describeReplicas(
+    partitions: readonly OrTopic<TopicPartition>[],
+    options: CallOptions = {},
+  ): Promise<ReplicasDescription[]> {
+    return this.#cluster.describeReplicas(withNames(partitions), options);
   }
 
   /** Elects the preferred leaders of partitions, or with `unclean` any live replica of a leaderless partition. */
-  electLeaders(options: ElectLeadersOptions = {}): Promise<ElectionResult[]> {
-    return this.#cluster.electLeaders(options);
+  electLeaders(options: OrTopic<ElectLeadersOptions> = {}): Promise<ElectionResult[]> {
+    return this.#cluster.electLeaders(withNames(options));
   }
 
   /**
@@ -228,10 +242,10 @@ export class Admin {
    * completes when its new replicas are in sync. Until then {@link Admin.listPartitionReassignments} lists it.
    */
   alterPartitionReassignments(
-    targets: readonly NewReplicas[],
+    targets: readonly OrTopic<NewReplicas>[],
     options: ReassignOptions = {},
   ): Promise<ReassignmentResult[]> {
-    return this.#cluster.alterPartitionReassignments(targets, options);
+    return this.#cluster.alterPartitionReassignments(withNames(targets), options);
   }
 
   /** Returns the reassignments in progress, in no particular order. */
@@ -279,8 +293,8 @@ export class Admin {
   }
 
   /** Changes which partitions the balancer may move, and to which brokers. Returns the number of unpinned partitions. */
-  alterBalancer(changes: BalancerChanges, options: CallOptions = {}): Promise<number> {
-    return alterBalancer(this.#parts, changes, options);
+  alterBalancer(changes: OrTopic<BalancerChanges>, options: CallOptions = {}): Promise<number> {
+    return alterBalancer(this.#parts, withNames(changes), options);
   }
 
   /** Lists the consumer groups, sorted by id. If a coordinator is unavailable, the call rejects rather than omit groups. */
@@ -309,10 +323,10 @@ export class Admin {
    */
   alterGroupOffsets(
     group: string,
-    offsets: readonly NewGroupOffset[],
+    offsets: readonly OrTopic<NewGroupOffset>[],
     options: AlterGroupOffsetsOptions = {},
   ): Promise<GroupOffsetResult[]> {
-    return this.#groups.alterGroupOffsets(group, offsets, options);
+    return this.#groups.alterGroupOffsets(group, withNames(offsets), options);
   }
 
   /**
@@ -321,10 +335,10 @@ export class Admin {
    */
   deleteGroupOffsets(
     group: string,
-    partitions: readonly TopicPartition[],
+    partitions: readonly OrTopic<TopicPartition>[],
     options: CallOptions = {},
   ): Promise<GroupOffsetResult[]> {
-    return this.#groups.deleteGroupOffsets(group, partitions, options);
+    return this.#groups.deleteGroupOffsets(group, withNames(partitions), options);
   }
 
   /**
@@ -341,8 +355,8 @@ export class Admin {
    * @throws `GROUP_ID_NOT_FOUND` if the id belongs to a consumer group, `UNKNOWN_TOPIC_OR_PARTITION` if a topic is
    * missing, and `INVALID_CONFIG` if a new dead-letter topic of the queue is compacted.
    */
-  createQueue(queue: NewQueue, options: CallOptions = {}): Promise<void> {
-    return this.#queues.createQueue(queue, options);
+  createQueue(queue: OrTopic<NewQueue>, options: CallOptions = {}): Promise<void> {
+    return this.#queues.createQueue(withNames(queue), options);
   }
 
   /**
@@ -362,8 +376,12 @@ export class Admin {
    * Makes a queue start again at these offsets. It forgets which later records were finished, and skips earlier ones.
    * @throws `NON_EMPTY_GROUP` if the queue has workers. Stop them first.
    */
-  resetQueue(group: string, offsets: readonly QueueOffset[], options: CallOptions = {}): Promise<GroupOffsetResult[]> {
-    return this.#queues.resetQueue(group, offsets, options);
+  resetQueue(
+    group: string,
+    offsets: readonly OrTopic<QueueOffset>[],
+    options: CallOptions = {},
+  ): Promise<GroupOffsetResult[]> {
+    return this.#queues.resetQueue(group, withNames(offsets), options);
   }
 
   /**
@@ -371,8 +389,12 @@ export class Admin {
    * @throws `NON_EMPTY_GROUP` if the queue has workers, `UNKNOWN_TOPIC_OR_PARTITION` if it has no progress in a topic, and
    * `POLICY_VIOLATION` if failed records of these topics still wait for their dead letters.
    */
-  deleteQueueOffsets(group: string, topics: readonly string[], options: DeleteGroupOptions = {}): Promise<void> {
-    return this.#queues.deleteQueueOffsets(group, topics, options);
+  deleteQueueOffsets(
+    group: string,
+    topics: readonly (string | Topic)[],
+    options: DeleteGroupOptions = {},
+  ): Promise<void> {
+    return this.#queues.deleteQueueOffsets(group, withNames(topics), options);
   }
 
   /** Lists the transactional ids in sorted order, each with the state of its latest transaction. */
@@ -397,8 +419,11 @@ export class Admin {
   }
 
   /** Returns the transactions that are open in these partitions, sorted by topic and partition. */
-  openTransactions(partitions: readonly TopicPartition[], options: CallOptions = {}): Promise<OpenTransaction[]> {
-    return this.#transactions.openTransactions(partitions, options);
+  openTransactions(
+    partitions: readonly OrTopic<TopicPartition>[],
+    options: CallOptions = {},
+  ): Promise<OpenTransaction[]> {
+    return this.#transactions.openTransactions(withNames(partitions), options);
   }
 
   /**
@@ -450,35 +475,35 @@ export class Admin {
   }
 
   /** Adds all the ACLs, or none if one is invalid. Adding an existing ACL is not an error. */
-  addAcls(acls: readonly NewAcl[], options: CallOptions = {}): Promise<void> {
-    return this.#security.addAcls(acls, options);
+  addAcls(acls: readonly OrTopic<NewAcl>[], options: CallOptions = {}): Promise<void> {
+    return this.#security.addAcls(withNames(acls), options);
   }
 
   /**
    * Lists the ACLs that match the filter, sorted by resource and principal.
    * @throws `SECURITY_DISABLED` if the cluster has no authorizer.
    */
-  listAcls(filter: AclFilterWords = {}, options: CallOptions = {}): Promise<Acl[]> {
-    return this.#security.listAcls(filter, options);
+  listAcls(filter: OrTopic<AclFilterWords> = {}, options: CallOptions = {}): Promise<Acl[]> {
+    return this.#security.listAcls(withNames(filter), options);
   }
 
   /** Removes and returns the ACLs that match any of the filters. The filter `{}` matches every ACL. */
-  removeAcls(filters: readonly AclFilterWords[], options: CallOptions = {}): Promise<Acl[]> {
-    return this.#security.removeAcls(filters, options);
+  removeAcls(filters: readonly OrTopic<AclFilterWords>[], options: CallOptions = {}): Promise<Acl[]> {
+    return this.#security.removeAcls(withNames(filters), options);
   }
 
   /** Returns whether a broker would authorize the operation now, and why. Without a `host`, only ACLs for all hosts apply. */
-  explainAccess(request: AccessRequest, options: CallOptions = {}): Promise<AccessExplanation> {
-    return this.#security.explainAccess(request, options);
+  explainAccess(request: OrTopic<AccessRequest>, options: CallOptions = {}): Promise<AccessExplanation> {
+    return this.#security.explainAccess(withNames(request), options);
   }
 
   /** Returns whether a broker would authorize an operation of this client now. The call needs no permission. */
-  isAllowed(request: OwnAccessRequest, options: CallOptions = {}): Promise<boolean> {
-    return this.#security.isAllowed(request, options);
+  isAllowed(request: OrTopic<OwnAccessRequest>, options: CallOptions = {}): Promise<boolean> {
+    return this.#security.isAllowed(withNames(request), options);
   }
 
   /** Sets and removes quotas of one entity atomically. A name of `null` selects the default entity. */
-  alterQuotas(entity: QuotaEntity, change: QuotaChange, options: ChangeOptions = {}): Promise<void> {
+  alterQuotas(entity: Optional<QuotaEntity>, change: QuotaChange, options: ChangeOptions = {}): Promise<void> {
     return this.#security.alterQuotas(entity, change, options);
   }
 
@@ -519,33 +544,33 @@ export class Admin {
   }
 
   /** Stops copying topics, which stay read-only, and returns their names. */
-  pauseMirror(name: string, options: MirrorTopicsOptions = {}): Promise<string[]> {
-    return alterMirrorTopics(this.#parts, name, 'pause', options);
+  pauseMirror(name: string, options: OrTopic<MirrorTopicsOptions> = {}): Promise<string[]> {
+    return alterMirrorTopics(this.#parts, name, 'pause', withNames(options));
   }
 
   /** Continues copying topics after a pause or a fault, and returns their names. */
-  resumeMirror(name: string, options: ResumeMirrorOptions = {}): Promise<string[]> {
-    return alterMirrorTopics(this.#parts, name, 'resume', options);
+  resumeMirror(name: string, options: OrTopic<ResumeMirrorOptions> = {}): Promise<string[]> {
+    return alterMirrorTopics(this.#parts, name, 'resume', withNames(options));
   }
 
   /** Compares topics with the source, by default all of them. Each result names the partition's first difference. */
-  verifyMirror(name: string, options: VerifyMirrorOptions = {}): Promise<MirrorVerification[]> {
-    return verifyMirror(this.#parts, name, options);
+  verifyMirror(name: string, options: OrTopic<VerifyMirrorOptions> = {}): Promise<MirrorVerification[]> {
+    return verifyMirror(this.#parts, name, withNames(options));
   }
 
   /** Makes topics writable once they have all of the source's records and group offsets. Check the result's `obstacles`. */
-  promoteMirror(name: string, options: PromoteMirrorOptions = {}): Promise<MirrorPromotion> {
-    return promoteMirror(this.#parts, name, options);
+  promoteMirror(name: string, options: OrTopic<PromoteMirrorOptions> = {}): Promise<MirrorPromotion> {
+    return promoteMirror(this.#parts, name, withNames(options));
   }
 
   /** Makes topics writable at once, and returns their names. Records that are not copied yet never will be. */
-  failOverMirror(name: string, options: MirrorTopicsOptions = {}): Promise<string[]> {
-    return alterMirrorTopics(this.#parts, name, 'failover', options);
+  failOverMirror(name: string, options: OrTopic<MirrorTopicsOptions> = {}): Promise<string[]> {
+    return alterMirrorTopics(this.#parts, name, 'failover', withNames(options));
   }
 
   /** Discards the records of a topic's diverged partitions that follow the prefix which the source has too. */
-  resyncMirror(name: string, topic: string, options: ChangeOptions = {}): Promise<MirrorCut[]> {
-    return resyncMirror(this.#parts, name, topic, options);
+  resyncMirror(name: string, topic: string | Topic, options: ChangeOptions = {}): Promise<MirrorCut[]> {
+    return resyncMirror(this.#parts, name, withNames(topic), options);
   }
 
   /** Lists the source's ACLs for the topics and groups of a mirror, in the form that {@link Admin.addAcls} takes. */

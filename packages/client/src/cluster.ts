@@ -6,6 +6,7 @@ import {
   invalidConfig,
 } from '@moldau/core';
 import { Admin } from './admin.ts';
+import { warnIfSettingsCapped } from './capped-backoff.ts';
 import type { ClientParts } from './client-parts.ts';
 import type { ClientPorts } from './client-ports.ts';
 import { AnyBroker } from './cluster/any-broker.ts';
@@ -15,8 +16,9 @@ import { LeaderCalls } from './cluster/leader-calls.ts';
 import { MetadataCache } from './cluster/metadata-cache.ts';
 import { DeadLetters } from './consumer/dead-letters.ts';
 import { checkSubscription, typedTopicsOf } from './consumer/subscription-options.ts';
-import { Consumer, type ConsumerOptions, type TypedConsumerOptions } from './consumer.ts';
+import { Consumer, type ConsumerOptions, type TypedAssignmentOptions, type TypedConsumerOptions } from './consumer.ts';
 import { CLOSE_TIMEOUT_MS } from './deadlines.ts';
+import { overridden } from './inherited-options.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
 import type { QueueOptions } from './queue/queue-contract.ts';
 import { checkQueueOptions } from './queue/queue-options.ts';
@@ -26,13 +28,14 @@ import { planRedrive } from './redrive/plan-redrive.ts';
 import type { RedriveClient } from './redrive/redrive-client.ts';
 import type { RedriveOptions, RedrivePlan } from './redrive/redrive-contract.ts';
 import type { AnyConsumerRecord, RecordOf, Topic } from './topic/topic.ts';
+import { type OrTopic, withNames } from './topic/topic-names.ts';
 
 const connectionOption = /^(?:securityProtocol$|ssl|sasl|socketConnectionSetup|username$|password$)/;
 
 /** Client settings by their Kafka names in camel case. Producers and consumers inherit them, and can override most. */
 export interface ClusterOptions extends ClientOptions {
   /** The `host:port` of one or more brokers, as a list or separated by commas. An alias of `bootstrapServers`. */
-  readonly bootstrap?: string | readonly string[];
+  readonly bootstrap?: string | readonly string[] | undefined;
 }
 
 /** The records of a consumer of these topics. With an empty list of topics they are not typed. */
@@ -69,6 +72,7 @@ export class Cluster {
     this.#ports = ports;
     this.#closeTransport = closeTransport;
     const configuration = clientConfiguration(this.#options, ['bootstrap', 'timeoutMs', 'signal']);
+    warnIfSettingsCapped(ports.warn, configuration);
     this.#brokers = new AnyBroker(ports, {
       bootstrap: configuration['bootstrap.servers'],
       history,
@@ -101,7 +105,10 @@ export class Cluster {
     checkAreOptions(options, 'producer({ lingerMs: 5 })');
     checkConnectionOptions(this.#options, options);
     const { partitioner, idempotent, ...own } = options;
-    const given = { ...this.#options, ...own, ...(idempotent !== undefined && { enableIdempotence: idempotent }) };
+    const given = {
+      ...overridden(this.#options, own),
+      ...(idempotent !== undefined && { enableIdempotence: idempotent }),
+    };
     return this.#producer(given, partitioner);
   }
 
@@ -115,16 +122,18 @@ export class Cluster {
 
   /**
    * Creates a consumer. With a `group` it shares the partitions with the other members and commits offsets. Without
-   * one it reads every selected partition and commits nothing. With typed `topics` it delivers decoded records.
+   * one it reads every selected partition and commits nothing. With typed topics it delivers decoded records.
    * @throws `INVALID_CONFIG` if an option is unknown or conflicts with another.
    */
   consumer<From extends Topic>(options: TypedConsumerOptions<From>): Consumer<ReceivedFrom<From>>;
+  consumer<From extends Topic>(options: TypedAssignmentOptions<From>): Consumer<ReceivedFrom<From>>;
   consumer(options: ConsumerOptions): Consumer;
-  consumer(options: ConsumerOptions | TypedConsumerOptions<Topic>): Consumer<AnyConsumerRecord> {
+  consumer(
+    options: ConsumerOptions | TypedConsumerOptions<Topic> | TypedAssignmentOptions<Topic>,
+  ): Consumer<AnyConsumerRecord> {
     checkAreOptions(options, "consumer({ topics: ['orders'] })");
     const typed = typedTopicsOf(options);
-    const named = typed === undefined ? options : { ...options, topics: typed.map(({ name }) => name) };
-    return this.#consumer(named as ConsumerOptions, typed);
+    return this.#consumer(withNames<ConsumerOptions>(options), typed);
   }
 
   #consumer(
@@ -136,8 +145,7 @@ export class Cluster {
     const { group: groupId = options.groupId, from, signal, onAssigned, onRevoked, onLost, ...rest } = options;
     const { topics = [], pattern = '', assignments: partitions = [], isolation, ...own } = rest;
     const given = {
-      ...inherited,
-      ...own,
+      ...overridden(inherited, own),
       ...(groupId !== undefined && { groupId }),
       ...(isolation !== undefined && { isolationLevel: isolation }),
     };
@@ -172,7 +180,7 @@ export class Cluster {
     const named = { ...options, topics: typedTopics?.map(({ name }) => name) ?? options.topics } as QueueOptions;
     checkQueueOptions(named);
     const { group, topics, prefetch, rateLimit, timeoutMs, signal, ...own } = named;
-    const parts = this.#parts(clientConfiguration({ ...this.#options, ...own }, []), () => queue);
+    const parts = this.#parts(clientConfiguration(overridden(this.#options, own), []), () => queue);
     const unique = [...new Set(topics)];
     const queue: Queue = new Queue({
       ...parts,
@@ -195,7 +203,7 @@ export class Cluster {
    *   if the selected letters are too scattered for the group to store.
    * @throws UNKNOWN_TOPIC_OR_PARTITION if the topic or a destination does not exist.
    */
-  planRedrive(topic: string, options: RedriveOptions = {}): Promise<RedrivePlan> {
+  planRedrive(topic: string | Topic, options: OrTopic<RedriveOptions> = {}): Promise<RedrivePlan> {
     // The client's defaults for the application's own consumers and producers must not make a redrive skip a letter.
     const { transactionalId: _id, groupId: _group, groupInstanceId: _instance, ...inherited } = this.#options;
     const reading = { isolationLevel: 'read_committed', autoOffsetReset: 'earliest' } as const;
@@ -204,7 +212,7 @@ export class Cluster {
       consumer: (own) => this.#consumer({ ...reading, ...own }, undefined, inherited),
       producer: (own) => this.#producer({ ...inherited, acks: 'all', ...own }, undefined),
     };
-    return planRedrive(client, topic, options);
+    return planRedrive(client, withNames(topic), withNames(options));
   }
 
   /**
@@ -232,6 +240,7 @@ export class Cluster {
   }
 
   #parts(configuration: ClientConfiguration, owner: () => Producer | Consumer | Queue): ClientParts {
+    warnIfSettingsCapped(this.#ports.warn, configuration);
     const closed = () => void this.#open.delete(owner());
     return { ports: this.#ports, metadata: this.#metadata, brokers: this.#brokers, configuration, closed };
   }

@@ -1,7 +1,6 @@
 import { EventEmitter } from 'node:events';
 import {
   type ConsumerClientOptions,
-  checkIsList,
   checkOptions,
   instantAfter,
   invalidCall,
@@ -10,6 +9,7 @@ import {
   partitionName,
 } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
+import { warnIfCapped } from './capped-backoff.ts';
 import type { ClientParts } from './client-parts.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { LeaderCalls } from './cluster/leader-calls.ts';
@@ -42,15 +42,17 @@ import {
   type TransactionalRunOptions,
 } from './consumer/run-options.ts';
 import { StallWatch } from './consumer/stall-watch.ts';
-import { checkStart, checkTopicNames, type SubscriptionOptions } from './consumer/subscription-options.ts';
+import { checkStart, namedPartitions, type SubscriptionOptions } from './consumer/subscription-options.ts';
 import { TransactionalRun } from './consumer/transactional-run.ts';
-import { CLOSE_TIMEOUT_MS, waitUntil } from './deadlines.ts';
+import { CLOSE_TIMEOUT_MS, closeTimeoutOf, waitUntil } from './deadlines.ts';
 import { type ConsumerMessage, consumerChannel, identityOf } from './diagnostics.ts';
+import { overridden } from './inherited-options.ts';
 import { type Claim, type ClaimableConsumer, claimRecords, type HandedOver } from './producer/transaction.ts';
 import { TransactionScope } from './producer/transaction-scope.ts';
 import type { Producer, ProducerOptions } from './producer.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from './record.ts';
 import { type AnyConsumerRecord, rawOf, type Topic } from './topic/topic.ts';
+import { type OrTopic, withNames } from './topic/topic-names.ts';
 import { usageError } from './usage-error.ts';
 
 /**
@@ -62,7 +64,7 @@ export interface ConsumerOptions extends ConsumerClientOptions, SubscriptionOpti
    * An alias of `isolationLevel`. With the default, `read_committed`, the consumer skips aborted transactions and waits
    * for open ones. With `read_uncommitted` it receives every record.
    */
-  readonly isolation?: ConsumerClientOptions['isolationLevel'];
+  readonly isolation?: ConsumerClientOptions['isolationLevel'] | undefined;
   /** When it aborts, `for await` loops, polls and `run` end. The consumer stays open, so it can still commit. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -72,6 +74,17 @@ export interface TypedConsumerOptions<From extends Topic>
   extends Omit<ConsumerOptions, 'topics' | 'pattern' | 'assignments'> {
   /** The topics to read, as {@link topic} defines them. */
   readonly topics: readonly From[];
+}
+
+/** Options for a consumer of individual partitions of typed topics. */
+export interface TypedAssignmentOptions<From extends Topic>
+  extends Omit<ConsumerOptions, 'topics' | 'pattern' | 'assignments'> {
+  /** The partitions to read. A `from` here overrides the consumer's `from`. */
+  readonly assignments: readonly {
+    readonly topic: From;
+    readonly partition: number;
+    readonly from?: StartingPoint | undefined;
+  }[];
 }
 
 export interface ConsumerParts extends ClientParts {
@@ -251,7 +264,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    * ```
    */
   poll(options: PollOptions = {}): Promise<Received[]> {
-    checkOptions(options, { timeoutMs: true, signal: true });
+    checkOptions(options, { timeoutMs: 'number', signal: true });
     return this.#pollInGroup(this.#parts.configuration['max.poll.records'], options);
   }
 
@@ -288,8 +301,8 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
   run(
     options:
       | ((TransactionalRunOptions<Received> | BatchRunOptions<Received>) & {
-          readonly concurrency?: never;
-          readonly by?: never;
+          readonly concurrency?: undefined;
+          readonly by?: undefined;
         })
       | (RunOptions<Received> & { readonly transactionalId?: never; readonly producer?: never }),
   ): Promise<void>;
@@ -298,6 +311,8 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       throw usageError('INVALID_REQUEST', `the consumer ${this.#running ? 'is already running' : 'is closed'}`);
     const checked = checkRunOptions(options as AnyRunOptions<AnyConsumerRecord>);
     this.#checkNoLoop();
+    const { initialMs = this.#parts.configuration['retry.backoff.ms'], maxMs } = checked.backoff ?? {};
+    warnIfCapped(this.#parts.ports.warn, { initialMs, maxMs });
     const run = this.#newRun(checked);
     const ended = this.#beginLoop();
     this.#running = this.#runHandlers(run).finally(() => {
@@ -384,13 +399,14 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    * @throws INVALID_GROUP_ID without a group, and INVALID_REQUEST if an offset is invalid, the consumer is closed,
    *   or it is in a transactional `run`.
    */
-  async commit(offsets?: readonly (TopicPartition & { readonly offset: number })[]): Promise<void> {
-    checkIsList(offsets ?? [], 'commit([{ topic, partition, offset: record.offset + 1 }]), or commit()');
-    checkTopicNames(offsets ?? [], 'commit()');
+  async commit(offsets?: readonly OrTopic<TopicPartition & { readonly offset: number }>[]): Promise<void> {
+    const named =
+      offsets &&
+      namedPartitions<TopicPartition & { readonly offset: number }>(offsets, 'commit', ', offset: record.offset + 1');
     const hint = 'the run commits its offsets in its transactions';
     if (this.#run instanceof TransactionalRun)
       throw usageError('INVALID_REQUEST', 'commit() is not allowed during a transactional run()', hint);
-    await this.#requireGroup('commit').commit(offsets);
+    await this.#requireGroup('commit').commit(named);
   }
 
   /**
@@ -450,14 +466,13 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    * @returns The offsets in the order of `partitions`, with undefined where the group has not committed one.
    * @throws INVALID_GROUP_ID without a group, and INVALID_REQUEST after `close`.
    */
-  async committed(partitions: readonly TopicPartition[]): Promise<(number | undefined)[]> {
-    checkIsList(partitions, 'committed([{ topic, partition }])');
-    checkTopicNames(partitions, 'committed()');
+  async committed(partitions: readonly OrTopic<TopicPartition>[]): Promise<(number | undefined)[]> {
+    const named = namedPartitions<TopicPartition>(partitions, 'committed');
     const { configuration, ports } = this.#parts;
     const deadline = ports.clock.now() + configuration['default.api.timeout.ms'];
     const isWanted = () => ports.clock.now() < deadline && !this.#closing.signal.aborted;
-    const offsets = await this.#requireGroup('committed').committed(partitions, isWanted);
-    return partitions.map((each) => offsets.get(partitionName(each))?.offset);
+    const offsets = await this.#requireGroup('committed').committed(named, isWanted);
+    return named.map((each) => offsets.get(partitionName(each))?.offset);
   }
 
   /**
@@ -467,9 +482,9 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    * @param partition Defaults to the sum over all assigned partitions.
    * @returns Undefined until the lag is known. It is 0 for a group member that has no partitions.
    */
-  lag(partition?: TopicPartition): number | undefined {
+  lag(partition?: OrTopic<TopicPartition>): number | undefined {
     let lag = 0;
-    const readers = this.#machine.assignment.select(partition && [partition]);
+    const readers = this.#machine.assignment.select(partition && [withNames<TopicPartition>(partition)]);
     if (readers.length === 0 && this.#group?.isIdle !== true) return undefined;
     for (const reader of readers) {
       const { end } = reader;
@@ -569,7 +584,11 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
         "use isolation: 'read_committed'",
       );
     const { transactionalId, producer } = options;
-    return new TransactionalRun(host, this.#parts.newProducer({ ...durable, ...producer, transactionalId }), options);
+    return new TransactionalRun(
+      host,
+      this.#parts.newProducer({ ...overridden<ProducerOptions>(durable, producer), transactionalId }),
+      options,
+    );
   }
 
   async #runHandlers(run: Run): Promise<void> {
@@ -652,8 +671,9 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    *
    * @returns Undefined if the partition is not assigned, or while its offset is being looked up.
    */
-  position(partition: TopicPartition): number | undefined {
-    return this.#group?.rewindOffset(partition) ?? this.#machine.assignment.get(partition)?.position;
+  position(partition: OrTopic<TopicPartition>): number | undefined {
+    const named = withNames<TopicPartition>(partition);
+    return this.#group?.rewindOffset(named) ?? this.#machine.assignment.get(named)?.position;
   }
 
   /**
@@ -678,11 +698,11 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    * consumer.seek({ topic: 'orders', partition: 0 }, { timestamp: Date.now() - 60_000 });
    * ```
    */
-  seek({ topic, partition }: TopicPartition, to: StartingPoint): void {
+  seek(partition: OrTopic<TopicPartition>, to: StartingPoint): void {
     checkStart(to);
-    checkTopicNames([{ topic, partition }], 'seek()');
-    if (this.#group?.seek({ topic, partition }, to) === false) return;
-    this.#host.handle({ type: 'seek', topic, partition, to });
+    const { topic, partition: index } = namedPartitions<TopicPartition>([partition], 'seek')[0]!;
+    if (this.#group?.seek({ topic, partition: index }, to) === false) return;
+    this.#host.handle({ type: 'seek', topic, partition: index, to });
   }
 
   /**
@@ -690,10 +710,11 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    *
    * @param partitions Defaults to all partitions, including those assigned later.
    */
-  pause(partitions?: readonly TopicPartition[]): void {
-    checkIsList(partitions ?? [], 'pause([{ topic, partition }])');
-    checkTopicNames(partitions ?? [], 'pause()');
-    this.#host.handle({ type: 'pause', partitions });
+  pause(partitions?: readonly OrTopic<TopicPartition>[]): void {
+    this.#host.handle({
+      type: 'pause',
+      partitions: partitions && namedPartitions<TopicPartition>(partitions, 'pause'),
+    });
   }
 
   /**
@@ -701,10 +722,11 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    *
    * @param partitions Defaults to all partitions.
    */
-  resume(partitions?: readonly TopicPartition[]): void {
-    checkIsList(partitions ?? [], 'resume([{ topic, partition }])');
-    checkTopicNames(partitions ?? [], 'resume()');
-    this.#host.handle({ type: 'resume', partitions });
+  resume(partitions?: readonly OrTopic<TopicPartition>[]): void {
+    this.#host.handle({
+      type: 'resume',
+      partitions: partitions && namedPartitions<TopicPartition>(partitions, 'resume'),
+    });
     this.#run?.recheck();
   }
 
@@ -719,7 +741,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
    *   delivered again.
    */
   close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    this.#closed ??= this.#close(timeoutMs);
+    this.#closed ??= this.#close(closeTimeoutOf(timeoutMs, this.#parts.ports.warn));
     return this.#closed;
   }
 

@@ -17,6 +17,7 @@ export type {
   NewTopic,
   OffsetQuery,
   OffsetResult,
+  Optional,
   TopicResult,
 } from './admin/admin-contract.ts';
 export type * from './admin/balancer-contract.ts';
@@ -48,7 +49,7 @@ export type {
   RunTransaction,
   TransactionalRunOptions,
 } from './consumer/run-options.ts';
-export { Consumer, type ConsumerOptions, type TypedConsumerOptions } from './consumer.ts';
+export { Consumer, type ConsumerOptions, type TypedAssignmentOptions, type TypedConsumerOptions } from './consumer.ts';
 export type { CommitMessage, ConsumerMessage, ProcessMessage, SendMessage, TransactionMessage } from './diagnostics.ts';
 export { type ConnectOptions, connect } from './io/connect.ts';
 export { NonRetriableError } from './non-retriable-error.ts';
@@ -89,3 +90,4 @@ export {
   type TypedRecord,
   topic,
 } from './topic/topic.ts';
+export type { OrTopic } from './topic/topic-names.ts';

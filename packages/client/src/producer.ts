@@ -21,10 +21,11 @@ import type { ClientPorts } from './client-ports.ts';
 import type { AnyBroker } from './cluster/any-broker.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { MetadataCache } from './cluster/metadata-cache.ts';
-import { CLOSE_TIMEOUT_MS } from './deadlines.ts';
+import { CLOSE_TIMEOUT_MS, closeTimeoutOf } from './deadlines.ts';
 import { sendChannel } from './diagnostics.ts';
 import { AllSent } from './producer/all-sent.ts';
 import { EncodingQueue, topicNameOf } from './producer/encoding-queue.ts';
+import { warnOfNumber, warnOfOptions } from './producer/ignored-options.ts';
 import { MisspelledFields } from './producer/misspelled-fields.ts';
 import type { Listener } from './producer/pending-record.ts';
 import type {
@@ -37,13 +38,7 @@ import type {
 } from './producer/producer-contract.ts';
 import { ProducerMachine } from './producer/producer-machine.ts';
 import { producerStream, type StreamProducer, type WritableOptions } from './producer/producer-stream.ts';
-import {
-  abortedBy,
-  checkSendOptions,
-  IgnoredDeadlines,
-  type SendOptions,
-  watchDeadline,
-} from './producer/send-deadline.ts';
+import { abortedBy, checkSendOptions, type SendOptions, watchDeadline } from './producer/send-deadline.ts';
 import { traceSend } from './producer/trace-send.ts';
 import {
   type Claim,
@@ -68,7 +63,7 @@ const BATCH_BYTES_MAX = 60 * 1024 * 1024;
  */
 export interface ProducerOptions extends ProducerClientOptions {
   /** An alias of `enableIdempotence`. */
-  readonly idempotent?: boolean;
+  readonly idempotent?: boolean | undefined;
   /**
    * Chooses the partition for records that do not name one. Defaults to `'default'`.
    *
@@ -77,7 +72,7 @@ export interface ProducerOptions extends ProducerClientOptions {
    * - `'round-robin'` cycles through the partitions and ignores the key.
    * - A {@link Partitioner} function decides for each record.
    */
-  readonly partitioner?: 'default' | 'round-robin' | Partitioner;
+  readonly partitioner?: 'default' | 'round-robin' | Partitioner | undefined;
 }
 
 /** The events that a {@link Producer} emits. */
@@ -128,7 +123,6 @@ export class Producer extends EventEmitter<ProducerEvents> {
   readonly #getsAcknowledgements: boolean;
   readonly #consumers: ProducerParts['consumers'];
   readonly #misspelled: MisspelledFields;
-  readonly #ignored: IgnoredDeadlines;
   readonly #encoding: EncodingQueue;
   readonly #clientId: string;
   readonly #flushes: (() => void)[] = [];
@@ -156,7 +150,6 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#getsAcknowledgements = configuration.acks !== '0';
     this.#consumers = parts.consumers;
     this.#misspelled = new MisspelledFields(ports.warn);
-    this.#ignored = new IgnoredDeadlines(ports.warn);
     this.#encoding = new EncodingQueue(parts, {
       append: (record, listener, token) => this.#append(record, listener, token),
       reject: (topic, error, listener, token) => {
@@ -184,7 +177,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     checkTransactionalSettings(configuration);
     this.#transactions = new Transactions(transactionalId, parts, {
       identify: (identity) => this.#host.handle({ type: 'producer-id', identity }),
-      enqueue: (record) => this.#sendInTransaction(record),
+      enqueue: (record, unexpected) => this.#sendInTransaction(record, unexpected),
       flush: () => this.flush(),
       abandon: (error) => this.#abandon(error),
     });
@@ -268,7 +261,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
    */
   send<To extends Topic = never>(record: OutgoingRecord<To>, options?: SendOptions): Promise<RecordMetadata>;
   send(record: OutgoingRecord, options?: SendOptions, list?: unknown): Promise<RecordMetadata> {
-    if (options !== undefined) this.#ignored.checkSend(options, list);
+    if (options !== undefined) warnOfNumber(this.#ports.warn, options, list);
     const outcome = Promise.withResolvers<RecordMetadata>();
     try {
       if (typeof options === 'object' && options !== null) this.#acceptUntil({ ...record }, options, outcome);
@@ -289,7 +282,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
    */
   sendMany<To extends Topic = never>(records: Iterable<OutgoingRecord<To>>): Promise<RecordMetadata[]>;
   sendMany(records: Iterable<OutgoingRecord>, unexpected?: unknown): Promise<RecordMetadata[]> {
-    if (unexpected !== undefined) this.#ignored.checkSendMany(unexpected);
+    if (unexpected !== undefined) warnOfOptions(this.#ports.warn, 'sendMany()', unexpected);
     checkIsList(records, "sendMany([{ topic: 'web', value: 'a' }, { topic: 'web', value: 'b' }])");
     const sent = new AllSent();
     for (const record of records) {
@@ -323,7 +316,8 @@ export class Producer extends EventEmitter<ProducerEvents> {
   enqueue<To extends Topic>(record: TypedProducerRecord<To>, delivery?: Delivery<TypedProducerRecord<To>>): boolean;
   enqueue<Sent extends UntypedProducerRecord>(record: Sent, delivery?: Delivery<Sent>): boolean;
   enqueue(record: OutgoingRecord, delivery?: Delivery<never>): boolean {
-    this.#accept(record, delivery, record as never);
+    if (typeof delivery === 'object') warnOfOptions(this.#ports.warn, 'enqueue()', delivery);
+    this.#accept(record, typeof delivery === 'function' ? delivery : undefined, record as never);
     return !this.#machine.isFull && !this.#encoding.isFull;
   }
 
@@ -432,7 +426,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
    *   with REQUEST_TIMED_OUT, and a transaction that is still open is aborted.
    */
   close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    this.#closing ??= this.#close(timeoutMs);
+    this.#closing ??= this.#close(closeTimeoutOf(timeoutMs, this.#ports.warn));
     return this.#closing;
   }
 
@@ -451,7 +445,8 @@ export class Producer extends EventEmitter<ProducerEvents> {
     reject(error);
   };
 
-  #sendInTransaction(record: OutgoingRecord): Promise<RecordMetadata> {
+  #sendInTransaction(record: OutgoingRecord, unexpected: unknown): Promise<RecordMetadata> {
+    warnOfOptions(this.#ports.warn, 'tx.send()', unexpected);
     this.#isTransactional = true;
     try {
       return this.send(record);

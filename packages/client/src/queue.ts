@@ -1,12 +1,13 @@
 import { EventEmitter } from 'node:events';
 import { MachineHost, MoldauError } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
+import { warnIfCapped } from './capped-backoff.ts';
 import type { ClientParts } from './client-parts.ts';
 import { BrokerStreams } from './cluster/broker-streams.ts';
 import { Coordinator } from './cluster/coordinator.ts';
 import { GroupMember } from './consumer/group/group-member.ts';
 import { StallWatch } from './consumer/stall-watch.ts';
-import { CLOSE_TIMEOUT_MS, waitUntil, withinShutdown } from './deadlines.ts';
+import { CLOSE_TIMEOUT_MS, closeTimeoutOf, waitUntil, withinShutdown } from './deadlines.ts';
 import { AckType } from './queue/acknowledgement.ts';
 import { ActiveJob, type JobHost } from './queue/active-job.ts';
 import { JobIteration } from './queue/job-iteration.ts';
@@ -152,7 +153,8 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
   run(options: QueueRunOptions<Received>): Promise<void> {
     checkQueueRunOptions(options);
     this.#checkIsIdle();
-    const { configuration, group } = this.#parts;
+    const { configuration, group, ports } = this.#parts;
+    warnIfCapped(ports.warn, options.backoff);
     const timeoutMs = options.timeoutMs ?? this.#parts.timeoutMs ?? JOB_TIMEOUT_MS;
     const identity = { clientId: configuration['client.id'], group };
     const run = new QueueRun(
@@ -229,7 +231,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
    *   are returned, which does not count as an attempt.
    */
   close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    this.#closed ??= this.#close(timeoutMs);
+    this.#closed ??= this.#close(closeTimeoutOf(timeoutMs, this.#parts.ports.warn));
     return this.#closed;
   }
 

@@ -86,3 +86,8 @@ export interface TopicPartition {
  * after a timestamp in milliseconds since 1970. A timestamp later than every record means the log end.
  */
 export type StartingPoint = 'beginning' | 'end' | { readonly offset: number } | { readonly timestamp: number };
+
+/** Formats an invalid offset for an error message. KafkaJS has offsets as strings, which would look valid. */
+export function shownOffset(given: unknown): string {
+  return typeof given === 'string' ? `"${given}" (a string)` : String(given);
+}

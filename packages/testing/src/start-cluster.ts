@@ -18,14 +18,14 @@ import { TestNode } from './test-node.ts';
 /** The options of {@link startCluster}. */
 export interface TestClusterOptions {
   /** The number of brokers. Defaults to 3. The first three are also controllers, or only the first in a smaller cluster. */
-  readonly brokers?: number;
+  readonly brokers?: number | undefined;
   /** Settings for every node. They override the test cluster's defaults, but not its ids, roles, directories and ports. */
-  readonly settings?: GivenSettings;
+  readonly settings?: GivenSettings | undefined;
   /**
    * Receives what the nodes log, as `(message, fields)`. A pino logger is detected and receives `(fields, message)`. By default the
    * log is discarded, and a setting that has no effect causes a process warning.
    */
-  readonly logger?: ClusterLogger;
+  readonly logger?: ClusterLogger | undefined;
 }
 
 /** Another process can take a free port before a node binds it, so the start is retried. */

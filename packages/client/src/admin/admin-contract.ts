@@ -1,6 +1,9 @@
 import type { MoldauError, Uuid } from '@moldau/core';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 
+/** The fields of `Given`, each of which may be absent or undefined. */
+export type Optional<Given> = { [Field in keyof Given]?: Given[Field] | undefined };
+
 /** The options that every admin method accepts. */
 export interface CallOptions {
   /** The time limit of the call, including retries. Defaults to `default.api.timeout.ms`. */
@@ -9,12 +12,12 @@ export interface CallOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-export const callOptions = { timeoutMs: true, signal: true } as const;
+export const callOptions = { timeoutMs: 'number', signal: true } as const;
 
 /** The options of a change that the cluster can validate without applying it. */
 export interface ChangeOptions extends CallOptions {
   /** Validates the request and changes nothing. */
-  validateOnly?: boolean;
+  validateOnly?: boolean | undefined;
 }
 
 /** A topic to create. A typed topic is one too, and `{ ...orders, partitions: 6 }` adds options to it. */
@@ -22,13 +25,13 @@ export interface NewTopic {
   /** The topic name: up to 249 ASCII letters, digits, dots, underscores and hyphens. */
   readonly name: string;
   /** The number of partitions. Defaults to the cluster's `num.partitions`. */
-  readonly partitions?: number;
+  readonly partitions?: number | undefined;
   /** The number of replicas of each partition. Defaults to the cluster's `default.replication.factor`. */
-  readonly replicationFactor?: number;
+  readonly replicationFactor?: number | undefined;
   /** Topic settings by their Kafka names, such as `retention.ms`. */
-  readonly configs?: Readonly<Record<string, string>>;
+  readonly configs?: Readonly<Record<string, string>> | undefined;
   /** The broker ids of each partition's replicas, preferred leader first. Replaces `partitions` and `replicationFactor`. */
-  readonly assignment?: readonly (readonly number[])[];
+  readonly assignment?: readonly (readonly number[])[] | undefined;
 }
 
 /** The outcome of creating, deleting or expanding one topic. */
@@ -48,7 +51,7 @@ export interface TopicResult {
 /** The options of {@link Admin.createPartitions}. */
 export interface CreatePartitionsOptions extends CallOptions {
   /** The broker ids of each new partition's replicas, preferred leader first. By default the controller chooses. */
-  assignment?: readonly (readonly number[])[];
+  assignment?: readonly (readonly number[])[] | undefined;
 }
 
 /** An offset to look up. */
@@ -60,7 +63,7 @@ export interface OffsetQuery extends TopicPartition {
 /** The options of {@link Admin.listOffsets}. */
 export interface ListOffsetsOptions extends CallOptions {
   /** Treats the last stable offset as the end of the log, instead of the high watermark. */
-  readCommitted?: boolean;
+  readCommitted?: boolean | undefined;
 }
 
 /** An offset that {@link Admin.listOffsets} looked up. */

@@ -98,8 +98,9 @@ export function newTopic(topic: NewTopic): Sendable<messages.client.NewTopic> {
       hint: 'spread it instead: { ...orders, partitions: 6 }',
     });
   const { name, partitions = -1, replicationFactor = -1, configs = {}, assignment = [] } = topic;
-  if (partitions === 0) throw new MoldauError('INVALID_PARTITIONS', `topic ${name} needs at least 1 partition`);
-  if (replicationFactor === 0)
+  if (Number(partitions ?? -1) === 0)
+    throw new MoldauError('INVALID_PARTITIONS', `topic ${name} needs at least 1 partition`);
+  if (Number(replicationFactor ?? -1) === 0)
     throw new MoldauError('INVALID_REPLICATION_FACTOR', `topic ${name} needs at least 1 replica`);
   if (replicationFactor > REPLICAS_MAX)
     throw new MoldauError(

@@ -74,15 +74,15 @@ export interface BalancerDescription {
 /** What the balancer may move, and where to. */
 export interface BalancerChanges {
   /** The topics whose partitions the balancer may move again after an explicit assignment. */
-  readonly unpin?: readonly string[];
+  readonly unpin?: readonly string[] | undefined;
   /** The brokers to which the balancer moves nothing from now on. */
-  readonly drain?: readonly number[];
+  readonly drain?: readonly number[] | undefined;
   /** The drained brokers to which it may move replicas again. */
-  readonly undrain?: readonly number[];
+  readonly undrain?: readonly number[] | undefined;
 }
 
 /** The options of {@link Admin.alterPartitionReassignments}. */
 export interface ReassignOptions extends CallOptions {
   /** Whether the balancer must leave the new replicas where they are. The default is true. False removes no pin. */
-  readonly pin?: boolean;
+  readonly pin?: boolean | undefined;
 }

@@ -6,9 +6,9 @@ import type { CallOptions } from './admin-contract.ts';
 /** The options of {@link Admin.metadata}. */
 export interface MetadataOptions extends CallOptions {
   /** The topics to describe. By default all topics are described, and with an empty list none. */
-  topics?: readonly string[];
+  topics?: readonly string[] | undefined;
   /** Includes internal topics such as `__consumer_offsets`. */
-  internal?: boolean;
+  internal?: boolean | undefined;
 }
 
 /** The brokers and topics of a cluster. */
@@ -110,9 +110,9 @@ export interface ConfigEntry {
 /** A change to the settings of one resource. Other settings keep their values. */
 export interface ConfigChange {
   /** The new values, by the Kafka names of the settings. */
-  set?: Readonly<Record<string, string>>;
+  set?: Readonly<Record<string, string>> | undefined;
   /** The names of the settings to reset to their defaults. */
-  remove?: readonly string[];
+  remove?: readonly string[] | undefined;
 }
 
 /** The state of the metadata quorum. */
@@ -150,9 +150,9 @@ export interface QuorumMember {
 /** The options of {@link Admin.electLeaders}. */
 export interface ElectLeadersOptions extends CallOptions {
   /** The partitions for which to elect a leader. Defaults to all partitions. */
-  partitions?: readonly TopicPartition[];
+  partitions?: readonly TopicPartition[] | undefined;
   /** Elects an out-of-sync replica for a leaderless partition. This can lose acknowledged records. */
-  unclean?: boolean;
+  unclean?: boolean | undefined;
 }
 
 /** The outcome of the leader election in one partition. */
@@ -250,7 +250,7 @@ export interface LogDirDescription {
 /** The options of {@link Admin.describeLogDirs}. */
 export interface DescribeLogDirsOptions extends CallOptions {
   /** Whether to list the replicas in each directory. The default is false. */
-  readonly replicas?: boolean;
+  readonly replicas?: boolean | undefined;
 }
 
 /** A replica in a log directory. */

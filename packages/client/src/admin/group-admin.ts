@@ -197,7 +197,12 @@ export class GroupAdmin {
 /**
  * Fills in the default metadata. Throws if the offset is not an integer, which the request could not encode correctly.
  */
-function newOffset({ topic, partition, offset, metadata = '' }: NewGroupOffset): Required<NewGroupOffset> {
+function newOffset({
+  topic,
+  partition,
+  offset,
+  metadata = '',
+}: NewGroupOffset): NewGroupOffset & { readonly metadata: string } {
   if (/^-?\d+$/.test(String(offset))) return { topic, partition, offset, metadata };
   const hint = 'pass the offset of the next record to read';
   throw invalidCall(`offset ${offset} of ${topic}-${partition} is not valid`, { hint });

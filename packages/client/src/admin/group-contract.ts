@@ -5,9 +5,9 @@ import type { CallOptions } from './admin-contract.ts';
 /** The options of {@link Admin.listGroups}. */
 export interface ListGroupsOptions extends CallOptions {
   /** Lists only the groups in one of these states, such as `Stable`. */
-  states?: readonly string[];
+  states?: readonly string[] | undefined;
   /** Lists only the groups of one of these types. */
-  types?: readonly ListedGroup['type'][];
+  types?: readonly ListedGroup['type'][] | undefined;
 }
 
 /** The summary of a consumer group. */
@@ -63,13 +63,13 @@ export interface NewGroupOffset extends TopicPartition {
   /** The offset of the next record that the group should read. */
   readonly offset: number;
   /** Text to store with the offset. */
-  readonly metadata?: string;
+  readonly metadata?: string | undefined;
 }
 
 /** The options of {@link Admin.alterGroupOffsets}. */
 export interface AlterGroupOffsetsOptions extends CallOptions {
   /** Keeps the offsets for at least this many milliseconds, even if the group has no members. */
-  readonly retentionMs?: number;
+  readonly retentionMs?: number | undefined;
 }
 
 /** The outcome of changing or deleting the committed offset of one partition. */
@@ -89,7 +89,7 @@ export interface GroupResult {
 /** The options of {@link Admin.groupLag}. */
 export interface GroupLagOptions extends CallOptions {
   /** Whether to measure `lagMs`, which reads one record of each lagging partition. Defaults to true. */
-  readonly ages?: boolean;
+  readonly ages?: boolean | undefined;
 }
 
 /** The consumer lag of a group in one partition. Unknown numbers are -1. */
@@ -122,5 +122,5 @@ export interface GroupLag extends GroupDescription {
 /** The options of {@link Admin.deleteGroups} and {@link Admin.deleteQueueOffsets}. */
 export interface DeleteGroupOptions extends CallOptions {
   /** Deletes even if failed records of a queue still wait for their dead letters, which are then never written. */
-  readonly discardDeadLetters?: boolean;
+  readonly discardDeadLetters?: boolean | undefined;
 }

@@ -79,7 +79,7 @@ export async function changeMirror(
 }
 
 /** The broker cannot reject an absent pattern, because a retried request finds its own removal done. */
-function checkRemovals(options: MirrorOptions, remove: Required<MirrorPatterns>): void {
+function checkRemovals(options: MirrorOptions, remove: Pick<MirrorOptions, keyof MirrorPatterns>): void {
   for (const field of Object.keys(remove) as (keyof MirrorPatterns)[]) {
     const [absent] = new Set(remove[field]).difference(new Set(options[field]));
     if (absent === undefined) continue;
@@ -99,7 +99,7 @@ function explainOldBroker(cause: unknown): never {
   });
 }
 
-function patternsToSend(patterns: MirrorPatterns): Required<MirrorPatterns> {
+function patternsToSend(patterns: MirrorPatterns): Pick<MirrorOptions, keyof MirrorPatterns> {
   if (typeof patterns !== 'object' || Array.isArray(patterns))
     throw invalidCall('add and remove take an object of lists', { hint: "write add: { exclude: ['pii.*'] }" });
   checkOptions(patterns, { topics: true, exclude: true, groups: true, excludeGroups: true });
@@ -123,7 +123,9 @@ function stringsOf(field: string, list: readonly string[]): string[] {
 function startToSend(start: MirrorOptions['start']): number {
   if (start === 'earliest' || start === 'latest') return start === 'earliest' ? EARLIEST : LATEST;
   if (Number.isSafeInteger(start) && start >= 0) return start;
-  throw invalidCall(`start is ${start}`, { hint: "write 'earliest', 'latest' or milliseconds since 1970" });
+  throw invalidCall(`start is ${typeof start === 'string' ? `the string "${start}"` : start}`, {
+    hint: "write 'earliest', 'latest' or milliseconds since 1970",
+  });
 }
 
 function securityToSend(security: MirrorSecurity): Sendable<messages.client.MirrorSecurity> {

@@ -1,5 +1,5 @@
 import type { TopicPartition } from '../record.ts';
-import type { CallOptions, ChangeOptions } from './admin-contract.ts';
+import type { CallOptions, ChangeOptions, Optional } from './admin-contract.ts';
 
 /** What a mirror copies, and from where. A pattern is in RE2 syntax, and must match a whole name on the source. */
 export interface MirrorOptions {
@@ -40,11 +40,11 @@ export interface MirrorTls {
   /** The unencrypted private key for mutual TLS. */
   readonly key?: string | undefined;
   /** Whether the certificate of a source broker must name its host. Defaults to true. */
-  readonly checksHost?: boolean;
+  readonly checksHost?: boolean | undefined;
   /** The allowed TLS versions, such as `TLSv1.3`. */
-  readonly protocols?: readonly string[];
+  readonly protocols?: readonly string[] | undefined;
   /** The allowed cipher suites. */
-  readonly cipherSuites?: readonly string[];
+  readonly cipherSuites?: readonly string[] | undefined;
 }
 
 /** The SASL credentials for the source of a mirror. */
@@ -60,23 +60,23 @@ export interface MirrorSasl {
 /** Patterns for the lists of a mirror. */
 export interface MirrorPatterns {
   /** Patterns of the topics to copy. */
-  readonly topics?: readonly string[];
+  readonly topics?: readonly string[] | undefined;
   /** Patterns of topics to leave out. */
-  readonly exclude?: readonly string[];
+  readonly exclude?: readonly string[] | undefined;
   /** Patterns of the groups whose offsets are copied. */
-  readonly groups?: readonly string[];
+  readonly groups?: readonly string[] | undefined;
   /** Patterns of groups to leave out. */
-  readonly excludeGroups?: readonly string[];
+  readonly excludeGroups?: readonly string[] | undefined;
 }
 
 /** The options of a mirror that are to change. A list replaces the former one, so prefer `add` and `remove`. */
-export interface MirrorChanges extends Partial<MirrorOptions> {
+export interface MirrorChanges extends Optional<MirrorOptions> {
   /** Adds patterns to the mirror's lists, or to the defaults of a new mirror. */
-  readonly add?: MirrorPatterns;
+  readonly add?: MirrorPatterns | undefined;
   /** Removes patterns from the lists. The call changes nothing if one of them is not in its list. */
-  readonly remove?: MirrorPatterns;
+  readonly remove?: MirrorPatterns | undefined;
   /** Replaces all TLS and SASL settings. A change of `bootstrapServers` needs it if there is a password or a key. */
-  readonly security?: MirrorSecurity;
+  readonly security?: MirrorSecurity | undefined;
 }
 
 /** A mirror to create. */
@@ -96,7 +96,7 @@ export interface MirrorChangeOptions extends ChangeOptions {
    * the source's from being copied, so delete them. Records below the source's log start are deleted here too; with
    * `validateOnly`, the result has those offsets as `sourceStartOffsets`.
    */
-  adopt?: boolean;
+  adopt?: boolean | undefined;
 }
 
 /** What a mirror does with a topic of the source that matches its patterns. */
@@ -216,9 +216,9 @@ export interface MirrorDescription {
 /** The options of {@link Admin.describeMirrors}. */
 export interface DescribeMirrorsOptions extends CallOptions {
   /** The mirrors to describe. Defaults to all. */
-  readonly names?: readonly string[];
+  readonly names?: readonly string[] | undefined;
   /** Includes the state of the group offsets. */
-  readonly groups?: boolean;
+  readonly groups?: boolean | undefined;
 }
 
 /** Selects topics of a mirror by their names here. */
@@ -230,15 +230,15 @@ export interface MirrorTopicsOptions extends CallOptions {
 /** The options of {@link Admin.resumeMirror}. */
 export interface ResumeMirrorOptions extends MirrorTopicsOptions {
   /** Continues after the fault `deletions-missed`, although keys that the source has deleted may then remain here. */
-  readonly force?: boolean;
+  readonly force?: boolean | undefined;
 }
 
 /** The options of {@link Admin.verifyMirror}. `timeoutMs` applies to each request. */
 export interface VerifyMirrorOptions extends MirrorTopicsOptions {
   /** Compares all records, instead of about the last 64 MiB of each partition. */
-  readonly full?: boolean;
+  readonly full?: boolean | undefined;
   /** Receives the finished share of the work, from 0 to 1, and the bytes read so far. */
-  readonly onProgress?: (fraction: number, bytes: number) => void;
+  readonly onProgress?: ((fraction: number, bytes: number) => void) | undefined;
 }
 
 /** The comparison of one partition with the source. */
@@ -262,15 +262,15 @@ export interface MirrorVerification extends TopicPartition {
 /** The options of {@link Admin.promoteMirror}. */
 export interface PromoteMirrorOptions extends MirrorTopicsOptions {
   /** How long to wait for the conditions. Defaults to one minute. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** Makes all checks, but promotes nothing. `promoted` then lists the topics that would become writable. */
-  readonly validateOnly?: boolean;
+  readonly validateOnly?: boolean | undefined;
   /** Turns the obstacles that concern only a group, or a topic that is left behind, into warnings. */
-  readonly force?: boolean;
+  readonly force?: boolean | undefined;
   /** Receives what the promotion waits for. */
-  readonly onWait?: (obstacles: readonly string[]) => void;
+  readonly onWait?: ((obstacles: readonly string[]) => void) | undefined;
   /** Receives the progress of the comparison with the source. */
-  readonly onProgress?: VerifyMirrorOptions['onProgress'];
+  readonly onProgress?: VerifyMirrorOptions['onProgress'] | undefined;
 }
 
 /** The outcome of {@link Admin.promoteMirror}. */

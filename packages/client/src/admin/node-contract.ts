@@ -3,7 +3,7 @@ import type { CallOptions, ChangeOptions } from './admin-contract.ts';
 /** The options of {@link Admin.describeNodes}. */
 export interface DescribeNodesOptions extends CallOptions {
   /** Also queries each running node for its version, uptime and disk space. This can take a second. */
-  readonly details?: boolean;
+  readonly details?: boolean | undefined;
 }
 
 /** The nodes of a cluster. */
@@ -93,17 +93,17 @@ export interface RestartSafety {
 /** The options of {@link Admin.recommissionNodes}. */
 export interface RecommissionOptions extends CallOptions {
   /** Also admits the directories that were replaced. One of them takes the node's id as soon as no other process has it. */
-  readonly superseded?: boolean;
+  readonly superseded?: boolean | undefined;
 }
 
 /** The options of {@link Admin.decommissionNodes}. */
 export interface DecommissionOptions extends ChangeOptions {
   /** Decommissions all nodes other than the given ones. */
-  readonly allExcept?: boolean;
+  readonly allExcept?: boolean | undefined;
   /** Gives up the records that only these nodes have. It applies only to those that are down now, until they return. */
-  readonly acceptDataLoss?: boolean;
+  readonly acceptDataLoss?: boolean | undefined;
   /** With `acceptDataLoss`: the `lastCopies` of a preview. The call throws if it would give up any other partition. */
-  readonly lastCopies?: readonly string[];
+  readonly lastCopies?: readonly string[] | undefined;
 }
 
 /** The nodes that a decommission removes. */
@@ -131,9 +131,9 @@ export interface LeavingNode {
 /** The options of {@link Admin.requestMaintenance}. */
 export interface MaintenanceOptions extends CallOptions {
   /** How long the request waits, and then how long the grant lasts. Defaults to one hour. */
-  readonly durationMs?: number;
+  readonly durationMs?: number | undefined;
   /** Ends the grant when the node has restarted and caught up. The default duration is then `balancer.node.lost.ms`. */
-  readonly forRestart?: boolean;
+  readonly forRestart?: boolean | undefined;
 }
 
 /** The state of a request for maintenance. */

@@ -2,6 +2,7 @@ import { checkIsList, checkOptions, Errors, errorInfo, invalidCall, MoldauError,
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import { checkGroupAndTopics } from '../queue/queue-options.ts';
 import type { TopicPartition } from '../record.ts';
+import { shownOffset } from '../record.ts';
 import { type Permission, permissionHint } from '../required-permission.ts';
 import { isTopic } from '../topic/topic.ts';
 import { type CallOptions, callOptions, type OffsetResult } from './admin-contract.ts';
@@ -122,7 +123,7 @@ export class QueueAdmin {
   }
 
   async listInflight(group: string, given: InflightOptions): Promise<InflightRecord[]> {
-    checkOptions(given, { ...callOptions, limit: true });
+    checkOptions(given, { ...callOptions, limit: 'number' });
     const { limit = INFLIGHT_LIMIT, ...options } = given;
     if (!Number.isSafeInteger(limit) || limit < 1 || limit > INFLIGHT_LIMIT_MAX)
       throw invalidCall(`listInflight() with limit=${limit}`, {
@@ -144,7 +145,7 @@ export class QueueAdmin {
     checkOptions(options, callOptions);
     const requested = Array.from(offsets, ({ topic, partition, offset }) => {
       if (Number.isSafeInteger(offset) && offset >= 0) return { topic, partition, offset };
-      throw invalidCall(`offset ${offset} of ${topic}-${partition} is not valid`, {
+      throw invalidCall(`offset ${shownOffset(offset)} of ${topic}-${partition} is not valid`, {
         hint: 'pass the first offset to deliver',
       });
     });

@@ -11,29 +11,35 @@ export interface NewQueue {
   /** The topics that its workers read. They must exist. */
   readonly topics: readonly (string | Topic)[];
   /** Where the queue starts in partitions that it has not read yet. Defaults to `'beginning'`. */
-  readonly from?: 'beginning' | 'end';
+  readonly from?: 'beginning' | 'end' | undefined;
   /** How often a record is delivered before it becomes a dead letter. The brokers default to 5, and allow 2 to 10. */
-  readonly maxAttempts?: number;
+  readonly maxAttempts?: number | undefined;
   /** How long a lock lasts without a renewal. The brokers default to 30,000, and allow 15,000 to 60,000. */
-  readonly lockMs?: number;
+  readonly lockMs?: number | undefined;
   /**
    * The delay of a release that names none, also for Kafka's clients. It doubles with each attempt, up to `maxMs`, and
    * varies at random by the fraction `jitter`.
    */
-  readonly backoff?: { readonly initialMs?: number; readonly maxMs?: number; readonly jitter?: number };
+  readonly backoff?:
+    | {
+        readonly initialMs?: number | undefined;
+        readonly maxMs?: number | undefined;
+        readonly jitter?: number | undefined;
+      }
+    | undefined;
   /**
    * The topic for the records that fail for good. Its name must begin with `dlq.`, and defaults to `dlq.` and the group,
    * with a hash if that name does not identify the queue. It is created if it is missing, and must not be compacted. With null, such records are discarded.
    */
-  readonly deadLetterTopic?: string | null;
+  readonly deadLetterTopic?: string | null | undefined;
   /** Defaults to `read_committed`, which skips aborted transactions and waits for open ones. */
-  readonly isolation?: 'read_committed' | 'read_uncommitted';
+  readonly isolation?: 'read_committed' | 'read_uncommitted' | undefined;
 }
 
 /** The options of {@link Admin.describeQueue}. */
 export interface DescribeQueueOptions extends CallOptions {
   /** Whether to measure `oldestAgeMs`, which reads one record of each partition that has lag. Defaults to true. */
-  readonly ages?: boolean;
+  readonly ages?: boolean | undefined;
 }
 
 /** A queue, with its settings and its progress. */
@@ -94,7 +100,7 @@ export interface QueuePartitionDescription extends TopicPartition {
 /** The options of {@link Admin.listInflight}. */
 export interface InflightOptions extends CallOptions {
   /** The maximum number of records to return. Defaults to 1,000. */
-  readonly limit?: number;
+  readonly limit?: number | undefined;
 }
 
 /** A record that a worker holds. */

@@ -32,7 +32,7 @@ import {
   scramMechanisms,
 } from '@moldau/security';
 import { type BrokerCallResult, callBroker } from '../cluster/call-broker.ts';
-import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
+import { type CallOptions, type ChangeOptions, callOptions, type Optional } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
 import { errorOf, isTransient } from './admin-responses.ts';
 import type {
@@ -192,7 +192,7 @@ export class SecurityAdmin {
   async alterRoles(user: string, change: RoleChange, options: CallOptions): Promise<void> {
     checkOptions(options, callOptions);
     checkOptions(change, { add: true, remove: true });
-    for (const [verb, roles = []] of Object.entries<readonly string[]>({ ...change })) {
+    for (const [verb, roles = []] of Object.entries<RoleChange['add']>({ ...change })) {
       checkIsList(roles, "alterRoles('alice', { add: ['ops'] })");
       if (roles.length === 0) continue;
       const members = roles.map((role) => `${role.replace(/^Role:/, '')}:${user}`);
@@ -213,7 +213,8 @@ export class SecurityAdmin {
     return quotas.sort((one, other) => (entityText(one.entity) < entityText(other.entity) ? -1 : 1));
   }
 
-  async alterQuotas(entity: QuotaEntity, change: QuotaChange, options: ChangeOptions): Promise<void> {
+  async alterQuotas(given: Optional<QuotaEntity>, change: QuotaChange, options: ChangeOptions): Promise<void> {
+    const entity = given as QuotaEntity; // Its readers pass over an undefined field.
     checkOptions(options, { ...callOptions, validateOnly: true });
     checkOptions(entity, { user: true, clientId: true, ip: true });
     checkOptions(change, { set: true, remove: true });
@@ -224,7 +225,7 @@ export class SecurityAdmin {
       entity: entityParts(entity).map(({ entityType: type, entityName: name }) => {
         return { type, name: name ?? '', isDefault: name === null };
       }),
-      set: new Map(Object.entries(set).map(([key, limit]) => [key, String(limit)])),
+      set: new Map(Object.entries(set).flatMap(([key, limit]) => (limit === undefined ? [] : [[key, String(limit)]]))),
       remove,
       validateOnly: options.validateOnly ?? false,
     };

@@ -1,11 +1,11 @@
 import type { MoldauError } from '@moldau/core';
 import type { AccountUse, Acl, NewAcl, Quota, QuotaKey, ScramMechanism } from '@moldau/security';
-import type { CallOptions } from './admin-contract.ts';
+import type { CallOptions, Optional } from './admin-contract.ts';
 
 /** The options of {@link Admin.quotaUse}. */
 export interface QuotaUseOptions extends CallOptions {
   /** Called for each active broker that the result leaves out, because it is unreachable or too old. */
-  readonly onOmitted?: (broker: number, error: MoldauError) => void;
+  readonly onOmitted?: ((broker: number, error: MoldauError) => void) | undefined;
 }
 
 /** A user who can authenticate with a password. */
@@ -19,13 +19,13 @@ export interface User {
 /** The options of {@link Admin.removeUser}. */
 export interface CredentialOptions extends CallOptions {
   /** The SCRAM mechanisms whose credentials the call affects. Defaults to both. */
-  readonly mechanisms?: readonly ScramMechanism[];
+  readonly mechanisms?: readonly ScramMechanism[] | undefined;
 }
 
 /** The options of {@link Admin.setUser}. */
 export interface SetUserOptions extends CredentialOptions {
   /** The SCRAM iteration count. Defaults to 8192. */
-  iterations?: number;
+  iterations?: number | undefined;
 }
 
 /** A named set of users. ACLs for the principal `Role:ops` apply to every member of the role `ops`. */
@@ -39,9 +39,9 @@ export interface Role {
 /** A change to the roles of one user. */
 export interface RoleChange {
   /** The roles to grant, such as `ops`. */
-  readonly add?: readonly string[];
+  readonly add?: readonly string[] | undefined;
   /** The roles to revoke. */
-  readonly remove?: readonly string[];
+  readonly remove?: readonly string[] | undefined;
 }
 
 /** An operation of a principal on a resource, for {@link Admin.explainAccess}. */
@@ -67,9 +67,9 @@ export interface AccessExplanation {
 /** A change to the quotas of one entity. Other quotas keep their values. */
 export interface QuotaChange {
   /** The new limits, by Kafka's quota keys. */
-  readonly set?: Quota['limits'];
+  readonly set?: Optional<Quota['limits']> | undefined;
   /** The keys of the limits to remove. */
-  readonly remove?: readonly QuotaKey[];
+  readonly remove?: readonly QuotaKey[] | undefined;
 }
 
 /** The usage of one quota on one broker. Each broker enforces quotas separately. */

@@ -1,5 +1,6 @@
 import { checkIsList, checkOptions, Errors, errorInfo, MoldauError } from '@moldau/core';
 import { type Method, methods, type Sendable } from '@moldau/rpc';
+import { type OrTopic, withNames } from '../topic/topic-names.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
 import { sendRequest } from './send-request.ts';
@@ -43,9 +44,9 @@ export class StorageAdmin {
   }
 
   /** Compares the manifests of tiered topics with the objects in the store. It changes nothing. */
-  async check(options: CheckStorageOptions = {}): Promise<CheckedPartition[]> {
+  async check(options: OrTopic<CheckStorageOptions> = {}): Promise<CheckedPartition[]> {
     checkOptions(options, { ...callOptions, topics: true, full: true, onProgress: true });
-    const { topics: names, full = false, onProgress, ...call } = options;
+    const { topics: names, full = false, onProgress, ...call } = withNames<CheckStorageOptions>(options);
     if (names !== undefined) checkIsList(names, "topics: ['web']");
     const { topics: tiered } = await this.status(call);
     const topics = names?.map((name) => tiered.find((topic) => topic.name === name) ?? notTiered(name)) ?? tiered;
@@ -77,7 +78,7 @@ export class StorageAdmin {
    * Creates a topic from a prefix that {@link StorageAdmin.list} shows. The records keep their offsets, and are not copied.
    * @throws `TOPIC_ALREADY_EXISTS`, or `CORRUPT_MESSAGE` if objects are missing.
    */
-  async restore(remoteId: string, options: RestoreOptions = {}): Promise<RestoredTopic> {
+  async restore(remoteId: string, options: OrTopic<RestoreOptions> = {}): Promise<RestoredTopic> {
     checkOptions(options, {
       ...callOptions,
       validateOnly: true,
@@ -86,7 +87,13 @@ export class StorageAdmin {
       takeOver: true,
       skipDamaged: true,
     });
-    const { name = '', replicationFactor = 0, takeOver = false, skipDamaged = false, validateOnly = false } = options;
+    const {
+      name = '',
+      replicationFactor = 0,
+      takeOver = false,
+      skipDamaged = false,
+      validateOnly = false,
+    } = withNames<RestoreOptions>(options);
     const request = { remoteId, name, replicationFactor, takeOver, skipDamaged, validateOnly };
     const restored = await this.#call(RemoteStorage.RestoreTopic, request, options);
     return {

@@ -5,11 +5,11 @@ import type { CallOptions } from './admin-contract.ts';
 /** The options of {@link Admin.listTransactions}. */
 export interface ListTransactionsOptions extends CallOptions {
   /** Lists only the transactions in one of these states, such as `Ongoing`. */
-  readonly states?: readonly string[];
+  readonly states?: readonly string[] | undefined;
   /** Lists only the transactions of these producers. */
-  readonly producerIds?: readonly number[];
+  readonly producerIds?: readonly number[] | undefined;
   /** Lists only the transactions that started more than this many milliseconds ago. Without `states`, only open ones. */
-  readonly longerThanMs?: number;
+  readonly longerThanMs?: number | undefined;
 }
 
 /** A transactional id and the state of its latest transaction. */

@@ -7,7 +7,7 @@ import { PartitionReader } from './partition-reader.ts';
 export interface AssignmentOptions {
   /** Topics of which the consumer reads all partitions. */
   readonly topics: readonly string[];
-  readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint })[];
+  readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint | undefined })[];
   /** The topics that a group member subscribes to. The group decides which of their partitions it reads. */
   readonly shared?: readonly string[];
   readonly from: StartingPoint | undefined;

@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { ClientPorts } from '../client-ports.ts';
 import { sendChannel } from '../diagnostics.ts';
 import { andThen, isPromise } from '../maybe-promise.ts';
+import { warnOfOptions } from '../producer/ignored-options.ts';
 import type { AnyProducerRecord } from '../record.ts';
 import { encodeRecord, headerPairs } from '../topic/convert-record.ts';
 import { isTopic, type OutgoingRecord } from '../topic/topic.ts';
@@ -29,7 +30,7 @@ export class CollectedOutput {
   }
 
   /** What the handler receives. */
-  readonly tx: RunTransaction = { send: (record) => this.#add(record) };
+  readonly tx: RunTransaction = { send: (record, unexpected?: unknown) => this.#add(record, unexpected) };
 
   /** Calls the handler, and resolves to what it has sent. Rejects if it or a codec has failed. */
   async collect(handle: () => unknown): Promise<readonly Output[]> {
@@ -41,7 +42,8 @@ export class CollectedOutput {
     return this.#outputs.some(isPromise) ? await Promise.all(this.#outputs) : (this.#outputs as Output[]);
   }
 
-  #add(given: OutgoingRecord): void {
+  #add(given: OutgoingRecord, unexpected: unknown): void {
+    warnOfOptions(this.#warn, 'tx.send()', unexpected);
     if (!this.#isOpen)
       throw usageError('INVALID_TXN_STATE', 'send: the handler has ended', 'await all its work before it returns');
     const inContext = sendChannel.hasSubscribers ? AsyncLocalStorage.snapshot() : undefined;

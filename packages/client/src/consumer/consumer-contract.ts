@@ -14,7 +14,7 @@ export interface PollOptions {
 }
 
 export interface AssignedPartition extends GroupPartition {
-  readonly from?: StartingPoint;
+  readonly from?: StartingPoint | undefined;
   /** The leader epoch that the group committed with its offset, or -1 if there is none. */
   readonly committedEpoch: number;
   /**

@@ -13,7 +13,7 @@ const DRAIN_WAIT_MS = 5000;
 /** Options for {@link Consumer.stream}. */
 export interface StreamOptions {
   /** The number of records that the stream reads ahead. It may buffer up to twice as many. Defaults to 16. */
-  readonly highWaterMark?: number;
+  readonly highWaterMark?: number | undefined;
   /** Ends the stream after the records that it has buffered. */
   readonly signal?: AbortSignal | undefined;
   /**
@@ -21,7 +21,7 @@ export interface StreamOptions {
    * resolves, the record is finished and the stream continues. If it throws, the stream fails with that error. A
    * temporary failure of a codec always fails the stream.
    */
-  readonly onUndecodable?: (error: CodecError & { readonly raw: ConsumerRecord }) => unknown;
+  readonly onUndecodable?: ((error: CodecError & { readonly raw: ConsumerRecord }) => unknown) | undefined;
 }
 
 /** A Readable in object mode, whose chunks are records. */
@@ -47,7 +47,7 @@ export interface StreamHost<Received> {
 
 /** Throws INVALID_CONFIG if an option is unknown or invalid. */
 export function checkStreamOptions(options: StreamOptions): void {
-  checkOptions(options, { highWaterMark: true, signal: true, onUndecodable: true });
+  checkOptions(options, { highWaterMark: 'number', signal: true, onUndecodable: true });
   const { highWaterMark = HIGH_WATER_MARK, onUndecodable = () => {} } = options;
   if (!Number.isInteger(highWaterMark) || highWaterMark < 1)
     throw invalidConfig(`stream() with highWaterMark=${highWaterMark}`, 'use an integer of at least 1');

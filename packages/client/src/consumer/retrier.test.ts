@@ -204,7 +204,7 @@ describe("a handler's signal", () => {
 
 test.each<[object, string]>([
   [{ timeoutMs: 0 }, 'timeoutMs=0'],
-  [{ timeoutMs: '5' }, 'timeoutMs=5'],
+  [{ timeoutMs: '5' }, 'timeoutMs="5" is a string'],
   [{ backoff: 1000 }, 'write { initialMs, maxMs, jitter }'],
   [{ backoff: { jitter: 2 } }, 'backoff.jitter=2'],
   [{ backoff: { initialMs: -1 } }, 'backoff.initialMs=-1'],

@@ -110,13 +110,13 @@ export type Checked<Options> = Options & { readonly deadLetterTopic?: string | u
 
 type EveryOption = Partial<RunOptions<never> & BatchRunOptions<never>>;
 
-const known: Record<keyof EveryOption, true> = {
+const known: Record<keyof EveryOption, true | 'number'> = {
   handle: true,
-  concurrency: true,
+  concurrency: 'number',
   by: true,
-  retries: true,
+  retries: 'number',
   backoff: true,
-  timeoutMs: true,
+  timeoutMs: 'number',
   deadLetterTopic: true,
   signal: true,
   transactionalId: true,
@@ -174,7 +174,7 @@ function checkTransactionOptions(options: EveryOption): void {
 }
 
 export function checkBackoff(backoff: Backoff): void {
-  checkOptions(backoff, { initialMs: true, maxMs: true, jitter: true });
+  checkOptions(backoff, { initialMs: 'number', maxMs: 'number', jitter: 'number' });
   for (const [name, value] of Object.entries(backoff)) {
     const isFraction = name === 'jitter';
     if (value === undefined || (Number.isFinite(value) && value >= 0 && (!isFraction || value <= 1))) continue;

@@ -1,6 +1,7 @@
-import { invalidConfig } from '@moldau/core';
+import { checkIsList, invalidConfig } from '@moldau/core';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import { isTopic, type Topic } from '../topic/topic.ts';
+import { type OrTopic, withNames } from '../topic/topic-names.ts';
 
 /** The partitions that a consumer reads, and the position at which it starts. */
 export interface SubscriptionOptions {
@@ -8,24 +9,24 @@ export interface SubscriptionOptions {
    * The consumer group, an alias of `groupId`. Its members share the partitions, and resume at the group's committed
    * offsets. Without a group, the consumer commits no offsets.
    */
-  readonly group?: string;
+  readonly group?: string | undefined;
   /**
    * The topics to read, including partitions that are added later. In a group, each member reads the partitions
    * assigned to it.
    */
-  readonly topics?: readonly string[];
+  readonly topics?: readonly string[] | undefined;
   /** Subscribes to all topics whose whole name matches this regular expression in RE2 syntax. It requires a group. */
-  readonly pattern?: string;
+  readonly pattern?: string | undefined;
   /**
    * Individual partitions to read. A `from` here overrides the consumer's `from`. With a group, the consumer commits
    * offsets there but does not join it, and cannot also have `topics` or a `pattern`.
    */
-  readonly assignments?: readonly (TopicPartition & { readonly from?: StartingPoint })[];
+  readonly assignments?: readonly (TopicPartition & { readonly from?: StartingPoint | undefined })[] | undefined;
   /**
    * The position at which to start. By default `auto.offset.reset` decides, which starts at the log end. In a group it
    * applies only to partitions without a committed offset.
    */
-  readonly from?: StartingPoint;
+  readonly from?: StartingPoint | undefined;
 }
 
 /** Throws INVALID_CONFIG if the options are malformed or contradict each other. */
@@ -59,31 +60,39 @@ export function checkSubscription(options: SubscriptionOptions, group: string): 
 }
 
 /** Returns the typed topics of a subscription, if it has any. Throws INVALID_CONFIG if a record could lack its codec. */
-export function typedTopicsOf(
-  options: Omit<SubscriptionOptions, 'topics'> & { topics?: unknown },
-): Topic[] | undefined {
-  const { topics, pattern = '', assignments = [] } = options;
+export function typedTopicsOf(options: {
+  readonly topics?: unknown;
+  readonly pattern?: string | undefined;
+  readonly assignments?: unknown;
+}): Topic[] | undefined {
+  const { topics, pattern = '', assignments } = options;
   if (isTopic(topics)) throw invalidConfig(`topics: ${topics.name}`, 'write a list: topics: [orders]');
-  if (!Array.isArray(topics) || !topics.some(isTopic)) return undefined;
-  if (!topics.every(isTopic))
+  const assigned = Array.isArray(assignments) ? assignments.map((assignment) => assignment?.topic) : [];
+  const all: unknown[] = [...new Set([...(Array.isArray(topics) ? topics : []), ...assigned])];
+  if (!all.some(isTopic)) return undefined;
+  if (!all.every(isTopic))
     throw invalidConfig('typed topics together with names', "write topic('name') for a topic without codecs");
-  if (pattern !== '' || assignments.length > 0)
-    throw invalidConfig('typed topics together with a pattern or assignments', 'use a separate consumer for those');
-  const twice = topics.find((one) => topics.some((other) => other !== one && other.name === one.name));
+  if (pattern !== '') throw invalidConfig('typed topics together with a pattern', 'use a separate consumer for it');
+  const twice = all.find((one) => all.some((other) => other !== one && other.name === one.name));
   if (twice !== undefined) throw invalidConfig(`two definitions of topic '${twice.name}'`, 'list only one of them');
-  return topics;
+  return all;
 }
 
-/** Throws INVALID_CONFIG unless each of the partitions gives its topic by name. */
-export function checkTopicNames(partitions: readonly TopicPartition[], where: string): void {
-  if (!Array.isArray(partitions)) return; // Another iterable may allow only one pass.
-  for (const { topic } of partitions) {
-    if (typeof topic === 'string') continue;
-    const hint = isTopic(topic)
-      ? 'only `topics` takes a typed topic, so write orders.name in place of orders'
-      : "write { topic: 'orders', partition: 0 }";
-    throw invalidConfig(`a topic in ${where} that is not a name`, hint);
-  }
+/** Returns the partitions that were passed to a method, with names for typed topics. Throws if they are malformed. */
+export function namedPartitions<Partition extends TopicPartition>(
+  given: readonly OrTopic<Partition>[],
+  method: string,
+  otherFields = '',
+): readonly Partition[] {
+  checkIsList(given, `${method}([{ topic, partition${otherFields} }])`);
+  const named = Array.from(given, (partition) => withNames<Partition>(partition));
+  checkTopicNames(named, `${method}()`);
+  return named;
+}
+
+function checkTopicNames(partitions: readonly TopicPartition[], where: string): void {
+  if (partitions.some(({ topic }) => typeof topic !== 'string'))
+    throw invalidConfig(`a topic in ${where} that is not a name`, "write { topic: 'orders', partition: 0 }");
 }
 
 /** Throws INVALID_CONFIG if the value is not a starting point. */

@@ -5,7 +5,6 @@ import type { CallOptions } from '../admin/admin-contract.ts';
 import { type ClientLogger, guardLogger } from '../client-logger.ts';
 import { bootstrapAddresses } from '../cluster/bootstrap-addresses.ts';
 import { Cluster, type ClusterOptions } from '../cluster.ts';
-import { emitWarning } from './emit-warning.ts';
 import { SetupDiagnosis } from './setup-diagnosis.ts';
 import { systemClock, systemRandom, systemTimers } from './system-ports.ts';
 
@@ -15,7 +14,7 @@ export interface ConnectOptions extends ClusterOptions, CallOptions {
    * The token for SASL/OAUTHBEARER, or a function that returns one. The function is called for each authentication, so
    * it should cache the token while that is valid.
    */
-  readonly token?: string | (() => string | Promise<string>);
+  readonly token?: string | (() => string | Promise<string>) | undefined;
   /**
    * Receives the client's log: rebalances, stalls, retries, dead letters and warnings. Without it the client logs
    * nothing, and its warnings go to `process.emitWarning`.
@@ -92,11 +91,12 @@ export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
 
 /** Returns the client's `warn` and `log` ports, and the logger of its transport. */
 function reportingTo(own: ClientLogger | undefined) {
+  const emit = (message: string) => process.emitWarning(message, 'MoldauWarning');
   if (own === undefined) {
-    const logger = { warn: (message: string, fields?: object) => emitWarning(`${message} ${JSON.stringify(fields)}`) };
-    return { warn: emitWarning, logger };
+    const logger = { warn: (message: string, fields?: object) => emit(`${message} ${JSON.stringify(fields)}`) };
+    return { warn: emit, logger };
   }
-  const log = guardLogger(own, emitWarning);
+  const log = guardLogger(own, emit);
   const warn = (message: string, fields: object = {}) => void log.warn(fields, message);
   return { warn, log, logger: { warn } };
 }

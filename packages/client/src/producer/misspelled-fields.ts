@@ -1,4 +1,5 @@
 import { nearestName } from '@moldau/core';
+import { jobOptionAdvice } from './ignored-options.ts';
 
 export const RECORD_FIELDS: readonly string[] = ['topic', 'value', 'key', 'headers', 'partition', 'timestamp'];
 /** At most this many distinct field names are checked, in case an application generates its field names. */
@@ -6,8 +7,8 @@ const NAMES_MAX = 1000;
 const LONG_NAME = 8;
 
 /**
- * Warns once about each field that is probably a misspelling of a record's field. Other extra fields are allowed, because
- * applications pass consumed records on.
+ * Warns once about each field that is probably a misspelling of a record's field, or another library's job option. Other
+ * extra fields are allowed, because applications pass consumed records on.
  */
 export class MisspelledFields {
   readonly #warn: ((message: string) => void) | undefined;
@@ -35,8 +36,9 @@ export class MisspelledFields {
     if (this.#checked.has(name) || this.#checked.size >= NAMES_MAX) return;
     this.#checked.add(name);
     const meant = nearestName(name.toLowerCase(), RECORD_FIELDS, name.length < LONG_NAME ? 1 : 2);
-    if (meant !== undefined)
-      this.#warn?.(`${describeRecord(topic)} has the field '${name}', which is ignored; did you mean ${meant}?`);
+    const advice = jobOptionAdvice(name) ?? (meant && `did you mean ${meant}?`);
+    if (advice !== undefined)
+      this.#warn?.(`${describeRecord(topic)} has the field '${name}', which is ignored; ${advice}`);
   }
 }
 

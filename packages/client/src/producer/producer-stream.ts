@@ -9,7 +9,7 @@ export interface WritableOptions<Sent> {
    * Called for each acknowledged record, with the object that was written to the stream. If it throws or rejects, the
    * stream is destroyed with that error. The stream finishes after its promises have resolved.
    */
-  readonly onAcknowledged?: (record: Sent, at: RecordMetadata) => unknown;
+  readonly onAcknowledged?: ((record: Sent, at: RecordMetadata) => unknown) | undefined;
 }
 
 /** What the stream needs of its producer. */

@@ -1,6 +1,7 @@
 import { checkOptions, invalidConfig, MoldauError, runAfter } from '@moldau/core';
-import { checkSignal, isSignal } from '../check-signal.ts';
+import { checkSignal } from '../check-signal.ts';
 import type { ClientPorts } from '../client-ports.ts';
+import { jobOptionAdvice } from './ignored-options.ts';
 
 /** Options for {@link Producer.send}. */
 export interface SendOptions {
@@ -31,41 +32,15 @@ export class SendAbortedError extends MoldauError {
 
 /** Throws INVALID_CONFIG if an option is unknown or invalid. */
 export function checkSendOptions(options: SendOptions): void {
-  checkOptions(options, { signal: true, timeoutMs: true });
+  for (const [name, value] of Object.entries(options)) {
+    const advice = value === undefined ? undefined : jobOptionAdvice(name);
+    if (advice !== undefined) throw invalidConfig(`unknown option '${name}' of send()`, advice);
+  }
+  checkOptions(options, { signal: true, timeoutMs: 'number' });
   const { timeoutMs = 0 } = options;
   if (typeof timeoutMs !== 'number' || !(timeoutMs >= 0))
     throw invalidConfig(`send() with timeoutMs=${timeoutMs}`, 'use a number of at least 0');
   checkSignal(options, 'send()');
-}
-
-/**
- * Warns once of each kind of argument that looks like a deadline but has no effect. It cannot reject them, because
- * `Array.from(records, send)` passes a number, and `readable.forEach(sendMany)` passes a signal.
- */
-export class IgnoredDeadlines {
-  readonly #warn: ClientPorts['warn'];
-  readonly #reported = new Set<string>();
-
-  constructor(warn: ClientPorts['warn']) {
-    this.#warn = warn;
-  }
-
-  /** `list` is the third argument, which shows that the number is an index from `records.map(send)`. */
-  checkSend(given: unknown, list: unknown): void {
-    if (typeof given === 'number' && list === undefined)
-      this.#report('send() ignores a number as its second argument; for a deadline, write { timeoutMs }');
-  }
-
-  checkSendMany(given: unknown): void {
-    const { signal, timeoutMs } = Object(given) as SendOptions;
-    if (signal !== undefined || timeoutMs !== undefined || isSignal(given))
-      this.#report('sendMany() ignores signal and timeoutMs; for a deadline, call send() for each record');
-  }
-
-  #report(message: string): void {
-    if (!this.#reported.has(message)) this.#warn?.(message);
-    this.#reported.add(message);
-  }
 }
 
 /** Builds the error, once it is known whether the record could be withdrawn. */

@@ -95,17 +95,17 @@ export class OpenTransaction implements Transaction {
   failure: MoldauError | undefined;
   /** Whether records or offsets were sent, so that the coordinator needs an EndTxn request. */
   hasBegun = false;
-  readonly #enqueue: (record: OutgoingRecord) => Promise<RecordMetadata>;
+  readonly #enqueue: (record: OutgoingRecord, unexpected: unknown) => Promise<RecordMetadata>;
   #hasEnded = false;
 
-  constructor(enqueue: (record: OutgoingRecord) => Promise<RecordMetadata>) {
+  constructor(enqueue: (record: OutgoingRecord, unexpected: unknown) => Promise<RecordMetadata>) {
     this.#enqueue = enqueue;
   }
 
-  send(record: OutgoingRecord): Promise<RecordMetadata> {
+  send(record: OutgoingRecord, unexpected?: unknown): Promise<RecordMetadata> {
     this.#checkIsOpen('send');
     this.hasBegun = true;
-    const sent = this.#enqueue(record);
+    const sent = this.#enqueue(record, unexpected);
     sent.catch((error: MoldauError) => {
       this.failure ??= error;
     });

@@ -30,7 +30,7 @@ interface Identity {
 /** What transactions need of the producer that they belong to. */
 export interface TransactionalProducer {
   identify(identity: Identity): void;
-  enqueue(record: OutgoingRecord): Promise<RecordMetadata>;
+  enqueue(record: OutgoingRecord, unexpected: unknown): Promise<RecordMetadata>;
   flush(): Promise<void>;
   /** Fails all unacknowledged records. */
   abandon(error: MoldauError): void;
@@ -157,7 +157,7 @@ export class Transactions {
     scope: TransactionScope,
   ): Promise<Result> {
     await this.#begin();
-    const transaction = new OpenTransaction((record) => this.#producer.enqueue(record));
+    const transaction = new OpenTransaction((record, unexpected) => this.#producer.enqueue(record, unexpected));
     this.#open = transaction;
     let result: Result;
     try {

@@ -1,5 +1,6 @@
 import { backoffDelay, MoldauError, runAfter, type Timer } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
+import { warnIfCapped } from '../capped-backoff.ts';
 import type { ClientPorts } from '../client-ports.ts';
 import { describeFailure } from '../consumer/describe-failure.ts';
 import { isRetriable } from '../consumer/retrier.ts';
@@ -132,6 +133,7 @@ export class ActiveJob {
     const { deliveryCountLimit, deadLetterTopic, backoffMs, backoffMaxMs, backoffJitter } = settings();
     const failure = { record: this.record, decoded: this.#decoded, error, attempts: this.attempt };
     const { initialMs = backoffMs || INITIAL_BACKOFF_MS, maxMs = Math.max(backoffMaxMs, initialMs) } = backoff;
+    warnIfCapped(ports.warn, { initialMs, maxMs }); // The first delay may be the group's, which `run` does not know.
     const jitter = backoff.jitter ?? (backoffJitter ? Number(backoffJitter) : undefined);
     const delayMs = backoffDelay({ initialMs, maxMs, jitter }, this.attempt, ports.random);
     const type = isRetriable(error) ? AckType.release : AckType.reject;

@@ -98,7 +98,7 @@ class ManualJob implements Job<AnyConsumerRecord> {
   readonly ack = (): Promise<void> => this.#decide('ack', { type: AckType.accept });
 
   readonly release = (options: { readonly delayMs?: number | undefined } = {}): Promise<void> => {
-    checkOptions(options, { delayMs: true });
+    checkOptions(options, { delayMs: 'number' });
     checkDelay(options.delayMs, 'release() with delayMs');
     return this.#decide('release', { type: AckType.release, delayMs: options.delayMs ?? -1 });
   };

@@ -6,12 +6,12 @@ import type { QueueOptions, QueueRunOptions, RateLimit } from './queue-contract.
 /** The brokers delay no record for longer. */
 export const DELAY_MAX_MS = 12 * 3_600_000;
 
-const queueOptions: Record<keyof QueueOptions, true> = {
+const queueOptions: Record<keyof QueueOptions, true | 'number'> = {
   group: true,
   topics: true,
-  prefetch: true,
+  prefetch: 'number',
   rateLimit: true,
-  timeoutMs: true,
+  timeoutMs: 'number',
   signal: true,
   clientId: true,
   defaultApiTimeoutMs: true,
@@ -61,7 +61,13 @@ export function checkQueueRunOptions(options: QueueRunOptions<never>): void {
   checkPlaces(options, 'run()');
   if (Object(options).rateLimit !== undefined)
     throw invalidConfig("the `rateLimit` option of a queue's run()", 'pass it to client.queue()');
-  const known = { handle: true, concurrency: true, timeoutMs: true, backoff: true, discardFailed: true } as const;
+  const known = {
+    handle: true,
+    concurrency: 'number',
+    timeoutMs: 'number',
+    backoff: true,
+    discardFailed: true,
+  } as const;
   checkOptions(options, { ...known, signal: true });
   const { handle, concurrency = 1, backoff = {}, discardFailed = false } = options;
   if (typeof handle !== 'function')

@@ -1,6 +1,5 @@
 import { isUtf8 } from 'node:buffer';
 import { MoldauError } from '@moldau/core';
-import { emitWarning } from '../io/emit-warning.ts';
 import { andThen } from '../maybe-promise.ts';
 import { lengthOf } from '../producer/pending-record.ts';
 import { typeName } from '../producer/validate-record.ts';
@@ -120,7 +119,7 @@ function warnOf(
   context: EncodeContext | DecodeContext | undefined,
   find: () => readonly [path: Path, problem: string] | undefined,
 ): void {
-  const { topic = 'a topic', part = 'value', warn = emitWarning } = context ?? {};
+  const { topic, part, warn } = context ?? {};
   warnOnce(warn, `${kind} ${part} ${topic}`, () => {
     const [path, problem] = find() ?? [];
     return path && `${path.length > 0 ? `${pathOf({ path })} in ` : ''}a ${part} of ${topic} is ${problem}`;

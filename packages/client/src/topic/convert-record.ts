@@ -30,7 +30,7 @@ export function encodeRecord(
   if (isPromise(key)) key.then(undefined, () => {}); // The value's codec may throw first.
   const value = encode('value');
   if (isPromise(value)) value.then(undefined, () => {});
-  return andThen(key, (key) => andThen(value, (value): AnyProducerRecord => ({ ...copy, key, value, headers })));
+  return andThen(key, (key) => andThen(value, (value) => ({ ...copy, key, value, headers }) as AnyProducerRecord));
 }
 
 /** Returns the headers as a new array of pairs, or undefined if they are neither an array nor a plain object. */

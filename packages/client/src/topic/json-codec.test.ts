@@ -54,7 +54,16 @@ describe('an integer that a number cannot hold', () => {
     ['an async refinement', zod(z.coerce.bigint().refine(async (id) => id > 0n)), BIG],
     ['v.bigint', valibot(v.bigint()), BIG],
     ['v.string', valibot(v.string()), ID],
-    ['a pipe of valibot', valibot(v.pipe(v.union([v.number(), v.bigint()]), v.transform(BigInt))), BIG],
+    [
+      'a pipe of valibot',
+      valibot(
+        v.pipe(
+          v.union([v.number(), v.bigint()]),
+          v.transform((id) => BigInt(id)),
+        ),
+      ),
+      BIG,
+    ],
     ["ArkType's bigint", type({ id: 'bigint' }), BIG],
     ["ArkType's string", type({ id: 'string' }), ID],
     ["ArkType's number or bigint", type({ id: 'number | bigint' }), BIG],
@@ -238,7 +247,7 @@ describe('bytes that are not plain JSON', () => {
   });
 });
 
-test("a codec's warnings go to its client, or else to the process", async () => {
+test("a codec's warnings go to its client", async () => {
   const { world, brokers } = startHarness();
   brokers.create('orders', 1);
   const warnings: string[] = [];
@@ -248,7 +257,4 @@ test("a codec's warnings go to its client, or else to the process", async () => 
   await world.settle(client.producer().send({ topic: orders, value: Buffer.from('a') }));
   await world.settle(client.consumer({ topics: [orders], from: 'beginning' }).poll());
   expect(warnings).toEqual([expect.stringContaining('a Buffer'), expect.stringContaining('rounded')]);
-  const emitted = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  orders.value.decode(Buffer.from(ID), { topic: 'orders', part: 'value', headers: [] });
-  expect(emitted).toHaveBeenCalledExactlyOnceWith(warnings[1], 'MoldauWarning');
 });

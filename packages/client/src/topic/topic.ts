@@ -29,11 +29,11 @@ export type RecordHeaders =
 /** The fields of a record to send that do not depend on its topic's types. */
 export interface RecordOptions {
   /** The headers, such as `{ trace: '7' }` or `[['trace', '7']]`. */
-  readonly headers?: RecordHeaders;
+  readonly headers?: RecordHeaders | undefined;
   /** The partition to write to. By default the producer's partitioner chooses it. */
-  readonly partition?: number;
+  readonly partition?: number | undefined;
   /** The record's time in milliseconds since 1970. Defaults to the current time. */
-  readonly timestamp?: number;
+  readonly timestamp?: number | undefined;
 }
 
 /** A record for a typed topic. It needs a key unless the topic's key codec allows null. */
@@ -42,10 +42,13 @@ export type TypedProducerRecord<To extends Topic> = To extends Topic
   : never;
 
 /** The `key` of a record to send, which is optional if it may be null. */
-export type KeyField<Key> = null extends Key ? { readonly key?: Key } : { readonly key: Key };
+export type KeyField<Key> = null extends Key ? { readonly key?: Key | undefined } : { readonly key: Key };
 
 /** A {@link ProducerRecord} whose headers may also be an object. */
-export interface UntypedProducerRecord extends Omit<AnyProducerRecord, keyof RecordOptions>, RecordOptions {}
+export interface UntypedProducerRecord extends Omit<AnyProducerRecord, keyof RecordOptions | 'key'>, RecordOptions {
+  /** With the default partitioner, records with the same key go to the same partition and stay in order. */
+  readonly key?: AnyProducerRecord['key'];
+}
 
 /** Any record that a producer can send: strings or bytes for a topic's name, or values for a typed topic. */
 export type OutgoingRecord<To extends Topic = Topic> = UntypedProducerRecord | TypedProducerRecord<To>;
@@ -90,7 +93,7 @@ const raw: RawCodec = nullable(bytes);
  */
 export function topic<Name extends string, Key extends Codec = RawCodec, Value extends Codec = RawCodec>(
   name: Name,
-  codecs: { readonly key?: Key; readonly value?: Value } = {},
+  codecs: { readonly key?: Key | undefined; readonly value?: Value | undefined } = {},
 ): Topic<Name, NoInfer<Key>, NoInfer<Value>> {
   if (typeof name !== 'string' || name === '')
     throw new MoldauError('INVALID_CONFIG', 'topic() was called without a name', {

@@ -16,7 +16,6 @@ const valibotOrder = v.object({
 const orders = topic('orders', { key: text, value: json(zodOrder) });
 const valibotOrders = topic('orders', { key: text, value: json(valibotOrder) });
 const first = { topic: 'orders', partition: 0 };
-const typedPartition = { topic: orders as never, partition: 0 };
 
 function start(partitions = 1) {
   const { world, brokers, cluster } = startHarness({ autoCommitIntervalMs: 100 });
@@ -319,6 +318,22 @@ describe('an undecodable record', () => {
   });
 });
 
+test('a typed topic stands for its name in the partitions of a consumer', async () => {
+  const { world, cluster, write } = start();
+  await write([order(1), order(2)]);
+  const partition = { topic: orders, partition: 0 };
+  const consumer = cluster.consumer({ ...group, assignments: [partition] });
+  const poll = async () => (await world.settle(consumer.poll({ timeoutMs: 5000 }))).map(({ value }) => value.cents);
+  expect([await poll(), consumer.position(partition), consumer.lag(partition)]).toEqual([[1, 2], 2, 0]);
+  await world.settle(consumer.commit([{ ...partition, offset: 2 }]));
+  expect(await world.settle(consumer.committed([partition]))).toEqual([2]);
+  consumer.pause([partition]);
+  consumer.seek(partition, { offset: 1 });
+  expect(await poll()).toEqual([]);
+  consumer.resume([partition]);
+  expect(await poll()).toEqual([2]);
+});
+
 test("commitLater does not take an application's own field `raw` for the record", async () => {
   const { world, cluster, write, committed } = start();
   await write(['a']);
@@ -348,28 +363,7 @@ test.each<[() => unknown, string]>([
   [() => topic('a', { values: text } as never), 'did you mean value?'],
   [() => json({} as never), 'not a Standard Schema'],
   [() => start().cluster.consumer({ topics: [orders, 'bills'] as never }), "topic('name')"],
-  [() => start().cluster.consumer({ assignments: [typedPartition] }), 'write orders.name'],
-  [
-    () =>
-      start()
-        .cluster.consumer({ topics: [orders] })
-        .pause([typedPartition]),
-    'write orders.name',
-  ],
-  [
-    () =>
-      start()
-        .cluster.consumer({ topics: [orders] })
-        .resume([typedPartition]),
-    'write orders.name',
-  ],
-  [
-    () =>
-      start()
-        .cluster.consumer({ topics: [orders] })
-        .seek(typedPartition, 'end'),
-    'write orders.name',
-  ],
+  [() => start().cluster.consumer({ assignments: [{ ...first, topic: orders }, first] as never }), "topic('name')"],
   [() => start().cluster.consumer({ topics: orders as never }), 'write a list'],
   [() => start().cluster.consumer({ topics: [orders, valibotOrders] }), 'two definitions'],
   [() => start().cluster.consumer({ ...group, topics: [orders], pattern: 'a.*' } as never), 'with a pattern'],

@@ -5,6 +5,7 @@ import type { ClusterView } from '../../cluster/cluster-view.ts';
 import { Coordinator } from '../../cluster/coordinator.ts';
 import type { HandedOver } from '../../producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record.ts';
+import { shownOffset } from '../../record.ts';
 import { assignmentLost, notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { GroupMember } from './group-member.ts';
@@ -253,7 +254,7 @@ export class GroupSession {
       const partition = this.#held.get(target);
       if (partition === undefined) throw notHeld(target);
       if (!Number.isSafeInteger(offset) || offset < 0)
-        throw invalidCall(`offset ${offset} of ${partitionName(target)} is not valid`, {
+        throw invalidCall(`offset ${shownOffset(offset)} of ${partitionName(target)} is not valid`, {
           hint: 'commit the offset of the next record to read',
         });
       if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(target);

@@ -3,7 +3,7 @@ import type { ClusterView } from '../../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../../record.ts';
 import { type GroupPartition, NO_TOPIC_ID } from './held-partition.ts';
 
-type Named = TopicPartition & { readonly from?: StartingPoint };
+type Named = TopicPartition & { readonly from?: StartingPoint | undefined };
 
 /**
  * The partitions of a consumer that commits to a group without joining it. No coordinator sends it their topic ids, so

@@ -9,7 +9,7 @@ export interface GroupOptions extends GroupHooks {
   readonly topics: readonly string[];
   readonly pattern: string;
   /** Manually assigned partitions. If there are any, the consumer does not join the group, and only commits offsets. */
-  readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint })[];
+  readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint | undefined })[];
 }
 
 /** What the session needs of the consumer it belongs to. */

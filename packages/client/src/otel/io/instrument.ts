@@ -38,9 +38,9 @@ import { injectContext } from '../trace-headers.ts';
 /** Options for {@link instrument}. */
 export interface InstrumentOptions {
   /** Defaults to the global provider. */
-  readonly tracerProvider?: TracerProvider;
+  readonly tracerProvider?: TracerProvider | undefined;
   /** Defaults to the global provider, which must then be registered before the call. */
-  readonly meterProvider?: MeterProvider;
+  readonly meterProvider?: MeterProvider | undefined;
 }
 
 /** The result of {@link instrument}. */
