@@ -151,6 +151,21 @@ test('patterns are added to and removed from each list', async () => {
   expect((await mirror.run('alter edit --add-exclude orders')).stderr).toContain('edit.orders is still mirrored');
 });
 
+test('concurrent changes of a mirror are all kept', async () => {
+  await create('race', '--topics orders --exclude-groups gone');
+  const added = ['a', 'b', 'c', 'd', 'e', 'pii.*'];
+  const changes = [
+    ...added.map((pattern) => ({ add: { exclude: [pattern] } })),
+    { maxRate: 5_000_000 },
+    { groups: ['billing'] },
+    { remove: { excludeGroups: ['gone'] } },
+  ];
+  await Promise.all(changes.map((change) => to.admin.alterMirror('race', change)));
+  const { exclude, ...options } = (await mirror.describe('race')).options;
+  expect(exclude.toSorted()).toEqual(['__.*', ...added]);
+  expect(options).toMatchObject({ maxRate: 5_000_000, groups: ['billing'], excludeGroups: [] });
+});
+
 test("the SDK's calls return the same warnings, and reject what is no pattern", async () => {
   const definition = { name: 'sdk', prefix: 'sdk.', bootstrapServers: [source.bootstrap], topics: ['orders'] };
   const { warnings } = await to.admin.createMirror({ ...definition, add: { exclude: ['pii*'] } });

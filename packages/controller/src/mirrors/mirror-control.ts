@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-import { Errors, type Uuid, uuidFromBytes } from '@moldau/core';
+import { Errors, type Uuid, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import {
   type ClusterImage,
   type Mirror,
@@ -8,12 +7,13 @@ import {
   removeMirrorRecord,
   topicNameError,
 } from '@moldau/metadata';
-import { messages } from '@moldau/rpc';
+import { messages, type Sendable } from '@moldau/rpc';
 import type { FeatureGate } from '../configuration/feature-gate.ts';
 import { type Decision, NO_OUTCOME, type Outcome, respond } from '../decision.ts';
 import { type ApiError, apiError } from '../partitions/assignments.ts';
 
 type Request = messages.peer.AlterMirrorRequest;
+type Definition = messages.peer.MirrorDefinition;
 type Response = messages.peer.MirrorResponse;
 
 const NAME = /^[a-zA-Z0-9._-]{1,100}$/;
@@ -36,7 +36,7 @@ export class MirrorControl {
     return mirrorResponse(request.validateOnly && !('error' in result) ? NO_OUTCOME : result);
   }
 
-  #decide({ action, mirror: definition }: Request): Outcome | ApiError {
+  #decide({ action, mirror: definition, previous }: Request): Outcome | ApiError {
     if (definition === undefined) return apiError(Errors.INVALID_REQUEST, 'the request has no mirror');
     if (action === 'delete') return this.#delete(definition.name);
     if (definition.id.length !== 16) return apiError(Errors.INVALID_REQUEST, 'the mirror has no id');
@@ -45,7 +45,7 @@ export class MirrorControl {
     const failure = validateDefinition(mirror, this.#clusterId);
     if (failure !== undefined) return apiError(Errors.INVALID_REQUEST, failure);
     if (action === 'create') return this.#create(mirror, existing);
-    if (action === 'alter') return this.#replace(mirror, existing);
+    if (action === 'alter') return this.#replace(mirror, existing, previous);
     return apiError(Errors.INVALID_REQUEST, `'${action}' is not an action on a mirror`);
   }
 
@@ -57,7 +57,8 @@ export class MirrorControl {
     return this.#gate.outcome([mirrorToRecord(mirror)]);
   }
 
-  #replace(mirror: Mirror, existing: Mirror | undefined): Outcome | ApiError {
+  /** An older broker sends no `previous`. */
+  #replace(mirror: Mirror, existing: Mirror | undefined, previous: Definition | undefined): Outcome | ApiError {
     if (existing?.id !== mirror.id) return unknownMirror(mirror.name);
     if (existing.sourceClusterId !== mirror.sourceClusterId)
       return apiError(
@@ -66,7 +67,10 @@ export class MirrorControl {
       );
     if (existing.prefix !== mirror.prefix)
       return apiError(Errors.INVALID_REQUEST, `the prefix of mirror '${mirror.name}' cannot change`);
-    return isDeepStrictEqual(existing, mirror) ? NO_OUTCOME : { records: [mirrorToRecord(mirror)], reports: [] };
+    if (hasDefinition(existing, { ...mirror, id: uuidToBytes(mirror.id) })) return NO_OUTCOME;
+    if (previous !== undefined && !hasDefinition(existing, previous))
+      return apiError(Errors.INVALID_UPDATE_VERSION, `another request has changed mirror '${mirror.name}' meanwhile`);
+    return { records: [mirrorToRecord(mirror)], reports: [] };
   }
 
   /** A read-only topic needs its mirror, because nothing else could promote it. */
@@ -82,6 +86,12 @@ export class MirrorControl {
       `mirror '${name}' still copies ${names.join(', ')}${more}; promote, fail over or delete its topics first`,
     );
   }
+}
+
+function hasDefinition(mirror: Mirror, definition: Sendable<Definition>): boolean {
+  const { MirrorDefinition } = messages.peer;
+  const stored = MirrorDefinition.encode({ ...mirror, id: uuidToBytes(mirror.id) });
+  return stored.equals(MirrorDefinition.encode(definition));
 }
 
 function validateDefinition(mirror: Mirror, clusterId: Uuid): string | undefined {

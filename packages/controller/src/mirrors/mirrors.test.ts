@@ -30,8 +30,12 @@ class Mirrors extends ControllerHarness {
     for (const broker of [1, 2, 3]) this.start(broker, { features: supportedFeatures(this.configuration) });
   }
 
-  alter(action: string, fields: Partial<messages.peer.MirrorDefinition> = {}) {
-    return this.call('alterMirror', { action, mirror: { ...definition, ...fields }, validateOnly: false });
+  alter(
+    action: string,
+    fields: Partial<messages.peer.MirrorDefinition> = {},
+    previous?: messages.peer.MirrorDefinition,
+  ) {
+    return this.call('alterMirror', { action, mirror: { ...definition, ...fields }, previous, validateOnly: false });
   }
 
   sync(fields: Partial<messages.peer.SourceTopic> = {}, mirror = 'old') {
@@ -83,6 +87,18 @@ test('a repeated creation succeeds, but not another mirror of that name or of th
   expect(cluster.alter('alter', { sourceClusterId: 'other' }).error).toBe(Errors.INVALID_REQUEST);
   expect(cluster.alter('alter', { maxBytesPerSecond: 5 }).error).toBe(Errors.NONE);
   expect(cluster.image.mirrors.all.get('old')).toMatchObject({ maxBytesPerSecond: 5 });
+});
+
+test('a change that is based on an outdated definition is rejected, unless it is a repetition', () => {
+  const cluster = mirroring();
+  const rotated = { sealedSecrets: Buffer.from('rotated'), settings: [{ name: 'sasl.mechanism', value: 'PLAIN' }] };
+  expect(cluster.alter('alter', rotated, definition).error).toBe(Errors.NONE);
+  expect(cluster.alter('alter', rotated, definition).error).toBe(Errors.NONE);
+  expect(cluster.alter('alter', { maxBytesPerSecond: 5 }, definition).error).toBe(Errors.INVALID_UPDATE_VERSION);
+  expect(cluster.image.mirrors.all.get('old')).toMatchObject({ ...rotated, maxBytesPerSecond: 0 });
+  const both = { ...rotated, maxBytesPerSecond: 5 };
+  expect(cluster.alter('alter', both, { ...definition, ...rotated }).error).toBe(Errors.NONE);
+  expect(cluster.image.mirrors.all.get('old')).toMatchObject(both);
 });
 
 test('a topic follows the partitions and configs of the source, and nothing else changes them', () => {

@@ -1,12 +1,14 @@
 // Creates and alters mirrors. Nothing is stored before this broker has reached every broker of the source.
 import {
   addressesOf,
+  backoffDelay,
   DEFAULT_TOPIC_EXCLUSION,
   Errors,
   mapConcurrently,
   NameFilter,
   PatternSyntaxError,
   type Secret,
+  sleep,
   type Uuid,
   uuidToBytes,
 } from '@moldau/core';
@@ -24,7 +26,7 @@ import {
 } from '@moldau/kafka-client';
 import { DEAD_LETTER_TOPIC, type Mirror, MirrorStart, ResourceType } from '@moldau/metadata';
 import { magicOf } from '@moldau/records';
-import { type messages, methods } from '@moldau/rpc';
+import { type messages, methods, type Sendable } from '@moldau/rpc';
 import { expected, MirrorError } from '../mirror-error.ts';
 import { callController, findMirror, type MirrorHost } from '../mirror-host.ts';
 import { PROMPT_TIMEOUTS } from '../source/mirror-sources.ts';
@@ -35,6 +37,7 @@ import { invalidDeadLetterName, unreadConfigs } from '../sync/share-configs.ts';
 import { applyTopics, type PlannedTopic, planTopics, topicProblem } from '../sync/topic-sync.ts';
 import { droppedPatterns, editedLists, patternWarnings, unwantedTopics } from './pattern-lists.ts';
 
+type Action = 'create' | 'alter';
 type Request = messages.client.MirrorChangeRequest;
 type Options = messages.client.MirrorOptions;
 type Plan = Omit<messages.client.MirrorPlanResponse, 'error' | 'message'>;
@@ -43,6 +46,8 @@ const PROBES_AT_ONCE = 8;
 const PROBES_MAX = 1000;
 const MAGIC_END = 17;
 const LEADERS_RETRY_MS = 10_000;
+const CONFLICT_BACKOFF = { initialMs: 20, maxMs: 500, jitter: 0.8 };
+const ATTEMPTS_MAX = 30;
 
 const defaults: Options = {
   bootstrapServers: [],
@@ -71,7 +76,23 @@ export function optionsOf(mirror: Mirror): Options {
   };
 }
 
-export async function changeMirror(host: MirrorHost, action: 'create' | 'alter', request: Request): Promise<Plan> {
+/** If another request changes the mirror first, this one starts over from that result, so that both changes are kept. */
+export async function changeMirror(host: MirrorHost, action: Action, request: Request): Promise<Plan> {
+  for (let attempts = 1; attempts <= ATTEMPTS_MAX; attempts++) {
+    try {
+      return await attemptChange(host, action, request);
+    } catch (error) {
+      if (!(error instanceof MirrorError) || error.code !== Errors.INVALID_UPDATE_VERSION) throw error;
+    }
+    await sleep(host, backoffDelay(CONFLICT_BACKOFF, attempts, host.random));
+  }
+  throw new MirrorError(
+    Errors.INVALID_UPDATE_VERSION,
+    `other requests keep changing mirror '${request.name}', so this change was not stored; repeat it`,
+  );
+}
+
+async function attemptChange(host: MirrorHost, action: Action, request: Request): Promise<Plan> {
   const { image, sources } = host;
   const existing = action === 'alter' ? findMirror(image, request.name) : undefined;
   const draft = definitionOf(host, request, existing);
@@ -81,11 +102,8 @@ export async function changeMirror(host: MirrorHost, action: 'create' | 'alter',
   try {
     const { clusterId: sourceClusterId } = await client.checkBrokers();
     const mirror = { ...draft, settings, sealedSecrets, sourceClusterId };
-    const store = (validateOnly: boolean) => {
-      const definition = { ...mirror, id: uuidToBytes(mirror.id) };
-      return callController(host, methods.Controller.AlterMirror, { action, mirror: definition, validateOnly });
-    };
-    await store(true);
+    const change = { action, mirror: toDefinition(mirror), previous: existing && toDefinition(existing) };
+    await callController(host, methods.Controller.AlterMirror, { ...change, previous: undefined, validateOnly: true });
     const found = await planTopics(client, mirror, image, { adopt: request.adopt, previous: existing });
     const planned = await withSourceStarts(client, found);
     if (action === 'create' && planned.length > 0 && planned.every((topic) => topic.action === 'skip'))
@@ -93,7 +111,12 @@ export async function changeMirror(host: MirrorHost, action: 'create' | 'alter',
     const { groups, warnings } = await surveySource(host, client, mirror, request, planned);
     const dropped = existing ? droppedPatterns(optionsOf(existing), optionsOf(mirror), request) : [];
     const unwanted = unwantedTopics(image, mirror, request, planned);
-    if (!request.validateOnly) await store(false);
+    if (!request.validateOnly) {
+      // An older controller ignores `previous`. This check leaves only the time of one commit for a conflict there.
+      if (existing !== undefined && image.mirrors.all.get(mirror.name) !== existing)
+        throw new MirrorError(Errors.INVALID_UPDATE_VERSION, `mirror '${mirror.name}' has changed`);
+      await callController(host, methods.Controller.AlterMirror, { ...change, validateOnly: false });
+    }
     const topics = request.validateOnly ? planned : await applyTopics(host, mirror, planned);
     const stale = topics.filter((topic) => topic.action === 'keep' && topic.reason !== '').map(topicProblem);
     return { sourceClusterId, topics, groups, warnings: [...stale, ...warnings, ...dropped, ...unwanted] };
@@ -103,6 +126,10 @@ export async function changeMirror(host: MirrorHost, action: 'create' | 'alter',
   } finally {
     client.close();
   }
+}
+
+function toDefinition(mirror: Mirror): Sendable<messages.peer.MirrorDefinition> {
+  return { ...mirror, id: uuidToBytes(mirror.id) };
 }
 
 /** Applies the given options to the existing mirror or to the defaults. */

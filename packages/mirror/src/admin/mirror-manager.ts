@@ -137,7 +137,8 @@ export class MirrorManager {
   async #delete(name: string) {
     findMirror(this.#host.image, name);
     const mirror = messages.peer.MirrorDefinition.create({ name });
-    await callController(this.#host, methods.Controller.AlterMirror, { action: 'delete', mirror, validateOnly: false });
+    const request = messages.peer.AlterMirrorRequest.create({ action: 'delete', mirror });
+    await callController(this.#host, methods.Controller.AlterMirror, request);
     return {};
   }
 

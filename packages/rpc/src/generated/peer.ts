@@ -715,11 +715,14 @@ export interface AlterMirrorRequest {
   /** to delete a mirror, its name is enough */
   mirror?: MirrorDefinition | undefined;
   validateOnly: boolean;
+  /** what an alter is based on; INVALID_UPDATE_VERSION if the mirror has changed since */
+  previous?: MirrorDefinition | undefined;
 }
 export const AlterMirrorRequest = message<AlterMirrorRequest>('AlterMirrorRequest', [
   [1, 'action', 'string'],
   [2, 'mirror', MirrorDefinition],
   [3, 'validateOnly', 'bool'],
+  [4, 'previous', MirrorDefinition],
 ]);
 
 export interface MirrorResponse {
