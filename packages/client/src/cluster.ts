@@ -18,7 +18,6 @@ import { DeadLetters } from './consumer/dead-letters.ts';
 import { checkSubscription, typedTopicsOf } from './consumer/subscription-options.ts';
 import { Consumer, type ConsumerOptions, type TypedAssignmentOptions, type TypedConsumerOptions } from './consumer.ts';
 import { CLOSE_TIMEOUT_MS } from './deadlines.ts';
-import { overridden } from './inherited-options.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
 import type { QueueOptions } from './queue/queue-contract.ts';
 import { checkQueueOptions } from './queue/queue-options.ts';
@@ -105,10 +104,7 @@ export class Cluster {
     checkAreOptions(options, 'producer({ lingerMs: 5 })');
     checkConnectionOptions(this.#options, options);
     const { partitioner, idempotent, ...own } = options;
-    const given = {
-      ...overridden(this.#options, own),
-      ...(idempotent !== undefined && { enableIdempotence: idempotent }),
-    };
+    const given = { ...this.#options, ...own, ...(idempotent !== undefined && { enableIdempotence: idempotent }) };
     return this.#producer(given, partitioner);
   }
 
@@ -145,7 +141,8 @@ export class Cluster {
     const { group: groupId = options.groupId, from, signal, onAssigned, onRevoked, onLost, ...rest } = options;
     const { topics = [], pattern = '', assignments: partitions = [], isolation, ...own } = rest;
     const given = {
-      ...overridden(inherited, own),
+      ...inherited,
+      ...own,
       ...(groupId !== undefined && { groupId }),
       ...(isolation !== undefined && { isolationLevel: isolation }),
     };
@@ -180,7 +177,7 @@ export class Cluster {
     const named = { ...options, topics: typedTopics?.map(({ name }) => name) ?? options.topics } as QueueOptions;
     checkQueueOptions(named);
     const { group, topics, prefetch, rateLimit, timeoutMs, signal, ...own } = named;
-    const parts = this.#parts(clientConfiguration(overridden(this.#options, own), []), () => queue);
+    const parts = this.#parts(clientConfiguration({ ...this.#options, ...own }, []), () => queue);
     const unique = [...new Set(topics)];
     const queue: Queue = new Queue({
       ...parts,

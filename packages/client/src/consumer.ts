@@ -46,7 +46,6 @@ import { checkStart, namedPartitions, type SubscriptionOptions } from './consume
 import { TransactionalRun } from './consumer/transactional-run.ts';
 import { CLOSE_TIMEOUT_MS, closeTimeoutOf, waitUntil } from './deadlines.ts';
 import { type ConsumerMessage, consumerChannel, identityOf } from './diagnostics.ts';
-import { overridden } from './inherited-options.ts';
 import { type Claim, type ClaimableConsumer, claimRecords, type HandedOver } from './producer/transaction.ts';
 import { TransactionScope } from './producer/transaction-scope.ts';
 import type { Producer, ProducerOptions } from './producer.ts';
@@ -584,11 +583,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
         "use isolation: 'read_committed'",
       );
     const { transactionalId, producer } = options;
-    return new TransactionalRun(
-      host,
-      this.#parts.newProducer({ ...overridden<ProducerOptions>(durable, producer), transactionalId }),
-      options,
-    );
+    return new TransactionalRun(host, this.#parts.newProducer({ ...durable, ...producer, transactionalId }), options);
   }
 
   async #runHandlers(run: Run): Promise<void> {

@@ -84,10 +84,15 @@ test('a wrong option of a transactional run is the only error, and the handler k
   expectTypeOf(neverCalled).toBeFunction();
 });
 
-test("an undefined option is absent, so the client's setting applies", async () => {
-  const { world, brokers, cluster } = startHarness({ maxPollRecords: 1, maxRequestSize: 1000, clientId: undefined });
+test("an undefined option resets the client's setting to the default", async () => {
+  const { world, brokers, cluster } = startHarness({
+    acks: 0,
+    maxPollRecords: 1,
+    maxRequestSize: 1000,
+    clientId: undefined,
+  });
   brokers.create('web', 1);
-  const producer = cluster.producer({ maxRequestSize: undefined, partitioner: undefined });
+  const producer = cluster.producer({ acks: undefined, maxRequestSize: undefined, partitioner: undefined });
   const record = {
     topic: 'web',
     value: 'a',
@@ -96,15 +101,14 @@ test("an undefined option is absent, so the client's setting applies", async () 
     partition: undefined,
     timestamp: undefined,
   };
-  await world.settle(producer.sendMany([record, record]));
-  await expect(world.settle(producer.send({ ...record, value: 'a'.repeat(2000) }))).rejects.toThrow(
-    'MESSAGE_TOO_LARGE',
-  );
+  await world.settle(producer.send(record));
+  expect(await world.settle(producer.send({ ...record, value: 'a'.repeat(2000) }))).toMatchObject({ offset: 1 });
+  expect(() => cluster.producer({ acks: undefined, transactionalId: 'billing-1' })).not.toThrow();
   const consumer = cluster.consumer({
     topics: ['web'],
     from: 'beginning',
     maxPollRecords: undefined,
     group: undefined,
   });
-  expect(await world.settle(consumer.poll())).toHaveLength(1);
+  expect(await world.settle(consumer.poll())).toHaveLength(2);
 });
