@@ -25,7 +25,12 @@ const unchangedRuns = new Map<string, Promise<Detection>>();
 /** Tries to detect a deliberate bug with the test or model that it names, or else with seeds from `start` on. */
 export async function findMutant(mutant: Mutant, start: number, chosen: SearchOptions['search']): Promise<Detection> {
   const { name, edits, model, test, hangs } = mutant;
-  if (test !== undefined) return detectionByTests(await runTest(test, edits), hangs === true);
+  if (test !== undefined) {
+    // The first failure ends the run. The other tests run too if that was a timeout, which detects nothing.
+    const first = detectionByTests(await runTest(test, edits, { bail: 1 }), hangs === true);
+    const hasTimedOut = first.by === undefined && first.problem !== '';
+    return hasTimedOut ? detectionByTests(await runTest(test, edits), hangs === true) : first;
+  }
   if (model !== undefined) {
     const { problem } = await searchMutant({ name, model, edits }, STATES_MAX);
     return problem === undefined ? { by: undefined, problem: '' } : { by: 'model', problem };

@@ -6,7 +6,11 @@ import { type Edit, mutate } from '../mutant.ts';
 const root = fileURLToPath(new URL('../../../../../', import.meta.url));
 
 /** Runs a test, given by its path below `packages/`, with the edits applied to its imports. Returns its failures. */
-export async function runTest(test: string, edits: readonly Edit[]): Promise<FailedTest[]> {
+export async function runTest(
+  test: string,
+  edits: readonly Edit[],
+  limits: Pick<CliOptions, 'bail'> = {},
+): Promise<FailedTest[]> {
   const mutantPlugin = {
     name: 'mutant',
     enforce: 'pre',
@@ -27,6 +31,7 @@ export async function runTest(test: string, edits: readonly Edit[]): Promise<Fai
     expect: { poll: { timeout: 60_000 } },
     testTimeout: 180_000,
     hookTimeout: 180_000,
+    ...limits,
   };
   const vitest = await startVitest('test', [], settings, { plugins: [mutantPlugin] });
   const tests = vitest.state.getTestModules().flatMap((module) => [...module.children.allTests()]);
