@@ -54,5 +54,6 @@ export const exactlyOnceMutants: readonly Mutant[] = [
         to: '',
       },
     ],
+    test: 'broker/src/api/records/deposed-leader.test.ts',
   },
 ];
