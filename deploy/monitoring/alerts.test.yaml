@@ -2,6 +2,7 @@
 # test/kubernetes/alerts.slow.test.ts has the cases with several clusters, Apache Kafka and long outages.
 rule_files: [alerts.yaml]
 evaluation_interval: 10s
+group_eval_order: [moldau-nodes, moldau-cluster]
 
 tests:
   - name: "PartitionsWithoutLeader fires: partitions stay without a leader"
@@ -205,6 +206,50 @@ tests:
     alert_rule_test:
       - { alertname: NobodySpeaksForTheCluster, eval_time: 30s, exp_alerts: [] }
       - { alertname: NobodySpeaksForTheCluster, eval_time: 3m, exp_alerts: [] }
+
+  - name: "NodesUnrecognized fires: Prometheus drops moldau_build_info"
+    interval: 1m
+    input_series:
+      - { series: 'up{job="streams"}', values: 1x9 }
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x9 }
+    alert_rule_test:
+      - alertname: NodesUnrecognized
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { severity: warning }
+            exp_annotations:
+              summary: No node of a cluster reports moldau_build_info, so its critical alerts cannot fire. Scrape /metrics, and keep that series.
+              runbook: docs/operations/runbook.md#unrecognized-nodes
+
+  - name: "NodesUnrecognized is silent: the job is called moldau"
+    interval: 1m
+    input_series:
+      - { series: 'up{job="moldau"}', values: 1x9 }
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x9 }
+    alert_rule_test:
+      - { alertname: NodesUnrecognized, eval_time: 6m, exp_alerts: [] }
+
+  - name: "NodeDown names the instance of a target without a node label"
+    interval: 10s
+    input_series:
+      - { series: 'up{job="moldau",instance="a:9094"}', values: 1 0x9 }
+    alert_rule_test:
+      - alertname: NodeDown
+        eval_time: 80s
+        exp_alerts:
+          - exp_labels: { severity: critical, job: moldau, instance: "a:9094" }
+            exp_annotations:
+              summary: Node a:9094 does not respond to scrapes. Check that it is running and reachable.
+              runbook: docs/operations/runbook.md#node-down
+
+  - name: "moldau:node:info has the node label, by which the dashboard lists a node that is down"
+    interval: 10s
+    input_series:
+      - { series: 'up{job="moldau",node="1"}', values: 0x3 }
+    promql_expr_test:
+      - expr: moldau:node:info
+        eval_time: 20s
+        exp_samples: [{ labels: 'moldau:node:info{job="moldau",node="1"}', value: 1 }]
 
   - name: "NodeDown fires: a node stays down"
     interval: 10s

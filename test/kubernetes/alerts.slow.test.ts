@@ -164,6 +164,38 @@ describe.skipIf(helm === undefined || promtool === undefined)('the alerts of the
     });
   });
 
+  describe('a Prometheus that drops moldau_build_info', () => {
+    const filtered = (job: string) =>
+      moldauCluster(CLUSTER, three(healthy), { job, node: troubledNode }).filter(
+        ({ series }) => !series.startsWith('moldau_build_info'),
+      );
+
+    test('keeps the alerts of the job moldau', () =>
+      expectFiring(filtered('moldau'), [
+        ['PartitionsWithoutLeader', ofCluster, 1],
+        ['NoController', ofCluster, 1],
+        ['WritesRefused', ofCluster, 1],
+        ['ReplicasBehind', ofCluster, 10],
+        ['UncleanElection', ofPod(0), 1],
+        ['NodeRestartsAgainAndAgain', ofPod(0), 3],
+      ]));
+
+    test.each([
+      ['alone', []],
+      ['beside a second cluster', secondCluster],
+    ])('reports that it cannot recognize the nodes of another job, %s', (_, neighbors) =>
+      expectFiring([...filtered('streams'), ...neighbors], [['NodesUnrecognized', {}, 5]]),
+    );
+  });
+
+  test.each(['moldau', 'moldau-cluster'])('one cluster whose job %s lacks the cluster label fires nothing', (job) => {
+    const input = moldauCluster(CLUSTER, three(healthy)).map(({ series, values }) => ({
+      series: series.includes(`job="${job}"`) ? series.replace(`cluster="${CLUSTER}",`, '') : series,
+      values,
+    }));
+    return expectFiring(input, [], 1, rules.slice(0, 1));
+  });
+
   // The longest range in a rule is a day, and a job without targets is remembered for 30 days.
   describe('an outage of 35 days', () => {
     const MINUTES = 22 * 60;

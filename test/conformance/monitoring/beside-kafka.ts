@@ -15,17 +15,26 @@ function seriesFor(query: string, target: Record<string, string>): string[] {
   return [...new Set(series)];
 }
 
-/** Checks that each query has a result if Moldau reports its series under another job name, and none if Kafka reports them. */
+/**
+ * Checks that each query has a result if Moldau reports its series under another job name, and none if Kafka reports them.
+ * A node has either moldau_build_info or, if Prometheus drops that, the result of the recording rule.
+ */
 export async function checkDashboardsBesideKafka(): Promise<string> {
-  const markers = ['moldau_build_info', 'moldau_cluster_coordinators_missing'].map((name) => seriesName(name, MOLDAU));
+  const markers = (ofNode: string) =>
+    [ofNode, 'moldau_cluster_coordinators_missing'].map((name) => seriesName(name, MOLDAU));
   const queries = dashboardQueries({ job: MOLDAU.job, instance: MOLDAU.instance }).filter(
     (query) => seriesFor(query, MOLDAU).length > 0,
   );
-  const targets = [MOLDAU, { ...MOLDAU, job: 'kafka' }, { ...MOLDAU, instance: 'kafka' }];
+  const cases = [
+    [MOLDAU, 'moldau_build_info'],
+    [MOLDAU, 'moldau:node:info'],
+    [{ ...MOLDAU, job: 'kafka' }, 'moldau_build_info'],
+    [{ ...MOLDAU, instance: 'kafka' }, 'moldau_build_info'],
+  ] as const;
   const tests = queries.flatMap((query) =>
-    targets.map((target) => ({
+    cases.map(([target, marker]) => ({
       interval: '15s',
-      input_series: [...markers, ...seriesFor(query, target)].map((series) => ({ series, values: '1+1x4' })),
+      input_series: [...markers(marker), ...seriesFor(query, target)].map((series) => ({ series, values: '1+1x4' })),
       promql_expr_test: [
         {
           expr: `group(${query})`,

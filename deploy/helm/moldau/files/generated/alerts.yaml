@@ -2,14 +2,14 @@
 # docs/operations/monitoring.md explains the thresholds. Test with `promtool test rules alerts.test.yaml`.
 #
 # Apache Kafka's exporters use the names kafka_* and process_* too. A rule therefore accepts such a series only from a target that
-# also reports moldau_build_info (on /metrics) or moldau_cluster_coordinators_missing (on /metrics/cluster).
+# is a node (moldau:node:info, for /metrics) or also reports moldau_cluster_coordinators_missing (on /metrics/cluster).
 groups:
   - name: moldau-cluster
     rules:
       - alert: PartitionsWithoutLeader
         expr: |
           sum by (cluster) (
-            kafka_controller_kafkacontroller_offlinepartitionscount and on (cluster, job, instance) moldau_build_info
+            kafka_controller_kafkacontroller_offlinepartitionscount and on (cluster, job, instance) moldau:node:info
           ) > 0
         for: 30s
         labels: { severity: critical }
@@ -19,7 +19,7 @@ groups:
       - alert: NoController
         expr: |
           sum by (cluster) (
-            kafka_controller_kafkacontroller_activecontrollercount and on (cluster, job, instance) moldau_build_info
+            kafka_controller_kafkacontroller_activecontrollercount and on (cluster, job, instance) moldau:node:info
           ) != 1
         for: 30s
         labels: { severity: critical }
@@ -42,7 +42,7 @@ groups:
       - alert: WritesRefused
         expr: |
           sum by (cluster) (
-            kafka_server_replicamanager_underminisrpartitioncount and on (cluster, job, instance) moldau_build_info
+            kafka_server_replicamanager_underminisrpartitioncount and on (cluster, job, instance) moldau:node:info
           ) > 0
         for: 1m
         labels: { severity: critical }
@@ -52,7 +52,7 @@ groups:
       - alert: ReplicasBehind
         expr: |
           sum by (cluster) (
-            kafka_server_replicamanager_underreplicatedpartitions and on (cluster, job, instance) moldau_build_info
+            kafka_server_replicamanager_underreplicatedpartitions and on (cluster, job, instance) moldau:node:info
           ) > 0
         for: 10m
         labels: { severity: warning }
@@ -62,10 +62,10 @@ groups:
       - alert: UncleanElection
         expr: |
           increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m]) > 0
-          and on (cluster, job, instance) last_over_time(moldau_build_info[10m])
+          and on (cluster, job, instance) last_over_time(moldau:node:info[10m])
         labels: { severity: critical }
         annotations:
-          summary: An unclean leader election may have lost acknowledged records. The log of node {{ $labels.node }} names the partitions.
+          summary: An unclean leader election may have lost acknowledged records. The log of node {{ or $labels.node $labels.instance }} names the partitions.
           runbook: docs/operations/runbook.md#unclean-leader-election
       - alert: HealingBlocked
         expr: max by (cluster) (moldau_balancer_blocked_partitions) > 0
@@ -87,13 +87,23 @@ groups:
           absent(moldau_cluster_coordinators_missing)
           or (
             (group by (cluster) (moldau:node:info) unless on (cluster) moldau_cluster_coordinators_missing)
-            and on () count(group by (cluster) (moldau:node:info or moldau_cluster_coordinators_missing)) > 1
+            and on () count(group by (cluster) (moldau:node:info)) > 1
           )
         for: 2m
         labels: { severity: warning }
         annotations:
           summary: No broker reports cluster metrics, so consumer alerts cannot fire. Scrape /metrics/cluster of the active broker with the lowest id.
           runbook: docs/operations/runbook.md#missing-cluster-metrics
+      - alert: NodesUnrecognized
+        # It compares the numbers of clusters, because the two endpoints may differ in their cluster labels.
+        expr: |
+          count(group by (cluster) (moldau_cluster_coordinators_missing))
+          > (count(group by (cluster) (moldau:node:info)) or vector(0))
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: No node of a cluster reports moldau_build_info, so its critical alerts cannot fire. Scrape /metrics, and keep that series.
+          runbook: docs/operations/runbook.md#unrecognized-nodes
 
   - name: moldau-nodes
     rules:
@@ -119,7 +129,7 @@ groups:
       # The targets that are nodes. In a shared job, a target must have responded as a node once.
       - record: moldau:node:info
         expr: |
-          group by (cluster, job, instance) (
+          group by (cluster, job, instance, node) (
             moldau_build_info
             or up{job="moldau"}
             or up == 0 and on (cluster, job, instance) last_over_time(moldau:node:info[1d])
@@ -130,15 +140,15 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: Node {{ $labels.node }} does not respond to scrapes. Check that it is running and reachable.
+          summary: Node {{ or $labels.node $labels.instance }} does not respond to scrapes. Check that it is running and reachable.
           runbook: docs/operations/runbook.md#node-down
       - alert: NodeRestartsAgainAndAgain
         expr: |
           changes(process_start_time_seconds[30m]) > 2
-          and on (cluster, job, instance) last_over_time(moldau_build_info[30m])
+          and on (cluster, job, instance) last_over_time(moldau:node:info[30m])
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.node }} keeps restarting. Its log shows why it exits.
+          summary: Node {{ or $labels.node $labels.instance }} keeps restarting. Its log shows why it exits.
           runbook: docs/operations/runbook.md#node-down
       - alert: DiskFillsUp
         expr: |
@@ -150,13 +160,13 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The disk of node {{ $labels.node }} is nearly full, or will be in a day. Shorten retention, or add disk space.
+          summary: The disk of node {{ or $labels.node $labels.instance }} is nearly full, or will be in a day. Shorten retention, or add disk space.
           runbook: docs/operations/runbook.md#full-disk
       - alert: LogDirectoryOffline
         expr: moldau_log_dir_offline > 0
         labels: { severity: critical }
         annotations:
-          summary: The log directory {{ $labels.directory }} of node {{ $labels.node }} is offline. Repair or replace its disk.
+          summary: The log directory {{ $labels.directory }} of node {{ or $labels.node $labels.instance }} is offline. Repair or replace its disk.
           runbook: docs/operations/runbook.md#offline-log-directory
       - alert: LogDirectoryFillsUp
         expr: |
@@ -165,21 +175,21 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: The log directory {{ $labels.directory }} of node {{ $labels.node }} is nearly full. Move replicas to another one.
+          summary: The log directory {{ $labels.directory }} of node {{ or $labels.node $labels.instance }} is nearly full. Move replicas to another one.
           runbook: docs/operations/runbook.md#full-disk
       - alert: DiskSlow
         expr: histogram_quantile(0.99, rate(moldau_log_flush_seconds_bucket[5m])) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.node }} has a high flush latency, which delays acknowledgments. Check its disk.
+          summary: Node {{ or $labels.node $labels.instance }} has a high flush latency, which delays acknowledgments. Check its disk.
           runbook: docs/operations/runbook.md#slow-node
       - alert: NodeOverloaded
         expr: moldau_event_loop_delay_p99_seconds > 0.25
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.node }} has a high event-loop delay and may miss heartbeats. Reassign partitions, or add CPU.
+          summary: Node {{ or $labels.node $labels.instance }} has a high event-loop delay and may miss heartbeats. Reassign partitions, or add CPU.
           runbook: docs/operations/runbook.md#slow-node
 
   - name: moldau-consumers
@@ -264,14 +274,14 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.node }} cannot use the object store. Old records cannot be read, and new ones stay on its disk.
+          summary: Node {{ or $labels.node $labels.instance }} cannot use the object store. Old records cannot be read, and new ones stay on its disk.
           runbook: docs/operations/runbook.md#outage-of-the-object-store
       - alert: UploadsLag
         expr: moldau_remote_copy_lag_seconds > 900
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.node }} has had records to upload for more than 15 minutes. Local retention cannot delete them.
+          summary: Node {{ or $labels.node $labels.instance }} has had records to upload for more than 15 minutes. Local retention cannot delete them.
           runbook: docs/operations/runbook.md#outage-of-the-object-store
 
   - name: moldau-mirrors
