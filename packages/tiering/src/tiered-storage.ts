@@ -36,6 +36,14 @@ export class TieredStorage {
     return at > baseAt ? (bytes - baseBytes) / (at - baseAt) : 0;
   }
 
+  /** Why the store rejects the uploads that are waiting. A key without write access, or a full store, still serves reads. */
+  get uploadProblem(): string | undefined {
+    const { uploadProblem } = this.tier.store.requests;
+    return uploadProblem !== undefined && this.replicas().some(({ task }) => task?.isRetrying)
+      ? uploadProblem
+      : undefined;
+  }
+
   /** Called before a replica gets its role. Returns false if it must stay offline for now. */
   prepare(partition: Partition, willLead: boolean): boolean {
     const topic = this.tier.host.image.remote.topics.get(partition.topicId);
@@ -108,7 +116,7 @@ export class TieredStorage {
       metrics.gauge('remote_bytes', () => sum(ofLeaders(({ pointer }) => pointer?.bytes ?? 0))),
       metrics.gauge('remote_cache_bytes', () => downloads.cache.bytes),
       metrics.gauge('remote_deletions_pending', () => image.remote.dueDeletions.length),
-      metrics.gauge('remote_store_failing', () => Number(store.isFailing)),
+      metrics.gauge('remote_store_failing', () => Number(store.isFailing || this.uploadProblem !== undefined)),
     ];
     this.#tickAfter(0);
   }

@@ -52,7 +52,7 @@ async function describeOwn(storage: TieredStorage): Promise<BrokerStorage> {
   const { host } = storage.tier;
   const store = storage.tier.store.requests;
   const isConfigured = host.objectStore !== undefined;
-  const problem = isConfigured ? ((await probe(storage.tier)) ?? rejectedUploads(storage)) : undefined;
+  const problem = isConfigured ? ((await probe(storage.tier)) ?? storage.uploadProblem) : undefined;
   const space = await host.diskSpace();
   const replicas = [...storage.replicas()];
   const lags = replicas.map(({ lag }) => lag);
@@ -106,12 +106,6 @@ async function probe({ host, store, marker }: Tier): Promise<string | undefined>
   } finally {
     waiting.end();
   }
-}
-
-/** The probe only reads, so a key without write access or a full store shows only in the uploads. */
-function rejectedUploads(storage: TieredStorage): string | undefined {
-  const isWaiting = [...storage.replicas()].some(({ task }) => task?.isRetrying);
-  return isWaiting ? storage.tier.store.requests.uploadProblem : undefined;
 }
 
 function describePeer({ host }: Tier, broker: BrokerRegistration): Promise<BrokerStorage> {

@@ -132,7 +132,9 @@ export const remoteStorageMetrics = {
   moldau_remote_bytes: gauge('Bytes in the object store of the partitions that this broker leads.'),
   moldau_remote_copy_lag_bytes: gauge('Bytes that are due for upload in the partitions that this broker leads.'),
   moldau_remote_copy_lag_seconds: gauge('Time for which the oldest of those bytes have been due.'),
-  moldau_remote_store_failing: gauge('1 if the last request to the object store has failed.'),
+  moldau_remote_store_failing: gauge(
+    '1 if the last request to the object store has failed, or if the store rejects uploads that are waiting.',
+  ),
   moldau_remote_requests_total: counter('Requests to the object store.', ['operation', 'result']),
   moldau_remote_transferred_bytes_total: counter('Bytes sent to and received from the object store.', ['direction']),
   moldau_remote_cache_bytes: gauge('Memory that downloads use or have reserved.'),
