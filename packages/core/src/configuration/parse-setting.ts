@@ -36,6 +36,7 @@ export function parseValue(name: string, setting: Setting, text: string): Parsed
       if (trimmed === '' && setting.default === null) return { value: null };
       return { value: setting.sensitive ? new Secret(trimmed) : trimmed };
     case 'enum': {
+      if (trimmed === '' && setting.default === null) return { value: null };
       const value = member(setting, trimmed);
       return value === undefined ? reject(`must be one of ${setting.allowed?.join(', ')}`) : { value };
     }

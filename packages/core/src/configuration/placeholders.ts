@@ -57,8 +57,9 @@ export function placeholderInClientValue(value: string | Secret | null | undefin
   return shellVariable.test(text) ? undefined : placeholderInNewPassword(text);
 }
 
-/** Also the notations of Windows, of scripts and of manuals. Two hexadecimal digits between `%` are an encoded byte. */
-const IN_NAME = /\$\{[^}]*\}?|\$\([^)]*\)|\$[A-Za-z_]\w*|\{\{.*?\}\}|[#%]?\{[\w.-]+\}|%[A-Za-z_]\w{2,}%|<[\w .-]+>/;
+/** Also the notations of Windows, of build tools, of scripts and of manuals. Two hexadecimal digits between `%` are an encoded byte. */
+const IN_NAME =
+  /\$\{[^}]*\}?|\$\([^)]*\)|\$[A-Za-z_]\w*|\{\{.*?\}\}|[#%]?\{[\w.-]+\}|%[A-Za-z_]\w{2,}%|<[\w .-]+>|<%.*?%>|%\(\w+\)s|@[A-Z][A-Z_]+@|__[A-Z][A-Z_]+__/;
 
 /** Returns the first placeholder in a value that is not secret, such as a URL or the name of a key. */
 export function placeholderInName(text: string): string | undefined {

@@ -34,6 +34,7 @@ export const remoteStorageSettings = {
   'remote.log.storage.s3.server.side.encryption': { type: 'enum', default: null, allowed: ['AES256', 'aws:kms', 'aws:kms:dsse'], moldauOnly: true,
     meaning: 'The encryption that each upload requests in `x-amz-server-side-encryption`. By default it is `aws:kms` if a KMS key is set, and otherwise left to the bucket.' },
   'remote.log.storage.s3.kms.key.id': { type: 'string', default: null, moldauOnly: true,
+    form: { pattern: /^[ -~]*$/, says: 'must be an id, an alias or an ARN, which have only ASCII characters' },
     meaning: 'The id, alias or ARN of the KMS key that encrypts new objects.' },
   'remote.log.storage.request.timeout.ms': { type: 'int', default: MINUTE, min: 100, moldauOnly: true,
     meaning: 'The deadline of one request to the object store. A leader looks for abandoned uploads after twice this time.' },
