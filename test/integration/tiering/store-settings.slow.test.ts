@@ -6,13 +6,17 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { bucketInEndpoint } from '@moldau/core';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { explained } from '../../../packages/server/src/io/object-store/s3-failures.ts';
 import { s3Route } from '../../../packages/server/src/io/object-store/s3-route.ts';
 import { makeAuthority } from '../../kit/certificates.ts';
 import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { runProgram } from '../../kit/run-program.ts';
 import { MemoryS3 } from '../../kit/tiering/memory-s3.ts';
 import { openStore, resolveSettings, type StoreSettings, s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { expectContract } from '../../kit/tiering/store-contract.ts';
+import { TieredCluster } from '../../kit/tiering/tiered-cluster.ts';
 import { WebProxy } from '../../kit/tiering/web-proxy.ts';
 
 const { signal } = new AbortController();
@@ -67,6 +71,8 @@ describe('placeholders', () => {
     '%NAME%',
     '<name>',
     '{name}',
+    '%(name)s',
+    '<%=name%>',
   ];
 
   test.each(notations)('%s gets one message in each setting', (placeholder) => {
@@ -109,6 +115,18 @@ describe('placeholders', () => {
     await nodes.startReady([2], settings);
   });
 
+  test('a new node starts if it cannot find out whether a prefix with one is in use', async () => {
+    await using s3 = await MemoryS3.start();
+    await using nodes = await NodeCluster.create();
+    s3.denies = () => true;
+    await nodes.startReady([1], s3Settings(s3.endpoint, 'records/@CLUSTER@'));
+    const { admin } = await nodes.client([1]);
+    const problem = async () => (await admin.storage.status()).brokers[0]!.problem;
+    expect(await problem()).toContain('AccessDenied');
+    s3.denies = undefined;
+    expect(await problem()).toContain('contains the placeholder @CLUSTER@');
+  });
+
   test.each([`${S3}.proxy.password`, `${S3}.ssl.truststore.password`])('%s is checked like other secrets', (name) => {
     const { errors } = resolveSettings({ ...UNUSED, [`${S3}.proxy.username`]: 'a', [name]: '${SECRET}' });
     expect(errors).toEqual([expect.stringContaining('contains the placeholder ${SECRET}')]);
@@ -119,6 +137,10 @@ describe('placeholders', () => {
     { [`${S3}.access.key.id`]: 'tenant$user' },
     { [`${S3}.endpoint`]: 'https://records.example.com' },
     { [`${S3}.endpoint`]: 'https://example.com/storage/v1/s3' },
+    { [`${S3}.endpoint`]: 'http://records.storage.svc:9000/s3' },
+    { 'remote.log.storage.url': 's3://records/__moldau__/ana@example.com' },
+    { [`${S3}.server.side.encryption`]: '', [`${S3}.kms.key.id`]: '' },
+    { [`${S3}.kms.key.id`]: 'arn:aws:kms:eu-central-1:111122223333:alias/a_b-c' },
     { [TRUSTSTORE]: '/ca.pem', [`${S3}.ssl.truststore.password`]: 'a' },
   ])('%j gets no remark', (settings) => {
     expect(resolveSettings({ ...UNUSED, ...settings })).toMatchObject({ errors: [], notes: [] });
@@ -128,8 +150,11 @@ describe('placeholders', () => {
 test.each<[StoreSettings, 'errors' | 'notes', string]>([
   [{ [`${S3}.server.side.encryption`]: 'AES256', [`${S3}.kms.key.id`]: 'a' }, 'errors', 'AES256 uses no KMS key'],
   [{ [`${S3}.server.side.encryption`]: 'kms' }, 'errors', 'must be one of AES256, aws:kms'],
+  [{ [`${S3}.kms.key.id`]: '“alias/a”' }, 'errors', 'only ASCII characters'],
+  [{ [`${S3}.kms.key.id`]: 'alias/a\u200b' }, 'errors', 'only ASCII characters'],
   [{ [PROXY]: 'environment', [`${S3}.proxy.password`]: 'a' }, 'errors', `set ${S3}.proxy.username`],
   [{ [PROXY]: 'socks5://proxy:1080' }, 'errors', 'such as http://proxy.example.com:3128'],
+  [{ 'remote.log.storage.url': 's3://records/__NAME__' }, 'notes', 'contains the placeholder __NAME__'],
   [{ [`${S3}.proxy.username`]: 'a' }, 'notes', `has no effect, because ${PROXY} names no proxy`],
   [{ [`${S3}.endpoint`]: 'http://minio:9000/records' }, 'notes', 'should probably be http://minio:9000'],
   [{ [`${S3}.endpoint`]: 'http://minio:9000/records/' }, 'notes', 'should probably be http://minio:9000'],
@@ -178,6 +203,24 @@ describe('the truststore', () => {
       expect(message).toMatch(/is not trusted \([^;]+\); name a file with its CA in remote.log.storage.s3.ssl.trust/);
   });
 
+  test('has a password in vain if there is none', () => {
+    const settings = { [`${S3}.ssl.truststore.password`]: 'a' };
+    expect(routeOf(settings).warnings).toEqual([expect.stringContaining('password: has no effect')]);
+    expect(routeOf(settings, { AWS_CA_BUNDLE: authority.file }).warnings).toEqual([]);
+  });
+
+  test.each([
+    { NODE_OPTIONS: '--use-openssl-ca', SSL_CERT_FILE: authority.file },
+    { NODE_OPTIONS: '--use-system-ca', SSL_CERT_FILE: authority.file },
+    { NODE_EXTRA_CA_CERTS: authority.file },
+  ])('adds to the CAs that the process trusts with %j', async (env) => {
+    const settings = { ...s3Settings(endpoint), [TRUSTSTORE]: fileWith(other) };
+    const script = `
+      const { openStore } = await import('${new URL('../../kit/tiering/s3-settings.ts', import.meta.url)}');
+      console.log(await openStore(${JSON.stringify(settings)}).get('a', undefined, new AbortController().signal).then(String, String));`;
+    expect(String(await runProgram(process.execPath, ['-e', script], { env, timeoutMs: 0 }))).toBe('object\n');
+  });
+
   test.each([
     [join(directory, 'missing'), 'cannot be read (ENOENT)'],
     [directory, 'cannot be read (not a regular file'],
@@ -209,6 +252,17 @@ test('a wrong scheme is named, for the store and for the proxy', async () => {
   expect(await read(s3Settings(endpoint.replace('https', 'http')))).toContain(`uses TLS, write ${endpoint}`);
 });
 
+test('a missing bucket whose name begins the host gets both remedies', () => {
+  const settings = s3Settings('http://minio.storage.svc:9000', 'minio/a');
+  const context = { endpoint: undefined, hasProxy: false, isEncrypted: false };
+  const missing = Object.assign(new Error('No'), { name: 'NoSuchBucket', $metadata: { httpStatusCode: 404 } });
+  const guess = bucketInEndpoint(resolveSettings(settings).configuration);
+  expect(explained(missing, { ...context, bucketInEndpoint: guess }).message).toMatch(
+    /create the bucket.*; if minio.storage.svc:9000 is .* http:\/\/storage.svc:9000/,
+  );
+  expect(bucketInEndpoint(resolveSettings(s3Settings('http://127.0.0.1:9000', '127/a')).configuration)).toBeUndefined();
+});
+
 describe('the proxy', () => {
   const user = { [`${S3}.proxy.username`]: 'ana', [`${S3}.proxy.password`]: 'p@ß%' };
 
@@ -221,9 +275,14 @@ describe('the proxy', () => {
     });
     const settings = { ...s3Settings(s3.endpoint), [PROXY]: proxy.url, [TRUSTSTORE]: authority.file };
     await using store = openStore({ ...settings, ...user }, { NO_PROXY: '*' });
+    proxy.servesOnce = true;
     await expectContract(store, 3);
+    await Promise.all(Array.from({ length: 60 }, (_, at) => store.put(`many/${at}`, Buffer.alloc(9), signal)));
     expect(proxy.seen.filter((line) => line.includes(` ${s3.endpoint}/records`))).toHaveLength(s3.requests);
     expect(await read(settings)).toContain(`check ${S3}.proxy.username`);
+    if (isSecure) expect(await read({ ...settings, [TRUSTSTORE]: '' })).toContain(`${proxy.url} is not trusted`);
+    proxy.rejection = 401;
+    expect(await read({ ...settings, ...user })).toContain(`check ${S3}.proxy.username`);
     proxy.rejection = 403;
     expect(await read({ ...settings, ...user })).toContain('check that the proxy may reach the store');
   });
@@ -243,11 +302,21 @@ describe('the proxy', () => {
     const byName = s3Settings(endpoint.replace('127.0.0.1', 'localhost'));
     expect(await read({ ...settings, ...byName })).toContain('is for other hosts');
     expect(await read({ [PROXY]: proxy.url })).toContain(`HTTP 407; check ${S3}.proxy.username`);
+    await using store = openStore({ ...s3Settings(endpoint), [TRUSTSTORE]: authority.file, ...settings });
+    const readMany = () => Promise.allSettled(Array.from({ length: 60 }, () => store.get('a', undefined, signal)));
+    proxy.rejection = 401;
+    expect(await read(settings)).toContain(`HTTP 401; check ${S3}.proxy.username`);
+    for (const result of await readMany())
+      expect(result).toMatchObject({ reason: { message: expect.stringContaining('HTTP 401') } });
+    proxy.rejection = undefined;
+    for (const result of await readMany()) expect(result.status).toBe('fulfilled');
+    await store[Symbol.asyncDispose]();
     proxy.rejection = 403;
     expect(await read(settings)).toContain('HTTP 403; check that the proxy may reach the store');
     proxy.rejection = 'silence';
+    // The broker abandons the request after the whole timeout, and could then no longer name the proxy.
     const impatient = { ...settings, 'remote.log.storage.request.timeout.ms': '100' };
-    expect(await read(impatient)).toContain(`cannot use the proxy ${proxy.url}: no response within 100 ms`);
+    expect(await read(impatient)).toContain(`cannot use the proxy ${proxy.url}: no response within 50 ms`);
     await expect.poll(() => proxy.sockets.size).toBe(0);
   });
 
@@ -299,8 +368,30 @@ describe('the proxy', () => {
   });
 });
 
-test('an upload fails if the server ignores the encryption', async () => {
+test('an upload fails if the server ignores the encryption, or applies another', async () => {
   await using s3 = await MemoryS3.start();
   await using store = openStore({ ...s3Settings(s3.endpoint), [`${S3}.kms.key.id`]: 'alias/records' });
   await expect(store.put('a', Buffer.alloc(1), signal)).rejects.toThrow('does not confirm the encryption aws:kms');
+  s3.encryption = 'AES256';
+  await expect(store.put('a', Buffer.alloc(1), signal)).rejects.toThrow(
+    'applies the encryption AES256 instead of aws:kms',
+  );
+  s3.encryption = 'aws:kms';
+  await store.put('a', Buffer.alloc(1), signal);
+});
+
+test('the metric reports a store that rejects only uploads, for as long as one waits', async () => {
+  await using s3 = await MemoryS3.start();
+  await using tiered = await TieredCluster.start(s3Settings(s3.endpoint));
+  await tiered.create();
+  await tiered.write(['a']);
+  await tiered.offloaded(1);
+  s3.denies = (method) => method === 'PUT';
+  await tiered.write(['b']);
+  await expect.poll(async () => (await tiered.run('storage status')).stdout).toContain('AccessDenied');
+  const metrics = async () => (await fetch(`http://${tiered.cluster.http[0]}/metrics`)).text();
+  // The command has just read the marker, so the last request has succeeded.
+  expect(await metrics()).toContain('moldau_remote_store_failing 1');
+  await tiered.ok('topics delete web');
+  await expect.poll(metrics).toContain('moldau_remote_store_failing 0');
 });

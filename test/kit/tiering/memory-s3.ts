@@ -24,6 +24,8 @@ export class MemoryS3 implements AsyncDisposable {
   failsEvery = Number.POSITIVE_INFINITY;
   /** Which ranges get the status 200 and the whole object. */
   ignoredRanges: 'none' | 'whole' | 'all' = 'none';
+  /** The encryption that the response to each upload confirms. */
+  encryption: string | undefined;
   requests = 0;
   failures = 0;
   listedKeys = 0;
@@ -78,6 +80,7 @@ export class MemoryS3 implements AsyncDisposable {
       if (this.#keys[at - 1] !== key) this.#keys.splice(at, 0, key);
       this.objects.set(key, body);
       this.onChange?.({ operation: 'put', key, signer });
+      if (this.encryption !== undefined) response.setHeader('x-amz-server-side-encryption', this.encryption);
       return response.end();
     }
     const keys = method === 'POST' ? body.toString().match(/(?<=<Key>)[^<]+/g)! : [key];

@@ -21,7 +21,10 @@ export class WebProxy implements AsyncDisposable {
   readonly seen: string[] = [];
   /** The status for all requests, or `silence` for no response. */
   rejection: number | 'silence' | undefined;
+  /** Like Tinyproxy, the proxy may serve only one request on a connection, without announcing that. */
+  servesOnce = false;
   readonly sockets = new Set<Duplex>();
+  readonly #used = new WeakSet<Duplex>();
   readonly #options: WebProxyOptions;
   readonly #upstream: { readonly host: string; readonly port: number };
   readonly #server: Server;
@@ -60,13 +63,15 @@ export class WebProxy implements AsyncDisposable {
   }
 
   #forward(incoming: IncomingMessage, response: ServerResponse): void {
+    if (this.servesOnce && this.#used.has(incoming.socket)) return void incoming.socket.destroy();
+    this.#used.add(incoming.socket);
     const rejection = this.#rejectionOf(incoming);
     if (typeof rejection === 'number') response.writeHead(rejection).end('<html><body>Denied<br></body></html>');
     if (rejection !== undefined) return;
     const { method, headers } = incoming;
     const { pathname, search } = new URL(incoming.url!);
     const outgoing = request({ ...this.#upstream, method, headers, path: pathname + search, agent: false }, (reply) =>
-      pipeline(reply, response.writeHead(reply.statusCode!, reply.headers), () => {}),
+      pipeline(reply, response.writeHead(reply.statusCode!, { ...reply.headers, connection: 'keep-alive' }), () => {}),
     );
     incoming.pipe(outgoing).on('error', () => response.destroy());
   }

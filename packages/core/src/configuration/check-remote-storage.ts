@@ -29,17 +29,21 @@ export function unexpandedStoreUrl(url: string): string | undefined {
   return placeholder && unexpanded(URL_SETTING, placeholder);
 }
 
-/** Returns the remedy if the endpoint seems to contain the bucket. A server may also have such a name by chance. */
-export function bucketInEndpoint(configuration: Configuration): string | undefined {
+/**
+ * Returns a further remedy if the endpoint seems to contain the bucket. A host often begins like the bucket by chance, so
+ * `inPathOnly` ignores it.
+ */
+export function bucketInEndpoint(configuration: Configuration, { inPathOnly = false } = {}): string | undefined {
   const location = storeLocation(configuration[URL_SETTING] ?? 'file:///');
   const endpoint = URL.parse(configuration[`${S3}.endpoint`] ?? '');
   if (location.kind !== 's3' || endpoint === null) return undefined;
   const { protocol, host, pathname } = endpoint;
   const names = pathname.split('/');
   const at = names.indexOf(location.bucket);
-  if (at < 0 && !host.startsWith(`${location.bucket}.`)) return undefined;
-  const server = at < 0 ? host.slice(location.bucket.length + 1) : host + names.slice(0, at).join('/');
-  return `${S3}.endpoint must not contain the bucket, so it should probably be ${protocol}//${server}`;
+  if (at >= 0)
+    return `${S3}.endpoint must not contain the bucket, so it should probably be ${protocol}//${host}${names.slice(0, at).join('/')}`;
+  if (inPathOnly || !host.startsWith(`${location.bucket}.`) || /^[\d.:]+$/.test(host)) return undefined;
+  return `if ${host} is the address of the bucket and not of the server, set ${S3}.endpoint to ${protocol}//${host.slice(location.bucket.length + 1)}`;
 }
 
 /**
@@ -138,7 +142,6 @@ export function remoteStorageNotes(configuration: Configuration, given: Given): 
   }
   if ((configuration[`${S3}.proxy.url`] ?? 'none') === 'none')
     for (const name of ['username', 'password']) withoutEffect(`${S3}.proxy.${name}`, `${S3}.proxy.url names no proxy`);
-  const endpoint = URL.parse(configuration[`${S3}.endpoint`] ?? '');
-  const misplaced = endpoint?.pathname === '/' ? undefined : bucketInEndpoint(configuration);
+  const misplaced = bucketInEndpoint(configuration, { inPathOnly: true });
   return misplaced === undefined ? notes : [...notes, misplaced];
 }

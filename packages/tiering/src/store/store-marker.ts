@@ -63,7 +63,9 @@ export class StoreMarker {
     } catch (error) {
       if (!(error instanceof MissingObject)) throw error;
       this.#seenId = undefined;
-      const remedy = bucketInEndpoint(this.#host.configuration) ?? 'check the URL and the mount';
+      const remedy = ['check the URL and the mount', bucketInEndpoint(this.#host.configuration)]
+        .filter(Boolean)
+        .join('; ');
       throw this.#store.requests.failed(
         `${this.#store.requests.url} lacks the object ${error.key}, so it is not the store that this cluster uses; ${remedy}`,
       );

@@ -26,10 +26,11 @@ export async function openObjectStore(
   const unexpanded = isNewNode ? unexpandedStoreUrl(url) : undefined;
   if (unexpanded === undefined) return store;
   // A new node may join or restore a cluster that has its objects there. A directory was created on purpose.
-  const isMeant = await store.list(STORES_PREFIX, {}, AbortSignal.timeout(LOOKUP_MS)).then(
-    ({ objects }) => !isS3 || objects.length > 0,
-    () => false,
+  const lack = await store.list(STORES_PREFIX, {}, AbortSignal.timeout(LOOKUP_MS)).then(
+    ({ objects }) => (isS3 && objects.length === 0 ? 'no store was found there' : undefined),
+    // A bucket that cannot be listed may well have objects. The broker checks it again before its first upload.
+    ({ message }: Error) => (isS3 ? undefined : `the directory cannot be read (${message})`),
   );
-  if (!isMeant) throw new StartRefused(`${unexpanded}, and no store was found there`, 'write the value itself');
+  if (lack !== undefined) throw new StartRefused(`${unexpanded}, and ${lack}`, 'write the value itself');
   return store;
 }

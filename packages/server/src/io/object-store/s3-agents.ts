@@ -1,11 +1,13 @@
 // The AWS SDK ignores Node's global agents, and Node's own support for proxies cannot take a CA for the proxy.
 import { once } from 'node:events';
-import { type ClientRequest, Agent as HttpAgent, type IncomingMessage, request } from 'node:http';
-import { Agent as HttpsAgent, type RequestOptions } from 'node:https';
-import { connect, isIP, isIPv6, type Socket } from 'node:net';
-import type { Duplex } from 'node:stream';
+import { type ClientRequest, Agent as HttpAgent } from 'node:http';
+import { Agent as HttpsAgent, type AgentOptions as PoolOptions } from 'node:https';
+import { connect, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import type { HttpProxy, S3Route } from './s3-route.ts';
+import { Agent, type AgentConnectOpts } from 'agent-base';
+import { HttpProxyAgent } from 'http-proxy-agent';
+import { HttpsProxyAgent } from 'https-proxy-agent';
+import type { S3Route } from './s3-route.ts';
 
 /** The broker has not got past the proxy. `status` is the proxy's response to CONNECT, if it has sent one. */
 export class ProxyFailure extends Error {
@@ -20,98 +22,64 @@ export class ProxyFailure extends Error {
 }
 
 export interface AgentOptions extends S3Route {
-  /** Limits the wait for a proxy, which goes on after its request is aborted. */
+  /** The deadline of a whole request. */
   readonly timeoutMs: number;
-  /** Ends all such waits. */
+  /** Ends all waits for a proxy, which go on after their requests are aborted. */
   readonly closed: AbortSignal;
 }
 
-type Connected = (error: Error | null, socket: Duplex) => void;
+const PROXY_WAIT_MAX_MS = 10_000;
 
-/** The defaults of the AWS SDK. */
-const POOL = { keepAlive: true, maxSockets: 50 };
-
-/** Sends `https:` requests through a tunnel, so that the proxy sees only the host and the port. */
-export class TunnelAgent extends HttpsAgent {
-  readonly #route: AgentOptions;
-
-  constructor(route: AgentOptions) {
-    super({ ...POOL, ...(route.secureContext && { secureContext: route.secureContext }) });
-    this.#route = route;
-  }
-
-  override createConnection(options: RequestOptions, done: Connected): Duplex | null | undefined {
-    const proxy = this.#route.proxyFor?.('https', options.host!, Number(options.port));
-    if (proxy === undefined) return super.createConnection(options);
-    connectToProxy(proxy, this.#route, authority(options))
-      .then((socket) => super.createConnection({ ...options, socket } as RequestOptions)!)
-      .then((socket) => done(null, socket), done as (error: Error) => void);
-    return undefined;
-  }
+export function s3Agents(route: AgentOptions): { readonly httpAgent: HttpAgent; readonly httpsAgent: HttpAgent } {
+  // The defaults of the AWS SDK.
+  const pool = { keepAlive: true, maxSockets: 50, secureContext: route.secureContext };
+  if (route.proxyFor === undefined) return { httpAgent: new HttpAgent(pool), httpsAgent: new HttpsAgent(pool) };
+  return {
+    // A forwarded request is rewritten when its connection opens, so it must not queue for the connection of another.
+    httpAgent: new RoutingAgent('http:', route, { keepAlive: true }),
+    httpsAgent: new RoutingAgent('https:', route, pool),
+  };
 }
 
-/** Gives `http:` requests to the proxy as they are, because most proxies open tunnels only to the ports of TLS. */
-export class ForwardAgent extends HttpAgent {
+/** Sends `https:` requests through a tunnel, and has the proxy forward the others. A proxy's failure is a ProxyFailure. */
+class RoutingAgent extends Agent {
   readonly #route: AgentOptions;
 
-  constructor(route: AgentOptions) {
-    super(POOL);
+  constructor(protocol: string, route: AgentOptions, pool: PoolOptions) {
+    super(pool);
+    this.protocol = protocol;
     this.#route = route;
   }
 
-  /** Node calls this for each request, before it writes the header. */
-  addRequest(outgoing: ClientRequest, options: RequestOptions): void {
-    const proxy = this.#proxyFor(options);
-    if (proxy !== undefined) {
-      outgoing.path = `http://${outgoing.getHeader('host')}${outgoing.path}`;
-      outgoing.setHeaders(new Map(Object.entries(proxy.headers)));
+  /** The SDK names no protocol, and the base class would guess it from the call stack, which is wrong for a queued request. */
+  override isSecureEndpoint(): boolean {
+    return this.protocol === 'https:';
+  }
+
+  override async connect(request: ClientRequest, options: AgentConnectOpts): Promise<Socket> {
+    const { proxyFor, secureContext, timeoutMs, closed } = this.#route;
+    const proxy = proxyFor!(options.secureEndpoint ? 'https' : 'http', options.host!, options.port);
+    if (proxy === undefined) return options.secureEndpoint ? connectTls(options) : connect(options);
+    // Tinyproxy closes the connection after each forwarded request, without announcing that.
+    if (!options.secureEndpoint) request.shouldKeepAlive = false;
+    // This wait must end before the request's deadline, whose message cannot name the proxy.
+    const waitMs = Math.min(PROXY_WAIT_MAX_MS, Math.ceil(timeoutMs / 2));
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(), waitMs);
+    const toProxy = { headers: proxy.headers, secureContext, signal: AbortSignal.any([closed, late.signal]) };
+    const agent = new (options.secureEndpoint ? HttpsProxyAgent : HttpProxyAgent)(proxy.url, toProxy);
+    let status: number | undefined;
+    agent.once('proxyConnect', ({ statusCode }) => (status = statusCode));
+    try {
+      const socket = await agent.connect(request, options);
+      if (!options.secureEndpoint && proxy.url.protocol === 'https:') await once(socket, 'secureConnect');
+      if (status === undefined || status === 200) return socket;
+      throw new Error(`it rejects a tunnel to ${options.host}:${options.port} with HTTP ${status}`);
+    } catch (error) {
+      const cause = late.signal.aborted ? new Error(`no response within ${waitMs} ms`) : (error as Error);
+      throw new ProxyFailure(proxy.url, cause, status);
+    } finally {
+      clearTimeout(timer);
     }
-    (HttpAgent.prototype as ForwardAgent).addRequest.call(this, outgoing, options);
-  }
-
-  override createConnection(options: RequestOptions, done: Connected): Duplex | null | undefined {
-    const proxy = this.#proxyFor(options);
-    if (proxy === undefined) return super.createConnection(options);
-    connectToProxy(proxy, this.#route).then((socket) => done(null, socket), done as (error: Error) => void);
-    return undefined;
-  }
-
-  #proxyFor({ host, port }: RequestOptions): HttpProxy | undefined {
-    return this.#route.proxyFor?.('http', host!, Number(port));
-  }
-}
-
-function authority({ host, port }: RequestOptions): string {
-  return `${isIPv6(host!) ? `[${host}]` : host}:${port}`;
-}
-
-/** Also opens a tunnel if there is a `target`. Rejects with a ProxyFailure. */
-async function connectToProxy({ url, headers }: HttpProxy, route: AgentOptions, target?: string): Promise<Socket> {
-  const { secureContext, timeoutMs, closed } = route;
-  const signal = AbortSignal.any([closed, AbortSignal.timeout(timeoutMs)]);
-  const isSecure = url.protocol === 'https:';
-  const host = url.hostname.replace(/^\[|\]$/g, '');
-  const port = Number(url.port || (isSecure ? 443 : 80));
-  const socket = isSecure
-    ? connectTls({ host, port, ...(isIP(host) === 0 && { servername: host }), ...(secureContext && { secureContext }) })
-    : connect({ host, port });
-  let status: number | undefined;
-  try {
-    await once(socket.setNoDelay(), isSecure ? 'secureConnect' : 'connect', { signal });
-    if (target === undefined) return socket;
-    const tunnel = request({
-      method: 'CONNECT',
-      path: target,
-      headers: { ...headers, host: target, connection: 'keep-alive' },
-      createConnection: () => socket,
-    }).on('error', () => {});
-    const [response] = (await once(tunnel.end(), 'connect', { signal })) as [IncomingMessage];
-    status = response.statusCode!;
-    if (status >= 300) throw new Error(`it rejects a tunnel to ${target} with HTTP ${status}`);
-    return socket;
-  } catch (error) {
-    socket.destroy();
-    const cause = signal.aborted ? new Error(`no response within ${timeoutMs} ms`) : (error as Error);
-    throw new ProxyFailure(url, cause, status);
   }
 }

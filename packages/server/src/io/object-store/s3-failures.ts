@@ -23,6 +23,8 @@ const TRANSIENT_STATUSES = [408, 409, 429];
 const TRANSIENT_NAMES = ['RequestTimeout', 'IncompleteBody', 'BadDigest', 'ExpiredToken', 'SlowDown'];
 const PERMANENT_STATUSES = [501, 507];
 const PROXY_AUTHENTICATION_REQUIRED = 407;
+/** Tinyproxy responds to a wrong password with this status. */
+const UNAUTHORIZED = 401;
 
 const S3 = 'remote.log.storage.s3';
 const WRONG_KEY = `check ${S3}.access.key.id and ${S3}.secret.access.key`;
@@ -64,7 +66,7 @@ function ofProxy({ proxy, status, cause }: ProxyFailure): Explanation {
   const unreachable = status === undefined ? `check ${S3}.proxy.url` : 'check that the proxy may reach the store';
   const [what, remedy] = ofTls(error, proxy.origin) ?? [
     firstLine(error),
-    status === PROXY_AUTHENTICATION_REQUIRED ? WRONG_PROXY_USER : unreachable,
+    status === PROXY_AUTHENTICATION_REQUIRED || status === UNAUTHORIZED ? WRONG_PROXY_USER : unreachable,
   ];
   return [`cannot use the proxy ${proxy.origin}: ${what}`, remedy];
 }
@@ -76,8 +78,11 @@ function ofServer(error: S3Error, context: FailureContext): Explanation {
   if (status === PROXY_AUTHENTICATION_REQUIRED)
     return ['the proxy requires authentication (HTTP 407)', WRONG_PROXY_USER];
   if (status !== undefined && name !== 'Error' && name !== 'Unknown') {
-    const misplaced = name.startsWith('NoSuch') ? bucketInEndpoint : undefined;
-    return [`${name} (HTTP ${status}): ${firstLine(error)}`, misplaced ?? remedies[name] ?? ofAccess(error, context)];
+    const cause = `${name} (HTTP ${status}): ${firstLine(error)}`;
+    if (bucketInEndpoint !== undefined && name === 'NoSuchKey') return [cause, bucketInEndpoint];
+    if (bucketInEndpoint !== undefined && name === 'NoSuchBucket')
+      return [cause, `${remedies[name]}; ${bucketInEndpoint}`];
+    return [cause, remedies[name] ?? ofAccess(error, context)];
   }
   const secure = endpoint?.startsWith('http:') ? endpoint.replace('http:', 'https:') : undefined;
   if (secure !== undefined && status === 400 && /https|ssl|tls/i.test($responseBodyText))
@@ -88,7 +93,7 @@ function ofServer(error: S3Error, context: FailureContext): Explanation {
   const mayNeedTls = secure !== undefined && (/^(?:ECONNRESET|HPE_)/.test(code ?? '') || /^30|^400/.test(`${status}`));
   const checks = [
     endpoint && `check that ${endpoint} is an S3 server and runs`,
-    hasProxy && 'check that the proxy may reach the store',
+    hasProxy && (status === UNAUTHORIZED ? WRONG_PROXY_USER : 'check that the proxy may reach the store'),
     mayNeedTls && `if the server uses TLS, write ${secure}`,
     code !== 'ECONNREFUSED' && bucketInEndpoint,
   ];

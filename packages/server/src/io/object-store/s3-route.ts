@@ -1,6 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 import { unescape as unescapeUrl } from 'node:querystring';
-import { createSecureContext, getCACertificates, type SecureContext } from 'node:tls';
+import { createSecureContext, type SecureContext } from 'node:tls';
 import { type Configuration, commonTlsSettings, StartRefused } from '@moldau/core';
 import { TlsFault, type TlsSettingName, tlsContext } from '@moldau/security/tls';
 
@@ -31,8 +31,9 @@ const PROXY = `${S3}.proxy.url`;
 export function s3Route(configuration: Configuration, environment: Environment): S3Route {
   const warnings: string[] = [];
   const own = trustedCertificates(configuration, environment, warnings);
-  const secureContext =
-    own && createSecureContext({ ca: [...getCACertificates(), ...own], allowPartialTrustChain: true });
+  const secureContext = own && createSecureContext({ allowPartialTrustChain: true });
+  // The option `ca` would replace the CAs of the process, and Node cannot list those of --use-openssl-ca.
+  for (const certificate of own ?? []) secureContext!.context.addCACert(certificate);
   return { secureContext, proxyFor: proxyChoice(configuration, environment, warnings), warnings };
 }
 
@@ -43,10 +44,15 @@ function trustedCertificates(
 ): string[] | undefined {
   const given = configuration[TRUSTSTORE];
   const location = given ?? AWS_CA_BUNDLE?.trim();
-  if (!location) return undefined;
+  const password = configuration[`${S3}.ssl.truststore.password`];
+  if (!location) {
+    if (password !== null)
+      warnings.push(`${S3}.ssl.truststore.password: has no effect, because ${TRUSTSTORE} is not set`);
+    return undefined;
+  }
   const values: Partial<Record<TlsSettingName, unknown>> = {
     'ssl.truststore.location': location,
-    'ssl.truststore.password': configuration[`${S3}.ssl.truststore.password`],
+    'ssl.truststore.password': password,
   };
   try {
     const { truststore } = tlsContext({

@@ -12,7 +12,7 @@ import {
   type ServerSideEncryption,
 } from '@aws-sdk/client-s3';
 import type { ByteRange, ListOptions, ObjectListing, ObjectStore } from '@moldau/core';
-import { ForwardAgent, TunnelAgent } from './s3-agents.ts';
+import { s3Agents } from './s3-agents.ts';
 import { explained, type FailureContext, isPermanent, permanent, type S3Error } from './s3-failures.ts';
 import type { S3Route } from './s3-route.ts';
 
@@ -49,12 +49,11 @@ export class S3Store implements ObjectStore {
   constructor(options: S3Options) {
     const { endpoint, region, isPathStyle, credentials, route, timeoutMs } = options;
     this.#options = options;
-    const agents = route && { ...route, timeoutMs, closed: this.#closing.signal };
     this.#client = new S3Client({
       region,
       ...(endpoint !== undefined && { endpoint }),
       ...(credentials !== 'aws' && { credentials }),
-      ...(agents && { requestHandler: { httpAgent: new ForwardAgent(agents), httpsAgent: new TunnelAgent(agents) } }),
+      ...(route && { requestHandler: s3Agents({ ...route, timeoutMs, closed: this.#closing.signal }) }),
       forcePathStyle: isPathStyle,
       // StoreRequests retries for all callers, where the simulator runs it too.
       maxAttempts: 1,
@@ -90,10 +89,13 @@ export class S3Store implements ObjectStore {
       SSEKMSKeyId: kmsKeyId,
     });
     const response = await this.#client.send(command, { abortSignal }).catch(this.#explain);
-    if (encryption !== undefined && response.ServerSideEncryption === undefined)
-      throw permanent(
-        `the server does not confirm the encryption ${encryption}; enable it there, or remove remote.log.storage.s3.server.side.encryption and remote.log.storage.s3.kms.key.id`,
-      );
+    const applied = response.ServerSideEncryption;
+    if (encryption === undefined || applied === encryption) return;
+    const deviation =
+      applied === undefined ? 'does not confirm the encryption' : `applies the encryption ${applied} instead of`;
+    throw permanent(
+      `the server ${deviation} ${encryption}; enable it there, or remove remote.log.storage.s3.server.side.encryption and remote.log.storage.s3.kms.key.id`,
+    );
   }
 
   async get(key: string, range: ByteRange | undefined, abortSignal: AbortSignal): Promise<Buffer | undefined> {
