@@ -5,11 +5,11 @@ import { lengthOf } from '../producer/pending-record.ts';
 import { typeName } from '../producer/validate-record.ts';
 import { warnOnce } from '../warn-once.ts';
 import { pathOf } from './codec-error.ts';
-import { findLargeIntegers, mayHaveLargeIntegers, type Path } from './large-integers.ts';
+import { isRounded, JsonIntegers, mayHaveLargeIntegers, type Path, pathTo } from './large-integers.ts';
 import { parseJson } from './parse-json.ts';
 import { keysOf, type SchemaIssue, type SchemaResult, type StandardSchema } from './standard-schema.ts';
 import { stringifyJson } from './stringify-json.ts';
-import { validateExactly } from './validate-exactly.ts';
+import { type ExactResult, validateExactly } from './validate-exactly.ts';
 
 /** What a codec knows about the record that it encodes. */
 export interface EncodeContext {
@@ -74,7 +74,8 @@ export const bytes: Codec<Buffer, string | Uint8Array> = {
 /**
  * Returns a codec for JSON. A producer writes the value as it was passed, after checking that the schema accepts its
  * JSON form. A consumer receives the schema's output, with defaults and transformations applied. An integer that is too
- * large for a number arrives exactly where the schema takes a bigint or a string, and never reaches its output rounded.
+ * large for a number arrives exactly where the schema requires a bigint or a string, and is rejected where it would arrive
+ * rounded in a field that takes only a number. A field that takes anything gets the rounded number, with one warning.
  *
  * @param schema A schema of zod, valibot, ArkType or another library that implements Standard Schema. Without one,
  *   `json<Order>()` is checked only by the compiler.
@@ -88,20 +89,32 @@ export function json<Value = unknown, Input = Value>(schema?: StandardSchema<Inp
     });
   return {
     encode(value, context) {
-      const { source, losses, binary } = stringifyJson(value);
+      const { source, losses, binary, hasBigints } = stringifyJson(value, schema !== undefined);
       if (losses.length > 0) throw new SchemaViolation(losses);
       if (binary !== undefined) warnOf('binary', context, () => [binary.path, `${binary.type}, ${BINARY}`]);
       if (schema === undefined) return source;
       // The schema checks the JSON form, so it also finds a type that JSON changes, such as that of a Date.
-      return andThen(andThen(schema['~standard'].validate(JSON.parse(source)), outputOf), () => source);
+      const parsed: unknown = JSON.parse(source);
+      const checked = hasBigints ? validateExactly(schema, source, parsed) : schema['~standard'].validate(parsed);
+      return andThen(checked, (result: ExactResult<Value>) => {
+        outputOf(result);
+        if (result.inexact !== undefined)
+          throw new SchemaViolation([{ path: pathTo(result.inexact), message: UNDECLARED }]);
+        return source;
+      });
     },
     decode(content, context) {
       const { source, parsed } = parseJson(content);
-      if (schema !== undefined) return andThen(validateExactly(schema, source, parsed), outputOf);
-      if (mayHaveLargeIntegers(source))
+      if (schema !== undefined)
+        return andThen(validateExactly(schema, source, parsed), (result) => {
+          const { inexact } = result;
+          if (inexact !== undefined) warnOf('rounded', context, () => [pathTo(inexact), INEXACT]);
+          return outputOf(result);
+        });
+      if (mayHaveLargeIntegers(source, isRounded))
         warnOf('rounded', context, () => {
-          const rounded = findLargeIntegers(source).find(({ isRounded }) => isRounded);
-          return rounded && [rounded.path, ROUNDED];
+          const rounded = new JsonIntegers(source).all.find(({ text }) => isRounded(text));
+          return rounded && [pathTo(rounded), ROUNDED];
         });
       return parsed as Value;
     },
@@ -112,6 +125,9 @@ const BINARY =
   "which a consumer receives as a plain object of numbers; send it as text, such as with toString('base64')";
 const ROUNDED =
   'an integer that is too large for a JavaScript number, so the application receives it rounded; pass json() a schema that takes a bigint or a string there';
+const INEXACT =
+  'an integer that is too large for a JavaScript number, so the schema has received it rounded; if its last digits matter, let the schema require a bigint or a string there, without a fallback';
+const UNDECLARED = 'a consumer would receive this BigInt rounded; let the schema require a bigint here';
 
 /** Warns once for each kind of problem and topic. An application that calls a codec itself may pass no context. */
 function warnOf(

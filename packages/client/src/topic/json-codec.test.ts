@@ -3,6 +3,7 @@ import { type } from 'arktype';
 import * as v from 'valibot';
 import { describe, expect, test, vi } from 'vitest';
 import { z } from 'zod';
+import * as z3 from 'zod/v3';
 import { Cluster } from '../cluster.ts';
 import { startHarness } from '../testing/client-harness.ts';
 import { json } from './codec.ts';
@@ -14,6 +15,8 @@ const ID = '1861234567890123457';
 const BIG = BigInt(ID);
 /** JavaScript prints this number with the same digits, although its binary value ends in 520. */
 const SAME = '1861234567890123500';
+/** A number holds 2^60, but prints it with other digits. */
+const EXACT = '1152921504606846976';
 const TOO_LARGE = 'the integer is too large for a JavaScript number';
 
 function start(schema?: StandardSchema) {
@@ -44,13 +47,13 @@ describe('an integer that a number cannot hold', () => {
     ['z.string', zod(z.string()), ID],
     ['z.coerce.bigint', zod(z.coerce.bigint()), BIG],
     ['z.coerce.string', zod(z.coerce.string()), ID],
-    ['z.unknown', zod(z.unknown()), BIG],
-    ['a loose object', z.looseObject({}), BIG],
+    ['an int or a string', zod(z.int().or(z.string())), ID],
+    ['a padded string', zod(z.coerce.string().transform((id) => id.padStart(20, '0'))), `0${ID}`],
     ['a number or a string', zod(z.number().or(z.string())), ID],
     ['a nullable bigint', zod(z.bigint().nullable()), BIG],
     ['a union of objects', z.union([z.object({ name: z.string() }), zod(z.string())]), ID],
-    ['a computed value', zod(z.coerce.bigint().transform((id) => id.toString(16))), BIG.toString(16)],
-    ['a preprocessed value', zod(z.preprocess((id) => BigInt(id as string) % 1000n, z.bigint())), 457n],
+    ['a computed value', zod(z.bigint().transform((id) => id.toString(16))), BIG.toString(16)],
+    ['a preprocessed value', zod(z.preprocess((id) => BigInt(id as string), z.bigint())), BIG],
     ['an async refinement', zod(z.coerce.bigint().refine(async (id) => id > 0n)), BIG],
     ['v.bigint', valibot(v.bigint()), BIG],
     ['v.string', valibot(v.string()), ID],
@@ -72,12 +75,12 @@ describe('an integer that a number cannot hold', () => {
     expect([await decode(`{"id":${ID}}`), warnings]).toEqual([{ id }, []]);
   });
 
-  test.each([`-${ID}`, '9007199254740993', '9223372036854775807', SAME, '1'.repeat(39), '7'.repeat(400)])(
+  test.each([`-${ID}`, '9007199254740993', '9223372036854775807', SAME, EXACT, '1'.repeat(39), '7'.repeat(400)])(
     'keeps the digits of %s',
     async (digits) => {
       for (const schema of [z.bigint(), z.coerce.bigint()])
         expect(await start(schema).decode(digits)).toBe(BigInt(digits));
-      expect(await start(zod(z.coerce.string())).decode(`{ "id" :\n\t${digits}.0 }`)).toEqual({ id: digits });
+      expect(await start(zod(z.coerce.string())).decode(`{ "id" :\n\t${digits} }`)).toEqual({ id: digits });
     },
   );
 
@@ -96,13 +99,9 @@ describe('an integer that a number cannot hold', () => {
 
   test.each<[string, StandardSchema]>([
     ['z.number', zod(z.number())],
-    ['z.coerce.number', zod(z.coerce.number())],
-    ['a number with a fallback', zod(z.number().catch(0))],
-    ['a fallback beside its digits', z.object({ id: z.number().catch(0), text: z.string() })],
     ['a number that becomes a string', zod(z.number().transform((id) => `order-${id}`))],
     ['a number that becomes a bigint', zod(z.number().transform(BigInt))],
     ['a renamed number', zod(z.number()).transform(({ id }) => new Map([['key', [id]]]))],
-    ['a union with a laxer object', z.union([zod(z.number()), z.object({})])],
     ['v.number', valibot(v.number())],
     ["ArkType's number", type({ id: 'number' })],
   ])('is rejected with its path if it would arrive rounded, with %s', async (_, schema) => {
@@ -122,6 +121,9 @@ describe('an integer that a number cannot hold', () => {
     ['it is scaled down', zod(seconds), `{"id":${ID}}`, { id: 1861234567 }],
     ['it is scaled down, with a fallback', zod(seconds.catch(0)), `{"id":${ID}}`, { id: 1861234567 }],
     ['it prints with the same digits', zod(z.number().or(z.string())), `{"id":${SAME}}`, { id: Number(SAME) }],
+    ['a number holds it', zod(z.number()), `{"id":${EXACT}}`, { id: 2 ** 60 }],
+    ['it has a fraction of zeros', z.number(), `${ID}.000`, Number(SAME)],
+    ['a float has its value', zod(z.number()), `{"id":1.8612345678901235e18,"n":${ID}}`, { id: Number(SAME) }],
     ['it is a power of ten', z.number(), `1${'0'.repeat(23)}`, 1e23],
     ['it has an exponent', z.number(), '1.8612345678901235E18', Number(SAME)],
     ['it has a fraction', z.number(), `${ID}.5`, Number(SAME)],
@@ -129,6 +131,115 @@ describe('an integer that a number cannot hold', () => {
     ['a later field replaces it', zod(z.number()), `{"id":${ID},"id":1}`, { id: 1 }],
   ])('is no error if %s', async (_, schema, source, value) => {
     expect(await start(schema).decode(source)).toEqual(value);
+  });
+
+  const hex = (id: number | bigint) => id.toString(16);
+  test.each<[string, StandardSchema]>([
+    ['z.unknown', zod(z.unknown())],
+    ['a loose object', z.looseObject({})],
+    ['a record', z.record(z.string(), z.any())],
+    ["valibot's loose object", v.looseObject({})],
+    ["ArkType's default", type({ 'n?': 'number' })],
+    ['a refinement that stringifies', z.looseObject({}).refine((order) => JSON.stringify(order))],
+    ['an async refinement that stringifies', z.looseObject({}).refine(async (order) => JSON.stringify(order))],
+    ['async arithmetic', z.looseObject({}).transform(async ({ id }) => ({ id, at: (id as number) / 1e6 }))],
+    ['z.coerce.number', zod(z.coerce.number())],
+    ['a number with a fallback', zod(z.number().catch(0))],
+    ['a string with a fallback', zod(z.string().catch('none'))],
+    ['a printed number with a fallback', zod(z.number().transform(String).catch('none'))],
+    ['a union with a laxer object', z.union([zod(z.number()), z.object({})])],
+    ['a computed number', zod(z.number().transform(hex))],
+    ['a computed, coerced bigint', zod(z.coerce.bigint().transform(hex))],
+    ['a number or a string that is scaled', zod(seconds.or(z.string()))],
+  ])('gives the result of its number, and one warning, with %s', async (_, schema) => {
+    const { decode, warnings } = start(schema);
+    const source = `{"id":${ID}}`;
+    const expected = await schema['~standard'].validate(JSON.parse(source));
+    for (const _time of [1, 2]) expect(expected).toMatchObject({ value: await decode(source) });
+    expect(warnings).toEqual([expect.stringMatching(/^id in a value of orders .* rounded/)]);
+  });
+
+  test.each<[z.ZodType, unknown]>([
+    [z.coerce.string(), ID],
+    [z.coerce.bigint(), BIG],
+    [seconds, 1861234567],
+  ])('is not mistaken for an equal one in a field that the schema does not name (%#)', async (field, id) => {
+    const { decode } = start(z.looseObject({ id: field }));
+    expect(await decode(`{"id":${ID},"parent":${ID}}`)).toEqual({ id, parent: Number(ID) });
+  });
+
+  test('can be forwarded from a field that the schema does not name', async () => {
+    const { decode, encode } = start(type({ id: 'bigint' }));
+    expect(await encode(await decode(`{"id":${ID},"trace":${ID}}`))).toBe(`{"id":${ID},"trace":${SAME}}`);
+  });
+
+  test('causes a warning if it prints with its digits, but the schema makes others of it', async () => {
+    const { decode, warnings } = start(z.number().transform(BigInt));
+    expect([await decode(SAME), warnings.length]).toEqual([BigInt(Number(SAME)), 1]);
+  });
+
+  test.each<[string, StandardSchema, string]>([
+    ['it is left out', z.object({}), `{"id":${ID}}`],
+    ['it is scaled', zod(seconds.or(z.string())), `{"id":${ID}}`],
+    ['it is not rounded', z.looseObject({}), `{"a":${SAME},"b":${EXACT},"c":${ID}.0}`],
+    ['a small one is invalid', zod(z.any().refine((id) => id !== 5)), '{"id":5}'],
+  ])('costs one validation if %s', async (_, schema, source) => {
+    const validate = vi.fn(schema['~standard'].validate);
+    await Promise.allSettled([start({ '~standard': { version: 1, validate } }).decode(source)]);
+    expect(validate.mock.calls).toEqual([[JSON.parse(source)]]);
+  });
+
+  test('is found among many others at any depth', async () => {
+    const size = 6000;
+    const source = `{"a":${'['.repeat(size)}${Array(size).fill(ID)}${']'.repeat(size)}}`;
+    for (const schema of [undefined, z.unknown()]) {
+      const { decode, warnings } = start(schema);
+      await decode(source);
+      expect(warnings).toHaveLength(1);
+    }
+    expect(await start(z.object({})).decode(source)).toEqual({});
+  });
+
+  test('is found after escapes, and under any key', async () => {
+    const decoded = await start(z.array(z.string())).decode(`["\\\\","\\" 1",${ID}]`);
+    expect(decoded).toEqual(['\\', '" 1', ID]);
+    const named = (value: unknown) =>
+      typeof Object.values(value as object)[0] === 'bigint'
+        ? { value: Object.entries(value as object) }
+        : { issues: [{ message: 'not a bigint', path: ['__proto__'] }] };
+    const { decode } = start({ '~standard': { version: 1, validate: named } });
+    expect(await decode(`{"__proto__":${ID}}`)).toEqual([['__proto__', BIG]]);
+  });
+
+  const other = { name: z.string() };
+  test.each<[string, StandardSchema]>([
+    ['a message of its own', z.object({ a: z.bigint({ error: 'bad id' }), b: z.string() })],
+    ['a union with null', z.object({ a: z.union([z.bigint(), z.null()]), b: z.string() })],
+    ['a union of zod', z.union([z.object({ a: z.bigint(), b: z.string() }), z.object(other)])],
+    ['a union of zod 3', z3.union([z3.object({ a: z3.bigint(), b: z3.string() }), z3.object({ name: z3.string() })])],
+    ['a union of valibot', v.union([v.object({ a: v.bigint('bad'), b: v.string() }), v.object({ name: v.string() })])],
+    ['a union of ArkType', type({ a: 'bigint', b: 'string' }).or({ name: 'string' })],
+    ['a coerced bigint', z.object({ a: z.coerce.bigint(), b: z.string() })],
+  ])('is written and read as a bigint, as a small one is, with %s', async (_, schema) => {
+    const { encode, decode } = start(schema);
+    for (const a of [5n, -BIG, BigInt(SAME), BigInt(EXACT)]) {
+      expect(await encode({ a, b: 'x' })).toBe(`{"a":${a},"b":"x"}`);
+      expect(await decode(`{"a":${a},"b":${ID}}`)).toEqual({ a, b: ID });
+    }
+  });
+
+  test('is not written where a consumer would receive it rounded', async () => {
+    for (const schema of [zod(z.number()), z.looseObject({})])
+      await expect(start(schema).encode({ id: BIG })).rejects.toMatchObject({ issues: [{ path: 'id' }] });
+  });
+
+  test.each<[StandardSchema, string, string]>([
+    [z.bigint().max(5n), ID, 'Too big'],
+    [z.number().max(5), ID, 'Too big'],
+    [z.string().max(5), ID, 'Too big'],
+    [z.bigint(), '4503599627370497.5', 'expected bigint'],
+  ])('is rejected with the real issue (%#)', async (schema, source, message) => {
+    await expect(start(schema).decode(source)).rejects.toThrow(message);
   });
 
   test('does not hide the issue of an enclosing object, or what the schema throws', async () => {
@@ -155,6 +266,13 @@ describe('an integer that a number cannot hold', () => {
     expect(warnings).toEqual([]);
     for (const key of ['a', 'b']) expect(await decode(`{"${key}":[${ID}]}`)).toEqual({ [key]: [Number(ID)] });
     expect(warnings).toEqual([expect.stringMatching(/^a\[0\] in a value of orders is an integer .* rounded/)]);
+  });
+
+  test('costs no second parse if the schema leaves it out', async () => {
+    const { decode, warnings } = start(z.object({ n: z.number() }));
+    const parse = vi.spyOn(JSON, 'parse');
+    await decode(`{"n":1, "id" : -${ID}}`);
+    expect([parse.mock.calls.length, warnings]).toEqual([1, []]);
   });
 
   test('costs an ordinary value no second parse or validation', async () => {

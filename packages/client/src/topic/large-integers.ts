@@ -1,40 +1,42 @@
-// Finds the integers of a JSON text that are beyond Number.MAX_SAFE_INTEGER, with their digits.
+// Finds the integers of a JSON text with their digits, and what has become of them in a schema's output. Nothing here is
+// recursive, because JSON.parse takes any depth.
 
 /** The keys that lead to a part of a value. */
 export type Path = readonly PropertyKey[];
 
-/** An integer of a JSON text, as it is written there. */
-export class JsonInteger {
-  /** The digits, after a minus sign if there is one. */
+/** The position of an array, an object or an integer in a JSON value. */
+export interface Place {
+  readonly parent: Place | undefined;
+  readonly key: PropertyKey;
+  children?: Map<string, Place>;
+}
+
+/** A number without a fraction or an exponent. */
+export interface JsonInteger extends Place {
+  /** The digits as they are written, after a minus sign if there is one. */
   readonly text: string;
   /** What `JSON.parse` makes of it. */
   readonly number: number;
-  path: Path = [];
+}
 
-  constructor(text: string) {
-    this.text = text;
-    this.number = Number(text);
-  }
-
-  get digits(): string {
-    return this.text.replace('-', '');
-  }
-
-  /** Whether JavaScript prints the number with other digits. From 1e21 on, it prints an exponent in place of zeros. */
-  get isRounded(): boolean {
-    const [mantissa, exponent] = Math.abs(this.number).toExponential().split('e');
-    return mantissa!.replace('.', '').padEnd(Number(exponent) + 1, '0') !== this.digits;
-  }
+/** Whether the number neither has the integer's value nor prints with its digits. */
+export function isRounded(text: string): boolean {
+  const digits = text.replace('-', '');
+  const size = Number(digits);
+  if (!Number.isFinite(size)) return true;
+  if (String(size) === digits || BigInt(size) === BigInt(digits)) return false;
+  // From 1e21 on, JavaScript prints an exponent in place of zeros.
+  const [mantissa, exponent] = size.toExponential().split('e');
+  return mantissa!.replace('.', '').padEnd(Number(exponent) + 1, '0') !== digits;
 }
 
 /** Number.MAX_SAFE_INTEGER has this many digits. */
 const DIGITS_MIN = 16;
 /** It passes over fractions, timestamps in microseconds and quoted ids, which are common. */
 const LARGE_NUMBER = /(?<=(?:^|[\s:,[])-?)(?:\d{17}|9\d{15})/y;
-const INTEGER = /^(-?\d+)(?:\.0+)?$/;
 
 /** It runs for every record, so it looks only at every 16th character. It may also be true for digits inside a string. */
-export function mayHaveLargeIntegers(source: string): boolean {
+export function mayHaveLargeIntegers(source: string, matches?: (digits: string, start: number) => boolean): boolean {
   for (let at = DIGITS_MIN - 1; at < source.length; at += DIGITS_MIN) {
     if (!isDigit(source, at)) continue;
     let start = at;
@@ -42,7 +44,7 @@ export function mayHaveLargeIntegers(source: string): boolean {
     while (at < source.length && isDigit(source, at)) at++;
     if (at - start < DIGITS_MIN) continue;
     LARGE_NUMBER.lastIndex = start;
-    if (LARGE_NUMBER.test(source)) return true;
+    if (LARGE_NUMBER.test(source) && (matches?.(source.slice(start, at), start) ?? true)) return true;
   }
   return false;
 }
@@ -52,51 +54,108 @@ function isDigit(source: string, at: number): boolean {
   return code >= 0x30 && code <= 0x39;
 }
 
-/** `source` must be valid JSON. A number with a fraction or an exponent is a floating-point number, and is left out. */
-export function findLargeIntegers(source: string): JsonInteger[] {
-  const marked: unknown = JSON.parse(source, (_key, value: unknown, context?: { readonly source?: string }) => {
-    if (typeof value !== 'number' || Math.abs(value) <= Number.MAX_SAFE_INTEGER) return value;
-    const text = INTEGER.exec(context?.source ?? '')?.[1];
-    return text === undefined ? value : new JsonInteger(text);
-  });
-  const found: JsonInteger[] = [];
-  const path: PropertyKey[] = [];
-  const visit = (part: unknown): void => {
-    if (part instanceof JsonInteger) {
-      part.path = [...path];
-      found.push(part);
-    } else if (typeof part === 'object' && part !== null)
-      for (const [key, child] of Array.isArray(part) ? part.entries() : Object.entries(part)) {
-        path.push(key);
-        visit(child);
-        path.pop();
-      }
-  };
-  visit(marked);
-  return found;
+const KEY_BEFORE = /(?<=[{,]\s*"([^"\\]*)"\s*:\s*-?)/y;
+
+/** Returns the name of the field whose digits begin at `start`, unless it has none or has escapes. */
+export function keyBefore(source: string, start: number): string | undefined {
+  KEY_BEFORE.lastIndex = start;
+  return KEY_BEFORE.exec(source)?.[1];
 }
 
-/** The large integers that occur anywhere in a value. Signs are ignored. */
-export interface IntegersInValue {
-  readonly numbers: ReadonlySet<number>;
-  /** How often each occurs in bigints, strings and keys. */
-  readonly texts: ReadonlyMap<string, number>;
-}
+const TOKEN = /\\.|"|-?\d[\d.eE+-]*/g;
+const INTEGER = /^-?\d+$/;
 
-const PRINTED_INTEGER = /\d(?:\.\d+)?e\+\d+|\d{16,}/g;
+/** The integers of a valid JSON text. */
+export class JsonIntegers {
+  readonly all: JsonInteger[] = [];
+  readonly root: Place;
+  readonly #source: string;
+  /** A parent comes before its children. */
+  readonly #places: Place[] = [];
 
-/** Searches a schema's output, which may have any shape, and may be circular. */
-export function integersIn(value: unknown): IntegersInValue {
-  const [numbers, texts] = [new Set<number>(), new Map<string, number>()];
-  const objects = new Set<object>([[value]]);
-  for (const object of objects) {
-    const isCollection = Array.isArray(object) || object instanceof Map || object instanceof Set;
-    for (const part of isCollection ? object : Object.entries(object).flat()) {
-      if (typeof part === 'number') numbers.add(Math.abs(part));
-      else if (typeof part === 'string' || typeof part === 'bigint')
-        for (const text of String(part).match(PRINTED_INTEGER) ?? []) texts.set(text, (texts.get(text) ?? 0) + 1);
-      else if (typeof part === 'object' && part !== null && !(part instanceof Uint8Array)) objects.add(part);
-    }
+  constructor(source: string) {
+    this.#source = source;
+    let isInString = false;
+    const quoted = source.replace(TOKEN, (token) => {
+      if (token === '"') isInString = !isInString;
+      return !isInString && INTEGER.test(token) ? `"${token}"` : token;
+    });
+    const open: [place: Place, parsed: object, texts: object][] = [];
+    const visit = (parent: Place | undefined, key: PropertyKey, parsed: unknown, text: unknown): void => {
+      let place: Place = { parent, key };
+      if (typeof parsed === 'object' && parsed !== null) open.push([place, parsed, text as object]);
+      else if (typeof parsed === 'number' && typeof text === 'string') {
+        const integer = { parent, key, text, number: parsed };
+        this.all.push(integer);
+        place = integer;
+      } else if (parent !== undefined) return;
+      this.#places.push(place);
+      if (parent === undefined) return;
+      parent.children ??= new Map();
+      parent.children.set(String(key), place);
+    };
+    visit(undefined, '', JSON.parse(source), JSON.parse(quoted));
+    for (const [place, parsed, texts] of open)
+      for (const key of Array.isArray(parsed) ? parsed.keys() : Object.keys(parsed))
+        visit(place, key, Reflect.get(parsed, key), Reflect.get(texts, key));
+    this.root = this.#places[0]!;
   }
-  return { numbers, texts };
+
+  /** Returns what `value`, which may have another shape than the text, has at each place. */
+  partsOf(value: unknown): Map<Place, unknown> {
+    const parts = new Map<Place, unknown>([[this.root, value]]);
+    for (const place of this.#places) {
+      const holder = place.parent && parts.get(place.parent);
+      if (typeof holder === 'object' && holder !== null && Object.hasOwn(holder, place.key))
+        parts.set(place, Reflect.get(holder, place.key));
+    }
+    return parts;
+  }
+
+  /** Returns a new value of the text, in which these integers have the given forms. */
+  valueWith(forms: ReadonlyMap<JsonInteger, bigint | string>): unknown {
+    const parts = this.partsOf(JSON.parse(this.#source));
+    for (const [{ parent, key }, form] of forms) {
+      if (parent === undefined) return form;
+      Reflect.set(parts.get(parent) as object, key, form);
+    }
+    return parts.get(this.root);
+  }
+}
+
+export function pathTo(place: Place): Path {
+  const keys: PropertyKey[] = [];
+  for (let step = place; step.parent !== undefined; step = step.parent) keys.push(step.key);
+  return keys.reverse();
+}
+
+const PRINTED_INTEGER = /\d(?:\.\d+)?e\+\d+|[1-9]\d{15,}|Infinity/g;
+
+/**
+ * Returns the numbers in a value, which may have any shape and be circular. It also returns, as strings, the large
+ * integers in its bigints, strings and keys. Signs are ignored. It adds the names of all fields to `keys`.
+ */
+export function integersIn(value: unknown, keys?: Set<string>): Set<number | string> {
+  const found = new Set<number | string>();
+  const objects = new Set<object>();
+  const visit = (part: unknown): void => {
+    if (typeof part === 'number') found.add(Math.abs(part));
+    else if (
+      typeof part === 'bigint' ||
+      (typeof part === 'string' && (part.length >= DIGITS_MIN || /e\+|Inf/.test(part)))
+    )
+      for (const text of String(part).match(PRINTED_INTEGER) ?? []) found.add(text);
+    else if (typeof part === 'object' && part !== null && !ArrayBuffer.isView(part)) objects.add(part);
+  };
+  visit(value);
+  for (const object of objects) {
+    if (Array.isArray(object) || object instanceof Map || object instanceof Set) for (const part of object) visit(part);
+    else
+      for (const key of Object.keys(object)) {
+        keys?.add(key);
+        visit(key);
+        visit(Reflect.get(object, key));
+      }
+  }
+  return found;
 }

@@ -9,24 +9,26 @@ export interface Stringified {
   readonly losses: readonly SchemaIssue[];
   /** The first Buffer or typed array. The text has all its content, but a consumer receives a plain object. */
   readonly binary?: { readonly path: Path; readonly type: string } | undefined;
+  /** Whether the text has the digits of a bigint. */
+  readonly hasBigints?: boolean;
 }
 
 const NO_LOSSES: readonly SchemaIssue[] = [];
 
-/** Throws a TypeError if the value as a whole has no JSON form. */
-export function stringifyJson(value: unknown): Stringified {
+/** Throws a TypeError if the value as a whole has no JSON form. A bigint is a loss unless `writesBigints`. */
+export function stringifyJson(value: unknown, writesBigints: boolean): Stringified {
   let source: string | undefined;
   try {
     source = JSON.stringify(value);
   } catch (error) {
     // The error for a bigint has no path.
-    const inspected = inspect(value);
-    if (inspected.losses.length === 0) throw error;
+    const inspected = inspect(value, writesBigints);
+    if (inspected.losses.length === 0 && !inspected.hasBigints) throw error;
     return inspected;
   }
   if (source === undefined) throw new TypeError(`${typeName(value)} has no JSON form`);
   const isFaithful = !source.includes('null') && !source.includes('{}') && isPlain(value);
-  return isFaithful ? { source, losses: NO_LOSSES } : { ...inspect(value), source };
+  return isFaithful ? { source, losses: NO_LOSSES } : { ...inspect(value, writesBigints), source };
 }
 
 /** Whether the value consists of primitives, Dates, arrays and plain objects. It costs far less than `inspect`. */
@@ -39,11 +41,16 @@ function isPlain(value: unknown): boolean {
   return true;
 }
 
-function inspect(value: unknown): Stringified {
+function inspect(value: unknown, writesBigints: boolean): Stringified {
+  let hasBigints = false;
   const losses: SchemaIssue[] = [];
   let binary: Stringified['binary'];
   const paths = new Map<unknown, Path>();
   const source = JSON.stringify(value, function (this: Record<string, unknown>, key: string, converted: unknown) {
+    if (typeof converted === 'bigint' && writesBigints) {
+      hasBigints = true;
+      return (JSON as JSON & { rawJSON(text: string): unknown }).rawJSON(String(converted));
+    }
     const isItem = Array.isArray(this);
     const given = this[key];
     const lost = describeLoss(given, converted, isItem);
@@ -58,10 +65,10 @@ function inspect(value: unknown): Stringified {
     paths.set(converted, path);
     return converted;
   });
-  return { source, losses, binary };
+  return { source, losses, binary, hasBigints };
 }
 
-const BIGINT = 'a BigInt; convert it with String()';
+const BIGINT = 'a BigInt; pass json() a schema that takes a bigint there, or convert it with String()';
 
 /** `converted` is the result of the value's `toJSON` method, if it has one. */
 function describeLoss(given: unknown, converted: unknown, isItem: boolean): string | undefined {

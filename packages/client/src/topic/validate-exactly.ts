@@ -1,185 +1,187 @@
-// A Standard Schema does not reveal the types of its fields. So each large integer is offered to it as a number, then as a
-// bigint, then as a string, and the schema's issues and output show which of these it takes.
+// A Standard Schema does not reveal the types of its fields. So it first gets the value of JSON.parse. It gets an integer
+// as a bigint or a string only if it has rejected the number, or if its output has the integer with wrong digits.
 import { andThen, isPromise } from '../maybe-promise.ts';
 import {
-  findLargeIntegers,
-  type IntegersInValue,
   integersIn,
-  JsonInteger,
+  isRounded,
+  type JsonInteger,
+  JsonIntegers,
+  keyBefore,
   mayHaveLargeIntegers,
-  type Path,
+  type Place,
+  pathTo,
 } from './large-integers.ts';
-import { keysOf, type SchemaIssue, type SchemaResult, type StandardSchema } from './standard-schema.ts';
+import { expectsBigint, rejectedIntegers } from './rejected-integers.ts';
+import type { SchemaIssue, SchemaResult, StandardSchema } from './standard-schema.ts';
 
-/** All integers advance together, so only a schema that reports one issue at a time needs more validations. */
-const VALIDATIONS_MAX = 16;
+/** A later stage of a schema, such as a pipe, reports its issues only when the earlier one has none. */
+const CORRECTIONS_MAX = 3;
 const ROUNDED =
   'the integer is too large for a JavaScript number, which would round it; let the schema take a bigint or a string here';
 
-/** An integer that the schema takes in no exact form ends as a number again. */
-const NEXT_FORM = { first: 'bigint', bigint: 'string', string: 'last', last: 'last' } as const;
+/** `inexact` is the first integer that the output has rounded, or from whose rounded number the schema has made a field. */
+export type ExactResult<Value> = SchemaResult<Value> & { readonly inexact?: Place | undefined };
 
-interface Offer {
-  readonly integer: JsonInteger;
-  form: keyof typeof NEXT_FORM;
-  /** Whether an issue has had exactly its path. An issue of an enclosing object then has another cause. */
-  wasNamed?: boolean;
-  /** How often its digits occurred in the output that first had it rounded. Unless that rises, the schema took a fallback. */
-  copiesWhenRounded?: number;
-}
+type Forms = ReadonlyMap<JsonInteger, bigint | string>;
+/** Yields each value to validate, and receives the result or the error. */
+type Validations<Value, Result = ExactResult<Value>> = Generator<unknown, Result, SchemaResult<Value>>;
 
-type Outcome<Value> = SchemaResult<Value> & { readonly thrown?: { readonly error: unknown } };
-
-/**
- * Validates `parsed`, the value of the JSON text `source`. The schema receives an integer as a bigint or a string where
- * it takes one, and the result has an issue for each integer that would reach the output rounded.
- */
+/** Validates `parsed`, the value of the JSON text `source`. */
 export function validateExactly<Value>(
   schema: StandardSchema<unknown, Value>,
   source: string,
   parsed: unknown,
-): SchemaResult<Value> | Promise<SchemaResult<Value>> {
-  const integers = mayHaveLargeIntegers(source) ? findLargeIntegers(source) : [];
-  if (integers.length > 0) return new Negotiation(schema, source, integers).validate();
-  return andThen(schema['~standard'].validate(parsed), (result) =>
-    result.issues?.some(wantsBigint) ? new Negotiation(schema, source, []).continueAfter(result) : result,
+): ExactResult<Value> | Promise<ExactResult<Value>> {
+  const first = schema['~standard'].validate(parsed);
+  return andThen(first, (result) => {
+    if (!mayHaveLargeIntegers(source) && (result.issues === undefined || !expectsBigint(result.issues))) return result;
+    if (result.issues === undefined && leavesOutAll(source, result.value)) return result;
+    const validations = correct(source, result);
+    return run(schema, validations, validations.next(), isPromise(first));
+  });
+}
+
+/** Whether the output has neither the name nor a wrong form of any large integer. It saves parsing the text again. */
+function leavesOutAll(source: string, output: unknown): boolean {
+  const keys = new Set<string>();
+  const found = integersIn(output, keys);
+  return !mayHaveLargeIntegers(source, (text, start) => {
+    const key = keyBefore(source, start);
+    return key === undefined || keys.has(key) || hasWrongForm(found, { text, number: Number(text) });
+  });
+}
+
+/** Gives the integers that the schema has rejected the form that it expects. */
+function* correct<Value>(source: string, first: SchemaResult<Value>): Validations<Value> {
+  const integers = new JsonIntegers(source);
+  const forms = new Map<JsonInteger, bigint | string>();
+  const guesses: JsonInteger[] = [];
+  let result = first;
+  for (let round = 0; result.issues !== undefined; round++) {
+    const rejected = rejectedIntegers(integers, result.issues);
+    if (guesses.some((integer) => rejected.has(integer))) return first;
+    const count = forms.size;
+    for (const [integer, expected] of rejected) {
+      if (forms.has(integer) || (expected !== 'bigint' && Number.isSafeInteger(integer.number))) continue;
+      forms.set(integer, expected === 'bigint' ? BigInt(integer.text) : integer.text);
+      if (expected === undefined) guesses.push(integer);
+    }
+    if (forms.size === count || round === CORRECTIONS_MAX) return result;
+    result = yield integers.valueWith(forms);
+  }
+  return yield* keepDigits(source, integers, forms, result.value);
+}
+
+/** Replaces the valid output `value` if it has a large integer with wrong digits, and the schema takes an exact form. */
+function* keepDigits<Value>(source: string, integers: JsonIntegers, forms: Forms, value: Value): Validations<Value> {
+  const large = integers.all.filter((integer) => !Number.isSafeInteger(integer.number) && !forms.has(integer));
+  if (large.length === 0) return { value };
+  const found = integersIn(value);
+  const suspects = large.filter((integer) => hasWrongForm(found, integer));
+  if (suspects.length === 0) return { value, inexact: convertedIn(integers, value, large.filter(isLost)) };
+
+  const attempt = (changes: Forms) => tolerantly<Value>(integers.valueWith(new Map([...forms, ...changes])));
+  const fields = integers.partsOf(value);
+  // Several integers may round to the same number, so an integer's own field says more than the whole output.
+  const isWrongIn = (integer: JsonInteger, part: unknown) => hasWrongForm(integersIn(part), integer);
+  const isPrinted = (integer: JsonInteger, part = fields.get(integer)) =>
+    (typeof part === 'string' || typeof part === 'bigint') && isWrongIn(integer, part);
+  const isKept = (integer: JsonInteger) =>
+    isLost(integer) && found.has(Math.abs(integer.number)) && !isPrinted(integer);
+  const isComputed = (integer: JsonInteger, part = fields.get(integer)) =>
+    part instanceof Date || (part !== undefined && typeof part !== 'object' && !isWrongIn(integer, part));
+  let changes: Forms = new Map(suspects.map((integer) => [integer, integer.text]));
+  let result = yield* attempt(changes);
+  let numbersOnly = new Set<JsonInteger>();
+  if (result.issues !== undefined || suspects.some(isKept)) {
+    const noString = rejectedIntegers(integers, result.issues);
+    const asBigints = yield* attempt(new Map(suspects.map((integer) => [integer, BigInt(integer.text)])));
+    const noBigint = rejectedIntegers(integers, asBigints.issues);
+    numbersOnly = new Set(suspects.filter((integer) => noString.has(integer) && noBigint.has(integer)));
+    // A field that takes anything keeps its number: the application may not know of it, and JSON.stringify rejects a bigint.
+    const exact = suspects.filter((one) =>
+      noString.has(one) ? !noBigint.has(one) : noBigint.has(one) || !isKept(one),
+    );
+    changes = new Map(exact.map((integer) => [integer, noString.has(integer) ? BigInt(integer.text) : integer.text]));
+    result = changes.size === 0 ? { value } : yield* attempt(changes);
+  }
+  // An exact form that leads to an issue or to a fallback is no improvement.
+  if (result.issues !== undefined || convertedIn(integers, result.value, [...changes.keys()]) !== undefined)
+    result = { value };
+
+  const output = integersIn(result.value);
+  for (const written of integersIn(source)) output.delete(written);
+  const wrong = suspects.filter((integer) => hasWrongForm(output, integer));
+  const lost = wrong.filter((integer) => numbersOnly.has(integer) && isLost(integer) && !isComputed(integer));
+  if (lost.length > 0) return { issues: lost.map((integer) => ({ path: pathTo(integer), message: ROUNDED })) };
+  const inexact =
+    wrong.find((integer) => !changes.has(integer)) ??
+    wrong[0] ??
+    convertedIn(integers, result.value, large.filter(isLost));
+  return { value: result.value, inexact };
+}
+
+function isLost({ text }: Pick<JsonInteger, 'text'>): boolean {
+  return isRounded(text);
+}
+
+/** Even a number that is not rounded has other digits either in `String(number)` or in `BigInt(number)`. */
+function hasWrongForm(found: ReadonlySet<number | string>, integer: Pick<JsonInteger, 'text' | 'number'>): boolean {
+  const size = Math.abs(integer.number);
+  const printed = Number.isFinite(size) ? [String(size), String(BigInt(size))] : [String(size)];
+  if (found.has(size) && isLost(integer)) return true;
+  return printed.some((digits) => found.has(digits) && digits !== integer.text.replace('-', ''));
+}
+
+/** Returns the first candidate whose field is in the output although its digits are not. */
+function convertedIn(integers: JsonIntegers, output: unknown, candidates: readonly JsonInteger[]): Place | undefined {
+  if (candidates.length === 0) return undefined;
+  const parts = integers.partsOf(output);
+  const present = candidates.filter((integer) => parts.has(integer));
+  const found = present.length > 0 ? integersIn(output) : undefined;
+  return present.find(({ text }) => !found?.has(text.replace('-', '')));
+}
+
+/** A transformation may throw for a type that it does not expect. */
+function* tolerantly<Value>(input: unknown): Validations<Value, SchemaResult<Value>> {
+  try {
+    return yield input;
+  } catch (error) {
+    if (Object(error).retriable === true) throw error;
+    return { issues: [] };
+  }
+}
+
+function run<Value>(
+  schema: StandardSchema<unknown, Value>,
+  validations: Validations<Value>,
+  step: IteratorResult<unknown, ExactResult<Value>>,
+  isAsync: boolean,
+): ExactResult<Value> | Promise<ExactResult<Value>> {
+  if (step.done) return step.value;
+  let result: SchemaResult<Value> | Promise<SchemaResult<Value>>;
+  try {
+    result = isAsync ? validateAsync(schema, step.value) : schema['~standard'].validate(step.value);
+  } catch (error) {
+    return run(schema, validations, validations.throw(error), isAsync);
+  }
+  if (!isPromise(result)) return run(schema, validations, validations.next(result), isAsync);
+  return Promise.resolve(result).then(
+    (settled) => run(schema, validations, validations.next(settled), true),
+    (error) => run(schema, validations, validations.throw(error), true),
   );
 }
 
-class Negotiation<Value> {
-  readonly #schema: StandardSchema<unknown, Value>;
-  readonly #source: string;
-  readonly #offers: Map<string, Offer>;
-  /** The source may contain the digits of a rounded integer in its own right. */
-  readonly #written: IntegersInValue['texts'];
-  /** The numbers of the integers that JavaScript prints with their own digits. */
-  readonly #faithful: ReadonlySet<number>;
-  #validations = 0;
-  #hasProbed = false;
-
-  constructor(schema: StandardSchema<unknown, Value>, source: string, integers: readonly JsonInteger[]) {
-    this.#schema = schema;
-    this.#source = source;
-    this.#offers = new Map(integers.map((integer) => [idOf(integer.path), { integer, form: 'first' }]));
-    this.#written = integersIn(source).texts;
-    this.#faithful = new Set(integers.filter(({ isRounded }) => !isRounded).map(({ number }) => Math.abs(number)));
-  }
-
-  validate(): SchemaResult<Value> | Promise<SchemaResult<Value>> {
-    return andThen(this.#attempt(new Set()), (outcome) => this.continueAfter(outcome));
-  }
-
-  continueAfter(outcome: Outcome<Value>): SchemaResult<Value> | Promise<SchemaResult<Value>> {
-    if (outcome.issues !== undefined) {
-      this.#offerSafeIntegers(outcome.issues);
-      if (this.#advance(this.#blamedBy(outcome.issues, [...this.#offers.values()]))) return this.validate();
-      if (outcome.thrown !== undefined) throw outcome.thrown.error;
-      return outcome;
-    }
-    const output = integersIn(outcome.value);
-    const offers = [...this.#offers.values()].filter(({ integer }) => !Number.isSafeInteger(integer.number));
-    const rounded = offers.filter((offer) => this.#isRoundedIn(output, offer));
-    const copiesOf = ({ integer }: Offer) => output.texts.get(integer.digits) ?? 0;
-    for (const offer of rounded) offer.copiesWhenRounded ??= copiesOf(offer);
-    const dropped = offers.filter(
-      (offer) => offer.form !== 'last' && copiesOf(offer) <= (offer.copiesWhenRounded ?? -1),
-    );
-    const wrong = [...new Set([...rounded, ...dropped])];
-    if (this.#advance(wrong)) return this.validate();
-    const lost = wrong.filter(({ integer }) => integer.isRounded);
-    if (lost.length > 0) return { issues: lost.map(({ integer }) => ({ path: integer.path, message: ROUNDED })) };
-    const unseen = offers.filter(
-      ({ form, integer }) => form === 'first' && !output.numbers.has(Math.abs(integer.number)),
-    );
-    return unseen.length === 0 || this.#hasProbed ? outcome : this.#probe(unseen, outcome);
-  }
-
-  /**
-   * The schema has either left these integers out, or computed something from them, such as a hexadecimal id. Only in
-   * the second case does it reject a meaningless value in their place.
-   */
-  #probe(unseen: readonly Offer[], result: SchemaResult<Value>): SchemaResult<Value> | Promise<SchemaResult<Value>> {
-    this.#hasProbed = true;
-    return andThen(this.#attempt(new Set(unseen)), ({ issues = [] }) =>
-      this.#advance(this.#blamedBy(issues, unseen)) ? this.validate() : result,
-    );
-  }
-
-  /** A transformation may throw for a type that it does not expect, which counts as an issue of the whole value. */
-  #attempt(meaningless: ReadonlySet<Offer>): Outcome<Value> | Promise<Outcome<Value>> {
-    this.#validations++;
-    const root = { value: JSON.parse(this.#source) as unknown };
-    for (const offer of this.#offers.values()) {
-      const path = ['value', ...offer.integer.path];
-      const holder = partAt(root, path.slice(0, -1)) as Record<PropertyKey, unknown>;
-      holder[path.at(-1)!] = meaningless.has(offer) ? Object.create(null) : offered(offer);
-    }
-    const failed = (error: unknown): Outcome<Value> => {
-      if (Object(error).retriable === true) throw error;
-      return { issues: [{ message: 'the schema threw' }], thrown: { error } };
-    };
-    try {
-      const result = this.#schema['~standard'].validate(root.value);
-      return isPromise(result) ? Promise.resolve(result).catch(failed) : result;
-    } catch (error) {
-      return failed(error);
-    }
-  }
-
-  /** A field that takes a bigint must not depend on the size of its integer. */
-  #offerSafeIntegers(issues: readonly SchemaIssue[]): void {
-    const paths = issues.filter(wantsBigint).map(keysOf);
-    const parsed: unknown = paths.length > 0 && JSON.parse(this.#source);
-    for (const path of paths) {
-      const part = partAt(parsed, path);
-      if (!Number.isSafeInteger(part) || this.#offers.has(idOf(path))) continue;
-      this.#offers.set(idOf(path), { integer: Object.assign(new JsonInteger(String(part)), { path }), form: 'first' });
-    }
-  }
-
-  /** A union reports its own path, not that of the field which fits none of its alternatives. */
-  #blamedBy(issues: readonly SchemaIssue[], offers: readonly Offer[]): Offer[] {
-    const ids = new Set(issues.map((issue) => idOf(keysOf(issue))));
-    return offers.filter((offer) => {
-      const { path } = offer.integer;
-      if (!ids.has(idOf(path))) return !offer.wasNamed && path.some((_, end) => ids.has(idOf(path.slice(0, end))));
-      offer.wasNamed = true;
-      return true;
-    });
-  }
-
-  /** Returns whether there is anything new to offer. A safe integer is never offered as a string. */
-  #advance(offers: readonly Offer[]): boolean {
-    const open = offers.filter(
-      ({ form, integer }) => form === 'first' || (form !== 'last' && !Number.isSafeInteger(integer.number)),
-    );
-    if (this.#validations >= VALIDATIONS_MAX) return false;
-    for (const offer of open) offer.form = NEXT_FORM[offer.form];
-    return open.length > 0;
-  }
-
-  #isRoundedIn({ numbers, texts }: IntegersInValue, { integer, form }: Offer): boolean {
-    const size = Math.abs(integer.number);
-    const isNeighbor = this.#faithful.has(size) && (form === 'bigint' || form === 'string');
-    if (numbers.has(size) && integer.isRounded && !isNeighbor) return true;
-    const printed = Number.isFinite(size) ? [String(size), String(BigInt(size))] : [];
-    return printed.some((text) => texts.has(text) && !this.#written.has(text));
-  }
+interface ZodSchema<Value> {
+  safeParseAsync?(input: unknown): Promise<{ data: Value; error?: { issues: readonly SchemaIssue[] } }>;
 }
 
-function offered({ form, integer }: Offer): unknown {
-  if (form === 'bigint') return BigInt(integer.text);
-  return form === 'string' ? integer.text : integer.number;
-}
-
-function wantsBigint({ message }: SchemaIssue): boolean {
-  return /bigint/i.test(message);
-}
-
-function idOf(path: Path): string {
-  return JSON.stringify(path.map(String));
-}
-
-function partAt(value: unknown, path: Path): unknown {
-  return path.reduce((part, key) => (Object.hasOwn(Object(part), key) ? Object(part)[key] : undefined), value);
+/** zod's `validate` first runs a schema synchronously and drops a callback's promise, whose rejection ends the process. */
+async function validateAsync<Value>(
+  schema: StandardSchema<unknown, Value> & ZodSchema<Value>,
+  input: unknown,
+): Promise<SchemaResult<Value>> {
+  if (typeof schema.safeParseAsync !== 'function') return schema['~standard'].validate(input);
+  const { data, error } = await schema.safeParseAsync(input);
+  return error === undefined ? { value: data } : { issues: error.issues };
 }
