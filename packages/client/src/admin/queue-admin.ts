@@ -4,7 +4,6 @@ import { checkGroupAndTopics } from '../queue/queue-options.ts';
 import type { TopicPartition } from '../record.ts';
 import { shownOffset } from '../record.ts';
 import { type Permission, permissionHint } from '../required-permission.ts';
-import { isTopic } from '../topic/topic.ts';
 import { type CallOptions, callOptions, type OffsetResult } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
 import type { ClusterAdmin } from './cluster-admin.ts';
@@ -59,10 +58,7 @@ export class QueueAdmin {
   async createQueue(queue: NewQueue, options: CallOptions): Promise<void> {
     checkNewQueue(queue);
     checkOptions(options, callOptions);
-    const { group } = queue;
-    const topics = Array.isArray(queue.topics)
-      ? queue.topics.map((one) => (isTopic(one) ? one.name : one))
-      : queue.topics;
+    const { group, topics } = queue;
     checkGroupAndTopics({ group, topics: topics as string[] }, 'createQueue()');
     const { cluster } = this.#others;
     const resource = { type: 'group', name: group } as const;

@@ -20,7 +20,7 @@ export function checkNewQueue(queue: NewQueue): void {
     throw invalid('deadLetterTopic', "pass a name such as 'dlq.mail', or null to discard failed records");
   for (const option of ['maxAttempts', 'lockMs'] as const)
     if (queue[option] !== undefined && !Number.isSafeInteger(queue[option])) throw invalid(option, 'use an integer');
-  checkOptions(backoff, { initialMs: 'number', maxMs: 'number', jitter: 'number' });
+  checkOptions(backoff, { initialMs: 'number', maxMs: 'number', jitter: 'number' }, 'createQueue() with backoff.');
   const { jitter = 0 } = backoff;
   if (!(Number.isFinite(jitter) && jitter >= 0 && jitter <= 1))
     throw invalidConfig(`createQueue() with backoff.jitter=${jitter}`, 'use a number from 0 to 1');

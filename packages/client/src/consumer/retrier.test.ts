@@ -206,6 +206,7 @@ test.each<[object, string]>([
   [{ timeoutMs: 0 }, 'timeoutMs=0'],
   [{ timeoutMs: '5' }, 'timeoutMs="5" is a string'],
   [{ backoff: 1000 }, 'write { initialMs, maxMs, jitter }'],
+  [{ backoff: { jitter: '0.5' } }, 'run() with backoff.jitter="0.5" is a string'],
   [{ backoff: { jitter: 2 } }, 'backoff.jitter=2'],
   [{ backoff: { initialMs: -1 } }, 'backoff.initialMs=-1'],
   [{ backoff: { initalMs: 5 } }, 'did you mean initialMs?'],

@@ -174,7 +174,7 @@ function checkTransactionOptions(options: EveryOption): void {
 }
 
 export function checkBackoff(backoff: Backoff): void {
-  checkOptions(backoff, { initialMs: 'number', maxMs: 'number', jitter: 'number' });
+  checkOptions(backoff, { initialMs: 'number', maxMs: 'number', jitter: 'number' }, 'run() with backoff.');
   for (const [name, value] of Object.entries(backoff)) {
     const isFraction = name === 'jitter';
     if (value === undefined || (Number.isFinite(value) && value >= 0 && (!isFraction || value <= 1))) continue;

@@ -31,17 +31,22 @@ const clientHints: ReadonlyMap<string, string> = new Map([
 /**
  * Throws INVALID_CONFIG for an unknown option. `known` has a key for each valid option, so the compiler reports a
  * missing one. An option that is marked `'number'` must not be a string, as it is when it comes from `process.env`.
+ * `prefix` precedes the name of such an option in the message.
  */
 export function checkOptions<Options extends object>(
   options: Options,
   known: Readonly<Record<keyof NoInfer<Options>, true | 'number'>>,
+  prefix = '',
 ): void {
   const names = Object.keys(known);
   checkAreOptions(options, `{ ${names.join(', ')} }`);
   for (const [option, value] of Object.entries(options)) {
     if (value !== undefined && !names.includes(option)) throw unknownOption(option, names, names);
     if (typeof value === 'string' && known[option as keyof Options] === 'number')
-      throw invalidConfig(`${option}=${JSON.stringify(value)} is a string`, 'pass a number; Number() converts digits');
+      throw invalidConfig(
+        `${prefix}${option}=${JSON.stringify(value)} is a string`,
+        'pass a number; Number() converts digits',
+      );
   }
 }
 
