@@ -67,11 +67,11 @@ class RoutingAgent extends Agent {
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(), waitMs);
     const toProxy = { headers: proxy.headers, secureContext, signal: AbortSignal.any([closed, late.signal]) };
-    const agent = new (options.secureEndpoint ? HttpsProxyAgent : HttpProxyAgent)(proxy.url, toProxy);
+    const agent: Agent = new (options.secureEndpoint ? HttpsProxyAgent : HttpProxyAgent)(proxy.url, toProxy);
     let status: number | undefined;
     agent.once('proxyConnect', ({ statusCode }) => (status = statusCode));
     try {
-      const socket = await agent.connect(request, options);
+      const socket = (await agent.connect(request, options)) as Socket;
       if (!options.secureEndpoint && proxy.url.protocol === 'https:') await once(socket, 'secureConnect');
       if (status === undefined || status === 200) return socket;
       throw new Error(`it rejects a tunnel to ${options.host}:${options.port} with HTTP ${status}`);
