@@ -26,7 +26,8 @@ export function withoutListenerName(address: string): string {
 
 /** Whether the `NAME://` before an address promises an encrypted connection. */
 export function promisesTls(address: string): boolean {
-  return /^(?:(?:sasl[_-]|kafka\+)?ssl|tls|https|grpcs):\/\//i.test(address);
+  const name = LISTENER_NAME.exec(address)?.[0] ?? '';
+  return /(?:^|(?<!non?)[_+.-])(?:ssl|tls|https|grpcs)[_+.:-]/i.test(name);
 }
 
 /**

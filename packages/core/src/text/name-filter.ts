@@ -1,4 +1,5 @@
 import { NamePattern } from './name-pattern.ts';
+import { withWildcards } from './pattern-mistakes.ts';
 import { PatternSyntaxError } from './pattern-syntax.ts';
 
 /** Accepts the names that match one of the included patterns as a whole, and none of the excluded ones. */
@@ -37,6 +38,6 @@ function compile(pattern: string): NamePattern {
 }
 
 function hintFor(pattern: string): string {
-  if (pattern.startsWith('*')) return `; write '.${pattern}' to match any characters`;
+  if (pattern.startsWith('*')) return `; write '${withWildcards(`.${pattern}`)}' to match any characters`;
   return /\(\?<?!/.test(pattern) ? '; leave names out with --exclude, or with --exclude-groups for groups' : '';
 }

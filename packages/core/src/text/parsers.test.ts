@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { addressesOf } from '../address.ts';
+import { addressesOf, promisesTls } from '../address.ts';
 import { byteSizeOf, durationOf, idsOf, keywordOf, listOf, logEdgeOf, partitionsOf, wordsOf } from './index.ts';
 import { NameFilter } from './name-filter.ts';
 
@@ -108,6 +108,29 @@ test('a long malformed text takes linear time', () => {
     expect(partitionsOf(text, 'partition')).toBeDefined();
   }
 });
+
+test.each([
+  ['*', '.*'],
+  ['*-eu', '.*-eu'],
+  ['*pii*', '.*pii.*'],
+  ['*pii*v*', '.*pii.*v.*'],
+  ['*pii.*', '.*pii.*'],
+])('the error about the pattern %s suggests %s', (pattern, meant) =>
+  expect(() => new NameFilter([pattern])).toThrow(`write '${meant}' to`),
+);
+
+test.each([
+  ['SSL_INTERNAL', true],
+  ['EXTERNAL_SSL', true],
+  ['client-tls', true],
+  ['INTERNAL_SASL_SSL', true],
+  ['kafka+ssl', true],
+  ['NO_SSL', false],
+  ['CLASSLESS', false],
+  ['INTERNAL', false],
+])('whether the listener name %s promises TLS is %s', (name, promises) =>
+  expect(promisesTls(`${name}://ssl.example:9093`)).toBe(promises),
+);
 
 test.each([
   ['^(?!pii).*', /a lookahead.*--exclude/],

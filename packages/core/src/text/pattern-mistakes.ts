@@ -73,7 +73,8 @@ function alternativesOf(pattern: string): string[] {
   return /[([]|\\[Q|]|^\//.test(inner) ? [pattern] : inner.split('|').filter((part) => part !== '');
 }
 
-function withWildcards(pattern: string): string {
+/** Translates each `*` that follows a literal character as a shell would read it. */
+export function withWildcards(pattern: string): string {
   const tokens = pattern.match(TOKENS) ?? [];
   return tokens.map((token, at) => (token === '*' && LITERAL.test(tokens[at - 1] ?? '') ? '.*' : token)).join('');
 }
