@@ -84,12 +84,17 @@ const logDirsOf = (given: unknown) =>
 
 test('log_dirs names a directory for the replica at its position', () => {
   const move = { topic: 'web', partition: 0, broker: 2, path: '/b' };
-  expect(logDirsOf(['ANY', '/b'])).toEqual([move]);
+  for (const any of ['ANY', null]) expect(logDirsOf([any, '/b'])).toEqual([move]);
   expect(parsePlan('plan.json', JSON.stringify({ reassignments: [], logDirMoves: [move] })).logDirs).toEqual([move]);
-  for (const none of [undefined, null, [], ['any'], 'any']) expect(logDirsOf(none)).toEqual([]);
+  for (const none of [undefined, null, [], [null], ['any'], 'any']) expect(logDirsOf(none)).toEqual([]);
 });
 
-test.each([[['/b']], [['/a', '/b', '/c']], ['/a,/b'], [[null, '/b']], [[0, 1]], [{ 4: '/b' }]])(
+test.each(['logDirs', 'log-dirs', 'logdirs', 'log_dir', 'LOG_DIRS', 'log.dirs'])('the key %s is not ignored', (key) => {
+  const text = JSON.stringify({ partitions: [{ topic: 'web', partition: 0, replicas: [4], [key]: ['/b'] }] });
+  expect(() => parsePlan('plan.json', text)).toThrow(`web-0: ${key} is unknown; write log_dirs`);
+});
+
+test.each([[['/b']], [['/a', '/b', '/c']], ['/a,/b'], [['', '/b']], [[' ', 'any']], [[0, 1]], [{ 4: '/b' }]])(
   'log_dirs %j is rejected',
   (given) =>
     expect(() => logDirsOf(given)).toThrow('plan.json: web-0: log_dirs needs a path or "any" for each replica'),

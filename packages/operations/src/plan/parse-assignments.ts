@@ -60,13 +60,16 @@ export function parsePlan(file: string, text: string): Plan {
   return { assignments, logDirs };
 }
 
-/** Pairs the entries of `log_dirs` with the replicas. The word `any` leaves the choice to the broker. */
+/** Pairs the entries of `log_dirs` with the replicas. The word `any`, or null, leaves the choice to the broker. */
 function logDirsOf(entry: Entry, wrong: (what: string) => Error): ReplicaLogDir[] {
   const { topic, partition, replicas, removing = [] } = entry;
-  const paths = [entry.log_dirs ?? []].flat();
+  const misspelled = Object.keys(entry).find((key) => key !== 'log_dirs' && /^log[\W_]?dirs?$/i.test(key));
+  if (misspelled !== undefined) throw wrong(`${partitionName(entry)}: ${misspelled} is unknown; write log_dirs`);
+  const paths = [entry.log_dirs ?? []].flat().map((path: unknown) => path ?? 'any');
   const isAny = (path: unknown) => typeof path === 'string' && keywordOf(path, ['any']) !== undefined;
+  const isPath = (path: unknown): path is string => typeof path === 'string' && path.trim() !== '';
   if (paths.every(isAny)) return [];
-  if (paths.length !== replicas.length || !paths.every((path) => typeof path === 'string'))
+  if (paths.length !== replicas.length || !paths.every(isPath))
     throw wrong(`${partitionName(entry)}: log_dirs needs a path or "any" for each replica, in the order of replicas`);
   return replicas.flatMap((broker, index) =>
     isAny(paths[index]) || removing.includes(broker) ? [] : { topic, partition, broker, path: paths[index]! },
