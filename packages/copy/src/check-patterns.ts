@@ -50,10 +50,12 @@ function findingsOf(
 ): PatternFindings {
   const describe = (pattern: string) => `'${pattern}' ${noMatch[kind]}${suggestPattern(pattern, names)}`;
   const [missing, unmatched] = [new Set(missingNames(filter.included, selected)), new Set(filter.unmatched(selected))];
+  // One alternative of a regular expression may well be unused, so only a name that is given alone is a fault.
+  const named = missing.intersection(new Set(filter.included));
   return {
-    faults: [...missing].map(describe),
+    faults: [...named].map(describe),
     warnings: [
-      ...[...unmatched.difference(missing)].map(describe),
+      ...[...missing.union(unmatched).difference(named)].map(describe),
       ...wildcardWarnings(filter.included.filter((pattern) => !unmatched.has(pattern))),
       ...exclusionWarnings(kind, filter.excluded, names),
     ],

@@ -27,7 +27,7 @@ export { isLoopback } from './loopback.ts';
 export * from './machine.ts';
 export { mapConcurrently } from './map-concurrently.ts';
 export { INSTALL_PARTS, missingPart } from './missing-part.ts';
-export { mistakenTime } from './mistaken-time.ts';
+export { isInFuture, mistakenTime } from './mistaken-time.ts';
 export * from './ports.ts';
 export * from './regions.ts';
 export * from './replica-map.ts';

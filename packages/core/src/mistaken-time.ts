@@ -4,6 +4,8 @@ const MISTAKEN_FROM = Date.UTC(5000, 0);
 /** Milliseconds per second, microsecond and nanosecond. */
 const MS_OF_UNITS = [1e3, 1e-3, 1e-6];
 const NEAR_MS = 20 * 365 * 86_400_000;
+/** Clocks differ a little, so a time is in the future only beyond this margin. */
+const CLOCK_SKEW_MS = 60_000;
 
 /**
  * Detects a timestamp that is close to `now` only in another unit than milliseconds, and returns a message with the
@@ -16,6 +18,10 @@ export function mistakenTime(time: number, now: number): string | undefined {
   );
   if (intended === undefined) return undefined;
   return `${time} ms are in the year ${yearOf(time)}; ${intended} is ${new Date(intended).toISOString().slice(0, 10)}`;
+}
+
+export function isInFuture(time: number, now: number): boolean {
+  return time > now + CLOCK_SKEW_MS;
 }
 
 /** Also works for times beyond the range of Date. */

@@ -60,9 +60,45 @@ test('--add-exclude keeps the default', async () => {
   expect(topics).toMatchObject([{ topic: 'heartbeats' }, { topic: 'orders' }, { topic: 'orders-eu' }]);
 });
 
-test.for(['orders,paymnts', 'orders|paymnts'])('a copy of %s to the end fails', async (topics) => {
-  const { code, stdout } = await copy('typo', `--topics ${topics} --json`);
+test('a copy to the end fails if a name selects nothing', async () => {
+  const { code, stdout } = await copy('typo', '--topics orders,paymnts --json');
   expect([code, JSON.parse(stdout).faults]).toEqual([1, [expect.stringContaining("'paymnts' selects no topic")]]);
+});
+
+test.for([
+  ['--topics orders|orders-us', "'orders-us' selects no topic"],
+  ['--topics ^(?:orders|orders-us)$', "'orders-us' selects no topic"],
+  ['--topics orders --groups (billing|shipping)', "'shipping' selects no group"],
+] as const)('a copy to the end only warns about the unused alternative in %s', async ([words, warning], { task }) => {
+  const { code, stderr } = await copy(task.id, words);
+  expect(code, stderr).toBe(0);
+  expect(stderr).toContain(warning);
+});
+
+test('a start that is probably a mistake causes one warning, from the SDK and from the command', async () => {
+  const definition = { name: 'when', prefix: 'when.', bootstrapServers: [source.bootstrap], topics: ['orders'] };
+  const warningsOf = async (start: number) =>
+    (await to.admin.createMirror({ ...definition, start }, { validateOnly: true })).warnings;
+  for (const [start, warning] of [
+    [2026, /in the year 1970/],
+    [20_260_131, /in the year 1970/],
+    [Math.floor(Date.now() / 1000), /in the year 1970; \d{13} is 2/],
+    [Date.now() * 1000, /in the year \d{5}; \d{13} is 2/],
+    [Date.parse('2162-01-01'), /2162-01-01T00:00:00.000Z is in the future/],
+    [Number.MAX_SAFE_INTEGER, /is in the future/],
+  ] as const)
+    expect(await warningsOf(start)).toEqual([expect.stringMatching(warning)]);
+  for (const start of [0, Date.now()]) expect(await warningsOf(start)).toEqual([]);
+  const { stderr } = await create('when', '--topics orders --start 2162-01-01 --dry-run');
+  expect(lines(stderr)).toEqual([expect.stringContaining('is in the future')]);
+});
+
+test('removing the last pattern of the topics causes a warning, and a list of topics may have blanks', async () => {
+  await create('last', '--topics orders,heartbeats');
+  const { stderr } = await mirror.run('alter last --remove-topics orders,heartbeats --dry-run');
+  expect(stderr).toContain('the mirror has no pattern for topics left');
+  const paused = await moldau(['mirror', 'pause', 'last', 'last.orders, last.heartbeats'], '', target.bootstrap);
+  expect(paused).toMatchObject({ code: 0, stdout: 'paused last.orders, last.heartbeats\n' });
 });
 
 test('a promotion of all topics names the one that never matched', async () => {
@@ -116,6 +152,10 @@ test('in a terminal, a replaced list that copies more needs a confirmation', asy
   expect((await mirror.describe('prompt')).options).toEqual(before);
   for (const words of ['--exclude= --dry-run', '--exclude __.*,pii-.*', '--exclude-groups= --yes'])
     expect(await alter(words, '\n')).toMatchObject({ code: 0, stderr: expect.not.stringContaining('Continue?') });
+  await mirror.ok('alter prompt --add-exclude-groups audit.*');
+  const words = 'mirror alter prompt --exclude-groups='.split(' ');
+  const redirected = await runInTerminal(words, '\n', target.bootstrap, { showsStderr: false });
+  expect(redirected).toMatchObject({ code: 0, stderr: expect.stringContaining("drops 'audit.*'") });
   expect(await topicsOf('prompt')).not.toContain('pii-users');
   expect(await alter('--exclude __.*', 'y\n')).toMatchObject({ code: 0, stderr: expect.stringContaining('Continue?') });
   expect(await topicsOf('prompt')).toContain('pii-users');

@@ -61,13 +61,19 @@ export function runInProcess(
 }
 
 /** Like `runInProcess`, with a standard input that claims to be a terminal. */
-export function runInTerminal(words: readonly string[], typed: string, bootstrap: string) {
+export function runInTerminal(words: readonly string[], typed: string, bootstrap: string, { showsStderr = true } = {}) {
   const stdin = Readable.from([Buffer.from(typed)], { objectMode: false });
-  return runWithInput(words, Object.assign(stdin, { isTTY: true }), bootstrap);
+  return runWithInput(words, Object.assign(stdin, { isTTY: true }), bootstrap, undefined, showsStderr);
 }
 
-async function runWithInput(words: readonly string[], stdin: Readable, bootstrap: string, translate?: Translate) {
-  const [stdout, stderr] = [new CapturedOutput(), new CapturedOutput()];
+async function runWithInput(
+  words: readonly string[],
+  stdin: Readable,
+  bootstrap: string,
+  translate?: Translate,
+  isTTY = false,
+) {
+  const [stdout, stderr] = [new CapturedOutput(), Object.assign(new CapturedOutput(), { isTTY })];
   const env = { ...process.env, ...(bootstrap !== '' && { MOLDAU_BOOTSTRAP: bootstrap }) };
   const once = () => process; // the command's signal handlers must not outlive it
   const code = await overrides.run({ stdin, stdout, stderr, env, once }, () => runAndReport(words, translate));

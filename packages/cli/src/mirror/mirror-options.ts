@@ -5,7 +5,7 @@ import { clusterAddresses, readKafkaClientFile } from '../client/kafka-client-fi
 import { type Arguments, INT16_MAX } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { parseByteSize } from '../terminal/byte-size.ts';
-import { parseTime } from '../terminal/parse-time.ts';
+import { readTime } from '../terminal/parse-time.ts';
 import { printNotice } from '../terminal/print.ts';
 import { parsePatterns } from './parse-patterns.ts';
 import { patterns } from './pattern-options.ts';
@@ -71,9 +71,10 @@ export async function mirrorChanges(args: MirrorArguments): Promise<MirrorChange
   };
 }
 
+/** The plan has a warning if the time is in the future. */
 function parseStart(text: string): 'earliest' | 'latest' | number {
   const edge = logEdgeOf(text);
-  if (edge === undefined) return parseTime('start', text);
+  if (edge === undefined) return readTime('start', text);
   return edge === 'beginning' ? 'earliest' : 'latest';
 }
 

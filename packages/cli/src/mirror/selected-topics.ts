@@ -1,3 +1,4 @@
+import { wordsOf } from '@moldau/core';
 import { connectOptions } from '../client/connect-options.ts';
 import { type Arguments, jsonOption } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
@@ -28,7 +29,7 @@ export function selectedTopics(args: Arguments<typeof selectionOptions, Selectio
 
 /** Returns undefined if no topic is named. Names may also be separated by commas. */
 export function namedTopics({ topics = [] }: SelectionWords): string[] | undefined {
-  return topics.length === 0 ? undefined : topics.flatMap((word) => word.split(',')).filter((name) => name !== '');
+  return topics.length === 0 ? undefined : wordsOf(topics);
 }
 
 /** Reports which topics a command has changed. */

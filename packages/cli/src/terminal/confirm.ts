@@ -2,6 +2,11 @@ import { createInterface } from 'node:readline/promises';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from './print.ts';
 
+/** Whether the user can see a prompt and respond to it. */
+export function canPrompt(): boolean {
+  return Boolean(process.stdin.isTTY && process.stderr.isTTY);
+}
+
 /** Shows a consequence on the terminal, and throws unless the user agrees to it. */
 export async function confirm(consequence: string): Promise<void> {
   printNotice(consequence);

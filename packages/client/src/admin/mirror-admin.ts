@@ -1,4 +1,4 @@
-import { checkIsList, checkOptions, invalidCall, MoldauError } from '@moldau/core';
+import { checkIsList, checkOptions, invalidCall, isInFuture, MoldauError, mistakenTime } from '@moldau/core';
 import { type messages, methods, type Sendable } from '@moldau/rpc';
 import type { Acl } from '@moldau/security';
 import { type CallOptions, type ChangeOptions, callOptions } from './admin-contract.ts';
@@ -75,7 +75,19 @@ export async function changeMirror(
   const { error, message, ...plan } = await callOperation(parts, Mirrors[method], request, options).catch(
     explainOldBroker,
   );
-  return plan;
+  const doubt = typeof all.start === 'number' ? doubtAboutStart(all.start, parts.ports.clock.wall()) : undefined;
+  return doubt === undefined ? plan : { ...plan, warnings: [...plan.warnings, doubt] };
+}
+
+function doubtAboutStart(start: number, now: number): string | undefined {
+  const mistake = mistakenTime(start, now);
+  if (mistake !== undefined) return `the start counts in ms since 1970: ${mistake}`;
+  const date = new Date(start);
+  if (isInFuture(start, now))
+    return `the start ${date.toJSON() ?? start} is in the future, so the topics that this change adds skip their existing records; check the date and its time zone`;
+  return start > 0 && date.getUTCFullYear() === 1970
+    ? `the start counts in ms since 1970: ${start} ms are in the year 1970, so no record is skipped`
+    : undefined;
 }
 
 /** The broker cannot reject an absent pattern, because a retried request finds its own removal done. */

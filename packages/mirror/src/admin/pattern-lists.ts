@@ -78,7 +78,11 @@ export async function patternWarnings(
   const names = excluded.length > 0 || !unmatched.isDisjointFrom(isNew) ? await all() : [];
   const noMatch = (pattern: string) =>
     `no ${kind} matches '${pattern}' so far; a pattern is a regular expression for the whole name, exclusions take precedence, and the source hides the ${kind}s for which it denies Describe${suggestPattern(pattern, names)}`;
+  const isEmptied = kind === 'topic' && mirror.topics.length === 0 && Boolean(request.remove?.topics.length);
   return [
+    ...(isEmptied
+      ? ['the mirror has no pattern for topics left, so it finds no new topic; --add-topics adds one']
+      : []),
     ...[...unmatched].map(noMatch),
     ...wildcardWarnings(included.filter((pattern) => !unmatched.has(pattern))),
     ...exclusionWarnings(kind, excluded, names),

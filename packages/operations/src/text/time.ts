@@ -1,4 +1,4 @@
-import { mistakenTime } from '@moldau/core';
+import { isInFuture, mistakenTime } from '@moldau/core';
 import { formatDuration } from './duration.ts';
 
 const DATE = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z|([+-]\d\d):?(\d\d))?)?$/i;
@@ -8,8 +8,6 @@ const DATE = /^(\d{4})-(\d\d)-(\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z
 const DATE_IN_DIGITS = /^(20\d\d)(0[1-9]|1[0-2])(0[1-9]|[12]\d|3[01])(?:(\d\d)(\d\d)(\d\d)?)?$/;
 /** A year, or a year and a month. Read as milliseconds, it would be in the first minutes of 1970. */
 const YEAR_IN_DIGITS = /^(199\d|20\d\d)(0[1-9]|1[0-2])?$/;
-/** Clocks differ a little, so a time is in the future only beyond this margin. */
-const CLOCK_SKEW_MS = 60_000;
 const FORM = 'give a time as 2026-01-31 or 2026-01-31T12:00 in UTC, as 2026-01-31T12:00+01:00, or in ms since 1970';
 
 /**
@@ -27,7 +25,7 @@ export function timeOf(text: string, now: number): number {
 
 /** Returns a warning if the time is in the future, which is usually a typo or a local time without its zone. */
 export function futureTimeWarning(time: number, now: number): string | undefined {
-  return time > now + CLOCK_SKEW_MS ? `the time is ${formatDuration(time - now)} in the future` : undefined;
+  return isInFuture(time, now) ? `the time is ${formatDuration(time - now)} in the future` : undefined;
 }
 
 function mistakenDate(text: string): string | undefined {

@@ -3,7 +3,7 @@ import { applyMirrorChange } from '../../mirror/apply-mirror-change.ts';
 import { lostExclusions } from '../../mirror/lost-exclusions.ts';
 import { mirrorChanges, mirrorOptions } from '../../mirror/mirror-options.ts';
 import { listEditOptions, listEdits, patterns } from '../../mirror/pattern-options.ts';
-import { confirm } from '../../terminal/confirm.ts';
+import { canPrompt, confirm } from '../../terminal/confirm.ts';
 
 export const options = {
   ...mirrorOptions,
@@ -30,7 +30,7 @@ export const help: Help = {
 /** Options that are not given keep their values. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<number> {
   const changes = { ...(await mirrorChanges(args)), ...listEdits(args) };
-  const mayPrompt = process.stdin.isTTY && !args.yes && (changes.exclude ?? changes.excludeGroups) !== undefined;
+  const mayPrompt = canPrompt() && !args.yes && (changes.exclude ?? changes.excludeGroups) !== undefined;
   return applyMirrorChange(args, 'altered', changes, async ({ admin }, options) => {
     if (mayPrompt && !options.validateOnly) {
       const [before] = await admin.describeMirrors({ names: [args.name] });
