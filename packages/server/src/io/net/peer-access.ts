@@ -3,6 +3,7 @@ import { NetworkTransport } from '@moldau/rpc/grpc';
 import { nodeListeners, wildcards } from '../../listeners.ts';
 import { isSecured } from '../../port-security.ts';
 import { openPortSecurity } from '../authentication/open-port-security.ts';
+import { storeRoute } from '../object-store/open-object-store.ts';
 import { systemClock } from '../process/clock.ts';
 import { systemRandom } from '../process/random.ts';
 import { SystemTimers } from '../process/timers.ts';
@@ -42,6 +43,10 @@ export class PeerAccess {
         'the peer port of this secured node has no credentials, so it accepts only the node itself',
         'set security.inter.broker.protocol to SSL, SASL_SSL or SASL_PLAINTEXT, and restart the node',
       );
+    // A command needs no object store, so this is a warning. The Job of the Helm chart fails an upgrade on its words.
+    await storeRoute(configuration).catch((error: Error) =>
+      logger.warn(`a node would not start with these settings: ${error.message}`),
+    );
     const security = await openPortSecurity({ configuration, logger }, listeners, noMetrics);
     return new PeerAccess(configuration, security);
   }

@@ -8,8 +8,16 @@ import {
 } from '@moldau/core';
 import { STORES_PREFIX } from '@moldau/tiering';
 import { objectStoreOf } from './object-store-of.ts';
+import type { S3Route } from './s3-route.ts';
 
 const LOOKUP_MS = 10_000;
+
+/** How a broker reaches its S3 server, if it has one. Throws a StartRefused for an unusable truststore or proxy. */
+export async function storeRoute(configuration: Configuration): Promise<S3Route | undefined> {
+  const url = configuration['remote.log.storage.url'];
+  const usesS3 = url !== null && storeLocation(url).kind === 's3' && configuration['process.roles'].includes('broker');
+  return usesS3 ? (await import('./s3-route.ts')).s3Route(configuration, process.env) : undefined;
+}
 
 /** The store of a starting broker, if it has one. Throws a StartRefused if its settings cannot be applied. */
 export async function openObjectStore(
@@ -20,7 +28,7 @@ export async function openObjectStore(
   const url = configuration['remote.log.storage.url'];
   if (url === null || !configuration['process.roles'].includes('broker')) return undefined;
   const isS3 = storeLocation(url).kind === 's3';
-  const route = isS3 ? (await import('./s3-route.ts')).s3Route(configuration, process.env) : undefined;
+  const route = await storeRoute(configuration);
   for (const warning of route?.warnings ?? []) logger.warn(warning);
   const store = objectStoreOf(configuration, undo, route)!;
   const unexpanded = isNewNode ? unexpandedStoreUrl(url) : undefined;
