@@ -119,7 +119,7 @@ describe.skipIf(helm === undefined || promtool === undefined)('the alerts of the
     });
 
     test('a release without the shared alerts compares its own targets with its own replicas', async () => {
-      const values = { replicas: 5, serviceMonitor: { enabled: true, alerts: false } };
+      const values = { replicas: 5, serviceMonitor: { enabled: true, alerts: false, podAlerts: true } };
       const second = rulesOf(await render(values, '--namespace', 'other')).map(({ spec }) => spec);
       const input = [...moldauCluster(CLUSTER, three(healthy)), ...secondCluster];
       await expectFiring(input, [['PodsMissing', { cluster: 'other/moldau' }, 5]], 1, [...rules, ...second]);
@@ -245,8 +245,8 @@ describe.skipIf(helm === undefined || promtool === undefined)('the alerts of the
     [{ enabled: false, podAlerts: true }, [], []],
     [{}, [], ['moldau', 'moldau-pods']],
     [{ podAlerts: false }, [], ['moldau']],
-    [{ alerts: false }, ['ServiceMonitor', 'PrometheusRule'], ['moldau-pods']],
-    [{ alerts: false }, ['ServiceMonitor'], []],
+    [{ alerts: false }, ['ServiceMonitor', 'PrometheusRule'], []],
+    [{ alerts: false }, [], []],
     [{ alerts: false, podAlerts: true }, ['ServiceMonitor'], ['moldau-pods']],
   ])('serviceMonitor %j with the CRDs %j renders the rules %j', async (monitor, kinds, names) => {
     const options = kinds.flatMap((kind) => ['--api-versions', `${CRD}/${kind}`]);

@@ -100,6 +100,21 @@ describe.skipIf(helm === undefined || !isWanted)('the settings of the Helm chart
     await expect(pods.resize(release, release, changes)).rejects.toThrow('a restarted pod could not rejoin');
   });
 
+  test('the Job fails a truststore that no node could open, although the cluster responds', async () => {
+    await using pods = await LocalPods.create({ 'store/truststore': secrets['tls/tls.key'] });
+    const installed = await render({ replicas: 1 });
+    await pods.start(installed, 0);
+    const tieredStorage = {
+      url: 's3://records',
+      endpoint: 'https://127.0.0.1:1',
+      truststore: { existingSecret: 'ca' },
+    };
+    const release = await render({ replicas: 1, tieredStorage });
+    await expect(pods.resize(release, installed)).rejects.toThrow(/truststore.*the upgrade has changed nothing/s);
+    const repaired = { 'store/truststore': secrets['tls/ca.crt'] };
+    expect(await pods.resize(release, installed, repaired)).toContain('ready for replicas=1');
+  });
+
   test('the first of two pods founds no cluster while the second is silent', async () => {
     await using pods = await LocalPods.create();
     const [two, three] = await Promise.all([2, 3].map((replicas) => render({ replicas })));

@@ -7,13 +7,24 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseProperties } from '../../packages/core/src/configuration/properties.ts';
 import { runProgram } from '../kit/run-program.ts';
-import { CHART, helm, type Manifest, parseRelease, type Release, render, renderText } from './kit/chart.ts';
+import {
+  CHART,
+  helm,
+  type Manifest,
+  parseRelease,
+  type Release,
+  render,
+  renderChart,
+  renderText,
+} from './kit/chart.ts';
+import { MANUAL } from './kit/documented-examples.ts';
 import { everyFeature } from './kit/every-feature.ts';
 import { LocalPods } from './kit/local-pods.ts';
 
 const DOMAIN = 'moldau-headless.streams.svc.cluster.local';
 const tls = { enabled: true, existingSecret: 'certificate' };
 const sasl = { enabled: true, existingSecret: 'admin' };
+const store = { url: 's3://records', endpoint: 'https://127.0.0.1:1' };
 
 const scratch = mkdtempSync(join(tmpdir(), 'moldau-chart-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -102,6 +113,17 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
     expect(release.get('StatefulSet', 'shop-logs').spec.template.metadata.labels).not.toMatchObject(selector);
   });
 
+  test("leaves the ids to OpenShift if the manual's values are in the values.yaml of a parent chart", async () => {
+    const parent = join(scratch, 'platform');
+    cpSync(CHART, join(parent, 'charts/moldau'), { recursive: true });
+    writeFileSync(join(parent, 'Chart.yaml'), JSON.stringify({ apiVersion: 'v2', name: 'platform', version: '1.0.0' }));
+    const [values] = /^podSecurityContext: .*/m.exec(readFileSync(MANUAL, 'utf8'))!;
+    writeFileSync(join(parent, 'values.yaml'), `moldau:\n  ${values}`);
+    const { pod, job } = parseRelease(await renderChart(parent, {}));
+    for (const { spec } of [pod, job.spec.template])
+      expect(Object.keys(spec.securityContext)).toEqual(['fsGroupChangePolicy', 'runAsNonRoot', 'seccompProfile']);
+  });
+
   test('gives the nodes their object store, with keys from a Secret or else with the role of the pod', async () => {
     const { url, endpoint } = everyFeature.tieredStorage;
     expect(configurationOf(await render({ tieredStorage: { url, endpoint } }))).toMatchObject({
@@ -145,11 +167,16 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
     [{ fullnameOverride: 'kafka' }, {}, 'from kafka to moldau'],
     [{}, { clusterDomain: 'example.test' }, 'keep the former clusterDomain'],
     [{ persistence: { volumes: 2 } }, {}, 'persistence.volumes from 2 to 1'],
+    [{ global: { storageClass: 'fast' } }, {}, 'set persistence.storageClass=fast'],
+    [{}, { persistence: { storageClass: 'fast' } }, 'and remove persistence.storageClass'],
+    [{}, { tieredStorage: { ...store, truststore: { existingSecret: 'ca' } } }, 'would reject the new settings'],
+    [{}, { tieredStorage: { ...store, proxy: { url: 'http://127.0.0.1:99999' } } }, 'would reject the new settings'],
   ])('fails the Job before an upgrade from %j to %j', async (before, after, reason) => {
     await using pods = await LocalPods.create({
       'sasl/username': 'a',
       'sasl/password': 'b',
       'sasl/node-password': 'c',
+      'store/truststore': 'no certificate',
     });
     await expect(pods.resize(await render(after), await render(before))).rejects.toThrow(reason);
   });

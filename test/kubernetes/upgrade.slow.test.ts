@@ -47,6 +47,19 @@ describe.skipIf(helm === undefined)('a release of the former chart', () => {
     formerFeatures,
     { replicas: 1, tieredStorage: { url }, extraEnv: [{ name: 'KAFKA_NUM_PARTITIONS', value: 3 }] },
     {
+      replicas: 1,
+      global: { imagePullSecrets: ['{{ .Release.Name }}-pull'], storageClass: { name: 'fast' } },
+      tieredStorage: { url },
+      extraEnv: [
+        ...['1g', '2g'].map((size) => ({ name: 'KAFKA_HEAP_OPTS', value: `-Xmx${size}` })),
+        { name: 'KAFKA_MIN_INSYNC_REPLICAS', value: 3 },
+        ...['ACCESS_KEY_ID', 'SECRET_ACCESS_KEY'].map((key) => ({
+          name: `MOLDAU_REMOTE_LOG_STORAGE_S3_${key}`,
+          valueFrom: { secretKeyRef: { name: 'keys', key, optional: true } },
+        })),
+      ],
+    },
+    {
       global: { ...global, imageRegistry: 'a.example' },
       persistence: { storageClass: 'slow' },
       image: { repository: 'b.example/moldau' },
@@ -78,7 +91,20 @@ describe.skipIf(helm === undefined)('a release of the former chart', () => {
     const text = await renderText(values, '--is-upgrade', ...api.options);
     expect(immutableFields(parseRelease(text))).toEqual(immutableFields(before));
     expect(text).toContain('WARNING: The global storage class "fast" does not apply, because an upgrade cannot');
-    expect(text).not.toContain('--global-class');
+    expect(text).not.toContain('--storage-class');
+  });
+
+  test('is warned if the global registry changes its image, and the advice keeps the image', async () => {
+    const values = { global: { imageRegistry: 'a.example' }, image: { repository: 'acme/moldau' } };
+    const upgrade = async (installed: Release) => {
+      using api = await apiServer(installed.get('StatefulSet'));
+      return await renderText(values, '--is-upgrade', ...api.options);
+    };
+    const text = await upgrade(await install(values));
+    const [, repository] = /changes the image to a.example\/acme\/moldau.* to (\S+)\.$/m.exec(text)!;
+    const { pod } = await render({ ...values, image: { repository } });
+    expect(pod.spec.containers[0].image).toBe('docker.io/acme/moldau:dev');
+    expect(await upgrade(parseRelease(text))).not.toContain('WARNING');
   });
 
   test('stops in the Job where Helm cannot see the claims, and the advice keeps their class', async () => {
@@ -89,6 +115,22 @@ describe.skipIf(helm === undefined)('a release of the former chart', () => {
     const after = await render({ global }, '--set', advice);
     expect(immutableFields(after)).toEqual(immutableFields(before));
     await pods.resize(after, before);
+  });
+});
+
+describe.skipIf(helm === undefined)('a release with a global storage class', () => {
+  test.each([{}, { global, persistence: { ignoreGlobalStorageClass: true } }])('keeps it with %j', async (values) => {
+    const before = await render({ global });
+    using api = await apiServer(before.get('StatefulSet'));
+    const text = await renderText(values, '--is-upgrade', ...api.options);
+    expect(immutableFields(parseRelease(text))).toEqual(immutableFields(before));
+    expect(text).toContain('WARNING: The claims keep the storage class "fast"');
+  });
+
+  test('rejects another class of its own before the Job can decommission a node', async () => {
+    using api = await apiServer((await render({ global })).get('StatefulSet'));
+    const upgrade = renderText({ persistence: { storageClass: 'slow' } }, '--is-upgrade', ...api.options);
+    await expect(upgrade).rejects.toThrow('set it to "fast"');
   });
 });
 

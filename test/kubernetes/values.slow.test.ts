@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { nodeSettings, type Setting } from '@moldau/core';
 import { describe, expect, test } from 'vitest';
-import { CHART, helm, type Release, render, renderText } from './kit/chart.ts';
+import { CHART, helm, parseRelease, type Release, render, renderText } from './kit/chart.ts';
 
 const KEY_ID = 'REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID';
 const SECRET_KEY = 'REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY';
@@ -13,6 +13,7 @@ const serviceMonitor = { enabled: true };
 
 const settingsOf = (release: Release) => JSON.parse(release.get('ConfigMap').data['cluster.json']).settings;
 const fromSecret = (name: string) => ({ name, valueFrom: { secretKeyRef: { name: 'mine', key: name } } });
+const optional = (name: string) => ({ name, valueFrom: { secretKeyRef: { name: 'mine', key: name, optional: true } } });
 const env = (variables: object) => ({ extraEnv: Object.entries(variables).map(([name, value]) => ({ name, value })) });
 
 describe.skipIf(helm === undefined)('the values of the Helm chart', () => {
@@ -51,6 +52,9 @@ describe.skipIf(helm === undefined)('the values of the Helm chart', () => {
     ],
     ['static', { tieredStorage: { url, existingSecret: 'bucket' }, extraEnv: [fromSecret(`MOLDAU_${KEY_ID}`)] }],
     ['aws', env({ [`MOLDAU_${KEY_ID}`]: '', [`MOLDAU_${SECRET_KEY}`]: null })],
+    ['aws', { extraEnv: [`MOLDAU_${KEY_ID}`, `MOLDAU_${SECRET_KEY}`].map(optional) }],
+    ['aws', { extraEnv: [optional(`KAFKA_${KEY_ID}`)] }],
+    ['static', { extraEnv: [fromSecret(`MOLDAU_${KEY_ID}`), optional(`MOLDAU_${SECRET_KEY}`)] }],
     ['aws', { extraEnv: ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY'].map(fromSecret) }],
   ])('select %s credentials for %j', async (credentials, values) => {
     const release = await render({ tieredStorage: { url }, ...values });
@@ -123,9 +127,55 @@ describe.skipIf(helm === undefined)('the values of the Helm chart', () => {
     { replicas: 5, config: { 'min.insync.replicas': 4 }, extraEnv: [fromSecret('KAFKA_DEFAULT_REPLICATION_FACTOR')] },
     env({ MOLDAU_DEFAULT_REPLICATION_FACTOR: 3, KAFKA_DEFAULT_REPLICATION_FACTOR: 9, BACKUP_REPLICATION_FACTOR: 9 }),
     env({ MOLDAU_CONSOLE_TOKEN: 'in-the-open' }),
+    env({
+      KAFKA_CONFLUENT_LICENSE_TOPIC_REPLICATION_FACTOR: 4,
+      KAFKA_SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR: 4,
+    }),
+    { serviceMonitor, ...env({ KAFKA_AUTHORIZER_CLASS_NAME: 'moldau', KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: true }) },
+    { tieredStorage: { proxy: { url: 'none' } } },
+    { tieredStorage: { url, proxy: { url: 'http://[2001:db8::1]:3128/' } } },
     { resources: { requests: { cpu: 0.5, memory: 1e9 }, limits: { cpu: '2', memory: '1.5G' } } },
   ])('accept %j', async (values) => {
-    expect(await renderText(values)).toContain('kind: StatefulSet');
+    const text = await renderText(values);
+    expect(text).toContain('kind: StatefulSet');
+    expect(text).not.toContain('WARNING');
+  });
+
+  test.each<[object | string, string]>([
+    [env({ KAFKA_CFG_DEFAULT_REPLICATION_FACTOR: 4 }), 'is 4, but replicas is 3'],
+    [env({ KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 4 }), 'is 4, but replicas is 3'],
+    [env({ MOLDAU_MIN_INSYNC_REPLICAS: 4 }), 'a partition has only 3 replicas'],
+    [{ config: { 'min.insync.replicas': 3 }, ...env({ KAFKA_DEFAULT_REPLICATION_FACTOR: 2 }) }, 'only 2 replicas'],
+    [{ serviceMonitor, ...env({ KAFKA_AUTHORIZER_CLASS_NAME: 'moldau' }) }, 'Prometheus cannot authenticate'],
+    [{ extraEnv: [1, 2].map((value) => ({ name: 'KAFKA_NUM_PARTITIONS', value })) }, 'PARTITIONS is given twice'],
+    [env({ KAFKA_PORT: 9092 }), 'KAFKA_PORT may replace the addresses'],
+    [env({ KAFKA_ADVERTISED_HOST_NAME: 'kafka' }), 'HOST_NAME may replace the addresses'],
+    ['config: { broker.rack: no }', 'config.broker.rack is false'],
+    [
+      { tieredStorage: { url }, extraEnv: [optional(`MOLDAU_${KEY_ID}`)] },
+      'is optional, so the nodes use the AWS role',
+    ],
+    [{ tieredStorage: { url, existingSecret: 'a' }, ...env({ [`MOLDAU_${KEY_ID}`]: 'b' }) }, 'only the variable'],
+    [{ tieredStorage: { url, existingSecret: 'a' }, ...env({ [`KAFKA_${KEY_ID}`]: 'b' }) }, 'only the Secret'],
+  ])('warn about %j', async (values, reason) => {
+    expect((await renderText(values)).match(/^# WARNING.*/gm)).toEqual([expect.stringContaining(reason)]);
+  });
+
+  test.each<[object, string | undefined]>([
+    [{ global: { imageRegistry: 'https://a.example' } }, 'global.imageRegistry'],
+    [{ global: { imageRegistry: '{{ .Values.global.host }}' } }, 'global.imageRegistry'],
+    [{ global: { storageClass: 'Fast SSD' } }, 'global.storageClass'],
+    [{ global: { storageClass: { name: 'fast' } } }, 'global.storageClass'],
+    [{ global: { defaultStorageClass: true } }, 'global.defaultStorageClass'],
+    [{ global: { imagePullSecrets: ['', '{{ .Release.Name }}-pull'] } }, 'global.imagePullSecrets[1]'],
+    [{ global: { imagePullSecrets: 'a,b' } }, 'global.imagePullSecrets[0]'],
+    [{ global: { imagePullSecrets: { create: false } } }, 'global.imagePullSecrets[0]'],
+    [{ global: { imagePullSecrets: ['', null, { name: null }] } }, undefined],
+    [{ imagePullSecrets: [{ name: 'My_Registry' }] }, 'imagePullSecrets[0]'],
+  ])('skip %j', async (values, path) => {
+    const text = await renderText(values);
+    expect(parseRelease(text).manifests).toEqual((await render()).manifests);
+    expect(/WARNING: The chart ignores (.*?),/.exec(text)?.[1]).toBe(path);
   });
 
   test.each<[object | string, string]>([
@@ -134,14 +184,9 @@ describe.skipIf(helm === undefined)('the values of the Helm chart', () => {
       { replicas: 1, ...env({ KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: '3' }) },
       'extraEnv: KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR is 3, but replicas is 1',
     ],
-    [env({ KAFKA_CFG_DEFAULT_REPLICATION_FACTOR: 4 }), 'is 4, but replicas is 3'],
-    [env({ MOLDAU_MIN_INSYNC_REPLICAS: 4 }), 'a partition has only 3 replicas'],
-    [{ config: { 'min.insync.replicas': 3 }, ...env({ KAFKA_DEFAULT_REPLICATION_FACTOR: 2 }) }, 'only 2 replicas'],
-    [{ serviceMonitor, ...env({ KAFKA_AUTHORIZER_CLASS_NAME: 'moldau' }) }, 'Prometheus cannot authenticate'],
     [env({ MOLDAU_LOG_RETENTION_MS: 2 ** 63 }), 'put it in quotes'],
     [env({ MOLDAU_LOG_LEVEL: { a: 'b' } }), 'neither text nor a number'],
     [env({ 'MOLDAU_LOG_LEVEL=debug': null }), 'is not the name of a setting'],
-    [{ extraEnv: [1, 2].map((value) => ({ name: 'KAFKA_NUM_PARTITIONS', value })) }, 'KAFKA_NUM_PARTITIONS twice'],
     [{ tieredStorage: { url }, extraEnv: [fromSecret(`MOLDAU_${SECRET_KEY}`)] }, 'only one of the two S3 keys'],
     [{ tieredStorage: { truststore: { existingSecret: 'ca' } } }, 'has a truststore, but no bucket'],
     [{ tieredStorage: { url: 'file:///a', proxy: { url: 'environment' } } }, 'has a proxy, but no bucket'],
@@ -165,16 +210,19 @@ describe.skipIf(helm === undefined)('the values of the Helm chart', () => {
       'endpoint is not valid; write a URL without credentials',
     ],
     [{ tieredStorage: { url, proxy: { url: 'http://a:tea@squid' } } }, 'proxy.url is not valid; write'],
+    [{ tieredStorage: { url, proxy: { url: 'http://squid:abc' } } }, 'a URL such as http://proxy'],
+    [{ tieredStorage: { url, proxy: { url: 'Environment' } } }, 'write environment or'],
+    [{ resources: { limits: '2Gi' } }, 'resources.limits is not a map'],
+    [{ resources: { requests: [] } }, 'resources.requests is not a map'],
+    [{ resources: { limits: { memory: '1.2.3Gi' } } }, 'write a size such as 2Gi'],
+    [{ serviceMonitor, config: { 'authorizer.class.name': 'moldau' } }, 'Prometheus cannot authenticate'],
     [{ tieredStorage: { url: 'records/shop' } }, 'write s3://BUCKET/PREFIX'],
     [{ tieredStorage: { url, region: 'EU (Frankfurt)' } }, 'such as eu-central-1'],
     [{ decommissionTimeout: '1h30m' }, 'with one unit, such as 30s, 90m'],
     [{ serviceMonitor: { interval: 30 } }, 'with one unit'],
     [{ tls: { enabled: true, existingSecret: 'certs/moldau' } }, "an object in the release's namespace"],
-    [{ imagePullSecrets: [{ name: 'My_Registry' }] }, 'a name in imagePullSecrets is "My_Registry"'],
     [{ clusterDomain: 'cluster.local.' }, 'without a dot at either end'],
     [{ image: { tag: 'v 1' } }, 'a tag such as'],
-    [{ global: { imageRegistry: 'https://a.example' } }, 'a host without a scheme'],
-    [{ global: { storageClass: 'Fast SSD' } }, 'the name of a StorageClass'],
   ])('reject %j', async (values, reason) => {
     await expect(renderText(values)).rejects.toThrow(reason);
   });

@@ -91,7 +91,7 @@ serviceMonitor:
   enabled: false
   # Adds Moldau's alerts as a PrometheusRule. They cover every cluster that a Prometheus scrapes, so it needs them once.
   alerts: true
-  # Adds the alerts on this release's missing pods, which each release needs. null means true unless Kubernetes lacks the PrometheusRule CRD.
+  # Adds the alerts on this release's missing pods, which each release needs. null follows `alerts`.
   podAlerts: null
   interval: 15s
   # The labels by which your Prometheus selects these objects.
@@ -122,7 +122,7 @@ priorityClassName: ""
 serviceAccountName: ""
 podLabels: {}
 podAnnotations: {}
-# On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
+# An empty text removes a field. On OpenShift, remove runAsUser, runAsGroup and fsGroup.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000

@@ -11,10 +11,20 @@ const FAILED = 1;
 /** What the command reports if a node responds, but the two do not accept each other's credentials. */
 const CREDENTIALS_REJECTED =
   /authentication failed|rejected the (authentication|TLS handshake)|cannot prove|is not trusted|is for other hosts/;
+/** What the command reports about settings that it does not need itself, such as the truststore of the object store. */
+const WOULD_NOT_START = 'a node would not start with these settings';
 
 const text = { type: 'string' };
 const { values } = parseArgs({
-  options: { 'as-node': text, name: text, replicas: text, previous: text, timeout: text, 'global-class': text },
+  options: {
+    'as-node': text,
+    name: text,
+    replicas: text,
+    previous: text,
+    timeout: text,
+    'storage-class': text,
+    'class-is-global': { type: 'boolean' },
+  },
 });
 const replicas = Number(values.replicas);
 const previousReplicas = Number(readPrevious('replicas') ?? 0);
@@ -22,8 +32,9 @@ const previousReplicas = Number(readPrevious('replicas') ?? 0);
 checkChanges();
 const list = moldauNode(['list', '--json'], 'pipe');
 process.stderr.write(list.stderr);
-if (list.status === 0) resize(JSON.parse(list.stdout).nodes);
-else if (list.status !== FAILED) fail('the nodes would reject the new settings, so the upgrade has changed nothing');
+if (![0, FAILED].includes(list.status) || list.stderr.includes(WOULD_NOT_START))
+  fail('the nodes would reject the new settings, so the upgrade has changed nothing');
+else if (list.status === 0) resize(JSON.parse(list.stdout).nodes);
 else if (CREDENTIALS_REJECTED.test(list.stderr))
   fail(
     'the credentials in the Secret do not work with the running nodes, so a restarted pod could not rejoin; ' +
@@ -52,16 +63,25 @@ function checkChanges() {
   reject('the security protocol', before.protocol, after.protocol, reinstall('tls.enabled and sasl.enabled'));
   const volumes = ({ settings }) => settings['log.dirs'].split(',').length;
   reject('persistence.volumes', volumes(before), volumes(after), reinstall('value'));
-  checkGlobalClass(values['global-class']);
+  if (values['storage-class'] !== undefined && previousReplicas > 0) checkStorageClass(values['storage-class']);
 }
 
 /** A revision that records no class had a chart that ignored the global one. */
-function checkGlobalClass(name) {
-  if (name === undefined || previousReplicas === 0 || readPrevious('storageClass') === name) return;
-  fail(
-    `the upgrade would give the claims the global storage class ${name}, but Kubernetes cannot change their class; ` +
-      'set persistence.ignoreGlobalStorageClass=true if they have the default class, or else name theirs in persistence.storageClass',
-  );
+function checkStorageClass(name) {
+  const installed = readPrevious('storageClass');
+  const keepDefault = 'persistence.ignoreGlobalStorageClass=true';
+  if (installed === undefined && values['class-is-global'])
+    fail(
+      `the claims may not have the global storage class ${name}, and Kubernetes cannot change their class; ` +
+        `set ${keepDefault} if they have the default class, or else name theirs in persistence.storageClass`,
+    );
+  if (installed !== undefined && installed !== name)
+    fail(
+      `the upgrade would change the storage class that the ConfigMap ${values.name} records, which Kubernetes cannot do; ` +
+        (installed
+          ? `set persistence.storageClass=${installed}`
+          : `set ${keepDefault} and remove persistence.storageClass`),
+    );
 }
 
 function resize(nodes) {

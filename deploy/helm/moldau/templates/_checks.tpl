@@ -82,19 +82,42 @@ remote.log.storage.s3.kms.key.id: use the value tieredStorage.encryption.kmsKeyI
 {{- if and .Values.sasl.enabled ($given.superusers).prefix -}}
   {{- fail (printf "%s is controlled by the chart: use config.super.users, which keeps the first user" $given.superusers.origin) -}}
 {{- end -}}
+{{- $ofConfig := include "moldau.conflicts" (dict "Values" .Values "settings" (include "moldau.configSettings" . | fromJson)) | fromJson -}}
+{{- range $comparable, $message := include "moldau.conflicts" (dict "Values" .Values "settings" $given) | fromJson -}}
+  {{- if or (hasKey $ofConfig $comparable) (eq $comparable "offsetstopicreplicationfactor") }}{{ fail $message }}{{ end -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
+The conflicts between .settings and the other .Values as JSON: a message by comparable name. One that only `extraEnv` causes
+is a warning, because a release may be running with it. The exception is the offsets topic, which every consumer group needs.
+*/}}
+{{- define "moldau.conflicts" -}}
+{{- $conflicts := dict -}}
+{{- $given := .settings -}}
 {{- $replicas := int .Values.replicas -}}
 {{- range $comparable, $setting := $given -}}
-  {{- if and (hasSuffix "replicationfactor" $comparable) (gt (atoi (trim $setting.text)) $replicas) -}}
-    {{- fail (printf "%s is %s, but replicas is %d, and each replica of a partition needs a pod of its own; raise replicas or lower the setting" $setting.origin $setting.text $replicas) -}}
+  {{- if and (regexMatch `^(default|offsetstopic|transactionstatelog|balancermin)replicationfactor$` $comparable) (gt (atoi (trim $setting.text)) $replicas) -}}
+    {{- $_ := set $conflicts $comparable (printf "%s is %s, but replicas is %d, and each replica of a partition needs a pod of its own; raise replicas or lower the setting" $setting.origin (trim $setting.text) $replicas) -}}
   {{- end -}}
 {{- end -}}
 {{- $factor := min 3 $replicas -}}
 {{- with $given.defaultreplicationfactor }}{{ $factor = ternary $replicas (atoi (trim .text)) (not (empty .deferred)) }}{{ end -}}
 {{- with $given.mininsyncreplicas -}}
   {{- if gt (atoi (trim .text)) (max 2 $factor) -}}
-    {{- fail (printf "%s is %s, but a partition has only %d replicas by default; lower it, or raise default.replication.factor and replicas" .origin .text $factor) -}}
+    {{- $_ := set $conflicts "mininsyncreplicas" (printf "%s is %s, but a partition has only %d replicas by default; lower it, or raise default.replication.factor and replicas" .origin (trim .text) $factor) -}}
   {{- end -}}
 {{- end -}}
+{{- $monitor := .Values.serviceMonitor -}}
+{{- if and $monitor.enabled (not (contains "/metrics" (dig "httpopenpages" "text" "" $given))) (not ($given.httpopenpages).deferred) -}}
+  {{- $needsAcl := and ($given.authorizerclassname).text (ne (dig "alloweveryoneifnoaclfound" "text" "" $given | lower) "true") -}}
+  {{- if and .Values.sasl.enabled (not $monitor.existingSecret) -}}
+    {{- $_ := set $conflicts "httpopenpages" "with SASL, Prometheus must authenticate: set serviceMonitor.existingSecret to a Secret with username and password, or set config.http.open.pages=/metrics" -}}
+  {{- else if and (not .Values.sasl.enabled) (or (eq .Values.tls.clientAuth "required") $needsAcl) -}}
+    {{- $_ := set $conflicts "httpopenpages" "Prometheus cannot authenticate without SASL; set config.http.open.pages=/metrics" -}}
+  {{- end -}}
+{{- end -}}
+{{- toJson $conflicts -}}
 {{- end -}}
 
 {{/* A JAAS text and a URL are secrets only if they hold credentials. */}}
@@ -124,16 +147,7 @@ remote.log.storage.s3.kms.key.id: use the value tieredStorage.encryption.kmsKeyI
 {{- if not (without .Values.sasl.mechanisms "OAUTHBEARER") -}}
   {{- fail "sasl.mechanisms needs a SCRAM mechanism or PLAIN, because the first user has a password" -}}
 {{- end -}}
-{{- $given := include "moldau.givenSettings" . | fromJson -}}
-{{- $monitor := .Values.serviceMonitor -}}
-{{- if and $monitor.enabled (not (contains "/metrics" (dig "httpopenpages" "text" "" $given))) (not ($given.httpopenpages).deferred) -}}
-  {{- if and .Values.sasl.enabled (not $monitor.existingSecret) -}}
-    {{- fail "with SASL, Prometheus must authenticate: set serviceMonitor.existingSecret to a Secret with username and password, or set config.http.open.pages=/metrics" -}}
-  {{- else if and (not .Values.sasl.enabled) (or (eq .Values.tls.clientAuth "required") (dig "authorizerclassname" "text" "" $given)) -}}
-    {{- fail "Prometheus cannot authenticate without SASL; set config.http.open.pages=/metrics" -}}
-  {{- end -}}
-{{- end -}}
-{{- if and $monitor.existingSecret (not .Values.sasl.enabled) -}}
+{{- if and .Values.serviceMonitor.existingSecret (not .Values.sasl.enabled) -}}
   {{- fail "serviceMonitor.existingSecret needs sasl.enabled, because only then do the nodes check passwords" -}}
 {{- end -}}
 {{- end -}}

@@ -65,7 +65,8 @@
   {{- $value := ternary "" $.value (kindIs "invalid" $.value) -}}
   {{- $text := include "moldau.settingText" (dict "comparable" $comparable "origin" $origin "value" $value) -}}
   {{- $deferred := or (not (empty $.valueFrom)) (contains "$(" $text) -}}
-  {{- $setting = dict "prefix" $prefix "comparable" $comparable "origin" $origin "text" $text "deferred" $deferred -}}
+  {{- $optional := or (($.valueFrom).secretKeyRef).optional (($.valueFrom).configMapKeyRef).optional -}}
+  {{- $setting = dict "prefix" $prefix "comparable" $comparable "origin" $origin "text" $text "deferred" $deferred "optional" $optional -}}
 {{- end -}}
 {{- toJson $setting -}}
 {{- end -}}
@@ -77,11 +78,6 @@
   {{- range $variable := $.Values.extraEnv -}}
     {{- $setting := include "moldau.variableSetting" $variable | fromJson -}}
     {{- if eq (get $setting "prefix") $prefix -}}
-      {{- with get $settings $setting.comparable -}}
-        {{- if and (eq (get . "prefix") $prefix) (ne .text $setting.text) (not .deferred) (not $setting.deferred) -}}
-          {{- fail (printf "extraEnv gives %s twice with different values; remove one" $variable.name) -}}
-        {{- end -}}
-      {{- end -}}
       {{- $_ := set $settings $setting.comparable $setting -}}
     {{- end -}}
   {{- end -}}

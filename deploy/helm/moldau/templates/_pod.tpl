@@ -3,8 +3,8 @@
 automountServiceAccountToken: false
 # The variables of a Service named moldau or kafka would look like settings.
 enableServiceLinks: false
-{{- with include "moldau.imagePullSecrets" . }}
-{{ . }}
+{{- with (include "moldau.globalValues" . | fromJson).imagePullSecrets }}
+{{ toYaml (dict "imagePullSecrets" .) }}
 {{- end }}
 {{- range list "tolerations" "priorityClassName" "serviceAccountName" }}
 {{- if get $.Values . }}
@@ -14,7 +14,12 @@ enableServiceLinks: false
 {{- with .Values.nodeSelector }}
 nodeSelector: {{- include "moldau.texts" (list .) | nindent 2 }}
 {{- end }}
-{{- with .Values.podSecurityContext }}
+{{- /* An empty text removes a default, because Helm ignores a null in the values.yaml of a parent chart. */ -}}
+{{- $context := dict }}
+{{- range $name, $value := .Values.podSecurityContext }}
+{{- if ne (toString $value) "" }}{{ $_ := set $context $name $value }}{{ end }}
+{{- end }}
+{{- with $context }}
 securityContext: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end -}}

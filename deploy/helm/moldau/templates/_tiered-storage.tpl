@@ -1,12 +1,14 @@
 {{/* `helm upgrade --reuse-values` keeps the defaults of the former chart, so each map below tieredStorage may be missing. */}}
 
-{{/* The S3 keys that `config` and `extraEnv` give, as a list of their origins. */}}
+{{/* The S3 keys that `config` and `extraEnv` give, as JSON: their `origins`, and whether a pod has one for sure. */}}
 {{- define "moldau.givenS3Keys" -}}
-{{- $origins := list -}}
+{{- $keys := dict "origins" list -}}
 {{- range pick (include "moldau.givenSettings" . | fromJson) "remotelogstorages3accesskeyid" "remotelogstorages3secretaccesskey" -}}
-  {{- if or (trim .text) .deferred }}{{ $origins = append $origins .origin }}{{ end -}}
+  {{- if or (trim .text) .deferred -}}
+    {{- $keys = dict "origins" (append $keys.origins .origin) "areRequired" (or $keys.areRequired (not .optional)) -}}
+  {{- end -}}
 {{- end -}}
-{{- toJson $origins -}}
+{{- toJson $keys -}}
 {{- end -}}
 
 {{/* The source of the volume with the store's CAs, or nothing. */}}
@@ -26,7 +28,7 @@
 remote.log.storage.url: {{ quote .url }}
 {{- if hasPrefix "s3:" .url }}
 remote.log.storage.s3.region: {{ default "us-east-1" .region | quote }}
-remote.log.storage.s3.credentials: {{ if or .existingSecret (include "moldau.givenS3Keys" $ | fromJsonArray) }}static{{ else }}aws{{ end }}
+remote.log.storage.s3.credentials: {{ if or .existingSecret (include "moldau.givenS3Keys" $ | fromJson).areRequired }}static{{ else }}aws{{ end }}
 {{- with .endpoint }}
 remote.log.storage.s3.endpoint: {{ quote . }}
 {{- end }}
@@ -64,19 +66,20 @@ remote.log.storage.s3.kms.key.id: {{ quote . }}
 {{- define "moldau.checkTieredStorage" -}}
 {{- $store := default dict .Values.tieredStorage -}}
 {{- $proxy := default dict $store.proxy -}}
+{{- $hasProxy := ne (default "none" $proxy.url) "none" -}}
 {{- $encryption := default dict $store.encryption -}}
 {{- $truststore := include "moldau.storeTruststore" . -}}
-{{- $keys := include "moldau.givenS3Keys" . | fromJsonArray -}}
+{{- $keys := include "moldau.givenS3Keys" . | fromJson -}}
 {{- if not (hasPrefix "s3:" (default "" $store.url)) -}}
-  {{- range $what, $isGiven := dict "an endpoint" $store.endpoint "a Secret" $store.existingSecret "a truststore" $truststore "a proxy" $proxy.url "encryption" (or $encryption.type $encryption.kmsKeyId) -}}
+  {{- range $what, $isGiven := dict "an endpoint" $store.endpoint "a Secret" $store.existingSecret "a truststore" $truststore "a proxy" $hasProxy "encryption" (or $encryption.type $encryption.kmsKeyId) -}}
     {{- if $isGiven }}{{ fail (printf "tieredStorage has %s, but no bucket; set tieredStorage.url to s3://BUCKET/PREFIX" $what) }}{{ end -}}
   {{- end -}}
-{{- else if and (eq (len $keys) 1) (not $store.existingSecret) -}}
-  {{- fail (printf "%s is only one of the two S3 keys; give MOLDAU_REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID and MOLDAU_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY in extraEnv, or use tieredStorage.existingSecret" (first $keys)) -}}
+{{- else if and $keys.areRequired (eq (len $keys.origins) 1) (not $store.existingSecret) -}}
+  {{- fail (printf "%s is only one of the two S3 keys; give MOLDAU_REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID and MOLDAU_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY in extraEnv, or use tieredStorage.existingSecret" (first $keys.origins)) -}}
 {{- end -}}
 {{- if and ($store.truststore).existingSecret ($store.truststore).existingConfigMap -}}
   {{- fail "tieredStorage.truststore names both a Secret and a ConfigMap; put all CAs in one of them, and remove the other" -}}
-{{- else if and $proxy.existingSecret (eq (default "none" $proxy.url) "none") -}}
+{{- else if and $proxy.existingSecret (not $hasProxy) -}}
   {{- fail "tieredStorage.proxy.existingSecret has no effect without a proxy; set tieredStorage.proxy.url, or remove the name" -}}
 {{- else if and $encryption.kmsKeyId (eq (default "" $encryption.type) "AES256") -}}
   {{- fail "tieredStorage.encryption.type=AES256 uses no KMS key; set the type to aws:kms, or remove kmsKeyId" -}}

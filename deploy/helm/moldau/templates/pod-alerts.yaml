@@ -1,11 +1,6 @@
 {{- /* A pod without an IP address is no target of Prometheus. Only the release knows how many targets there should be. */ -}}
 {{- $monitor := .Values.serviceMonitor -}}
-{{- $isWanted := $monitor.podAlerts -}}
-{{- if not (kindIs "bool" $isWanted) -}}
-  {{- /* Some collectors install the CRD of the ServiceMonitor alone. `helm template` knows of neither CRD. */ -}}
-  {{- $apis := .Capabilities.APIVersions -}}
-  {{- $isWanted = or ($apis.Has "monitoring.coreos.com/v1/PrometheusRule") (not ($apis.Has "monitoring.coreos.com/v1/ServiceMonitor")) -}}
-{{- end -}}
+{{- $isWanted := ternary $monitor.podAlerts $monitor.alerts (kindIs "bool" $monitor.podAlerts) -}}
 {{- if and $monitor.enabled $isWanted -}}
 {{- $name := include "moldau.name" . -}}
 {{- $targets := printf `up{cluster="%s/%s",instance=~"%s-[0-9]+"}` .Release.Namespace $name $name -}}

@@ -51,7 +51,8 @@ spec:
               node /etc/moldau/chart/write-settings.mjs /run/moldau &&
               exec node /etc/moldau/chart/resize.mjs --as-node /run/moldau/server.properties --replicas {{ int .Values.replicas }}
               --name {{ $name }} --previous /etc/moldau/previous --timeout {{ $timeout }}
-              {{- if $class.isUnchecked }} --global-class={{ $class.name }}{{ end }}
+              {{- if $class.isUnchecked }} --storage-class={{ $class.name }}
+              {{- if and $class.name (not .Values.persistence.storageClass) }} --class-is-global{{ end }}{{ end }}
           env:
             # The Job connects with the settings of the first node.
             - { name: POD_NAME, value: {{ $name }}-0 }
