@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { existsSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
@@ -160,5 +161,44 @@ test('a plan moves present and new replicas to its log_dirs, from the command an
   const started = await post('reassignments', await post('reassignments/plan', { file: planOf([1, 2], back) }));
   expect(started).toEqual({ results: [{ topic: 'web', partition: 0 }] });
   await until('the replicas have moved back', async () => String(await used()) === String(back.toSorted()));
+  const { reassignments } = await post('reassignments/plan', { file: planOf([1, 2], [other, 'any']) });
+  await post('reassignments', { reassignments, file: planOf([1, 2], [other, 'any']) });
+  await until('the file alone has moved it', async () => String(await used()) === String([other, back[1]].toSorted()));
   await verify(client, ledger);
+});
+
+test('reassign list, cancel and wait cover the moves between log directories', async () => {
+  await using nodes = new ProcessCluster();
+  const node = await nodes.add(1, {});
+  const [a, b] = [`${node.dir}-a`, `${node.dir}-b`];
+  node.configure({ 'metadata.log.dir': node.dir, 'log.dirs': `${a},${b}` });
+  await startReady(node);
+  const client = await nodes.connect([node]);
+  const cli = (words: string) => moldau(words.split(' '), '', node.client);
+  await client.admin.createTopic({ name: 'web', partitions: 1 });
+  // The throttle holds a move only after its first block.
+  await using producer = client.producer();
+  for (let count = 0; count < 4; count++) await producer.send({ topic: 'web', value: randomBytes(700_000) });
+  const [from, to] = (await replicasIn(client, a)).includes('web-0') ? [a, b] : [b, a];
+  const rate = 'replica.alter.log.dirs.io.max.bytes.per.second';
+  expect((await cli(`configs alter broker 1 --set ${rate}=1024`)).code).toBe(0);
+  const start = () => client.admin.alterReplicaLogDir({ topic: 'web', partition: 0, broker: 1, path: to });
+
+  for (const cancel of ['reassign cancel', 'reassign cancel web-0']) {
+    await start();
+    expect((await cli('reassign list')).stdout).toBe(`web-0 is moving to ${to} on broker 1\n`);
+    expect(JSON.parse((await cli('reassign list --json')).stdout)).toEqual({
+      reassignments: [],
+      logDirMoves: [{ topic: 'web', partition: 0, broker: 1, path: to, state: 'moving', error: null }],
+    });
+    expect(await cli('reassign cancel web-1')).toMatchObject({ code: 2 });
+    expect(await cli(cancel)).toMatchObject({ code: 0, stdout: expect.stringContaining(`web-0 stays in ${from}`) });
+    expect((await cli('reassign list')).stdout).toBe('no reassignment is in progress\n');
+    expect(await replicasIn(client, to)).not.toContain('web-0');
+  }
+
+  await start();
+  const waited = cli('reassign wait').then(async ({ code }) => [code, await replicasIn(client, from)]);
+  expect((await cli(`configs alter broker 1 --remove ${rate}`)).code).toBe(0);
+  expect(await waited).toEqual([0, expect.not.arrayContaining(['web-0'])]);
 });

@@ -5,6 +5,8 @@ import { LogDirLayout, startLogDirMoves } from '@moldau/operations';
 import { printLine, printNotice } from '../terminal/print.ts';
 
 const POLL_MS = 250;
+/** A broker that does not respond must not delay a cancellation for long. */
+const LISTING_TIMEOUT_MS = 10_000;
 
 /** A move between log directories, as `--json` prints it. */
 export interface LogDirMove extends ReplicaLogDir {
@@ -23,8 +25,25 @@ export async function runLogDirMoves(
     const error = errors.get(move)?.message ?? null;
     return { ...move, state: error === null ? 'moving' : 'failed', error };
   });
-  while ((await refresh(cluster, moves)) && wait) await sleep(POLL_MS);
+  if (wait) await awaitLogDirMoves(cluster, moves);
+  else await refresh(cluster, moves);
   return moves;
+}
+
+/** Updates the states of the moves until none is running. */
+export async function awaitLogDirMoves(cluster: Cluster, moves: readonly LogDirMove[]): Promise<void> {
+  while (await refresh(cluster, moves)) await sleep(POLL_MS);
+}
+
+/** Returns the moves in progress, each with the move that cancels it. Warns about brokers whose moves are unknown. */
+export async function listLogDirMoves(cluster: Cluster): Promise<{ move: LogDirMove; reverse: ReplicaLogDir }[]> {
+  const layout = await LogDirLayout.read(cluster, { timeoutMs: LISTING_TIMEOUT_MS });
+  for (const problem of layout.brokerProblems())
+    printNotice(`warning: a broker's moves between log directories are left out: ${problem}`);
+  return layout.runningMoves().map(({ from, ...move }) => ({
+    move: { ...move, state: 'moving', error: null },
+    reverse: { ...move, path: from },
+  }));
 }
 
 /** Prints a line for each move, and the failures on stderr. */

@@ -132,7 +132,8 @@ async function execute(cluster: Cluster, plan: Plan, args: ReassignArguments): P
       say(
         `started; moldau reassign wait shows the progress${rate === undefined ? '' : ' and removes the throttle at the end'}`,
       );
-    if (dirMoves.some(({ state }) => state === 'moving')) say('moldau logdirs shows the moves between log directories');
+    if (dirMoves.some(({ state }) => state === 'moving'))
+      say('moldau reassign list shows the moves between log directories');
     return isComplete ? 0 : Exit.failed;
   }
   await awaitReassignments(cluster, begun);

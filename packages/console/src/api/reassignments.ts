@@ -225,7 +225,8 @@ async function startReassignments({ node, user, cluster, body }: RequestContext)
     ({ topic, partition, target }) =>
       reassignmentTo(target, { topic, ...topicNamed(node, topic).partitions[partition]! }) ?? [],
   );
-  const dirMoves = await planLogDirMoves(cluster, given.logDirMoves ?? [], moves);
+  const logDirs = given.logDirMoves ?? (given.file === undefined ? [] : parsePlan('file', given.file).logDirs);
+  const dirMoves = await planLogDirMoves(cluster, logDirs, moves);
   const goal = brokerGoal(given);
   if (goal !== undefined) await markDrainedBrokers(cluster, { brokers: brokersOf(node) }, goal);
   else await pinInPlace(cluster, { partitions: [] }, namedInPlace({ node, user }, wanted, given), moves);

@@ -1,4 +1,4 @@
-import type { Cluster, LogDirDescription, ReplicaLogDir } from '@moldau/client';
+import type { CallOptions, Cluster, LogDirDescription, ReplicaLogDir } from '@moldau/client';
 import { getOrCreate } from '@moldau/core';
 import { isSamePath } from '@moldau/metadata';
 
@@ -19,8 +19,8 @@ export class LogDirLayout {
         });
   }
 
-  static async read(cluster: Cluster): Promise<LogDirLayout> {
-    return new LogDirLayout(await cluster.admin.describeLogDirs({ replicas: true }));
+  static async read(cluster: Cluster, options: CallOptions = {}): Promise<LogDirLayout> {
+    return new LogDirLayout(await cluster.admin.describeLogDirs({ ...options, replicas: true }));
   }
 
   /** Returns the numbers of the topic's partitions that have a replica on the broker. */
@@ -28,6 +28,22 @@ export class LogDirLayout {
     const replicas = (this.#dirs.get(broker) ?? []).flatMap((dir) => dir.replicas);
     const held = replicas.filter((replica) => replica.topic === topic && !replica.future);
     return held.map(({ partition }) => partition).sort((one, other) => one - other);
+  }
+
+  /** Returns the moves in progress, each with the directory that its replica is still in. */
+  runningMoves(): (ReplicaLogDir & { readonly from: string })[] {
+    return [...this.#dirs.values()].flat().flatMap(({ broker, path, replicas }) =>
+      replicas.flatMap(({ topic, partition, future }) => {
+        const move = { topic, partition, broker, path };
+        const current = future && this.#copies.get(replicaKey(move))!.find((copy) => !copy.future);
+        return current ? { ...move, from: current.dir.path } : [];
+      }),
+    );
+  }
+
+  /** Says for each running broker whose directories are unknown why they are. */
+  brokerProblems(): string[] {
+    return [...this.#dirs.keys()].flatMap((broker) => this.brokerProblem(broker) ?? []);
   }
 
   /** Says why nothing is known about the broker's directories. Returns undefined if they are known. */

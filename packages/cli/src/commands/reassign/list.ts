@@ -3,6 +3,7 @@ import { copyProgress } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printReassignments } from '../../reassign/print-reassignments.ts';
+import { listLogDirMoves } from '../../reassign/run-log-dir-moves.ts';
 
 export const options = { ...connectOptions, ...jsonOption } as const;
 
@@ -18,8 +19,9 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const moves = (await cluster.admin.listPartitionReassignments()).toSorted(
     (one, other) => one.topic.localeCompare(other.topic) || one.partition - other.partition,
   );
+  const dirMoves = (await listLogDirMoves(cluster)).map(({ move }) => move);
   if (moves.length === 0) {
-    if (args.json) printReassignments([], args);
+    if (args.json || dirMoves.length > 0) printReassignments([], args, dirMoves);
     else process.stdout.write('no reassignment is in progress\n');
     return;
   }
@@ -33,5 +35,5 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     return one && other ? Math.max(0, Math.round((other.copied - one.copied) / seconds)) : 0;
   };
   const shown = moves.map((move, index) => ({ ...move, bytesLeft: after[index]?.left ?? null, rate: rate(index) }));
-  printReassignments(shown, args);
+  printReassignments(shown, args, dirMoves);
 }

@@ -1,7 +1,10 @@
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
+import { Exit } from '../../command-failure.ts';
 import { awaitReassignments } from '../../reassign/await-reassignments.ts';
+import { awaitLogDirMoves, listLogDirMoves, printLogDirMoves } from '../../reassign/run-log-dir-moves.ts';
 import { finish } from '../../reassign/run-plan.ts';
+import { printLine } from '../../terminal/print.ts';
 
 export const options = connectOptions;
 
@@ -10,13 +13,18 @@ export const help: Help = {
 };
 
 /** Waits for reassignments that were started without `--wait`, or by another client. */
-export async function run(args: Arguments<typeof options>): Promise<void> {
+export async function run(args: Arguments<typeof options>): Promise<number> {
   await using cluster = await connectCluster(args);
   const moves = (await cluster.admin.listPartitionReassignments()).map(({ replicas, ...move }) => ({
     ...move,
     target: replicas.filter((id) => !move.removing.includes(id)),
   }));
+  const dirMoves = (await listLogDirMoves(cluster)).map(({ move }) => move);
   await awaitReassignments(cluster, moves);
   await finish(cluster, moves);
-  process.stdout.write(moves.length === 0 ? 'no reassignment is in progress\n' : `moved ${moves.length} partitions\n`);
+  if (moves.length > 0) printLine(`moved ${moves.length} partitions`);
+  else if (dirMoves.length === 0) printLine('no reassignment is in progress');
+  await awaitLogDirMoves(cluster, dirMoves);
+  printLogDirMoves(dirMoves);
+  return dirMoves.some(({ state }) => state === 'failed') ? Exit.failed : 0;
 }
