@@ -155,7 +155,7 @@ test('a plan moves present and new replicas to its log_dirs, from the command an
       headers,
       body: JSON.stringify(body),
     });
-    return await response.json();
+    return (await response.json()) as Record<string, unknown>;
   };
   const back = [home!, `${two.dir}-b`];
   const started = await post('reassignments', await post('reassignments/plan', { file: planOf([1, 2], back) }));
