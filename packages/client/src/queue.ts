@@ -125,6 +125,8 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
         this.#host.handle(input);
         if (input.type === 'end') this.#starts.stop();
       },
+      isPaused: () => this.#isPaused,
+      count: (outcome) => this.#count(outcome),
       settings: () => this.#machine.settings!,
       decode: (record) => (typed === undefined ? record : decodeRecord(typed.get(record.topic)!, record, ports.warn)),
     };
@@ -266,20 +268,17 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
     if (lock.state === 'lost' || this.#isPaused) {
       this.#skip(lock);
       this.#host.handle({ type: 'want', count: 1 });
-    } else {
-      this.#loop!.start(new ActiveJob(this.#jobHost, lock));
-      this.#countStart();
-    }
+    } else this.#loop!.start(new ActiveJob(this.#jobHost, lock));
   }
 
-  #countStart(): void {
-    if (this.#parts.rateLimit !== undefined) this.#host.handle({ type: 'started' });
+  #count(type: 'started' | 'skipped'): void {
+    if (this.#parts.rateLimit !== undefined) this.#host.handle({ type });
   }
 
   /** Gives up a record that the application has not seen. */
   #skip(lock: Lock): void {
     this.#host.handle({ type: 'settle', lock, ...(lock.state !== 'lost' && { decision: { type: AckType.return } }) });
-    this.#countStart();
+    this.#count('skipped');
   }
 
   /** Waits for the last acknowledgements of a run. It gives up on them after the time that `close` would wait. */

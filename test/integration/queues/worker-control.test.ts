@@ -1,5 +1,5 @@
 // The rate limit of a queue's worker, its pauses, and its `completed` event.
-import type { Cluster, JobCompletion, QueueOptions } from '@moldau/client';
+import { type Cluster, type JobCompletion, type QueueOptions, topic } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fill, lagOf, newQueue } from '../../kit/queues/scenarios.ts';
@@ -46,7 +46,8 @@ test.each([
   [{ rateLimit: 10 }, /max, durationMs/],
   [{ rateLimit: { max: 10, duration: 1000 } }, /duration.*durationMs/],
   [{ rateLimit: { max: 10 } }, /durationMs=undefined/],
-  [{ rateLimit: { max: '10', durationMs: 1000 } }, /max="10", which is a string/],
+  [{ rateLimit: { max: '10', durationMs: 1000 } }, /max="10" is a string/],
+  [{ rateLimit: null }, /rateLimit=null/],
   [{ rateLimit: { max: 0, durationMs: 1000 } }, /max=0.*pause\(\)/],
   [{ rateLimit: { max: 0.5, durationMs: 1000 } }, /max=0.5.*integer/],
   [{ limiter: { max: 10, duration: 1000 } }, /pass rateLimit/],
@@ -77,6 +78,64 @@ test.each([
   expect([attempts, queue.isPaused]).toEqual([[1], true]);
   queue.resume();
   await expect.poll(() => attempts).toEqual(Array(6).fill(1));
+});
+
+const PER_HOUR = { max: 4, durationMs: 3_600_000 };
+
+test.each(['pause', 'abort'])('the jobs that %s keeps from starting do not use up the rate limit', async (how) => {
+  await using queue = client.queue({ ...(await queueWith(how, 6)), rateLimit: PER_HOUR });
+  const stop = new AbortController();
+  let starts = 0;
+  const handle = () => ++starts === 1 && (how === 'pause' ? queue.pause() : stop.abort());
+  const first = queue.run({ concurrency: 4, signal: stop.signal, handle });
+  await until('the first job has started', () => starts === 1);
+  if (how === 'pause') queue.resume();
+  else void first.then(() => queue.run({ concurrency: 4, handle }));
+  await expect.poll(() => starts).toBe(4);
+});
+
+/** A topic whose codec returns nothing until `open` is called. */
+function slowTopic(name: string) {
+  const { promise, resolve: open } = Promise.withResolvers<void>();
+  const decoding = { count: 0, open };
+  const decode = async (bytes: Uint8Array) => {
+    decoding.count++;
+    await promise;
+    return bytes;
+  };
+  return { decoding, topics: [topic(name, { value: { encode: (bytes: Uint8Array) => bytes, decode } })] };
+}
+
+test('the period of the rate limit begins with the handler, not with the codec', async () => {
+  const { decoding, topics } = slowTopic('cold');
+  await using queue = client.queue({ ...(await queueWith('cold', 6)), topics, rateLimit: { max: 2, durationMs: 1 } });
+  const starts: number[] = [];
+  void queue.run({ concurrency: 6, handle: () => starts.push(performance.now()) });
+  await until('it decodes', () => decoding.count >= 2);
+  await using other = client.queue({ group: 'cold', topics: ['cold'] });
+  void other.run({ handle: () => {} });
+  await expect.poll(() => lagOf({ client }, 'cold')).toBe(2);
+  expect([decoding.count, starts]).toEqual([2, []]);
+  decoding.open();
+  await until('both jobs have started', () => starts.length === 2);
+});
+
+test.each(['run', 'loop'])('a %s starts no job that was being decoded when it was paused', async (how) => {
+  const { decoding, topics } = slowTopic(how);
+  await using queue = client.queue({ ...(await queueWith(how, 1)), topics, rateLimit: { ...PER_HOUR, max: 1 } });
+  const attempts: number[] = [];
+  if (how === 'run') void queue.run({ handle: (_, { attempt }) => attempts.push(attempt) });
+  else
+    void queue[Symbol.asyncIterator]()
+      .next()
+      .then(({ value }) => attempts.push(value!.attempt));
+  await until('it decodes', () => decoding.count === 1);
+  queue.pause();
+  decoding.open();
+  await expect.poll(async () => (await client.admin.describeQueue(how)).partitions[0]!.ready).toBe(1);
+  expect(attempts).toEqual([]);
+  queue.resume();
+  await expect.poll(() => attempts).toEqual([1]);
 });
 
 test('a loop that begins paused yields nothing until it is resumed, and a paused worker closes', async () => {

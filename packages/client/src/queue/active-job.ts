@@ -20,6 +20,9 @@ export interface JobHost {
   /** The jobs that are not settled, by their locks. */
   readonly jobs: Map<Lock, ActiveJob>;
   readonly handle: (input: QueueInput) => void;
+  readonly isPaused: () => boolean;
+  /** Reports a job to the rate limit, exactly once. */
+  readonly count: (outcome: 'started' | 'skipped') => void;
   readonly settings: () => messages.client.QueueSettings;
   /** Applies the codecs of a typed topic. Throws or rejects with a CodecError. */
   readonly decode: (record: ConsumerRecord) => AnyConsumerRecord | Promise<AnyConsumerRecord>;
@@ -36,6 +39,7 @@ export class ActiveJob {
   #controller: AbortController | undefined;
   #abortReason: MoldauError | undefined;
   #decoded: AnyConsumerRecord | undefined;
+  #hasStarted = false;
   #isLost = false;
   #isSettled = false;
 
@@ -88,6 +92,22 @@ export class ActiveJob {
     });
   }
 
+  /** Gives the decoded job to the application with `call`, unless it has ended or the worker was paused meanwhile. */
+  start<Result>(call: () => Result): Result | undefined {
+    if (this.#host.isPaused()) this.settle(this.#isLost ? undefined : { type: AckType.return });
+    if (this.#isSettled) return undefined;
+    this.#hasStarted = true;
+    try {
+      return call();
+    } finally {
+      this.#host.count('started');
+    }
+  }
+
+  get hasStarted(): boolean {
+    return this.#hasStarted;
+  }
+
   /** Sets the job's only timer, which ends when the job is settled. */
   after(ms: number, work: () => void): void {
     this.#timer = runAfter(this.#host.ports, ms, work);
@@ -116,6 +136,7 @@ export class ActiveJob {
       confirm?.(error);
     };
     this.#host.handle({ type: 'settle', lock: this.#lock, ...(decision && { decision, confirm: confirmed }) });
+    if (!this.#hasStarted) this.#host.count('skipped');
   }
 
   /** Accepts the record. `result` is what the handler returned. */

@@ -37,22 +37,21 @@ export class JobIteration implements QueueLoop {
 
   start(job: ActiveJob): void {
     const decoded = async () => job.decode();
-    let isHandedOver = false;
     const skip = (error: unknown) => {
       if (!job.isSettled) this.#undecodable(job, error);
     };
     job.after(this.#timeoutMs, () => {
       const timedOut = jobTimedOut(this.#timeoutMs);
       job.abort(timedOut);
-      if (!isHandedOver) skip(timedOut);
+      if (!job.hasStarted) skip(timedOut);
       else if (job.isLost) job.settle(undefined);
       else job.fail(timedOut);
     });
     decoded().then((record) => {
       if (this.#isEnding) job.settle({ type: AckType.return });
       if (job.isSettled) return;
-      isHandedOver = true;
-      this.#resolve?.(new ManualJob(job, record));
+      job.start(() => this.#resolve?.(new ManualJob(job, record)));
+      if (!job.hasStarted) this.#host.handle({ type: 'want', count: 1 });
     }, skip);
   }
 

@@ -17,8 +17,8 @@ export type QueueInput =
   | { readonly type: 'begin'; readonly prefetch: number; readonly needsDeadLetterTopic: boolean }
   /** The application is ready for this many further jobs. */
   | { readonly type: 'want'; readonly count: number }
-  /** A job has reached the application, or was skipped. Only a rate limit needs this. */
-  | { readonly type: 'started' }
+  /** A job has reached the application, or never will. Only a rate limit needs this. */
+  | { readonly type: 'started' | 'skipped' }
   | { readonly type: 'pause' | 'resume' }
   /** The loop or the run takes no more records. */
   | { readonly type: 'end' }

@@ -179,6 +179,9 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
       case 'started':
         this.#window?.started(this.#now);
         break;
+      case 'skipped':
+        this.#window?.skipped();
+        break;
       case 'pause':
       case 'resume':
         this.#locks.isPaused = input.type === 'pause';

@@ -91,10 +91,12 @@ export function checkDelay(ms: number | undefined, what: string): void {
 
 function checkRateLimit({ rateLimit }: QueueOptions): void {
   if (rateLimit === undefined) return;
-  checkOptions(rateLimit, { max: true, durationMs: true });
+  if (typeof rateLimit !== 'object' || rateLimit === null)
+    throw invalidConfig(`queue() with rateLimit=${String(rateLimit)}`, 'pass { max, durationMs }, or omit it');
+  checkOptions(rateLimit, { max: 'number', durationMs: 'number' });
   const invalid = (name: keyof RateLimit, hint: string) => {
     const value: unknown = rateLimit[name];
-    const shown = typeof value === 'string' ? `${JSON.stringify(value)}, which is a string` : String(value);
+    const shown = typeof value === 'bigint' ? `${value}n, which is a bigint` : String(value);
     return invalidConfig(`queue() with rateLimit.${name}=${shown}`, hint);
   };
   if (!Number.isSafeInteger(rateLimit.max) || rateLimit.max < 1)

@@ -82,7 +82,7 @@ export class QueueRun implements QueueLoop {
         });
         job.abort(timedOut);
       });
-      const handled = async () => andThen(job.decode(), (record) => handle(record, new Context(job)));
+      const handled = async () => andThen(job.decode(), (record) => job.start(() => handle(record, new Context(job))));
       handled().then(
         (result) => (timedOut === undefined ? resolve(result) : reject(timedOut)),
         (error) => reject(timedOut ?? error),

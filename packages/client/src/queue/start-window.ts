@@ -7,7 +7,7 @@ export class StartWindow {
   readonly #limit: RateLimit;
   /** When each of the recent starts stops counting. */
   readonly #expiries = new Fifo<Instant>();
-  /** The jobs that may start, and still wait for the event loop. */
+  /** The jobs that may start, and still wait for the event loop or for their codec. */
   #admitted = 0;
 
   constructor(limit: RateLimit) {
@@ -30,6 +30,11 @@ export class StartWindow {
 
   admit(): void {
     this.#admitted++;
+  }
+
+  /** An admitted job will not start. */
+  skipped(): void {
+    this.#admitted--;
   }
 
   /** The period of an admitted job begins only here, so that late starts cannot exceed the limit. */
