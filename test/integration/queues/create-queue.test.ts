@@ -129,9 +129,9 @@ test("a worker uses the queue's jitter, unless its run has its own", async () =>
 const HASHED = /^dlq\.[\w.-]*-[\da-f]{12}$/;
 
 test.each([
-  ['订单', '邮件', HASHED],
+  ['订单', '邮件', /^dlq\.--$/],
   ['📦', '📨', HASHED],
-  ['büro', 'bäro', HASHED],
+  ['büro', 'bäro', /^dlq\.b-ro$/],
   [`${'x'.repeat(246)}1`, `${'x'.repeat(246)}2`, HASHED],
   ['eu.mail', 'eu_mail', /^dlq\.eu\.mail$/],
   ['us:mail', 'us/mail', /^dlq\.us-mail$/],
@@ -147,6 +147,21 @@ test.each([
   expect(names).toEqual([expect.stringMatching(firstName), expect.stringMatching(HASHED)]);
   expect(names[0]).not.toBe(names[1]);
   expect([await create(first), await create(second)]).toEqual(names);
+});
+
+test('a new queue that finds its default topic, and no queue that uses it, gets it with a warning', async () => {
+  const { own, warnings } = await clientWithWarnings();
+  await client.admin.createTopic({ name: 'shared', partitions: 1 });
+  const create = (group: string) => own.admin.createQueue({ group, topics: ['shared'] });
+  await create('old:mail');
+  await own.admin.deleteGroups(['old:mail']);
+  expect(warnings).toEqual([]);
+  await create('old/mail');
+  await create('old/mail');
+  expect(warnings.splice(0)).toEqual([expect.stringMatching(/dlq.old-mail.*exists already.*deadLetterTopic/)]);
+  await Promise.all([create('new:mail'), create('new/mail')]);
+  const [one, other] = await Promise.all(['new:mail', 'new/mail'].map((group) => own.admin.describeQueue(group)));
+  expect(warnings.length).toBe(one!.deadLetterTopic === other!.deadLetterTopic ? 1 : 0);
 });
 
 test('a queue keeps the dead-letter topic that an earlier version chose', async () => {

@@ -17,13 +17,18 @@ const LIST_TIMEOUT_MS = 5000;
 
 /**
  * Chooses the dead-letter topic of a queue that has none yet. It is `dlq.GROUP`, with `-` for each character that a topic
- * name cannot have. A hash of the group is appended if that name does not identify the queue.
+ * name cannot have. A hash of the group is appended if that name is too long, or if another queue is known to use it.
  */
 export async function defaultDeadLetterTopic(parts: Parts, group: string, options: CallOptions): Promise<string> {
   const plain = plainName(group);
-  if (plain.length <= TOPIC_NAME_MAX && /^[ -~]*$/.test(group) && !(await isTaken(parts, group, options))) return plain;
+  if (plain.length <= TOPIC_NAME_MAX && !(await isTaken(parts, group, options))) return plain;
   const suffix = `-${hash('sha256', group).slice(0, HASH_LENGTH)}`;
   return plain.slice(0, TOPIC_NAME_MAX - suffix.length) + suffix;
+}
+
+/** Whether another group can have the same default. */
+export function mayShareDefault(group: string): boolean {
+  return /[^a-z\d]/i.test(group);
 }
 
 function plainName(group: string): string {
@@ -32,13 +37,13 @@ function plainName(group: string): string {
 
 /** Whether another queue has the same default, and uses it. Topic names that differ only in `.` and `_` collide too. */
 async function isTaken({ cluster, groups }: Parts, group: string, options: CallOptions): Promise<boolean> {
-  if (/^[a-z\d]*$/i.test(group)) return false;
+  if (!mayShareDefault(group)) return false;
   const collides = (topic: string) => topic.replaceAll('.', '_') === plainName(group).replaceAll('.', '_');
   const timeoutMs = Math.min(options.timeoutMs ?? Infinity, LIST_TIMEOUT_MS);
   const listed = await groups.listGroups({ ...options, timeoutMs, types: ['share'] }).catch((error: unknown) => {
     if (!(error instanceof MoldauError)) throw error;
   });
-  if (listed === undefined) return plainName(group) !== `dlq.${group}`;
+  if (listed === undefined) return false;
   const rivals = listed.filter((other) => other.group !== group && collides(plainName(other.group)));
   if (rivals.length === 0) return false;
   const resources = rivals.map((rival) => ({ type: 'group', name: rival.group }) as const);

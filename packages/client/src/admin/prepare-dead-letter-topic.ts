@@ -14,20 +14,21 @@ const SIZE_LIMIT = 'max.message.bytes';
 
 /**
  * Creates a queue's dead-letter topic, or makes an existing one accept dead letters. It throws if that one is compacted.
- * If the queue `isInUse` with it already, it only warns, so that the queue's service still starts.
+ * If the queue `isInUse` with it already, it only warns, so that the queue's service still starts. Returns whether it
+ * has created the topic, which only one of several concurrent calls does.
  */
 export async function prepareDeadLetterTopic(
   { cluster, topics, warn }: Parts,
   name: string,
   isInUse: boolean,
   options: CallOptions,
-): Promise<void> {
+): Promise<boolean> {
   const resource = { type: 'topic', name } as const;
   const describe = async () => (await cluster.describeConfigs([resource], options))[0]!;
   let described = await describe();
   if (described.error !== undefined) {
     const [created] = await topics.createTopics([{ name, configs: DEAD_LETTER_TOPIC_CONFIGS }], options);
-    if (created!.error === undefined) return;
+    if (created!.error === undefined) return true;
     if (created!.error.error !== 'TOPIC_ALREADY_EXISTS') throw created!.error;
     described = await describe();
     if (described.error !== undefined) throw described.error;
@@ -46,4 +47,5 @@ export async function prepareDeadLetterTopic(
       `dead-letter topic ${name} has ${SIZE_LIMIT}=${configs.get(SIZE_LIMIT)}, so the dead letter of a larger record lacks its value; set it to ${wanted}`,
     );
   if (configs.get(ACCEPTS) !== 'true') await cluster.alterConfigs(resource, { set: { [ACCEPTS]: 'true' } }, options);
+  return false;
 }

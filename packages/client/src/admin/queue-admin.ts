@@ -8,7 +8,7 @@ import { type CallOptions, callOptions, type OffsetResult } from './admin-contra
 import type { AdminParts } from './admin-parts.ts';
 import type { ClusterAdmin } from './cluster-admin.ts';
 import { type CoordinatorCallOptions, CoordinatorCalls } from './coordinator-calls.ts';
-import { defaultDeadLetterTopic } from './default-dead-letter-topic.ts';
+import { defaultDeadLetterTopic, mayShareDefault } from './default-dead-letter-topic.ts';
 import type { GroupAdmin } from './group-admin.ts';
 import type { DeleteGroupOptions, GroupDescription, GroupOffsetResult } from './group-contract.ts';
 import { DEAD_LETTERS_WAIT, groupError } from './group-error.ts';
@@ -68,6 +68,7 @@ export class QueueAdmin {
     if (configs!.error !== undefined) throw configs!.error;
     const own = configs!.entries.filter(({ source }) => source === 'group');
     const set = queueConfigs(queue, new Map(own.map(({ name, value }) => [name, value])));
+    const isDefault = set[DEAD_LETTER_TOPIC] === undefined;
     set[DEAD_LETTER_TOPIC] ??=
       own.find(({ name }) => name === DEAD_LETTER_TOPIC)?.value ??
       (await defaultDeadLetterTopic(this.#others, group, options));
@@ -86,7 +87,11 @@ export class QueueAdmin {
       await cluster.alterConfigs(resource, { set }, { ...options, validateOnly: true });
       const isInUse = own.some(({ name, value }) => name === DEAD_LETTER_TOPIC && value === deadLetterTopic);
       const parts = { ...this.#others, warn: this.#parts.ports.warn };
-      await prepareDeadLetterTopic(parts, deadLetterTopic, isInUse, options);
+      const isNew = await prepareDeadLetterTopic(parts, deadLetterTopic, isInUse, options);
+      if (isDefault && !isInUse && !isNew && mayShareDefault(group))
+        parts.warn?.(
+          `${deadLetterTopic}, the default dead-letter topic of the new queue ${group}, exists already; if it belongs to another queue, name your own with deadLetterTopic`,
+        );
     }
     await cluster.alterConfigs(resource, { set }, options);
     await this.#storeStart(group, set[OFFSET_RESET]!, without(partitions, stored), options);

@@ -29,7 +29,7 @@ export interface NewQueue {
     | undefined;
   /**
    * The topic for the records that fail for good. Its name must begin with `dlq.`, and defaults to `dlq.` and the group,
-   * with a hash if that name does not identify the queue. It is created if it is missing, and must not be compacted. With null, such records are discarded.
+   * with a hash if another queue uses that name. It is created if it is missing, and must not be compacted. With null, such records are discarded.
    */
   readonly deadLetterTopic?: string | null | undefined;
   /** Defaults to `read_committed`, which skips aborted transactions and waits for open ones. */
