@@ -206,6 +206,7 @@ export class Cluster {
     const reading = { isolationLevel: 'read_committed', autoOffsetReset: 'earliest' } as const;
     const client: RedriveClient = {
       admin: this.admin,
+      ports: this.#ports,
       consumer: (own) => this.#consumer({ ...reading, ...own }, undefined, inherited),
       producer: (own) => this.#producer({ ...inherited, acks: 'all', ...own }, undefined),
     };

@@ -292,7 +292,7 @@ export async function poisonRecord(
   }
   assert.deepEqual([done.size, (await stage.client.admin.describeQueue('poison')).deadLetters], [size.records - 1, 1]);
   const { code, stdout, stderr } = await moldau(['redrive', 'dlq.poison', '--execute'], '', stage.bootstrap);
-  assert.match(`${code} ${stdout}${stderr}`, /^0 .*1 records sent back.*every group that reads poison/s);
+  assert.match(`${code} ${stdout}${stderr}`, /^0 .*1 record sent back.*every group that reads poison/s);
   await using queue = stage.client.queue({ group: 'poison', topics: ['poison'] });
   const job = (await within('the record is back', queue[Symbol.asyncIterator]().next())).value!;
   assert.deepEqual([String(job.record.value), job.attempt], ['poison', 1]);

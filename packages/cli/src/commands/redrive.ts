@@ -71,6 +71,9 @@ async function makePlan(cluster: Cluster, args: Redrive, selection: LetterSelect
     throw new CommandFailure('usage', `--offset needs --partition, because ${topic} has several partitions`);
   const plan = await cluster.planRedrive(topic, { to, select: selection?.select }).catch(throwInCommandTerms);
   if (selection === undefined) return plan;
+  // An offset or key whose letters were sent before is no mistake, so that an interrupted command can be repeated.
+  if (plan.destinations.length > 0 && selection.unmatched().length > 0)
+    await cluster.planRedrive(topic, { select: () => false, onHandled: selection.select });
   const unmatched = selection.unmatched();
   if (unmatched.length === 0 && plan.destinations.length > 0) return plan;
   const what = `${unmatched.join(', ') || 'the selection'} selects no letter of ${topic} that is left to send back`;
@@ -92,7 +95,7 @@ function show({ topic, execute, json }: Redrive, plan: RedrivePlan, { sent, reje
     const rows = destinations.map(({ topic, records, again }) => [topic, records, again]);
     printTable([['to', 'records', 'sent back before'], ...rows]);
     if (unselected > 0) printLine(`the selection leaves ${counted(unselected, 'letter')} for a later redrive`);
-    const done = rejected === 0 ? `${sent} records sent back` : `${sent} records sent back, ${rejected} rejected`;
+    const done = `${counted(sent, 'record')} sent back${rejected === 0 ? '' : `, ${rejected} rejected`}`;
     printLine(`${execute ? done : 'nothing was sent; add --execute to send them'}`);
   }
 }

@@ -1,4 +1,5 @@
 import type { ConsumerRecord, LetterOrigin } from '@moldau/client';
+import { wordsOf } from '@moldau/core';
 import { type Arguments, INT32_MAX, repeatable } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 
@@ -34,6 +35,7 @@ export function selectLetters({ partition, offset, key, queue, error }: Selectin
   if (queue === '' || error === '')
     throw new CommandFailure('usage', `--${queue === '' ? 'queue' : 'error'} must not be empty`);
   if ([partition, queue, error, ...offset, ...key].every((given) => given === undefined)) return undefined;
+  if (key.some((text) => typeof text !== 'string')) throw new CommandFailure('usage', '--key needs a value');
   const ranges = offset.flatMap(parseOffsets);
   const keys = new Map(key.map((text) => [Buffer.from(text).toString('latin1'), text]));
   const [unmatchedRanges, unmatchedKeys] = [new Set(ranges), new Map(keys)];
@@ -58,7 +60,7 @@ export function selectLetters({ partition, offset, key, queue, error }: Selectin
 }
 
 function parseOffsets(text: string): { readonly word: string; readonly first: number; readonly last: number }[] {
-  const words = text.split(/[\s,]+/).filter(Boolean);
+  const words = wordsOf(text);
   const ranges = words.map((word) => {
     const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(word) ?? [];
     return { word, first: Number(first), last: Number(last) };

@@ -2,7 +2,7 @@ import { partitionName } from '@moldau/core';
 import type { Consumer } from '../consumer.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { RedriveClient } from './redrive-client.ts';
-import { encodeProgress, type Progress } from './redrive-progress.ts';
+import { type LetterTopic, offsetOf, type Progress } from './redrive-progress.ts';
 import { RedriveStoppedError } from './redrive-stopped-error.ts';
 
 /** The timeout for closing after a failure, when the cluster may be unreachable. */
@@ -17,8 +17,9 @@ const EMPTY_POLLS_MAX = 40 * POLLS_PER_CHECK;
 /**
  * The range of dead letters to redrive. Later records are left for the next run, because this run may have caused them.
  */
-export interface PendingRange {
-  readonly topic: string;
+export interface PendingRange extends LetterTopic {
+  /** By partition, the log start offset. */
+  readonly starts: readonly number[];
   /** By partition, the first offset to send, and the end offset when the plan was made. */
   readonly from: readonly number[];
   readonly to: readonly number[];
@@ -27,7 +28,7 @@ export interface PendingRange {
 /** Returns the range that the group has not redriven yet. Throws a MoldauError if a partition has no leader. */
 export async function findPending(
   client: RedriveClient,
-  topic: string,
+  { topic, topicId }: LetterTopic,
   partitions: number,
   progress: Progress,
 ): Promise<PendingRange> {
@@ -43,23 +44,22 @@ export async function findPending(
     });
   };
   const [starts, to] = await Promise.all([offsetsAt('beginning'), offsetsAt('end')]);
-  const from = starts.map((start, partition) => Math.max(start, encodeProgress(progress.get(partition) ?? []).offset));
-  return { topic, from, to };
+  const from = starts.map((start, partition) => Math.max(start, offsetOf(progress.get(partition) ?? [])));
+  return { topic, topicId, starts, from, to };
 }
 
 /** Yields the records of the range, without joining a group. */
 export async function* readPending(
   client: RedriveClient,
   { topic, from, to }: PendingRange,
-  { maxPollRecords, signal }: { readonly maxPollRecords?: number; readonly signal?: AbortSignal | undefined } = {},
 ): AsyncGenerator<readonly ConsumerRecord[], void> {
   const assignments = from.flatMap((offset, partition) =>
     offset < to[partition]! ? [{ topic, partition, from: { offset } }] : [],
   );
   if (assignments.length === 0) return;
-  const consumer = client.consumer({ assignments, ...(maxPollRecords && { maxPollRecords }) });
+  const consumer = client.consumer({ assignments });
   try {
-    yield* readUpTo(client, consumer, { to, signal });
+    yield* readUpTo(client, consumer, { to });
   } finally {
     await consumer.close({ timeoutMs: LEAVE_MS });
   }
@@ -75,6 +75,8 @@ export interface ReadOptions {
   /** The consumer's group, if it has one. */
   readonly group?: string;
   readonly signal?: AbortSignal | undefined;
+  /** Called from time to time while no record arrives. It throws if none will. */
+  readonly check?: () => Promise<void>;
 }
 
 /**
@@ -88,7 +90,7 @@ export async function* readUpTo(
 ): AsyncGenerator<readonly ConsumerRecord[], void> {
   const { to, group, signal } = options;
   const isUnread = ({ topic, partition }: TopicPartition) =>
-    (consumer.position({ topic, partition }) ?? -1) < (to[partition] ?? 0);
+    (consumer.position({ topic, partition }) ?? 0) < (to[partition] ?? 0);
   let emptyPolls = 0;
   while (signal?.aborted !== true) {
     const records = await consumer.poll({ timeoutMs: POLL_MS, ...(signal && { signal }) });
@@ -98,6 +100,7 @@ export async function* readUpTo(
     else if (consumer.assignment.length > 0 && !consumer.assignment.some(isUnread)) return;
     else if (emptyPolls > 0 && emptyPolls % POLLS_PER_CHECK === 0) {
       const unread = consumer.assignment.filter(isUnread);
+      await options.check?.();
       await checkReachable(client, unread, options);
       // Without assigned partitions, wait indefinitely, because another redrive in the group may be working on them.
       if (group !== undefined && unread.length === 0) emptyPolls = 0;

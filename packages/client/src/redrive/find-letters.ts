@@ -28,7 +28,7 @@ export async function findLetters(
   client: RedriveClient,
   pending: PendingRange,
   progress: Progress,
-  { to, select }: RedriveOptions,
+  { to, select, onHandled }: RedriveOptions,
 ): Promise<FoundLetters> {
   const planned = pending.from.map((from, partition) => {
     const deleted: OffsetRange[] = [];
@@ -40,17 +40,20 @@ export async function findLetters(
   const counts = new Map<string, Count>();
   const skipped: string[] = [];
   let unselected = 0;
-  for await (const letters of readPending(client, pending))
+  const read = onHandled === undefined ? pending : { ...pending, from: pending.starts };
+  for await (const letters of readPending(client, read))
     for (const letter of letters) {
       const { partition, offset } = letter;
+      const [topic, queue] = [originOf(letter), queueOf(letter)];
+      const origin = () => ({ topic, queue, error: errorTextOf(letter) });
       const from = next[partition]!;
-      next[partition] = offset + 1;
+      next[partition] = Math.max(from, offset + 1);
       if (hasOffset(progress.get(partition) ?? [], offset)) {
         appendRange(planned[partition]!, [from, offset]);
+        onHandled?.(letter, origin());
         continue;
       }
-      const [topic, queue] = [originOf(letter), queueOf(letter)];
-      if (select !== undefined && !(await select(letter, { topic, queue, error: errorTextOf(letter) }))) {
+      if (select !== undefined && !(await select(letter, origin()))) {
         unselected++;
         continue;
       }

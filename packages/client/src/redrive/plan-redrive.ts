@@ -1,36 +1,48 @@
 import { checkOptions, invalidCall, invalidConfig, MoldauError, originOf, partitionName } from '@moldau/core';
+import type { TopicDescription } from '../admin/cluster-contract.ts';
 import { checkSignal } from '../check-signal.ts';
 import { findPending } from './dead-letters.ts';
 import { type FoundLetters, findLetters } from './find-letters.ts';
 import { unionOf } from './offset-ranges.ts';
 import type { RedriveClient } from './redrive-client.ts';
 import type { RedriveOptions, RedrivePlan } from './redrive-contract.ts';
-import { encodeProgress, METADATA_MAX, type Progress, readProgress, redriveGroup } from './redrive-progress.ts';
+import {
+  encodeProgress,
+  type LetterTopic,
+  METADATA_MAX,
+  offsetOf,
+  type Progress,
+  readProgress,
+  redriveGroup,
+} from './redrive-progress.ts';
 import { type RedriveJob, sendBack } from './send-back.ts';
 
 /** Reads the pending dead letters, and changes nothing. */
 export async function planRedrive(client: RedriveClient, topic: string, options: RedriveOptions): Promise<RedrivePlan> {
   checkRedrive(topic, options);
   const { to } = options;
-  const partitions = await countPartitions(client, topic);
+  const { id: topicId, partitions } = await describeTopic(client, topic);
+  const source = { topic, topicId };
   const group = redriveGroup(topic);
-  const [described] = await client.admin.describeGroups([group]);
-  if (described!.members.length > 0)
+  // A selection can wait for its turn, so that a program may redrive single letters concurrently.
+  if (options.select === undefined && (await client.admin.describeGroups([group]))[0]!.members.length > 0)
     throw invalidCall(`another redrive of this topic is running: group '${group}' has a member`);
-  const progress = await readProgress(client.admin, topic);
-  const pending = await findPending(client, topic, partitions, progress);
+  const progress = await readProgress(client.admin, source);
+  const pending = await findPending(client, source, partitions.length, progress);
   const found = await findLetters(client, pending, progress, options);
-  checkIsStorable(topic, found, progress);
+  const metadataLength = longestMetadata(source, found, progress);
   const { planned, ends, counts, unselected, skipped } = found;
   const names = [...counts.keys()].sort();
   const sizes = new Map(
-    await Promise.all(names.map(async (name) => [name, await countPartitions(client, name)] as const)),
+    await Promise.all(
+      names.map(async (name) => [name, (await describeTopic(client, name)).partitions.length] as const),
+    ),
   );
   const missingPermissions = await findMissingPermissions(client, group, names);
   const job: RedriveJob = {
     range: { ...pending, to: ends },
     planned,
-    isSelection: unselected > 0,
+    metadataLength,
     destinationOf: (letter) => {
       const name = to ?? originOf(letter)!;
       return { name, partitions: sizes.get(name)! };
@@ -44,6 +56,7 @@ export async function planRedrive(client: RedriveClient, topic: string, options:
     execute: async (own = {}) => {
       checkOptions(own, { signal: true, onSkipped: true, onStalled: true });
       checkSignal(own, 'execute()');
+      checkAreFunctions({ onSkipped: own.onSkipped, onStalled: own.onStalled }, 'execute()', 'a line');
       if (missingPermissions.length > 0) throw invalidCall(missingPermissions.join('; '));
       return names.length === 0 ? { sent: 0, rejected: 0 } : sendBack(client, job, own);
     },
@@ -53,33 +66,50 @@ export async function planRedrive(client: RedriveClient, topic: string, options:
 function checkRedrive(topic: string, options: RedriveOptions): void {
   if (typeof topic !== 'string' || topic === '')
     throw invalidConfig('planRedrive() without a topic', "name the dead-letter topic: planRedrive('dlq.mail')");
-  checkOptions(options, { to: true, select: true });
-  const { to, select } = options;
+  checkOptions(options, { to: true, select: true, onHandled: true });
+  const { to, select, onHandled } = options;
   if (to !== undefined && (typeof to !== 'string' || to === topic))
     throw invalidConfig(`planRedrive() with to=${JSON.stringify(to)}`, 'name a topic other than the dead-letter topic');
-  if (select !== undefined && typeof select !== 'function')
-    throw invalidConfig('the `select` option of planRedrive()', 'pass a function that takes a letter');
+  checkAreFunctions({ select, onHandled }, 'planRedrive()', 'a letter');
 }
 
-function checkIsStorable(topic: string, { planned, ends }: FoundLetters, progress: Progress): void {
-  for (const [partition, ranges] of planned.entries()) {
-    const { metadata } = encodeProgress(unionOf(progress.get(partition) ?? [], ranges));
-    if (ends[partition]! > 0 && metadata.length > METADATA_MAX)
-      throw invalidCall(
-        `group '${redriveGroup(topic)}' cannot store which letters of ${partitionName({ topic, partition })} were sent, because too many others lie between them`,
-        { hint: 'select fewer letters, or also those between them' },
-      );
+function checkAreFunctions(options: Readonly<Record<string, unknown>>, call: string, argument: string): void {
+  for (const [name, value] of Object.entries(options))
+    if (value !== undefined && typeof value !== 'function')
+      throw invalidConfig(`the \`${name}\` option of ${call}`, `pass a function that takes ${argument}`);
+}
+
+/**
+ * Returns the length of the longest metadata that the redrive needs, which may not be its last one. Throws
+ * INVALID_REQUEST if that is too long.
+ */
+function longestMetadata({ topic, topicId }: LetterTopic, found: FoundLetters, progress: Progress): number {
+  let longest = 0;
+  for (const [partition, ranges] of found.planned.entries()) {
+    if (found.ends[partition] === 0) continue;
+    let handled = progress.get(partition) ?? [];
+    for (const range of ranges) {
+      handled = unionOf(handled, [range]);
+      if (offsetOf(handled) >= range[1]) continue;
+      longest = Math.max(longest, encodeProgress(topicId, handled).metadata.length);
+      if (longest > METADATA_MAX)
+        throw invalidCall(
+          `group '${redriveGroup(topic)}' cannot store which letters of ${partitionName({ topic, partition })} were sent, because too many others lie between them`,
+          { hint: 'select fewer letters, or also those between them' },
+        );
+    }
   }
+  return longest;
 }
 
-async function countPartitions({ admin }: RedriveClient, name: string): Promise<number> {
+async function describeTopic({ admin }: RedriveClient, name: string): Promise<TopicDescription> {
   const topic = (await admin.metadata({ topics: [name] })).topics.find((each) => each.name === name);
   if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') {
     const hint = `create it with moldau topics create ${/^[\w.-]+$/.test(name) ? name : 'TOPIC'}`;
     throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `no topic '${name}'`, { hint, isLocal: true });
   }
   if (topic.error !== undefined) throw topic.error;
-  return topic.partitions.length;
+  return topic;
 }
 
 /** Returns a line for each permission that sending would need, and that the user lacks. */

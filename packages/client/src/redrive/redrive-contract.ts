@@ -19,6 +19,8 @@ export interface RedriveOptions {
    * only while the plan is made. The other letters stay for a later redrive.
    */
   readonly select?: ((letter: ConsumerRecord, origin: LetterOrigin) => boolean | Promise<boolean>) | undefined;
+  /** Receives each letter that an earlier redrive has sent or skipped. With it, the plan reads the whole topic. */
+  readonly onHandled?: ((letter: ConsumerRecord, origin: LetterOrigin) => void) | undefined;
 }
 
 /** A topic that dead letters go back to. */
@@ -63,8 +65,10 @@ export interface RedrivePlan {
   readonly missingPermissions: readonly string[];
   /**
    * Sends the letters of this plan, except those that have been sent since. It never sends a newer letter.
+   * It waits while another redrive works on the same partition.
    * @throws INVALID_REQUEST if `missingPermissions` is not empty.
-   * @throws A {@link RedriveStoppedError} if a send fails for a reason other than its record.
+   * @throws A {@link RedriveStoppedError} if a send fails for a reason other than its record, or if the dead-letter topic was
+   *   deleted.
    */
   execute(options?: ExecuteRedriveOptions): Promise<RedriveOutcome>;
 }

@@ -1,19 +1,21 @@
-import { describeOmission, isRecordError, type MoldauError, redrivenRecord } from '@moldau/core';
+import { describeOmission, isRecordError, type MoldauError, redrivenRecord, sleep } from '@moldau/core';
+import type { Consumer } from '../consumer.ts';
 import type { Producer } from '../producer.ts';
-import type { ConsumerRecord, TopicPartition } from '../record.ts';
-import { LEAVE_MS, type PendingRange, positionOf, readPending, readUpTo } from './dead-letters.ts';
-import { hasOffset, type OffsetRanges, rangesBelow, unionOf } from './offset-ranges.ts';
+import type { ConsumerRecord } from '../record.ts';
+import { LEAVE_MS, type PendingRange, positionOf, readUpTo } from './dead-letters.ts';
+import { hasOffset, type OffsetRanges, rangesBelow } from './offset-ranges.ts';
+import { ProgressStore } from './progress-store.ts';
 import type { RedriveClient } from './redrive-client.ts';
 import type { ExecuteRedriveOptions, RedriveOutcome } from './redrive-contract.ts';
-import { encodeProgress, type Progress, readProgress, redriveGroup } from './redrive-progress.ts';
+import { type Progress, redriveGroup } from './redrive-progress.ts';
 import { RedriveStoppedError } from './redrive-stopped-error.ts';
 
 export interface RedriveJob {
   readonly range: PendingRange;
   /** By partition, the offsets to send. */
   readonly planned: readonly OffsetRanges[];
-  /** Whether the range has letters that stay. */
-  readonly isSelection: boolean;
+  /** The length of the longest metadata that the plan needs, or 0. */
+  readonly metadataLength: number;
   readonly destinationOf: (letter: ConsumerRecord) => { readonly name: string; readonly partitions: number };
 }
 
@@ -22,12 +24,8 @@ type Failures = ReadonlyMap<ConsumerRecord, MoldauError>;
 /** The number of records per commit. That many may be sent twice if the process is killed. */
 const RECORDS_PER_COMMIT = 500;
 const RECORD_BYTES_MAX = 64 * 1024 * 1024;
-const YEAR_MS = 365 * 86_400_000;
-/**
- * The retention of the group's offsets. Dead letters can outlive `offsets.retention.minutes`, and would be sent again
- * if the offsets expired.
- */
-const PROGRESS_KEPT_MS = 100 * YEAR_MS;
+/** The longest pause before a redrive rejoins its group. Meanwhile the others get the partitions that it has finished. */
+const REJOIN_MS = 1000;
 
 /** Throws a RedriveStoppedError if a send fails for a reason other than its record. The next run resumes at that record. */
 export async function sendBack(
@@ -37,7 +35,7 @@ export async function sendBack(
 ): Promise<RedriveOutcome> {
   const redrive = new Redrive(client, job, options);
   try {
-    await (job.isSelection ? redrive.runAlone() : redrive.runAsMember());
+    await redrive.run();
     return redrive.outcome;
   } finally {
     await redrive.close();
@@ -50,8 +48,7 @@ class Redrive {
   readonly #client: RedriveClient;
   readonly #job: RedriveJob;
   readonly #options: ExecuteRedriveOptions;
-  readonly #group: string;
-  readonly #progress: Progress = new Map();
+  readonly #progress: ProgressStore;
   /** The second one compresses a record that is too large, because the original may have fit only that way. */
   readonly #producers: readonly Producer[];
 
@@ -59,7 +56,7 @@ class Redrive {
     this.#client = client;
     this.#job = job;
     this.#options = options;
-    this.#group = redriveGroup(job.range.topic);
+    this.#progress = new ProgressStore(client.admin, job.range);
     this.#producers = [{}, { compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX } as const].map((own) =>
       client
         .producer(own)
@@ -68,23 +65,29 @@ class Redrive {
     );
   }
 
-  /** A member's commit has no metadata, so a selection stores its progress from outside the group. */
-  async runAlone(): Promise<void> {
-    const reading = { maxPollRecords: RECORDS_PER_COMMIT, signal: this.#options.signal };
-    for await (const letters of readPending(this.#client, this.#job.range, reading))
-      await this.#handle(letters, (partitions) =>
-        this.#store(partitions).catch((error: MoldauError) => {
-          const cause = error.error === 'UNKNOWN_MEMBER_ID' ? 'another redrive is running' : error.message;
-          const what = `the redrive cannot store its progress: ${cause}`;
-          throw new RedriveStoppedError(`${what}; the next run may send its last records a second time`);
-        }),
-      );
+  /** Another redrive may have other letters in its plan, so this one has to own each of its partitions once. */
+  async run(): Promise<void> {
+    const { ports } = this.#client;
+    const to = [...this.#job.range.to];
+    const isOver = () => this.#options.signal?.aborted === true || to.every((end) => end === 0);
+    await this.#progress.checkTopic();
+    try {
+      while (!isOver()) {
+        for (const partition of await this.#runAsMember(to)) if (partition < to.length) to[partition] = 0;
+        if (!isOver()) await sleep(ports, (REJOIN_MS * (1 + ports.random.next())) / 2);
+      }
+    } catch (error) {
+      await this.#progress.completeOldCommits().catch(() => {}); // the first error names the cause
+      throw error;
+    }
+    await this.#progress.checkTopic();
+    await this.#progress.completeOldCommits();
   }
 
-  /** Group membership assigns each partition to one consumer, so concurrent redrives share the work. */
-  async runAsMember(): Promise<void> {
-    const { topic, to } = this.#job.range;
-    const group = this.#group;
+  /** The group assigns each partition to one redrive at a time. Returns the partitions that this one has finished. */
+  async #runAsMember(to: readonly number[]): Promise<number[]> {
+    const { topic } = this.#job.range;
+    const group = redriveGroup(topic);
     const consumer = this.#client.consumer({
       group,
       topics: [topic],
@@ -92,16 +95,18 @@ class Redrive {
       enableAutoCommit: false,
       maxPollRecords: RECORDS_PER_COMMIT,
     });
+    const reading = { to, group, signal: this.#options.signal, check: () => this.#progress.checkTopic() };
     try {
-      for await (const letters of readUpTo(this.#client, consumer, { to, group, signal: this.#options.signal }))
-        await this.#handle(letters, (partitions) => consumer.commit(this.#offsetsOf(partitions)));
+      for await (const letters of readUpTo(this.#client, consumer, reading)) await this.#handle(consumer, letters);
     } catch (error) {
       await consumer.close({ timeoutMs: LEAVE_MS });
-      await this.#keepProgress().catch(() => {}); // the first error names the cause
       throw error;
     }
+    const finished = consumer.assignment
+      .filter((assigned) => (consumer.position(assigned) ?? 0) >= (to[assigned.partition] ?? 0))
+      .map(({ partition }) => partition);
     await consumer.close();
-    await this.#keepProgress();
+    return finished;
   }
 
   async close(): Promise<void> {
@@ -109,19 +114,28 @@ class Redrive {
   }
 
   /** Sends the planned ones of these letters, and commits in each partition up to the first that has failed. */
-  async #handle(letters: readonly ConsumerRecord[], commit: (partitions: number[]) => Promise<void>): Promise<void> {
+  async #handle(consumer: Consumer, letters: readonly ConsumerRecord[]): Promise<void> {
+    const progress = this.#progress;
     const planned = letters.filter(({ partition, offset }) => hasOffset(this.#job.planned[partition]!, offset));
     if (planned.length === 0) return;
-    await this.#refresh();
-    const due = planned.filter(({ partition, offset }) => !hasOffset(this.#progress.get(partition) ?? [], offset));
+    await progress.refresh();
+    const due = planned.filter(({ partition, offset }) => !hasOffset(progress.handled(partition), offset));
+    if (due.length === 0) return;
+    await progress.reserve(consumer, this.#handledBy(due, new Map()), this.#job.metadataLength);
     const failures = await this.#send(due);
-    const byPartition = Map.groupBy(due, ({ partition }) => partition);
-    for (const [partition, its] of byPartition) {
-      const end = its.find((letter) => failures.has(letter))?.offset ?? its.at(-1)!.offset + 1;
-      this.#advance(partition, rangesBelow(this.#job.planned[partition]!, end));
-    }
-    if (due.length > 0) await commit([...byPartition.keys()]);
+    const handled = this.#handledBy(due, failures);
+    for (const [partition, ranges] of handled) progress.add(partition, ranges);
+    await progress.commit(consumer, [...handled.keys()]);
     if (failures.size > 0) throw stopped(due, failures);
+  }
+
+  #handledBy(letters: readonly ConsumerRecord[], failures: Failures): Progress {
+    const handled: Progress = new Map();
+    for (const [partition, its] of Map.groupBy(letters, ({ partition }) => partition)) {
+      const end = its.find((letter) => failures.has(letter))?.offset ?? its.at(-1)!.offset + 1;
+      handled.set(partition, rangesBelow(this.#job.planned[partition]!, end));
+    }
+    return handled;
   }
 
   /** Returns the failures that are not the fault of their record. */
@@ -157,42 +171,6 @@ class Redrive {
   #skip(letter: ConsumerRecord, why: string): void {
     this.outcome.rejected++;
     this.#options.onSkipped?.(`${positionOf(letter)} was skipped: ${why}`);
-  }
-
-  /** Adds what other redrives have stored. */
-  async #refresh(): Promise<void> {
-    for (const [partition, handled] of await readProgress(this.#client.admin, this.#job.range.topic))
-      this.#advance(partition, handled);
-  }
-
-  #advance(partition: number, handled: OffsetRanges): void {
-    this.#progress.set(partition, unionOf(this.#progress.get(partition) ?? [], handled));
-  }
-
-  #offsetsOf(partitions: readonly number[]): (TopicPartition & ReturnType<typeof encodeProgress>)[] {
-    const { topic } = this.#job.range;
-    return partitions.map((partition) => ({ topic, partition, ...encodeProgress(this.#progress.get(partition)!) }));
-  }
-
-  async #store(partitions: readonly number[]): Promise<void> {
-    const options = { retentionMs: PROGRESS_KEPT_MS };
-    for (const { error } of await this.#client.admin.alterGroupOffsets(
-      this.#group,
-      this.#offsetsOf(partitions),
-      options,
-    ))
-      if (error !== undefined) throw error;
-  }
-
-  /**
-   * Extends the retention of the group's offsets, and restores the metadata that a member's commits have cleared. While
-   * another redrive is in the group this fails, and is left to it.
-   */
-  async #keepProgress(): Promise<void> {
-    await this.#refresh();
-    await this.#store([...this.#progress.keys()]).catch((error: MoldauError) => {
-      if (error.error !== 'UNKNOWN_MEMBER_ID') throw error;
-    });
   }
 }
 

@@ -1559,6 +1559,10 @@ export interface MemberOffset {
   offset: number;
   /** of the record before it, -1: unknown */
   leaderEpoch: number;
+  /** version 0.1.0 ignores this field and the next */
+  metadata: string;
+  /** the longest in a commit applies to all its offsets; 0: the brokers' settings apply */
+  retentionMs: number;
 }
 export const MemberOffset = message<MemberOffset>('MemberOffset', [
   [1, 'topicId', 'bytes'],
@@ -1566,6 +1570,8 @@ export const MemberOffset = message<MemberOffset>('MemberOffset', [
   [3, 'partition', 'int32'],
   [4, 'offset', 'int64'],
   [5, 'leaderEpoch', 'int32'],
+  [6, 'metadata', 'string'],
+  [7, 'retentionMs', 'int64'],
 ]);
 
 /** A heartbeat, a commit, or both. */

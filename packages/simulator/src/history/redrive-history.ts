@@ -77,7 +77,7 @@ export class RedriveHistory {
     const listed = listedIn(metadata);
     for (const each of listed) this.#mark(partition, each);
     this.#listed[partition] = listed;
-    // A member's commit clears the metadata, and its process may be killed before it has restored it.
+    // A coordinator of version 0.1.0 drops the metadata, and the redrive may be killed before it has restored it.
     const latest = this.#latest?.listed;
     if (latest) latest[partition] = new Set([...latest[partition]!].filter((each) => this.#isMarked(partition, each)));
   }
@@ -125,11 +125,12 @@ function wasMarked({ from, listed }: Execution, partition: number, offset: numbe
   return offset < from[partition]! || listed[partition]!.has(offset);
 }
 
-/** The numbers of the metadata count, in turn, the offsets that stay and those that are sent. */
+/** From the committed offset on, the numbers of the metadata count, in turn, the offsets that stay and those that are sent. */
 function listedIn(metadata: string): Set<number> {
   const listed = new Set<number>();
-  let offset = 0;
-  for (const [index, count] of (metadata.match(/\d+/g) ?? []).entries())
+  const [, , , committed, counts = ''] = metadata.split(':');
+  let offset = Number(committed);
+  for (const [index, count] of (counts.match(/\d+/g) ?? []).entries())
     for (let left = Number(count); left > 0; left--, offset++) if (index % 2 === 1) listed.add(offset);
   return listed;
 }

@@ -177,12 +177,13 @@ export class MemberStream implements StreamSession<MemberRequest> {
 
   #commit({ commit, memberEpoch, offsets }: MemberRequest): void {
     const { groupId, memberId, instanceId } = this.#member!;
-    const topics = offsets.map(({ topic: name, topicId, partition: partitionIndex, offset, leaderEpoch }) => {
-      const committed = { committedOffset: offset, committedLeaderEpoch: leaderEpoch, committedMetadata: '' };
+    const topics = offsets.map(({ topic: name, topicId, partition: partitionIndex, offset, leaderEpoch, metadata }) => {
+      const committed = { committedOffset: offset, committedLeaderEpoch: leaderEpoch, committedMetadata: metadata };
       return { name, topicId: uuidFromBytes(topicId), partitions: [{ partitionIndex, ...committed }] };
     });
     const request = { groupId, memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: memberEpoch, topics };
-    this.#client.call('offsetCommit', request, (response) => {
+    const retentionTimeMs = offsets.reduce((longest, { retentionMs }) => Math.max(longest, retentionMs), 0) || -1;
+    this.#client.call('offsetCommit', { ...request, retentionTimeMs }, (response) => {
       const errors = response.topics.flatMap(({ name: topic, partitions }) =>
         partitions
           .filter(({ errorCode }) => errorCode !== Errors.NONE)

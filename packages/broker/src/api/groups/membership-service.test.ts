@@ -70,6 +70,8 @@ class TestMember {
       partition,
       offset,
       leaderEpoch,
+      metadata: '',
+      retentionMs: 0,
     }));
     this.#stream.send(client.MemberRequest.create({ memberEpoch: this.epoch, commit: 1, offsets }));
   }

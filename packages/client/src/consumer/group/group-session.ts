@@ -1,4 +1,4 @@
-import { invalidCall, type MoldauError, partitionName, runAfter, type Timer } from '@moldau/core';
+import { invalidCall, type MoldauError, partitionName, runAfter, type Timer, uuidFromBytes } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
@@ -7,6 +7,7 @@ import type { HandedOver } from '../../producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record.ts';
 import { shownOffset } from '../../record.ts';
 import { assignmentLost, notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
+import { commitDetails, type NamedOffset } from './commit-details.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { GroupMember } from './group-member.ts';
 import { type HeldPartition, NO_TOPIC_ID } from './held-partition.ts';
@@ -243,22 +244,23 @@ export class GroupSession {
   }
 
   /** Commits these offsets, or else all processed records and those of the last poll. */
-  async commit(offsets?: readonly (TopicPartition & { readonly offset: number })[]): Promise<void> {
+  async commit(offsets?: readonly NamedOffset[]): Promise<void> {
     if (offsets === undefined) {
       for (const partition of this.#lastPoll) if (partition.state === 'gone') throw notHeld(partition);
       for (const { delivered } of this.#lastPoll) delivered.clearImplicitFailures();
       this.#finishAll();
       return this.#commitExplicitly(this.#dirty(true));
     }
-    const commits = offsets.map(({ offset, ...target }) => {
+    const commits = offsets.map(({ offset, [commitDetails]: details, ...target }) => {
       const partition = this.#held.get(target);
-      if (partition === undefined) throw notHeld(target);
+      if (partition === undefined || (details && details.topicId !== uuidFromBytes(partition.topicId)))
+        throw notHeld(target);
       if (!Number.isSafeInteger(offset) || offset < 0)
         throw invalidCall(`offset ${shownOffset(offset)} of ${partitionName(target)} is not valid`, {
           hint: 'commit the offset of the next record to read',
         });
       if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(target);
-      return this.#commitOf(partition, offset);
+      return { ...this.#commitOf(partition, offset), ...(details && { details }) };
     });
     return this.#commitExplicitly(commits);
   }

@@ -11,6 +11,7 @@ import {
 import type { ClientParts } from '../../client-parts.ts';
 import { commitChannel } from '../../diagnostics.ts';
 import { type Authenticated, permissionHint } from '../../required-permission.ts';
+import type { CommitDetails } from './commit-details.ts';
 import type { GroupMember, OffsetError } from './group-member.ts';
 import type { HeldPartition } from './held-partition.ts';
 
@@ -19,6 +20,7 @@ export interface Commit {
   readonly offset: number;
   /** The leader epoch of the record before the offset, or a later epoch. It is -1 if unknown. */
   readonly leaderEpoch: number;
+  readonly details?: CommitDetails;
 }
 
 interface Waiting {
@@ -115,8 +117,9 @@ export class OffsetCommits {
   async #attempt(commits: ReadonlyMap<string, Commit>, deadline: Instant): Promise<Map<string, MoldauError>> {
     const offsets = Array.from(
       commits.values(),
-      ({ partition: { topic, topicId, partition }, offset, leaderEpoch }) => {
-        return { topic, topicId, partition, offset, leaderEpoch };
+      ({ partition: { topic, topicId, partition }, offset, leaderEpoch, details }) => {
+        const { metadata = '', retentionMs = 0 } = details ?? {};
+        return { topic, topicId, partition, offset, leaderEpoch, metadata, retentionMs };
       },
     );
     try {
