@@ -168,6 +168,27 @@ describe('an integer that a number cannot hold', () => {
     expect(await decode(`{"id":${ID},"parent":${ID}}`)).toEqual({ id, parent: Number(ID) });
   });
 
+  test.each<[string, (id: number) => unknown]>([
+    ['a Date', (id) => new Date((id + 60e9) / 1e6)],
+    ['a sum', (id) => id + 1024],
+    ['a quotient', (id) => (id + 60e9) / 1e6],
+    ['a text', (id) => `until ${id + 60e9}`],
+    ['a flag', (id) => Number.isFinite(id)],
+  ])('stays a number, with a warning, if a string would spoil %s that is computed from it', async (_, compute) => {
+    const shape = ({ id }: { id?: unknown }) => ({ key: `k-${id}`, computed: compute(id as number) });
+    for (const schema of [z.looseObject({}), zod(z.number().or(z.string()))]) {
+      const { decode, warnings } = start(schema.transform(shape));
+      expect(await decode(`{"id":${ID}}`)).toEqual(shape({ id: Number(ID) }));
+      expect(warnings).toHaveLength(1);
+    }
+  });
+
+  test('arrives exactly beside fields that are computed from its digits, or from the time', async () => {
+    const schema = z.object({ id: z.coerce.string(), at: z.number().default(Date.now) });
+    const { decode } = start(schema.transform((value) => ({ ...value, shard: Number(BigInt(value.id) % 16n) })));
+    expect(await decode(`{"id":${ID}}`)).toMatchObject({ id: ID, shard: Number(BIG % 16n) });
+  });
+
   test('can be forwarded from a field that the schema does not name', async () => {
     const { decode, encode } = start(type({ id: 'bigint' }));
     expect(await encode(await decode(`{"id":${ID},"trace":${ID}}`))).toBe(`{"id":${ID},"trace":${SAME}}`);

@@ -12,6 +12,7 @@ import {
   pathTo,
 } from './large-integers.ts';
 import { expectsBigint, rejectedIntegers } from './rejected-integers.ts';
+import { resembles } from './resembles.ts';
 import type { SchemaIssue, SchemaResult, StandardSchema } from './standard-schema.ts';
 
 /** A later stage of a schema, such as a pipe, reports its issues only when the earlier one has none. */
@@ -108,6 +109,11 @@ function* keepDigits<Value>(source: string, integers: JsonIntegers, forms: Forms
   // An exact form that leads to an issue or to a fallback is no improvement.
   if (result.issues !== undefined || convertedIn(integers, result.value, [...changes.keys()]) !== undefined)
     result = { value };
+  if (!resembles(value, result.value)) {
+    // The digits may explain the difference, or else their type: `id + 1` appends to a string.
+    const control = yield* attempt(roundedForms(changes));
+    if (control.issues !== undefined || !resembles(value, control.value)) result = { value };
+  }
 
   const output = integersIn(result.value);
   for (const written of integersIn(source)) output.delete(written);
@@ -119,6 +125,12 @@ function* keepDigits<Value>(source: string, integers: JsonIntegers, forms: Forms
     wrong[0] ??
     convertedIn(integers, result.value, large.filter(isLost));
   return { value: result.value, inexact };
+}
+
+function roundedForms(forms: Forms): Forms {
+  const rounded = ({ number }: JsonInteger, form: bigint | string) =>
+    typeof form === 'bigint' && Number.isFinite(number) ? BigInt(number) : String(number);
+  return new Map([...forms].map(([integer, form]) => [integer, rounded(integer, form)]));
 }
 
 function isLost({ text }: Pick<JsonInteger, 'text'>): boolean {

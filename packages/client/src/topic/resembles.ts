@@ -1,0 +1,42 @@
+/** A default such as `Date.now()` differs a little between two validations. */
+const RELATIVE_DIFFERENCE_MAX = 1e-6;
+
+/**
+ * Whether two outputs of a schema have the same shape, types and magnitudes. A number may have become its digits. The
+ * outputs may have any depth, and be circular.
+ */
+export function resembles(before: unknown, after: unknown): boolean {
+  const pairs: [unknown, unknown][] = [[before, after]];
+  const seen = new Set<object>();
+  for (const [one, other] of pairs) {
+    if (!isObject(one) || !isObject(other)) {
+      if (!resemblesPrimitive(one, other)) return false;
+    } else if (!seen.has(one)) {
+      seen.add(one);
+      const [parts, others] = [partsOf(one), partsOf(other)];
+      if (parts.length !== others.length) return false;
+      for (const [index, part] of parts.entries()) pairs.push([part, others[index]]);
+    }
+  }
+  return true;
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+function partsOf(object: object): unknown[] {
+  if (object instanceof Date) return [object.getTime()];
+  return object instanceof Map || object instanceof Set ? [...object] : Object.values(object);
+}
+
+function resemblesPrimitive(one: unknown, other: unknown): boolean {
+  if (Object.is(one, other)) return true;
+  if (typeof one === 'number' && typeof other === 'number')
+    return Math.abs(one - other) <= Math.abs(one) * RELATIVE_DIFFERENCE_MAX;
+  const isDigits = typeof other === 'string' || typeof other === 'bigint';
+  if (typeof one === 'number') return isDigits && Number(other) === one;
+  return (
+    typeof one === typeof other && (isDigits ? String(one).length === String(other).length : typeof one !== 'boolean')
+  );
+}
