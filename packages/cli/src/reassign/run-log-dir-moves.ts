@@ -35,15 +35,19 @@ export async function awaitLogDirMoves(cluster: Cluster, moves: readonly LogDirM
   while (await refresh(cluster, moves)) await sleep(POLL_MS);
 }
 
-/** Returns the moves in progress, each with the move that cancels it. Warns about brokers whose moves are unknown. */
-export async function listLogDirMoves(cluster: Cluster): Promise<{ move: LogDirMove; reverse: ReplicaLogDir }[]> {
+/** Returns the moves in progress, and the moves that cancel them. Warns about brokers whose moves are unknown. */
+export async function listLogDirMoves(
+  cluster: Cluster,
+): Promise<{ moves: LogDirMove[]; reversals: ReplicaLogDir[]; isComplete: boolean }> {
   const layout = await LogDirLayout.read(cluster, { timeoutMs: LISTING_TIMEOUT_MS });
-  for (const problem of layout.brokerProblems())
+  const [problems, running] = [layout.brokerProblems(), layout.runningMoves()];
+  for (const problem of problems)
     printNotice(`warning: a broker's moves between log directories are left out: ${problem}`);
-  return layout.runningMoves().map(({ from, ...move }) => ({
-    move: { ...move, state: 'moving', error: null },
-    reverse: { ...move, path: from },
-  }));
+  return {
+    moves: running.map(({ from, ...move }) => ({ ...move, state: 'moving', error: null })),
+    reversals: running.map(({ from, ...move }) => ({ ...move, path: from })),
+    isComplete: problems.length === 0,
+  };
 }
 
 /** Prints a line for each move, and the failures on stderr. */

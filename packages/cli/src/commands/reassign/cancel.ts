@@ -21,7 +21,7 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
   const names = (args.names ?? []).flatMap(partitionNames);
   await using cluster = await connectCluster(args);
   const moves = await cluster.admin.listPartitionReassignments();
-  const reversals = (await listLogDirMoves(cluster)).map(({ reverse }) => reverse);
+  const { reversals } = await listLogDirMoves(cluster);
   const isNamed = (name: string) => (move: TopicPartition) => name === move.topic || name === partitionName(move);
   const idle = names.find((name) => !moves.some(isNamed(name)) && !reversals.some(isNamed(name)));
   if (idle !== undefined)

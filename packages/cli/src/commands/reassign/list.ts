@@ -19,7 +19,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const moves = (await cluster.admin.listPartitionReassignments()).toSorted(
     (one, other) => one.topic.localeCompare(other.topic) || one.partition - other.partition,
   );
-  const dirMoves = (await listLogDirMoves(cluster)).map(({ move }) => move);
+  const { moves: dirMoves } = await listLogDirMoves(cluster);
   if (moves.length === 0) {
     if (args.json || dirMoves.length > 0) printReassignments([], args, dirMoves);
     else process.stdout.write('no reassignment is in progress\n');

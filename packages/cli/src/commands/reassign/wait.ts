@@ -1,10 +1,11 @@
+import { counted } from '@moldau/core';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { awaitReassignments } from '../../reassign/await-reassignments.ts';
 import { awaitLogDirMoves, listLogDirMoves, printLogDirMoves } from '../../reassign/run-log-dir-moves.ts';
 import { finish } from '../../reassign/run-plan.ts';
-import { printLine } from '../../terminal/print.ts';
+import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = connectOptions;
 
@@ -19,12 +20,13 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     ...move,
     target: replicas.filter((id) => !move.removing.includes(id)),
   }));
-  const dirMoves = (await listLogDirMoves(cluster)).map(({ move }) => move);
   await awaitReassignments(cluster, moves);
   await finish(cluster, moves);
   if (moves.length > 0) printLine(`moved ${moves.length} partitions`);
-  else if (dirMoves.length === 0) printLine('no reassignment is in progress');
+  const { moves: dirMoves, isComplete } = await listLogDirMoves(cluster);
+  if (dirMoves.length > 0) printNotice(`waiting for ${counted(dirMoves.length, 'move')} between log directories`);
+  else if (moves.length === 0 && isComplete) printLine('no reassignment is in progress');
   await awaitLogDirMoves(cluster, dirMoves);
   printLogDirMoves(dirMoves);
-  return dirMoves.some(({ state }) => state === 'failed') ? Exit.failed : 0;
+  return !isComplete || dirMoves.some(({ state }) => state === 'failed') ? Exit.failed : 0;
 }
