@@ -1,13 +1,16 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these texts are placeholders
 import { X509Certificate } from 'node:crypto';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { bucketInEndpoint } from '@moldau/core';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { explained } from '../../../packages/server/src/io/object-store/s3-failures.ts';
 import { s3Route } from '../../../packages/server/src/io/object-store/s3-route.ts';
 import { makeAuthority } from '../../kit/certificates.ts';
@@ -318,6 +321,24 @@ describe('the proxy', () => {
     const impatient = { ...settings, 'remote.log.storage.request.timeout.ms': '100' };
     expect(await read(impatient)).toContain(`cannot use the proxy ${proxy.url}: no response within 50 ms`);
     await expect.poll(() => proxy.sockets.size).toBe(0);
+  });
+
+  test('leaves no closed connection in memory', async () => {
+    await using s3 = await MemoryS3.start();
+    await using proxy = await WebProxy.start({ upstream: s3.endpoint });
+    await using store = openStore({ ...s3Settings(s3.endpoint), [PROXY]: proxy.url });
+    const sockets: WeakRef<object>[] = [];
+    const note = (message: unknown) => sockets.push(new WeakRef((message as { socket: object }).socket));
+    subscribe('net.client.socket', note);
+    onTestFinished(() => void unsubscribe('net.client.socket', note));
+    for (let at = 0; at < 40; at++) await store.put(`kept/${at}`, Buffer.alloc(9), signal);
+    expect(sockets.length).toBeGreaterThanOrEqual(40);
+    setFlagsFromString('--expose-gc');
+    const remaining = () => {
+      runInNewContext('gc')();
+      return sockets.filter((socket) => socket.deref() !== undefined).length;
+    };
+    await expect.poll(remaining).toBeLessThan(10);
   });
 
   test('comes from the environment only if the setting says so', async () => {

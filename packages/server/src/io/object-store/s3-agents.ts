@@ -1,5 +1,5 @@
 // The AWS SDK ignores Node's global agents, and Node's own support for proxies cannot take a CA for the proxy.
-import { once } from 'node:events';
+import { addAbortListener, once, setMaxListeners } from 'node:events';
 import { type ClientRequest, Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent, type AgentOptions as PoolOptions } from 'node:https';
 import { connect, type Socket } from 'node:net';
@@ -34,6 +34,8 @@ export function s3Agents(route: AgentOptions): { readonly httpAgent: HttpAgent; 
   // The defaults of the AWS SDK.
   const pool = { keepAlive: true, maxSockets: 50, secureContext: route.secureContext };
   if (route.proxyFor === undefined) return { httpAgent: new HttpAgent(pool), httpsAgent: new HttpsAgent(pool) };
+  // Each request that waits for the proxy has a listener.
+  setMaxListeners(0, route.closed);
   return {
     // A forwarded request is rewritten when its connection opens, so it must not queue for the connection of another.
     httpAgent: new RoutingAgent('http:', route, { keepAlive: true }),
@@ -65,8 +67,11 @@ class RoutingAgent extends Agent {
     // This wait must end before the request's deadline, whose message cannot name the proxy.
     const waitMs = Math.min(PROXY_WAIT_MAX_MS, Math.ceil(timeoutMs / 2));
     const late = new AbortController();
-    const timer = setTimeout(() => late.abort(), waitMs);
-    const toProxy = { headers: proxy.headers, secureContext, signal: AbortSignal.any([closed, late.signal]) };
+    const giveUp = () => late.abort();
+    const timer = setTimeout(giveUp, waitMs);
+    // A socket never removes its listener, so a signal that depends on `closed` would keep every socket in memory.
+    const closing = addAbortListener(closed, giveUp);
+    const toProxy = { headers: proxy.headers, secureContext, signal: late.signal };
     const agent: Agent = new (options.secureEndpoint ? HttpsProxyAgent : HttpProxyAgent)(proxy.url, toProxy);
     let status: number | undefined;
     agent.once('proxyConnect', ({ statusCode }) => (status = statusCode));
@@ -76,10 +81,12 @@ class RoutingAgent extends Agent {
       if (status === undefined || status === 200) return socket;
       throw new Error(`it rejects a tunnel to ${options.host}:${options.port} with HTTP ${status}`);
     } catch (error) {
-      const cause = late.signal.aborted ? new Error(`no response within ${waitMs} ms`) : (error as Error);
+      const cause =
+        late.signal.aborted && !closed.aborted ? new Error(`no response within ${waitMs} ms`) : (error as Error);
       throw new ProxyFailure(proxy.url, cause, status);
     } finally {
       clearTimeout(timer);
+      closing[Symbol.dispose]();
     }
   }
 }
