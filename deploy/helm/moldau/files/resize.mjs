@@ -80,7 +80,8 @@ function checkStorageClass(name) {
       `the upgrade would change the storage class that the ConfigMap ${values.name} records, which Kubernetes cannot do; ` +
         (installed
           ? `set persistence.storageClass=${installed}`
-          : `set ${keepDefault} and remove persistence.storageClass`),
+          : `set ${keepDefault} and remove persistence.storageClass`) +
+        ', or add --no-hooks if you have deleted the StatefulSet',
     );
 }
 
