@@ -183,8 +183,10 @@ describe('an integer that a number cannot hold', () => {
     }
   });
 
-  test('arrives exactly beside fields that are computed from its digits, or from the time', async () => {
-    const schema = z.object({ id: z.coerce.string(), at: z.number().default(Date.now) });
+  test('arrives exactly beside fields that are computed from its digits, or that vary', async () => {
+    let count = 0;
+    const varying = { at: z.number().default(Date.now), sequence: z.number().default(() => count++) };
+    const schema = z.object({ id: z.coerce.string(), ...varying });
     const { decode } = start(schema.transform((value) => ({ ...value, shard: Number(BigInt(value.id) % 16n) })));
     expect(await decode(`{"id":${ID}}`)).toMatchObject({ id: ID, shard: Number(BIG % 16n) });
   });

@@ -3,19 +3,20 @@ const RELATIVE_DIFFERENCE_MAX = 1e-6;
 
 /**
  * Whether two outputs of a schema have the same shape, types and magnitudes. A number may have become its digits. The
- * outputs may have any depth, and be circular.
+ * outputs may have any depth, and be circular. `repeated` is another output for the input of `before`, and a field in which
+ * those two differ, such as a random one, does not count.
  */
-export function resembles(before: unknown, after: unknown): boolean {
-  const pairs: [unknown, unknown][] = [[before, after]];
+export function resembles(before: unknown, after: unknown, repeated: unknown = before): boolean {
+  const open: [unknown, unknown, unknown][] = [[before, after, repeated]];
   const seen = new Set<object>();
-  for (const [one, other] of pairs) {
+  for (const [one, other, again] of open) {
     if (!isObject(one) || !isObject(other)) {
-      if (!resemblesPrimitive(one, other)) return false;
+      if (!resemblesPrimitive(one, other) && (isObject(one) || Object.is(one, again))) return false;
     } else if (!seen.has(one)) {
       seen.add(one);
-      const [parts, others] = [partsOf(one), partsOf(other)];
+      const [parts, others, agains] = [partsOf(one), partsOf(other), partsOf(Object(again))];
       if (parts.length !== others.length) return false;
-      for (const [index, part] of parts.entries()) pairs.push([part, others[index]]);
+      for (const [index, part] of parts.entries()) open.push([part, others[index], agains[index]]);
     }
   }
   return true;

@@ -112,7 +112,9 @@ function* keepDigits<Value>(source: string, integers: JsonIntegers, forms: Forms
   if (!resembles(value, result.value)) {
     // The digits may explain the difference, or else their type: `id + 1` appends to a string.
     const control = yield* attempt(roundedForms(changes));
-    if (control.issues !== undefined || !resembles(value, control.value)) result = { value };
+    const repeated = yield* attempt(new Map());
+    const isIndifferent = !control.issues && !repeated.issues && resembles(value, control.value, repeated.value);
+    if (!isIndifferent) result = { value };
   }
 
   const output = integersIn(result.value);
