@@ -126,7 +126,7 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
         if (input.type === 'end') this.#starts.stop();
       },
       isPaused: () => this.#isPaused,
-      count: (outcome) => this.#count(outcome),
+      countJob: (outcome) => this.#countJob(outcome),
       settings: () => this.#machine.settings!,
       decode: (record) => (typed === undefined ? record : decodeRecord(typed.get(record.topic)!, record, ports.warn)),
     };
@@ -271,14 +271,14 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
     } else this.#loop!.start(new ActiveJob(this.#jobHost, lock));
   }
 
-  #count(type: 'started' | 'skipped'): void {
+  #countJob(type: 'started' | 'skipped'): void {
     if (this.#parts.rateLimit !== undefined) this.#host.handle({ type });
   }
 
   /** Gives up a record that the application has not seen. */
   #skip(lock: Lock): void {
     this.#host.handle({ type: 'settle', lock, ...(lock.state !== 'lost' && { decision: { type: AckType.return } }) });
-    this.#count('skipped');
+    this.#countJob('skipped');
   }
 
   /** Waits for the last acknowledgements of a run. It gives up on them after the time that `close` would wait. */

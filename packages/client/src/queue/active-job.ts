@@ -22,7 +22,7 @@ export interface JobHost {
   readonly handle: (input: QueueInput) => void;
   readonly isPaused: () => boolean;
   /** Reports a job to the rate limit, exactly once. */
-  readonly count: (outcome: 'started' | 'skipped') => void;
+  readonly countJob: (outcome: 'started' | 'skipped') => void;
   readonly settings: () => messages.client.QueueSettings;
   /** Applies the codecs of a typed topic. Throws or rejects with a CodecError. */
   readonly decode: (record: ConsumerRecord) => AnyConsumerRecord | Promise<AnyConsumerRecord>;
@@ -100,7 +100,7 @@ export class ActiveJob {
     try {
       return call();
     } finally {
-      this.#host.count('started');
+      this.#host.countJob('started');
     }
   }
 
@@ -136,7 +136,7 @@ export class ActiveJob {
       confirm?.(error);
     };
     this.#host.handle({ type: 'settle', lock: this.#lock, ...(decision && { decision, confirm: confirmed }) });
-    if (!this.#hasStarted) this.#host.count('skipped');
+    if (!this.#hasStarted) this.#host.countJob('skipped');
   }
 
   /** Accepts the record. `result` is what the handler returned. */
