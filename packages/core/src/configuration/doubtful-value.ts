@@ -42,7 +42,7 @@ function newPartOf(path: string, exists: PathExists): string {
 
 function severalDirectories(path: string): string | undefined {
   if (/[*?{}]|\[.*\]/.test(path.slice(0, PATH_LENGTH_MAX))) return 'it looks like a shell pattern';
-  return /[,;|，；、]|[\s:]\.{0,2}\/|^[[(]|\]$/.test(path) ? 'it looks like a list' : undefined;
+  return /[,;|\uff0c\uff1b\u3001]|[\s:]\.{0,2}\/|^[[(]|\]$/.test(path) ? 'it looks like a list' : undefined;
 }
 
 function doubtAboutPath(path: string): string | undefined {
