@@ -21,7 +21,8 @@ export function parseTopics(texts: readonly string[]): NamedPartitions[] {
 
 /** Rewrites a list such as `web:0,1,mail-2` as one name for each partition. Other words stay as they are. */
 export function partitionNames(text: string): string[] {
-  const named = partitionsOf(text, 'topic') ?? [{ topic: text, partitions: undefined }];
+  const isList = /^[\w.:,\s-]+$/.test(text);
+  const named = (isList ? partitionsOf(text, 'topic') : undefined) ?? [{ topic: text, partitions: undefined }];
   return named.flatMap(
     ({ topic, partitions }) => partitions?.map((partition) => partitionName({ topic, partition })) ?? topic,
   );
