@@ -50,3 +50,41 @@ test('the client warns once if all brokers are older, and one is down', async ()
     expect.stringMatching(/may be incomplete.*Describe on the topic __consumer_offsets/),
   ]);
 });
+
+/** Broker 1 has restarted, and has applied no metadata, or only that from before the topic's creation. */
+function besideRestartedBroker(knowsBrokers: boolean, isAlone = false) {
+  const world = new FakeWorld();
+  const { Admin, Groups } = methods;
+  const { Partition, Topic } = messages.client;
+  const brokers = [1, 2].map((id) => ({ id, host: `broker-${id}`, port: 9092, rack: '', state: 'active', epoch: 1 }));
+  const topic = { name: '__consumer_offsets', id: Buffer.alloc(16) };
+  const unknown = Topic.create({ ...topic, error: Errors.UNKNOWN_TOPIC_OR_PARTITION });
+  const known = Topic.create({ ...topic, partitions: [Partition.create({ leader: 2 })] });
+  const groups = [{ group: 'billing', type: 'consumer', state: 'Empty', protocolType: 'consumer' }];
+  const listen = (id: number, metadata: Partial<messages.client.MetadataResponse>, list: List) => {
+    const [described, listed] = [MetadataResponse.create(metadata), ListGroupsResponse.create(list)];
+    const services = new Map([
+      [Admin.Metadata.path, serveUnary(Admin.Metadata, (_request, _peer, reply) => reply(described))],
+      [Groups.List.path, serveUnary(Groups.List, (_request, _peer, reply) => reply(listed))],
+    ]);
+    world.listen(`broker-${id}:9092`, services);
+  };
+  listen(1, { brokers: knowsBrokers ? brokers : [], topics: [unknown] }, { partitionCount: -1 });
+  if (!isAlone) listen(2, { brokers, topics: [known] }, { groups, partitionCount: 1, listedPartitions: [0] });
+  return { world, admin: new Cluster({ bootstrap: ['broker-1:9092', 'broker-2:9092'] }, world.ports).admin };
+}
+
+test.each([false, true])('a restarted broker hides no group (it knows the brokers: %s)', async (knowsBrokers) => {
+  const { world, admin } = besideRestartedBroker(knowsBrokers);
+  for (let round = 0; round < 2; round++)
+    expect(await world.settle(admin.listGroups())).toMatchObject([{ group: 'billing' }]);
+});
+
+test('a broker without metadata describes the cluster only if no other one responds, and lists no groups', async () => {
+  const [beside, alone] = [besideRestartedBroker(false), besideRestartedBroker(false, true)];
+  expect((await beside.world.settle(beside.admin.metadata())).brokers).toHaveLength(2);
+  expect((await alone.world.settle(alone.admin.metadata())).brokers).toEqual([]);
+  await expect(alone.world.settle(alone.admin.listGroups({ timeoutMs: 1000 }))).rejects.toMatchObject({
+    error: 'COORDINATOR_NOT_AVAILABLE',
+  });
+});

@@ -98,7 +98,7 @@ function missesPartition(lists: readonly BrokerList<unknown>[]): boolean {
   });
 }
 
-/** Returns the leaders of the topic's partitions, or none if the topic does not exist yet. */
+/** Returns the leaders of the topic's partitions, or all brokers if the leaders are unknown. */
 async function findRespondents(
   brokers: AnyBroker,
   name: string,
@@ -107,16 +107,18 @@ async function findRespondents(
   const request = { topics: [name], topicIds: [], allTopics: false, createMissing: false, internal: true };
   const { response } = await callBroker(brokers, methods.Admin.Metadata, request, { ...options, roundRobin: true });
   const [topic] = response.topics;
-  if (topic === undefined || topic.error === Errors.UNKNOWN_TOPIC_OR_PARTITION) return { respondents: [] };
+  if (topic === undefined) return { respondents: [] };
   const respondentOf = ({ id, host, port }: (typeof response.brokers)[number]) => ({
     id,
     address: joinAddress(host, port),
   });
-  // A client that may not describe the topic cannot find the coordinators, so it queries every broker.
-  if (topic.error === Errors.TOPIC_AUTHORIZATION_FAILED) {
+  // A client that may not describe the topic cannot find the coordinators, so it queries every broker. It does so
+  // too if the topic is unknown, because the metadata of a broker that has just restarted may be older than the topic.
+  const isDenied = topic.error === Errors.TOPIC_AUTHORIZATION_FAILED;
+  if (isDenied || topic.error === Errors.UNKNOWN_TOPIC_OR_PARTITION) {
     const running = response.brokers.filter(({ state, port }) => state !== 'fenced' && port > 0);
     const respondents = running.length === 0 ? [undefined] : running.map(respondentOf);
-    return { respondents, mayOmitLeader: running.length < response.brokers.length };
+    return { respondents, mayOmitLeader: isDenied && running.length < response.brokers.length };
   }
   const leaders = new Set(topic.partitions.map(({ leader }) => leader));
   const respondents = Array.from(leaders, (leader) => {

@@ -47,6 +47,7 @@ export async function recordsBelowSource(admin: Admin, { topics }: MirrorPlan): 
   if (cut.length === 0) return [];
   const sourceStarts = new Map(cut.map(({ name, sourceStartOffsets }) => [name, sourceStartOffsets]));
   const { topics: here } = await admin.metadata({ topics: [...sourceStarts.keys()] });
+  for (const { error } of here) if (error !== undefined) throw error;
   const all = here.flatMap(({ name, partitions }) => partitions.map(({ partition }) => ({ topic: name, partition })));
   const offsetsAt = async (at: 'beginning' | 'end') =>
     (await admin.listOffsets(all.map((each) => ({ ...each, at })))).map(({ offset, error }) => {
