@@ -183,6 +183,13 @@ describe('an integer that a number cannot hold', () => {
     }
   });
 
+  test('stays a number if a string would spoil a field that also varies', async () => {
+    let now = 0;
+    const shape = ({ id }: { id?: unknown }) => ({ key: `k-${id}`, dueInMs: ((id as number) + 60e9) / 1e6 - now++ });
+    const { decode } = start(z.looseObject({}).transform(shape));
+    expect(await decode(`{"id":${ID}}`)).toMatchObject({ dueInMs: (Number(ID) + 60e9) / 1e6 });
+  });
+
   test('arrives exactly beside fields that are computed from its digits, or that vary', async () => {
     let count = 0;
     const varying = { at: z.number().default(Date.now), sequence: z.number().default(() => count++) };

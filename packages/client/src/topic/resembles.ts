@@ -4,14 +4,14 @@ const RELATIVE_DIFFERENCE_MAX = 1e-6;
 /**
  * Whether two outputs of a schema have the same shape, types and magnitudes. A number may have become its digits. The
  * outputs may have any depth, and be circular. `repeated` is another output for the input of `before`, and a field in which
- * those two differ, such as a random one, does not count.
+ * those two differ, such as a random one, may differ by a comparable amount.
  */
 export function resembles(before: unknown, after: unknown, repeated: unknown = before): boolean {
   const open: [unknown, unknown, unknown][] = [[before, after, repeated]];
   const seen = new Set<object>();
   for (const [one, other, again] of open) {
     if (!isObject(one) || !isObject(other)) {
-      if (!resemblesPrimitive(one, other) && (isObject(one) || Object.is(one, again))) return false;
+      if (!resemblesPrimitive(one, other) && !isWithinVariation(one, other, again)) return false;
     } else if (!seen.has(one)) {
       seen.add(one);
       const [parts, others, agains] = [partsOf(one), partsOf(other), partsOf(Object(again))];
@@ -29,6 +29,12 @@ function isObject(value: unknown): value is object {
 function partsOf(object: object): unknown[] {
   if (object instanceof Date) return [object.getTime()];
   return object instanceof Map || object instanceof Set ? [...object] : Object.values(object);
+}
+
+function isWithinVariation(one: unknown, other: unknown, again: unknown): boolean {
+  if (isObject(one) || typeof one !== typeof other || Object.is(one, again)) return false;
+  if (typeof one !== 'number') return true;
+  return Math.abs(Number(other) - one) * RELATIVE_DIFFERENCE_MAX <= Math.abs(Number(again) - one);
 }
 
 function resemblesPrimitive(one: unknown, other: unknown): boolean {
