@@ -51,8 +51,8 @@ test('the client warns once if all brokers are older, and one is down', async ()
   ]);
 });
 
-/** Broker 1 has restarted, and has applied no metadata, or only that from before the topic's creation. */
-function besideRestartedBroker(knowsBrokers: boolean, isAlone = false) {
+/** The metadata of broker 1 is older than the topic. */
+function besideLaggingBroker(knowsBrokers: boolean, isAlone = false) {
   const world = new FakeWorld();
   const { Admin, Groups } = methods;
   const { Partition, Topic } = messages.client;
@@ -74,17 +74,15 @@ function besideRestartedBroker(knowsBrokers: boolean, isAlone = false) {
   return { world, admin: new Cluster({ bootstrap: ['broker-1:9092', 'broker-2:9092'] }, world.ports).admin };
 }
 
-test.each([false, true])('a restarted broker hides no group (it knows the brokers: %s)', async (knowsBrokers) => {
-  const { world, admin } = besideRestartedBroker(knowsBrokers);
+test.each([false, true])('a lagging broker hides no group (it knows the brokers: %s)', async (knowsBrokers) => {
+  const { world, admin } = besideLaggingBroker(knowsBrokers);
   for (let round = 0; round < 2; round++)
     expect(await world.settle(admin.listGroups())).toMatchObject([{ group: 'billing' }]);
 });
 
-test('a broker without metadata describes the cluster only if no other one responds, and lists no groups', async () => {
-  const [beside, alone] = [besideRestartedBroker(false), besideRestartedBroker(false, true)];
-  expect((await beside.world.settle(beside.admin.metadata())).brokers).toHaveLength(2);
-  expect((await alone.world.settle(alone.admin.metadata())).brokers).toEqual([]);
-  await expect(alone.world.settle(alone.admin.listGroups({ timeoutMs: 1000 }))).rejects.toMatchObject({
+test('the list fails if only a broker without metadata responds', async () => {
+  const { world, admin } = besideLaggingBroker(false, true);
+  await expect(world.settle(admin.listGroups({ timeoutMs: 1000 }))).rejects.toMatchObject({
     error: 'COORDINATOR_NOT_AVAILABLE',
   });
 });

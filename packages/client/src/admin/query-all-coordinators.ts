@@ -113,7 +113,7 @@ async function findRespondents(
     address: joinAddress(host, port),
   });
   // A client that may not describe the topic cannot find the coordinators, so it queries every broker. It does so
-  // too if the topic is unknown, because the metadata of a broker that has just restarted may be older than the topic.
+  // too if the topic is unknown, because the responding broker's metadata may be older than the topic.
   const isDenied = topic.error === Errors.TOPIC_AUTHORIZATION_FAILED;
   if (isDenied || topic.error === Errors.UNKNOWN_TOPIC_OR_PARTITION) {
     const running = response.brokers.filter(({ state, port }) => state !== 'fenced' && port > 0);

@@ -126,11 +126,10 @@ export class AnyBroker {
     const { address } = options;
     const any = options.roundRobin ? () => this.#roundRobinAddresses() : () => this.#addresses();
     const addresses = address === undefined ? any : () => [address];
-    const asMetadata = (response: Response | undefined) =>
-      method.path === methods.Admin.Metadata.path ? (response as messages.client.MetadataResponse) : undefined;
     const attempt = (target: string, timeoutMs: number, ended: (error?: StreamEnd, response?: Response) => void) =>
       call(this.#ports.transport, target, method, request, { ...this.#ports, timeoutMs }, (end, response) => {
-        const metadata = end === undefined ? asMetadata(response) : undefined;
+        const isMetadata = end === undefined && method.path === methods.Admin.Metadata.path;
+        const metadata = isMetadata ? (response as messages.client.MetadataResponse) : undefined;
         const error = end ?? (metadata && this.#options.history?.check(target, metadata));
         if (error === undefined) this.#preferred = target;
         else if (this.#preferred === target) this.#preferred = undefined;
@@ -138,10 +137,7 @@ export class AnyBroker {
         ended(error, response);
       });
     const knowsBrokers = () => this.#known.length > 0;
-    // A restarted broker knows no brokers and no topics until the quorum has confirmed its metadata.
-    const isLastResort = (response: Response) => asMetadata(response)?.brokers.length === 0;
-    const all = { ...this.#options, ...options, knowsBrokers, isLastResort };
-    return new BrokerCall(all, this.#ports, addresses, attempt, done);
+    return new BrokerCall({ ...this.#options, ...options, knowsBrokers }, this.#ports, addresses, attempt, done);
   }
 
   #roundRobinAddresses(): string[] {
@@ -174,8 +170,6 @@ interface Call<Response> extends AnyBrokerOptions, BrokerCallOptions<Response> {
    * implement a method is an older broker rather than some other gRPC server.
    */
   readonly knowsBrokers: () => boolean;
-  /** Whether a response counts only if none of the other addresses gives a better one. */
-  readonly isLastResort: (response: Response) => boolean;
 }
 
 /** One call. It cycles through the addresses until it gets a final response or times out. */
@@ -196,7 +190,6 @@ class BrokerCall<Response> {
   /** True once a server has responded that it does not implement the method. */
   #lacksMethod = false;
   #lastResponse: Response | undefined;
-  #hasLastResort = false;
   #lastFailure = '';
   #hint = UNAVAILABLE_HINT;
 
@@ -242,10 +235,8 @@ class BrokerCall<Response> {
 
   #ended(address: string, error: StreamEnd | undefined, response: Response | undefined): void {
     if (error === undefined) {
-      const isFinal = !this.#options.again?.(response as Response);
-      if (isFinal && !this.#options.isLastResort(response as Response)) return this.#finish(response);
+      if (!this.#options.again?.(response as Response)) return this.#finish(response);
       this.#lastResponse = response;
-      this.#hasLastResort = isFinal;
     } else {
       if (error.kind !== 'unreachable') this.#repeated = true;
       const reason = 'message' in error ? error.message : error.kind;
@@ -258,8 +249,8 @@ class BrokerCall<Response> {
         return this.#finish(undefined);
     }
     if (this.#inFlight.size > 0) return;
-    if (this.#round.length > 0 && (error !== undefined || this.#hasLastResort)) return this.#sendToNext();
-    if (this.#lacksMethod || this.#hasLastResort) return this.#finish(this.#lastResponse);
+    if (this.#round.length > 0 && error !== undefined) return this.#sendToNext();
+    if (this.#lacksMethod) return this.#finish(this.#lastResponse);
     const { retryBackoffMs, retryBackoffMaxMs } = this.#options;
     this.#sendAfter(exponentialBackoffMs(retryBackoffMs, retryBackoffMaxMs, ++this.#rounds));
   }
