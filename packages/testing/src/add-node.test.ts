@@ -18,6 +18,8 @@ test('a cluster of one grows to three voters, and a client of the first node sur
 
   await producer.send({ topic: 'first', value: 'its response names the new brokers' });
   await producer.send({ topic: 'first', value: 'the client has requested them by now' });
+  // This call follows that request on its connection, which records do not use. It does not update the client's view.
+  await client.admin.metadata({ topics: [] });
   await cluster.kill(1);
   await producer.send({ topic: 'web', value: 'after' });
   expect((await cluster.records('web')).map(({ value }) => String(value))).toEqual(['after']);
