@@ -1,4 +1,4 @@
-import type { Cluster, MoldauError, ProducerOptions } from '@moldau/client';
+import type { Cluster, MoldauError } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '../../kit/until.ts';
@@ -20,13 +20,14 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 
 /** A topic on both brokers, which broker 1 leads, and a producer whose requests can be delayed. */
-async function start(options: ProducerOptions = {}) {
+async function start() {
   const topic = `web-${++topics}`;
   const { admin } = observer;
   await admin.createTopic({ name: topic, assignment: [[1, 2]], configs: { 'max.message.bytes': LIMIT } });
   const network = new DelayingNetwork(cluster.bootstrap);
   onTestFinished(() => network.client.close());
-  const producer = network.client.producer(options);
+  // Only the flush sends a batch. Otherwise a pause of this process could end the linger after the first record.
+  const producer = network.client.producer({ lingerMs: 60_000 });
   const log = async () => (await cluster.records(topic)).map(({ value }) => String(value)[0]).join('');
   /** Sends one batch with a record for each letter, a large one for a capital. Resolves to their offsets or errors. */
   const send = (letters: string) => {

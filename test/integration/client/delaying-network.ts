@@ -25,7 +25,7 @@ export class DelayedStream {
 
   /** The client's end of the stream. It stalls at the first request for which `stalls` returns true. */
   clientEnd(stalls: Selector): MessageStream {
-    const close = () => void (this.#queue.length === 0 && this.#broker.cancel());
+    const close = () => (this.#queue.length === 0 ? this.#broker.cancel() : queueMicrotask(() => this.disconnect()));
     return {
       receive: (handler) => this.#receive(handler),
       send: (bytes) => {
