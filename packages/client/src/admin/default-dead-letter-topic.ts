@@ -43,6 +43,7 @@ async function isTaken({ cluster, groups }: Parts, group: string, options: CallO
   const listed = await groups.listGroups({ ...options, timeoutMs, types: ['share'] }).catch((error: unknown) => {
     if (!(error instanceof MoldauError)) throw error;
   });
+  // A topic that another queue uses exists, and createQueue warns about an existing one.
   if (listed === undefined) return false;
   const rivals = listed.filter((other) => other.group !== group && collides(plainName(other.group)));
   if (rivals.length === 0) return false;
