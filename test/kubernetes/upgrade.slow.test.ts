@@ -162,3 +162,26 @@ describe.skipIf(helm === undefined)('the Job', () => {
     expect(manifests.filter(({ kind }) => kind === 'Secret' || kind === 'ServiceAccount')).toEqual([]);
   });
 });
+
+// Kubernetes 1.35.0 to 1.35.3 keep a pod that is not ready if the StatefulSet starts its pods in parallel.
+describe.skipIf(helm === undefined)('a pod that Kubernetes does not replace', () => {
+  test('has its remedy in the manual, for as long as the pods start in parallel', async () => {
+    expect((await render()).get('StatefulSet').spec.podManagementPolicy).toBe('Parallel');
+    expect(readFileSync(MANUAL, 'utf8')).toMatch(/1\.35\.0 to 1\.35\.3.*\(runbook\.md#pod-that-is-not-ready\)/);
+    const runbook = readFileSync(join(MANUAL, '../runbook.md'), 'utf8');
+    const [section] = /^## Pod that is not ready$.*?^## /ms.exec(runbook)!;
+    expect(section).toMatch(/installation or upgrade.*delete each pod that is not ready.*1\.35\.0 to 1\.35\.3/s);
+  });
+
+  test('starts once it is deleted, after an upgrade has corrected the image of a first installation', async () => {
+    const broken = await render({ replicas: 1, image: { tag: 'mistyped' } });
+    const corrected = await render({ replicas: 1 });
+    await using pods = await LocalPods.create();
+    // No node has ever run, so the Job must neither use the wrong image nor need a controller.
+    expect(JSON.stringify([corrected.job, corrected.pod])).not.toContain('mistyped');
+    expect(await pods.resize(corrected, broken).catch(String)).toBe('');
+    expect(immutableFields(corrected)).toEqual(immutableFields(broken));
+    await pods.start(corrected, 0);
+    expect(await pods.resize(corrected, corrected)).toContain('ready for replicas=1');
+  });
+});
