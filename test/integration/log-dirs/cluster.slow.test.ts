@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, readdirSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { expect, test } from 'vitest';
@@ -77,6 +77,9 @@ test('metadata.log.dir keeps replicas out of the home directory, and a disk can 
     code: 2,
     stderr: expect.stringContaining('separate the paths with commas'),
   });
+  // Each directory is the root of a new ext4 volume.
+  const recovered = [home, a, b].map((path) => join(path, 'lost+found'));
+  for (const path of recovered) mkdirSync(path, { recursive: true });
   node.configure({ 'metadata.log.dir': home, 'log.dirs': `${a},${b}` });
   await startReady(node);
   const client = await nodes.connect([node]);
@@ -109,6 +112,7 @@ test('metadata.log.dir keeps replicas out of the home directory, and a disk can 
   await verify(client, ledger);
   expect(JSON.parse((await cli('logdirs', '--json')).stdout)).toMatchObject([{ path: a, state: 'online' }]);
   expect(existsSync(join(home, 'state.mdb'))).toBe(true);
+  expect(recovered.map((path) => readdirSync(path))).toEqual([[], [], []]);
 });
 
 test('a plan moves present and new replicas to its log_dirs, from the command and from the console', async () => {

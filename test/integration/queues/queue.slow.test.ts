@@ -146,6 +146,7 @@ test('jobs are settled by hand, and each only once', async () => {
   await accepted.ack();
   expect(() => accepted.reject()).toThrow(/reject\(\) was called after ack\(\)/);
   expect(() => released.release({ delayMs: -1 })).toThrow(/12 hours/);
+  expect(() => released.release({ delayMs: '5' as never })).toThrow(/delayMs.*"5" (is |\()a string/);
   await until('only the delayed record is left', async () => (await lagOf({ client }, 'manual')) === 1);
   expect(await client.admin.describeQueue('manual')).toMatchObject({
     deadLetters: 1,

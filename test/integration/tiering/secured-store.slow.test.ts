@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdtempDisposable } from 'node:fs/promises';
+import { mkdtempDisposable, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -49,6 +49,19 @@ async function expectLifeOfTopic(server: S3Server, settings: StoreSettings): Pro
   expect(await keysIn(server, 'listObjectVersions', 'Versions')).toEqual(expect.arrayContaining(parts));
   await expect.poll(() => second.ok('storage status')).toMatch(/bucket is versioned.*NoncurrentVersionExpiration/);
   expect(JSON.parse(await second.ok('storage status --json')).brokers).toMatchObject([{ isVersioned: true }]);
+}
+
+/** The server accepts the manual's lifecycle rule, which expires no current version. */
+async function expectLifecycleRule(server: S3Server): Promise<void> {
+  const manual = await readFile(new URL('../../../docs/operations/tiered-storage.md', import.meta.url), 'utf8');
+  const LifecycleConfiguration = JSON.parse(/### Versioned buckets.*?```json(.*?)```/s.exec(manual)![1]!);
+  await server.call('putBucketLifecycleConfiguration', { LifecycleConfiguration });
+  expect((await server.call('getBucketLifecycleConfiguration', {})).Rules).toEqual([
+    expect.objectContaining({
+      NoncurrentVersionExpiration: { NoncurrentDays: expect.any(Number) },
+      Expiration: { ExpiredObjectDeleteMarker: true },
+    }),
+  ]);
 }
 
 async function expectMistakesNamed(server: S3Server, authority: string): Promise<void> {
@@ -102,6 +115,7 @@ test('MinIO with a private CA, a KMS key and a versioned bucket holds a topic th
   });
   expect([[...new Set(proxy.seen)], bypassed.seen]).toEqual([[`CONNECT ${new URL(bypassed.url).host}`], []]);
   await expectMistakesNamed(server, authority.file);
+  await expectLifecycleRule(server);
 });
 
 test('records stay local while the server ignores ranges, and are readable if it ignores only whole ones', async () => {

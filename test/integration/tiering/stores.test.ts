@@ -11,7 +11,7 @@ import { Scheduler } from '../../../packages/simulator/src/kernel/scheduler.ts';
 import { SeededRandom } from '../../../packages/simulator/src/kernel/seeded-random.ts';
 import { SimulatedStore } from '../../../packages/simulator/src/store/simulated-store.ts';
 import { MemoryS3 } from '../../kit/tiering/memory-s3.ts';
-import { openStore, s3Settings } from '../../kit/tiering/s3-settings.ts';
+import { openStore, resolveSettings, s3Settings } from '../../kit/tiering/s3-settings.ts';
 import { expectContract } from '../../kit/tiering/store-contract.ts';
 
 const { signal } = new AbortController();
@@ -86,6 +86,44 @@ test('a server that cannot delete in batches gets one such request', async () =>
     },
   );
   expect(requests).toBe(1);
+});
+
+const batchOf = (...entries: string[]) =>
+  `<DeleteResult>${entries.map((entry, at) => `<Deleted><Key>cluster/${at}</Key>${entry}</Deleted>`).join('')}</DeleteResult>`;
+const marker = (isSet: boolean) => `<DeleteMarker>${isSet}</DeleteMarker>`;
+
+test.each<[string, Record<string, string> | string, boolean]>([
+  ['a delete marker', { 'x-amz-delete-marker': 'true', 'x-amz-version-id': 'a1' }, true],
+  ['a delete marker of suspended versioning', { 'X-Amz-Delete-Marker': 'true', 'X-Amz-Version-Id': 'null' }, true],
+  ['a header that denies a marker', { 'x-amz-delete-marker': 'false' }, false],
+  ['only the null version', { 'x-amz-version-id': 'null' }, false],
+  ['a marker for one key of a batch', batchOf('', marker(true)), true],
+  ['a batch without markers', batchOf('', marker(false)), false],
+])('a deletion with %s shows whether the bucket is versioned', async (_, reply, isVersioned) => {
+  await withServer(
+    (_, response) => (typeof reply === 'string' ? response.end(reply) : response.writeHead(204, reply).end()),
+    async (store) => {
+      if (typeof reply === 'string') expect(await store.deleteMany!(['0', '1'], signal)).toEqual([]);
+      else await store.delete('a', signal);
+      expect(store.isVersioned!()).toBe(isVersioned);
+    },
+  );
+});
+
+test.each(['records/eu/shop/', 'records//eu/shop', 'records/eu//shop//', 'records/eu/shop\n'])(
+  'the location %j has the objects of records/eu/shop',
+  async (path) => {
+    await using s3 = await MemoryS3.start();
+    await using store = openStore(s3Settings(s3.endpoint, path));
+    await store.put('a', Buffer.alloc(1), signal);
+    expect([...s3.objects.keys()]).toEqual(['eu/shop/a']);
+  },
+);
+
+test.each(['a/b+c', '/+a+/=', 'a/b+c\n', 'a/b+c\r\n'])('the S3 key %j loses only its line break', (key) => {
+  const [id, secret] = ['remote.log.storage.s3.access.key.id', 'remote.log.storage.s3.secret.access.key'] as const;
+  const { configuration, errors } = resolveSettings({ ...s3Settings('http://127.0.0.1:1'), [id]: key, [secret]: key });
+  expect([errors, configuration[id], configuration[secret]?.reveal()]).toEqual([[], key.trim(), key.trim()]);
 });
 
 test('a directory that does not exist is an outage, and is not created', async () => {

@@ -36,3 +36,45 @@ test('obsolete TLS versions are reported and left out', () => {
   expect(tls?.protocols).toEqual(['TLSv1.2']);
   expect(stderr.mock.calls.join()).toContain('uses only TLSv1.2, because it does not support TLSv1.1 or TLSv1');
 });
+
+const plainLogin = (user: string, password: string) => [
+  'security.protocol=SASL_SSL',
+  'sasl.mechanism=PLAIN',
+  `sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username=${user} password=${password};`,
+];
+const CONNECTION = 'Endpoint=sb://hub.example/;SharedAccessKeyName=Root;SharedAccessKey=a+b/c=';
+
+test.each([
+  [
+    'Confluent Cloud',
+    ['KEY', 'a+b/c'],
+    [...plainLogin("'KEY'", "'a+b/c'"), 'client.dns.lookup=use_all_dns_ips', 'session.timeout.ms=45000', 'acks=all'],
+  ],
+  ['Event Hubs', ['$ConnectionString', CONNECTION], plainLogin('"$ConnectionString"', `"${CONNECTION}"`)],
+  [
+    'librdkafka',
+    ['$ConnectionString', CONNECTION],
+    [
+      'security.protocol=sasl_ssl',
+      'sasl.mechanisms=PLAIN',
+      'sasl.username=$ConnectionString',
+      `sasl.password=${CONNECTION}`,
+    ],
+  ],
+])('a file in the style of %s gives its login', (_, login, lines) => {
+  vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const { bootstrapServers, sasl, tls } = read('bootstrap.servers=a:9093', ...lines);
+  expect([bootstrapServers, tls?.checksHost]).toEqual([['a:9093'], true]);
+  expect(sasl).toMatchObject({ mechanism: 'PLAIN', username: login[0] });
+  expect(sasl?.password.reveal()).toBe(login[1]);
+});
+
+test('a file for IAM is rejected with the mechanisms that exist', () => {
+  const lines = [
+    'security.protocol=SASL_SSL',
+    'sasl.mechanism=AWS_MSK_IAM',
+    'sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;',
+    'sasl.client.callback.handler.class=software.amazon.msk.auth.iam.IAMClientCallbackHandler',
+  ];
+  expect(() => read(...lines)).toThrow(/sasl\.mechanism=AWS_MSK_IAM.*SCRAM-SHA-512/);
+});

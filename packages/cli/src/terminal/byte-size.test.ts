@@ -3,6 +3,7 @@ import { formatByteSize, parseByteSize } from './byte-size.ts';
 
 test.each([
   ['20MB', 20_000_000],
+  ['50 MB', 50_000_000],
   ['20MiB', 20_971_520],
   ['1.5g', 1_500_000_000],
   ['1 TiB/s', 2 ** 40],

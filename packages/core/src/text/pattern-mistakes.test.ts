@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { listOf } from './lists.ts';
+import { NameFilter } from './name-filter.ts';
 import { exclusionWarnings, missingNames, reservedTopicWarnings, wildcardWarnings } from './pattern-mistakes.ts';
 
 const names = ['orders', 'orders-eu', 'orders.v2', 'pii-users', 'heartbeats', '__sys'];
@@ -36,6 +38,15 @@ test.for(['pii.*', '^pii-users$', '(?i)PII.*', '\\Qorders.v2\\E', 'orders(-eu|-u
   'the exclusion %j gets no warning',
   (pattern) => expect(exclusionWarnings('topic', [pattern], names)).toEqual([]),
 );
+
+test("MirrorMaker's former default exclusions leave out what they do there, without a warning", () => {
+  const excluded = listOf(String.raw`.*[\-\.]internal, .*\.replica, __.*`);
+  const kept = ['orders', 'internal', 'webreplica'];
+  const all = [...kept, 'mm2-offsets.eu.internal', 'web-internal', 'web.replica', '__sys'];
+  const filter = new NameFilter(['.*'], excluded);
+  expect(all.filter((name) => filter.accepts(name))).toEqual(kept);
+  expect(exclusionWarnings('topic', excluded, all)).toEqual([]);
+});
 
 test('the default exclusion need not match', () => {
   expect(exclusionWarnings('topic', ['__.*'], ['orders'])).toEqual([]);

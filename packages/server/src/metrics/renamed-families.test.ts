@@ -57,3 +57,13 @@ test('the dashboards and alerts use only metrics that exist and are not deprecat
   expect(used).toContain('moldau_remote_cache_bytes');
   expect([...used].filter((name) => !isCurrent(name))).toEqual([]);
 });
+
+test.each([
+  ['mirrors', 'moldau_mirror_'],
+  ['queues', 'moldau_share_'],
+  ['tiered-storage', 'moldau_remote_'],
+])('the dashboard %s has panels for %s*', (name, prefix) => {
+  const { panels } = JSON.parse(readFileSync(join(root, `deploy/monitoring/grafana/${name}.json`), 'utf8'));
+  const query = expect.objectContaining({ expr: expect.stringContaining(prefix) });
+  expect(panels).toContainEqual(expect.objectContaining({ targets: expect.arrayContaining([query]) }));
+});
