@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer as createPlainServer } from 'node:http';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -257,13 +258,45 @@ test('a wrong scheme is named, for the store and for the proxy', async () => {
 
 test('a missing bucket whose name begins the host gets both remedies', () => {
   const settings = s3Settings('http://minio.storage.svc:9000', 'minio/a');
-  const context = { endpoint: undefined, hasProxy: false, isEncrypted: false };
+  const context = { endpoint: undefined, hasProxy: false, isEncrypted: false, usesAwsChain: false };
   const missing = Object.assign(new Error('No'), { name: 'NoSuchBucket', $metadata: { httpStatusCode: 404 } });
   const guess = bucketInEndpoint(resolveSettings(settings).configuration);
   expect(explained(missing, { ...context, bucketInEndpoint: guess }).message).toMatch(
     /create the bucket.*; if minio.storage.svc:9000 is .* http:\/\/storage.svc:9000/,
   );
   expect(bucketInEndpoint(resolveSettings(s3Settings('http://127.0.0.1:9000', '127/a')).configuration)).toBeUndefined();
+});
+
+describe('the remedy for credentials=aws', () => {
+  const remedy = /^[^;]+; with remote.log.storage.s3.credentials=aws, check [^;]+; restart the broker [^;]+$/;
+
+  test.each(['InvalidAccessKeyId', 'SignatureDoesNotMatch', 'InvalidToken', 'InvalidTokenId', 'ExpiredToken'])(
+    'names no key setting after %s',
+    async (code) => {
+      const body = `<Error><Code>${code}</Code><Message>No</Message></Error>`;
+      await using denying = createPlainServer((_, response) => response.writeHead(403).end(body));
+      await once(denying.listen(0, '127.0.0.1'), 'listening');
+      const settings = s3Settings(`http://127.0.0.1:${(denying.address() as AddressInfo).port}`);
+      for (const name of ['AWS_ACCESS_KEY_ID', 'AWS_SECRET_ACCESS_KEY']) vi.stubEnv(name, 'wrong');
+      for (const name of ['AWS_CONFIG_FILE', 'AWS_SHARED_CREDENTIALS_FILE']) vi.stubEnv(name, join(directory, 'none'));
+      const chain = { [`${S3}.credentials`]: 'aws', [`${S3}.access.key.id`]: '', [`${S3}.secret.access.key`]: '' };
+      expect(await read({ ...settings, ...chain })).toMatch(remedy);
+      expect(await read(settings)).not.toContain('credentials=aws');
+    },
+  );
+
+  test('does not blame the connection if the SDK finds none', () => {
+    const context = { endpoint, bucketInEndpoint: undefined, hasProxy: true, isEncrypted: false, usesAwsChain: true };
+    const error = Object.assign(new Error('Could not load credentials'), { name: 'CredentialsProviderError' });
+    expect(explained(error, context).message).toMatch(remedy);
+  });
+});
+
+test.each(['AWS_USE_DUALSTACK_ENDPOINT', 'AWS_USE_FIPS_ENDPOINT'])('%s with an endpoint is named', async (name) => {
+  vi.stubEnv(name, 'true');
+  const message = await read({});
+  expect(message).toContain(name);
+  expect(message).not.toContain('is an S3 server');
 });
 
 describe('the proxy', () => {

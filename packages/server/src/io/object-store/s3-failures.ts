@@ -16,6 +16,8 @@ export interface FailureContext {
   readonly bucketInEndpoint: string | undefined;
   readonly hasProxy: boolean;
   readonly isEncrypted: boolean;
+  /** Whether the credentials come from the chain of the AWS SDK instead of the settings. */
+  readonly usesAwsChain: boolean;
 }
 
 /** Below 500, only these can pass by themselves. From 500 on, all can, except "not implemented" and "storage full". */
@@ -28,6 +30,11 @@ const UNAUTHORIZED = 401;
 
 const S3 = 'remote.log.storage.s3';
 const WRONG_KEY = `check ${S3}.access.key.id and ${S3}.secret.access.key`;
+const WRONG_CHAIN = `with ${S3}.credentials=aws, check the broker's AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_SESSION_TOKEN, its AWS credentials file and AWS_PROFILE, or its role; restart the broker after you correct a variable or a file`;
+const WRONG_VARIANT = `check ${S3}.endpoint; if it is set, remove AWS_USE_DUALSTACK_ENDPOINT and AWS_USE_FIPS_ENDPOINT from the broker's environment, and their equivalents from its AWS config file`;
+/** The SDK has found no credentials, or the server rejects them. */
+const CREDENTIAL_ERRORS =
+  /ProviderError$|^(?:InvalidAccessKeyId|SignatureDoesNotMatch|InvalidToken(?:Id)?|InvalidClientTokenId|ExpiredToken|TokenRefreshRequired)$/;
 const WRONG_REGION = `check ${S3}.region`;
 const WRONG_PROXY_USER = `check ${S3}.proxy.username and ${S3}.proxy.password`;
 const KMS_PERMISSIONS = 'kms:GenerateDataKey and kms:Decrypt';
@@ -77,12 +84,15 @@ function ofServer(error: S3Error, context: FailureContext): Explanation {
   const status = $metadata?.httpStatusCode;
   if (status === PROXY_AUTHENTICATION_REQUIRED)
     return ['the proxy requires authentication (HTTP 407)', WRONG_PROXY_USER];
+  if (name === 'EndpointError') return [firstLine(error), WRONG_VARIANT];
+  const ofChain = context.usesAwsChain && CREDENTIAL_ERRORS.test(name) ? WRONG_CHAIN : undefined;
+  if (ofChain !== undefined && status === undefined) return [firstLine(error), ofChain];
   if (status !== undefined && name !== 'Error' && name !== 'Unknown') {
     const cause = `${name} (HTTP ${status}): ${firstLine(error)}`;
     if (bucketInEndpoint !== undefined && name === 'NoSuchKey') return [cause, bucketInEndpoint];
     if (bucketInEndpoint !== undefined && name === 'NoSuchBucket')
       return [cause, `${remedies[name]}; ${bucketInEndpoint}`];
-    return [cause, remedies[name] ?? ofAccess(error, context)];
+    return [cause, ofChain ?? remedies[name] ?? ofAccess(error, context)];
   }
   const secure = endpoint?.startsWith('http:') ? endpoint.replace('http:', 'https:') : undefined;
   if (secure !== undefined && status === 400 && /https|ssl|tls/i.test($responseBodyText))

@@ -173,9 +173,9 @@ export class S3Store implements ObjectStore {
   }
 
   readonly #explain = (thrown: unknown): never => {
-    const { endpoint, bucketInEndpoint, route, encryption } = this.#options;
+    const { endpoint, bucketInEndpoint, route, encryption, credentials } = this.#options;
     const uses = { hasProxy: route?.proxyFor !== undefined, isEncrypted: encryption !== undefined };
-    throw explained(thrown as S3Error, { endpoint, bucketInEndpoint, ...uses });
+    throw explained(thrown as S3Error, { endpoint, bucketInEndpoint, ...uses, usesAwsChain: credentials === 'aws' });
   };
 }
 
