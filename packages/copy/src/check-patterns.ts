@@ -19,7 +19,8 @@ export interface PatternFindings {
 }
 
 const noMatch: Readonly<Record<NameKind, string>> = {
-  topic: 'selects no topic of the source; a pattern must match the whole name of a topic that is not excluded',
+  topic:
+    'selects no topic of the source; a pattern must match the whole name of a topic that is not excluded, and the source hides those for which it denies Describe',
   group: 'selects no group of the source so far; the source hides those for which it denies Describe',
 };
 

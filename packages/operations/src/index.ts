@@ -55,6 +55,7 @@ export {
   type OffsetRange,
   planAdoption,
   recordsBelowSource,
+  uncopiedOffsets,
 } from './plan/plan-adoption.ts';
 export { type PlanRequest, planRequest } from './plan/plan-request.ts';
 export { type PlannedReset, planReset, type ResetTarget } from './plan/plan-reset.ts';

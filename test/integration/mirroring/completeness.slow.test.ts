@@ -5,7 +5,7 @@ import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CopyProcess } from '../../kit/mirroring/copy-process.ts';
 import { MirrorCommand } from '../../kit/mirroring/mirror-command.ts';
-import { moldau } from '../../kit/programs/moldau.ts';
+import { moldau, type Result } from '../../kit/programs/moldau.ts';
 import { until } from '../../kit/until.ts';
 
 const settings = {
@@ -229,6 +229,64 @@ describe.concurrent('a promotion', () => {
     expect(await mirror.run('promote late --all')).toMatchObject(failure("'late' has yet to read offsets 4 to 9"));
     await commit(from, 'late', 10);
     await mirror.ok('promote late --all');
+  });
+});
+
+describe.concurrent('a repeated --adopt', () => {
+  const commit = (client: Cluster, group: string, topic: string, offset: number) =>
+    client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset }]);
+  const offsetsOf = async (group: string) => (await to.admin.groupOffsets(group)).map(({ offset }) => offset);
+  const reported = (name: string, count: number) =>
+    until('the groups are reported', async () => (await mirror.describe(name)).groups.length === count, undefined, 200);
+  /** The SDK deletes no offsets, and so leaves what an interrupted command does. */
+  const interrupt = (name: string) =>
+    to.admin.createMirror(
+      { name, bootstrapServers: [source.bootstrap], topics: [name], groups: [`${name}.*`] },
+      { adopt: true },
+    );
+
+  it('names the groups that keep their old offsets, and deletes nothing', async () => {
+    await Promise.all([createWith('cut', 10), createWith('other', 1)]);
+    await to.admin.createTopics(['cut', 'other'].map((name) => ({ name, partitions: 1 })));
+    await Promise.all(['cut.old', 'cut.new'].map((group) => commit(from, group, 'cut', 9)));
+    await Promise.all(['cut.old', 'cut.gone'].map((group) => commit(to, group, 'cut', 0)));
+    await to.admin.createQueue({ group: 'cut.jobs', topics: ['cut'], from: 'beginning', deadLetterTopic: null });
+    await interrupt('cut');
+    const commands = [
+      'groups delete-offsets cut.gone',
+      'queues delete-offsets cut.jobs',
+      'groups delete-offsets cut.old',
+    ];
+    const named = ({ code, stderr }: Result) => [code, stderr.match(/\w+ delete-offsets \S+/g)];
+    expect(named(await mirror.run('alter cut --adopt --yes'))).toEqual([1, commands]);
+    await reported('cut', 2);
+    expect(named(await createMirror('cut', ' --adopt --yes'))).toEqual([2, commands]);
+    for (const words of ['--yes', '--dry-run', '--add-topics cut'])
+      expect(named(await mirror.run(`alter cut --adopt ${words}`))).toEqual([1, commands]);
+    await mirror.ok('alter cut --adopt --add-topics other');
+    expect([await offsetsOf('cut.old'), await offsetsOf('cut.new')]).toEqual([[0], [9]]);
+
+    for (const command of commands)
+      expect(await moldau(`${command} --topic cut`.split(' '), '', target.bootstrap)).toMatchObject({ code: 0 });
+    await until(
+      'both are copied',
+      async () => (await mirror.describe('cut')).groups.every(({ copied }) => copied),
+      undefined,
+      200,
+    );
+    await mirror.ok('alter cut --adopt');
+    expect(await offsetsOf('cut.old')).toEqual([9]);
+  });
+
+  it('names them in a diverged partition too', async () => {
+    await createWith('fork', 1);
+    await to.admin.createTopic({ name: 'fork', partitions: 1 });
+    await write(to, 'fork', ['only', 'here']);
+    await Promise.all([commit(from, 'fork', 'fork', 1), commit(to, 'fork', 'fork', 2)]);
+    await interrupt('fork');
+    await mirror.untilFault('fork', 'fork', 'diverged');
+    await reported('fork', 1);
+    expect(await mirror.run('alter fork --adopt')).toMatchObject(failure('delete-offsets fork --topic fork'));
   });
 });
 

@@ -93,6 +93,26 @@ test('a start that is probably a mistake causes one warning, from the SDK and fr
   expect(lines(stderr)).toEqual([expect.stringContaining('is in the future')]);
 });
 
+test.for([
+  ['--start latest', '--add-topics heartbeats', 'latest, so it skips the older records of ID.heartbeats;'],
+  ['--start 2020-01-01T00:00Z', '--add-topics heartbeats', '2020-01-01T00:00:00.000Z, so it skips'],
+  ['--start latest', '--remove-exclude orders-eu', 'records of ID.orders-eu;'],
+  ['--start latest', '--topics orders.*,pii.*', 'records of ID.pii-users;'],
+  ['--start latest', '--exclude __.*', 'records of ID.orders-eu;'],
+  ['--start latest', '--add-topics heartbeats --start earliest', undefined],
+  ['--start latest', '--add-topics heartbeats --start latest', undefined],
+  ['--start latest', '--max-rate 1MB', undefined],
+  ['--start earliest', '--add-topics heartbeats', undefined],
+] as const)('after %s, %s warns only about a start that it inherits', async ([start, words, warning], { task }) => {
+  const name = `start${task.id}`;
+  expect(await create(name, `--topics orders.* --add-exclude orders-eu ${start}`)).toMatchObject({ stderr: '' });
+  for (const rest of [' --dry-run', '']) {
+    const { code, stderr } = await mirror.run(`alter ${name} ${words}${rest}`);
+    const expected = warning === undefined ? [] : [expect.stringContaining(warning.replace('ID', name))];
+    expect([code, lines(stderr).filter((line) => line.includes('--start earliest'))], stderr).toEqual([0, expected]);
+  }
+});
+
 test('removing the last pattern of the topics causes a warning, and a list of topics may have blanks', async () => {
   await create('last', '--topics orders,heartbeats');
   const { stderr } = await mirror.run('alter last --remove-topics orders,heartbeats --dry-run');
@@ -185,6 +205,7 @@ test('patterns are added to and removed from each list', async () => {
   const removed =
     '--remove-topics orders --remove-exclude __.* --remove-groups audit.* --remove-exclude-groups billing';
   expect(await mirror.run(`alter edit ${removed}`)).toMatchObject({ code: 0, stderr: '' });
+  expect(await mirror.rejected(`alter edit ${removed}`)).toMatch(/cannot remove 'orders'.* has removed it already/);
   const rest = { topics: ['.*s'], exclude: ['pii.*', 'heartbeats'], groups: ['billing'], excludeGroups: [] };
   expect((await mirror.describe('edit')).options).toMatchObject(rest);
   expect(await topicsOf('edit')).toEqual(['__sys', 'orders']);

@@ -51,18 +51,19 @@ export function readKafkaClientFile(path: string | undefined, option: string): O
 
 /**
  * Returns the addresses of `--source` or `--target`, else those of that side's client file, else none. Throws a
- * CommandFailure if one is malformed, or promises TLS that the file does not turn on.
+ * CommandFailure if one is malformed, or promises TLS that the connection does not use.
  */
 export function clusterAddresses(
   side: string,
   option: string | undefined,
   file: Pick<KafkaClientSettings, 'bootstrapServers' | 'tls'> | undefined,
+  usesTls: boolean = file?.tls !== undefined,
 ): string[] {
   const text = option ?? file?.bootstrapServers.join();
   if (text === undefined || (option === undefined && text === '')) return [];
   const where = option === undefined ? `--${side}-config: bootstrap.servers` : `--${side}`;
   const remedy = `set security.protocol to SSL or SASL_SSL in the --${side}-config file, or remove the prefix`;
-  return parseAddresses(where, text, file?.tls !== undefined, remedy);
+  return parseAddresses(where, text, usesTls, remedy);
 }
 
 function saslOf(configuration: ClientConfiguration): SaslSettings | undefined {

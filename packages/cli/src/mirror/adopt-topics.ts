@@ -1,4 +1,12 @@
-import type { AdoptionPlan, OffsetRange } from '@moldau/operations';
+import type { Admin, MirrorChanges, MirrorPlan } from '@moldau/client';
+import { MoldauError, NameFilter } from '@moldau/core';
+import {
+  type AdoptionPlan,
+  type OffsetRange,
+  planAdoption,
+  recordsBelowSource,
+  uncopiedOffsets,
+} from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
 import { confirm } from '../terminal/confirm.ts';
 import { printNotice } from '../terminal/print.ts';
@@ -18,8 +26,27 @@ export async function confirmAdoption(adoption: AdoptionPlan, isConfirmed: boole
   await confirm(what);
 }
 
+/** What `--dry-run` says about an adoption: what would stop it, and the records that it would delete. */
+export async function adoptionWarnings(admin: Admin, plan: MirrorPlan): Promise<string[]> {
+  const obstacle = await planAdoption(admin, plan).then(
+    (adoption) => adoption.obstacle,
+    (error) => {
+      if (error instanceof MoldauError && error.error.endsWith('AUTHORIZATION_FAILED')) return error.message;
+      throw error;
+    },
+  );
+  return [obstacle ?? [], deletedRecords(await recordsBelowSource(admin, plan)) ?? []].flat();
+}
+
+/** Names the groups that an earlier adoption may have missed, in the topics that the command selects, or else in all. */
+export function unfinishedAdoption(admin: Admin, name: string, changes: MirrorChanges): Promise<string[]> {
+  const patterns = [changes.topics, changes.add?.topics, changes.remove?.exclude].flatMap((list) => list ?? []);
+  const filter = new NameFilter(patterns);
+  return uncopiedOffsets(admin, name, (sourceName) => patterns.length === 0 || filter.accepts(sourceName));
+}
+
 /** Names the records that an adoption deletes, if any. */
-export function deletedRecords(records: readonly OffsetRange[]): string | undefined {
+function deletedRecords(records: readonly OffsetRange[]): string | undefined {
   const ranges = records.map(
     ({ topic, partition, from, upTo }) => `${topic}-${partition} offsets ${from} to ${upTo - 1}`,
   );

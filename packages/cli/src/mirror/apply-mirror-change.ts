@@ -1,9 +1,10 @@
 import type { Cluster, MirrorChangeOptions, MirrorChanges, MirrorPlan } from '@moldau/client';
-import { finishAdoption, planAdoption, recordsBelowSource } from '@moldau/operations';
+import { MoldauError } from '@moldau/core';
+import { finishAdoption, planAdoption } from '@moldau/operations';
 import { connectCluster } from '../client/connect-options.ts';
-import { Exit } from '../command-failure.ts';
+import { CommandFailure, Exit } from '../command-failure.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
-import { confirmAdoption, deletedRecords } from './adopt-topics.ts';
+import { adoptionWarnings, confirmAdoption, unfinishedAdoption } from './adopt-topics.ts';
 import { awaitCopy } from './await-copy.ts';
 import type { MirrorArguments } from './mirror-options.ts';
 
@@ -15,24 +16,32 @@ type Change = (cluster: Cluster, options: MirrorChangeOptions) => Promise<Mirror
 /** Runs `moldau mirror create` or `alter`, and resolves to the exit code. */
 export async function applyMirrorChange(
   args: MirrorArguments,
-  done: string,
+  done: 'created' | 'altered',
   changes: MirrorChanges,
   change: Change,
 ): Promise<number> {
   const { name, adopt, dryRun, json } = args;
   await using cluster = await connectCluster(args, { requestTimeoutMs: TIMEOUT_MS });
   const send = (validateOnly: boolean) => change(cluster, { adopt, validateOnly, timeoutMs: TIMEOUT_MS });
-  const adoption = adopt && !dryRun ? await planAdoption(cluster.admin, await send(true)) : undefined;
+  const { admin } = cluster;
+  const explainRepeat = async (error: unknown): Promise<never> => {
+    if (!(error instanceof MoldauError) || !error.message.includes(`mirror '${name}' exists already`)) throw error;
+    const unfinished = await unfinishedAdoption(admin, name, changes);
+    if (unfinished.length === 0) throw error;
+    throw new CommandFailure('rejected', [`mirror '${name}' exists already`, ...unfinished]);
+  };
+  const preview = adopt ? await send(true).catch(explainRepeat) : undefined;
+  const unfinished = adopt && done === 'altered' ? await unfinishedAdoption(admin, name, changes) : [];
+  const adoption = preview && !dryRun ? await planAdoption(admin, preview) : undefined;
   if (adoption !== undefined) await confirmAdoption(adoption, args.yes);
-  const plan = await send(dryRun);
+  const plan = preview && dryRun ? preview : await send(dryRun);
+  const failures = [...unfinished, ...(adoption === undefined ? [] : await finishAdoption(admin, adoption, plan))];
   if (json) printJson(plan);
   else printPlan(plan, dryRun ? 'nothing has changed; omit --dry-run to apply this' : `${done} mirror ${name}`);
   const skipped = plan.topics.filter(({ action }) => action === 'skip');
   for (const { name, reason } of skipped) printNotice(`warning: ${name} is not copied: ${reason}`);
   for (const warning of plan.warnings) printNotice(`warning: ${warning}`);
-  const deleted = dryRun ? deletedRecords(await recordsBelowSource(cluster.admin, plan)) : undefined;
-  if (deleted !== undefined) printNotice(`warning: ${deleted}`);
-  const failures = adoption === undefined ? [] : await finishAdoption(cluster.admin, adoption, plan);
+  for (const warning of adopt && dryRun ? await adoptionWarnings(admin, plan) : []) printNotice(`warning: ${warning}`);
   for (const failure of failures) printNotice(`moldau: ${failure}`);
   if (args.wait) await awaitCopy(cluster, name);
   // A change of the rate or the credentials does not select the topics again.

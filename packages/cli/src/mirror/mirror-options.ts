@@ -50,14 +50,17 @@ export const mirrorOptions = {
 
 export type MirrorArguments = Arguments<typeof mirrorOptions, { readonly name: string }>;
 
-/** Returns only the options that were given. `--source` overrides the `bootstrap.servers` of `--source-config`. */
-export async function mirrorChanges(args: MirrorArguments): Promise<MirrorChanges> {
+/**
+ * Returns only the options that were given. `--source` overrides the `bootstrap.servers` of `--source-config`. With
+ * `keepsSecurity` and without that file, the caller must check an address that promises TLS against the stored settings.
+ */
+export async function mirrorChanges(args: MirrorArguments, { keepsSecurity = false } = {}): Promise<MirrorChanges> {
   const { source, sourceConfig, replicationFactor, maxRate, start } = args;
   if (args.wait && args.dryRun) throw new CommandFailure('usage', '--wait cannot be combined with --dry-run');
   const file = sourceConfig === undefined ? undefined : readKafkaClientFile(sourceConfig, '--source-config');
   const unused = (['clientId', 'requestTimeoutMs', 'connectionSetupTimeoutMs'] as const).some((name) => file?.[name]);
   if (unused) printNotice(`--source-config ${sourceConfig}: a mirror chooses its own client id and timeouts`);
-  const bootstrapServers = clusterAddresses('source', source, file);
+  const bootstrapServers = clusterAddresses('source', source, file, file ? file.tls !== undefined : keepsSecurity);
   const lists = (['topics', 'exclude', 'groups', 'excludeGroups'] as const).flatMap((field) =>
     args[field] === undefined ? [] : [[field, parsePatterns(args[field])]],
   );

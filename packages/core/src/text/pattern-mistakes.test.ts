@@ -26,7 +26,7 @@ test.for([
   ['pii_users', 'a pattern is a regular expression for the whole name'],
 ] as const)('the exclusion %j gets a warning', ([pattern, advice]) => {
   expect(exclusionWarnings('topic', [pattern], names)).toEqual([
-    `the exclusion '${pattern}' matches no topic of the source so far, so it leaves nothing out; ${advice}`,
+    `the exclusion '${pattern}' matches no topic of the source so far, but the source hides those for which it denies Describe; ${advice}`,
   ]);
 });
 

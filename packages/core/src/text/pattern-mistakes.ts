@@ -19,7 +19,7 @@ export function exclusionWarnings(kind: NameKind, patterns: readonly string[], n
     if (pattern === DEFAULT_TOPIC_EXCLUSION) return [];
     if (matchesAny(pattern, names)) return wildcardWarnings([pattern]);
     const advice = suggestPattern(pattern, names) || '; a pattern is a regular expression for the whole name';
-    return `the exclusion '${pattern}' matches no ${kind} of the source so far, so it leaves nothing out${advice}`;
+    return `the exclusion '${pattern}' matches no ${kind} of the source so far, but the source hides those for which it denies Describe${advice}`;
   });
 }
 

@@ -119,13 +119,24 @@ async function attemptChange(host: MirrorHost, action: Action, request: Request)
     }
     const topics = request.validateOnly ? planned : await applyTopics(host, mirror, planned);
     const stale = topics.filter((topic) => topic.action === 'keep' && topic.reason !== '').map(topicProblem);
-    return { sourceClusterId, topics, groups, warnings: [...stale, ...warnings, ...dropped, ...unwanted] };
+    const late = inheritedStart(mirror, request, topics);
+    return { sourceClusterId, topics, groups, warnings: [...stale, ...warnings, ...dropped, ...unwanted, ...late] };
   } catch (error) {
     // The client must not retry, because the address or the credentials are most likely wrong.
     throw error instanceof KafkaClientError ? new MirrorError(Errors.INVALID_CONFIG, expected(error).message) : error;
   } finally {
     client.close();
   }
+}
+
+/** Warns about the new topics that skip records because of a start that an earlier request gave. */
+function inheritedStart({ start }: Mirror, { given }: Request, topics: readonly PlannedTopic[]): string[] {
+  const added = topics.filter(({ action, change }) => action === 'create' && !change?.isDiscovered);
+  if (start === MirrorStart.EARLIEST || given.includes('start') || added.length === 0) return [];
+  const stored = start === MirrorStart.LATEST ? 'latest' : (new Date(start).toJSON() ?? start);
+  return [
+    `the mirror has kept --start ${stored}, so it skips the older records of ${added.map(({ name }) => name).join(', ')}; to copy a topic whole, add it with --start earliest, or delete it here if it is added already`,
+  ];
 }
 
 function toDefinition(mirror: Mirror): Sendable<messages.peer.MirrorDefinition> {

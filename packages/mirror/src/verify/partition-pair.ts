@@ -1,5 +1,5 @@
 import { Errors, type IoError, minOf, type Offset } from '@moldau/core';
-import { EARLIEST, type KafkaClient, LATEST, listOffsets } from '@moldau/kafka-client';
+import { EARLIEST, type KafkaClient, KafkaClientError, LATEST, listOffsets } from '@moldau/kafka-client';
 import { type Partition, topicConfiguration } from '@moldau/replication';
 import { MirrorError } from '../mirror-error.ts';
 import { findMirror, findTopic, type LocalTopic, type MirrorHost } from '../mirror-host.ts';
@@ -85,6 +85,17 @@ export class PartitionPair {
       sourceEnd: sourceEnd!,
       sourcePartitions,
     };
+  }
+
+  /** The source reveals its offsets with Describe alone. Only a fetch shows whether it also allows Read. */
+  async isReadDenied({ sourceEnd }: Bounds): Promise<boolean> {
+    try {
+      await fetchOnce(this.#client, this.#source, sourceEnd, 1);
+      return false;
+    } catch (error) {
+      if (!(error instanceof KafkaClientError)) throw error;
+      return error.error === 'TOPIC_AUTHORIZATION_FAILED';
+    }
   }
 
   /** Each read returns about `readBytes`. It throws OFFSET_OUT_OF_RANGE if a log no longer has the offset. */

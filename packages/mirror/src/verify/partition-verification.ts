@@ -40,6 +40,7 @@ export class PartitionVerification {
   };
   #earlierBytes = 0;
   #failures = 0;
+  #isReadDenied = false;
 
   /** `tailBytes` is 0 for the whole log. */
   constructor(pair: PartitionPair, tailBytes: number) {
@@ -57,6 +58,9 @@ export class PartitionVerification {
       const bounds = await this.#pair.bounds();
       if (typeof bounds === 'string') return this.#finish({ offset: -1, message: bounds });
       this.#begin(bounds);
+      // A comparison of an empty range reads nothing, and so would not meet a denial.
+      const isEmpty = this.#progress.position === this.#progress.toOffset;
+      this.#isReadDenied = isEmpty && topic.state !== 'promoted' && (await this.#pair.isReadDenied(bounds));
     }
     const { comparison, bounds, keys } = this.#pass!;
     const isDone = await comparison.run(pauses).catch((error) => this.#interrupted(error));
@@ -120,14 +124,15 @@ export class PartitionVerification {
     this.#progress = { ...this.#progress, isDone: true, difference: message, differenceOffset: offset, note };
     if (this.#pass === undefined) return this.#progress;
     const { bounds } = this.#pass;
-    const { state, partitions } = this.#pair.topic;
+    const { state, partitions, sourceName } = this.#pair.topic;
     const { notes, incomplete } = uncompared(bounds, state, partitions[this.#pair.replica.partition]?.mirror?.fault);
     // Like its records, a partition that the source adds after the promotion is not meant to be copied.
     const sourcePartitions = state === 'promoted' ? 0 : bounds.sourcePartitions;
     this.#progress = {
       ...this.#progress,
       note: [...notes, note].filter(Boolean).join('; '),
-      incomplete,
+      incomplete:
+        incomplete || (this.#isReadDenied ? `the source denies Read on ${sourceName}; add that ACL there` : ''),
       sourcePartitions,
     };
     return this.#progress;

@@ -1,5 +1,13 @@
 // What `mirror create --adopt` deletes in the topics that it turns into mirror topics.
-import type { Admin, MirrorPlan, TopicPartition } from '@moldau/client';
+import type {
+  Admin,
+  MirrorDescription,
+  MirrorPartitionDescription,
+  MirrorPlan,
+  MoldauError,
+  OwnAccessRequest,
+  TopicPartition,
+} from '@moldau/client';
 import { shellWord } from '../text/shell-word.ts';
 
 export interface AdoptionPlan {
@@ -16,6 +24,11 @@ interface GroupPartitions {
   readonly all: readonly TopicPartition[];
 }
 
+interface FoundGroup extends GroupPartitions {
+  readonly group: string;
+  readonly hasMembers: boolean;
+}
+
 export interface OffsetRange extends TopicPartition {
   readonly from: number;
   readonly upTo: number;
@@ -23,22 +36,102 @@ export interface OffsetRange extends TopicPartition {
 
 /** `plan` is the result of the change with `validateOnly`. */
 export async function planAdoption(admin: Admin, plan: MirrorPlan): Promise<AdoptionPlan> {
-  const adopted = adoptedTopics(plan);
-  const groups = new Map<string, GroupPartitions>();
-  for (const { group, state, type } of adopted.size === 0 ? [] : await admin.listGroups()) {
+  const found = await findOffsets(admin, adoptedTopics(plan));
+  if (typeof found === 'string') return { groups: new Map(), records: [], obstacle: found };
+  const groups = new Map(found.map(({ group, isShareGroup, all }) => [group, { isShareGroup, all }]));
+  const busy = found.find(({ hasMembers }) => hasMembers);
+  const obstacle = busy
+    ? `group ${busy.group} has members and offsets for ${busy.all[0]!.topic}; stop its consumers before you adopt the topic`
+    : await deniedDeletion(admin, found);
+  if (obstacle !== undefined) return { groups, records: [], obstacle };
+  return { groups, records: await recordsBelowSource(admin, plan) };
+}
+
+/**
+ * Returns a message for each group with offsets that an interrupted adoption may have left in the mirror's topics.
+ * `selects` gets their names on the source. A client cannot detect in which partitions an offset is copied, so these are
+ * only named, never deleted.
+ */
+export async function uncopiedOffsets(
+  admin: Admin,
+  name: string,
+  selects: (sourceName: string) => boolean,
+): Promise<string[]> {
+  const [before] = await admin.describeMirrors({ names: [name] });
+  const kept = before!.topics.filter(({ state, sourceName }) => state !== 'promoted' && selects(sourceName));
+  const found = await findOffsets(admin, new Set(kept.map((topic) => topic.name)));
+  if (typeof found === 'string') return [found];
+  if (found.length === 0) return [];
+  // This report is read after the offsets, so that it includes those that were copied meanwhile.
+  const [mirror] = await admin.describeMirrors({ names: [name], groups: true });
+  const copied = copiedCounts(mirror!);
+  return found.flatMap(({ group, isShareGroup, all }) => {
+    const topics = [...Map.groupBy(all, ({ topic }) => topic)]
+      .filter(([topic, offsets]) => offsets.length > (copied.get(`${topic} ${group}`) ?? 0))
+      .map(([topic]) => topic);
+    if (topics.length === 0) return [];
+    return `group ${group} has offsets for ${topics.join(', ')} that the mirror does not report as copied, as after an interrupted --adopt; unless the group has moved here, run ${deletionCommand(group, isShareGroup, topics)}`;
+  });
+}
+
+/** By topic and group, the number of offsets that come from the source. */
+function copiedCounts({ topics, groups }: MirrorDescription): Map<string, number> {
+  // `behind` also counts the partitions that are not being copied, for which the mirror stores no offset.
+  const isStopped = ({ fault, message, sourceEndOffset }: MirrorPartitionDescription) =>
+    fault !== '' || message !== '' || sourceEndOffset < 0;
+  const stopped = new Map(topics.map(({ name, partitions }) => [name, partitions.filter(isStopped).length]));
+  return new Map(
+    groups.map(({ group, topic, copied, behind, local }) => [
+      `${topic} ${group}`,
+      local > 0 ? 0 : copied + Math.max(0, behind - (stopped.get(topic) ?? 0)),
+    ]),
+  );
+}
+
+/** Returns the groups with offsets for the topics, or a sentence if the broker would hide some from this user. */
+async function findOffsets(admin: Admin, topics: ReadonlySet<string>): Promise<FoundGroup[] | string> {
+  if (topics.size === 0) return [];
+  if (!(await isAllowed(admin, { operation: 'describe', resourceType: 'cluster', resourceName: 'kafka-cluster' })))
+    return '--adopt needs Describe on the cluster to find all groups; add that ACL';
+  const listed = await admin.listGroups();
+  if (listed.length === 0) return [];
+  const { topics: here } = await admin.metadata({ topics: [...topics] });
+  const hidden = here.filter(({ error }) => error?.error === 'TOPIC_AUTHORIZATION_FAILED').map(({ name }) => name);
+  if (hidden.length > 0)
+    return `--adopt cannot find the offsets of groups, because you may not describe ${hidden.join(', ')}; add an ACL for Read on each adopted topic`;
+  const found: FoundGroup[] = [];
+  for (const { group, state, type } of listed) {
     const isShareGroup = type === 'share';
     const stored = isShareGroup
       ? (await admin.describeQueue(group, { ages: false })).partitions
       : await admin.groupOffsets(group);
-    const offsets = stored.filter(({ topic }) => adopted.has(topic));
-    if (offsets.length === 0) continue;
-    if (state !== 'Empty') {
-      const obstacle = `group ${group} has members and offsets for ${offsets[0]!.topic}; stop its consumers before you adopt the topic`;
-      return { groups, records: [], obstacle };
-    }
-    groups.set(group, { isShareGroup, all: offsets.map(({ topic, partition }) => ({ topic, partition })) });
+    const all = stored.filter(({ topic }) => topics.has(topic)).map(({ topic, partition }) => ({ topic, partition }));
+    if (all.length > 0) found.push({ group, isShareGroup, all, hasMembers: state !== 'Empty' });
   }
-  return { groups, records: await recordsBelowSource(admin, plan) };
+  return found;
+}
+
+/** Names the permissions that the user lacks to delete the offsets, if any. */
+async function deniedDeletion(admin: Admin, found: readonly FoundGroup[]): Promise<string | undefined> {
+  const topics = new Set(found.flatMap(({ all }) => all.map(({ topic }) => topic)));
+  const needed = [
+    ...[...topics].map((topic) => ['Read', 'read', 'topic', topic] as const),
+    ...found.map(({ group }) => ['Delete', 'delete', 'group', group] as const),
+  ];
+  const denied: string[] = [];
+  for (const [word, operation, resourceType, resourceName] of needed)
+    if (!(await isAllowed(admin, { operation, resourceType, resourceName })))
+      denied.push(`${word} on ${resourceType} '${resourceName}'`);
+  if (denied.length === 0) return undefined;
+  return `--adopt cannot delete the offsets of groups; add an ACL for ${denied.join(', ')}`;
+}
+
+/** An older broker lacks the call. A denied deletion is then reported after the change. */
+function isAllowed(admin: Admin, request: OwnAccessRequest): Promise<boolean> {
+  return admin.isAllowed(request).catch((error: MoldauError) => {
+    if (error.error !== 'UNSUPPORTED_VERSION') throw error;
+    return true;
+  });
 }
 
 /** The records that an adoption deletes, because a mirror topic follows the source's log start offset. */
@@ -77,12 +170,14 @@ export async function finishAdoption(admin: Admin, { groups }: AdoptionPlan, app
       (error: Error) => error,
     );
     if (failure === undefined) continue;
-    const topics = names.map((topic) => `--topic ${topic}`).join(' ');
-    failures.push(
-      `${failure.message}; run moldau ${isShareGroup ? 'queues' : 'groups'} delete-offsets ${shellWord(group)} ${topics}`,
-    );
+    failures.push(`${failure.message}; run ${deletionCommand(group, isShareGroup, names)}`);
   }
   return failures;
+}
+
+function deletionCommand(group: string, isShareGroup: boolean, topics: readonly string[]): string {
+  const options = topics.map((topic) => `--topic ${topic}`).join(' ');
+  return `moldau ${isShareGroup ? 'queues' : 'groups'} delete-offsets ${shellWord(group)} ${options}`;
 }
 
 function adoptedTopics({ topics }: MirrorPlan): Set<string> {

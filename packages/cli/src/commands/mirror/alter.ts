@@ -1,3 +1,6 @@
+import type { Admin } from '@moldau/client';
+import { invalidCall, MoldauError, promisesTls, wordsOf } from '@moldau/core';
+import { clusterAddresses } from '../../client/kafka-client-file.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { applyMirrorChange } from '../../mirror/apply-mirror-change.ts';
 import { lostExclusions } from '../../mirror/lost-exclusions.ts';
@@ -11,6 +14,7 @@ export const options = {
   exclude: { ...patterns, describe: 'Replace all patterns of the topics to leave out' },
   groups: { ...patterns, describe: 'Replace all patterns of the groups to copy' },
   'exclude-groups': { ...patterns, describe: 'Replace all patterns of the groups to leave out' },
+  start: { ...mirrorOptions.start, defaultDescription: 'the last --start of the mirror, or earliest' },
   yes: {
     ...mirrorOptions.yes,
     describe: 'Do not prompt before --adopt deletes data, or before exclusions are dropped',
@@ -29,15 +33,31 @@ export const help: Help = {
 
 /** Options that are not given keep their values. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<number> {
-  const changes = { ...(await mirrorChanges(args)), ...listEdits(args) };
+  const changes = { ...(await mirrorChanges(args, { keepsSecurity: true })), ...listEdits(args) };
   const mayPrompt = canPrompt() && !args.yes && (changes.exclude ?? changes.excludeGroups) !== undefined;
   return applyMirrorChange(args, 'altered', changes, async ({ admin }, options) => {
+    if (args.sourceConfig === undefined) await checkStoredTls(admin, args.name, args.source);
     if (mayPrompt && !options.validateOnly) {
       const [before] = await admin.describeMirrors({ names: [args.name] });
-      const preview = await admin.alterMirror(args.name, changes, { ...options, validateOnly: true });
+      const preview = await admin
+        .alterMirror(args.name, changes, { ...options, validateOnly: true })
+        .catch(explainRemoval);
       const lost = lostExclusions(before!.options, changes, preview);
       if (lost !== undefined) await confirm(lost);
     }
-    return admin.alterMirror(args.name, changes, options);
+    return admin.alterMirror(args.name, changes, options).catch(explainRemoval);
   });
+}
+
+/** Throws if `--source` promises TLS that the stored settings of the mirror do not turn on. */
+async function checkStoredTls(admin: Admin, name: string, source = ''): Promise<void> {
+  if (!wordsOf(source).some(promisesTls)) return;
+  const [mirror] = await admin.describeMirrors({ names: [name] });
+  clusterAddresses('source', source, undefined, mirror!.securityProtocol.endsWith('SSL'));
+}
+
+function explainRemoval(cause: unknown): never {
+  if (!(cause instanceof MoldauError) || !cause.message.startsWith("cannot remove '")) throw cause;
+  const hint = `if an earlier command has removed it already, repeat this one without it; otherwise ${cause.hint}`;
+  throw invalidCall(cause.parts().what, { hint, cause });
 }
