@@ -55,6 +55,7 @@ export {
   type OffsetRange,
   planAdoption,
   recordsBelowSource,
+  type UncopiedOffsets,
   uncopiedOffsets,
 } from './plan/plan-adoption.ts';
 export { type PlanRequest, planRequest } from './plan/plan-request.ts';

@@ -278,6 +278,18 @@ describe.concurrent('a repeated --adopt', () => {
     expect(await offsetsOf('cut.old')).toEqual([9]);
   });
 
+  it('only warns of a reader that the source lacks, and when the command adopts a further topic', async () => {
+    await Promise.all([createWith('shelf', 10), createWith('shelf.more', 1)]);
+    await to.admin.createTopics(['shelf', 'shelf.more'].map((name) => ({ name, partitions: 1 })));
+    await commit(to, 'reports', 'shelf', 0);
+    await interrupt('shelf');
+    const warned = (group: string) => ({ code: 0, stderr: expect.stringContaining(`warning: group ${group} has`) });
+    expect(await mirror.run('alter shelf --adopt --yes')).toMatchObject(warned('reports'));
+    await commit(from, 'reports', 'shelf', 9);
+    const further = await mirror.run('alter shelf --topics shelf,shelf.more --groups reports --adopt --yes');
+    expect([further, await offsetsOf('reports')]).toMatchObject([warned('reports'), [0]]);
+  });
+
   it('names them in a diverged partition too', async () => {
     await createWith('fork', 1);
     await to.admin.createTopic({ name: 'fork', partitions: 1 });

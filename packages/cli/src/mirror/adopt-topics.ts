@@ -5,6 +5,7 @@ import {
   type OffsetRange,
   planAdoption,
   recordsBelowSource,
+  type UncopiedOffsets,
   uncopiedOffsets,
 } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
@@ -39,10 +40,19 @@ export async function adoptionWarnings(admin: Admin, plan: MirrorPlan): Promise<
 }
 
 /** Names the groups that an earlier adoption may have missed, in the topics that the command selects, or else in all. */
-export function unfinishedAdoption(admin: Admin, name: string, changes: MirrorChanges): Promise<string[]> {
+export function unfinishedAdoption(admin: Admin, name: string, changes: MirrorChanges): Promise<UncopiedOffsets[]> {
   const patterns = [changes.topics, changes.add?.topics, changes.remove?.exclude].flatMap((list) => list ?? []);
   const filter = new NameFilter(patterns);
   return uncopiedOffsets(admin, name, (sourceName) => patterns.length === 0 || filter.accepts(sourceName));
+}
+
+/**
+ * Whether the offsets make the command fail. They do if it adopts nothing new, as when it is repeated, and they keep the
+ * source's offsets from being copied.
+ */
+export function failsAdoption({ group, isSuspect }: UncopiedOffsets, { topics, groups }: MirrorPlan): boolean {
+  const isRepeat = topics.every(({ action }) => action !== 'adopt' && action !== 'create');
+  return isRepeat && isSuspect && (group === undefined || groups.includes(group));
 }
 
 /** Names the records that an adoption deletes, if any. */

@@ -4,7 +4,7 @@ import { finishAdoption, planAdoption } from '@moldau/operations';
 import { connectCluster } from '../client/connect-options.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
-import { adoptionWarnings, confirmAdoption, unfinishedAdoption } from './adopt-topics.ts';
+import { adoptionWarnings, confirmAdoption, failsAdoption, unfinishedAdoption } from './adopt-topics.ts';
 import { awaitCopy } from './await-copy.ts';
 import type { MirrorArguments } from './mirror-options.ts';
 
@@ -28,18 +28,26 @@ export async function applyMirrorChange(
     if (!(error instanceof MoldauError) || !error.message.includes(`mirror '${name}' exists already`)) throw error;
     const unfinished = await unfinishedAdoption(admin, name, changes);
     if (unfinished.length === 0) throw error;
-    throw new CommandFailure('rejected', [`mirror '${name}' exists already`, ...unfinished]);
+    throw new CommandFailure('rejected', [
+      `mirror '${name}' exists already`,
+      ...unfinished.map(({ message }) => message),
+    ]);
   };
   const preview = adopt ? await send(true).catch(explainRepeat) : undefined;
   const unfinished = adopt && done === 'altered' ? await unfinishedAdoption(admin, name, changes) : [];
   const adoption = preview && !dryRun ? await planAdoption(admin, preview) : undefined;
   if (adoption !== undefined) await confirmAdoption(adoption, args.yes);
   const plan = preview && dryRun ? preview : await send(dryRun);
-  const failures = [...unfinished, ...(adoption === undefined ? [] : await finishAdoption(admin, adoption, plan))];
+  const { failing = [], doubtful = [] } = Object.groupBy(unfinished, (offsets) =>
+    failsAdoption(offsets, plan) ? 'failing' : 'doubtful',
+  );
+  const undeleted = adoption === undefined ? [] : await finishAdoption(admin, adoption, plan);
+  const failures = [...failing.map(({ message }) => message), ...undeleted];
   if (json) printJson(plan);
   else printPlan(plan, dryRun ? 'nothing has changed; omit --dry-run to apply this' : `${done} mirror ${name}`);
   const skipped = plan.topics.filter(({ action }) => action === 'skip');
   for (const { name, reason } of skipped) printNotice(`warning: ${name} is not copied: ${reason}`);
+  for (const { message } of doubtful) printNotice(`warning: ${message}`);
   for (const warning of plan.warnings) printNotice(`warning: ${warning}`);
   for (const warning of adopt && dryRun ? await adoptionWarnings(admin, plan) : []) printNotice(`warning: ${warning}`);
   for (const failure of failures) printNotice(`moldau: ${failure}`);

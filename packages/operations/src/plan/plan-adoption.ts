@@ -29,6 +29,15 @@ interface FoundGroup extends GroupPartitions {
   readonly hasMembers: boolean;
 }
 
+/** A group with offsets that an interrupted adoption may have left. */
+export interface UncopiedOffsets {
+  /** Undefined if the groups could not be examined. */
+  readonly group?: string;
+  readonly message: string;
+  /** False if the group has members, or if its topics are paused. Either explains offsets that are not copied. */
+  readonly isSuspect: boolean;
+}
+
 export interface OffsetRange extends TopicPartition {
   readonly from: number;
   readonly upTo: number;
@@ -48,7 +57,7 @@ export async function planAdoption(admin: Admin, plan: MirrorPlan): Promise<Adop
 }
 
 /**
- * Returns a message for each group with offsets that an interrupted adoption may have left in the mirror's topics.
+ * Returns each group with offsets that an interrupted adoption may have left in the mirror's topics.
  * `selects` gets their names on the source. A client cannot detect in which partitions an offset is copied, so these are
  * only named, never deleted.
  */
@@ -56,21 +65,23 @@ export async function uncopiedOffsets(
   admin: Admin,
   name: string,
   selects: (sourceName: string) => boolean,
-): Promise<string[]> {
+): Promise<UncopiedOffsets[]> {
   const [before] = await admin.describeMirrors({ names: [name] });
   const kept = before!.topics.filter(({ state, sourceName }) => state !== 'promoted' && selects(sourceName));
   const found = await findOffsets(admin, new Set(kept.map((topic) => topic.name)));
-  if (typeof found === 'string') return [found];
+  if (typeof found === 'string') return [{ message: found, isSuspect: true }];
   if (found.length === 0) return [];
   // This report is read after the offsets, so that it includes those that were copied meanwhile.
   const [mirror] = await admin.describeMirrors({ names: [name], groups: true });
   const copied = copiedCounts(mirror!);
-  return found.flatMap(({ group, isShareGroup, all }) => {
+  const paused = new Set(kept.filter(({ state }) => state === 'paused').map((topic) => topic.name));
+  return found.flatMap(({ group, isShareGroup, all, hasMembers }) => {
     const topics = [...Map.groupBy(all, ({ topic }) => topic)]
       .filter(([topic, offsets]) => offsets.length > (copied.get(`${topic} ${group}`) ?? 0))
       .map(([topic]) => topic);
     if (topics.length === 0) return [];
-    return `group ${group} has offsets for ${topics.join(', ')} that the mirror does not report as copied, as after an interrupted --adopt; unless the group has moved here, run ${deletionCommand(group, isShareGroup, topics)}`;
+    const message = `group ${group} has offsets for ${topics.join(', ')} that the mirror does not report as copied, as after an interrupted --adopt; unless the group reads here or a pause has stopped the copy, run ${deletionCommand(group, isShareGroup, topics)}`;
+    return { group, message, isSuspect: !hasMembers && topics.some((topic) => !paused.has(topic)) };
   });
 }
 
@@ -91,11 +102,12 @@ function copiedCounts({ topics, groups }: MirrorDescription): Map<string, number
 /** Returns the groups with offsets for the topics, or a sentence if the broker would hide some from this user. */
 async function findOffsets(admin: Admin, topics: ReadonlySet<string>): Promise<FoundGroup[] | string> {
   if (topics.size === 0) return [];
+  // Only a client that knows the brokers recognizes that they are too old for `isAllowed`.
+  const { topics: here } = await admin.metadata({ topics: [...topics] });
   if (!(await isAllowed(admin, { operation: 'describe', resourceType: 'cluster', resourceName: 'kafka-cluster' })))
     return '--adopt needs Describe on the cluster to find all groups; add that ACL';
   const listed = await admin.listGroups();
   if (listed.length === 0) return [];
-  const { topics: here } = await admin.metadata({ topics: [...topics] });
   const hidden = here.filter(({ error }) => error?.error === 'TOPIC_AUTHORIZATION_FAILED').map(({ name }) => name);
   if (hidden.length > 0)
     return `--adopt cannot find the offsets of groups, because you may not describe ${hidden.join(', ')}; add an ACL for Read on each adopted topic`;
