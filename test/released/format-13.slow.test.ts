@@ -1,11 +1,24 @@
 import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, connect } from '@moldau/client';
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { unpackFormerVersion } from '../kit/clusters/former-version.ts';
 import { startReady } from '../kit/clusters/node-process.ts';
 import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
+import { moldau } from '../kit/programs/moldau.ts';
 import { until } from '../kit/until.ts';
+
+const formerDirectory = mkdtempSync(join(tmpdir(), 'moldau-former-'));
+afterAll(() => rmSync(formerDirectory, { recursive: true }));
+let program: string | undefined;
+
+/** The node of version 0.1.0, which the tests of this file install only once. */
+function formerProgram(): string {
+  program ??= unpackFormerVersion(formerDirectory, 12);
+  return program;
+}
 
 /**
  * `node` mirrors `orders` from `source`, and has cut it at offset 3 after the group `billing` had committed offset 5.
@@ -68,7 +81,7 @@ test('version 0.1.0 rejects a directory once safeguards.version is raised', {
 }, async () => {
   await using nodes = new ProcessCluster();
   const node = await nodes.add(1, unpack(nodes)('node'));
-  await node.start({ program: unpackFormerVersion(join(nodes.directory, 'former'), 12) });
+  await node.start({ program: formerProgram() });
   await until('the earlier release has exited', () => !node.isRunning);
   expect(node.log).toContain('with safeguard records, which need a later version of Moldau');
 });
@@ -76,11 +89,27 @@ test('version 0.1.0 rejects a directory once safeguards.version is raised', {
 test('an option that version 0.1.0 would ignore fails the call', { skip: process.platform !== 'linux' }, async () => {
   await using nodes = new ProcessCluster();
   const node = await nodes.add(1, {});
-  await node.start({ program: unpackFormerVersion(join(nodes.directory, 'former'), 12) });
+  await node.start({ program: formerProgram() });
   await node.ready();
   const { admin } = await nodes.connect([node]);
   const unsupported = { error: 'UNSUPPORTED_VERSION' };
   const consent = { allExcept: true, acceptDataLoss: true, lastCopies: ['web-0'] };
   await expect(admin.decommissionNodes([1], consent)).rejects.toMatchObject(unsupported);
   await expect(admin.recommissionNodes([1], { superseded: true })).rejects.toMatchObject(unsupported);
+});
+
+test("today's command adopts a topic on a broker of version 0.1.0", {
+  skip: process.platform !== 'linux',
+}, async () => {
+  await using nodes = new ProcessCluster();
+  const source = await nodes.add(1, { 'log.dirs': join(nodes.directory, 'source') });
+  const former = await nodes.add(1, { 'log.dirs': join(nodes.directory, 'target') });
+  await former.launch({ program: formerProgram() }).ready();
+  await startReady(source);
+  const [from, to] = [await nodes.connect([source]), await nodes.connect([former])];
+  for (const { admin } of [from, to]) await admin.createTopic({ name: 'orders', partitions: 1 });
+  await to.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 0 }]);
+  const words = `mirror create back --source ${source.client} --topics orders --adopt --yes`;
+  expect(await moldau(words.split(' '), '', former.client)).toMatchObject({ code: 0 });
+  expect(await to.admin.groupOffsets('billing')).toEqual([]);
 });

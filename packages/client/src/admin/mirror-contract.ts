@@ -19,7 +19,7 @@ export interface MirrorOptions {
   readonly replicationFactor: number;
   /** The most bytes per second that each broker fetches. 0, the default, means no limit. */
   readonly maxRate: number;
-  /** Where the topics that a call adds begin: `earliest` (the default), `latest`, or a timestamp. Later ones are copied whole. */
+  /** Where the topics that a call adds begin: `earliest`, `latest`, or a timestamp. It defaults to the mirror's last start, or `earliest`. Later topics are copied whole. */
   readonly start: 'earliest' | 'latest' | number;
 }
 

@@ -136,7 +136,7 @@ export class AnyBroker {
         if (error === undefined && metadata !== undefined) this.#principal = metadata.principal;
         ended(error, response);
       });
-    const knowsBrokers = () => this.#known.length > 0;
+    const knowsBrokers = () => this.#known.length > 0 || this.#principal !== undefined;
     return new BrokerCall({ ...this.#options, ...options, knowsBrokers }, this.#ports, addresses, attempt, done);
   }
 
@@ -166,7 +166,7 @@ type Attempt<Response> = (
 
 interface Call<Response> extends AnyBrokerOptions, BrokerCallOptions<Response> {
   /**
-   * Whether a Metadata response has named any brokers. If so, the cluster is Moldau, and a server that does not
+   * Whether a Metadata response has arrived. If so, the cluster is Moldau, and a server that does not
    * implement a method is an older broker rather than some other gRPC server.
    */
   readonly knowsBrokers: () => boolean;
