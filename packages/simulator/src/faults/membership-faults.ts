@@ -1,3 +1,4 @@
+import type { ClusterMember } from '../cluster/cluster-member.ts';
 import { currentMembers } from '../cluster/membership.ts';
 import type { Fault } from './fault-context.ts';
 
@@ -22,6 +23,11 @@ export const nodeLost: Fault = (context, _random, target) =>
 export const addressChange: Fault = (context, _random, target) => {
   // Static voters are found only by the addresses in the settings.
   if (target.incarnation === undefined || context.image.voters === undefined) return undefined;
+  // So is the cluster, by a node that has not joined it yet.
+  const { brokers, controllers } = context.image;
+  const isJoining = ({ id, machine }: ClusterMember) =>
+    machine.incarnation !== undefined && !brokers.has(id) && !controllers.has(id);
+  if (context.members.some(isJoining)) return undefined;
   target.crash('process');
   context.members.find(({ machine }) => machine === target)!.peerPort += 2;
   return () => context.start(target);

@@ -74,3 +74,16 @@ test('a dead letter has a cause, follows the Archiving state, and precedes the e
   store(letterless, ARCHIVING);
   expect(() => store(letterless, FINISHED)).toThrow('before its dead letter');
 });
+
+test.each([
+  ['was requested later', 30, false, true],
+  ['was requested earlier, and has a valid lock', 10, true, true],
+  ['was requested earlier, and may have lost its lock', 10, false, false],
+])('a delivery of a held record that %s', (_, requestedAt, isStillHeld, isViolation) => {
+  const history = withDelivery();
+  history.delivered({ ...delivery, requestedAt: 15, receivedAt: 20 }, () => true);
+  const deliver = () => history.delivered({ ...delivery, requestedAt, receivedAt: 40 }, () => isStillHeld);
+  if (isViolation) expect(deliver).toThrow('while a worker holds it');
+  else expect(deliver).not.toThrow();
+  expect(() => history.delivered({ ...delivery, requestedAt: 50 }, () => false)).toThrow('while a worker holds it');
+});

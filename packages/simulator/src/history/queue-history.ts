@@ -18,6 +18,8 @@ export interface QueueDelivery extends RecordAddress {
   readonly broker: string;
   /** When the worker sent the fetch, and so the earliest time of the acquisition. */
   readonly requestedAt: number;
+  /** When the worker got the response, and so the latest time of the acquisition. It defaults to `requestedAt`. */
+  readonly receivedAt?: number;
 }
 
 export interface QueueLetter extends RecordAddress {
@@ -50,7 +52,7 @@ export class QueueHistory {
   /** The acknowledgements that workers have sent, whatever became of them. */
   readonly #sent = new Map<string, Set<'accept' | 'reject'>>();
   readonly #confirmed = new Map<string, { readonly broker: string; readonly at: number }>();
-  readonly #holders = new Map<string, (broker: string) => boolean>();
+  readonly #holders = new Map<string, { readonly receivedAt: number; isStillHeld(broker: string): boolean }>();
   readonly #lettered = new Set<string>();
   /** The records whose committed state is Archiving, or once was. */
   readonly #archived = new Set<string>();
@@ -72,7 +74,7 @@ export class QueueHistory {
 
   /** `isStillHeld` returns whether the lock of this delivery is certainly valid at the given broker. */
   delivered(delivery: QueueDelivery, isStillHeld: (broker: string) => boolean): void {
-    const { offset, broker, requestedAt, value } = delivery;
+    const { offset, broker, requestedAt, receivedAt = requestedAt, value } = delivery;
     const records = this.recordsOf(delivery);
     const key = recordKey(delivery);
     this.onlyCommitted.compared++;
@@ -82,9 +84,12 @@ export class QueueHistory {
     this.neverAgain.compared++;
     if (confirmed !== undefined && requestedAt > confirmed.at + (broker === confirmed.broker ? 0 : LEASE_MS))
       fail(this.neverAgain, `${broker} delivers ${key}, which ${confirmed.broker} confirmed at ${confirmed.at}`);
+    const holder = this.#holders.get(key);
+    // A delayed response can bring a lock that had ended before the holder got its own.
+    if (holder !== undefined && requestedAt < holder.receivedAt && !isStillHeld(broker)) return;
     this.oneHolder.compared++;
-    if (this.#holders.get(key)?.(broker)) fail(this.oneHolder, `${broker} delivers ${key} while a worker holds it`);
-    this.#holders.set(key, isStillHeld);
+    if (holder?.isStillHeld(broker)) fail(this.oneHolder, `${broker} delivers ${key} while a worker holds it`);
+    this.#holders.set(key, { receivedAt, isStillHeld });
   }
 
   sent(address: RecordAddress, type: 'accept' | 'reject'): void {

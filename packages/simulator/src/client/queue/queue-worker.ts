@@ -89,7 +89,8 @@ export class QueueWorker {
       const repeated = this.#settle(acks, exchange.errors, broker);
       for (const record of exchange.records) {
         this.#held.add(record);
-        this.#options.history.delivered({ ...record, broker, requestedAt }, (at) => isStillHeld(record, at));
+        const delivery = { ...record, broker, requestedAt, receivedAt: this.#now };
+        this.#options.history.delivered(delivery, (at) => isStillHeld(record, at));
       }
       if (exchange.hasFailedPartitions) await sleep(ports, RETRY_MS);
       acks = await this.#process(session, broker, exchange.records, repeated);
