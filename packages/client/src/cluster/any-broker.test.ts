@@ -22,7 +22,7 @@ describe('a client', () => {
     const cluster = new Cluster({ bootstrap: brokers.bootstrap }, world.ports);
     const producer = cluster.producer();
     await world.settle(producer.send({ topic: 'web', value: 'before' }));
-    const { Metadata } = methods.Admin;
+    const { ListOffsets, Metadata } = methods.Admin;
     const known = await world.settle(
       new Promise<messages.client.MetadataResponse>((resolve) => {
         const request = { topics: ['web'], topicIds: [], allTopics: false, createMissing: false, internal: false };
@@ -30,12 +30,16 @@ describe('a client', () => {
         call(world.ports.transport, 'broker-1:9092', Metadata, request, options, (_, response) => resolve(response!));
       }),
     );
-    const produce = serveStream(methods.Data.Produce, () => ({ message() {}, closed() {} }));
+    const { Produce } = methods.Data;
+    const produce = serveStream(Produce, () => ({ message() {}, closed() {} }));
     const asBefore = serveUnary(Metadata, (_request, _peer, reply) => reply(known));
-    world.listen(
-      'broker-1:9092',
-      new Map([[Metadata.path, asBefore] as const, [methods.Data.Produce.path, produce] as const]),
+    // It cannot confirm its leadership, so it reports no offset.
+    const unconfirmed = { topicId: Buffer.alloc(0), offset: -1, timestamp: -1, leaderEpoch: -1 };
+    const listOffsets = serveUnary(ListOffsets, (_request, _peer, reply) =>
+      reply({ partitions: [{ topic: 'web', partition: 0, error: Errors.NOT_LEADER_OR_FOLLOWER, ...unconfirmed }] }),
     );
+    const services = { [Metadata.path]: asBefore, [Produce.path]: produce, [ListOffsets.path]: listOffsets };
+    world.listen('broker-1:9092', new Map(Object.entries(services)));
     brokers.frozen.add(1); // It commits nothing anymore.
     brokers.elect(partition!, 2);
     await expect(world.settle(producer.send({ topic: 'web', value: 'after' }))).resolves.toMatchObject({ offset: 1 });
