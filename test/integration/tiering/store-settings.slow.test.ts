@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { bucketInEndpoint } from '@moldau/core';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { explained } from '../../../packages/server/src/io/object-store/s3-failures.ts';
 import { s3Route } from '../../../packages/server/src/io/object-store/s3-route.ts';
 import { makeAuthority } from '../../kit/certificates.ts';
@@ -42,6 +42,7 @@ beforeAll(async () => {
   endpoint = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
 });
 
+afterEach(() => vi.unstubAllEnvs());
 afterAll(() => {
   server.close().closeAllConnections();
   rmSync(directory, { recursive: true });
