@@ -179,6 +179,7 @@ export class Partition {
     rejectedBatches.accepted(batches, this);
     if (!append.duplicate) this.producedBytes += batches.length;
     if (acks === 1 && append.nextOffset > this.#acksOneEnd) this.#acksOneEnd = append.nextOffset;
+    if (acks === 1) this.log.expediteWrite?.();
     const awaited = acks === 1 && this.handover?.guardsAcknowledgments ? -1 : acks;
     if (awaited !== 0 && waiter !== undefined)
       this.#parked.park(append.nextOffset, awaited, waiter, slot, append.error);

@@ -37,7 +37,7 @@ export interface ReplicaLog {
   readonly startOffset: Offset;
   /** The log end offset: the offset that the next record gets. */
   readonly endOffset: Offset;
-  /** Records below this offset have been written to the file. */
+  /** Records below this offset survive a crash of the process. */
   readonly writtenOffset: Offset;
   /** Records below this offset survive a power loss. */
   readonly flushedOffset: Offset;
@@ -110,6 +110,8 @@ export interface ReplicaLog {
   readonly lastStableOffset: Offset;
   /** The largest epoch that is at most `epoch`, and its end offset (KIP-101, KIP-279). */
   endOffsetForEpoch(epoch: LeaderEpoch): EpochEnd;
+  /** Makes `writtenOffset` reach the log end without waiting for a flush. In-memory logs omit it. */
+  expediteWrite?(): void;
   truncateTo(offset: Offset): void;
   /** Empties the log, which then starts at `offset`. */
   resetTo(offset: Offset): void;

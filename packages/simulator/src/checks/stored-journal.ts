@@ -1,10 +1,17 @@
+import { batchBytes, nextOffset } from '@moldau/records';
 import type { Directory } from '../disk/directory-tree.ts';
 import { SimulatedFile } from '../disk/simulated-file.ts';
+
+/** How far journal entries continue a segment: the position in its file, and the offset after their last batch. */
+interface Reach {
+  to: number;
+  nextOffset: number;
+}
 
 /** The byte ranges of segments that a journal file has flushed, by tag and segment. Adjacent ranges are merged. */
 interface JournalIndex {
   parsedTo: number;
-  readonly ranges: Map<string, { from: number; to: number }[]>;
+  readonly ranges: Map<string, (Reach & { readonly from: number })[]>;
 }
 
 const [COMMIT_HEADER_BYTES, ENTRY_HEADER_BYTES] = [12, 28];
@@ -16,15 +23,15 @@ const header = Buffer.alloc(ENTRY_HEADER_BYTES);
  * The end of the flushed journal entries that continue a segment from `position` without a gap. It parses the journal
  * itself, because reusing the node's code would hide bugs in that code.
  */
-export function journaledUpTo(logs: Directory, tag: number | undefined, segment: number, position: number): number {
-  let end = position;
+export function journaledUpTo(logs: Directory, tag: number | undefined, segment: number, position: number): Reach {
+  let reach = { to: position, nextOffset: -1 };
   // The directory lists journal files in the order of their creation.
   for (const [name, file] of logs.entries) {
     if (!name.endsWith('.journal') || !(file instanceof SimulatedFile)) continue;
-    for (const { from, to } of indexOf(file).ranges.get(`${tag}/${segment}`) ?? [])
-      if (from <= end && to > end) end = to;
+    for (const range of indexOf(file).ranges.get(`${tag}/${segment}`) ?? [])
+      if (range.from <= reach.to && range.to > reach.to) reach = range;
   }
-  return end;
+  return reach;
 }
 
 function indexOf(file: SimulatedFile): JournalIndex {
@@ -41,12 +48,18 @@ function indexOf(file: SimulatedFile): JournalIndex {
       const [from, bytes] = [header.readDoubleBE(16), header.readUInt32BE(24)];
       const ranges = index.ranges.get(key) ?? [];
       const last = ranges.at(-1);
-      if (last?.to === from) last.to += bytes;
-      else ranges.push({ from, to: from + bytes });
+      const reach = { to: from + bytes, nextOffset: offsetAfter(file, at + ENTRY_HEADER_BYTES, bytes) };
+      if (last?.to === from) Object.assign(last, reach);
+      else ranges.push({ from, ...reach });
       index.ranges.set(key, ranges);
       at += ENTRY_HEADER_BYTES + bytes;
     }
     index.parsedTo = end;
   }
   return index;
+}
+
+function offsetAfter(file: SimulatedFile, position: number, bytes: number): number {
+  for (let at = position; at < position + bytes; at += batchBytes(header, 0)) file.read(header, at);
+  return nextOffset(header, 0);
 }

@@ -4,6 +4,8 @@ const journal = 'storage/src/journal/journal.ts';
 const replay = 'storage/src/journal/replay-journal.ts';
 const durability = 'storage/src/append/log-durability.ts';
 const log = 'storage/src/log/log.ts';
+const writer = 'storage/src/append/log-writer.ts';
+const deferredTest = 'storage/src/append/deferred-write.test.ts';
 const test = 'storage/src/journal/journal.test.ts';
 
 /** Bugs in the journal that logs share: in its commits, its replay and its trimming. */
@@ -51,7 +53,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     id: 134,
     name: 'the journal is trimmed before the segments are flushed',
-    edits: [{ file: journal, from: 'await member.flushSegments().catch(() => {});', to: '' }],
+    edits: [{ file: journal, from: 'await member.flushEntries().catch((error: IoError) => error);', to: 'undefined;' }],
   },
   {
     id: 135,
@@ -80,5 +82,63 @@ export const journalMutants: readonly Mutant[] = [
     name: 'a clean shutdown removes the journal before the segments are flushed',
     edits: [{ file: log, from: 'if (this.#writer.durability.hasEntries) await', to: 'if (false) await' }],
     test,
+  },
+  {
+    id: 515,
+    name: 'the journal is trimmed before the deferred write',
+    edits: [{ file: durability, from: 'await this.#writer.afterDeferred();', to: '' }],
+  },
+  {
+    id: 516,
+    name: 'the journal is trimmed although a full disk has kept a log from its deferred write',
+    edits: [{ file: journal, from: 'if (isIncomplete) throw UNWRITTEN;', to: '' }],
+    test: deferredTest,
+  },
+  {
+    id: 517,
+    name: 'a truncation on a full disk voids the journal entries of a deferred write',
+    edits: [{ file: log, from: 'await this.#writer.writeDeferred();', to: '' }],
+    test: deferredTest,
+  },
+  {
+    id: 518,
+    name: 'a journal entry ignores the deferred batches before it',
+    edits: [{ file: writer, from: 'segment.bytes + before,', to: 'segment.bytes,' }],
+  },
+  {
+    id: 519,
+    name: 'retention deletes the segment of a deferred write',
+    edits: [{ file: 'storage/src/log/log-cleanup.ts', from: ', kept())', to: ')' }],
+    test: deferredTest,
+  },
+  {
+    id: 520,
+    name: 'a producer snapshot includes deferred batches',
+    edits: [
+      {
+        file: 'storage/src/producers/producer-state.ts',
+        from: 'flushedOffset, segmentsEndOffset) as',
+        to: 'flushedOffset) as',
+      },
+    ],
+    test: deferredTest,
+  },
+  {
+    id: 521,
+    name: 'a segment is rolled before its deferred write',
+    edits: [{ file: writer, from: '      await this.writeDeferred();\n', to: '' }],
+    test: deferredTest,
+  },
+  {
+    id: 522,
+    name: 'a search by time on a full disk misses deferred records',
+    edits: [{ file: 'storage/src/read/disk-reader.ts', from: 'isPartial = log.hasDeferredWrite;', to: '' }],
+    test: deferredTest,
+  },
+  {
+    id: 523,
+    name: 'a job starts before the deferred write',
+    edits: [{ file: writer, from: 'return this.blocked === undefined;', to: 'return false;' }],
+    test: deferredTest,
   },
 ];

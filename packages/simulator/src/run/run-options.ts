@@ -67,6 +67,7 @@ const WITH_AUTHORIZER = { 'authorizer.class.name': 'moldau', 'super.users': 'Use
 function drawJournal(random: SeededRandom): NodeOptions['journal'] {
   return {
     logBytesMax: random.pick([300, 1000, 65_536]),
+    deferMs: random.pick([20, 250, 250]),
     fileBytes: random.pick([3000, 50_000, 1 << 20]),
     fileMs: random.pick([2000, 60_000]),
     logsMax: random.pick([3, 4096, 4096]),

@@ -8,7 +8,7 @@ import type { Flushable } from './flusher.ts';
 /** The parts of `LogWriter` that flushes depend on. */
 export interface DurabilityWriter {
   readonly generation: number;
-  readonly writtenOffset: Offset;
+  readonly segmentsEndOffset: Offset;
   /** Counts file truncations, so that a flush notices a file that was truncated and grew back to the same size. */
   readonly truncations: number;
   /** False once the log's files may close. A flush skips closed files, so it then proves nothing. */
@@ -19,6 +19,8 @@ export interface DurabilityWriter {
   readonly isDraining: boolean;
   /** Called when `flushedOffset` has advanced. */
   flushed(): void;
+  expedite(): void;
+  afterDeferred(): Promise<void>;
 }
 
 /** The parts of `Log` that flushes depend on. */
@@ -73,31 +75,40 @@ export class LogDurability implements Flushable, JournalMember {
     this.#files = files;
     this.#writer = writer;
     this.#log = log;
-    this.flushedOffset = writer.writtenOffset;
-    this.segmentsFlushedOffset = writer.writtenOffset;
+    this.flushedOffset = writer.segmentsEndOffset;
+    this.segmentsFlushedOffset = writer.segmentsEndOffset;
   }
 
   /**
-   * Called when batches were written to the end of a segment, before `writtenOffset` rises to `upTo`. From then on the
+   * Called when batches were written to the end of a segment, before `segmentsEndOffset` rises to `upTo`. From then on the
    * cache may reuse their memory.
    */
   wrote(segment: LogSegment, batches: readonly Buffer[], bytes: number, upTo: Offset): void {
-    const { generation, writtenOffset } = this.#writer;
-    if (this.#prefersJournal(bytes)) {
-      const [tag, position] = [this.#log.journalTag!, segment.bytes - bytes];
-      const write = { member: this, tag, segment: segment.baseOffset, position, bytes, upTo, generation };
-      if (this.#directory.journal!.add(write, batches)) {
-        if (this.#journaledTo !== writtenOffset) this.#journaledFrom = writtenOffset;
-        this.#journaledTo = upTo;
-        this.#uncommittedBytes += bytes;
-        this.hasEntries = true;
-        return;
-      }
-    }
-    this.#directBytes += bytes;
+    const [position, from] = [segment.bytes - bytes, this.#writer.segmentsEndOffset];
+    if (!this.prefersJournal(bytes) || !this.addToJournal(segment, position, batches, bytes, from, upTo))
+      this.#directBytes += bytes;
   }
 
-  #prefersJournal(bytes: number): boolean {
+  /** Copies the batches from offset `from` up to `upTo` to the journal. Returns false if it does not take them. */
+  addToJournal(
+    { baseOffset: segment }: LogSegment,
+    position: number,
+    batches: readonly Buffer[],
+    bytes: number,
+    from: Offset,
+    upTo: Offset,
+  ): boolean {
+    const { generation } = this.#writer;
+    const write = { member: this, tag: this.#log.journalTag!, segment, position, bytes, upTo, generation };
+    if (!this.#directory.journal!.add(write, batches)) return false;
+    if (this.#journaledTo !== from) this.#journaledFrom = from;
+    this.#journaledTo = upTo;
+    this.#uncommittedBytes += bytes;
+    this.hasEntries = true;
+    return true;
+  }
+
+  prefersJournal(bytes: number): boolean {
     const { journal, flusher, reserve } = this.#directory;
     if (journal === undefined || this.#log.settings['log.durability'] !== 'fsync') return false;
     // The metadata log depends on no other log's load or disk space.
@@ -118,6 +129,7 @@ export class LogDurability implements Flushable, JournalMember {
   notCommitted({ bytes }: JournaledWrite): void {
     this.#uncommittedBytes -= bytes;
     this.#forgetJournaled();
+    this.#writer.expedite();
     this.request();
   }
 
@@ -131,20 +143,27 @@ export class LogDurability implements Flushable, JournalMember {
 
   /** Requests a flush if one is due: always in fsync mode, otherwise by the flush settings or after a roll. */
   request(): void {
-    const { writtenOffset, isOpen, isDraining } = this.#writer;
-    const needed = this.#journaledTo === writtenOffset ? this.#journaledFrom : writtenOffset;
+    const { segmentsEndOffset, isOpen, isDraining } = this.#writer;
+    const needed =
+      this.#journaledTo < segmentsEndOffset ? segmentsEndOffset : Math.min(this.#journaledFrom, segmentsEndOffset);
     if (needed <= this.flushedOffset || needed <= this.#flushingTo || !isOpen) return;
     const { settings, startOffset } = this.#log;
     const due =
       settings['log.durability'] === 'fsync' ||
       isDraining ||
       startOffset > this.flushedOffset ||
-      writtenOffset - this.flushedOffset >= settings['flush.messages'] ||
+      segmentsEndOffset - this.flushedOffset >= settings['flush.messages'] ||
       this.#isOlderThan(settings['flush.ms']) ||
       this.#hasUnflushedClosedSegment;
     if (due) this.#directory.flusher.request(this);
   }
 
+  async flushEntries(): Promise<void> {
+    await this.#writer.afterDeferred();
+    await this.flushSegments();
+  }
+
+  /** Resolves when everything that is in the segments now is flushed. Rejects if the log stops. */
   flushSegments(): Promise<void> {
     if (this.#stopped !== undefined) return Promise.reject(this.#stopped);
     return new Promise((resolve, reject) => {
@@ -156,12 +175,12 @@ export class LogDurability implements Flushable, JournalMember {
 
   /** Flushes the written segments. Called by the `Flusher`, never while another flush of this log is running. */
   flush(done: () => void): void {
-    const { generation, writtenOffset, truncations, isOpen } = this.#writer;
+    const { generation, segmentsEndOffset, truncations, isOpen } = this.#writer;
     const directory = this.#directory; // The log may move meanwhile.
     const waiters = this.#waiters ?? [];
     this.#waiters = undefined;
     this.#unflushedSince = undefined;
-    this.#flushingTo = writtenOffset;
+    this.#flushingTo = segmentsEndOffset;
     this.#lastDirectBytes = this.#directBytes;
     this.#directBytes = 0;
     const segments = this.#files.segments.filter((segment) => segment.unflushed !== undefined);
@@ -171,8 +190,8 @@ export class LogDurability implements Flushable, JournalMember {
       if (error) directory.fail(error);
       else if (isOpen && generation === this.#writer.generation) {
         if (truncations === this.#writer.truncations) this.#release(segments, sizes);
-        this.segmentsFlushedOffset = writtenOffset;
-        this.#advanceTo(writtenOffset);
+        this.segmentsFlushedOffset = segmentsEndOffset;
+        this.#advanceTo(segmentsEndOffset);
       }
       for (const waiter of waiters) {
         if (error) waiter.reject(error);

@@ -1,4 +1,4 @@
-import { errorFields, type IoError, type Offset, type Timer, type Timestamp } from '@moldau/core';
+import { errorFields, type IoError, type Offset, runAfter, type Timer, type Timestamp } from '@moldau/core';
 import { baseOffset } from '@moldau/records';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
@@ -7,6 +7,7 @@ import type { Sidecars } from '../log/sidecars.ts';
 import { Chunk } from '../read/batch-cache.ts';
 import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
+import { DeferredWrite } from './deferred-write.ts';
 import type { AppendOrigin } from './leader-append.ts';
 import { type DurabilityLog, type DurabilityWriter, LogDurability } from './log-durability.ts';
 
@@ -29,7 +30,12 @@ interface Job {
   readonly dropped: ((error: IoError) => void) | undefined;
 }
 
-/** Limits the size of one writev, so that `writtenOffset` advances regularly. */
+interface Waiter {
+  resolve(): void;
+  reject(error: IoError): void;
+}
+
+/** Limits the size of one writev, so that `segmentsEndOffset` advances regularly. */
 const WRITE_BYTES_MAX = 8 * 1024 * 1024;
 const WRITE_BUFFERS_MAX = 1024;
 const DISK_FULL_RETRY_MS = 1000;
@@ -43,11 +49,15 @@ const STOPPED: IoError = { code: 'ECANCELED', message: 'the log is closed' };
 /**
  * Writes a log's batches to its segments, one writev at a time. Batches that arrive meanwhile share the next writev.
  * Jobs run before writes, so a truncation is on disk before any later batch.
+ *
+ * While the log has nothing else to do, it hands small batches to the journal at once, and defers their write. A deferred
+ * write precedes all jobs, unless the disk is full: a job may be what frees the space.
  */
 export class LogWriter implements DurabilityWriter {
   /** Increases on each truncation, reset and close. Completions from an older generation do not advance offsets. */
   generation = 0;
-  writtenOffset: Offset;
+  /** Records below this offset are in the segment files. */
+  segmentsEndOffset: Offset;
   readonly durability: LogDurability;
   truncations = 0;
   /** Bytes written since the last producer snapshot, which recovery would have to scan. */
@@ -72,14 +82,19 @@ export class LogWriter implements DurabilityWriter {
   #retry: Timer | undefined;
   /** The segment in which a failed write may have left partial data. */
   #torn: LogSegment | undefined;
-  #drained: { resolve: () => void; reject: (error: IoError) => void }[] = [];
+  #drained: Waiter[] = [];
+  #deferred: DeferredWrite | undefined;
+  #isWritingDeferred = false;
+  #deferredTimer: Timer | undefined;
+  /** The callers of `afterDeferred`. While there are any, no further batch is deferred. */
+  #deferredWaiters: Waiter[] = [];
 
   constructor(directory: LogDirectory, files: ReplicaFiles, host: LogWriterHost, endOffset: Offset) {
     this.#directory = directory;
     this.#files = files;
     this.#host = host;
     this.#endOffset = endOffset;
-    this.writtenOffset = endOffset;
+    this.segmentsEndOffset = endOffset;
     this.durability = new LogDurability(directory, files, this, host);
   }
 
@@ -89,6 +104,11 @@ export class LogWriter implements DurabilityWriter {
 
   get isBusy(): boolean {
     return this.#busy;
+  }
+
+  /** The batches that may be acknowledged, although the active segment lacks them. */
+  get deferred(): Pick<DeferredWrite, 'segment' | 'bytes'> | undefined {
+    return this.#deferred;
   }
 
   get isDraining(): boolean {
@@ -111,12 +131,92 @@ export class LogWriter implements DurabilityWriter {
   }
 
   write(chunk: Chunk): void {
+    if (!this.#defer(chunk)) this.#enqueue(chunk);
+    this.#endOffset = chunk.next;
+    this.#advance();
+  }
+
+  #enqueue(chunk: Chunk): void {
     if (chunk.next - chunk.from > SEGMENT_OFFSETS_MAX) this.#queue = [...this.#queue, ...partsBySegment(chunk)];
     else if (this.#queue.length === 0) this.#queue = [chunk];
     else this.#queue.push(chunk);
     this.#countQueued(chunk.bytes.length);
-    this.#endOffset = chunk.next;
+  }
+
+  /** Returns whether the journal has taken the batches. Their position in the active segment must be certain for that. */
+  #defer(chunk: Chunk): boolean {
+    const { bytes, next } = chunk;
+    const segment = this.#files.last;
+    if (!this.durability.prefersJournal(bytes.length) || segment === undefined || !this.#mayDeferTo(segment))
+      return false;
+    const { journal, clock, reserve } = this.#directory;
+    const before = this.#deferred?.bytes ?? 0;
+    if (!segment.hasRoomFor(bytes, next, before, this.#host.settings, clock.wall())) return false;
+    if (!this.durability.addToJournal(segment, segment.bytes + before, [bytes], bytes.length, this.#endOffset, next))
+      return false;
+    reserve.take(bytes.length, this.#host); // The journal takes no entry unless there is plenty of space.
+    this.#deferred ??= new DeferredWrite(segment, this.generation);
+    this.#deferred.add(chunk);
+    if (before + bytes.length >= journal!.logBytesMax) this.#deferred.isDue = true;
+    this.#deferredTimer ??= runAfter(this.#directory, journal!.deferMs, () => {
+      this.#deferredTimer = undefined;
+      this.expedite();
+    });
+    return true;
+  }
+
+  #mayDeferTo(segment: LogSegment): boolean {
+    const hasWork = this.#queue.length + this.#jobs.length > 0 || (this.#busy && !this.#isWritingDeferred);
+    const isAwaited = this.#drained.length + this.#deferredWaiters.length > 0;
+    if (hasWork || isAwaited || !this.isOpen || this.blocked !== undefined) return false;
+    // The cache cannot evict deferred batches.
+    if (this.#directory.cache.isOverfull || this.#needsRepair) return false;
+    return segment.bytes > 0 && segment.file.handle !== undefined;
+  }
+
+  /** Starts the deferred write now, if there is one. */
+  expedite(): void {
+    if (this.#deferred === undefined) return;
+    this.#deferred.isDue = true;
     this.#advance();
+  }
+
+  /** Resolves when no write is deferred anymore. Rejects if the disk is full. A job must call `writeDeferred` instead. */
+  afterDeferred(): Promise<void> {
+    if (this.#deferred === undefined) return Promise.resolve();
+    if (this.blocked !== undefined) return Promise.reject(this.blocked);
+    return new Promise((resolve, reject) => {
+      this.#deferredWaiters.push({ resolve, reject });
+      this.expedite();
+    });
+  }
+
+  /** Writes the deferred batches, if there are any. Call it only in a job. */
+  writeDeferred(): Promise<void> {
+    const deferred = this.#deferred;
+    if (deferred === undefined) return Promise.resolve();
+    const { segment, generation } = deferred;
+    const { file, buffers, next } = deferred.begin();
+    return new Promise((resolve, reject) => {
+      file.writev(buffers, segment.bytes, (error) => {
+        if (error) {
+          this.#torn = segment;
+          deferred.isDue = true;
+          return reject(error);
+        }
+        this.#index(segment, buffers);
+        deferred.written(buffers);
+        if (deferred.bytes === 0) this.#endDeferred();
+        if (generation === this.generation) this.#wrote(next);
+        resolve();
+      });
+    });
+  }
+
+  #endDeferred(): void {
+    this.#deferred?.release();
+    this.#deferred = undefined;
+    for (const { resolve } of this.#deferredWaiters.splice(0)) resolve();
   }
 
   /** Truncates the queue at once, and runs `onDisk` before the next write. */
@@ -126,7 +226,7 @@ export class LogWriter implements DurabilityWriter {
     this.#queue = truncateChunks(this.#queue, offset);
     this.#inFlight = truncateChunks(this.#inFlight, offset);
     this.#countQueued(bytesOf(this.#queue) + bytesOf(this.#inFlight) - this.#queuedBytes);
-    if (this.writtenOffset > offset) this.writtenOffset = offset;
+    if (this.segmentsEndOffset > offset) this.segmentsEndOffset = offset;
     this.durability.truncateTo(offset);
     const { generation } = this;
     this.run(async () => {
@@ -135,7 +235,7 @@ export class LogWriter implements DurabilityWriter {
       // A write that failed on a full disk may also have left partial data beyond the new end.
       if (this.#torn !== undefined && this.#torn === this.#files.last) await removePartialWrite(this.#torn);
       this.#torn = undefined;
-      // The log has changed, so a clean shutdown must save it. Then update `writtenOffset`, because a write that was
+      // The log has changed, so a clean shutdown must save it. Then update `segmentsEndOffset`, because a write that was
       // running during the truncation has completed without doing so.
       this.unsavedBytes++;
       if (generation === this.generation) this.#wrote(this.#queue[0]?.from ?? this.#endOffset);
@@ -154,6 +254,7 @@ export class LogWriter implements DurabilityWriter {
     this.#reset = reset;
     this.truncateTo(offset, async () => {
       await persist();
+      this.#endDeferred(); // A reset must not need space, and no replay restores a log that is being reset.
       await onDisk();
       this.#resetOnDisk = reset;
       await persist();
@@ -194,6 +295,7 @@ export class LogWriter implements DurabilityWriter {
   /** Rolls the active segment, unless it is empty, so that the cleaner can compact it. */
   rollSegment(): void {
     this.run(async () => {
+      await this.writeDeferred();
       const { last } = this.#files;
       if (last === undefined || last.bytes === 0) return;
       await this.#roll(last.nextOffset);
@@ -233,6 +335,8 @@ export class LogWriter implements DurabilityWriter {
     this.generation++;
     this.durability.stop(error ?? STOPPED);
     this.#directory.blocked.delete(this);
+    this.#deferredTimer?.cancel();
+    this.#endDeferred();
     this.#drop(error ?? STOPPED);
   }
 
@@ -253,6 +357,11 @@ export class LogWriter implements DurabilityWriter {
 
   #advance(): void {
     if (this.#busy || this.#state === 'stopped' || this.#retry !== undefined) return;
+    if (this.#isDeferredNext) {
+      this.#isWritingDeferred = true;
+      this.#perform(() => this.writeDeferred());
+      return;
+    }
     const job = this.#jobs.length === 0 ? undefined : this.#jobs.shift();
     if (job !== undefined) {
       this.#perform(job.work, job);
@@ -267,13 +376,23 @@ export class LogWriter implements DurabilityWriter {
     const now = this.#directory.clock.wall();
     if (!segment?.hasRoomFor(next.bytes, next.next, 0, this.#host.settings, now)) {
       this.#perform(() => this.#roll(firstOffset(next)));
-    } else if (this.#files.hasUnfinishedSegment || !this.#host.isMaterialized) {
+    } else if (this.#needsRepair) {
       this.#perform(() => this.#repairFailedRoll());
     } else {
       segment.unflushed ??= segment.file.hold();
       if (segment.unflushed !== undefined) this.#writeTo(segment, now);
       else this.#perform(() => openForWrites(segment));
     }
+  }
+
+  get #isDeferredNext(): boolean {
+    if (this.#deferred === undefined) return false;
+    if (this.#jobs.length > 0) return this.blocked === undefined;
+    return this.#deferred.isDue || this.#queue.length > 0 || this.isDraining;
+  }
+
+  get #needsRepair(): boolean {
+    return this.#files.hasUnfinishedSegment || !this.#host.isMaterialized;
   }
 
   /** Undoes or completes a roll that failed halfway, and that the next write no longer needs. */
@@ -287,11 +406,14 @@ export class LogWriter implements DurabilityWriter {
     work().then(
       () => {
         this.#busy = false;
-        if (this.#queue.length === 0) this.#unblock(); // Otherwise the next write shows whether there is space.
+        this.#isWritingDeferred = false;
+        // Otherwise the next write shows whether there is space.
+        if (this.#queue.length === 0 && this.#deferred === undefined) this.#unblock();
         this.#advance();
       },
       (error: IoError) => {
         this.#busy = false;
+        this.#isWritingDeferred = false;
         if (job !== undefined && this.#state !== 'stopped') this.#jobs.unshift(job);
         else job?.dropped?.(error);
         this.#failed(error);
@@ -341,11 +463,7 @@ export class LogWriter implements DurabilityWriter {
       }
       this.#countQueued(generation === this.generation ? -bytes : -bytesOf(this.#inFlight));
       this.#inFlight = NO_CHUNKS;
-      this.unsavedBytes += bytes;
-      for (const buffer of buffers) {
-        segment.file.verified.add(buffer, segment.bytes, segment.nextOffset);
-        segment.append(buffer, this.#host.settings['index.interval.bytes']);
-      }
+      this.#index(segment, buffers);
       this.#unblock();
       if (generation === this.generation) {
         this.durability.wrote(segment, buffers, bytes, next);
@@ -355,10 +473,18 @@ export class LogWriter implements DurabilityWriter {
     });
   }
 
+  #index(segment: LogSegment, buffers: readonly Buffer[]): void {
+    for (const buffer of buffers) {
+      this.unsavedBytes += buffer.length;
+      segment.file.verified.add(buffer, segment.bytes, segment.nextOffset);
+      segment.append(buffer, this.#host.settings['index.interval.bytes']);
+    }
+  }
+
   #wrote(upTo: Offset): void {
     if (this.unsavedBytes >= this.#directory.snapshotIntervalBytes) void this.save();
-    if (upTo <= this.writtenOffset) return;
-    this.writtenOffset = upTo;
+    if (upTo <= this.segmentsEndOffset) return;
+    this.segmentsEndOffset = upTo;
     this.durability.request();
     this.#host.advanced();
   }
@@ -380,7 +506,7 @@ export class LogWriter implements DurabilityWriter {
 
   #settle(): void {
     if (this.#drained.length === 0) return;
-    if (this.durability.flushedOffset < this.writtenOffset) this.durability.request();
+    if (this.durability.flushedOffset < this.segmentsEndOffset) this.durability.request();
     else for (const { resolve } of this.#drained.splice(0)) resolve();
   }
 
@@ -403,7 +529,7 @@ export class LogWriter implements DurabilityWriter {
       this.#directory.blocked.set(this, this.#directory.clock.now());
       this.#host.diskFull();
     }
-    for (const { reject } of this.#drained.splice(0)) reject(error);
+    for (const { reject } of [...this.#drained.splice(0), ...this.#deferredWaiters.splice(0)]) reject(error);
     const { clock, timers } = this.#directory;
     const deadline = (clock.now() + DISK_FULL_RETRY_MS) as ReturnType<typeof clock.now>;
     this.#retry = timers.at(deadline, () => {

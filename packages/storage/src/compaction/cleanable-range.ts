@@ -55,8 +55,8 @@ export async function rollOverdueSegment(log: Log, now: Timestamp): Promise<void
  * The last stable offset of the written part of the log. The cleaner reads markers from the files, and a follower can
  * learn that a marker is committed before it has written it.
  */
-function writtenStableOffset({ producers, startOffset, highWatermark, writtenOffset }: Log): Offset {
-  const end = Math.min(highWatermark, writtenOffset) as Offset;
+function writtenStableOffset({ producers, startOffset, highWatermark, segmentsEndOffset }: Log): Offset {
+  const end = Math.min(highWatermark, segmentsEndOffset) as Offset;
   return producers.transactions?.lastStableOffset(startOffset, end) ?? end;
 }
 

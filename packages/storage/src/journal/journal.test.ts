@@ -1,61 +1,14 @@
-import { defaultConfiguration, type TopicConfiguration, type TopicId } from '@moldau/core';
+import { defaultConfiguration, type TopicId } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import { LogManager, type LogManagerOptions } from '../directory/log-manager.ts';
+import { LogManager } from '../directory/log-manager.ts';
 import { flushed } from '../directory/replica-checkpoints.ts';
-import type { Log } from '../log/log.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
-import { appendBatches, at, inEpoch, RIVER, readAll } from '../testing/sample-log.ts';
-
-const FIRST_SEGMENT = '00000000000000000000.log';
-
-/** A directory whose logs have each flushed one batch, and share the journal from then on. */
-async function sharedLogs(
-  count: number,
-  options: Partial<LogManagerOptions> = {},
-  topic: Partial<TopicConfiguration> = {},
-) {
-  const machine = new FakeMachine(topic);
-  const manager = await machine.open(options);
-  const create = (partition: number) => manager.create({ ...RIVER, partition, settings: machine.settings });
-  const logs = Array.from({ length: count }, (_, partition) => create(partition));
-  const write = async (batches = 1, bytes = 100, to = logs) => {
-    for (const log of to) appendBatches(log, machine, batches, { bytes });
-    await machine.run();
-  };
-  // With flushes on hold, all logs but one find another log flushing.
-  machine.held.add('fdatasync');
-  await write();
-  await resume(machine, 'fdatasync');
-  const journalFiles = () => machine.names('/data').filter((name) => name.endsWith('.journal'));
-  /** Loses every unflushed write, and returns the end offset of each log after recovery. */
-  const losePower = async () => {
-    machine.crash(() => 'lost');
-    const reopened = await machine.open();
-    expect(reopened.lost).toEqual([]);
-    const recovered = [...reopened.logs()].sort((a, b) => a.partition - b.partition);
-    for (const log of recovered) await readAll(machine, log);
-    return recovered.map(({ endOffset }) => endOffset);
-  };
-  /** The number of flushes that `work` causes. */
-  const flushesOf = async (work: () => Promise<unknown>) => {
-    const before = machine.calls.fdatasync ?? 0;
-    await work();
-    return (machine.calls.fdatasync ?? 0) - before;
-  };
-  return { machine, manager, logs, first: logs[0]!, create, write, journalFiles, losePower, flushesOf };
-}
-
-async function resume(machine: FakeMachine, call: string): Promise<void> {
-  machine.held.delete(call);
-  machine.release(call);
-  await machine.run();
-}
-
-const flushedOffsets = (logs: readonly Log[]) => logs.map(({ flushedOffset }) => flushedOffset);
+import { appendBatches, at, inEpoch, RIVER } from '../testing/sample-log.ts';
+import { FIRST_SEGMENT, flushedOffsets, resume, sharedLogs } from '../testing/shared-logs.ts';
 
 describe('small writes to many logs', () => {
-  test.each([12, 500])('to %i logs take the same two flushes while a flush is slow', async (count) => {
+  test.each([12, 500])('to %i logs take one flush', async (count) => {
     const { machine, logs, write, flushesOf, losePower } = await sharedLogs(count);
     const flushes = await flushesOf(async () => {
       machine.held.add('fdatasync');
@@ -63,7 +16,7 @@ describe('small writes to many logs', () => {
       expect(new Set(flushedOffsets(logs))).toEqual(new Set([1]));
       await resume(machine, 'fdatasync');
     });
-    expect([flushes, new Set(flushedOffsets(logs))]).toEqual([2, new Set([2])]);
+    expect([flushes, new Set(flushedOffsets(logs))]).toEqual([1, new Set([2])]);
     expect(new Set(await losePower())).toEqual(new Set([2]));
   });
 
@@ -81,7 +34,7 @@ describe('small writes to many logs', () => {
   });
 
   test('count as flushed only after an earlier large write is', async () => {
-    const { machine, first, write } = await sharedLogs(2);
+    const { machine, first, write } = await sharedLogs(2, { journal: { logBytesMax: 100_000 } });
     const flushSegment = first.segments[0]!.unflushed ?? first.segments[0]!.file.handle!;
     const held: (() => void)[] = [];
     const { fdatasync } = flushSegment;
@@ -92,7 +45,7 @@ describe('small writes to many logs', () => {
     await write(1, 60_000, [first]);
     await resume(machine, 'fdatasync');
     await write(1, 100, [first]);
-    expect([first.flushedOffset, first.writtenOffset, held.length]).toEqual([3, 5, 1]);
+    expect([first.flushedOffset, first.endOffset, held.length]).toEqual([3, 5, 1]);
     held.pop()!();
     await machine.run();
     expect([first.flushedOffset, held.length]).toEqual([5, 0]);
@@ -109,7 +62,7 @@ describe('the journal is not used', () => {
   test('for large writes', async () => {
     const { manager, logs, write } = await sharedLogs(2);
     const before = manager.journalBytes;
-    await write(1, 100_000);
+    await write(1, 300_000);
     expect([manager.journalBytes, flushedOffsets(logs)]).toEqual([before, [2, 2]]);
   });
 
@@ -289,10 +242,9 @@ describe('the journal is trimmed', () => {
 describe('a faulty disk', () => {
   test('that is too full for the journal makes each log flush its own segment', async () => {
     const { machine, manager, first, write, journalFiles, losePower } = await sharedLogs(2);
-    machine.freeBytes = first.bytes + 10;
+    machine.failures.set('writev', 'ENOSPC');
     await write(1, 100, [first]);
     expect([first.flushedOffset, manager.failure, journalFiles()]).toEqual([2, undefined, []]);
-    machine.freeBytes = Number.POSITIVE_INFINITY;
     expect(await losePower()).toEqual([2, 1]);
   });
 
@@ -358,6 +310,7 @@ describe('a faulty disk', () => {
     const position = manager.journalBytes;
     for (let i = 0; i < 3; i++) {
       await write();
+      await machine.advance(250);
       for (const log of logs) log.setHighWatermark(log.endOffset);
     }
     manager.checkpoint();

@@ -16,8 +16,13 @@ import { isRetriable } from '../log/is-retriable.ts';
 import { COMMIT_BYTES_MAX, CommitBuilder, ENTRY_HEADER_BYTES, journalFileName } from './journal-format.ts';
 
 export interface JournalOptions {
-  /** A log that has more unflushed bytes than this flushes its own segment, so that they are not written twice. */
+  /**
+   * A log that has more unflushed bytes than this flushes its own segment, so that they are not written twice. It is
+   * also the size at which a log writes its deferred batches.
+   */
   readonly logBytesMax?: number;
+  /** How long a log may defer the write of batches that the journal has. */
+  readonly deferMs?: number;
   /** The size at which a journal file is trimmed. By default it depends on the number of logs in the file. */
   readonly fileBytes?: number;
   /** The age at which a journal file is trimmed. */
@@ -34,11 +39,11 @@ export interface JournalMember {
   committed(write: JournaledWrite): void;
   /** Called if an entry could not be written. The log must then flush its segments itself. */
   notCommitted(write: JournaledWrite): void;
-  /** Resolves when everything that the log has written so far is flushed in its segments. Rejects if the log stops. */
-  flushSegments(): Promise<void>;
+  /** Resolves when the log's entries so far are flushed in its segments. Rejects if the log stops, or the disk is full. */
+  flushEntries(): Promise<void>;
 }
 
-/** A completed write to a segment file. */
+/** A write to a segment file, completed or deferred. */
 export interface JournaledWrite {
   readonly member: JournalMember;
   readonly tag: number;
@@ -90,14 +95,16 @@ const FREE_BYTES_MIN = 64 * MiB;
 /** After a failed write, the logs flush their own segments for this long. */
 const SUSPENDED_MS = 5000;
 const WARNING_INTERVAL_MS = 60_000;
+const UNWRITTEN: IoError = { code: 'ENOSPC', message: 'a log has no space for batches that only the journal has' };
 
 /**
- * Makes small writes to many logs durable with one flush (S14). A log first writes its batches to its segment file, and
- * then copies them here. A journal file is removed once those segments are flushed. After a crash, `replayJournal`
- * writes the copies to the segments again.
+ * Makes small writes to many logs durable with one flush (S14). A log copies its batches here, usually before
+ * it writes them to its segment. A journal file is removed once those segments are written and flushed. After a crash,
+ * `replayJournal` writes the copies to the segments.
  */
 export class Journal {
   readonly logBytesMax: number;
+  readonly deferMs: number;
   /** When the running commit started. A commit that hangs indicates a stalled disk (L3). */
   busySince: Instant | undefined;
   readonly #host: JournalHost;
@@ -124,7 +131,8 @@ export class Journal {
   constructor(host: JournalHost, options: JournalOptions) {
     this.#host = host;
     this.#options = options;
-    this.logBytesMax = options.logBytesMax ?? 64 * KiB;
+    this.logBytesMax = options.logBytesMax ?? 256 * KiB;
+    this.deferMs = options.deferMs ?? 250;
   }
 
   /** Whether logs are sharing flushes at present. */
@@ -248,7 +256,7 @@ export class Journal {
     });
   }
 
-  /** Handles a failure to create or write a file. The segments have the batches, so a full disk loses nothing. */
+  /** Handles a failure to create or write a file. The logs still have the batches, so a full disk loses nothing. */
   #failed(error: IoError): void {
     if (isRetriable(error)) {
       this.#host.logger.warn('cannot write to the journal; each log is flushed separately for now', errorFields(error));
@@ -319,14 +327,17 @@ export class Journal {
   async #trimOldest(): Promise<void> {
     const file = this.#closed[0]!;
     await closeHandle(file);
+    let isIncomplete = false;
     const flushMember = async ([member, lastFile]: [JournalMember, JournalFile | 'waiting']) => {
       if (!this.#mayTrim) return;
       // While trimming is allowed, a log stops only because it was deleted or quarantined.
-      await member.flushSegments().catch(() => {});
-      if (lastFile === file && this.#members.get(member) === file) this.#members.delete(member);
+      const error = await member.flushEntries().catch((error: IoError) => error);
+      if (error && isRetriable(error)) isIncomplete = true;
+      else if (lastFile === file && this.#members.get(member) === file) this.#members.delete(member);
     };
     await inParallel([...this.#members], flushMember, TRIM_FLUSHES_MAX);
     if (!this.#mayTrim) return;
+    if (isIncomplete) throw UNWRITTEN;
     await this.#host.files.remove(file.path);
     this.#closed.shift();
   }

@@ -81,7 +81,9 @@ export class LogCleanup {
   }
 
   #deleteFlushedBelowStartOffset(): void {
-    const upTo = () => Math.min(this.#log.durableStartOffset, this.#log.flushedOffset) as Offset;
+    // A replay could not restore deferred batches without their segment.
+    const kept = () => this.#writer.deferred?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
+    const upTo = () => Math.min(this.#log.durableStartOffset, this.#log.flushedOffset, kept()) as Offset;
     if (this.#files.countBelow(upTo()) === 0) return;
     this.#writer.run(async () => {
       await this.#files.resume();

@@ -77,10 +77,10 @@ export class LogTransactions {
   }
 
   /** Adds the aborted transactions whose markers are now written to the indexes of their segments. */
-  written(writtenOffset: Offset): void {
+  written(segmentsEndOffset: Offset): void {
     const { transactions } = this.#log.producers;
     if (transactions === undefined || transactions.aborted.length === 0) return;
-    for (const transaction of transactions.takeAborted(writtenOffset))
+    for (const transaction of transactions.takeAborted(segmentsEndOffset))
       this.#files.segmentAt(transaction.lastOffset)?.aborted?.add(transaction);
   }
 

@@ -209,9 +209,19 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return this.#endOffset;
   }
 
-  /** Records below this offset are in the page cache and survive a crash of the process. */
+  /** Records below this offset are in the segment files. Later ones are in the cache, even if they are flushed. */
+  get segmentsEndOffset(): Offset {
+    return this.#lazyWriter?.segmentsEndOffset ?? this.#endOffset;
+  }
+
+  /** Records below this offset survive a crash of the process. */
   get writtenOffset(): Offset {
-    return this.#lazyWriter?.writtenOffset ?? this.#endOffset;
+    return Math.max(this.segmentsEndOffset, this.flushedOffset) as Offset;
+  }
+
+  /** Whether the journal has batches that the segments lack. */
+  get hasDeferredWrite(): boolean {
+    return this.#lazyWriter?.deferred !== undefined;
   }
 
   /** Records below this offset survive a power failure. */
@@ -252,9 +262,9 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return this.#lazyFiles?.segments ?? [];
   }
 
-  /** The total size of the segments on disk. */
+  /** The total size of the segments, with their deferred write. */
   get bytes(): number {
-    return this.#lazyFiles?.bytes ?? 0;
+    return (this.#lazyFiles?.bytes ?? 0) + (this.#lazyWriter?.deferred?.bytes ?? 0);
   }
 
   /** Each checkpoint replaces the previous one, so it must record all work that is in progress. */
@@ -414,6 +424,11 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.producers.settle(this);
   }
 
+  /** Makes `writtenOffset` reach the log end without waiting for a flush. */
+  expediteWrite(): void {
+    this.#lazyWriter?.expedite();
+  }
+
   configure(settings: TopicConfiguration): void {
     this.#settings = settings;
     this.#lazyWriter?.durability.request();
@@ -468,8 +483,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /** Called by the writer when its offsets have advanced. */
   advanced(): void {
-    this.reader.cache.writtenOffset = this.#writer.writtenOffset;
-    this.#transactions?.written(this.writtenOffset);
+    this.reader.cache.segmentsEndOffset = this.#writer.segmentsEndOffset;
+    this.#transactions?.written(this.segmentsEndOffset);
     this.producers.settle(this);
     if (this.hasFiles) this.cleanup.deleteBelowStartOffset();
     this.owner.onAdvanced?.(this);
@@ -531,6 +546,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   async leaveJournal(): Promise<void> {
     const { durability } = this.#writer;
     if (!durability.hasEntries) return;
+    await this.#writer.writeDeferred();
     await durability.flushSegments();
     this.#journalTag = this.#directory.checkpoints.newJournalTag();
     await this.#flushCheckpoint();
@@ -580,7 +596,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     producers.pendingMarkers = seed?.markers;
     if (seed === undefined) return emptyFiles;
     producers.adopt(seed.producers);
-    const sidecars = sidecarsOf({ highWatermark: offset, flushedOffset: offset, producers }, new LeaderEpochCache());
+    const offsets = { highWatermark: offset, flushedOffset: offset, segmentsEndOffset: offset };
+    const sidecars = sidecarsOf({ ...offsets, producers }, new LeaderEpochCache());
     return async () => {
       await emptyFiles();
       if (!this.files.exists) await this.files.createDirectory();

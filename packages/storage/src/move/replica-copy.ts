@@ -53,8 +53,8 @@ export class ReplicaCopy {
 
   /** The offset after the last segment that is copied completely. */
   get endOffset(): number {
-    const { segments, writtenOffset } = this.#log;
-    return segments.find((segment) => this.#bytesOf(segment) < segment.bytes)?.baseOffset ?? writtenOffset;
+    const { segments, segmentsEndOffset } = this.#log;
+    return segments.find((segment) => this.#bytesOf(segment) < segment.bytes)?.baseOffset ?? segmentsEndOffset;
   }
 
   /** Why the move cannot go on, if it cannot. */

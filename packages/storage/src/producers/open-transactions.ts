@@ -54,9 +54,9 @@ export class OpenTransactions {
     if (count > 0) this.#ended.splice(0, count);
   }
 
-  /** Removes and returns the aborted transactions whose markers are below `writtenOffset`. */
-  takeAborted(writtenOffset: Offset): readonly AbortedTransaction[] {
-    const waiting = this.#aborted.findIndex(({ lastOffset }) => lastOffset >= writtenOffset);
+  /** Removes and returns the aborted transactions whose markers are below `segmentsEndOffset`. */
+  takeAborted(segmentsEndOffset: Offset): readonly AbortedTransaction[] {
+    const waiting = this.#aborted.findIndex(({ lastOffset }) => lastOffset >= segmentsEndOffset);
     return this.#aborted.splice(0, waiting < 0 ? this.#aborted.length : waiting);
   }
 

@@ -34,6 +34,16 @@ const NO_END = Number.POSITIVE_INFINITY;
 const SNAPSHOT_HEADER_BYTES = 10;
 const SNAPSHOT_ENTRY_BYTES = 46;
 
+export type LogOffsets = Readonly<Record<'highWatermark' | 'segmentsEndOffset' | 'flushedOffset', Offset>>;
+
+/**
+ * The offset at which a snapshot is taken. It is flushed and committed, because the state cannot be rolled back from a
+ * snapshot. The segments reach it, because recovery trusts their transaction indexes up to there.
+ */
+export function settledOffsetOf({ highWatermark, flushedOffset, segmentsEndOffset }: LogOffsets): Offset {
+  return Math.min(highWatermark, flushedOffset, segmentsEndOffset) as Offset;
+}
+
 /**
  * The state of a partition's idempotent producers (KIP-98). It keeps each producer's last five batches below
  * `settledOffset` and all batches above it, so that a truncation never has to reread the log.
@@ -139,9 +149,9 @@ export class ProducerState {
   }
 
   /** Lets the state drop history that no truncation or snapshot of the log can need any more. */
-  settle(log: Readonly<Record<'highWatermark' | 'writtenOffset' | 'flushedOffset', Offset>>): void {
-    this.#transactions?.committed(Math.min(log.highWatermark, log.writtenOffset) as Offset);
-    this.settledOffset = Math.min(log.highWatermark, log.flushedOffset) as Offset;
+  settle(log: LogOffsets): void {
+    this.#transactions?.committed(Math.min(log.highWatermark, log.segmentsEndOffset) as Offset);
+    this.settledOffset = settledOffsetOf(log);
   }
 
   /** Drops the settled batches of all producers. Otherwise only a producer's next batch does that. */

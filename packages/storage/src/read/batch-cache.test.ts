@@ -84,7 +84,7 @@ test('the oldest chunks are evicted first, but never unwritten ones', () => {
   const log = new LogCache(cache, at(0));
   for (let offset = 0; offset < 100; offset++) log.add(chunk(offset, offset + 1));
   expect(held(log, 0)).toBe(100);
-  log.writtenOffset = 90 as Offset;
+  log.segmentsEndOffset = 90 as Offset;
   log.add(chunk(100, 101));
   expect(held(log, 0)).toBeUndefined();
   expect(held(log, 90)).toBe(101);

@@ -152,11 +152,11 @@ export class LogCache {
   /** The last chunk, if small batches are being copied into it. Its bytes are written only once. */
   #growing: Chunk | undefined = undefined;
   /** Chunks above this offset exist only in memory and must not be evicted. */
-  writtenOffset: Offset;
+  segmentsEndOffset: Offset;
 
-  constructor(cache: BatchCache, writtenOffset: Offset) {
+  constructor(cache: BatchCache, segmentsEndOffset: Offset) {
     this.#cache = cache;
-    this.writtenOffset = writtenOffset;
+    this.segmentsEndOffset = segmentsEndOffset;
   }
 
   /** Adds batches at the log end, and returns them as a chunk. It copies them if their buffer would waste memory. */
@@ -266,7 +266,7 @@ export class LogCache {
       const rest = last.from < offset ? last.cut(offset) : undefined;
       if (rest !== undefined) this.add(rest);
     }
-    if (this.writtenOffset > offset) this.writtenOffset = offset;
+    if (this.segmentsEndOffset > offset) this.segmentsEndOffset = offset;
   }
 
   clear(): void {
@@ -290,7 +290,7 @@ export class LogCache {
   release(chunk: Chunk): boolean {
     // It must stop growing, or its end might never be written when its turn comes, and it would retain its slab.
     if (chunk === this.#growing) this.#growing = undefined;
-    if (chunk.next > this.writtenOffset) return false;
+    if (chunk.next > this.segmentsEndOffset) return false;
     this.#drop(chunk);
     chunk.hold?.release();
     return true;

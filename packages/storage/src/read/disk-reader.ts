@@ -13,7 +13,8 @@ export interface DiskReaderHost {
   readonly generation: number;
   readonly startOffset: Offset;
   readonly gapsBelow: Offset;
-  readonly writtenOffset: Offset;
+  readonly segmentsEndOffset: Offset;
+  readonly hasDeferredWrite: boolean;
   epochAt(offset: Offset): LeaderEpoch;
   /** Runs `work` while no write, truncation or deletion is in progress. */
   runExclusive<Result>(work: () => Promise<Result>): Promise<Result>;
@@ -21,6 +22,7 @@ export interface DiskReaderHost {
   tryQuarantine(error: IoError, offset: Offset): boolean;
 }
 
+const UNWRITTEN: IoError = { code: 'ENOSPC', message: 'the disk is full, so the newest records cannot be searched' };
 const ONLY_COPY = 'log is corrupt, and no other replica has its records; its valid batches are still served';
 
 /** Reads batches that are not cached from a log's segments. Each truncation of the log replaces this object. */
@@ -45,7 +47,7 @@ export class DiskReader {
     const log = this.#log;
     const { generation } = log;
     // Beyond this offset the file may still contain truncated batches. The current ones are in memory.
-    const upTo = log.writtenOffset;
+    const upTo = log.segmentsEndOffset;
     const isObsolete = () => generation !== log.generation || from < log.startOffset || from >= upTo;
     if (this.#corruptOffsets.has(from) && !isObsolete()) throw this.#reportCorruption(from);
     const runExclusive = (work: () => Promise<void>) => log.runExclusive(work);
@@ -66,9 +68,14 @@ export class DiskReader {
     const log = this.#log;
     const intervalBytes = log.settings['index.interval.bytes'];
     const { searches } = this.#directory;
-    const find = () => searchByTime(this.#files, timestamp, log.startOffset, intervalBytes, searches);
+    let isPartial = false;
+    const find = () => {
+      isPartial = log.hasDeferredWrite; // Only on a full disk does a job start before the deferred write.
+      return searchByTime(this.#files, timestamp, log.startOffset, intervalBytes, searches);
+    };
     const found = await searches.run(() => log.runExclusive(find));
     if (typeof found === 'number') throw this.#reportCorruption(found);
+    if (isPartial && (found === undefined || timestamp === 'largest')) throw UNWRITTEN;
     return found;
   }
 

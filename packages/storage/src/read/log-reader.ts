@@ -36,7 +36,7 @@ export class LogReader {
 
   /** This log's part of the batch cache. `Log` adds appended batches to it, and `load` adds those read from disk. */
   get cache(): LogCache {
-    this.#lazyCache ??= new LogCache(this.#directory.cache, this.#log.writtenOffset);
+    this.#lazyCache ??= new LogCache(this.#directory.cache, this.#log.segmentsEndOffset);
     return this.#lazyCache;
   }
 

@@ -8,7 +8,7 @@ import type { LogRead } from './log-read.ts';
 /** The parts of `Log` that `readParts` uses. */
 interface WrittenLog {
   readonly segments: readonly LogSegment[];
-  readonly writtenOffset: Offset;
+  readonly segmentsEndOffset: Offset;
 }
 
 interface CacheReader {
@@ -49,8 +49,8 @@ export function readParts(
     return cache.read(from, upTo, bytesMax, atLeastOne);
   };
   const file = segmentAt(log.segments, from)?.file;
-  // Beyond `writtenOffset` the file may still contain truncated batches.
-  const written = { upTo: Math.min(upTo, log.writtenOffset) as Offset, bytesMax, atLeastOne };
+  // Beyond `segmentsEndOffset` the file may still contain truncated batches.
+  const written = { upTo: Math.min(upTo, log.segmentsEndOffset) as Offset, bytesMax, atLeastOne };
   const first = file && choose(file.verified, from, written);
   if (file === undefined || first === undefined) return fromCache();
   const start = first.runs[0]!.from;

@@ -75,7 +75,7 @@ export class Scrubber {
 
   /** Returns false if the log could not be read to its end. */
   async #verify(log: Log): Promise<boolean> {
-    const end = log.flushedOffset;
+    const end = Math.min(log.flushedOffset, log.segmentsEndOffset);
     for (let next = log.startOffset; next < end && !this.#isStopped; ) {
       const chunk = await log.reader
         .readFromDisk(Math.max(next, log.startOffset) as Offset, 1)

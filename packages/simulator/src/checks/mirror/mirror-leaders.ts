@@ -34,10 +34,10 @@ export class MirrorLeaders implements PartitionCheck {
 
   elected(leader: Replica, epoch: LeaderEpoch, stored: readonly StoredSegment[]): string | undefined {
     this.compared++;
-    const { startOffset, writtenOffset } = leader.memory;
+    const { startOffset, segmentsEndOffset } = leader.memory;
     const batches = stored
       .flatMap((segment) => splitBatches(segment.batches))
-      .filter((batch) => nextOffset(batch) > startOffset && nextOffset(batch) <= writtenOffset);
+      .filter((batch) => nextOffset(batch) > startOffset && nextOffset(batch) <= segmentsEndOffset);
     const problem =
       this.#missingRecords(leader, epoch) ??
       (stored.length === 0
@@ -58,7 +58,7 @@ export class MirrorLeaders implements PartitionCheck {
 
   #wrongProducer({ memory, partition }: Replica, epoch: LeaderEpoch, batches: readonly Buffer[]): string | undefined {
     const promotedEpoch = this.#history.promotionOf(epoch);
-    if (promotedEpoch === undefined || memory.writtenOffset < partition.log.endOffset) return undefined;
+    if (promotedEpoch === undefined || memory.segmentsEndOffset < partition.log.endOffset) return undefined;
     const isLocal = (batch: Buffer) => leaderEpochOf(batch) >= promotedEpoch;
     const local = new Set(batches.filter(isLocal).map((batch) => producerIdOf(batch)));
     for (const batch of batches) {
@@ -77,7 +77,7 @@ function unknownTransaction({ memory }: Replica, batches: readonly Buffer[]): st
   for (const batch of batches.filter((each) => isTransactional(each)))
     if (isControl(batch)) open.delete(producerIdOf(batch));
     else if (!open.has(producerIdOf(batch))) open.set(producerIdOf(batch), baseOffset(batch));
-  const known = memory.producers.lastBatches(memory.writtenOffset);
+  const known = memory.producers.lastBatches(memory.segmentsEndOffset);
   for (const [id, firstOffset] of open) {
     const start = known.get(id)?.transactionStart ?? -1;
     if (start < 0 || start > firstOffset)

@@ -9,11 +9,11 @@ export class EpochsAsLogged implements PartitionCheck {
   compared = 0;
 
   elected({ node, partition, memory }: Replica, _epoch: LeaderEpoch, stored: readonly StoredSegment[]) {
-    const { startOffset, writtenOffset } = memory;
+    const { startOffset, segmentsEndOffset } = memory;
     for (const { batches } of stored)
       for (let at = 0; at < batches.length; at += batchBytes(batches, at)) {
         const next = nextOffset(batches, at);
-        if (next <= startOffset || next > writtenOffset) continue;
+        if (next <= startOffset || next > segmentsEndOffset) continue;
         this.compared++;
         const offset = Math.max(baseOffset(batches, at), startOffset) as Offset;
         const [known, logged] = [memory.epochAt(offset), leaderEpochOf(batches, at)];

@@ -29,10 +29,10 @@ export class NewestValuesStay implements PartitionCheck {
 
   changed(replica: Replica): string | undefined {
     const { node, machine, partition, memory, log } = replica;
-    const { generation, cleaned, writtenOffset } = memory;
+    const { generation, cleaned, segmentsEndOffset } = memory;
     if (cleaned.gapsBelow === 0 || generation === this.#checked.get(replica)) return undefined;
     const directory = `${partition.topicName}-${partition.partition}`;
-    const isWhole = writtenOffset >= this.#committedTo && log.markAt(this.#committedTo)?.digest === this.#digest;
+    const isWhole = segmentsEndOffset >= this.#committedTo && log.markAt(this.#committedTo)?.digest === this.#digest;
     if (!isWhole || isSwapping(machine, directory)) return undefined;
     this.#checked.set(replica, generation);
     this.compared += this.#newest.size;

@@ -17,7 +17,7 @@ export interface Replica {
   /** The state that the log keeps in memory besides its batches. */
   readonly memory: Pick<
     Log,
-    'startOffset' | 'writtenOffset' | 'epochAt' | 'producers' | 'segments' | 'generation' | 'cleaned'
+    'startOffset' | 'segmentsEndOffset' | 'epochAt' | 'producers' | 'segments' | 'generation' | 'cleaned'
   >;
   /** The increases of the high watermark that have not been checked yet. */
   readonly commits: Commit[];

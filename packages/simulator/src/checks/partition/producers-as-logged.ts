@@ -24,7 +24,7 @@ export class ProducersAsLogged implements PartitionCheck {
   compared = 0;
 
   elected({ node, partition, memory }: Replica, _epoch: LeaderEpoch, stored: readonly StoredSegment[]) {
-    const { startOffset, writtenOffset, cleaned, segments } = memory;
+    const { startOffset, segmentsEndOffset, cleaned, segments } = memory;
     // Skip a log with a segment that was cut short on disk. The broker notices that only when it reads the segment.
     const sizes = new Map(stored.map(({ baseOffset, batches }) => [baseOffset, batches.length]));
     if (segments.some(({ baseOffset, bytes }) => (sizes.get(baseOffset) ?? 0) < bytes)) return undefined;
@@ -37,9 +37,9 @@ export class ProducersAsLogged implements PartitionCheck {
         const next = nextOffset(batches, at);
         // A promoted log forgets the producers of its source (MI6).
         if (leaderEpochOf(batches, at) < (memory.producers.promotion?.epoch ?? 0)) continue;
-        if (id >= 0 && next > startOffset && next <= writtenOffset) logged.set(id, describe(batches, at, timeAt));
+        if (id >= 0 && next > startOffset && next <= segmentsEndOffset) logged.set(id, describe(batches, at, timeAt));
       }
-    const known = memory.producers.lastBatches(writtenOffset);
+    const known = memory.producers.lastBatches(segmentsEndOffset);
     for (const [id, last] of logged) {
       if (last === undefined) continue;
       this.compared++;

@@ -1,0 +1,151 @@
+import type { Timestamp } from '@moldau/core';
+import { describe, expect, test } from 'vitest';
+import type { Log } from '../log/log.ts';
+import { at, RIVER_PATH, readAll } from '../testing/sample-log.ts';
+import { FIRST_SEGMENT, resume, sharedLogs } from '../testing/shared-logs.ts';
+
+const DEFER_MS = 250;
+/** A timestamp after that of each log's first batch. */
+const LATER = 1_700_000_005_000;
+
+/** Resolves to the offset that the search finds, or to the code of its error. */
+function searchByTime({ reader }: Log, timestamp: number): Promise<unknown> {
+  return new Promise((resolve) =>
+    reader.offsetForTimestamp(timestamp as Timestamp, (error, found) => resolve(error?.code ?? found?.offset)),
+  );
+}
+
+describe('batches that the journal has', () => {
+  test('are flushed, read and counted before their segment has them', async () => {
+    const { machine, first, write } = await sharedLogs(2);
+    await write(3);
+    expect([first.segmentsEndOffset, first.writtenOffset, first.flushedOffset]).toEqual([1, 4, 4]);
+    expect(await readAll(machine, first)).toHaveLength(4);
+    const { bytes } = first;
+    await machine.advance(DEFER_MS);
+    expect([first.segmentsEndOffset, machine.file(`${RIVER_PATH}/${FIRST_SEGMENT}`).length]).toEqual([4, bytes]);
+  });
+
+  test('cost one write for each commit, and one for each log', async () => {
+    const { machine, write } = await sharedLogs(50);
+    const before = machine.calls.writev!;
+    for (let commit = 0; commit < 20; commit++) await write();
+    await machine.advance(DEFER_MS);
+    expect(machine.calls.writev! - before).toBe(20 + 50);
+  });
+
+  test('survive a crash of the process', async () => {
+    const { machine, write } = await sharedLogs(2);
+    await write(3);
+    machine.killProcess();
+    expect([...(await machine.open()).logs()].map(({ endOffset }) => endOffset)).toEqual([4, 4]);
+  });
+
+  test('are written as soon as they are many', async () => {
+    const { first, write } = await sharedLogs(2, { journal: { logBytesMax: 1000 } });
+    for (let i = 0; i < 3; i++) await write(1, 400);
+    expect([first.segmentsEndOffset, first.flushedOffset]).toEqual([4, 4]);
+  });
+
+  test('do not make the cache outgrow its limit', async () => {
+    const { first, write } = await sharedLogs(2, { cacheBytesMax: 100_000 });
+    for (let i = 0; i < 20; i++) await write(1, 10_000);
+    expect(first.directory.cache.bytes).toBeLessThan(130_000);
+  });
+
+  test('are written without waiting for a flush if a producer with acks=1 needs that', async () => {
+    const { machine, first, write } = await sharedLogs(2);
+    machine.held.add('fdatasync');
+    await write();
+    expect(first.writtenOffset).toBe(1);
+    first.expediteWrite();
+    await machine.run();
+    expect([first.writtenOffset, first.flushedOffset]).toEqual([2, 1]);
+    await resume(machine, 'fdatasync');
+  });
+
+  test('are found by their time', async () => {
+    const { machine, first, write } = await sharedLogs(2);
+    await write(1, 100, [first], LATER);
+    expect(await machine.run(searchByTime(first, LATER))).toBe(1);
+  });
+
+  test('stay out of a producer snapshot', async () => {
+    const { first, write } = await sharedLogs(2);
+    await write(3);
+    first.setHighWatermark(at(4));
+    expect(first.sidecars().offset).toBe(1);
+  });
+});
+
+describe('a full disk that holds up a deferred write', () => {
+  /** The first log has flushed four batches, of which its segment has only one. */
+  async function stalled() {
+    const shared = await sharedLogs(2);
+    const { machine, first, write } = shared;
+    await write(3, 100, [first], LATER);
+    machine.freeBytes = 0;
+    await machine.advance(DEFER_MS);
+    expect([first.segmentsEndOffset, first.flushedOffset]).toEqual([1, 4]);
+    const losePower = async () => {
+      machine.freeBytes = Number.POSITIVE_INFINITY;
+      return (await shared.losePower())[0];
+    };
+    return { ...shared, losePower };
+  }
+
+  test('keeps the journal until there is space', async () => {
+    const { machine, first, journalFiles, losePower } = await stalled();
+    await machine.advance(70_000);
+    expect(journalFiles()).toHaveLength(1);
+    machine.freeBytes = Number.POSITIVE_INFINITY;
+    await machine.advance(3000);
+    expect([first.segmentsEndOffset, journalFiles(), await losePower()]).toEqual([4, [], 4]);
+  });
+
+  test('does not hold up a shutdown, which keeps the journal', async () => {
+    const { machine, manager, losePower } = await stalled();
+    const closing = manager.close();
+    await machine.advance(2000);
+    await machine.run(closing);
+    expect(await losePower()).toBe(4);
+  });
+
+  test('loses nothing below a truncation', async () => {
+    const { machine, first, losePower } = await stalled();
+    first.truncateTo(at(3));
+    await machine.advance(2000);
+    expect(await losePower()).toBeGreaterThanOrEqual(3);
+  });
+
+  test('loses nothing to a roll', async () => {
+    const { machine, first } = await stalled();
+    first.cleanup.rollSegment();
+    await machine.advance(2000);
+    machine.freeBytes = Number.POSITIVE_INFINITY;
+    await machine.advance(2000);
+    expect(first.segments.map(({ baseOffset }) => baseOffset)).toEqual([0, 4]);
+  });
+
+  test('lets retention run, which keeps the active segment', async () => {
+    const { machine, first, losePower } = await stalled();
+    first.setHighWatermark(at(4));
+    first.raiseStartOffset(at(1));
+    await machine.advance(2000);
+    expect([first.durableStartOffset, first.segments.length, await losePower()]).toEqual([1, 1, 4]);
+  });
+
+  test('lets a reset free its space', async () => {
+    const { machine, first } = await stalled();
+    first.resetTo(at(10));
+    await machine.advance(2000);
+    expect([first.bytes, first.flushedOffset]).toEqual([0, 10]);
+  });
+
+  test('fails a search by time that would miss those batches', async () => {
+    const { machine, first } = await stalled();
+    const searches = [searchByTime(first, 1), searchByTime(first, LATER)];
+    await machine.advance(3000);
+    expect(await Promise.all(searches)).toEqual([0, 'ENOSPC']);
+  });
+});
