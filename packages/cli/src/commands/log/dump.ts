@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { dumpOf } from '../../dump/dump-file.ts';
@@ -17,7 +17,8 @@ export const help: Help = {
 /** Reads the files directly, so no node needs to be running. */
 export async function run(args: Arguments<typeof options, { readonly path: string }>): Promise<number> {
   let isValid = true;
-  for (const file of filesOf(args.path)) {
+  const files = filesOf(args.path);
+  for (const file of files) {
     printLine(file);
     try {
       for (const line of dumpOf(file)?.(file, args) ?? []) process.stdout.write(`${line}\n`);
@@ -26,6 +27,10 @@ export async function run(args: Arguments<typeof options, { readonly path: strin
       printNotice(`moldau: ${file}: ${(error as Error).message}`);
     }
   }
+  if (files.some((file) => file.endsWith('.log')) && hasJournal(resolve(dirname(files[0]!), '..')))
+    printNotice(
+      'warning: the node is running or has crashed, so its newest records may be only in its journal; a clean shutdown writes them to the segments',
+    );
   return isValid ? 0 : Exit.failed;
 }
 
@@ -41,4 +46,13 @@ function filesOf(path: string): string[] {
   const known = files.filter((file) => dumpOf(file) !== undefined);
   if (known.length > 0) return known;
   throw new CommandFailure('rejected', `${path} contains no log files; a replica's directory has a name such as web-0`);
+}
+
+/** A user may be allowed to read a replica, but not to list its log directory. */
+function hasJournal(logDirectory: string): boolean {
+  try {
+    return readdirSync(logDirectory).some((name) => name.endsWith('.journal'));
+  } catch {
+    return false;
+  }
 }
