@@ -2,6 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { sampleRecords } from '../kit/clients/sample-records.ts';
 import { type Codec, codecs, type Session, type ThirdPartyClient } from '../kit/clients/third-party-client.ts';
 import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
+import { until } from '../kit/until.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { WireTap } from './wire-tap.ts';
 
@@ -78,12 +79,15 @@ async function compareStored(
     records.map((record) => client.toSupported?.(record) ?? record),
   );
   const captured = tap.take();
-  const logs = globSync(`${cluster.nodes[0]!.dir}/${topic}-0/*.log`).map((path) => readFileSync(path));
-  const batches = logs.flatMap((log) => [...batchesOf(log)]);
+  const batches = await until(`${codec}: the segment has all records`, () => {
+    const logs = globSync(`${cluster.nodes[0]!.dir}/${topic}-0/*.log`).map((path) => readFileSync(path));
+    const stored = logs.flatMap((log) => [...batchesOf(log)]);
+    const count = stored.reduce((sum, batch) => sum + batch.readInt32BE(COUNT_AT), 0);
+    if (count !== records.length) throw new Error(`${records.length} records sent, ${count} stored`);
+    return stored;
+  });
   const changed = batches.findIndex((batch) => !wasSent(batch, captured));
   if (changed >= 0) throw new Error(`${codec}: batch ${changed} of ${batches.length} is not what the client sent`);
-  const count = batches.reduce((sum, batch) => sum + batch.readInt32BE(COUNT_AT), 0);
-  if (count !== records.length) throw new Error(`${codec}: ${records.length} records sent, ${count} stored`);
   // A client may leave an incompressible batch uncompressed, but at least one of these batches is compressible.
   if (!batches.some((batch) => (batch.readInt16BE(ATTRIBUTES_AT) & CODEC_BITS) === codecs.indexOf(codec)))
     throw new Error(`${codec}: the client did not use this codec`);

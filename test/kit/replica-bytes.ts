@@ -1,16 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
+import { baseOffset, batchBytes, HEADER_BYTES, nextOffset } from '../../packages/records/src/index.ts';
 import { until } from './until.ts';
 
 /** Provides the data directory of each node. */
 interface Directories {
   node(id: number): { readonly dir: string };
 }
-
-const LENGTH_AT = 8;
-/** The size of a batch's base offset and length fields, which the length does not include. */
-const FRAME = 12;
 
 /**
  * Waits until all replicas of a topic are in sync, then compares their files below the high watermark byte by byte.
@@ -21,10 +18,10 @@ export async function compareReplicas(cluster: Directories, client: Cluster, top
   let compared = 0;
   for (const { partition, highWatermark, replicas } of partitions) {
     if (highWatermark === 0) continue; // a replica has no directory before its first record
-    const [first, ...others] = replicas.map(({ id }) => ({
-      id,
-      bytes: bytesBelow(join(cluster.node(id).dir, `${topic}-${partition}`), highWatermark),
-    }));
+    const stored = (id: number) => bytesBelow(join(cluster.node(id).dir, `${topic}-${partition}`), highWatermark);
+    const [first, ...others] = await until(`the segments of ${topic}-${partition} reach ${highWatermark}`, () =>
+      replicas.map(({ id }) => ({ id, bytes: stored(id) })),
+    );
     for (const other of others)
       if (!first!.bytes.equals(other.bytes))
         throw new Error(
@@ -53,12 +50,13 @@ export async function inSync(client: Cluster, topic: string) {
   });
 }
 
-/** Returns a replica's batches below the high watermark, concatenated across its segments. */
+/** Returns a replica's batches below the high watermark. Throws while its write of the last ones is deferred. */
 function bytesBelow(directory: string, highWatermark: number): Buffer {
   const segments = readdirSync(directory).filter((name) => name.endsWith('.log'));
   const bytes = Buffer.concat(segments.sort().map((name) => readFileSync(join(directory, name))));
-  let end = 0;
-  while (end + FRAME <= bytes.length && Number(bytes.readBigInt64BE(end)) < highWatermark)
-    end += FRAME + bytes.readInt32BE(end + LENGTH_AT);
+  let [end, next] = [0, Number.parseInt(segments.at(-1)!, 10)];
+  for (; end + HEADER_BYTES <= bytes.length && baseOffset(bytes, end) < highWatermark; end += batchBytes(bytes, end))
+    next = Math.max(next, nextOffset(bytes, end));
+  if (next < highWatermark) throw new Error(`${directory} ends at offset ${next}`);
   return bytes.subarray(0, end);
 }

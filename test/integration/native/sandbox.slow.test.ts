@@ -1,7 +1,7 @@
 // A real node under a seccomp filter or with a stub for mincore. sandbox.c describes the variables.
 
 import { execFileSync } from 'node:child_process';
-import { closeSync, fsyncSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readFileSync, statSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@moldau/client';
 import { Errors } from '@moldau/core';
@@ -11,6 +11,7 @@ import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { logLines } from '../../kit/clusters/watched-node.ts';
 import { compile } from '../../kit/compile.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
+import { until } from '../../kit/until.ts';
 
 const NODE = join(import.meta.dirname, '../../../packages/server/dist/main.js');
 const VALUE = Buffer.alloc(10_000, 'x');
@@ -32,9 +33,12 @@ async function startNode(sandbox: Record<string, string>, ...settings: string[])
   await client.admin.createTopic({ name: 'web', partitions: 1 });
   const producer = client.producer();
   await Promise.all(Array.from({ length: RECORDS }, () => producer.send({ topic: 'web', value: VALUE })));
+  const segment = join(node.dir, 'web-0', '00000000000000000000.log');
+  const [replicas] = await client.admin.describeReplicas([{ topic: 'web', partition: 0 }]);
+  await until('the segment has all records', () => statSync(segment).size === replicas!.bytes);
   return {
     port: node.port,
-    segment: join(node.dir, 'web-0', '00000000000000000000.log'),
+    segment,
     startupLines: logLines(node).filter(({ msg }) => msg.startsWith('native calls')),
     hasKoffi: () => readFileSync(`/proc/${node.pid}/maps`, 'utf8').includes('koffi.node'),
     sendfileBytes: async () =>
