@@ -362,8 +362,11 @@ export interface StoreFailure extends Error {
  * StoreFailure. A write that failed or was aborted may still take effect later.
  */
 export interface ObjectStore {
-  /** The object is durable, and visible to `get` and `list`, when this resolves. It is never visible in part. */
-  put(key: string, bytes: Buffer, signal: AbortSignal): Promise<void>;
+  /**
+   * The object is durable, and visible to `get` and `list`, when this resolves. It is never visible in part. A list of
+   * buffers stands for their concatenation.
+   */
+  put(key: string, bytes: Buffer | readonly Buffer[], signal: AbortSignal): Promise<void>;
   /**
    * Resolves to undefined only if the store works and has no such object. The result is shorter than `range` if the
    * object ends earlier.

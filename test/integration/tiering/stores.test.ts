@@ -1,12 +1,15 @@
+import { createHash, Hash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { mkdtempDisposable, readdir } from 'node:fs/promises';
-import { createServer, type RequestListener } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { ClientRequest, createServer, type RequestListener } from 'node:http';
+import type { AddressInfo, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { Worker } from 'node:worker_threads';
 import type { ObjectStore } from '@moldau/core';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { Scheduler } from '../../../packages/simulator/src/kernel/scheduler.ts';
 import { SeededRandom } from '../../../packages/simulator/src/kernel/seeded-random.ts';
 import { SimulatedStore } from '../../../packages/simulator/src/store/simulated-store.ts';
@@ -124,6 +127,91 @@ test.each(['a/b+c', '/+a+/=', 'a/b+c\n', 'a/b+c\r\n'])('the S3 key %j loses only
   const [id, secret] = ['remote.log.storage.s3.access.key.id', 'remote.log.storage.s3.secret.access.key'] as const;
   const { configuration, errors } = resolveSettings({ ...s3Settings('http://127.0.0.1:1'), [id]: key, [secret]: key });
   expect([errors, configuration[id], configuration[secret]?.reveal()]).toEqual([[], key.trim(), key.trim()]);
+});
+
+const MiB = 1024 * 1024;
+/** A part of 8 MiB, whose chunks do not fit the steps of hashing and sending. */
+const partOf = () => [3 * MiB + 1, 5, 5 * MiB - 6].map((length) => randomBytes(length));
+const md5Of = (bytes: Buffer) => createHash('md5').update(bytes).digest('base64');
+const lengthOf = (calls: readonly unknown[][]) =>
+  calls.reduce((sum, [data]) => sum + (Buffer.isBuffer(data) ? data.length : 0), 0);
+
+test('the event loop neither hashes nor joins a part, and sends at most 1 MiB of it in one iteration', () =>
+  withServer(
+    (request, response) => request.resume().on('end', () => response.end()),
+    async (store) => {
+      const part = partOf();
+      const [hashed, joined] = [vi.spyOn(Hash.prototype, 'update'), vi.spyOn(Buffer, 'concat')];
+      const writes = (['write', 'end'] as const).map((name) => vi.spyOn(ClientRequest.prototype, name));
+      const sent: number[] = [];
+      const count = () => {
+        sent.push(lengthOf(writes.flatMap(({ mock }) => mock.calls)));
+        for (const spy of writes) spy.mockClear();
+        iteration = setImmediate(count);
+      };
+      let iteration = setImmediate(count);
+      await store.put('a', part, signal).finally(() => clearImmediate(iteration));
+      expect(sent.reduce((sum, bytes) => sum + bytes)).toBe(8 * MiB);
+      expect(sent.filter((bytes) => bytes > MiB)).toEqual([]);
+      // The signature hashes some hundred bytes.
+      expect(lengthOf(hashed.mock.calls)).toBeLessThan(4096);
+      expect(lengthOf(joined.mock.results.map(({ value }) => [value]))).toBeLessThan(4096);
+    },
+  ));
+
+test('objects that are hashed at once each get their own Content-MD5, also after an aborted one', async () => {
+  const received = new Map<string, unknown[]>();
+  await withServer(
+    async (request, response) => {
+      const { pathname } = new URL(request.url!, 'http://store');
+      received.set(basename(pathname), [request.headers['content-md5'], md5Of(await buffer(request))]);
+      response.end();
+    },
+    async (store) => {
+      const objects = { first: partOf(), small: [randomBytes(9), randomBytes(9)], second: partOf() };
+      const aborter = new AbortController();
+      const { postMessage } = Worker.prototype;
+      vi.spyOn(Worker.prototype, 'postMessage').mockImplementationOnce(function (this: Worker, message) {
+        postMessage.call(this, message);
+        aborter.abort();
+      });
+      await Promise.all([
+        expect(store.put('aborted', partOf(), aborter.signal)).rejects.toThrow('aborted'),
+        ...Object.entries(objects).map(([key, pieces]) => store.put(key, pieces, signal)),
+      ]);
+      const digests = Object.entries(objects).map(([key, pieces]) => [key, md5Of(Buffer.concat(pieces))] as const);
+      expect(received).toEqual(new Map(digests.map(([key, digest]) => [key, [digest, digest]])));
+    },
+  );
+});
+
+test('an upload fails if the hashing thread ends, and the next one starts another', async () => {
+  await using s3 = await MemoryS3.start();
+  await using store = openStore(s3Settings(s3.endpoint));
+  vi.spyOn(Worker.prototype, 'postMessage').mockImplementationOnce(function (this: Worker) {
+    void this.terminate();
+  });
+  await expect(store.put('a', partOf(), signal)).rejects.toThrow('the thread that computes MD5 checksums has ended');
+  await store.put('b', partOf(), signal);
+  expect([...s3.objects.keys()]).toEqual(['cluster/b']);
+});
+
+test('a part that the server rejects before its end frees its connection, and prints nothing', async () => {
+  const warn = vi.spyOn(console, 'warn');
+  let socket: Socket | undefined;
+  await withServer(
+    (request) => {
+      // This server goes on waiting for the body.
+      socket = request.resume().socket;
+      const body = '<Error><Code>AccessDenied</Code><Message>Access Denied.</Message></Error>';
+      socket.write(`HTTP/1.1 403 Forbidden\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
+    },
+    async (store) => {
+      await expect(store.put('a', partOf(), signal)).rejects.toMatchObject({ isPermanent: true });
+      await expect.poll(() => socket!.destroyed).toBe(true);
+    },
+  );
+  expect(warn).not.toHaveBeenCalled();
 });
 
 test('a directory that does not exist is an outage, and is not created', async () => {

@@ -12,7 +12,7 @@ export async function expectContract(store: ObjectStore, many: number): Promise<
   expect(await listAll(store, 'topics/', false)).toEqual([]);
   expect([await store.get(key, undefined, signal), await rangeOf(0, 1)]).toEqual([undefined, undefined]);
   await store.put(key, bytes, signal);
-  await store.put(key, bytes, signal);
+  await store.put(key, [bytes.subarray(0, 7), Buffer.alloc(0), bytes.subarray(7)], signal);
   expect((await store.get(key, undefined, signal))?.equals(bytes)).toBe(true);
   expect(await rangeOf(700_000, 5)).toEqual(bytes.subarray(700_000, 700_005));
   expect(await rangeOf(bytes.length - 2, 5)).toEqual(bytes.subarray(-2));

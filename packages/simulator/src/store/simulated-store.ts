@@ -59,7 +59,7 @@ export class SimulatedStore {
       this.#send({ operation, key, machine }, incarnation, apply);
     return {
       put: (key, bytes) => {
-        const copy = Buffer.from(bytes);
+        const copy = Buffer.concat([bytes].flat());
         return send('put', key, () => this.#change(key, copy));
       },
       get: (key, range) => send('get', key, (isDamaged) => this.#read(key, range, isDamaged)),

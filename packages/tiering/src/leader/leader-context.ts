@@ -25,7 +25,7 @@ const SESSION_POLL_MS = 200;
  * Starts a PUT only while the broker's session lasts. A broker that is cut off thus stops writing in time for the
  * sweep of its successor, and for the second deletion of a prefix (TS4).
  */
-export function putAsLeader(context: LeaderContext, key: string, bytes: Buffer): Promise<void> {
+export function putAsLeader(context: LeaderContext, key: string, bytes: Buffer | readonly Buffer[]): Promise<void> {
   const { tier, store, lifetime } = context;
   const { clock, lifecycle, configuration } = tier.host;
   context.willPut(key);

@@ -91,8 +91,8 @@ export class SegmentUpload {
     await tier.uploadSlots.acquire();
     try {
       const key = partKey(this.#name, this.#next);
-      const bytes = await this.#readPart();
-      const put = tier.uploadThrottle.admit(bytes.length, lifetime).then(() => putAsLeader(this.#context, key, bytes));
+      const { pieces, bytes } = await this.#readPart();
+      const put = tier.uploadThrottle.admit(bytes, lifetime).then(() => putAsLeader(this.#context, key, pieces));
       const fail = (error: unknown) => {
         this.#failure ??= error;
       };
@@ -103,7 +103,8 @@ export class SegmentUpload {
     }
   }
 
-  async #readPart(): Promise<Buffer> {
+  /** The chunks stay in the buffers into which they were read, because joining them would block the event loop. */
+  async #readPart(): Promise<{ readonly pieces: readonly Buffer[]; readonly bytes: number }> {
     const { tier, replica, lifetime } = this.#context;
     const { partBytes, chunkBytes } = tier.limits;
     const partOffset = this.#next;
@@ -118,7 +119,7 @@ export class SegmentUpload {
       pieces.push(bytes);
       position += bytes.length;
     }
-    return Buffer.concat(pieces, position);
+    return { pieces, bytes: position };
   }
 
   /** Takes as many of these batches as make one chunk, and replays them onto the producers and epochs. */

@@ -26,9 +26,16 @@ export class RemoteStore {
     return new RemoteStore(this.requests, lifetime);
   }
 
-  async put(key: string, bytes: Buffer, hooks: Pick<StoreRequest<void>, 'prepare' | 'failed'> = {}): Promise<void> {
+  async put(
+    key: string,
+    bytes: Buffer | readonly Buffer[],
+    hooks: Pick<StoreRequest<void>, 'prepare' | 'failed'> = {},
+  ): Promise<void> {
     await this.#send({ ...hooks, operation: 'put', send: (store, signal) => store.put(key, bytes, signal) });
-    this.requests.transferred('upload', bytes.length);
+    this.requests.transferred(
+      'upload',
+      [bytes].flat().reduce((sum, { length }) => sum + length, 0),
+    );
   }
 
   /** Throws a MissingObject if there is none. */

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { mkdir, open, readdir, rename, rm, rmdir, stat, unlink } from 'node:fs/promises';
+import { mkdir, open, readdir, rename, rm, rmdir, stat, unlink, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import type { ByteRange, ListOptions, ObjectListing, ObjectStore, StoredObject } from '@moldau/core';
 import { Slots } from '@moldau/tiering';
@@ -26,7 +26,7 @@ export class DirectoryStore implements ObjectStore {
     this.#root = root;
   }
 
-  put(key: string, bytes: Buffer, signal: AbortSignal): Promise<void> {
+  put(key: string, bytes: Buffer | readonly Buffer[], signal: AbortSignal): Promise<void> {
     return this.#run(signal, async () => {
       for (let attempt = 1; ; attempt++) {
         try {
@@ -89,7 +89,7 @@ export class DirectoryStore implements ObjectStore {
     }
   }
 
-  async #write(key: string, bytes: Buffer): Promise<void> {
+  async #write(key: string, bytes: Buffer | readonly Buffer[]): Promise<void> {
     const parents = parentsOf(key).map((directory) => this.#path(directory));
     for (const directory of parents)
       await mkdir(directory).catch((error) => {
@@ -98,7 +98,7 @@ export class DirectoryStore implements ObjectStore {
     const temporary = `${this.#path(key)}.${randomUUID()}.tmp`;
     try {
       await using file = await open(temporary, 'wx');
-      await file.writeFile(bytes);
+      await writeFile(file, bytes);
       await file.datasync();
       await rename(temporary, this.#path(key));
     } catch (error) {

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
-import { addAbortSignal, type Readable } from 'node:stream';
-import { setImmediate as nextIteration } from 'node:timers/promises';
+import { addAbortSignal, Readable } from 'node:stream';
 import {
   DeleteObjectCommand,
   DeleteObjectsCommand,
@@ -8,10 +7,13 @@ import {
   type GetObjectCommandOutput,
   ListObjectsV2Command,
   PutObjectCommand,
+  type PutObjectCommandInput,
   S3Client,
   type ServerSideEncryption,
 } from '@aws-sdk/client-s3';
 import type { ByteRange, ListOptions, ObjectListing, ObjectStore } from '@moldau/core';
+import { inSteps } from './in-steps.ts';
+import { Md5Thread } from './md5-thread.ts';
 import { s3Agents } from './s3-agents.ts';
 import { explained, type FailureContext, isPermanent, permanent, type S3Error } from './s3-failures.ts';
 import type { S3Route } from './s3-route.ts';
@@ -33,8 +35,8 @@ export interface S3Options {
   readonly bucketInEndpoint: FailureContext['bucketInEndpoint'];
 }
 
-/** Hashing this much blocks the event loop for about a millisecond. */
-const HASH_STEP_BYTES = 512 * 1024;
+/** Hashing this much, or encrypting and sending it, blocks the event loop for about a millisecond. */
+const STEP_BYTES = 512 * 1024;
 const PARTIAL_CONTENT = 206;
 const RANGE_NOT_SATISFIABLE = 416;
 
@@ -43,6 +45,7 @@ export class S3Store implements ObjectStore {
   readonly #client: S3Client;
   readonly #options: S3Options;
   readonly #closing = new AbortController();
+  readonly #md5Thread = new Md5Thread();
   #rejectsBatches = false;
   #isVersioned = false;
 
@@ -55,7 +58,6 @@ export class S3Store implements ObjectStore {
       ...(credentials !== 'aws' && { credentials }),
       ...(route && { requestHandler: s3Agents({ ...route, timeoutMs, closed: this.#closing.signal }) }),
       forcePathStyle: isPathStyle,
-      // StoreRequests retries for all callers, where the simulator runs it too.
       maxAttempts: 1,
       // With `auto` from the environment, the SDK would look for the metadata service of an instance.
       defaultsMode: 'legacy',
@@ -64,14 +66,21 @@ export class S3Store implements ObjectStore {
       responseChecksumValidation: 'WHEN_REQUIRED',
       expectContinueHeader: false,
     });
+    // StoreRequests retries for all callers, where the simulator runs it too. Even with one attempt, the SDK's retries
+    // would print a warning for each streamed body that fails.
+    this.#client.middlewareStack.add((next) => next, {
+      name: 'retryMiddleware',
+      step: 'finalizeRequest',
+      priority: 'high',
+      override: true,
+    });
     // The signature covers Content-MD5, so the body need not be hashed a second time.
     this.#client.middlewareStack.add(
       (next, { commandName }) =>
         (call) => {
           const { headers, body } = call.request as { headers: Record<string, string>; body: string };
           // Older servers accept a batch only with this checksum.
-          if (commandName === 'DeleteObjectsCommand')
-            headers['content-md5'] = createHash('md5').update(body).digest('base64');
+          if (commandName === 'DeleteObjectsCommand') headers['content-md5'] = md5(body);
           if (commandName === 'PutObjectCommand') headers['x-amz-content-sha256'] = 'UNSIGNED-PAYLOAD';
           return next(call);
         },
@@ -79,12 +88,29 @@ export class S3Store implements ObjectStore {
     );
   }
 
-  async put(key: string, bytes: Buffer, abortSignal: AbortSignal): Promise<void> {
+  async put(key: string, bytes: Buffer | readonly Buffer[], signal: AbortSignal): Promise<void> {
+    const pieces = [bytes].flat();
+    const ContentLength = pieces.reduce((sum, { length }) => sum + length, 0);
+    if (ContentLength <= STEP_BYTES) {
+      const Body = Buffer.concat(pieces);
+      return await this.#put(key, { Body, ContentMD5: md5(Body) }, signal);
+    }
+    const ContentMD5 = await this.#md5Thread.digest(pieces, signal);
+    const Body = Readable.from(inSteps(pieces, STEP_BYTES), { objectMode: false });
+    const unfinished = new AbortController();
+    try {
+      await this.#put(key, { Body, ContentLength, ContentMD5 }, AbortSignal.any([signal, unfinished.signal]));
+    } finally {
+      // After an early response, Node sends no more of the body, and the request would keep its connection.
+      if (!Body.readableEnded) unfinished.abort();
+    }
+  }
+
+  async #put(key: string, body: Partial<PutObjectCommandInput>, abortSignal: AbortSignal): Promise<void> {
     const { encryption, kmsKeyId } = this.#options;
     const command = new PutObjectCommand({
       ...this.#object(key),
-      Body: bytes,
-      ContentMD5: await md5(bytes),
+      ...body,
       ServerSideEncryption: encryption,
       SSEKMSKeyId: kmsKeyId,
     });
@@ -165,6 +191,7 @@ export class S3Store implements ObjectStore {
 
   close(): void {
     this.#closing.abort();
+    this.#md5Thread.close();
     this.#client.destroy();
   }
 
@@ -203,11 +230,6 @@ async function readBody(
   return Buffer.concat(chunks);
 }
 
-async function md5(bytes: Buffer): Promise<string> {
-  const hash = createHash('md5');
-  for (let at = 0; at < bytes.length; at += HASH_STEP_BYTES) {
-    if (at > 0) await nextIteration();
-    hash.update(bytes.subarray(at, at + HASH_STEP_BYTES));
-  }
-  return hash.digest('base64');
+function md5(bytes: Buffer | string): string {
+  return createHash('md5').update(bytes).digest('base64');
 }
