@@ -4,6 +4,7 @@ import type { Partition } from '@moldau/replication';
 import { PrefixDeletions } from './prefix-deletions.ts';
 import { expected } from './remote-error.ts';
 import { RemoteReplica } from './replica/remote-replica.ts';
+import { ReplicaTicks } from './replica-ticks.ts';
 import { Tier } from './tier.ts';
 import type { TieringHost } from './tiering-host.ts';
 
@@ -14,6 +15,7 @@ import type { TieringHost } from './tiering-host.ts';
 export class TieredStorage {
   readonly tier: Tier;
   readonly #deletions: PrefixDeletions;
+  readonly #ticks: ReplicaTicks;
   #timer: Timer | undefined;
   #gauges: (() => void)[] = [];
   /** The bytes that no replica here may delete, at the last tick, and when they last did not grow. */
@@ -22,6 +24,7 @@ export class TieredStorage {
   constructor(host: TieringHost) {
     this.tier = new Tier(host);
     this.#deletions = new PrefixDeletions(this.tier);
+    this.#ticks = new ReplicaTicks(host, (replica) => this.#tickReplica(replica));
   }
 
   /** This broker's replicas of tiered topics. */
@@ -124,6 +127,7 @@ export class TieredStorage {
   #stop(): void {
     this.#timer?.cancel();
     this.#timer = undefined;
+    this.#ticks.cancel();
     for (const remove of this.#gauges.splice(0)) remove();
     this.tier.downloads.cache.shrink();
   }
@@ -136,19 +140,29 @@ export class TieredStorage {
     });
   }
 
+  /** A broker that is still reading old metadata would act on topics and deletions that are long gone. */
+  get #hasOldMetadata(): boolean {
+    const { image, nodeId, lifecycle } = this.tier.host;
+    return image.brokers.get(nodeId)?.epoch !== lifecycle.brokerEpoch;
+  }
+
+  /** The replica may have been removed, or its topic may have changed, since the interval began. */
+  #tickReplica(replica: RemoteReplica): void {
+    const { topicId, partition } = replica.partition;
+    if (!this.#hasOldMetadata && this.tier.host.replicas.partition(topicId, partition)?.remote === replica)
+      replica.tick();
+  }
+
   #tick(now: Instant): void {
-    const { marker, store, downloads, host } = this.tier;
-    // A broker that is still reading old metadata would act on topics and deletions that are long gone.
-    if (host.image.brokers.get(host.nodeId)?.epoch !== host.lifecycle.brokerEpoch) return;
+    const { marker, store, downloads } = this.tier;
+    if (this.#hasOldMetadata) return;
     // A broker without work would otherwise never notice that the store is back.
     if (!marker.isVerified || store.isFailing) marker.verify().catch(expected);
     downloads.forgetOldFailures();
     this.#deletions.tick();
-    let bytes = 0;
-    for (const replica of this.replicas()) {
-      replica.tick();
-      bytes += replica.localOnlyBytes;
-    }
+    const replicas = [...this.replicas()];
+    this.#ticks.spread(replicas);
+    const bytes = replicas.reduce((sum, { localOnlyBytes }) => sum + localOnlyBytes, 0);
     const before = this.#backlog;
     const isGrowing = bytes >= before.bytes && before.at > 0 && before.bytes > 0;
     this.#backlog = isGrowing ? { ...before, bytes, at: now } : { bytes, baseBytes: bytes, baseAt: now, at: now };

@@ -514,4 +514,10 @@ export const tieringMutants: readonly Mutant[] = [
     ],
     test: SWEEPS_TEST,
   },
+  {
+    id: 452,
+    name: 'all partitions of a broker upload at once',
+    edits: [{ file: 'tiering/src/replica-ticks.ts', from: '(intervalMs * phase) / PHASES', to: '0' }],
+    test: UPLOADS_TEST,
+  },
 ];

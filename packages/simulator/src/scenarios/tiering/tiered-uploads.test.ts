@@ -19,6 +19,50 @@ test('a PUT that fails is repeated alone, so a segment of many parts passes a st
     expect(s.checks.leftover).toBeUndefined();
   }));
 
+test('partitions that fill together upload one after the other, each within one task interval', () => {
+  const intervalMs = 30_000;
+  return runScenario({ settings: { 'remote.log.manager.task.interval.ms': intervalMs } }, async (s) => {
+    const partitions = [0, 1, 2, 3, 4, 5];
+    const configs = { 'remote.storage.enable': 'true', 'segment.ms': '1000' };
+    await s.admin.createTopic({ name: TOPIC, assignment: partitions.map(() => [1]), configs });
+    await s.atRest();
+    const producer = s.cluster.producer();
+    const writeToAll = () =>
+      producer.sendMany(partitions.map((partition) => ({ topic: TOPIC, partition, value: 'x' })));
+    await writeToAll();
+    const endOf = (partition: number) =>
+      s.world.image.remote.pointer(s.registration.topicId, partition)?.endOffset ?? 0;
+    for (let segments = 1; segments <= 3; segments++) {
+      await s.sleep(7000);
+      const before = s.store.requests.length;
+      await writeToAll();
+      const closedAt = s.world.scheduler.now;
+      let mostAtOnce = 0;
+      const isUploaded = () => {
+        const parts = s.store.requests.slice(before).filter(({ key }) => key.endsWith('.log'));
+        const uploaded = partitions.filter((partition) => endOf(partition) === segments);
+        mostAtOnce = Math.max(mostAtOnce, parts.length - uploaded.length);
+        return uploaded.length === partitions.length;
+      };
+      await s.until('the closed segments are uploaded', isUploaded, 5);
+      // The first interval of new replicas has no phases yet.
+      if (segments > 1) expect(mostAtOnce).toBe(1);
+      expect(s.world.scheduler.now - closedAt).toBeLessThan(intervalMs + 500);
+    }
+  });
+});
+
+test('a part reaches the store as the chunks that were read, without being joined', () =>
+  runScenario({}, async (s) => {
+    await s.create({ 'local.retention.bytes': '-2' });
+    await s.write(6);
+    const { objectStore } = s.world.nodeOn(s.member(1).machine)!.broker!.tiering.tier.host;
+    using put = vi.spyOn(objectStore!, 'put');
+    await s.set({ 'local.retention.bytes': '0' });
+    await s.offloaded();
+    expect(put.mock.calls.filter(([key]) => key.endsWith('.log')).map(([, pieces]) => pieces.length)).toEqual([3]);
+  }));
+
 test('uploads keep their pace while the store rejects deletions', () =>
   runScenario({}, async (s) => {
     await s.create();
