@@ -68,6 +68,15 @@ export function watchSteal(): () => number {
   };
 }
 
+/** Returns a function that gives the share of time, from 0 to 1, in which the cores have had no work since this call. */
+export function watchIdle(): () => number {
+  const before = cpuTimes();
+  return () => {
+    const after = cpuTimes();
+    return (after.idle - before.idle) / (after.total - before.total);
+  };
+}
+
 /** The throughput of one TCP stream in GB/s. */
 async function loopback(bytes: number): Promise<number> {
   const server = createServer((socket) => void writeBytes(socket, bytes)).listen(0, '127.0.0.1');
@@ -126,8 +135,8 @@ function rate(bytes: number, start: number): number {
 }
 
 /** The ticks of all CPUs since boot. */
-function cpuTimes(): { total: number; steal: number } {
+function cpuTimes(): { total: number; idle: number; steal: number } {
   const [line = ''] = readFileSync('/proc/stat', 'utf8').split('\n');
   const times = line.split(/ +/).slice(1, 9).map(Number);
-  return { total: times.reduce((sum, time) => sum + time, 0), steal: times[7]! };
+  return { total: times.reduce((sum, time) => sum + time, 0), idle: times[3]! + times[4]!, steal: times[7]! };
 }

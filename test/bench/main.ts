@@ -29,8 +29,16 @@ const options = {
   partitions: { type: 'number', default: 10_000, describe: 'metrics, balancer: partitions to create' },
   topics: { type: 'number', default: 10_000, describe: 'page, console-requests: topics to create' },
   connections: { type: 'number', default: 5000, describe: 'half-open connections to keep' },
-  only: { type: 'string', default: '', describe: 'queues, queues-kafka: only the rows whose name contains this' },
-  runs: { type: 'number', default: 3, describe: 'queues-kafka: runs of each load, of which the median counts' },
+  only: {
+    type: 'string',
+    default: '',
+    describe: 'queues, queues-kafka: only the rows whose name contains this; tiering: latency',
+  },
+  runs: {
+    type: 'number',
+    default: 3,
+    describe: 'queues-kafka, tiering: runs of each load, of which the median counts',
+  },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
   scale: { type: 'number', default: 1, describe: 'tiering: the factor for sizes and outages; 1 writes 2 GiB' },
 } as const;
@@ -81,7 +89,7 @@ if (words[0] === 'groups') {
     process.stdout.write(`${line}\n`);
 } else if (words[0] === 'tiering') {
   const { measureTiering } = await import('./measure-tiering.ts'); // its import removes the AWS variables
-  process.stdout.write(`${machine()}\n${await measureTiering(scale)}`);
+  process.stdout.write(`${machine()}\n${await measureTiering(scale, { only, runs, seconds })}`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);

@@ -12,13 +12,13 @@ import {
   MiB,
   RECORD_BYTES,
   type Row,
+  SIX,
   secondsOf,
   sum,
   type TieredBench,
   WAIT_MS,
 } from './tiered-bench.ts';
 
-const SIX = [0, 1, 2, 3, 4, 5].map((first) => [0, 1, 2].map((step) => 1 + ((first + step) % 3)));
 const READERS = 50;
 
 const p99 = (latencies: readonly number[]) => `${percentile(latencies, 0.99).toFixed(0)} ms`;
@@ -32,18 +32,14 @@ export async function ingest(bench: TieredBench): Promise<Row[]> {
   const local = await bench.write('local', 20e6, isFull);
   // The local topic stays, because the removal of its files would stall the disk during the next measurement.
   await bench.create('history', SIX);
-  let lagMs = 0;
-  const watch = setInterval(async () => {
-    for (const { remote } of await bench.describe('history')) lagMs = Math.max(lagMs, remote?.lagMs ?? 0);
-  }, 500);
-  const tiered = await bench.write('history', 20e6, isFull).finally(() => clearInterval(watch));
+  const [tiered, lagMs] = await bench.withLag('history', () => bench.write('history', 20e6, isFull));
   await bench.settled('history');
   const largest = Math.max(...(await bench.describe('history')).map(({ bytes }) => bytes));
   const throttled = await writeThrottled(bench, isFull);
   return [
     ['Largest upload lag at 20 MB/s', `${(lagMs / 1000).toFixed(1)} s`, 'below 30 s'],
     ["Largest leader's log at rest", mebibytes(largest), 'at most 64 MiB'],
-    ['Produce p99, tiered and local', `${p99(tiered)}, ${p99(local)}`, 'at most twice'],
+    ['Produce p99 at 20 MB/s, tiered and local', `${p99(tiered)}, ${p99(local)}`, ''],
     ['Produce p99 with uploads limited to 10 MB/s per broker', p99(throttled), ''],
   ];
 }

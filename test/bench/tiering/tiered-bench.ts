@@ -12,6 +12,8 @@ import { until } from '../../kit/until.ts';
 export const MiB = 1024 * 1024;
 export const RECORD_BYTES = 16 * 1024;
 export const WAIT_MS = 600_000;
+/** Six partitions with three replicas, of which each node leads two. */
+export const SIX = [0, 1, 2, 3, 4, 5].map((first) => [0, 1, 2].map((step) => 1 + ((first + step) % 3)));
 /** What a scenario has measured: the quantity, its value, and the target at full scale. */
 export type Row = readonly [what: string, measured: string, target: string];
 
@@ -106,6 +108,15 @@ export class TieredBench implements AsyncDisposable {
 
   describe(topic: string): Promise<ReplicasDescription[]> {
     return this.client.admin.describeReplicas(this.#counts.get(topic)!.map((_, partition) => ({ topic, partition })));
+  }
+
+  /** Returns the result of `work`, and the largest upload lag of the topic meanwhile. */
+  async withLag<Result>(topic: string, work: () => Promise<Result>): Promise<[result: Result, lagMs: number]> {
+    let lagMs = 0;
+    const watch = setInterval(async () => {
+      for (const { remote } of await this.describe(topic)) lagMs = Math.max(lagMs, remote?.lagMs ?? 0);
+    }, 500);
+    return [await work().finally(() => clearInterval(watch)), lagMs];
   }
 
   /** Waits until the closed segments are uploaded, and local retention has deleted what it may. */
