@@ -1,5 +1,5 @@
 // This program loads a cluster the way applications do: idempotent producers with acks=all send keyed records of 300 bytes
-// in batches of at most 16 KiB, and one consumer tails the topic and verifies every record. A record that is missing,
+// in batches of at most 16 KiB, and consumers tail the topic and verify every record. A record that is missing,
 // duplicated, changed or out of order ends the program with exit code 1.
 //
 // It prints "running" when the warm-up is over, and then one JSON object for each run. Use -help to list the options.
@@ -7,6 +7,8 @@ package main
 
 import (
 	"bytes"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -14,6 +16,7 @@ import (
 	"os"
 	"runtime"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -21,11 +24,14 @@ import (
 
 var (
 	brokers       = flag.String("brokers", "127.0.0.1:9092", "bootstrap addresses, separated by commas")
+	authority     = flag.String("authority", "", "a PEM file with the CA certificate of the brokers; with it all clients use TLS")
 	topicName     = flag.String("topic", "", "an existing topic; by default the program creates one and deletes it at the end")
 	partitions    = flag.Int("partitions", 12, "partitions of the topic")
 	replicas      = flag.Int("replicas", 1, "replicas of a topic that the program creates")
 	codecName     = flag.String("codec", "none", "none, lz4, snappy, zstd or gzip")
 	producerCount = flag.Int("producers", 1, "producers, each with its own connection")
+	consumerCount = flag.Int("consumers", 1, "consumers, each of which reads all records")
+	hasHeader     = flag.Bool("header", false, "each record has one header")
 	waits         = flag.Bool("wait", false, "each producer waits for the acknowledgement of each record, and does not linger")
 	rate          = flag.Float64("rate", 0, "records per second that all producers offer together; 0 is as fast as possible")
 	idleCount     = flag.Int("idle", 0, "idle consumers, which long-poll an empty topic on their own connections")
@@ -36,7 +42,7 @@ var (
 	printsValues  = flag.Bool("print-values", false, "only print sample values, one per line, for other load programs")
 )
 
-// A result covers one run, from its first record until the consumer has verified its last one.
+// A result covers one run, from its first record until every consumer has verified its last one.
 type result struct {
 	Records          int64   `json:"records"`
 	Seconds          float64 `json:"seconds"`
@@ -52,8 +58,8 @@ type result struct {
 
 func main() {
 	flag.Parse()
-	if flag.NArg() > 0 || *partitions < 1 || *producerCount < 1 || *runSeconds <= 0 || *rate < 0 {
-		fail("expected only options, with -partitions, -producers and -seconds above 0 and -rate at least 0; see -help")
+	if flag.NArg() > 0 || *partitions < 1 || *producerCount < 1 || *consumerCount < 1 || *runSeconds <= 0 || *rate < 0 {
+		fail("expected only options, with -partitions, -producers, -consumers and -seconds above 0 and -rate at least 0; see -help")
 	}
 	if *printsValues {
 		fmt.Printf("%s\n", bytes.Join(templates, []byte("\n")))
@@ -71,24 +77,32 @@ func main() {
 	if topic == "" {
 		topic = topics.create("everyday", *partitions)
 	}
-	tail := startTail(topic, topics.endOffsets(topic, *partitions), *producerCount)
+	tails := make([]*tail, *consumerCount)
+	for index := range tails {
+		tails[index] = startTail(topic, topics.endOffsets(topic, *partitions), *producerCount)
+	}
 	idle := startIdleConsumers(topics, *idleCount)
 	defer idle.close()
 	producers := newProducers(topic, codec)
 
-	measure(producers, tail, idle, *warmSeconds)
+	measure(producers, tails, idle, *warmSeconds)
 	fmt.Println("running")
 	for range *runs {
-		check(json.NewEncoder(os.Stdout).Encode(measure(producers, tail, idle, *runSeconds)), "print the result")
+		check(json.NewEncoder(os.Stdout).Encode(measure(producers, tails, idle, *runSeconds)), "print the result")
 	}
-	tail.finish(topics.endOffsets(topic, *partitions))
+	for _, tail := range tails {
+		tail.finish(topics.endOffsets(topic, *partitions))
+	}
 }
 
-func measure(producers []*producer, tail *tail, idle *idleConsumers, seconds float64) result {
+func measure(producers []*producer, tails []*tail, idle *idleConsumers, seconds float64) result {
 	brokerBefore, clientBefore, fetchesBefore := brokerCPU(*pids), processCPU(os.Getpid()), idle.fetches.Load()
 	begin := now()
 	records := produceAll(producers, time.Duration(seconds*float64(time.Second)))
-	latencies := tail.await(records)
+	latencies := new(histogram)
+	for _, tail := range tails {
+		latencies.merge(tail.await(records))
+	}
 	elapsed := (now() - begin).Seconds()
 	perRecord := func(cpu time.Duration) float64 { return round(cpu.Seconds() * 1e6 / float64(records)) }
 	return result{
@@ -109,10 +123,23 @@ func newClient(options ...kgo.Opt) *kgo.Client {
 		kgo.DisableClientMetrics(),
 		kgo.MetadataMinAge(100 * time.Millisecond),
 	}
+	if *authority != "" {
+		common = append(common, kgo.DialTLSConfig(&tls.Config{RootCAs: trusted()}))
+	}
 	client, err := kgo.NewClient(append(common, options...)...)
 	check(err, "create a client")
 	return client
 }
+
+var trusted = sync.OnceValue(func() *x509.CertPool {
+	pem, err := os.ReadFile(*authority)
+	check(err, "read -authority")
+	pool := x509.NewCertPool()
+	if !pool.AppendCertsFromPEM(pem) {
+		fail("%s contains no certificate", *authority)
+	}
+	return pool
+})
 
 func round(value float64) float64 { return math.Round(value*1000) / 1000 }
 

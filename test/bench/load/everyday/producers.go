@@ -100,7 +100,7 @@ func (p *producer) send(due time.Duration) {
 	key := p.random.IntN(keyCount)
 	partition := int32(key % len(p.sequences))
 	record := spareRecords.Get().(*kgo.Record)
-	*record = kgo.Record{Key: keys[key], Value: record.Value, Partition: partition, Timestamp: started.Add(due)}
+	*record = kgo.Record{Key: keys[key], Value: record.Value, Headers: headers(), Partition: partition, Timestamp: started.Add(due)}
 	fillValue(record.Value, p.id, partition, p.sequences[partition], due)
 	p.sequences[partition]++
 	if *waits {

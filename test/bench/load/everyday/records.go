@@ -4,7 +4,10 @@ import (
 	"bytes"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"time"
+
+	"github.com/twmb/franz-go/pkg/kgo"
 )
 
 const (
@@ -25,6 +28,8 @@ var (
 	sequenceField = field{31, 39}
 	// The time when the record was due, in microseconds since the program started.
 	dueField = field{48, 58}
+
+	traceHeader = []kgo.RecordHeader{{Key: "trace-id", Value: []byte("5f0c9a7e31d24b68")}}
 
 	keys      = newKeys()
 	templates = newTemplates()
@@ -82,4 +87,17 @@ func fillValue(value []byte, producer int, partition int32, sequence uint64, due
 
 func hasBody(value []byte, partition int32, sequence uint64) bool {
 	return bytes.Equal(value[len(header):], templateOf(partition, sequence)[len(header):])
+}
+
+func headers() []kgo.RecordHeader {
+	if *hasHeader {
+		return traceHeader
+	}
+	return nil
+}
+
+func hasHeaders(record *kgo.Record) bool {
+	return slices.EqualFunc(record.Headers, headers(), func(a, b kgo.RecordHeader) bool {
+		return a.Key == b.Key && bytes.Equal(a.Value, b.Value)
+	})
 }

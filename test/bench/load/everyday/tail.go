@@ -16,7 +16,7 @@ const (
 	fetchMaxWait = 500 * time.Millisecond
 )
 
-// A tail is the consumer that verifies every record.
+// A tail is a consumer that verifies every record.
 type tail struct {
 	client *kgo.Client
 	mutex  sync.Mutex
@@ -70,8 +70,8 @@ func (t *tail) verify(record *kgo.Record, at time.Duration) {
 		fail("partition %d, offset %d: expected record %d of producer %d, but received record %d",
 			partition, record.Offset, sequences[producer], producer, sequence)
 	}
-	if !hasBody(value, partition, sequence) {
-		fail("partition %d, offset %d: the value has changed", partition, record.Offset)
+	if !hasBody(value, partition, sequence) || !hasHeaders(record) {
+		fail("partition %d, offset %d: the record has changed", partition, record.Offset)
 	}
 	sequences[producer]++
 	t.offsets[partition] = record.Offset + 1
@@ -120,6 +120,13 @@ type histogram struct {
 func (h *histogram) add(latency time.Duration) {
 	h.buckets[math.Float32bits(float32(max(latency.Microseconds(), 1)))>>16]++
 	h.count++
+}
+
+func (h *histogram) merge(other *histogram) {
+	for bucket, count := range other.buckets {
+		h.buckets[bucket] += count
+	}
+	h.count += other.count
 }
 
 func (h *histogram) quantileMs(quantile float64) float64 {
