@@ -9,6 +9,7 @@ import { spread } from '../kit/statistics.ts';
 import { Load } from './load/load.ts';
 import { measureThroughput, type Throughput } from './measure.ts';
 import { table } from './report.ts';
+import { tlsSettings } from './systems/tls-settings.ts';
 
 const WARM_UPS = 4;
 const RUNS = 5;
@@ -28,14 +29,7 @@ export async function measureTls(seconds: number): Promise<string> {
   const systems = new Map<string, System>();
   try {
     const authority = makeAuthority(directory);
-    const tls = {
-      'listener.security.protocol.map': 'PLAINTEXT:SSL,CONTROLLER:PLAINTEXT',
-      'ssl.keystore.type': 'PEM',
-      'ssl.keystore.location': authority.issue({ name: 'node' }).keystore,
-      'inter.broker.listener.name': 'PLAINTEXT',
-      'ssl.truststore.type': 'PEM',
-      'ssl.truststore.location': authority.file,
-    };
+    const tls = tlsSettings(authority);
     const trusting = (system: System): System => Object.assign(system, { authority: authority.file });
     systems.set('Moldau, TLS', trusting(await startMoldau(1, 'page-cache', tls)));
     systems.set('Kafka, TLS', trusting(await startKafkaCluster(1, { ...QUICK_DELETION, ...tls })));

@@ -12,14 +12,24 @@ import { cachedFolder, install } from '../../kit/installation.ts';
 export interface EverydayLoad {
   readonly partitions: number;
   readonly codec: 'none' | 'lz4' | 'snappy' | 'zstd' | 'gzip';
+  readonly batch?: number;
+  readonly services?: number;
   readonly producers?: number;
+  readonly consumers?: number;
+  readonly header?: true;
+  readonly commit?: true;
+  readonly transactions?: true;
+  readonly 'short-lived'?: true;
   readonly wait?: true;
   readonly rate?: number;
   readonly idle?: number;
 }
 
 export interface EverydayRuns extends EverydayLoad {
+  /** The names of the topics, separated by commas. */
   readonly topic: string;
+  /** A command that runs the program. */
+  readonly prefix?: readonly string[];
   readonly warm: number;
   readonly seconds: number;
   readonly runs: number;
@@ -55,13 +65,16 @@ export async function everydayProgram(): Promise<string> {
  * called when the first run begins, and whenever a run ends.
  */
 export async function runEveryday(
-  { bootstrap, pids }: Pick<System, 'bootstrap' | 'pids'>,
-  runs: EverydayRuns,
+  { bootstrap, pids, authority = '' }: Pick<System, 'bootstrap' | 'pids' | 'authority'>,
+  { prefix = [], ...runs }: EverydayRuns,
   atBoundary: () => void = () => {},
 ): Promise<EverydayResult[]> {
-  const options = Object.entries({ brokers: bootstrap, pids, ...runs }).map(([name, value]) => `-${name}=${value}`);
+  const options = Object.entries({ brokers: bootstrap, pids, authority, ...runs }).map(
+    ([name, value]) => `-${name}=${value}`,
+  );
   const timeout = Math.ceil(1000 * (runs.warm + runs.runs * runs.seconds)) + GRACE_MS;
-  const child = spawn(await everydayProgram(), options, { timeout, killSignal: 'SIGKILL' });
+  const [command, ...words] = [...prefix, await everydayProgram(), ...options];
+  const child = spawn(command!, words, { timeout, killSignal: 'SIGKILL' });
   const kill = () => child.kill('SIGKILL');
   process.once('exit', kill); // in case a signal ends the command during a run
   const results: EverydayResult[] = [];

@@ -1,17 +1,22 @@
-// Compares this checkout with another checkout of Moldau, to show what a change costs or gains.
+// Compares this checkout with another checkout of Moldau, or with other flags of Node, to show what a change costs or gains.
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { runProgram } from '../../kit/run-program.ts';
+import { root } from '../../kit/package/tarballs.ts';
+import { installMoldau } from '../systems/installed-moldau.ts';
 import type { Baseline } from './cluster-pool.ts';
 import type { PeerWorkload } from './workload.ts';
 
-/** Bundles the other checkout's node, as `npm run bench:peers` does for this one. */
-export async function prepareBaseline(path: string): Promise<Baseline> {
-  const checkout = resolve(process.env.INIT_CWD ?? '', path); // npm runs scripts in the root, not where it was called
+/** Installs the package of the checkout at `path`, or else of this one. `flags` are separated by spaces. */
+export async function prepareBaseline(path: string | undefined, flags: string | undefined): Promise<Baseline> {
+  // npm runs scripts in the root, not where it was called.
+  const checkout = path === undefined ? root : resolve(process.env.INIT_CWD ?? '', path);
   if (!existsSync(join(checkout, 'node_modules/.bin/moldau')))
     throw new Error('it is not an installed checkout of Moldau; run `node scripts/bootstrap.js node -v` in one');
-  await runProgram(process.execPath, ['scripts/bundle.ts'], { cwd: checkout });
-  return { name: `Moldau in ${basename(checkout)}`, checkout };
+  await installMoldau(checkout);
+  const nodeFlags = flags?.split(' ').filter((flag) => flag !== '');
+  const where = path === undefined ? '' : ` in ${basename(checkout)}`;
+  const how = nodeFlags === undefined ? '' : ` with ${nodeFlags.length === 0 ? 'no' : 'other'} flags`;
+  return { name: `Moldau${where}${how}`, checkout, nodeFlags };
 }
 
 /** Gives the workload its own id, and replaces its bounds: no published result may get worse by more than its spread. */

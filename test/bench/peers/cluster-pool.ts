@@ -1,7 +1,14 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { type Authority, makeAuthority } from '../../kit/certificates.ts';
 import { startKafkaCluster } from '../../kit/clusters/apache-kafka.ts';
-import { startMoldau } from '../../kit/clusters/start-moldau.ts';
-import { QUICK_DELETION, type Settings, type System } from '../../kit/clusters/system.ts';
+import { PARTITIONS, QUICK_DELETION, type Settings, type System } from '../../kit/clusters/system.ts';
+import { onOwnCore } from '../systems/cores.ts';
+import { startInstalled } from '../systems/installed-moldau.ts';
 import { SlowFlush } from '../systems/slow-flush.ts';
+import { startBareServer } from '../systems/start-bare-server.ts';
+import { tlsSettings } from '../systems/tls-settings.ts';
 import { MOLDAU } from './compare-peers.ts';
 
 /** A cluster whose flushes can be slowed down. */
@@ -14,23 +21,36 @@ export interface Cluster {
 
 export const KAFKAS = { default: 'Kafka', tuned: 'Kafka, tuned' } as const;
 
-/** Another checkout of Moldau, which takes Kafka's place as the rival. */
+export const BARE_SERVER = 'Bare Node server';
+
+/** Another checkout of Moldau, or Moldau with other flags of Node, which takes Kafka's place as the rival. */
 export interface Baseline {
   readonly name: string;
   readonly checkout: string;
+  readonly nodeFlags?: readonly string[] | undefined;
 }
+
+/** How a cluster differs from the usual one of its system. A pinned node has one core to itself. */
+export type Trait = 'fsync' | 'tls' | 'pinned';
 
 export function isKafka(name: string): boolean {
   return Object.values<string>(KAFKAS).includes(name);
 }
 
-/** Moldau's clusters acknowledge from the page cache. This names the one with the default durability instead. */
-export function durable(name: string): string {
-  return `${name}${FSYNC}`;
+/** Returns the name of the cluster that has one more trait. */
+export function withTrait(name: string, trait: Trait): string {
+  return `${name}${TRAIT_SEPARATOR}${trait}`;
 }
 
-const FSYNC = ', fsync';
-const COMMON = { 'group.initial.rebalance.delay.ms': 0 } as const;
+/** Moldau's clusters acknowledge from the page cache. This names the one with the default durability instead. */
+export function durable(name: string): string {
+  return withTrait(name, 'fsync');
+}
+
+const TRAIT_SEPARATOR = ' | ';
+const COMMON = { 'group.initial.rebalance.delay.ms': 0, 'num.partitions': PARTITIONS } as const;
+/** With its defaults, a single Kafka broker cannot create its transaction log. */
+const SINGLE_KAFKA = { 'transaction.state.log.replication.factor': 1, 'transaction.state.log.min.isr': 1 } as const;
 
 /** Kafka settings for few cores and little memory, with socket buffers that the kernel sizes and Moldau's timeouts. */
 const TUNED = {
@@ -59,6 +79,8 @@ export class ClusterPool {
   /** Starts and stops in progress. */
   readonly #changes = new Set<Promise<unknown>>();
   #closed = false;
+  /** The directory of the certificates of all TLS clusters. */
+  #certificates: string | undefined;
 
   /** Clusters take ports from `port` to 202 above it, or free ones if it is 0. */
   constructor(port: number, baseline?: Baseline) {
@@ -113,6 +135,7 @@ export class ClusterPool {
     await Promise.allSettled(this.#changes);
     await this.clear();
     await Promise.allSettled(this.#changes);
+    if (this.#certificates !== undefined) rmSync(this.#certificates, { recursive: true, force: true });
   }
 
   #track<Change>(change: Promise<Change>): Promise<Change> {
@@ -132,17 +155,29 @@ export class ClusterPool {
     return cluster;
   }
 
-  #launch(name: string, nodes: number, settings: Settings, { env }: SlowFlush): Promise<System> {
-    const launch = (portsAbove: number) => ({ env, port: this.#port && this.#port + portsAbove });
-    const kafkaSettings = { ...QUICK_DELETION, ...settings };
-    if (name === KAFKAS.default) return startKafkaCluster(nodes, kafkaSettings, launch(10));
-    if (name === KAFKAS.tuned) {
-      const heap = nodes === 1 ? {} : { heapMB: TUNED_HEAP_MB };
-      return startKafkaCluster(nodes, { ...TUNED, ...kafkaSettings }, { ...launch(20), ...heap });
-    }
-    const [durability, above] = name.endsWith(FSYNC) ? (['fsync', 5] as const) : (['page-cache', 0] as const);
-    const isOurs = [MOLDAU, durable(MOLDAU)].includes(name);
-    const where = isOurs ? launch(above) : { ...launch(10 + above), checkout: this.baseline!.checkout };
-    return startMoldau(nodes, durability, settings, where);
+  async #launch(cluster: string, nodes: number, given: Settings, { env }: SlowFlush): Promise<System> {
+    const [name, ...traits] = cluster.split(TRAIT_SEPARATOR) as [string, ...Trait[]];
+    const authority = traits.includes('tls') ? this.#makeAuthority() : undefined;
+    const settings = { ...(authority && tlsSettings(authority)), ...given };
+    const prefix = traits.includes('pinned') ? onOwnCore('broker') : [];
+    const launch = (portsAbove: number) => ({ env, prefix, port: this.#port && this.#port + portsAbove });
+    const start = () => {
+      const kafkaSettings = { ...QUICK_DELETION, ...(nodes === 1 && SINGLE_KAFKA), ...settings };
+      if (name === KAFKAS.default) return startKafkaCluster(nodes, kafkaSettings, launch(10));
+      if (name === KAFKAS.tuned) {
+        const heap = nodes === 1 ? {} : { heapMB: TUNED_HEAP_MB };
+        return startKafkaCluster(nodes, { ...TUNED, ...kafkaSettings }, { ...launch(20), ...heap });
+      }
+      if (name === BARE_SERVER) return startBareServer(launch(30));
+      const [durability, above] = traits.includes('fsync') ? [{}, 5] : [{ 'log.durability': 'page-cache' }, 0];
+      const where = name === MOLDAU ? launch(above) : { ...launch(10 + above), ...this.baseline };
+      return startInstalled(nodes, { ...durability, ...settings }, where);
+    };
+    return Object.assign(await start(), authority && { authority: authority.file });
+  }
+
+  #makeAuthority(): Authority {
+    this.#certificates ??= mkdtempSync(join(tmpdir(), 'moldau-bench-'));
+    return makeAuthority(mkdtempSync(join(this.#certificates, 'cluster-')));
   }
 }

@@ -3,7 +3,7 @@
 import type { System } from '../../kit/clusters/system.ts';
 import { Load } from '../load/load.ts';
 import { Admin } from '../systems/admin.ts';
-import { type Cluster, type ClusterPool, durable, isKafka, KAFKAS } from './cluster-pool.ts';
+import { BARE_SERVER, type Cluster, type ClusterPool, durable, isKafka, KAFKAS, withTrait } from './cluster-pool.ts';
 import { comparePeers, type Measurements, MOLDAU, type Outcome } from './compare-peers.ts';
 import { LastingTopics } from './lasting-topics.ts';
 import type { Metric } from './row.ts';
@@ -47,16 +47,22 @@ export interface Lineup {
   cluster(name: string): string;
 }
 
+const onlyTuned: Lineup['rivals'] = (planned) => (planned.includes(KAFKAS.tuned) ? [KAFKAS.tuned] : planned);
+const withDefaults: Lineup['cluster'] = (name) => (isKafka(name) ? name : durable(name));
+
 export const LINEUPS = {
   /** Both systems acknowledge from the page cache, and each metric is compared with the better Kafka. */
   best: { rivals: (planned) => planned, cluster: (name) => name },
   /** The same with only the tuned Kafka, unless the plan excludes it. */
-  tuned: { rivals: (planned) => (planned.includes(KAFKAS.tuned) ? [KAFKAS.tuned] : planned), cluster: (name) => name },
-  /** Both systems have their default settings, so Moldau flushes before it acknowledges and Kafka does not. */
-  defaults: {
-    rivals: (planned) => (planned.some(isKafka) ? [KAFKAS.default] : planned),
-    cluster: (name) => (isKafka(name) ? name : durable(name)),
-  },
+  tuned: { rivals: onlyTuned, cluster: (name) => name },
+  /** Moldau has its default settings, so it flushes before it acknowledges. The tuned Kafka does not. */
+  defaults: { rivals: onlyTuned, cluster: withDefaults },
+  /** The same over TLS. */
+  tls: { rivals: onlyTuned, cluster: (name) => withTrait(withDefaults(name), 'tls') },
+  /** The same in plaintext, with each node on one core. */
+  pinned: { rivals: onlyTuned, cluster: (name) => withTrait(withDefaults(name), 'pinned') },
+  /** Moldau has its default settings, and the bare server takes Kafka's place. */
+  bare: { rivals: (planned) => (planned.some(isKafka) ? [BARE_SERVER] : planned), cluster: withDefaults },
 } as const satisfies Record<string, Lineup>;
 
 /** A long warm-up of the clients is split into this many runs, so that the fetch path warms up too. */

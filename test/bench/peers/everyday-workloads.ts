@@ -1,8 +1,8 @@
 // The workloads that resemble typical applications, and Moldau's bounds in each. All run on one node.
 import type { EverydayLoad } from '../load/everyday-load.ts';
 import { RATE_KEPT_MIN } from './compare-peers.ts';
-import { LINEUPS, onWarmClusters, type WarmUp } from './comparisons.ts';
-import { againstFewPartitions, everyday, FEW_PARTITIONS, kafkaTools } from './everyday.ts';
+import { LINEUPS, type Lineup, onWarmClusters, type WarmUp } from './comparisons.ts';
+import { againstFewPartitions, everyday, FEW_PARTITIONS, fullSpeedThenPaced, kafkaTools, PACED } from './everyday.ts';
 import type { Metric } from './row.ts';
 import { less, more, type PeerWorkload, PUBLISHED, type Ratios, SAME_CHECKS, WARM } from './workload.ts';
 
@@ -14,12 +14,14 @@ interface NamedLoad {
 }
 
 const RATE = 20_000;
-const KEEPS_RATE: Metric = { ...more('throughput', 'records/s'), least: { above: (RATE * RATE_KEPT_MIN) / 100 } };
+const SERVICES_RATE = 1500;
+const PEAK_MEMORY: Metric = { ...less('peak memory', 'MB'), least: { alwaysBelow: 450 } };
 
 const NOTES = {
   defaults: 'Moldau flushes each record to disk before it acknowledges it. Kafka acknowledges from the page cache.',
   tools:
     "Kafka's tools start a new JVM for each run, which limits both rates. They count the records, but do not compare them.",
+  bare: 'The bare server validates nothing, and serves only consumers at the log end.',
   device: 'Only Moldau runs, with its default durability. The device counts the requests of the whole machine.',
   slowDisk: 'Only Moldau runs, with its default durability. A preloaded library adds 5 ms to each flush.',
 } as const;
@@ -40,14 +42,22 @@ const IDLE: NamedLoad = {
   load: { partitions: FEW_PARTITIONS, codec: 'lz4', rate: RATE, idle: 1000 },
 };
 
+const THREE_CONSUMERS: NamedLoad = {
+  name: 'three-consumers',
+  what: 'full speed, three consumers',
+  load: { partitions: FEW_PARTITIONS, codec: 'none', header: true, consumers: 3 },
+};
+/** The loads that also run on pinned cores, and against the bare server. */
+const FLAT_OUT = [THREE_CONSUMERS, smallBatches('lz4'), WAITING];
+
 /** Both systems acknowledge from the page cache. */
 export const EVERYDAY: readonly PeerWorkload[] = [
   fromPageCache(WAITING, WARM.first, flatOutMetrics([0.9, 0.6], [1])),
   ...(['none', 'lz4', 'snappy', 'zstd', 'gzip'] as const).map((codec) =>
     fromPageCache(smallBatches(codec), WARM.alike, flatOutMetrics([1, 0.7], [1])),
   ),
-  fromPageCache(PARTITIONS, WARM.different, fixedRateMetrics([0.9, 0.5], [1])),
-  fromPageCache(IDLE, WARM.alike, fixedRateMetrics(PUBLISHED, PUBLISHED)),
+  fromPageCache(PARTITIONS, WARM.different, fixedRateMetrics(RATE, [0.9, 0.5], [1])),
+  fromPageCache(IDLE, WARM.alike, fixedRateMetrics(RATE, PUBLISHED, PUBLISHED)),
 ];
 
 /** A cross-check of two everyday workloads with another client and another method. */
@@ -55,28 +65,76 @@ export const KAFKA_TOOLS: readonly PeerWorkload[] = (['none', 'lz4'] as const).m
   id: `kafka-tools-${smallBatches(codec).name}`,
   what: `Kafka's perf tests, ${smallBatches(codec).name}`,
   metrics: [
-    less('CPU per record', 'µs', PUBLISHED),
+    less('CPU per record', 'µs', [0.9, 0.7]),
     more('produce', 'records/s', PUBLISHED),
     more('consume', 'records/s', PUBLISHED),
+    PEAK_MEMORY,
   ],
   notes: [SAME_CHECKS, NOTES.tools],
   compare: onWarmClusters(1, WARM.alike, kafkaTools(codec), LINEUPS.tuned),
 }));
 
-/** Both systems have their default settings. */
+/** Moldau has its default settings, here and in all the workloads below. */
 export const DEFAULTS: readonly PeerWorkload[] = [
-  withDefaults(WAITING, WARM.first, flatOutMetrics(PUBLISHED, PUBLISHED)),
-  withDefaults(smallBatches('lz4'), WARM.alike, flatOutMetrics(PUBLISHED, PUBLISHED)),
-  withDefaults(PARTITIONS, WARM.different, fixedRateMetrics(PUBLISHED, PUBLISHED)),
+  withDefaults('defaults', WAITING, WARM.first, flatOutMetrics([0.9, 0.6], [1])),
+  withDefaults('defaults', smallBatches('lz4'), WARM.alike, flatOutMetrics([0.9, 0.6], [1])),
+  withDefaults('defaults', PARTITIONS, WARM.different, fixedRateMetrics(RATE, [0.7, 0.5], [1], p50(25))),
 ];
+
+/** Large compressed batches make the most garbage, so this workload shows the effect of the V8 flags. */
+export const LARGE_COMPRESSED: PeerWorkload = {
+  ...withDefaults(
+    'compressed',
+    { name: 'large-batches', what: '1 MB batches, lz4', load: { partitions: 3, codec: 'lz4', batch: 1_000_000 } },
+    WARM.alike,
+    flatOutMetrics(PUBLISHED, PUBLISHED),
+  ),
+  onRequest: true,
+};
+
+/** The loads of a fleet of services. TLS comes last, because it needs new clusters. */
+export const SERVICES: readonly PeerWorkload[] = [
+  busyTopic(THREE_CONSUMERS, LINEUPS.defaults),
+  manyServices('groups', '40 committing groups', { services: 40, commit: true }),
+  manyServices('transactions', '8 transactional loops', { services: 8, transactions: true }),
+  withDefaults(
+    'services',
+    {
+      name: 'short-lived',
+      what: 'short-lived clients',
+      load: { partitions: FEW_PARTITIONS, codec: 'none', header: true, producers: 4, 'short-lived': true },
+    },
+    WARM.first,
+    flatOutMetrics([0.8, 0.5], PUBLISHED),
+  ),
+  busyTopic({ ...THREE_CONSUMERS, name: 'tls', what: `${THREE_CONSUMERS.what}, TLS` }, LINEUPS.tls),
+];
+
+/** The node has one core, and the load has another. */
+export const PINNED: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load }) => ({
+  id: `pinned-${name}`,
+  what: `Defaults, pinned, ${what}`,
+  metrics: flatOutMetrics(PUBLISHED, PUBLISHED),
+  notes: [NOTES.defaults],
+  compare: onWarmClusters(1, WARM.different, everyday(load, { pinned: true }), LINEUPS.pinned),
+}));
+
+/** The distance to a server that only receives, writes, flushes and sends the same bytes. */
+export const BARE: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load }) => ({
+  id: `bare-${name}`,
+  what: `Defaults against the floor, ${what}`,
+  metrics: [less('CPU per record', 'µs', PUBLISHED), more('throughput', 'records/s', PUBLISHED)],
+  notes: [NOTES.bare],
+  compare: onWarmClusters(1, WARM.different, everyday(load), LINEUPS.bare),
+}));
 
 /** What the default durability costs with many partitions. The first workload counts for `flushSeconds`. */
 export function durabilityWorkloads(flushSeconds: number): PeerWorkload[] {
   const latency = (p50Below: number): Metric[] => [
-    { ...less('end-to-end p50', 'ms'), least: { below: p50Below } },
+    p50(p50Below),
     less('end-to-end p99', 'ms'),
     less('CPU per record', 'µs'),
-    KEEPS_RATE,
+    keepsRate(RATE),
   ];
   return [
     {
@@ -111,25 +169,61 @@ function fromPageCache({ name, what, load }: NamedLoad, warmUp: WarmUp, metrics:
   return { id: `everyday-${name}`, what, metrics, notes: [SAME_CHECKS], compare };
 }
 
-function withDefaults({ name, what, load }: NamedLoad, warmUp: WarmUp, metrics: Metric[]): PeerWorkload {
+function withDefaults(
+  family: string,
+  { name, what, load }: NamedLoad,
+  warmUp: WarmUp,
+  metrics: Metric[],
+): PeerWorkload {
   const compare = onWarmClusters(1, warmUp, everyday(load), LINEUPS.defaults);
-  return { id: `defaults-${name}`, what: `Defaults, ${what}`, metrics, notes: [NOTES.defaults], compare };
+  return { id: `${family}-${name}`, what: `Defaults, ${what}`, metrics, notes: [NOTES.defaults], compare };
+}
+
+function busyTopic(named: NamedLoad, lineup: Lineup): PeerWorkload {
+  const metrics = [
+    less('CPU per record', 'µs', [0.8, 0.6]),
+    more('throughput', 'records/s', [1]),
+    less('end-to-end p50', 'ms'),
+    less('end-to-end p99', 'ms'),
+    less('client CPU per record', 'µs'),
+    more(`throughput${PACED}`, 'records/s'),
+    less(`CPU per record${PACED}`, 'µs'),
+    less(`end-to-end p50${PACED}`, 'ms'),
+    less(`end-to-end p99${PACED}`, 'ms', [1]),
+    PEAK_MEMORY,
+  ];
+  const compare = fullSpeedThenPaced(named.load, WARM.different, lineup);
+  return { ...withDefaults('services', named, WARM.different, metrics), compare };
+}
+
+function manyServices(name: string, what: string, each: Partial<EverydayLoad>): PeerWorkload {
+  const load: EverydayLoad = { partitions: 6, codec: 'none', header: true, rate: SERVICES_RATE, ...each };
+  return withDefaults('services', { name, what, load }, WARM.first, fixedRateMetrics(SERVICES_RATE, [0.5, 0.4], [1]));
 }
 
 function flatOutMetrics(cpu: Ratios, throughput: Ratios): Metric[] {
   return metricsWith(cpu, more('throughput', 'records/s', throughput), PUBLISHED);
 }
 
-function fixedRateMetrics(cpu: Ratios, p99: Ratios): Metric[] {
-  return metricsWith(cpu, KEEPS_RATE, p99);
+function fixedRateMetrics(rate: number, cpu: Ratios, p99: Ratios, median?: Metric): Metric[] {
+  return metricsWith(cpu, keepsRate(rate), p99, median);
 }
 
-function metricsWith(cpu: Ratios, throughput: Metric, p99: Ratios): Metric[] {
+function metricsWith(cpu: Ratios, throughput: Metric, p99: Ratios, median = less('end-to-end p50', 'ms')): Metric[] {
   return [
     less('CPU per record', 'µs', cpu),
     throughput,
-    less('end-to-end p50', 'ms'),
+    median,
     less('end-to-end p99', 'ms', p99),
     less('client CPU per record', 'µs'),
+    PEAK_MEMORY,
   ];
+}
+
+function keepsRate(rate: number): Metric {
+  return { ...more('throughput', 'records/s'), least: { above: (rate * RATE_KEPT_MIN) / 100 } };
+}
+
+function p50(belowMs: number): Metric {
+  return { ...less('end-to-end p50', 'ms'), least: { below: belowMs } };
 }

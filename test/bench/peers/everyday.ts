@@ -1,24 +1,30 @@
 // Measurements of one node under the load of typical applications.
 
-import { usageOf } from '../../kit/clusters/node-usage.ts';
+import { takePeakBytes, usageOf } from '../../kit/clusters/node-usage.ts';
 import type { System } from '../../kit/clusters/system.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { type EverydayLoad, type EverydayResult, runEveryday } from '../load/everyday-load.ts';
 import { consumerPerfTest, producerPerfTest } from '../load/kafka-tools.ts';
 import { withTopic } from '../measure.ts';
 import { touchMemory } from '../page-cache.ts';
+import { onOwnCore } from '../systems/cores.ts';
 import { watchDevice } from '../systems/device-counters.ts';
 import type { SlowFlush } from '../systems/slow-flush.ts';
 import { durable } from './cluster-pool.ts';
-import { type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
-import type { Comparison, Measure } from './comparisons.ts';
+import { compareWithBest, type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
+import { type Comparison, type Lineup, type Measure, onWarmClusters, type WarmUp } from './comparisons.ts';
 import { LastingTopics } from './lasting-topics.ts';
+import { more, WARM } from './workload.ts';
 
 export const FEW_PARTITIONS = 12;
+const PACED_PERCENT = 70;
+export const PACED = ` at ${PACED_PERCENT} %`;
 
 const VALUE_BYTES = 300;
 /** The load runs this long before each run counts, so that its connections and buffers exist. */
 const RAMP_SECONDS = 0.5;
+/** Up to this many records a second, all runs share their topics. */
+const LASTING_RATE_MAX = 20_000;
 /** About the most that a node stores per second of a run. */
 const TOUCHED_BYTES = 300e6;
 /** Each idle consumer fetches twice a second. Fewer than this many fetches mean that the consumers stalled. */
@@ -27,7 +33,8 @@ const IDLE_FETCHES_MIN = 1.5;
 const TOOL_RECORDS = 150_000;
 const DURABLE_WARM_SECONDS = 5;
 
-export function everyday(load: EverydayLoad): Measure {
+/** With `pinned`, the load runs on the core that a pinned node does not use. */
+export function everyday(load: EverydayLoad, { pinned = false } = {}): Measure {
   return async ({ system, topics, seconds, warmsUp }) => {
     const run = async (topic: string) => {
       const [result] = await runEveryday(system, {
@@ -36,16 +43,44 @@ export function everyday(load: EverydayLoad): Measure {
         seconds,
         runs: 1,
         warm: warmsUp ? 0 : RAMP_SECONDS,
+        prefix: pinned ? onOwnCore('client') : [],
       });
       const fetches = result!.idleFetchesPerSecond ?? 0;
       if (!warmsUp && fetches < IDLE_FETCHES_MIN * (load.idle ?? 0))
         throw new Error(`${load.idle} idle consumers completed only ${fetches} fetches a second`);
-      return measurementsOf(result!, load);
+      return { ...measurementsOf(result!, load), ...peakMemory(system, warmsUp) };
     };
-    if (load.rate !== undefined || load.wait) return await run(await topics.with(load.partitions));
-    // A run at full speed writes so much that its topic is deleted before the kernel writes it back.
+    if (load.wait || load['short-lived'] || (load.rate !== undefined && load.rate <= LASTING_RATE_MAX))
+      return await run(await topics.with(load.partitions, (load.services ?? 1) * (load.transactions ? 2 : 1)));
+    // A faster run writes so much that its topic is deleted before the kernel writes it back.
     if (!warmsUp) touchMemory(TOUCHED_BYTES * seconds);
     return await withTopic(system, { bytes: VALUE_BYTES, partitions: load.partitions }, ({ topic }) => run(topic));
+  };
+}
+
+/**
+ * Runs the load at full speed, and then at a part of the rival's median throughput. Only the second runs show the
+ * latency of the systems rather than the producer's queue. Their results have `PACED` after the name of the metric.
+ */
+export function fullSpeedThenPaced(load: EverydayLoad, warmUp: WarmUp, lineup: Lineup): Comparison {
+  return async (pool, plan, metrics) => {
+    const full = await onWarmClusters(1, warmUp, everyday(load), lineup)(pool, plan, metrics);
+    const reached = compareWithBest(more('throughput', 'records/s'), full).kafka.median;
+    const measure = everyday({ ...load, rate: Math.ceil((reached * PACED_PERCENT) / 100) });
+    const paced = await onWarmClusters(1, WARM.alike, measure, lineup)(pool, plan, metrics);
+    const merged = (first: readonly Measurements[], second: readonly Measurements[]) =>
+      second.map((later, run) => ({
+        ...later, // includes the part of the rate that was kept
+        ...Object.fromEntries(Object.entries(later).map(([name, value]) => [`${name}${PACED}`, value])),
+        ...first[run],
+        'peak memory': Math.max(later['peak memory']!, first[run]!['peak memory']!),
+      }));
+    return {
+      ...full,
+      moldau: merged(full.moldau, paced.moldau),
+      rivals: new Map([...paced.rivals].map(([name, runs]) => [name, merged(full.rivals.get(name)!, runs)])),
+      notes: [...new Set([...full.notes, ...paced.notes])],
+    };
   };
 }
 
@@ -58,7 +93,8 @@ export function kafkaTools(codec: EverydayLoad['codec']): Measure {
       const before = usageOf(system).cpuSeconds;
       const produce = await producerPerfTest(stream, records, codec);
       const consume = await consumerPerfTest(stream, records);
-      return { 'CPU per record': (1e6 * (usageOf(system).cpuSeconds - before)) / records, produce, consume };
+      const cpu = (1e6 * (usageOf(system).cpuSeconds - before)) / records;
+      return { 'CPU per record': cpu, produce, consume, ...peakMemory(system, warmsUp) };
     });
 }
 
@@ -102,6 +138,11 @@ export function againstFewPartitions(load: EverydayLoad, { delayMs, seconds }: D
     const rivals = new Map([[`Moldau with ${FEW_PARTITIONS} partitions`, await alone(FEW_PARTITIONS)]]);
     return { moldau: await alone(load.partitions), rivals, notes: [] };
   };
+}
+
+/** The peak of the first run includes the warm-up. */
+function peakMemory(system: System, warmsUp: boolean): Measurements {
+  return warmsUp ? {} : { 'peak memory': takePeakBytes(system) / 1e6 };
 }
 
 function perSecond(before: Measurements, after: Measurements, seconds: number): Measurements {

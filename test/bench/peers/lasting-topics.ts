@@ -1,3 +1,4 @@
+import { getOrCreate } from '@moldau/core';
 import type { System } from '../../kit/clusters/system.ts';
 import { DELETION } from '../measure.ts';
 import { Admin } from '../systems/admin.ts';
@@ -8,24 +9,25 @@ let created = 0;
 export class LastingTopics {
   readonly #admin: Admin;
   /** The names of the topics, by their partition count. */
-  readonly #names = new Map<number, string>();
+  readonly #names = new Map<number, string[]>();
 
   constructor(system: System) {
     this.#admin = new Admin(system);
   }
 
-  /** Returns the name of the topic with this many partitions, and creates it on first use. */
-  async with(partitions: number): Promise<string> {
-    if (!this.#names.has(partitions)) {
+  /** Returns the names of `count` topics with this many partitions, separated by commas. Creates them on first use. */
+  async with(partitions: number, count = 1): Promise<string> {
+    const names = getOrCreate(this.#names, partitions, () => []);
+    while (names.length < count) {
       const name = `lasting${++created}`;
       await this.#admin.createTopic({ name, partitions }, DELETION);
-      this.#names.set(partitions, name);
+      names.push(name);
     }
-    return this.#names.get(partitions)!;
+    return names.slice(0, count).join();
   }
 
   async delete(): Promise<void> {
-    for (const name of this.#names.values()) await this.#admin.deleteTopic(name);
+    for (const name of [...this.#names.values()].flat()) await this.#admin.deleteTopic(name);
     this.#names.clear();
   }
 }

@@ -6,6 +6,7 @@ import { java } from '../../kit/clients/java.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
 import { calibrate, machine, watchSteal } from '../calibration.ts';
 import { calibrationLine } from '../report.ts';
+import { installMoldau } from '../systems/installed-moldau.ts';
 import { againstBaseline, prepareBaseline } from './baseline.ts';
 import { type Baseline, ClusterPool, KAFKAS } from './cluster-pool.ts';
 import { compareWithBest, overloadNotes } from './compare-peers.ts';
@@ -36,6 +37,10 @@ const options = commandLine(
       describe: 'most further seconds per workload while Kafka gets faster (twice --warm)',
     },
     baseline: { type: 'string', describe: 'compare with the Moldau in this checkout instead of Kafka' },
+    'baseline-flags': {
+      type: 'string',
+      describe: 'compare with a node that has exactly these flags of Node instead of Kafka; an empty value means none',
+    },
     'flush-seconds': { type: 'number', default: 60, describe: 'length of a run of durable-flushes' },
     kafka: { choices: ['both', 'default', 'tuned'], default: 'both', describe: 'the settings of Apache Kafka' },
     partitions: { type: 'number', default: 10_000, describe: 'number of partitions in many-partitions' },
@@ -107,9 +112,9 @@ function plan(): Plan {
 }
 
 async function baseline(): Promise<Baseline | undefined> {
-  if (options.baseline === undefined) return undefined;
-  return await prepareBaseline(options.baseline).catch((error: Error) =>
-    exitWithUsageError(`--baseline ${options.baseline}: ${error.message}`),
+  if (options.baseline === undefined && options.baselineFlags === undefined) return undefined;
+  return await prepareBaseline(options.baseline, options.baselineFlags).catch((error: Error) =>
+    exitWithUsageError(`--baseline ${options.baseline ?? '.'}: ${error.message}`),
   );
 }
 
@@ -120,6 +125,7 @@ async function measure(list: readonly PeerWorkload[], planned: Plan, other?: Bas
   process.setMaxListeners(0); // each cluster adds an exit listener
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => pool.close().then(() => process.exit(1)));
   const calibration = await calibrate();
+  await installMoldau();
   process.stdout.write(`${machine()}\n${calibrationLine(calibration)}\n`);
   const about = `Apache Kafka ${await java.install()}, ${machine()}`;
   const rows: Row[] = [];

@@ -48,10 +48,17 @@ test.each([
   ['failover-controller', 'next topic accepted', 400, 9000, undefined],
   ['everyday-partitions', 'throughput', 19_900, 19_950, 'met'],
   ['everyday-partitions', 'throughput', 15_600, 10_000, 'missed'],
+  ['defaults-partitions', 'end-to-end p50', 26, 100, 'missed'],
+  ['services-tls', 'end-to-end p99 at 70 %', 101, 100, 'missed'],
   ['durable-flushes', 'device flushes', 201, 100, 'missed'],
   ['durable-slow-disk', 'end-to-end p50', 39, 10, 'met'],
 ])('%s %s of %d beside %d: %s', (id, metric, ours, theirs, status) => {
   expect(boundStatus(row(id, metric, [ours], [theirs]))).toBe(status);
+});
+
+test('one run above the limit of memory misses it, whatever the median is', () => {
+  expect(boundStatus(row('services-tls', 'peak memory', [200, 200, 449], [1200]))).toBe('met');
+  expect(boundStatus(row('services-tls', 'peak memory', [200, 200, 451], [1200]))).toBe('missed');
 });
 
 test.each([
@@ -98,6 +105,11 @@ test.each([
   expect(readFileSync(copy, 'utf8')).toBe(readFileSync(join(root, file), 'utf8'));
 });
 
+test('the results page has at most 1,500 words besides its tables', () => {
+  const prose = readFileSync(join(root, 'docs/reference/benchmarks.md'), 'utf8').replace(/^\|.*$/gm, '');
+  expect(prose.match(/\S+/g)!.length).toBeLessThanOrEqual(1500);
+});
+
 test('the README shows both comparisons, with the warnings of their rows', () => {
   const readme = join(directory, 'README.md');
   copyFileSync(join(root, 'README.md'), readme);
@@ -106,9 +118,7 @@ test('the README shows both comparisons, with the warnings of their rows', () =>
     row('defaults-lz4', 'throughput', [250_000], [500_000]),
     { ...row('everyday-partitions', 'end-to-end p99', [20], [900]), notes: ['**Kafka was overloaded.** By far.'] },
   ]);
-  const [pageCache, defaults] = readFileSync(readme, 'utf8')
-    .replace(/ +/g, ' ')
-    .split('**Defaults against defaults.**');
+  const [pageCache, defaults] = readFileSync(readme, 'utf8').replace(/ +/g, ' ').split("**With Moldau's defaults.**");
   expect(pageCache).toContain('records/s (**Kafka was overloaded**) | end-to-end p99 | 20 ms | 900 ms |');
   expect(defaults).toContain('| throughput · CPU per record | 250,000 records/s · 2 µs | 500,000 records/s · 1 µs |');
   expect(defaults).toContain('In 2 of their 3 comparisons');
@@ -144,7 +154,7 @@ describe('the page', () => {
     expect(outside(after)).toBe(outside(before));
     const text = after.replace(/ +/g, ' ');
     expect(text).toContain(
-      '| Catch-up read from disk | 1 | consume, MB/s | Kafka | 3 | 1,200 (1,100-1,300) | 1,000 (900-1,100) | 1.2 |\n| Transactions | 2 |',
+      '| Catch-up read from disk | 1 | consume, MB/s | Kafka | 3 | 1,200 (1,100-1,300) | 1,000 (900-1,100) | ~1.2 |\n| Transactions | 2 |',
     );
     expect(text).toContain('| Moldau | 201 (1 run) | 300 (1 run) | 200 | 100 |');
     expect(text).toContain('| Kafka | 1,020 (1 run) | 3,000 (1 run) | 1,000 | 2,000 |');
@@ -166,26 +176,28 @@ describe('the page', () => {
       { ...busy, notes: [], conditions: { ...busy.conditions, calibration: 'p50 1, load 10.0', stealPercent: 4 } },
     ]);
     const text = readFileSync(page, 'utf8').replace(/ +/g, ' ');
-    expect(text).toContain('| 1 MB batches, 1 KiB records | 1 (**unfair**) |');
-    expect(text).toContain('| Three nodes, 1 MB batches | 2 |');
-    expect(text).toContain('1. **Unfair.** Why.\n2. Steal time was above 3 %');
+    expect(text).toContain('| 1 MB batches, 1 KiB records | (**unfair**) |');
+    expect(text).toContain('| Three nodes, 1 MB batches | 1 |');
+    expect(text).toContain('\n\n1. Steal time was above 3 %');
     expect(text).toContain('p50 1, load 9.5-10.0.');
   });
 
-  test('lists where Kafka is ahead and where the ranges overlap, but no fixed rate that was kept', () => {
+  test('lists where Kafka is ahead and where the ranges overlap, but no limit and no fixed rate that was kept', () => {
     copyFileSync(join(root, 'docs/reference/benchmarks.md'), page);
     writePage(page, [
       row('everyday-lz4', 'CPU per record', [2, 2.1, 2.2], [1, 1.1, 1.2]),
       row('everyday-lz4', 'throughput', [9, 11, 12], [8, 10, 11]),
       row('everyday-lz4', 'end-to-end p99', [1], [2]),
+      row('everyday-lz4', 'peak memory', [200], [1200]),
       row('everyday-partitions', 'throughput', [19_900], [19_950]),
       { ...row('durable-flushes', 'device writes', [3], [2]), rival: 'Moldau with 12 partitions' },
     ]);
-    expect(/as fast or faster\n\n(.*)\n<!--/s.exec(readFileSync(page, 'utf8'))![1]!.split(/\n+/)).toEqual([
-      "Kafka's median is as good as Moldau's or better in 1 of 3 results.",
-      '- 16 KiB batches, lz4, CPU per record: Kafka has 1.1 µs, and Moldau has 2.1 µs.',
-      "In these results Moldau's median is better, but the ranges of the runs overlap:",
-      '- 16 KiB batches, lz4: throughput.',
+    const section = /as fast or faster\n\n(.*)\n<!--/s.exec(readFileSync(page, 'utf8'))![1]!;
+    expect(section.replace(/([ -])\1+/g, '$1').split(/\n+/)).toEqual([
+      "Kafka's median is as good as Moldau's or better in 1 of 3 results. In 1 more, the ranges of the runs overlap.",
+      '| Workload | Metric | Moldau | Apache Kafka |',
+      '| - | - | -: | -: |',
+      '| 16 KiB batches, lz4 | CPU per record, µs | 2.1 (2-2.2) | 1.1 (1-1.2) |',
       '',
     ]);
   });

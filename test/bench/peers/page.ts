@@ -4,8 +4,8 @@ import { chart } from './chart.ts';
 import { kafkaAheadList } from './kafka-ahead.ts';
 import { replaceMarked } from './marked-part.ts';
 import { inOrder } from './results.ts';
-import type { Row } from './row.ts';
-import { describeConditions, growthTable, notesOf, resultsTable } from './tables.ts';
+import { isLimit, type Row } from './row.ts';
+import { describeConditions, growthTable, notesOf, resultsTable, warningOf } from './tables.ts';
 
 /** Replaces the text between the two markers of a Markdown page, and writes the chart next to the page. */
 export function writePage(page: string, measured: readonly Row[]): void {
@@ -15,7 +15,9 @@ export function writePage(page: string, measured: readonly Row[]): void {
   const growth = rows.filter(({ id }) => id.startsWith('growth-'));
   // The growth table has no column for notes, so each of its notes names its workload.
   const growthNotes = growth.flatMap((row) => notesOf(row).map((note) => `${row.what}: ${note}`));
-  const notes = [...new Set([...bounded.flatMap(notesOf), ...growthNotes])];
+  // The table names the warnings, and the method explains them.
+  const remarks = bounded.flatMap(notesOf).filter((note) => warningOf(note) === undefined);
+  const notes = [...new Set([...remarks, ...growthNotes])];
   const parts = [
     describeConditions(rows),
     ...(bounded.length === 0
@@ -27,5 +29,5 @@ export function writePage(page: string, measured: readonly Row[]): void {
     kafkaAheadList(bounded),
   ];
   replaceMarked(page, parts.join('\n'));
-  if (bounded.length > 0) writeFileSync(picture, chart(bounded));
+  if (bounded.length > 0) writeFileSync(picture, chart(bounded.filter((row) => !isLimit(row))));
 }

@@ -24,6 +24,9 @@ const DEFAULTS: Selection = {
   'defaults-waiting': FLAT_OUT,
   'defaults-lz4': FLAT_OUT,
   'defaults-partitions': FIXED_RATE,
+  'services-three-consumers': FLAT_OUT,
+  'services-tls': FLAT_OUT,
+  'services-groups': FIXED_RATE,
 };
 
 const PAGE = 'docs/reference/benchmarks.md';
@@ -34,7 +37,7 @@ export function writeReadme(readme: string, rows: readonly Row[]): void {
   const parts = [
     '**Page cache against page cache.** Both acknowledge before they flush. Kafka is tuned, unless its defaults were measured and did better.\n',
     comparison(PAGE_CACHE, rows),
-    '**Defaults against defaults.** Moldau flushes each record to disk before it acknowledges it, and Kafka does not.\n',
+    "**With Moldau's defaults.** Moldau flushes each record to disk before it acknowledges it, and Kafka does not.\n",
     comparison(DEFAULTS, rows),
     `The [benchmarks](${PAGE}) have all workloads and their spread. In ${compared.filter(isKafkaAhead).length} of their ${compared.length} comparisons,\n[Kafka is as fast or faster](${PAGE}#where-kafka-is-as-fast-or-faster).\n`,
   ];

@@ -6,6 +6,8 @@ export interface Bound {
   readonly ratio?: number;
   /** An upper limit for Moldau's median, in the unit of the metric. */
   readonly below?: number;
+  /** An upper limit for each of Moldau's runs. */
+  readonly alwaysBelow?: number;
   /** A lower limit for Moldau's median, in the unit of the metric. */
   readonly above?: number;
   /** Moldau's median may be worse than the rival's by at most the wider of their two ranges. */
@@ -61,6 +63,7 @@ export function boundStatus({ least, aim, better, ratio, moldau, kafka }: Row): 
   const meets = (bound: Bound) =>
     (bound.ratio === undefined || (better === 'more' ? ratio >= bound.ratio : ratio <= bound.ratio)) &&
     (bound.below === undefined || moldau.median < bound.below) &&
+    (bound.alwaysBelow === undefined || moldau.max < bound.alwaysBelow) &&
     (bound.above === undefined || moldau.median > bound.above) &&
     (bound.withinSpread === undefined || loss <= Math.max(moldau.max - moldau.min, kafka.max - kafka.min));
   if (!meets(least)) return 'missed';
@@ -70,4 +73,13 @@ export function boundStatus({ least, aim, better, ratio, moldau, kafka }: Row): 
 /** How many times better `value` is than `other`. Below 1 it is worse. */
 export function advantage({ better }: Metric, value: number, other: number): number {
   return better === 'more' ? value / other : other / value;
+}
+
+/** Whether the row only shows that Moldau stays below a limit. The rival's result is then not a comparison. */
+export function isLimit({ least }: Metric): boolean {
+  return least?.alwaysBelow !== undefined;
+}
+
+export function rangesOverlap({ moldau, kafka }: Row): boolean {
+  return moldau.min <= kafka.max && kafka.min <= moldau.max;
 }

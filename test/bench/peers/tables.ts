@@ -1,6 +1,6 @@
 import { fitLine, type Spread, spread } from '../../kit/statistics.ts';
 import { table } from '../report.ts';
-import { type Bound, boundStatus, type Row } from './row.ts';
+import { type Bound, boundStatus, type Row, rangesOverlap } from './row.ts';
 
 const NUMBER = /\d+(?:\.\d+)?/g;
 const STEAL_PERCENT_MAX = 3;
@@ -24,28 +24,24 @@ export function terminalReport(rows: readonly Row[]): string {
   return `${table([...columns, 'at least', 'aim', 'verdict'], cells)}\n${footnotes(rows)}`;
 }
 
-/** The published table. It shows no bounds, and refers to `notes` by number. */
+/** The published table. It shows no bounds, refers to `notes` by number, and names the warnings of each workload. */
 export function resultsTable(rows: readonly Row[], notes: readonly string[]): string {
-  const reference = (note: string) => {
-    const warning = warningOf(note);
-    return `${notes.indexOf(note) + 1}${warning === undefined ? '' : ` (**${warning}**)`}`;
+  const references = ({ id }: Row) => {
+    const workload = rows.filter((row) => row.id === id);
+    const own = workload.flatMap(notesOf);
+    return `${notes.flatMap((note, index) => (own.includes(note) ? index + 1 : [])).join(', ')}${warningsOf(workload)}`;
   };
   const cells = rows.map((row, index) => {
     const isFirst = rows[index - 1]?.id !== row.id;
     return [
       isFirst ? row.what : '',
-      isFirst
-        ? notes
-            .filter((note) => rows.some((other) => other.id === row.id && notesOf(other).includes(note)))
-            .map(reference)
-            .join(', ')
-        : '',
+      isFirst ? references(row).trim() : '',
       `${row.metric}, ${row.unit}`,
       row.rival,
       String(row.moldau.runs.length),
       withRange(row.moldau),
       withRange(row.kafka),
-      formatNumber(row.ratio),
+      `${rangesOverlap(row) ? '~' : ''}${formatNumber(row.ratio)}`,
     ];
   });
   return table(['Workload', 'Notes', 'Metric', 'Baseline', 'Runs', 'Moldau', 'Baseline result', 'Ratio'], cells, 4);
@@ -80,8 +76,8 @@ export function warningsOf(rows: readonly Row[]): string {
   return warnings.size === 0 ? '' : ` (**${[...warnings].join('; ')}**)`;
 }
 
-/** A note that begins with a bold sentence is a warning, which tables repeat next to the result. */
-function warningOf(note: string): string | undefined {
+/** A note that begins with a bold sentence is a warning, which tables name next to the result. */
+export function warningOf(note: string): string | undefined {
   return /^\*\*(.+?)\.\*\*/.exec(note)?.[1]?.replace(/^(?!Kafka|Moldau)./, (first) => first.toLowerCase());
 }
 
@@ -137,17 +133,18 @@ function footnotes(rows: readonly Row[]): string {
 }
 
 function boundCells(row: Row): string[] {
-  const describe = ({ ratio, below, above, withinSpread }: Bound = {}) =>
+  const describe = ({ ratio, below, alwaysBelow, above, withinSpread }: Bound = {}) =>
     [
       ...(ratio === undefined ? [] : [`${row.better === 'more' ? '≥' : '≤'} ${ratio}`]),
       ...(below === undefined ? [] : [`< ${formatNumber(below)} ${row.unit}`]),
+      ...(alwaysBelow === undefined ? [] : [`always < ${formatNumber(alwaysBelow)} ${row.unit}`]),
       ...(above === undefined ? [] : [`> ${formatNumber(above)} ${row.unit}`]),
       ...(withinSpread ? ['within the spread'] : []),
     ].join(', ');
   return [describe(row.least), describe(row.aim), boundStatus(row) ?? ''];
 }
 
-function withRange(values: Spread): string {
+export function withRange(values: Spread): string {
   return `${formatNumber(values.median)} (${range(values)})`;
 }
 

@@ -1,6 +1,15 @@
 // The workloads of the comparison, and Moldau's bounds in each.
 import { betweenClients, onNewClusters, onWarmClusters } from './comparisons.ts';
-import { DEFAULTS, durabilityWorkloads, EVERYDAY, KAFKA_TOOLS } from './everyday-workloads.ts';
+import {
+  BARE,
+  DEFAULTS,
+  durabilityWorkloads,
+  EVERYDAY,
+  KAFKA_TOOLS,
+  LARGE_COMPRESSED,
+  PINNED,
+  SERVICES,
+} from './everyday-workloads.ts';
 import { controllerKilled, firstStart, growth, leaderKilled, manyPartitions } from './life-cycle.ts';
 import type { Metric } from './row.ts';
 import { catchUp, fanOut, flushed, latency, soak, throughput, transactions } from './under-load.ts';
@@ -23,8 +32,7 @@ const NOTES = {
   flushes: 'Kafka has `flush.messages=1` and flushes each batch; Moldau flushes once for many waiting batches.',
   clients:
     'Both clients use one node of Moldau. The SDK verifies the checksum of what it reads; @platformatic/kafka does not.',
-  start:
-    "Moldau's first start includes `moldau up` and creating its directories; Kafka's are formatted before the clock starts.",
+  start: "Moldau's first start includes creating its directories; Kafka's are formatted before the clock starts.",
   timers:
     "Moldau also detects a dead node when its connections close; Kafka waits for a timeout, which is as long as Moldau's when tuned.",
   soak: 'Only Moldau runs. Each result is sampled over the preceding twentieth of the run.',
@@ -37,6 +45,10 @@ export function workloads({ partitions, minutes, flushSeconds = 60 }: Sizes): Pe
     ...KAFKA_TOOLS,
     ...ON_ONE_NODE,
     ...DEFAULTS,
+    LARGE_COMPRESSED,
+    ...SERVICES,
+    ...PINNED,
+    ...BARE,
     ...durabilityWorkloads(flushSeconds),
     ...ON_THREE_NODES,
     ...LIFE_CYCLE,

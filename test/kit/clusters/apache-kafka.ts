@@ -63,6 +63,7 @@ interface Plan {
   readonly ports: readonly (readonly number[])[];
   readonly jvmOptions: readonly string[];
   readonly env?: Launch['env'];
+  readonly prefix?: Launch['prefix'];
 }
 
 const newClusterId = () => randomBytes(16).toString('base64url').replace(/^-/, 'A');
@@ -106,13 +107,13 @@ export async function startKafka(options: KafkaOptions = {}): Promise<ApacheKafk
 export async function startKafkaCluster(
   count: number,
   settings: Settings = {},
-  { port = 0, env, heapMB = HEAP_MB }: Launch & { readonly heapMB?: number } = {},
+  { port = 0, env, prefix, heapMB = HEAP_MB }: Launch & { readonly heapMB?: number } = {},
 ): Promise<System> {
   const classPath = join(await kafkaJars(), '*');
   const all = port === 0 ? await freePorts(2 * count) : Array.from({ length: 2 * count }, (_, index) => port + index);
   const ports = Array.from({ length: count }, (_, index) => all.slice(2 * index, 2 * index + 2));
   const jvmOptions = [`-Xmx${heapMB}M`, `-Xms${heapMB}M`, ...JVM_OPTIONS];
-  const plan: Plan = { classPath, clusterId: newClusterId(), ports, jvmOptions, env };
+  const plan: Plan = { classPath, clusterId: newClusterId(), ports, jvmOptions, env, prefix };
   const nodes = ports.map((_, index) => new ApacheKafka(index + 1, plan));
   const defaults = {
     'num.partitions': PARTITIONS,
@@ -204,9 +205,10 @@ export class ApacheKafka implements AsyncDisposable {
   /** Starts the process without waiting for the broker. */
   launch(): ChildProcess {
     const output = openSync(this.#output, 'a');
-    const args = [...this.#plan.jvmOptions, '-cp', this.classPath, 'kafka.Kafka', this.#file];
+    const { prefix = [], jvmOptions } = this.#plan;
+    const [command, ...args] = [...prefix, 'java', ...jvmOptions, '-cp', this.classPath, 'kafka.Kafka', this.#file];
     const env = { ...process.env, ...this.#plan.env };
-    this.#process = spawn('java', args, { stdio: ['ignore', output, output], env });
+    this.#process = spawn(command!, args, { stdio: ['ignore', output, output], env });
     closeSync(output);
     return this.#process;
   }

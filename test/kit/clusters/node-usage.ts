@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { mean } from '../statistics.ts';
 import type { System } from './system.ts';
 
@@ -25,6 +25,13 @@ export function bytesWithSharedOnce({ pids }: System): number {
   const statuses = pids.map((pid) => readFileSync(`/proc/${pid}/status`, 'utf8'));
   const own = statuses.map((status) => bytesIn(status, 'VmRSS') - bytesIn(status, 'RssFile'));
   return own.reduce((sum, bytes) => sum + bytes) + Math.max(...statuses.map((status) => bytesIn(status, 'RssFile')));
+}
+
+/** The highest resident memory of any node since the previous call, or since its start. */
+export function takePeakBytes({ pids }: System): number {
+  const peaks = pids.map((pid) => bytesIn(readFileSync(`/proc/${pid}/status`, 'utf8'), 'VmHWM'));
+  for (const pid of pids) writeFileSync(`/proc/${pid}/clear_refs`, '5'); // resets the peak, and nothing else
+  return Math.max(...peaks);
 }
 
 /** The bytes that all nodes have read from disk. */

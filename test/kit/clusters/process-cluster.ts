@@ -17,8 +17,6 @@ export interface ClusterOptions {
   readonly port?: number;
   /** Additional environment variables for `moldau up` and `command`, and so for the nodes that they start. */
   readonly env?: NodeJS.ProcessEnv;
-  /** The checkout of Moldau whose `moldau` command runs. The default is this one. */
-  readonly checkout?: string;
   /** Whether to hide what `moldau up` prints on standard error, such as the warnings of its nodes. */
   readonly quiet?: boolean;
   /** An existing directory to use in place of a temporary one. */
@@ -40,7 +38,6 @@ export class ProcessCluster implements AsyncDisposable {
   /** A change applies to the nodes that start later. */
   readonly env: NodeJS.ProcessEnv;
   readonly #options: ClusterOptions;
-  readonly #moldau: string;
   readonly #added: NodeProcess[] = [];
   readonly #clients: Cluster[] = [];
   readonly #cleanUps: ((keep: boolean) => void)[] = [];
@@ -49,7 +46,6 @@ export class ProcessCluster implements AsyncDisposable {
 
   constructor(options: ClusterOptions = {}) {
     this.#options = options;
-    this.#moldau = options.checkout === undefined ? moldau : join(options.checkout, 'node_modules/.bin/moldau');
     this.directory = options.directory ?? mkdtempSync(join(tmpdir(), 'moldau-cluster-'));
     this.env = { ...options.env };
     process.once('exit', this.#abandon);
@@ -68,7 +64,7 @@ export class ProcessCluster implements AsyncDisposable {
   }
 
   /** Runs `moldau up`, and resolves when all nodes are ready. `program` may be the command of another version. */
-  async up(program: string = this.#moldau): Promise<void> {
+  async up(program: string = moldau): Promise<void> {
     const { port = 0, options = [], quiet = false } = this.#options;
     const { child, errors } = this.#spawn(program, ['up', '--port', String(port), ...options]);
     this.#supervisor = child;
@@ -225,7 +221,7 @@ export class ProcessCluster implements AsyncDisposable {
   };
 
   async #run(words: readonly string[], options: { readonly gid?: number } = {}): Promise<void> {
-    const { child, errors } = this.#spawn(this.#moldau, words, options);
+    const { child, errors } = this.#spawn(moldau, words, options);
     child.stdout.resume();
     const [code] = await within(`moldau ${words.join(' ')}`, once(child, 'close'));
     if (code !== 0) throw new Error(`moldau ${words.join(' ')}: exit ${code}: ${errors()}`);

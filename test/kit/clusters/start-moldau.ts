@@ -5,7 +5,7 @@ export async function startMoldau(
   nodes: number,
   durability: Durability,
   settings: Settings = {},
-  launch: Launch & { readonly checkout?: string } = {},
+  launch: Omit<Launch, 'prefix'> = {},
 ): Promise<System> {
   const more = Object.entries(settings).map(([name, value]) => `${name}=${value}`);
   const sets = [`log.durability=${durability}`, `num.partitions=${PARTITIONS}`, ...more];

@@ -28,6 +28,8 @@ export interface Launch {
   readonly port?: number;
   /** Additional environment variables for the nodes. */
   readonly env?: Readonly<Record<string, string>>;
+  /** A command that runs each node, such as `taskset --cpu-list 0`. */
+  readonly prefix?: readonly string[];
 }
 
 export type Durability = 'fsync' | 'page-cache';

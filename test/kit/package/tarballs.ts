@@ -13,7 +13,7 @@ export default function pack(): void {
 }
 
 /** The tarball of `moldau` comes first, then that of the client. */
-export function tarballs(): string[] {
-  const names = readdirSync(join(root, 'dist')).filter((name) => name.endsWith('.tgz'));
-  return names.sort().map((name) => join(root, 'dist', name));
+export function tarballs(checkout: string = root): string[] {
+  const names = readdirSync(join(checkout, 'dist')).filter((name) => name.endsWith('.tgz'));
+  return names.sort().map((name) => join(checkout, 'dist', name));
 }

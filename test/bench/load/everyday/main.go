@@ -25,12 +25,17 @@ import (
 var (
 	brokers       = flag.String("brokers", "127.0.0.1:9092", "bootstrap addresses, separated by commas")
 	authority     = flag.String("authority", "", "a PEM file with the CA certificate of the brokers; with it all clients use TLS")
-	topicName     = flag.String("topic", "", "an existing topic; by default the program creates one and deletes it at the end")
-	partitions    = flag.Int("partitions", 12, "partitions of the topic")
+	topicNames    = flag.String("topic", "", "existing topics, separated by commas: one for each service, and with -transactions then their outputs; by default the program creates them and deletes them at the end")
+	serviceCount  = flag.Int("services", 1, "services, each with its own topic, producers and consumers")
+	partitions    = flag.Int("partitions", 12, "partitions of each topic")
 	replicas      = flag.Int("replicas", 1, "replicas of a topic that the program creates")
 	codecName     = flag.String("codec", "none", "none, lz4, snappy, zstd or gzip")
-	producerCount = flag.Int("producers", 1, "producers, each with its own connection")
-	consumerCount = flag.Int("consumers", 1, "consumers, each of which reads all records")
+	batchBytes    = flag.Int("batch", 16<<10, "the largest batch in bytes, before compression")
+	producerCount = flag.Int("producers", 1, "producers of each service, each with its own connection")
+	consumerCount = flag.Int("consumers", 1, "consumers of each service, each of which reads all its records")
+	commits       = flag.Bool("commit", false, "each consumer is a group of its own, which commits after every poll")
+	transactions  = flag.Bool("transactions", false, "each service copies its records to a second topic, in one transaction for each poll")
+	shortLived    = flag.Bool("short-lived", false, "each producer creates a client for each record, waits for the acknowledgement, and closes it")
 	hasHeader     = flag.Bool("header", false, "each record has one header")
 	waits         = flag.Bool("wait", false, "each producer waits for the acknowledgement of each record, and does not linger")
 	rate          = flag.Float64("rate", 0, "records per second that all producers offer together; 0 is as fast as possible")
@@ -58,8 +63,8 @@ type result struct {
 
 func main() {
 	flag.Parse()
-	if flag.NArg() > 0 || *partitions < 1 || *producerCount < 1 || *consumerCount < 1 || *runSeconds <= 0 || *rate < 0 {
-		fail("expected only options, with -partitions, -producers, -consumers and -seconds above 0 and -rate at least 0; see -help")
+	if flag.NArg() > 0 || min(*partitions, *serviceCount, *producerCount, *consumerCount) < 1 || *runSeconds <= 0 || *rate < 0 {
+		fail("expected only options, with -partitions, -services, -producers, -consumers and -seconds above 0 and -rate at least 0; see -help")
 	}
 	if *printsValues {
 		fmt.Printf("%s\n", bytes.Join(templates, []byte("\n")))
@@ -68,40 +73,39 @@ func main() {
 	// The untouched ballast makes garbage collections rare, which leaves more CPU time to the brokers.
 	ballast := make([]byte, 64<<20)
 	defer runtime.KeepAlive(ballast)
-	codec := codecNamed(*codecName)
-	brokerCPU(*pids) // rejects a wrong process id before a topic exists
+	// These reject a wrong codec or process id before a topic exists.
+	codecNamed(*codecName)
+	brokerCPU(*pids)
 
 	topics := newTopics()
 	defer topics.deleteCreated()
-	topic := *topicName
-	if topic == "" {
-		topic = topics.create("everyday", *partitions)
-	}
-	tails := make([]*tail, *consumerCount)
-	for index := range tails {
-		tails[index] = startTail(topic, topics.endOffsets(topic, *partitions), *producerCount)
-	}
+	services := startServices(topics)
 	idle := startIdleConsumers(topics, *idleCount)
 	defer idle.close()
-	producers := newProducers(topic, codec)
 
-	measure(producers, tails, idle, *warmSeconds)
+	measure(services, idle, *warmSeconds)
 	fmt.Println("running")
 	for range *runs {
-		check(json.NewEncoder(os.Stdout).Encode(measure(producers, tails, idle, *runSeconds)), "print the result")
+		check(json.NewEncoder(os.Stdout).Encode(measure(services, idle, *runSeconds)), "print the result")
 	}
-	for _, tail := range tails {
-		tail.finish(topics.endOffsets(topic, *partitions))
+	var finishing sync.WaitGroup
+	for _, service := range services {
+		finishing.Go(func() { service.finish(topics) })
 	}
+	finishing.Wait()
 }
 
-func measure(producers []*producer, tails []*tail, idle *idleConsumers, seconds float64) result {
+func measure(services []*service, idle *idleConsumers, seconds float64) result {
 	brokerBefore, clientBefore, fetchesBefore := brokerCPU(*pids), processCPU(os.Getpid()), idle.fetches.Load()
 	begin := now()
-	records := produceAll(producers, time.Duration(seconds*float64(time.Second)))
-	latencies := new(histogram)
-	for _, tail := range tails {
-		latencies.merge(tail.await(records))
+	sent := produceAll(services, time.Duration(seconds*float64(time.Second)))
+	records, latencies := int64(0), new(histogram)
+	for index, service := range services {
+		count := sent[index].Load()
+		records += count
+		for _, tail := range service.tails {
+			latencies.merge(tail.await(count))
+		}
 	}
 	elapsed := (now() - begin).Seconds()
 	perRecord := func(cpu time.Duration) float64 { return round(cpu.Seconds() * 1e6 / float64(records)) }
@@ -118,6 +122,12 @@ func measure(producers []*producer, tails []*tail, idle *idleConsumers, seconds 
 }
 
 func newClient(options ...kgo.Opt) *kgo.Client {
+	client, err := kgo.NewClient(append(commonOptions(), options...)...)
+	check(err, "create a client")
+	return client
+}
+
+func commonOptions() []kgo.Opt {
 	common := []kgo.Opt{
 		kgo.SeedBrokers(strings.Split(*brokers, ",")...),
 		kgo.DisableClientMetrics(),
@@ -126,9 +136,7 @@ func newClient(options ...kgo.Opt) *kgo.Client {
 	if *authority != "" {
 		common = append(common, kgo.DialTLSConfig(&tls.Config{RootCAs: trusted()}))
 	}
-	client, err := kgo.NewClient(append(common, options...)...)
-	check(err, "create a client")
-	return client
+	return common
 }
 
 var trusted = sync.OnceValue(func() *x509.CertPool {

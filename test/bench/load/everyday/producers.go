@@ -11,14 +11,16 @@ import (
 )
 
 const (
-	batchBytes = 16 << 10
-	linger     = 5 * time.Millisecond
+	linger = 5 * time.Millisecond
 	// A producer blocks when this many of its records are not yet acknowledged.
 	bufferedRecords = 10_000
 )
 
 type producer struct {
-	id     int
+	// The id is unique among the producers of all services.
+	id    int
+	topic string
+	// A short-lived producer has no lasting client.
 	client *kgo.Client
 	random *rand.Rand
 	// The next sequence number of each partition.
@@ -42,39 +44,46 @@ func codecNamed(name string) kgo.CompressionCodec {
 	return codec
 }
 
-func newProducers(topic string, codec kgo.CompressionCodec) []*producer {
-	lingers := linger
-	if *waits {
-		lingers = 0
+func newProducer(id int, topic string) *producer {
+	p := &producer{id: id, topic: topic, random: rand.New(rand.NewPCG(uint64(id), 3)), sequences: make([]uint64, *partitions)}
+	if !*shortLived {
+		p.client = newClient(producerOptions(topic)...)
 	}
-	producers := make([]*producer, *producerCount)
-	for id := range producers {
-		client := newClient(
-			kgo.DefaultProduceTopic(topic),
-			kgo.RequiredAcks(kgo.AllISRAcks()),
-			kgo.RecordPartitioner(kgo.ManualPartitioner()),
-			kgo.ProducerBatchCompression(codec),
-			kgo.ProducerBatchMaxBytes(batchBytes),
-			kgo.ProducerLinger(lingers),
-			kgo.MaxBufferedRecords(bufferedRecords),
-			kgo.RecordDeliveryTimeout(timeout),
-			kgo.StopProducerOnDataLossDetected(),
-		)
-		producers[id] = &producer{id, client, rand.New(rand.NewPCG(uint64(id), 3)), make([]uint64, *partitions)}
-	}
-	return producers
+	return p
 }
 
-// produceAll runs all producers for a time, and returns the number of records when all are acknowledged.
-func produceAll(producers []*producer, length time.Duration) int64 {
-	var records atomic.Int64
+func producerOptions(topic string) []kgo.Opt {
+	lingers := linger
+	if *waits || *shortLived {
+		lingers = 0
+	}
+	return []kgo.Opt{
+		kgo.DefaultProduceTopic(topic),
+		kgo.RequiredAcks(kgo.AllISRAcks()),
+		kgo.RecordPartitioner(kgo.ManualPartitioner()),
+		kgo.ProducerBatchCompression(codecNamed(*codecName)),
+		kgo.ProducerBatchMaxBytes(int32(*batchBytes)),
+		kgo.ProducerLinger(lingers),
+		kgo.MaxBufferedRecords(bufferedRecords),
+		kgo.RecordDeliveryTimeout(timeout),
+		kgo.StopProducerOnDataLossDetected(),
+	}
+}
+
+func allProducers() int { return *serviceCount * *producerCount }
+
+// produceAll runs all producers for a time, and returns the number of records of each service when all are acknowledged.
+func produceAll(services []*service, length time.Duration) []atomic.Int64 {
+	records := make([]atomic.Int64, len(services))
 	var running sync.WaitGroup
 	begin := now()
-	for _, producer := range producers {
-		running.Go(func() { records.Add(producer.produce(begin, begin+length)) })
+	for index, service := range services {
+		for _, producer := range service.producers {
+			running.Go(func() { records[index].Add(producer.produce(begin, begin+length)) })
+		}
 	}
 	running.Wait()
-	return records.Load()
+	return records
 }
 
 // produce sends at least one record. At a fixed rate it skips no record that is due, unless the time is over.
@@ -82,7 +91,7 @@ func (p *producer) produce(begin, end time.Duration) (sent int64) {
 	for at := now(); at < end || sent == 0; at = now() {
 		due := at
 		if *rate > 0 {
-			turn := sent*int64(*producerCount) + int64(p.id)
+			turn := sent*int64(allProducers()) + int64(p.id)
 			due = begin + time.Duration(float64(turn) / *rate * float64(time.Second))
 		}
 		if due > at {
@@ -92,7 +101,9 @@ func (p *producer) produce(begin, end time.Duration) (sent int64) {
 		p.send(due)
 		sent++
 	}
-	check(p.client.Flush(context.Background()), "flush a producer")
+	if p.client != nil {
+		check(p.client.Flush(context.Background()), "flush a producer")
+	}
 	return sent
 }
 
@@ -103,7 +114,11 @@ func (p *producer) send(due time.Duration) {
 	*record = kgo.Record{Key: keys[key], Value: record.Value, Headers: headers(), Partition: partition, Timestamp: started.Add(due)}
 	fillValue(record.Value, p.id, partition, p.sequences[partition], due)
 	p.sequences[partition]++
-	if *waits {
+	if *shortLived {
+		client := newClient(producerOptions(p.topic)...)
+		acknowledged(record, client.ProduceSync(context.Background(), record).FirstErr())
+		client.Close()
+	} else if *waits {
 		acknowledged(record, p.client.ProduceSync(context.Background(), record).FirstErr())
 	} else {
 		p.client.Produce(context.Background(), record, acknowledged)

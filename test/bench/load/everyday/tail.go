@@ -2,11 +2,14 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"math"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 const (
@@ -18,8 +21,9 @@ const (
 
 // A tail is a consumer that verifies every record.
 type tail struct {
-	client *kgo.Client
-	mutex  sync.Mutex
+	topic, group string
+	client       *kgo.Client
+	mutex        sync.Mutex
 	// The next offset of each partition, and the next sequence number of each producer in each partition.
 	offsets   []int64
 	sequences [][]uint64
@@ -27,18 +31,57 @@ type tail struct {
 	received  int64
 	latencies *histogram
 	progress  chan struct{}
+	// Held during a commit, so that closing the client does not interrupt one.
+	committing sync.Mutex
 }
 
-func startTail(topic string, offsets []int64, producers int) *tail {
-	t := &tail{offsets: offsets, latencies: new(histogram), progress: make(chan struct{}, 1)}
+// startTail returns when the consumer fetches from the end of the topic. With a group it commits after every poll.
+func startTail(topics *topics, topic, group string) *tail {
+	t := &tail{topic: topic, group: group, offsets: topics.endOffsets(topic, *partitions)}
+	t.latencies, t.progress = new(histogram), make(chan struct{}, 1)
 	starts := map[int32]kgo.Offset{}
-	for partition, offset := range offsets {
+	for partition, offset := range t.offsets {
 		starts[int32(partition)] = kgo.NewOffset().At(offset)
-		t.sequences = append(t.sequences, make([]uint64, producers))
+		t.sequences = append(t.sequences, make([]uint64, allProducers()))
 	}
-	t.client = newClient(kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: starts}), kgo.FetchMaxWait(fetchMaxWait))
+	options := []kgo.Opt{kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{topic: starts})}
+	if group != "" {
+		options = topics.joinAtEnd(group, topic)
+	}
+	if *transactions {
+		options = append(options, kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.KeepControlRecords())
+	}
+	fetching := newFirstFetch()
+	t.client = newClient(append(options, kgo.FetchMaxWait(fetchMaxWait), kgo.WithHooks(fetching))...)
 	go t.consume()
+	fetching.await(topic)
 	return t
+}
+
+// A firstFetch observes a client until it has sent a fetch request.
+type firstFetch chan struct{}
+
+func newFirstFetch() firstFetch { return make(firstFetch, 1) }
+
+func (f firstFetch) OnBrokerWrite(_ kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, err error) {
+	if key == kmsg.Fetch.Int16() && err == nil {
+		notify(f)
+	}
+}
+
+func (f firstFetch) await(topic string) {
+	select {
+	case <-f:
+	case <-time.After(timeout):
+		fail("a consumer of %s did not begin to fetch", topic)
+	}
+}
+
+func notify(channel chan struct{}) {
+	select {
+	case channel <- struct{}{}:
+	default:
+	}
 }
 
 func (t *tail) consume() {
@@ -52,15 +95,21 @@ func (t *tail) consume() {
 		t.mutex.Lock()
 		fetches.EachRecord(func(record *kgo.Record) { t.verify(record, at) })
 		t.mutex.Unlock()
-		select {
-		case t.progress <- struct{}{}:
-		default:
+		notify(t.progress)
+		if t.group != "" {
+			t.committing.Lock()
+			check(t.client.CommitUncommittedOffsets(context.Background()), "commit offsets")
+			t.committing.Unlock()
 		}
 	}
 }
 
 func (t *tail) verify(record *kgo.Record, at time.Duration) {
 	value, partition := record.Value, record.Partition
+	t.offsets[partition] = record.Offset + 1
+	if record.Attrs.IsControl() {
+		return
+	}
 	sequences := t.sequences[partition]
 	if len(value) != valueBytes || producerField.read(value) >= uint64(len(sequences)) {
 		fail("partition %d, offset %d: this program did not produce the record", partition, record.Offset)
@@ -74,7 +123,6 @@ func (t *tail) verify(record *kgo.Record, at time.Duration) {
 		fail("partition %d, offset %d: the record has changed", partition, record.Offset)
 	}
 	sequences[producer]++
-	t.offsets[partition] = record.Offset + 1
 	t.received++
 	t.latencies.add(at - time.Duration(dueField.read(value))*time.Microsecond)
 }
@@ -100,15 +148,25 @@ func (t *tail) await(records int64) *histogram {
 }
 
 // finish fails if the log holds anything after the verified records, such as a duplicate of the last batch.
-func (t *tail) finish(endOffsets []int64) {
-	t.client.Close()
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	for partition, end := range endOffsets {
-		if end != t.offsets[partition] {
-			fail("partition %d ends at offset %d, but its acknowledged records end at %d", partition, end, t.offsets[partition])
-		}
+func (t *tail) finish(topics *topics) {
+	if t.group != "" {
+		topics.awaitCommits(t.group, t.topic)
 	}
+	ends := topics.endOffsets(t.topic, *partitions)
+	retry("read "+t.topic+" to its end", func() error {
+		t.mutex.Lock()
+		defer t.mutex.Unlock()
+		if t.received > 0 {
+			fail("%s holds %d records more than were acknowledged", t.topic, t.received)
+		}
+		if !slices.Equal(t.offsets, ends) {
+			return fmt.Errorf("its partitions end at %v, but the consumer is at %v", ends, t.offsets)
+		}
+		return nil
+	})
+	t.committing.Lock()
+	defer t.committing.Unlock()
+	t.client.Close()
 }
 
 // A histogram counts latencies in microseconds. The bits of a float32 give 128 buckets for each power of two.
