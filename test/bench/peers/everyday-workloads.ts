@@ -113,7 +113,7 @@ export const SERVICES: readonly PeerWorkload[] = [
 /** The node has one core, and the load has another. */
 export const PINNED: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load }) => ({
   id: `pinned-${name}`,
-  what: `Defaults, pinned, ${what}`,
+  what: `Defaults, ${what} (pinned)`,
   metrics: flatOutMetrics(PUBLISHED, PUBLISHED),
   notes: [NOTES.defaults],
   compare: onWarmClusters(1, WARM.different, everyday(load, { pinned: true }), LINEUPS.pinned),
@@ -122,7 +122,7 @@ export const PINNED: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load 
 /** The distance to a server that only receives, writes, flushes and sends the same bytes. */
 export const BARE: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load }) => ({
   id: `bare-${name}`,
-  what: `Defaults against the floor, ${what}`,
+  what: `Defaults, ${what} (floor)`,
   metrics: [less('CPU per record', 'µs', PUBLISHED), more('throughput', 'records/s', PUBLISHED)],
   notes: [NOTES.bare],
   compare: onWarmClusters(1, WARM.different, everyday(load), LINEUPS.bare),
