@@ -104,7 +104,7 @@ describe.runIf(process.platform === 'linux')('the installed package', () => {
   );
 
   test.for(brokerVersions)(
-    'gives `moldau server` a thread pool of 16 on Node %s',
+    'gives `moldau server` a thread pool of 16 and the V8 flags on Node %s',
     async (version, { onTestFinished }) => {
       const sets = ['listeners=PLAINTEXT://127.0.0.1:0', 'http.listener=127.0.0.1:0', `log.dirs=single-${version}`];
       const words = ['node_modules/.bin/moldau', 'server', ...sets.flatMap((set) => ['--set', set])];
@@ -115,6 +115,7 @@ describe.runIf(process.platform === 'linux')('the installed package', () => {
       for await (const line of createInterface({ input: server.stdout })) if (line.includes('"listening"')) break;
       const threads = globSync(`/proc/${server.pid}/task/*/comm`).map((file) => readFileSync(file, 'utf8'));
       expect(threads.filter((name) => name === 'libuv-worker\n')).toHaveLength(16);
+      expect(readFileSync(`/proc/${server.pid}/cmdline`, 'utf8')).toContain('--max-semi-space-size=4');
     },
   );
 });

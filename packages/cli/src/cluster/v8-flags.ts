@@ -24,3 +24,16 @@ export function v8Flags(node: string = process.execPath, version: string = proce
   const accepts = () => spawnSync(node, [...FEWER_FULL_COLLECTIONS, '--version'], { stdio: 'ignore' }).status === 0;
   return [YOUNG_GENERATION, ...(isMeasured && accepts() ? FEWER_FULL_COLLECTIONS : [])];
 }
+
+/**
+ * Replaces this process with one that has the V8 flags, because V8 sizes its heap before any program runs. The process
+ * id, the standard streams and the arguments stay, so a supervisor notices nothing.
+ *
+ * Returns without a change if Node has flags already, if `NODE_OPTIONS` sizes the young generation or restricts
+ * permissions, or if a parent holds an IPC channel, which the replacement would close.
+ */
+export function restartWithV8Flags(): void {
+  const hasOwnFlags = process.execArgv.length > 0 || /semi[-_]space|--permission/.test(process.env.NODE_OPTIONS ?? '');
+  if (hasOwnFlags || process.channel !== undefined || process.platform === 'win32') return;
+  process.execve?.(process.execPath, [process.argv0, ...v8Flags(), ...process.argv.slice(1)], process.env);
+}
