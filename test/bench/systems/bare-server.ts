@@ -36,6 +36,7 @@ type Handler<N extends Name> = (
 
 const SIZE_BYTES = 4;
 const errorCode = Errors.NONE;
+const throttleTimeMs = 0;
 const HOST = '127.0.0.1';
 const ID = 1;
 const [directory, port] = [process.argv[2]!, Number(process.argv[3])];
@@ -66,14 +67,14 @@ const handlers: { readonly [N in Name]: Handler<N> } = {
   createTopics(request, respond) {
     for (const { name, numPartitions } of request.topics)
       topics.set(name, new BareTopic(join(directory, `${name}-all`), numPartitions));
-    respond({ topics: request.topics.map(({ name }) => ({ name, errorCode, errorMessage: null })) });
+    respond({ throttleTimeMs, topics: request.topics.map(({ name }) => ({ name, errorCode, errorMessage: null })) });
   },
   deleteTopics({ topicNames }, respond) {
     for (const name of topicNames) {
       topics.get(name)!.delete();
       topics.delete(name);
     }
-    respond({ responses: topicNames.map((name) => ({ name, errorCode })) });
+    respond({ throttleTimeMs, responses: topicNames.map((name) => ({ name, errorCode })) });
   },
   listOffsets(request, respond) {
     const ends = request.topics.map(({ name, partitions }) => ({
@@ -86,7 +87,7 @@ const handlers: { readonly [N in Name]: Handler<N> } = {
     }));
     respond({ topics: ends });
   },
-  initProducerId: (_, respond) => respond({ throttleTimeMs: 0, errorCode, producerId: ++producers, producerEpoch: 0 }),
+  initProducerId: (_, respond) => respond({ throttleTimeMs, errorCode, producerId: ++producers, producerEpoch: 0 }),
   produce({ topicData }, respond) {
     const { name, partitionData } = topicData[0]!;
     const topic = topics.get(name)!;
@@ -110,7 +111,10 @@ const handlers: { readonly [N in Name]: Handler<N> } = {
         highWatermark: topic.partitions[partition]!.flushed,
         records: topic.read(partition, connection, fetchOffset, partitionMaxBytes),
       }));
-      respond({ responses: [{ topic: name, partitions: read.filter(({ records }) => records.length > 0) }] });
+      respond({
+        throttleTimeMs,
+        responses: [{ topic: name, partitions: read.filter(({ records }) => records.length > 0) }],
+      });
     };
     for (const { partition, fetchOffset } of partitions)
       topic.partitions[partition]!.readers.set(connection, fetchOffset);
