@@ -2,6 +2,7 @@
 // Generated source code is two to four times as fast as composed closures: a Metadata response with 1,000 partitions is
 // read in 0.3 ms instead of 0.8 ms, and an empty Fetch request in 0.25 µs instead of 0.9 µs.
 import { pushAll } from '@moldau/core';
+import { encodingsOf } from './encoded-once.ts';
 import type { MessageReader } from './message-reader.ts';
 import { MessageWriter } from './message-writer.ts';
 import { defaultOf, type Field, type Fields, isIn, isNullableIn, type Kind } from './schema.ts';
@@ -43,9 +44,14 @@ class Source {
     this.flexible = flexible;
   }
 
+  /** The name of the next function that is defined. */
+  protected get nextName(): string {
+    return `f${this.#functions.length}`;
+  }
+
   /** Adds a function and returns its name. */
   protected define(parameters: string, lines: readonly string[], keyword = 'function'): string {
-    const name = `f${this.#functions.length}`;
+    const name = this.nextName;
     this.#functions.push(`${keyword} ${name}(${parameters}) {\n${lines.join('\n')}\n}`);
     return name;
   }
@@ -53,7 +59,7 @@ class Source {
   link(main: string): unknown {
     const body = `'use strict';\n${this.#functions.join('\n')}\nreturn ${main};`;
     // The source is generated only from this package's schemas. It never contains data from the network.
-    return new Function('MessageWriter', 'noBytes', body)(MessageWriter, Buffer.alloc(0));
+    return new Function('MessageWriter', 'noBytes', 'encodingsOf', body)(MessageWriter, Buffer.alloc(0), encodingsOf);
   }
 }
 
@@ -210,10 +216,11 @@ class WriterSource extends Source {
 
   #array(item: Field): string {
     const count = (length: string) => (this.flexible ? `w.unsignedVarint(${length} + 1);` : `w.int32(${length});`);
+    const write = this.#writeValue(item, 'item', 'w', false);
     return this.define('w, items', [
       `if (items === null) { ${count('-1')} return; }`,
       count('items.length'),
-      `for (let i = 0; i < items.length; i++) { const item = items[i]; ${this.#writeValue(item, 'item', 'w', false)} ${this.between(item)} }`,
+      ...this.loop(item, write),
     ]);
   }
 
@@ -222,9 +229,9 @@ class WriterSource extends Source {
     return name;
   }
 
-  /** Generates the code that runs after each array item. */
-  protected between(_item: Field): string {
-    return '';
+  /** Generates the code that ends an array's function. It runs `write` for each `item`. */
+  protected loop(_item: Field, write: string): string[] {
+    return [`for (let i = 0; i < items.length; i++) { const item = items[i]; ${write} }`];
   }
 }
 
@@ -243,8 +250,15 @@ class StepwiseWriterSource extends WriterSource {
     return this.#generators.has(name) ? `yield* ${name}` : name;
   }
 
-  protected override between(item: Field): string {
-    return item.kind === 'struct' ? 'if (w.isStepDone()) yield;' : '';
+  protected override loop(item: Field, write: string): string[] {
+    if (item.kind !== 'struct') return super.loop(item, write);
+    return [
+      'const encodings = encodingsOf(items);',
+      `if (encodings?.has(${this.nextName})) return w.bytes(encodings.get(${this.nextName}));`,
+      'const start = encodings && w.finish().length;',
+      ...super.loop(item, `${write} if (w.isStepDone()) yield;`),
+      `encodings?.set(${this.nextName}, new Uint8Array(w.finish().subarray(start)));`,
+    ];
   }
 }
 

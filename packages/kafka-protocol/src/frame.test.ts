@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type Api, isFlexible } from './api.ts';
 import { apis } from './apis.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from './codec.ts';
+import { encodedOnce } from './encoded-once.ts';
 import { readRequestHeader, readResponseHeader, requestFrame, responseFrame, responseFrameInSteps } from './frame.ts';
 import { arbitraryMessage } from './testing/arbitrary-message.ts';
 
@@ -65,6 +66,24 @@ describe('responses', () => {
     for (; !step.done; step = steps.next()) count++;
     expect(count).toBe(10);
     expect(step.value).toEqual(responseFrame(apis.metadata, 1, 7, { brokers: [], topics }));
+  });
+
+  test('a shared array is encoded once for each version, and gives the same bytes', () => {
+    const partition = { errorCode: 0, leaderId: 1, leaderEpoch: 2, replicaNodes: [1], isrNodes: [1] };
+    const partitions = encodedOnce(
+      Array.from({ length: 450 }, (_, partitionIndex) => ({ ...partition, partitionIndex })),
+    );
+    const response = { brokers: [], topics: ['one', 'two'].map((name) => ({ errorCode: 0, name, partitions })) };
+    const yieldsIn = (version: number) => {
+      const steps = responseFrameInSteps(apis.metadata, version, 7, response);
+      for (let yields = 0; ; yields++) {
+        const step = steps.next();
+        if (!step.done) continue;
+        expect(step.value).toEqual(responseFrame(apis.metadata, version, 7, response));
+        return yields;
+      }
+    };
+    expect([1, 12, 1, 12].map(yieldsIn)).toEqual([4, 4, 0, 0]);
   });
 
   test('record batches are passed on without a copy', () => {

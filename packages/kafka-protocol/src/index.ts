@@ -18,6 +18,7 @@ export {
   writeSubscription,
 } from './consumer-protocol.ts';
 export { CoordinatorRecords } from './coordinator-record.ts';
+export { encodedOnce } from './encoded-once.ts';
 export { findOutOfRange } from './find-out-of-range.ts';
 export {
   type RequestHeader,

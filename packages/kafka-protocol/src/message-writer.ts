@@ -23,20 +23,20 @@ export class MessageWriter extends ByteWriter {
   }
 
   string(value: string | null): void {
-    const length = value === null ? -1 : Buffer.byteLength(value);
+    const length = stringLength(value);
     if (length > 0x7fff)
       throw new MoldauError(
         'INVALID_REQUEST',
         `a string of ${length} bytes is too long to send: the Kafka protocol allows 32,767 bytes`,
       );
     this.int16(length);
-    if (value !== null) this.text(value, length);
+    if (value) this.text(value, length);
   }
 
   compactString(value: string | null): void {
-    const length = value === null ? -1 : Buffer.byteLength(value);
+    const length = stringLength(value);
     this.unsignedVarint(length + 1);
-    if (value !== null) this.text(value, length);
+    if (value) this.text(value, length);
   }
 
   bytesField(value: Buffer | null): void {
@@ -80,6 +80,12 @@ export class MessageWriter extends ByteWriter {
       `cannot encode a Kafka protocol message: message version ${version} does not support this value of ${field}`,
     );
   }
+}
+
+/** Many strings are empty, such as the metadata of each committed offset. They need no call into Node. */
+function stringLength(value: string | null): number {
+  if (value === null) return -1;
+  return value === '' ? 0 : Buffer.byteLength(value);
 }
 
 function recordsLength(value: Records): number {
