@@ -1,5 +1,5 @@
 import { type ErrorCode, Errors } from '@moldau/core';
-import { apis, type RequestOf } from '@moldau/kafka-protocol';
+import { apis, encodedOnce, type RequestOf } from '@moldau/kafka-protocol';
 import { finalizedFeatures, supportedFeatures } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -14,21 +14,15 @@ const softwareName = /^[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?$/;
 
 /** Advertises exactly the APIs and versions of the handler table. */
 export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandler[]): ApiHandler<'apiVersions'> {
+  let constant: ReturnType<typeof constantLists> | undefined;
   return apiHandler('apiVersions', (request, { apiVersion }, reply) => {
     const error = validate(broker, request, apiVersion);
     if (error !== undefined) return reply({ errorCode: error, apiKeys: [] });
+    constant ??= constantLists(broker, handlers());
     reply({
       errorCode: Errors.NONE,
-      apiKeys: byKey(handlers()).map(({ name, versions }) => ({
-        apiKey: apis[name].key,
-        // Old librdkafka rejects a broker unless Produce starts at version 0, although it never uses that version
-        // (KAFKA-18659).
-        minVersion: name === 'produce' ? 0 : versions.min,
-        maxVersion: versions.max,
-      })),
-      supportedFeatures: supportedFeatures(broker.configuration)
-        .filter(({ min }) => min > 0 || apiVersion >= LEVEL_0_SINCE)
-        .map(({ name, min, max }) => ({ name, minVersion: min, maxVersion: max })),
+      apiKeys: constant.apiKeys,
+      supportedFeatures: apiVersion >= LEVEL_0_SINCE ? constant.features : constant.featuresAboveLevel0,
       finalizedFeaturesEpoch: broker.image.endOffset,
       finalizedFeatures: [...finalizedFeatures(broker.image, broker.configuration)].map(([name, level]) => ({
         name,
@@ -39,8 +33,25 @@ export function apiVersions(broker: ApiBroker, handlers: () => readonly ApiHandl
   });
 }
 
-function byKey(handlers: readonly ApiHandler[]): ApiHandler[] {
-  return [...handlers].sort((a, b) => apis[a.name].key - apis[b.name].key);
+/** The parts of the response that stay the same while the node runs. */
+function constantLists({ configuration }: ApiBroker, handlers: readonly ApiHandler[]) {
+  const apiKeys = handlers.map(({ name, versions }) => ({
+    apiKey: apis[name].key,
+    // Old librdkafka rejects a broker unless Produce starts at version 0, although it never uses that version
+    // (KAFKA-18659).
+    minVersion: name === 'produce' ? 0 : versions.min,
+    maxVersion: versions.max,
+  }));
+  const features = supportedFeatures(configuration).map(({ name, min, max }) => ({
+    name,
+    minVersion: min,
+    maxVersion: max,
+  }));
+  return {
+    apiKeys: encodedOnce(apiKeys.sort((a, b) => a.apiKey - b.apiKey)),
+    features: encodedOnce(features),
+    featuresAboveLevel0: encodedOnce(features.filter(({ minVersion }) => minVersion > 0)),
+  };
 }
 
 /** Checks the software name. A client that expected another cluster or node gets REBOOTSTRAP_REQUIRED. */

@@ -2,6 +2,7 @@ import {
   distinctBy,
   Errors,
   errorInfo,
+  getOrCreate,
   groupOwnSettings,
   idleListenerRow,
   idleSettings,
@@ -10,25 +11,29 @@ import {
   type Setting,
   topicSettings,
 } from '@moldau/core';
-import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import { encodedOnce, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   groupSettingOrigins,
   nodeSetting,
   nodeSettingOrigins,
   type Origin,
   ResourceType,
+  type SettingsOfNode,
   Source,
   topicNameError,
   topicSettingOrigins,
 } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
+import { untilImageChanges } from '../until-image-changes.ts';
 import { legacySettingNames } from './legacy-setting-names.ts';
 
 type Request = RequestOf<'describeConfigs'>;
 type Result = ResponseInputOf<'describeConfigs'>['results'][number];
 type Entry = Result['configs'][number];
 type Rejection = { readonly errorCode: number; readonly errorMessage: string };
+/** Returns the entries under this name, and builds them only if no request has done so since the metadata changed. */
+type Shared = (name: string, build: () => Entry[]) => readonly Entry[];
 
 /** Kafka's config type ids. */
 const types: Readonly<Record<Setting['type'], number>> = {
@@ -45,10 +50,12 @@ const settingsOfNode = Object.entries<Setting>({ ...nodeSettings, ...idleSetting
 
 /** Describes the configs of topics, groups and this broker, with the source of each value (KIP-226). */
 export function describeConfigs(broker: ApiBroker): ApiHandler<'describeConfigs'> {
+  const built = untilImageChanges(broker, () => new Map<string, readonly Entry[]>());
   return apiHandler('describeConfigs', (request, _context, reply) => {
-    const defaults = new Map<string, Entry>();
+    const details = `${request.includeSynonyms} ${request.includeDocumentation}`;
+    const shared: Shared = (name, build) => getOrCreate(built(), `${name} ${details}`, () => encodedOnce(build()));
     const results = distinct(request).map(({ resourceType, resourceName, configurationKeys }): Result => {
-      const found = entriesOf(broker, resourceType, resourceName, request, defaults);
+      const found = entriesOf(broker, resourceType, resourceName, request, shared);
       if ('errorCode' in found) return { ...found, resourceType, resourceName, configs: [] };
       const wanted = new Set(configurationKeys ?? []);
       const configs = wanted.size === 0 ? found : found.filter(({ name }) => wanted.has(name));
@@ -63,29 +70,24 @@ function distinct({ resources }: Request): readonly Request['resources'][number]
   return distinctBy(resources, ({ resourceType, resourceName }) => `${resourceType}:${resourceName}`);
 }
 
-/**
- * Returns the config entries of one resource. `defaults` caches the entries of topic configs that have no override, so
- * that all topics in the request share them.
- */
+/** Returns the config entries of one resource. All topics share the entries of configs that they do not override. */
 function entriesOf(
   broker: ApiBroker,
   type: number,
   resource: string,
   request: Request,
-  defaults: Map<string, Entry>,
-): Entry[] | Rejection {
+  shared: Shared,
+): readonly Entry[] | Rejection {
   const node = { configs: broker.image.configs, configuration: broker.configuration, nodeId: broker.nodeId };
   if (type === ResourceType.TOPIC) {
     if (topicNameError(resource) !== undefined) return rejection(Errors.INVALID_TOPIC_EXCEPTION);
     if (broker.image.topicNamed(resource) === undefined) return rejection(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     const overrides = broker.image.configs.of(ResourceType.TOPIC, resource);
-    return Object.entries(topicSettings).map(([name, setting]) => {
-      const known = overrides.has(name) ? undefined : defaults.get(name);
-      if (known !== undefined) return known;
-      const entry = describe(name, setting, topicSettingOrigins(node, overrides, name), false, request);
-      if (!overrides.has(name)) defaults.set(name, entry);
-      return entry;
-    });
+    const entryOf = (name: string, own: ReadonlyMap<string, string>) =>
+      describe(name, topicSettings[name]!, topicSettingOrigins(node, own, name), false, request);
+    const defaults = shared('topics', () => Object.keys(topicSettings).map((name) => entryOf(name, new Map())));
+    if (overrides.size === 0) return defaults;
+    return defaults.map((entry) => (overrides.has(entry.name) ? entryOf(entry.name, overrides) : entry));
   }
   if (type === ResourceType.GROUP) {
     if (resource === '') return rejection(Errors.INVALID_REQUEST, 'the group name must not be empty');
@@ -102,6 +104,10 @@ function entriesOf(
       Errors.INVALID_REQUEST,
       `broker ${broker.nodeId} cannot describe the configs of broker ${resource}; send the request to that broker`,
     );
+  return shared(`broker ${resource}`, () => brokerEntries(broker, node, resource, request));
+}
+
+function brokerEntries(broker: ApiBroker, node: SettingsOfNode, resource: string, request: Request): Entry[] {
   const entries = [...settingsOfNode, ...settingsOfListeners(broker)].map(([name, setting]) => {
     const origins = nodeSettingOrigins(node, name);
     const shown = resource === '' ? origins.filter(({ source }) => source === Source.CLUSTER) : origins;

@@ -1,9 +1,10 @@
-import { type ErrorCode, Errors, ZERO_UUID } from '@moldau/core';
-import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import { type ErrorCode, Errors, getOrCreate, ZERO_UUID } from '@moldau/core';
+import { encodedOnce, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import { isInternalTopic, type TopicImage, topicNameError } from '@moldau/metadata';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { allOperations } from '../security/authorized-operations.ts';
+import { untilImageChanges } from '../until-image-changes.ts';
 import { describePartition } from './metadata.ts';
 
 type Request = RequestOf<'describeTopicPartitions'>;
@@ -12,8 +13,9 @@ type Topic = Response['topics'][number];
 
 /** Describes topics with their eligible leader replicas (KIP-966). The response is paginated by a cursor. */
 export function describeTopicPartitions(broker: ApiBroker): ApiHandler<'describeTopicPartitions'> {
+  const wholeTopics = untilImageChanges(broker, () => new Map<TopicImage, Topic>());
   return apiHandler('describeTopicPartitions', (request, _context, reply) =>
-    reply(isCursorInvalid(request) ? invalidCursorResponse(request) : page(broker, request)),
+    reply(isCursorInvalid(request) ? invalidCursorResponse(request) : page(broker, request, wholeTopics())),
   );
 }
 
@@ -30,7 +32,8 @@ function invalidCursorResponse({ topics }: Request): Response {
   return { throttleTimeMs: 0, topics: rejections, nextCursor: null };
 }
 
-function page(broker: ApiBroker, request: Request): Response {
+/** `wholeTopics` keeps the descriptions of the topics that no page boundary has split. */
+function page(broker: ApiBroker, request: Request, wholeTopics: Map<TopicImage, Topic>): Response {
   const { image, configuration } = broker;
   const { cursor, responsePartitionLimit } = request;
   const topics: Topic[] = [];
@@ -45,7 +48,9 @@ function page(broker: ApiBroker, request: Request): Response {
     if (remaining === 0) return { topics, throttleTimeMs: 0, nextCursor: { topicName: name, partitionIndex: from } };
     const partitions = topic.partitions.slice(from, from + remaining);
     remaining -= partitions.length;
-    topics.push(describe(broker, topic, partitions));
+    const describePart = () => describe(broker, topic, partitions);
+    const isWhole = partitions.length === topic.partitions.length;
+    topics.push(isWhole ? getOrCreate(wholeTopics, topic, describePart) : describePart());
     const partitionIndex = from + partitions.length;
     if (partitionIndex < topic.partitions.length)
       return { topics, throttleTimeMs: 0, nextCursor: { topicName: name, partitionIndex } };
@@ -66,11 +71,13 @@ function describe({ image }: ApiBroker, topic: TopicImage, partitions: TopicImag
     name: topic.name,
     topicId: topic.id,
     isInternal: isInternalTopic(topic.name),
-    partitions: partitions.map((partition) => ({
-      ...describePartition(partition, image),
-      eligibleLeaderReplicas: partition.elr,
-      lastKnownElr: partition.lastKnownElr,
-    })),
+    partitions: encodedOnce(
+      partitions.map((partition) => ({
+        ...describePartition(partition, image),
+        eligibleLeaderReplicas: partition.elr,
+        lastKnownElr: partition.lastKnownElr,
+      })),
+    ),
     topicAuthorizedOperations: allOperations.topic,
   };
 }

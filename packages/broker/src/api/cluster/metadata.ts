@@ -1,5 +1,5 @@
 import { distinctBy, Errors, errorInfo, NO_LEADER, type NodeId, type TopicId, ZERO_UUID } from '@moldau/core';
-import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import { encodedOnce, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
   isInternalTopic,
@@ -13,9 +13,12 @@ import { advertisedEndpoint } from '../advertised-endpoint.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { forwardToController } from '../forward-to-controller.ts';
 import { allOperations } from '../security/authorized-operations.ts';
+import { untilImageChanges } from '../until-image-changes.ts';
 
 type MetadataTopic = ResponseInputOf<'metadata'>['topics'][number];
 type RequestedTopic = { readonly topicId: TopicId; readonly name: string | null };
+/** Returns the descriptions that were built since the metadata last changed. */
+type Described = () => Map<TopicImage, MetadataTopic>;
 
 const CREATION_TIMEOUT_MS = 5000;
 const NO_NODES: readonly NodeId[] = [];
@@ -24,6 +27,7 @@ const IDS_SINCE = 12;
 
 /** Describes the brokers and topics that this broker knows. Missing topics are auto-created if that is allowed (O3). */
 export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
+  const described: Described = untilImageChanges(broker, () => new Map());
   return apiHandler('metadata', (request, context, reply) => {
     if (usesUnsupportedTopicIds(request, context.apiVersion)) return reply(invalidRequestResponse(request));
     const missing = request.allowAutoTopicCreation ? missingTopics(broker, request) : [];
@@ -33,7 +37,7 @@ export function metadata(broker: ApiBroker): ApiHandler<'metadata'> {
       context.requester.protocol === 'kafka' ? missing.filter((name) => broker.deletedTopics.has(name)) : [],
     );
     const respond = () =>
-      runInSteps(broker.requestScheduler, describe(broker, request, context, hidden), reply, context.failed);
+      runInSteps(broker.requestScheduler, describe(broker, request, context, hidden, described), reply, context.failed);
     if (missing.length === 0) return respond();
     // The controller responds when all brokers have applied the new topics, so the first produce finds its leader.
     createTopics(broker, missing, context, respond);
@@ -61,9 +65,10 @@ function invalidRequestResponse({ topics }: RequestOf<'metadata'>): ResponseInpu
 
 function missingTopics({ configuration, image }: ApiBroker, request: RequestOf<'metadata'>): string[] {
   if (!configuration['auto.create.topics.enable']) return [];
-  const names = new Set((request.topics ?? []).flatMap(({ name }) => (name === null ? [] : [name])));
-  const mayBeCreated = (name: string) => topicNameError(name) === undefined && !isInternalTopic(name);
-  return [...names].filter((name) => image.topicNamed(name) === undefined && mayBeCreated(name));
+  const names = new Set<string>();
+  for (const { name } of request.topics ?? [])
+    if (name !== null && image.topicNamed(name) === undefined) names.add(name);
+  return [...names].filter((name) => topicNameError(name) === undefined && !isInternalTopic(name));
 }
 
 function createTopics(broker: ApiBroker, names: string[], { requester }: RequestContext, done: () => void): void {
@@ -87,6 +92,7 @@ function* describe(
   request: RequestOf<'metadata'>,
   { apiVersion, requester }: RequestContext,
   hidden: ReadonlySet<string>,
+  described: Described,
 ): Generator<undefined, ResponseInputOf<'metadata'>> {
   const { image } = broker;
   const all = request.topics === null || (apiVersion === 0 && request.topics.length === 0);
@@ -98,10 +104,14 @@ function* describe(
   const topics: MetadataTopic[] = [];
   let rows = 0;
   for (const requested of all ? [...image.topics.values()] : distinct(request.topics as readonly RequestedTopic[])) {
-    const topic = 'id' in requested ? yield* describeTopic(requested, image) : yield* lookUp(image, requested, hidden);
-    topics.push({ ...topic, ...operations });
-    rows += 1 + topic.partitions.length;
-    if (rows < PARTITIONS_PER_STEP) continue;
+    const found = 'id' in requested ? requested : lookUp(image, requested, hidden);
+    let topic = 'id' in found ? described().get(found) : found;
+    if (topic === undefined) {
+      topic = yield* describeTopic(found as TopicImage, image, described());
+      rows += topic.partitions.length;
+    }
+    topics.push(operations ? { ...topic, ...operations } : topic);
+    if (++rows < PARTITIONS_PER_STEP) continue;
     rows = 0;
     yield;
   }
@@ -132,33 +142,41 @@ export function controllerFor({ image, quorum, nodeId }: ApiBroker): number {
   return image.brokers.get(leader)?.fenced === false ? leader : nodeId;
 }
 
-function* lookUp(
+/** Returns the topic, or else its entry with an error. */
+function lookUp(
   image: ClusterImage,
   { topicId, name }: RequestedTopic,
   hidden: ReadonlySet<string>,
-): Generator<undefined, MetadataTopic> {
+): TopicImage | MetadataTopic {
   const byId = name === null || topicId !== ZERO_UUID;
   const topic = byId ? image.topics.get(topicId) : image.topicNamed(name);
-  if (topic !== undefined && !hidden.has(topic.name)) return yield* describeTopic(topic, image);
+  if (topic !== undefined && !hidden.has(topic.name)) return topic;
   const missing = byId
     ? Errors.UNKNOWN_TOPIC_ID
     : (topicNameError(name) && Errors.INVALID_TOPIC_EXCEPTION) || Errors.UNKNOWN_TOPIC_OR_PARTITION;
   return { errorCode: errorInfo(missing).code, name, topicId, partitions: [] };
 }
 
-function* describeTopic(topic: TopicImage, image: ClusterImage): Generator<undefined, MetadataTopic> {
+/** If the metadata changes between two steps, `kept` is no longer in use, so no later request gets the result. */
+function* describeTopic(
+  topic: TopicImage,
+  image: ClusterImage,
+  kept: ReturnType<Described>,
+): Generator<undefined, MetadataTopic> {
   const partitions: MetadataTopic['partitions'][number][] = [];
   for (const partition of topic.partitions) {
     partitions.push(describePartition(partition, image));
     if (partitions.length % PARTITIONS_PER_STEP === 0) yield;
   }
-  return {
+  const description = {
     errorCode: Errors.NONE,
     name: topic.name,
     topicId: topic.id,
     isInternal: isInternalTopic(topic.name),
-    partitions,
+    partitions: encodedOnce(partitions),
   };
+  kept.set(topic, description);
+  return description;
 }
 
 /** Returns the partition fields that Metadata and DescribeTopicPartitions share. */
