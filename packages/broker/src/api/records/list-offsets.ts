@@ -45,43 +45,48 @@ const FIRST_WITH_LEADER_EPOCH = 4;
 /** Finds the first committed offset at or after a timestamp, or one of the special offsets. */
 export function listOffsets(broker: ApiBroker): ApiHandler<'listOffsets'> {
   return apiHandler('listOffsets', (request, { apiVersion }, reply) => {
-    const named = request.topics.filter(({ partitions }) => partitions.length > 0);
-    const topics = named.map(({ name, partitions }) => ({
-      name,
-      partitions: [] as PartitionResult[],
-      requested: distinctBy(partitions, (requested) => requested.partitionIndex),
-    }));
+    const topics: { readonly name: string; readonly partitions: PartitionResult[] }[] = [];
     let pending = 1;
     const done = () => {
-      if (--pending > 0) return;
-      reply({ throttleTimeMs: 0, topics: topics.map(({ name, partitions }) => ({ name, partitions })) });
+      if (--pending === 0) reply({ throttleTimeMs: 0, topics });
     };
     const repeated = repeatedPartitions(request);
     const reader = {
       isDebugging: request.replicaId === DEBUGGING_REPLICA_ID,
       readCommitted: request.isolationLevel === READ_COMMITTED,
     };
-    for (const { name, partitions, requested } of topics) {
-      for (const [index, partition] of requested.entries()) {
-        pending++;
-        const isRepeated = repeated.get(name)?.has(partition.partitionIndex) === true;
-        const isSupported =
-          partition.timestamp >= EARLIEST || apiVersion >= (timestampSince.get(partition.timestamp) ?? Infinity);
-        const error = isRepeated ? Errors.INVALID_REQUEST : isSupported ? undefined : Errors.UNSUPPORTED_VERSION;
+    for (const { name, partitions: named } of request.topics) {
+      if (named.length === 0) continue;
+      const again = repeated.get(name);
+      const requested = again?.size === 0 ? named : distinctBy(named, ({ partitionIndex }) => partitionIndex);
+      const partitions = new Array<PartitionResult>(requested.length);
+      topics.push({ name, partitions });
+      pending += requested.length;
+      requested.forEach((partition, index) => {
+        const { partitionIndex, timestamp } = partition;
+        const isSupported = timestamp >= EARLIEST || apiVersion >= (timestampSince.get(timestamp) ?? Infinity);
+        const unsupported = isSupported ? undefined : Errors.UNSUPPORTED_VERSION;
+        const error = again?.has(partitionIndex) ? Errors.INVALID_REQUEST : unsupported;
         lookUp(broker, name, error ?? partition, reader, (result) => {
-          const { leaderEpoch = NO_EPOCH, errorCode = Errors.NONE, ...rest } = result;
-          partitions[index] = {
-            partitionIndex: partition.partitionIndex,
-            errorCode,
-            ...rest,
-            ...(apiVersion >= FIRST_WITH_LEADER_EPOCH && { leaderEpoch }),
-          };
+          partitions[index] = completedResult(partitionIndex, result, apiVersion);
           done();
         });
-      }
+      });
     }
     done();
   });
+}
+
+/** Gives all results the same fields, which keeps their encoding fast. */
+function completedResult(partitionIndex: number, result: Partial<PartitionResult>, version: number): PartitionResult {
+  const { errorCode = Errors.NONE, timestamp = -1, offset = -1, leaderEpoch = NO_EPOCH } = result;
+  return {
+    partitionIndex,
+    errorCode,
+    timestamp,
+    offset,
+    leaderEpoch: version >= FIRST_WITH_LEADER_EPOCH ? leaderEpoch : NO_EPOCH,
+  };
 }
 
 /** Finds duplicate partitions. Kafka rejects them, and each timestamp search costs a read. */
@@ -125,38 +130,51 @@ function lookUp(
   );
   if (typeof partition === 'number') return done({ errorCode: partition });
   const { timestamp } = requested;
-  const findConfirmed = () =>
-    broker.replicas.confirmEnd(partition, (isLeader) => {
-      if (isLeader) find(partition, timestamp, reader, done);
-      else done({ errorCode: Errors.NOT_LEADER_OR_FOLLOWER });
-    });
   if (reader.isDebugging) find(partition, timestamp, reader, done);
-  else if (timestamp === LATEST || timestamp === MAX_TIMESTAMP) findConfirmed();
-  else {
-    // A committed record that matches is correct even on a deposed leader. "Not found" is not, because a newer leader
-    // may have a match, so that result needs a leadership check.
-    find(partition, timestamp, reader, (result) => {
-      if (timestamp >= 0 && result.offset === undefined && result.errorCode === Errors.NONE) findConfirmed();
-      else done(result);
-    });
-  }
+  else if (timestamp === LATEST || timestamp === MAX_TIMESTAMP)
+    findConfirmed(broker, partition, timestamp, reader, done);
+  else if (timestamp < 0) find(partition, timestamp, reader, done);
+  else findByTime(broker, partition, timestamp, reader, done);
 }
 
-function find(partition: Partition, wanted: number, { isDebugging, readCommitted }: Reader, done: Done): void {
+/**
+ * A committed record that matches is correct even on a deposed leader. "Not found" is not, because a newer leader may
+ * have a match, so that result needs a leadership check.
+ */
+function findByTime(broker: ApiBroker, partition: Partition, wanted: number, reader: Reader, done: Done): void {
+  find(partition, wanted, reader, (result) => {
+    if (result.offset === undefined && result.errorCode === Errors.NONE)
+      findConfirmed(broker, partition, wanted, reader, done);
+    else done(result);
+  });
+}
+
+function findConfirmed(broker: ApiBroker, partition: Partition, wanted: number, reader: Reader, done: Done): void {
+  broker.replicas.confirmEnd(partition, (isLeader) => {
+    if (isLeader) find(partition, wanted, reader, done);
+    else done({ errorCode: Errors.NOT_LEADER_OR_FOLLOWER });
+  });
+}
+
+/** The leader epoch at an offset. A log that never had a record has no epochs, so it reports the current one. */
+function epochAt({ log, leaderEpoch, remote }: Partition, offset: Offset): LeaderEpoch {
+  return log.endOffset === 0 ? leaderEpoch : (remote ?? log).epochAt(offset);
+}
+
+function find(partition: Partition, wanted: number, reader: Reader, done: Done): void {
+  const { isDebugging, readCommitted } = reader;
   const { log, leaderEpoch, remote } = partition;
-  /** The leader epoch at an offset. A log that never had a record has no epochs, so it reports the current one. */
-  const epochAt = (offset: Offset) => (log.endOffset === 0 ? leaderEpoch : (remote ?? log).epochAt(offset));
   switch (wanted) {
     case EARLIEST:
-      return done({ offset: partition.logStartOffset, leaderEpoch: epochAt(partition.logStartOffset) });
+      return done({ offset: partition.logStartOffset, leaderEpoch: epochAt(partition, partition.logStartOffset) });
     case EARLIEST_LOCAL:
-      return done({ offset: log.startOffset, leaderEpoch: epochAt(log.startOffset) });
+      return done({ offset: log.startOffset, leaderEpoch: epochAt(partition, log.startOffset) });
     case LATEST_TIERED:
     case EARLIEST_PENDING_UPLOAD: {
       const pointer = remote?.pointer;
       if (!hasRemoteRecords(pointer)) return done({ offset: -1, leaderEpoch: NO_EPOCH });
       if (wanted === LATEST_TIERED) return done({ offset: pointer.endOffset - 1, leaderEpoch: pointer.lastEpoch });
-      return done({ offset: pointer.endOffset, leaderEpoch: epochAt(pointer.endOffset) });
+      return done({ offset: pointer.endOffset, leaderEpoch: epochAt(partition, pointer.endOffset) });
     }
     case LATEST: {
       const latest = isDebugging
@@ -165,7 +183,16 @@ function find(partition: Partition, wanted: number, { isDebugging, readCommitted
       return done(latest.error === Errors.NONE ? { offset: latest.offset, leaderEpoch } : { errorCode: latest.error });
     }
   }
-  const timestamp = wanted === MAX_TIMESTAMP ? 'largest' : (wanted as Timestamp);
+  search(partition, wanted === MAX_TIMESTAMP ? 'largest' : (wanted as Timestamp), reader, done);
+}
+
+function search(
+  partition: Partition,
+  timestamp: Timestamp | 'largest',
+  { isDebugging, readCommitted }: Reader,
+  done: Done,
+): void {
+  const { log, remote } = partition;
   const respond = (error: ErrorCode, found?: TimedOffset) => {
     if (error !== Errors.NONE) return done({ errorCode: error });
     // A new leader's high watermark may still be below records that its predecessor committed. A match there gets the
@@ -180,7 +207,7 @@ function find(partition: Partition, wanted: number, { isDebugging, readCommitted
   log.reader.offsetForTimestamp(timestamp, (error, found) =>
     respond(
       error ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE,
-      found && { ...found, leaderEpoch: epochAt(found.offset) },
+      found && { ...found, leaderEpoch: epochAt(partition, found.offset) },
     ),
   );
 }
