@@ -1,6 +1,6 @@
 import { Errors } from '@moldau/core';
 import { ClassicGroup } from './classic/classic-group.ts';
-import { NO_BYTES } from './classic/classic-member.ts';
+import { metadataFor, NO_BYTES } from './classic/classic-member.ts';
 import type { Group } from './group.ts';
 import type { GroupCalls, GroupDecision, GroupInput } from './group-calls.ts';
 import { respond } from './respond.ts';
@@ -17,8 +17,8 @@ export function describeGroup(
   const blank = { groupId, groupState: 'Dead', protocolType: '', protocolData: '', members: [] };
   if (group?.type === 'classic') {
     const { state: groupState, protocolType } = group;
-    const members = group instanceof ClassicGroup ? describeMembers(group) : {};
-    return respond(caller, { ...blank, errorCode: Errors.NONE, groupState, protocolType, ...members });
+    const { protocolData, members } = group instanceof ClassicGroup ? describeMembers(group) : blank;
+    return respond(caller, { errorCode: Errors.NONE, groupId, groupState, protocolType, protocolData, members });
   }
   if (version < ERRORS_SINCE) return respond(caller, { ...blank, errorCode: Errors.NONE });
   const errorMessage =
@@ -31,12 +31,12 @@ export function describeGroup(
 /** Subscriptions and assignments are reported only while the group is stable. */
 function describeMembers(group: ClassicGroup): Pick<Description, 'members' | 'protocolData'> {
   const isStable = group.state === 'Stable';
-  const members = group.value().members.map((member) => ({
+  const members = Array.from(group.members.values(), (member) => ({
     memberId: member.memberId,
     groupInstanceId: member.groupInstanceId,
     clientId: member.clientId,
     clientHost: member.clientHost,
-    memberMetadata: isStable ? member.subscription : NO_BYTES,
+    memberMetadata: isStable ? metadataFor(member, group.protocol) : NO_BYTES,
     memberAssignment: isStable ? member.assignment : NO_BYTES,
   }));
   return { protocolData: (isStable && group.protocol) || '', members };

@@ -37,29 +37,19 @@ export function belongsToTopic(topic: TopicImage | undefined, { topicId }: Commi
 
 function fetchedTopics(request: Request, version: number, offsets: OffsetStore, image: ClusterImage): FetchedTopic[] {
   const { groupId: group, topics, requireStable } = request;
-  const fetched = (topic: TopicImage, partition: number): FetchedPartition => {
-    const key = { group, topic: topic.name, partition };
-    if (requireStable && offsets.isPending(key)) return withoutOffset(partition, Errors.UNSTABLE_OFFSET_COMMIT);
-    const committed = offsets.committed(key);
-    if (committed === undefined || !belongsToTopic(topic, committed)) return withoutOffset(partition);
-    const { leaderEpoch, metadata } = committed;
-    const offset = effectiveOffset(topic, partition, committed);
-    return {
-      partitionIndex: partition,
-      committedOffset: offset,
-      // The epoch belongs to the record before the committed offset, which a cut has discarded.
-      committedLeaderEpoch: offset === committed.offset ? leaderEpoch : NO_EPOCH,
-      ...(committed.hasExactEpoch && { hasExactEpoch: true }),
-      metadata,
-      errorCode: Errors.NONE,
-    };
-  };
-  if (topics === null) return allTopics(group, offsets, image, fetched);
+  const stored = offsets.topicsOf(group);
+  const mayBeUnstable = requireStable && offsets.hasPending(group);
+  const fetched = (topic: TopicImage, partition: number, committed: CommittedOffset | undefined) =>
+    mayBeUnstable && offsets.isPending({ group, topic: topic.name, partition })
+      ? withoutOffset(partition, Errors.UNSTABLE_OFFSET_COMMIT)
+      : withOffset(topic, partition, committed);
+  if (topics === null) return allTopics(stored, image, fetched);
   return topics.map((requested) => {
     const topic = findTopic(image, requested);
     const unknown = requested.topicId === ZERO_UUID ? Errors.NONE : unknownTopicError(version);
+    const ofTopic = topic && stored.get(topic.name);
     const partitions = requested.partitionIndexes.map((partition) =>
-      topic === undefined ? withoutOffset(partition, unknown) : fetched(topic, partition),
+      topic === undefined ? withoutOffset(partition, unknown) : fetched(topic, partition, ofTopic?.get(partition)),
     );
     return { name: topic?.name ?? requested.name, topicId: topic?.id ?? requested.topicId, partitions };
   });
@@ -67,19 +57,36 @@ function fetchedTopics(request: Request, version: number, offsets: OffsetStore, 
 
 /** Sorts topics and partitions, because compaction changes the order of the records. */
 function allTopics(
-  group: string,
-  offsets: OffsetStore,
+  stored: ReturnType<OffsetStore['topicsOf']>,
   image: ClusterImage,
-  fetched: (topic: TopicImage, partition: number) => FetchedPartition,
+  fetched: (topic: TopicImage, partition: number, committed: CommittedOffset) => FetchedPartition,
 ): FetchedTopic[] {
-  const byName = [...offsets.topicsOf(group)].sort(([a], [b]) => (a < b ? -1 : 1));
-  return byName.flatMap(([name, partitions]) => {
+  const topics: FetchedTopic[] = [];
+  for (const name of [...stored.keys()].sort()) {
     const topic = image.topicNamed(name);
-    const counting = [...partitions].filter(([, committed]) => belongsToTopic(topic, committed));
-    if (topic === undefined || counting.length === 0) return [];
-    const numbers = counting.map(([partition]) => partition).sort((a, b) => a - b);
-    return { name, topicId: topic.id, partitions: numbers.map((partition) => fetched(topic, partition)) };
-  });
+    if (topic === undefined) continue;
+    const partitions: FetchedPartition[] = [];
+    stored.get(name)!.forEach((committed, partition) => {
+      if (belongsToTopic(topic, committed)) partitions.push(fetched(topic, partition, committed));
+    });
+    partitions.sort((a, b) => a.partitionIndex - b.partitionIndex);
+    if (partitions.length > 0) topics.push({ name, topicId: topic.id, partitions });
+  }
+  return topics;
+}
+
+function withOffset(topic: TopicImage, partition: number, committed: CommittedOffset | undefined): FetchedPartition {
+  if (committed === undefined || !belongsToTopic(topic, committed)) return withoutOffset(partition);
+  const offset = effectiveOffset(topic, partition, committed);
+  const fetched = {
+    partitionIndex: partition,
+    committedOffset: offset,
+    // The epoch belongs to the record before the committed offset, which a cut has discarded.
+    committedLeaderEpoch: offset === committed.offset ? committed.leaderEpoch : NO_EPOCH,
+    metadata: committed.metadata,
+    errorCode: Errors.NONE,
+  };
+  return committed.hasExactEpoch ? { ...fetched, hasExactEpoch: true } : fetched;
 }
 
 function withoutOffset(partition: number, errorCode: FetchedPartition['errorCode'] = Errors.NONE): FetchedPartition {

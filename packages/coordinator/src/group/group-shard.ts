@@ -1,4 +1,4 @@
-import { type Instant, minOf } from '@moldau/core';
+import type { Instant } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import type { ImageDelta } from '@moldau/metadata';
 import type { CoordinatorShard, Moment, ShardEntry } from '../runtime/coordinator-shard.ts';
@@ -128,8 +128,12 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
   }
 
   nextDeadline(): Instant | undefined {
-    const deadlines = [this.#classic, this.#consumer, this.#share, this.#expiry].map((each) => each.nextDeadline());
-    const next = minOf(deadlines.map((deadline) => deadline ?? Number.POSITIVE_INFINITY));
+    const next = Math.min(
+      this.#classic.nextDeadline() ?? Number.POSITIVE_INFINITY,
+      this.#consumer.nextDeadline() ?? Number.POSITIVE_INFINITY,
+      this.#share.nextDeadline() ?? Number.POSITIVE_INFINITY,
+      this.#expiry.nextDeadline() ?? Number.POSITIVE_INFINITY,
+    );
     return Number.isFinite(next) ? (next as Instant) : undefined;
   }
 

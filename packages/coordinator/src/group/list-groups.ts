@@ -5,13 +5,15 @@ import { respond } from './respond.ts';
 export function listGroups({ request, caller }: GroupInput<'listGroups'>, groups: Iterable<Group>): GroupDecision {
   const isWantedState = filter(request.statesFilter);
   const isWantedType = filter(request.typesFilter);
-  const listed = Array.from(groups)
-    .filter(({ state, type }) => isWantedState(state) && isWantedType(type))
-    .map(({ id, protocolType, state, type }) => ({ groupId: id, protocolType, groupState: state, groupType: type }));
+  const listed = [];
+  for (const { id, protocolType, state, type } of groups)
+    if (isWantedState(state) && isWantedType(type))
+      listed.push({ groupId: id, protocolType, groupState: state, groupType: type });
   return respond(caller, listed);
 }
 
 function filter(wanted: readonly string[]): (value: string) => boolean {
+  if (wanted.length === 0) return () => true;
   const lower = new Set(wanted.map((value) => value.toLowerCase()));
-  return (value) => lower.size === 0 || lower.has(value.toLowerCase());
+  return (value) => lower.has(value.toLowerCase());
 }

@@ -237,7 +237,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
         try {
           const { records, whenCommitted, producer } = decide(this.#moment());
           const encoded = records.map((record) => this.#writer.encode(record, producer));
-          const callers = whenCommitted.flatMap((effect) => (effect.type === 'response' ? effect.caller : []));
+          const callers = whenCommitted.filter((effect) => effect.type === 'response').map(({ caller }) => caller);
           if (callers.length > 0) pending = this.#deadlines.add(callers);
           hasRecords = records.length > 0;
           return { records: encoded, whenCommitted };

@@ -1,6 +1,6 @@
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { groupOperations } from '../security/authorized-operations.ts';
+import { withGroupOperations } from '../security/authorized-operations.ts';
 import { submitToGroups } from './group-calls.ts';
 
 /** Describes the state and members of classic groups. */
@@ -9,8 +9,7 @@ export function describeGroups(broker: ApiBroker): ApiHandler<'describeGroups'> 
     const requests = groups.map((groupId) => ({ groupId }));
     submitToGroups(broker, 'describeGroup', requests, context, (results) => {
       const described = results.map((result, i) => {
-        if (typeof result !== 'number')
-          return { ...result, ...groupOperations(result.errorCode, includeAuthorizedOperations) };
+        if (typeof result !== 'number') return withGroupOperations(result, includeAuthorizedOperations);
         const empty = { groupState: '', protocolType: '', protocolData: '', members: [] };
         return { errorCode: result, groupId: groups[i]!, ...empty };
       });

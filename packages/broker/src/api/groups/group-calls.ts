@@ -48,7 +48,7 @@ export function submitToGroup<Name extends Exclude<GroupCallName, 'listGroups'>>
  * `isRepeated` finds to be beyond the limit gets INVALID_REQUEST.
  */
 export function submitToGroups<Name extends Exclude<GroupCallName, 'listGroups'>>(
-  broker: Pick<ApiBroker, 'groups'>,
+  { groups }: Pick<ApiBroker, 'groups'>,
   type: Name,
   requests: readonly GroupCalls[Name]['request'][],
   context: RequestContext,
@@ -59,13 +59,14 @@ export function submitToGroups<Name extends Exclude<GroupCallName, 'listGroups'>
   const results: GroupResult<Name>[] = [];
   let pending = requests.length;
   if (pending === 0) return done(results);
+  const [caller, respond] = [groupCaller(context), context.guard(done)];
   for (const [index, request] of requests.entries()) {
     const finish = (result: GroupResult<Name>) => {
       results[index] = result;
       pending--;
-      if (pending === 0) done(results);
+      if (pending === 0) respond(results);
     };
     if (isRepeated(request, limit)) finish(Errors.INVALID_REQUEST);
-    else submitToGroup(broker, type, request, context, finish);
+    else groups.submit(type, request, caller, finish);
   }
 }

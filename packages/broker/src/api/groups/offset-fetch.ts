@@ -18,8 +18,15 @@ const GROUP_ERROR_SINCE = 2;
 export function offsetFetch(broker: ApiBroker): ApiHandler<'offsetFetch'> {
   return apiHandler('offsetFetch', (request, context, reply) => {
     const { apiVersion } = context;
+    const { requireStable } = request;
     const requested = apiVersion < BATCHED_SINCE ? [singleGroupRequest(request)] : request.groups;
-    const requests = requested.map((group) => ({ ...group, requireStable: request.requireStable }));
+    const requests = requested.map(({ groupId, memberId, memberEpoch, topics }) => ({
+      groupId,
+      memberId,
+      memberEpoch,
+      topics,
+      requireStable,
+    }));
     const respond = (results: readonly (FetchedGroup | ErrorCode)[]) => {
       const groups = results.map((result, i) =>
         typeof result === 'number' ? groupError(requests[i]!, result) : result,

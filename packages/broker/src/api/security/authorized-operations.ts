@@ -11,7 +11,12 @@ export const allOperations = {
   cluster: OPERATIONS_OF[AclResource.CLUSTER]!,
 } as const;
 
-/** Returns the authorized operations of a group if the client requested them and the group has no error. */
-export function groupOperations(errorCode: number, isRequested: boolean): { readonly authorizedOperations?: number } {
-  return isRequested && errorCode === Errors.NONE ? { authorizedOperations: allOperations.group } : {};
+/** Adds the authorized operations to a group's description if the client requested them and the group has no error. */
+export function withGroupOperations<Group extends { readonly errorCode: number }>(
+  group: Group,
+  isRequested: boolean,
+): Group {
+  return isRequested && group.errorCode === Errors.NONE
+    ? { ...group, authorizedOperations: allOperations.group }
+    : group;
 }

@@ -4,7 +4,7 @@ import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { submitToGroups } from '../groups/group-calls.ts';
 import { NO_GROUP } from '../groups/group-rules.ts';
-import { groupOperations } from '../security/authorized-operations.ts';
+import { withGroupOperations } from '../security/authorized-operations.ts';
 import { sharesDisabled } from './submit-to-share-group.ts';
 
 /** Describes the state, members and assignments of share groups. */
@@ -21,7 +21,7 @@ export function shareGroupDescribe(broker: ApiBroker): ApiHandler<'shareGroupDes
       const groups = results.map((result, i) =>
         typeof result === 'number'
           ? failed(groupIds[i]!, shareError(result))
-          : { ...result, ...groupOperations(result.errorCode, includeAuthorizedOperations) },
+          : withGroupOperations(result, includeAuthorizedOperations),
       );
       reply({ throttleTimeMs: 0, groups });
     });
