@@ -1,5 +1,5 @@
 import type { Configuration, Logger, MessageStream, Services, Traffic, Transport } from '@moldau/core';
-import { type InProcessRegistry, MemoryTransport } from '@moldau/rpc';
+import { type InProcessRegistry, MemoryTransport, methods } from '@moldau/rpc';
 import {
   describeSetupTimeout,
   NetworkTransport,
@@ -17,11 +17,14 @@ const LOG_INTERVAL_MS = 60_000;
 
 /**
  * The transport to other nodes. If the whole cluster runs in one process, control traffic stays in memory, because its
- * many small calls would take a quarter of the startup time. Replication always uses the network.
+ * many small calls would take a quarter of the startup time. So does a client's request that a broker forwards to the
+ * controller on its own node. Replication always uses the network.
  */
 export class NodeTransport implements Transport {
   readonly #network: NetworkTransport;
-  readonly #memory: MemoryTransport | undefined;
+  readonly #memory: MemoryTransport;
+  readonly #isClusterInProcess: boolean;
+  #ownAddress: string | undefined;
 
   constructor(options: NodeTransportOptions, inProcess: InProcessRegistry | undefined) {
     const logged = new Map<string, string>(); // the node keeps retrying, so each reason is logged once
@@ -36,11 +39,14 @@ export class NodeTransport implements Transport {
       setupTimeoutMaxMs: options.configuration['socket.connection.setup.timeout.max.ms'],
       setupFailed: setupLogger(options),
     });
-    this.#memory = inProcess && new MemoryTransport(inProcess, options);
+    this.#memory = new MemoryTransport(inProcess ?? new Map(), options);
+    this.#isClusterInProcess = inProcess !== undefined;
   }
 
   open(address: string, method: string, traffic: Traffic): MessageStream {
-    if (traffic === 'control' && this.#memory !== undefined) return this.#memory.open(address, method);
+    const isForwardedToSelf = address === this.#ownAddress && method === methods.Controller.ForwardOnce.path;
+    if (isForwardedToSelf || (traffic === 'control' && this.#isClusterInProcess))
+      return this.#memory.open(address, method);
     return this.#network.open(address, method, traffic);
   }
 
@@ -49,13 +55,14 @@ export class NodeTransport implements Transport {
   }
 
   serveInProcess(address: string, services: Services): void {
-    this.#memory?.serve(address, services);
+    this.#ownAddress = address;
+    this.#memory.serve(address, services);
   }
 
   /** Aborts all streams. Later ones fail as `unreachable`. */
   close(): void {
     this.#network.close();
-    this.#memory?.close();
+    this.#memory.close();
   }
 }
 
