@@ -1,0 +1,83 @@
+// The work for requests that clients repeat. A real broker serves them in virtual time.
+import type { TopicId } from '@moldau/core';
+import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
+import { ResourceType } from '@moldau/metadata';
+import { ByteWriter } from '@moldau/records';
+import { expect, type MockInstance, test, vi } from 'vitest';
+import { OFFSETS_TOPIC } from '../../packages/broker/src/coordination/groups/group-coordinator.ts';
+import { BrokerCluster } from '../../packages/broker/src/testing/broker-cluster.ts';
+import { OffsetMap } from '../../packages/coordinator/src/group/offset-map.ts';
+
+const NARROW = { id: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId, name: 'narrow', replicas: [1], partitions: 1 };
+const WIDE = { id: 'AAAAAAAAAAAAAAAAAAAADA' as TopicId, name: 'wide', replicas: [1], partitions: 250 };
+const OFFSETS = { id: 'AAAAAAAAAAAAAAAAAAAAEA' as TopicId, name: OFFSETS_TOPIC, replicas: [1] };
+type Topic = typeof WIDE;
+
+const cluster = new BrokerCluster();
+for (const topic of [NARROW, WIDE, OFFSETS]) cluster.createTopic(topic);
+cluster.run(100);
+const { broker } = cluster.broker();
+const client = cluster.broker().connect();
+
+/** Sends a request twice, and returns how often the broker calls the spied method for the second one. */
+function callsFor<Name extends ApiName>(spy: MockInstance, name: Name, request: RequestInputOf<Name>): number {
+  client.call(name, request);
+  client.send(name, request);
+  spy.mockClear(); // The client has encoded its request, and the broker has not received it yet.
+  const responses = client.responses().length;
+  cluster.run(5);
+  const { length } = spy.mock.calls;
+  expect(client.responses()).toHaveLength(responses + 1);
+  return length;
+}
+
+const indexesOf = ({ partitions }: Topic) => Array.from({ length: partitions }, (_, index) => index);
+
+test('ApiVersions neither sorts nor encodes the list of APIs again', () => {
+  const request = { clientSoftwareName: 'a', clientSoftwareVersion: '1' };
+  const { finalizedFeatures } = client.call('apiVersions', request);
+  // These are the error code, and two levels of each finalized feature.
+  expect(callsFor(vi.spyOn(ByteWriter.prototype, 'int16'), 'apiVersions', request)).toBe(
+    1 + 2 * finalizedFeatures.length,
+  );
+  expect(callsFor(vi.spyOn(Array.prototype, 'sort'), 'apiVersions', request)).toBe(0);
+});
+
+test.each(['metadata', 'describeTopicPartitions'] as const)('%s does no work for each unchanged partition', (api) => {
+  for (const spy of [vi.spyOn(ByteWriter.prototype, 'int32'), vi.spyOn(broker.image.brokers, 'get')]) {
+    const calls = ({ name }: Topic) => callsFor(spy, api, { topics: [{ name }] });
+    expect(calls(WIDE)).toBe(calls(NARROW));
+  }
+});
+
+test.each([
+  ['a topic', ResourceType.TOPIC, WIDE.name, 1],
+  ['the broker', ResourceType.BROKER, '1', 0],
+])('DescribeConfigs does no work for each unchanged config of %s', (_, resourceType, resourceName, lookups) => {
+  const request = { resources: [{ resourceType, resourceName, configurationKeys: null }], includeSynonyms: true };
+  expect(callsFor(vi.spyOn(broker.image.configs, 'of'), 'describeConfigs', request)).toBe(lookups);
+  // The only string that it encodes is the name of the resource.
+  expect(callsFor(vi.spyOn(ByteWriter.prototype, 'text'), 'describeConfigs', request)).toBe(1);
+});
+
+test.each(['named', 'all'])('OffsetFetch for %s partitions does not look up the group for each', (which) => {
+  const calls = (spy: MockInstance, topic: Topic) => {
+    const [groupId, topicId, partitionIndexes] = [`${topic.name}-readers`, topic.id, indexesOf(topic)];
+    const partitions = partitionIndexes.map((partitionIndex) => ({
+      partitionIndex,
+      committedOffset: 7,
+      committedMetadata: '',
+    }));
+    client.call('offsetCommit', { groupId, memberId: '', topics: [{ topicId, partitions }] });
+    const request = {
+      groups: [{ groupId, topics: which === 'all' ? null : [{ topicId, partitionIndexes }] }],
+      requireStable: true,
+    };
+    expect(client.call('offsetFetch', request).groups[0]!.topics[0]!.partitions).toMatchObject(
+      partitions.map(() => ({ committedOffset: 7 })),
+    );
+    return callsFor(spy, 'offsetFetch', request);
+  };
+  for (const spy of [vi.spyOn(OffsetMap.prototype, 'get'), vi.spyOn(ByteWriter.prototype, 'text')])
+    expect(calls(spy, WIDE)).toBe(calls(spy, NARROW));
+});
