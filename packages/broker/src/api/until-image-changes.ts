@@ -2,7 +2,7 @@ import type { ClusterImage } from '@moldau/metadata';
 
 /**
  * Returns a getter for a value that depends only on the metadata and the static configuration. The getter creates the
- * value anew after any change of the metadata. Access rules filter a response after its handler, so all clients can
+ * value again after any change of the metadata. Access rules filter a response after its handler, so all clients can
  * share the value.
  */
 export function untilImageChanges<Value>(
