@@ -81,3 +81,9 @@ test.each(['named', 'all'])('OffsetFetch for %s partitions does not look up the 
   for (const spy of [vi.spyOn(OffsetMap.prototype, 'get'), vi.spyOn(ByteWriter.prototype, 'text')])
     expect(calls(spy, WIDE)).toBe(calls(spy, NARROW));
 });
+
+test('ListOffsets sets no timer for a partition without followers', () => {
+  const partitions = indexesOf(WIDE).map((partitionIndex) => ({ partitionIndex, timestamp: -1 }));
+  const request = { replicaId: -1, topics: [{ name: WIDE.name, partitions }] };
+  expect(callsFor(vi.spyOn(broker.scheduler, 'after'), 'listOffsets', request)).toBe(0);
+});

@@ -10,6 +10,8 @@ const FOLLOWERS_MS = 100;
 /** A check fails after this time, so that the client can look for another leader. */
 const TIMEOUT_MS = 1000;
 
+type Deadline = ReturnType<DeadlineScheduler['after']>;
+
 interface CheckedBroker {
   readonly nodeId: NodeId;
   readonly brokerEpoch: number;
@@ -52,24 +54,27 @@ export class LeadershipChecks implements IterationTask {
     const { role } = partition;
     if (role.kind !== 'leader') return done(false);
     let isFinished = false;
+    let timeout: Deadline | undefined;
+    let fallback: Deadline | undefined;
     const finish = (leads: boolean) => {
       if (isFinished) return;
       isFinished = true;
-      scheduler.cancel(timeout);
-      scheduler.cancel(fallback);
+      if (timeout !== undefined) scheduler.cancel(timeout);
+      if (fallback !== undefined) scheduler.cancel(fallback);
       this.#queued.delete(check);
       done(leads && partition.role === role);
     };
     const queryController = () => {
       if (isFinished) return;
-      scheduler.cancel(fallback);
+      if (fallback !== undefined) scheduler.cancel(fallback);
       this.#queued.add(check);
       scheduler.atIterationEnd(this);
     };
     const check = { partition, role, finish };
-    const timeout = scheduler.after(TIMEOUT_MS, { expired: () => finish(false) });
-    const fallback = scheduler.after(FOLLOWERS_MS, { expired: queryController });
     this.#broker.prove(partition, (leads) => (leads ? finish(true) : queryController()));
+    if (isFinished) return; // A partition without followers needs no timers.
+    timeout = scheduler.after(TIMEOUT_MS, { expired: () => finish(false) });
+    if (!this.#queued.has(check)) fallback = scheduler.after(FOLLOWERS_MS, { expired: queryController });
   }
 
   onIterationEnd(): void {
