@@ -2,7 +2,7 @@
 import { usageOf } from '../../kit/clusters/node-usage.ts';
 import type { System } from '../../kit/clusters/system.ts';
 import { mean } from '../../kit/statistics.ts';
-import { type Comparison, LINEUPS, type Lineup, type Measure, onWarmClusters } from './comparisons.ts';
+import { type Comparison, LINEUPS, type Measure, onWarmClusters } from './comparisons.ts';
 import { type ClusterSize, fillCluster, type RequestCluster } from './request-cluster.ts';
 import { REQUEST_KINDS } from './request-kinds.ts';
 import { less, type PeerWorkload, type Ratios, WARM } from './workload.ts';
@@ -11,7 +11,6 @@ const ALL_KINDS = 'All kinds, geometric mean';
 const BOUNDS: Ratios = [0.8, 0.5];
 /** In a measured run, each kind gets this part of the planned length. A warm-up run divides its length among all. */
 const PART_PER_KIND = 0.2;
-const DEFAULTS_AGAINST_TUNED: Lineup = { rivals: LINEUPS.tuned.rivals, cluster: LINEUPS.defaults.cluster };
 const NOTE =
   'The figures are CPU time per request, with four clients that each wait for their response. Moldau flushes commits and records; Kafka does not.';
 
@@ -26,7 +25,7 @@ function requestWorkload(name: string, size: ClusterSize): PeerWorkload {
     what: `Requests, ${(size.topics * size.partitions).toLocaleString('en')} partitions`,
     metrics: [ALL_KINDS, ...Object.keys(REQUEST_KINDS)].map((kind) => less(kind, 'µs', BOUNDS)),
     notes: [NOTE],
-    compare: onOwnClusters(onWarmClusters(1, WARM.first, cpuPerRequest(size), DEFAULTS_AGAINST_TUNED)),
+    compare: onOwnClusters(onWarmClusters(1, WARM.first, cpuPerRequest(size), LINEUPS.defaults)),
   };
 }
 

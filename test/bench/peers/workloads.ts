@@ -1,4 +1,5 @@
 // The workloads of the comparison, and Moldau's bounds in each.
+
 import { betweenClients, onNewClusters, onWarmClusters } from './comparisons.ts';
 import {
   BARE,
@@ -11,6 +12,7 @@ import {
   SERVICES,
 } from './everyday-workloads.ts';
 import { controllerKilled, firstStart, growth, leaderKilled, manyPartitions } from './life-cycle.ts';
+import { REQUESTS } from './request-workloads.ts';
 import type { Metric } from './row.ts';
 import { catchUp, fanOut, flushed, latency, soak, throughput, transactions } from './under-load.ts';
 import { less, more, type PeerWorkload, PUBLISHED, type Ratios, SAME_CHECKS, WARM } from './workload.ts';
@@ -45,6 +47,7 @@ export function workloads({ partitions, minutes, flushSeconds = 60 }: Sizes): Pe
     ...KAFKA_TOOLS,
     ...ON_ONE_NODE,
     ...DEFAULTS,
+    ...REQUESTS,
     LARGE_COMPRESSED,
     ...SERVICES,
     ...PINNED,
