@@ -189,8 +189,8 @@ const stored = [{ baseOffset: 0, batches: written }];
 function memoryOf({ lastSequence = 3, writtenIn = 1, newest = 9, gapsBelow = 0 }: ReplicaChanges) {
   const last = { epoch: 0, firstSequence: 3, lastSequence, lastOffset: 0, offsetDelta: 0, timestamp: 9 };
   const producers = { lastBatches: () => new Map([[5, last]]) };
-  const segments = [{ baseOffset: 0, bytes: written.length, maxTimestamp: newest, timesKnown: true }];
-  const positions = { startOffset: 0, writtenOffset: 2, generation: 1, cleaned: { gapsBelow } };
+  const segments = [{ baseOffset: 0, nextOffset: 1, bytes: written.length, maxTimestamp: newest, timesKnown: true }];
+  const positions = { startOffset: 0, segmentsEndOffset: 3, generation: 1, cleaned: { gapsBelow } };
   return { ...positions, epochAt: () => writtenIn, producers, segments };
 }
 
@@ -202,7 +202,11 @@ function replica(node: NodeId, batches: readonly Batch[], changes: ReplicaChange
   const isr = { kind: 'pending-expand', added };
   const role = { kind: 'leader', leaderEpoch: 1, isr, replicas: [{ id: TWO, brokerEpoch: counted }] };
   const image = { brokers: new Map([[TWO, { epoch: 7 }]]), remote: { topics: new Map() } };
-  const positions = { ...log.log, cleaned: { goneTo: 0 }, highWatermark: Math.min(highWatermark, batches.length) };
+  const positions = {
+    ...log.log,
+    cleaned: { goneTo: 0, gapsBelow: 0 },
+    highWatermark: Math.min(highWatermark, batches.length),
+  };
   const append = () => ({ nextOffset: batches.length });
   const partition = { topicName: 'web', partition: 0, role, leaderEpoch, log: positions, append };
   const machine = { disk: { tree: { root: { entries: new Map() } } }, state: { durable: () => undefined } };

@@ -3,6 +3,7 @@ import type { ReplicaCheckpoint } from '@moldau/storage';
 import { Directory } from '../disk/directory-tree.ts';
 import { SimulatedFile } from '../disk/simulated-file.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
+import { journaledBatches } from './stored-journal.ts';
 
 /** The home directory of every simulated node. */
 export const LOG_DIRECTORY = '/data';
@@ -11,12 +12,16 @@ export const OTHER_LOG_DIRECTORIES = ['/disk-b', '/disk-c'];
 
 export type Storage = Pick<SimulatedMachine, 'disk' | 'state'>;
 
+function checkpointOf(state: Storage['state'], replica: string): ReplicaCheckpoint | undefined {
+  const isOwn = ({ topicName, partition, deleting }: ReplicaCheckpoint) =>
+    !deleting && `${topicName}-${partition}` === replica;
+  return state.find('replica/', isOwn);
+}
+
 /** The log directory that the checkpoint of the replica, such as `web-0`, names. Any other copy does not count (O13). */
 export function logDirectoryOf({ disk, state }: Storage, replica: string): Directory | undefined {
   const stored = state.durable('node/log-directories') as { directories: { id: string; path: string }[] } | undefined;
-  const isOwn = ({ topicName, partition, deleting }: ReplicaCheckpoint) =>
-    !deleting && `${topicName}-${partition}` === replica;
-  const id = stored && state.find('replica/', isOwn)?.directoryId;
+  const id = stored && checkpointOf(state, replica)?.directoryId;
   const path = id === undefined ? LOG_DIRECTORY : stored!.directories.find((known) => known.id === id)?.path;
   const directory = disk.tree.root.entries.get(path?.slice(1) ?? '');
   return directory instanceof Directory ? directory : undefined;
@@ -44,9 +49,14 @@ export interface StoredSegment {
   readonly batches: Buffer;
 }
 
+/** The last segment continues with the batches whose write is deferred, as a replay of the journal would restore it. */
 export function storedLog(machine: Storage, replica: string): StoredSegment[] {
-  return storedSegments(machine, replica).map(([name, file]) => {
-    return { baseOffset: Number.parseInt(name, 10), batches: wholeBatches(file.intactContents()) };
+  return storedSegments(machine, replica).map(([name, file], index, all) => {
+    const [baseOffset, batches] = [Number.parseInt(name, 10), wholeBatches(file.intactContents())];
+    if (index < all.length - 1) return { baseOffset, batches };
+    const tag = checkpointOf(machine.state, replica)?.journalTag;
+    const deferred = journaledBatches(logDirectoryOf(machine, replica)!, tag, baseOffset, batches.length);
+    return { baseOffset, batches: deferred.length === 0 ? batches : Buffer.concat([batches, ...deferred]) };
   });
 }
 

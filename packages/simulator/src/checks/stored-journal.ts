@@ -1,3 +1,4 @@
+import { getOrCreate } from '@moldau/core';
 import { batchBytes, nextOffset } from '@moldau/records';
 import type { Directory } from '../disk/directory-tree.ts';
 import { SimulatedFile } from '../disk/simulated-file.ts';
@@ -12,6 +13,8 @@ interface Reach {
 interface JournalIndex {
   parsedTo: number;
   readonly ranges: Map<string, (Reach & { readonly from: number })[]>;
+  /** Each entry's position in the segment, and the position and length of its batches in the journal file. */
+  readonly entries: Map<string, { readonly from: number; readonly at: number; readonly bytes: number }[]>;
 }
 
 const [COMMIT_HEADER_BYTES, ENTRY_HEADER_BYTES] = [12, 28];
@@ -25,17 +28,34 @@ const header = Buffer.alloc(ENTRY_HEADER_BYTES);
  */
 export function journaledUpTo(logs: Directory, tag: number | undefined, segment: number, position: number): Reach {
   let reach = { to: position, nextOffset: -1 };
-  // The directory lists journal files in the order of their creation.
-  for (const [name, file] of logs.entries) {
-    if (!name.endsWith('.journal') || !(file instanceof SimulatedFile)) continue;
+  for (const file of journalFiles(logs)) {
     for (const range of indexOf(file).ranges.get(`${tag}/${segment}`) ?? [])
       if (range.from <= reach.to && range.to > reach.to) reach = range;
   }
   return reach;
 }
 
+/** The batches of the flushed journal entries that continue a segment of this size. */
+export function journaledBatches(logs: Directory, tag: number | undefined, segment: number, size: number): Buffer[] {
+  const batches: Buffer[] = [];
+  let end = size;
+  for (const file of journalFiles(logs))
+    for (const { from, at, bytes } of indexOf(file).entries.get(`${tag}/${segment}`) ?? []) {
+      if (from !== end) continue;
+      batches.push(Buffer.alloc(bytes));
+      file.read(batches.at(-1)!, at);
+      end += bytes;
+    }
+  return batches;
+}
+
+/** The directory lists journal files in the order of their creation. */
+function* journalFiles(logs: Directory): Generator<SimulatedFile> {
+  for (const [name, file] of logs.entries) if (name.endsWith('.journal') && file instanceof SimulatedFile) yield file;
+}
+
 function indexOf(file: SimulatedFile): JournalIndex {
-  const index: JournalIndex = indexes.get(file) ?? { parsedTo: 0, ranges: new Map() };
+  const index: JournalIndex = indexes.get(file) ?? { parsedTo: 0, ranges: new Map(), entries: new Map() };
   indexes.set(file, index);
   const flushedTo = file.firstUnflushed ?? file.size;
   while (index.parsedTo + COMMIT_HEADER_BYTES <= flushedTo) {
@@ -52,6 +72,7 @@ function indexOf(file: SimulatedFile): JournalIndex {
       if (last?.to === from) Object.assign(last, reach);
       else ranges.push({ from, ...reach });
       index.ranges.set(key, ranges);
+      getOrCreate(index.entries, key, () => []).push({ from, at: at + ENTRY_HEADER_BYTES, bytes });
       at += ENTRY_HEADER_BYTES + bytes;
     }
     index.parsedTo = end;

@@ -86,7 +86,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     id: 515,
     name: 'the journal is trimmed before the deferred write',
-    edits: [{ file: durability, from: 'await this.#writer.afterDeferred();', to: '' }],
+    edits: [{ file: durability, from: 'await deferred.whenWritten();', to: '' }],
   },
   {
     id: 516,

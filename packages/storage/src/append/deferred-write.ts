@@ -1,6 +1,17 @@
-import type { FileHandle, Offset } from '@moldau/core';
+import { type IoError, type Offset, runAfter, type Timer } from '@moldau/core';
+import type { LogDirectory } from '../directory/log-directory.ts';
 import { Chunk } from '../read/batch-cache.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
+
+/** How the writer follows a deferred write. The calls are synchronous with its completion. */
+export interface DeferredOutcome {
+  /** The segment may now end with partial data. */
+  failed(segment: LogSegment): void;
+  /** Must add the buffers to the segment's size. */
+  written(segment: LogSegment, buffers: readonly Buffer[]): void;
+  /** `generation` is that of the writer when the batches were appended. */
+  reached(next: Offset, generation: number): void;
+}
 
 /**
  * Batches that the journal has, and that a log writes to its active segment later, with one call. Their position is
@@ -8,33 +19,45 @@ import type { LogSegment } from '../segment/log-segment.ts';
  * memory: they reach the file first (S15). The batch cache keeps their memory until then.
  */
 export class DeferredWrite {
-  readonly segment: LogSegment;
-  /** The writer's generation when the batches were appended. */
-  readonly generation: number;
-  /** The position in the segment after the last batch. */
-  end: number;
+  /** Undefined while nothing is deferred. Its file stays open, so that the write needs no file descriptor. */
+  segment: LogSegment | undefined;
   /** Whether the batches must be written now. */
   isDue = false;
-  readonly #chunks: Chunk[] = [];
+  isWriting = false;
+  readonly #onDue: () => void;
+  #generation = 0;
+  /** The position in the segment after the last batch. */
+  #end = 0;
+  #chunks: Chunk[] = [];
   /** The last chunk, unless a running write uses it. */
   #growing: Chunk | undefined;
+  #timer: Timer | undefined;
+  readonly #waiters: PromiseWithResolvers<void>[] = [];
 
-  /** The segment's file must be open. It stays open until `release`, so that the write needs no file descriptor. */
-  constructor(segment: LogSegment, generation: number) {
-    this.segment = segment;
-    this.generation = generation;
-    this.end = segment.bytes;
-    segment.file.hold();
+  constructor(onDue: () => void) {
+    this.#onDue = onDue;
   }
 
   get bytes(): number {
-    return this.end - this.segment.bytes;
+    return this.segment === undefined ? 0 : this.#end - this.segment.bytes;
   }
 
-  /** The cache copies small batches next to each other, so most of them only extend the last chunk. */
-  add({ from, next, bytes }: Chunk): void {
+  /** While it is true, no further batch may be deferred. */
+  get isAwaited(): boolean {
+    return this.#waiters.length > 0;
+  }
+
+  /** The segment's file must be open. */
+  add({ from, next, bytes }: Chunk, segment: LogSegment, generation: number, directory: LogDirectory): void {
+    if (this.segment === undefined) {
+      segment.file.hold();
+      this.segment = segment;
+      this.#generation = generation;
+      this.#end = segment.bytes;
+    }
     const { buffer, byteOffset, length } = bytes;
     let last = this.#growing;
+    // The cache copies small batches next to each other, so most of them only extend the last chunk.
     if (last?.memory.buffer !== buffer || last.memory.byteOffset + last.length !== byteOffset) {
       last = new Chunk(from, next, Buffer.from(buffer, byteOffset));
       last.length = 0;
@@ -43,28 +66,74 @@ export class DeferredWrite {
     }
     last.length += length;
     last.next = next;
-    this.end += length;
+    this.#end += length;
+    const { logBytesMax, deferMs } = directory.journal!;
+    if (this.bytes >= logBytesMax) this.isDue = true;
+    this.#timer ??= runAfter(directory, deferMs, () => {
+      this.#timer = undefined;
+      this.expedite();
+    });
   }
 
-  /** Returns what to write now. Batches that are added meanwhile wait for the next write. */
-  begin(): { readonly file: FileHandle; readonly buffers: Buffer[]; readonly next: Offset } {
+  /** Has the writer start the write now, if there is one. */
+  expedite(): void {
+    if (this.segment === undefined) return;
+    this.isDue = true;
+    this.#onDue();
+  }
+
+  /** Resolves when nothing is deferred anymore. Rejects if the disk is full. A job must not wait for it. */
+  whenWritten(): Promise<void> {
+    if (this.segment === undefined) return Promise.resolve();
+    const waiter = Promise.withResolvers<void>();
+    this.#waiters.push(waiter);
+    this.expedite();
+    return waiter.promise;
+  }
+
+  rejectWaiters(error: IoError): void {
+    for (const { reject } of this.#waiters.splice(0)) reject(error);
+  }
+
+  /** Batches that are added meanwhile wait for the next write. */
+  write(outcome: DeferredOutcome): Promise<void> {
     const { segment } = this;
+    if (segment === undefined) return Promise.resolve();
+    const [chunks, generation] = [this.#chunks, this.#generation];
+    const [buffers, { next }] = [chunks.map(({ bytes }) => bytes), chunks.at(-1)!];
     this.#growing = undefined;
     this.isDue = false;
+    this.isWriting = true;
     segment.unflushed ??= segment.file.hold()!;
-    return {
-      file: segment.unflushed,
-      buffers: this.#chunks.map(({ bytes }) => bytes),
-      next: this.#chunks.at(-1)!.next,
-    };
+    return new Promise((resolve, reject) => {
+      segment.unflushed!.writev(buffers, segment.bytes, (error) => {
+        this.isWriting = false;
+        if (error) {
+          this.isDue = true;
+          outcome.failed(segment);
+          return reject(error);
+        }
+        outcome.written(segment, buffers);
+        chunks.splice(0, buffers.length);
+        if (chunks.length === 0) this.end();
+        outcome.reached(next, generation);
+        resolve();
+      });
+    });
   }
 
-  /** Called when the buffers of `begin` are written. */
-  written(buffers: readonly Buffer[]): void {
-    this.#chunks.splice(0, buffers.length);
+  /** Forgets the batches, which are written or no longer needed. */
+  end(): void {
+    this.segment?.file.release();
+    this.segment = undefined;
+    this.isDue = false;
+    this.#chunks = [];
+    this.#growing = undefined;
+    for (const { resolve } of this.#waiters.splice(0)) resolve();
   }
 
-  release(): void {
-    this.segment.file.release();
+  stop(): void {
+    this.#timer?.cancel();
+    this.end();
   }
 }

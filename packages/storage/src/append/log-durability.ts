@@ -3,6 +3,7 @@ import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import type { JournaledWrite, JournalMember } from '../journal/journal.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
+import type { DeferredWrite } from './deferred-write.ts';
 import type { Flushable } from './flusher.ts';
 
 /** The parts of `LogWriter` that flushes depend on. */
@@ -19,8 +20,9 @@ export interface DurabilityWriter {
   readonly isDraining: boolean;
   /** Called when `flushedOffset` has advanced. */
   flushed(): void;
-  expedite(): void;
-  afterDeferred(): Promise<void>;
+  readonly deferred: DeferredWrite;
+  /** Set while the disk is full. */
+  readonly blocked: IoError | undefined;
 }
 
 /** The parts of `Log` that flushes depend on. */
@@ -129,7 +131,7 @@ export class LogDurability implements Flushable, JournalMember {
   notCommitted({ bytes }: JournaledWrite): void {
     this.#uncommittedBytes -= bytes;
     this.#forgetJournaled();
-    this.#writer.expedite();
+    this.#writer.deferred.expedite();
     this.request();
   }
 
@@ -159,7 +161,9 @@ export class LogDurability implements Flushable, JournalMember {
   }
 
   async flushEntries(): Promise<void> {
-    await this.#writer.afterDeferred();
+    const { deferred, blocked } = this.#writer;
+    if (blocked !== undefined && deferred.segment !== undefined) throw blocked;
+    await deferred.whenWritten();
     await this.flushSegments();
   }
 

@@ -1,15 +1,15 @@
-import { errorFields, type IoError, type Offset, runAfter, type Timer, type Timestamp } from '@moldau/core';
-import { baseOffset } from '@moldau/records';
+import { errorFields, type IoError, type Offset, type Timer, type Timestamp } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import type { Sidecars } from '../log/sidecars.ts';
-import { Chunk } from '../read/batch-cache.ts';
+import type { Chunk } from '../read/batch-cache.ts';
 import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
 import { DeferredWrite } from './deferred-write.ts';
 import type { AppendOrigin } from './leader-append.ts';
 import { type DurabilityLog, type DurabilityWriter, LogDurability } from './log-durability.ts';
+import { bytesOf, firstOffset, partsBySegment, truncateChunks } from './queued-chunks.ts';
 
 /** The parts of `Log` that the writer uses. */
 export interface LogWriterHost extends DurabilityLog {
@@ -28,11 +28,6 @@ interface Job {
   readonly work: Work;
   /** Called if the log stops before the work is done. */
   readonly dropped: ((error: IoError) => void) | undefined;
-}
-
-interface Waiter {
-  resolve(): void;
-  reject(error: IoError): void;
 }
 
 /** Limits the size of one writev, so that `segmentsEndOffset` advances regularly. */
@@ -59,6 +54,7 @@ export class LogWriter implements DurabilityWriter {
   /** Records below this offset are in the segment files. */
   segmentsEndOffset: Offset;
   readonly durability: LogDurability;
+  readonly deferred = new DeferredWrite(() => this.#advance());
   truncations = 0;
   /** Bytes written since the last producer snapshot, which recovery would have to scan. */
   unsavedBytes = 0;
@@ -82,12 +78,7 @@ export class LogWriter implements DurabilityWriter {
   #retry: Timer | undefined;
   /** The segment in which a failed write may have left partial data. */
   #torn: LogSegment | undefined;
-  #drained: Waiter[] = [];
-  #deferred: DeferredWrite | undefined;
-  #isWritingDeferred = false;
-  #deferredTimer: Timer | undefined;
-  /** The callers of `afterDeferred`. While there are any, no further batch is deferred. */
-  #deferredWaiters: Waiter[] = [];
+  #drained: { resolve: () => void; reject: (error: IoError) => void }[] = [];
 
   constructor(directory: LogDirectory, files: ReplicaFiles, host: LogWriterHost, endOffset: Offset) {
     this.#directory = directory;
@@ -104,11 +95,6 @@ export class LogWriter implements DurabilityWriter {
 
   get isBusy(): boolean {
     return this.#busy;
-  }
-
-  /** The batches that may be acknowledged, although the active segment lacks them. */
-  get deferred(): Pick<DeferredWrite, 'segment' | 'bytes'> | undefined {
-    return this.#deferred;
   }
 
   get isDraining(): boolean {
@@ -146,77 +132,33 @@ export class LogWriter implements DurabilityWriter {
   /** Returns whether the journal has taken the batches. Their position in the active segment must be certain for that. */
   #defer(chunk: Chunk): boolean {
     const { bytes, next } = chunk;
+    const { deferred, durability } = this;
     const segment = this.#files.last;
-    if (!this.durability.prefersJournal(bytes.length) || segment === undefined || !this.#mayDeferTo(segment))
+    if (!durability.prefersJournal(bytes.length) || segment === undefined || !this.#mayDeferTo(segment)) return false;
+    const before = deferred.bytes;
+    if (!segment.hasRoomFor(bytes, next, before, this.#host.settings, this.#directory.clock.wall())) return false;
+    if (!durability.addToJournal(segment, segment.bytes + before, [bytes], bytes.length, this.#endOffset, next))
       return false;
-    const { journal, clock, reserve } = this.#directory;
-    const before = this.#deferred?.bytes ?? 0;
-    if (!segment.hasRoomFor(bytes, next, before, this.#host.settings, clock.wall())) return false;
-    if (!this.durability.addToJournal(segment, segment.bytes + before, [bytes], bytes.length, this.#endOffset, next))
-      return false;
-    reserve.take(bytes.length, this.#host); // The journal takes no entry unless there is plenty of space.
-    this.#deferred ??= new DeferredWrite(segment, this.generation);
-    this.#deferred.add(chunk);
-    if (before + bytes.length >= journal!.logBytesMax) this.#deferred.isDue = true;
-    this.#deferredTimer ??= runAfter(this.#directory, journal!.deferMs, () => {
-      this.#deferredTimer = undefined;
-      this.expedite();
-    });
+    this.#directory.reserve.take(bytes.length, this.#host); // The journal takes no entry unless there is plenty of space.
+    deferred.add(chunk, segment, this.generation, this.#directory);
     return true;
   }
 
   #mayDeferTo(segment: LogSegment): boolean {
-    const hasWork = this.#queue.length + this.#jobs.length > 0 || (this.#busy && !this.#isWritingDeferred);
-    const isAwaited = this.#drained.length + this.#deferredWaiters.length > 0;
-    if (hasWork || isAwaited || !this.isOpen || this.blocked !== undefined) return false;
+    const hasWork = this.#queue.length + this.#jobs.length > 0 || (this.#busy && !this.deferred.isWriting);
+    if (hasWork || this.isDraining || this.deferred.isAwaited || !this.isOpen || this.blocked) return false;
     // The cache cannot evict deferred batches.
     if (this.#directory.cache.isOverfull || this.#needsRepair) return false;
     return segment.bytes > 0 && segment.file.handle !== undefined;
   }
 
-  /** Starts the deferred write now, if there is one. */
-  expedite(): void {
-    if (this.#deferred === undefined) return;
-    this.#deferred.isDue = true;
-    this.#advance();
-  }
-
-  /** Resolves when no write is deferred anymore. Rejects if the disk is full. A job must call `writeDeferred` instead. */
-  afterDeferred(): Promise<void> {
-    if (this.#deferred === undefined) return Promise.resolve();
-    if (this.blocked !== undefined) return Promise.reject(this.blocked);
-    return new Promise((resolve, reject) => {
-      this.#deferredWaiters.push({ resolve, reject });
-      this.expedite();
-    });
-  }
-
   /** Writes the deferred batches, if there are any. Call it only in a job. */
   writeDeferred(): Promise<void> {
-    const deferred = this.#deferred;
-    if (deferred === undefined) return Promise.resolve();
-    const { segment, generation } = deferred;
-    const { file, buffers, next } = deferred.begin();
-    return new Promise((resolve, reject) => {
-      file.writev(buffers, segment.bytes, (error) => {
-        if (error) {
-          this.#torn = segment;
-          deferred.isDue = true;
-          return reject(error);
-        }
-        this.#index(segment, buffers);
-        deferred.written(buffers);
-        if (deferred.bytes === 0) this.#endDeferred();
-        if (generation === this.generation) this.#wrote(next);
-        resolve();
-      });
+    return this.deferred.write({
+      failed: (segment) => (this.#torn = segment),
+      written: (segment, buffers) => this.#index(segment, buffers),
+      reached: (next, generation) => generation === this.generation && this.#wrote(next),
     });
-  }
-
-  #endDeferred(): void {
-    this.#deferred?.release();
-    this.#deferred = undefined;
-    for (const { resolve } of this.#deferredWaiters.splice(0)) resolve();
   }
 
   /** Truncates the queue at once, and runs `onDisk` before the next write. */
@@ -254,7 +196,7 @@ export class LogWriter implements DurabilityWriter {
     this.#reset = reset;
     this.truncateTo(offset, async () => {
       await persist();
-      this.#endDeferred(); // A reset must not need space, and no replay restores a log that is being reset.
+      this.deferred.end(); // A reset must not need space, and no replay restores a log that is being reset.
       await onDisk();
       this.#resetOnDisk = reset;
       await persist();
@@ -335,8 +277,7 @@ export class LogWriter implements DurabilityWriter {
     this.generation++;
     this.durability.stop(error ?? STOPPED);
     this.#directory.blocked.delete(this);
-    this.#deferredTimer?.cancel();
-    this.#endDeferred();
+    this.deferred.stop();
     this.#drop(error ?? STOPPED);
   }
 
@@ -357,11 +298,7 @@ export class LogWriter implements DurabilityWriter {
 
   #advance(): void {
     if (this.#busy || this.#state === 'stopped' || this.#retry !== undefined) return;
-    if (this.#isDeferredNext) {
-      this.#isWritingDeferred = true;
-      this.#perform(() => this.writeDeferred());
-      return;
-    }
+    if (this.#isDeferredNext) return this.#perform(() => this.writeDeferred());
     const job = this.#jobs.length === 0 ? undefined : this.#jobs.shift();
     if (job !== undefined) {
       this.#perform(job.work, job);
@@ -386,9 +323,9 @@ export class LogWriter implements DurabilityWriter {
   }
 
   get #isDeferredNext(): boolean {
-    if (this.#deferred === undefined) return false;
+    if (this.deferred.segment === undefined) return false;
     if (this.#jobs.length > 0) return this.blocked === undefined;
-    return this.#deferred.isDue || this.#queue.length > 0 || this.isDraining;
+    return this.deferred.isDue || this.#queue.length > 0 || this.isDraining;
   }
 
   get #needsRepair(): boolean {
@@ -406,14 +343,12 @@ export class LogWriter implements DurabilityWriter {
     work().then(
       () => {
         this.#busy = false;
-        this.#isWritingDeferred = false;
         // Otherwise the next write shows whether there is space.
-        if (this.#queue.length === 0 && this.#deferred === undefined) this.#unblock();
+        if (this.#queue.length === 0 && this.deferred.segment === undefined) this.#unblock();
         this.#advance();
       },
       (error: IoError) => {
         this.#busy = false;
-        this.#isWritingDeferred = false;
         if (job !== undefined && this.#state !== 'stopped') this.#jobs.unshift(job);
         else job?.dropped?.(error);
         this.#failed(error);
@@ -529,7 +464,8 @@ export class LogWriter implements DurabilityWriter {
       this.#directory.blocked.set(this, this.#directory.clock.now());
       this.#host.diskFull();
     }
-    for (const { reject } of [...this.#drained.splice(0), ...this.#deferredWaiters.splice(0)]) reject(error);
+    for (const { reject } of this.#drained.splice(0)) reject(error);
+    this.deferred.rejectWaiters(error);
     const { clock, timers } = this.#directory;
     const deadline = (clock.now() + DISK_FULL_RETRY_MS) as ReturnType<typeof clock.now>;
     this.#retry = timers.at(deadline, () => {
@@ -558,29 +494,4 @@ async function removePartialWrite(segment: LogSegment): Promise<void> {
 
 async function openForWrites(segment: LogSegment): Promise<void> {
   segment.unflushed = await segment.file.open();
-}
-
-/** The base offset for a new segment. It includes a compaction gap before the first batch, if the offsets fit. */
-function firstOffset({ from, next, bytes }: Chunk): Offset {
-  const first = baseOffset(bytes);
-  return next - from > SEGMENT_OFFSETS_MAX ? first : (Math.min(from, first) as Offset);
-}
-
-/** Splits a chunk of batches that spans more offsets than one segment can index. Usually there is only one part. */
-function partsBySegment(chunk: Chunk): Chunk[] {
-  const parts: Chunk[] = [];
-  for (let rest = chunk; ; ) {
-    const part = rest.cut((firstOffset(rest) + SEGMENT_OFFSETS_MAX) as Offset) ?? rest;
-    parts.push(part);
-    if (part === rest) return parts;
-    rest = new Chunk(part.next, rest.next, rest.bytes.subarray(part.bytes.length));
-  }
-}
-
-function bytesOf(chunks: readonly Chunk[]): number {
-  return chunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
-}
-
-function truncateChunks(chunks: readonly Chunk[], offset: Offset): Chunk[] {
-  return chunks.flatMap((chunk) => (chunk.from >= offset ? [] : (chunk.cut(offset) ?? [])));
 }

@@ -82,7 +82,7 @@ export class LogCleanup {
 
   #deleteFlushedBelowStartOffset(): void {
     // A replay could not restore deferred batches without their segment.
-    const kept = () => this.#writer.deferred?.segment.baseOffset ?? Number.POSITIVE_INFINITY;
+    const kept = () => this.#writer.deferred.segment?.baseOffset ?? Number.POSITIVE_INFINITY;
     const upTo = () => Math.min(this.#log.durableStartOffset, this.#log.flushedOffset, kept()) as Offset;
     if (this.#files.countBelow(upTo()) === 0) return;
     this.#writer.run(async () => {

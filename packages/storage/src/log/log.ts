@@ -221,7 +221,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /** Whether the journal has batches that the segments lack. */
   get hasDeferredWrite(): boolean {
-    return this.#lazyWriter?.deferred !== undefined;
+    return this.#lazyWriter?.deferred.segment !== undefined;
   }
 
   /** Records below this offset survive a power failure. */
@@ -264,7 +264,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /** The total size of the segments, with their deferred write. */
   get bytes(): number {
-    return (this.#lazyFiles?.bytes ?? 0) + (this.#lazyWriter?.deferred?.bytes ?? 0);
+    return (this.#lazyFiles?.bytes ?? 0) + (this.#lazyWriter?.deferred.bytes ?? 0);
   }
 
   /** Each checkpoint replaces the previous one, so it must record all work that is in progress. */
@@ -426,7 +426,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /** Makes `writtenOffset` reach the log end without waiting for a flush. */
   expediteWrite(): void {
-    this.#lazyWriter?.expedite();
+    this.#lazyWriter?.deferred.expedite();
   }
 
   configure(settings: TopicConfiguration): void {
