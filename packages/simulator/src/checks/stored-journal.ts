@@ -18,7 +18,7 @@ interface JournalIndex {
 }
 
 const [COMMIT_HEADER_BYTES, ENTRY_HEADER_BYTES] = [12, 28];
-/** A journal file only grows, so each commit is parsed once. */
+/** A flushed commit never changes, so each commit is parsed once. */
 const indexes = new WeakMap<SimulatedFile, JournalIndex>();
 const header = Buffer.alloc(ENTRY_HEADER_BYTES);
 
@@ -61,7 +61,8 @@ function indexOf(file: SimulatedFile): JournalIndex {
   while (index.parsedTo + COMMIT_HEADER_BYTES <= flushedTo) {
     file.read(header, index.parsedTo);
     const end = index.parsedTo + COMMIT_HEADER_BYTES + header.readUInt32BE(0);
-    if (end > flushedTo) break;
+    const isPadding = header.readUInt32BE(0) === 0;
+    if (isPadding || end > flushedTo) break;
     for (let at = index.parsedTo + COMMIT_HEADER_BYTES; at < end; ) {
       file.read(header, at);
       const key = `${header.readDoubleBE(0)}/${header.readDoubleBE(8)}`;

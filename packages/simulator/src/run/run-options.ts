@@ -71,6 +71,7 @@ function drawJournal(random: SeededRandom): NodeOptions['journal'] {
     fileBytes: random.pick([3000, 50_000, 1 << 20]),
     fileMs: random.pick([2000, 60_000]),
     logsMax: random.pick([3, 4096, 4096]),
+    paddingBytes: random.pick([0, 4096, 16_384]),
   };
 }
 

@@ -1,4 +1,5 @@
 // The format of a journal file: a series of commits. A commit is a header and the entries that one flush made durable.
+// Zeros may follow the last commit.
 import type { Offset } from '@moldau/core';
 import { crc32c } from '@moldau/records';
 
@@ -24,6 +25,8 @@ export const COMMIT_HEADER_BYTES = 12;
 /** An entry's header has its tag, segment and position as float64, and the length of its batches as int32. */
 export const ENTRY_HEADER_BYTES = 28;
 export const COMMIT_BYTES_MAX = 8 * 1024 * 1024;
+/** The most zeros that follow the last commit. */
+export const PADDING = Buffer.alloc(256 * 1024);
 const FIRST_BUFFER_BYTES = 16 * 1024;
 const NAME = /^(\d+)\.journal$/;
 

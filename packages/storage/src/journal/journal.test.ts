@@ -20,6 +20,16 @@ describe('small writes to many logs', () => {
     expect(new Set(await losePower())).toEqual(new Set([2]));
   });
 
+  test('seldom change the size of the journal file, which a flush would have to write too', async () => {
+    const { machine, write, journalFiles, losePower } = await sharedLogs(2);
+    const sizes = new Set<number>();
+    for (let i = 0; i < 100; i++) {
+      await write(1, 2000);
+      sizes.add(machine.file(`/data/${journalFiles()[0]}`).length);
+    }
+    expect([sizes.size, await losePower(), machine.warnings]).toEqual([2, [101, 101], []]);
+  });
+
   test('survive a power loss that follows the replay', async () => {
     const { write, losePower, journalFiles } = await sharedLogs(2);
     await write(3);
@@ -288,6 +298,20 @@ describe('a faulty disk', () => {
     await machine.run(machine.ports().files.syncDirectory('/data'));
     expect(await losePower()).toEqual([1, 2]);
     expect(machine.warnings).toEqual([expect.stringContaining('journal is corrupt')]);
+  });
+
+  test.each([
+    ['header', 0],
+    ['entries', 100],
+  ])('that tears the %s of the last commit, before the padding, is not reported', async (_, skipped) => {
+    const { machine, manager, first, write, journalFiles, losePower } = await sharedLogs(2);
+    const position = manager.journalBytes + skipped;
+    await write(1, 100, [first]);
+    const path = `/data/${journalFiles()[0]}`;
+    expect(machine.file(path).length).toBeGreaterThan(manager.journalBytes);
+    machine.replace(path, Buffer.from(machine.file(path)).fill(0xff, position, position + 12));
+    await machine.run(machine.ports().files.syncDirectory('/data'));
+    expect([await losePower(), machine.warnings]).toEqual([[1, 1], []]);
   });
 
   test('that corrupts the header of a commit is reported, and the file is kept', async () => {

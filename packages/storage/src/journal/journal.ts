@@ -13,7 +13,7 @@ import {
 import type { DiskReserve } from '../directory/disk-reserve.ts';
 import { inParallel } from '../directory/in-parallel.ts';
 import { isRetriable } from '../log/is-retriable.ts';
-import { COMMIT_BYTES_MAX, CommitBuilder, ENTRY_HEADER_BYTES, journalFileName } from './journal-format.ts';
+import { COMMIT_BYTES_MAX, CommitBuilder, ENTRY_HEADER_BYTES, journalFileName, PADDING } from './journal-format.ts';
 
 export interface JournalOptions {
   /**
@@ -25,6 +25,8 @@ export interface JournalOptions {
   readonly deferMs?: number;
   /** The size at which a journal file is trimmed. By default it depends on the number of logs in the file. */
   readonly fileBytes?: number;
+  /** How many zeros a small commit writes ahead when it extends the file. It can only lower the default. */
+  readonly paddingBytes?: number;
   /** The age at which a journal file is trimmed. */
   readonly fileMs?: number;
   /** The number of logs that may rely on the journal at once. Each keeps a segment file open until it is flushed. */
@@ -73,7 +75,9 @@ interface JournalFile {
   readonly path: string;
   readonly createdAt: Instant;
   handle: FileHandle | undefined;
+  /** The end of the last commit, and that of the zeros behind it. */
   bytes: number;
+  paddedTo: number;
 }
 
 /** The entries that share one write and one flush. */
@@ -88,6 +92,8 @@ const MiB = 1024 * KiB;
 const FILE_BYTES_PER_LOG = 256 * KiB;
 const FILE_BYTES_MIN = 64 * MiB;
 const FILE_BYTES_MAX = 256 * MiB;
+/** A commit is padded only if this many of its size fit into the zeros, which would otherwise cost more than they save. */
+const COMMITS_PER_PADDING = 8;
 /** Trimming uses few of the flusher's slots, because acknowledgements wait for the others. */
 const TRIM_FLUSHES_MAX = 2;
 /** The journal leaves this much of the disk to the logs, in addition to twice its own size. */
@@ -140,7 +146,7 @@ export class Journal {
     return this.#isBusy || this.#file !== undefined;
   }
 
-  /** The size of the journal's files. */
+  /** The size of the commits in the journal's files. */
   get bytes(): number {
     return this.#closed.reduce((sum, { bytes }) => sum + bytes, this.#file?.bytes ?? 0);
   }
@@ -245,7 +251,7 @@ export class Journal {
     const commit = builder.seal({ file: file.number, position });
     const handle = file.handle!;
     file.bytes += commit.length;
-    handle.writev([commit], position, (error) => {
+    handle.writev(this.#withPadding(commit, file), position, (error) => {
       if (error) return this.#failed(error);
       handle.fdatasync((error) => {
         if (error) this.#host.fail(error);
@@ -254,6 +260,18 @@ export class Journal {
         this.#finished();
       });
     });
+  }
+
+  /**
+   * A small commit that extends the file writes zeros for the next ones to overwrite. Their flushes then change neither
+   * the file's size nor its blocks, so the file system has no metadata to write.
+   */
+  #withPadding(commit: Buffer, file: JournalFile): Buffer[] {
+    if (file.bytes <= file.paddedTo) return [commit];
+    const zeros = PADDING.subarray(0, this.#options.paddingBytes);
+    if (commit.length * COMMITS_PER_PADDING > zeros.length) return [commit];
+    file.paddedTo = file.bytes + zeros.length;
+    return [commit, zeros];
   }
 
   /** Handles a failure to create or write a file. The logs still have the batches, so a full disk loses nothing. */
@@ -283,7 +301,7 @@ export class Journal {
     const number = Math.max(this.#lastNumber + 1, Math.floor(clock.wall()));
     this.#lastNumber = number;
     const path = `${directory}/${journalFileName(number)}`;
-    const file: JournalFile = { number, path, createdAt: clock.now(), handle: undefined, bytes: 0 };
+    const file: JournalFile = { number, path, createdAt: clock.now(), handle: undefined, bytes: 0, paddedTo: 0 };
     this.#file = file;
     file.handle = await files.open(path, 'write');
     await files.syncDirectory(directory);

@@ -7,14 +7,15 @@ import {
   entriesOf,
   type JournalEntry,
   journalFileNumber,
+  PADDING,
 } from './journal-format.ts';
 
 const BLOCK_BYTES = 1024 * 1024;
 
 /**
  * Yields the entries of each valid commit. A commit starts only after the previous one is flushed, so an invalid commit
- * is a torn write if it is the last. Otherwise it is corrupt, and `onCorruption` is called. Nothing after an invalid
- * header is replayed, because a producer could put a valid commit into a record.
+ * is a torn write if only padding follows it. Otherwise it is corrupt, and `onCorruption` is called. Nothing after an
+ * invalid header is replayed, because a producer could put a valid commit into a record.
  */
 export async function* readJournalFile(
   { files, path: directory, logger }: LogDirectory,
@@ -29,20 +30,30 @@ export async function* readJournalFile(
     let block: Buffer = Buffer.alloc(0);
     let blockPosition = 0;
     const read = async (position: number, bytes: number): Promise<Buffer> => {
-      if (position + bytes > blockPosition + block.length) {
+      if (position < blockPosition || position + bytes > blockPosition + block.length) {
         block = await readAt(file, position, Math.min(Math.max(bytes, BLOCK_BYTES), size - position));
         blockPosition = position;
       }
       return block.subarray(position - blockPosition, position - blockPosition + bytes);
     };
+    const isPadding = async (from: number): Promise<boolean> =>
+      from >= size ||
+      (size - from <= PADDING.length && (await read(from, size - from)).equals(PADDING.subarray(0, size - from)));
+    const isTorn = async (position: number, bytes: number | undefined): Promise<boolean> =>
+      bytes === undefined
+        ? size - position <= COMMIT_BYTES_MAX && !hasHeader(await read(position, size - position), number, position)
+        : isPadding(position + bytes);
     for (let position = 0; position < size; ) {
       const bytes = commitBytes(await read(position, COMMIT_HEADER_BYTES), { file: number, position });
       const entries = bytes === undefined ? undefined : entriesOf(await read(position, bytes));
-      const rest = size - position;
       if (entries !== undefined) yield entries;
-      else if (rest > (bytes ?? COMMIT_BYTES_MAX)) onCorruption(position);
-      else if (bytes === undefined && hasHeader(await read(position, rest), number, position)) onCorruption(position);
-      else logger.info('journal replay ignored an incomplete write at the end of a file', { path, bytes: rest });
+      else if (await isPadding(position)) return;
+      else if (await isTorn(position, bytes))
+        logger.info('journal replay ignored an incomplete write at the end of a file', {
+          path,
+          bytes: size - position,
+        });
+      else onCorruption(position);
       if (bytes === undefined) return;
       position += bytes;
     }

@@ -75,7 +75,11 @@ export class CrashHarness {
       await this.crash();
     }
     const scarce = { cacheBytesMax: 3000, indexBytesMax: 100, idleFilesMax: 1 };
-    const journal = this.#hasNeighbor && { logBytesMax: 1200, fileBytes: 500 * 4 ** this.machine.random(4) };
+    const journal = this.#hasNeighbor && {
+      logBytesMax: 1200,
+      paddingBytes: 4096,
+      fileBytes: 500 * 4 ** this.machine.random(4),
+    };
     this.manager = await this.machine.open({ snapshotIntervalBytes: 1000, journal, ...scarce });
     const { settings } = this.machine;
     this.log =
