@@ -69,8 +69,6 @@ export const LINEUPS = {
 const WARM_UPS = 3;
 /** A warm-up step is half as long as a run, up to this many seconds. */
 const STEP_SECONDS_MAX = 10;
-/** V8 needs far less time than a JVM, so Moldau gets only this part of the required warm-up. */
-const MOLDAU_WARM_UP = 0.5;
 
 /** Compares with the rivals on clusters that stay up and warm between workloads. */
 export function onWarmClusters(
@@ -124,12 +122,8 @@ interface Contender {
 function warmUpLimits(name: string, cluster: Cluster, warmUp: WarmUp, plan: Plan): WarmUpLimits {
   const step = Math.min(plan.seconds / 2, STEP_SECONDS_MAX);
   if (warmUp.total === 0 || plan.warmSeconds === 0) return { step, least: 0, most: 0 };
-  if (isKafka(name)) {
-    const least = Math.max(step, secondsToWarm(cluster, warmUp, plan.warmSeconds));
-    return { step, least, most: least + plan.warmLimitSeconds };
-  }
-  const least = Math.max(step, secondsToWarm(cluster, warmUp, MOLDAU_WARM_UP * plan.warmSeconds));
-  return { step, least, most: least };
+  const least = Math.max(step, secondsToWarm(cluster, warmUp, plan.warmSeconds));
+  return { step, least, most: least + (isKafka(name) ? plan.warmLimitSeconds : 0) };
 }
 
 /** Compares the SDK with another client, or with the baseline's SDK, on the same warm Moldau node. */
