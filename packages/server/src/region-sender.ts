@@ -4,16 +4,15 @@ import { type FilePages, type FileRegion, isRegion, type Part } from '@moldau/co
 export interface Outlet {
   /** Whether the kernel has all written bytes, so that `sendPages` cannot overtake them. */
   readonly isIdle: boolean;
+  /** Whether the outlet encrypts, and so cannot send pages. It then gets only copies, in pieces of limited size. */
+  readonly encrypts?: boolean;
   /** Returns false if the buffer is over its limit. `RegionSender.drained` is called when it has space again. */
   write(buffers: readonly Uint8Array[]): boolean;
   /**
    * Calls `written` when the kernel has these and all earlier bytes. It may never be called if the connection breaks.
    */
   writeThen(bytes: Uint8Array, written: () => void): void;
-  /**
-   * Returns the bytes sent without a copy, or 0 if the socket is full. Returns undefined if that is impossible, as with
-   * TLS.
-   */
+  /** Returns the bytes sent without a copy, or 0 if the socket is full. Returns undefined if that is impossible. */
   sendPages(pages: FilePages, position: number, length: number): number | undefined;
   /** Calls `resume` after the event loop has served other connections. */
   yieldThen(resume: () => void): void;
@@ -30,6 +29,8 @@ const PROBE_BYTES = 4096;
 const PIECE_BYTES = 512 * 1024;
 /** After this many bytes a sender yields to the event loop. */
 const YIELD_BYTES = PIECE_BYTES / 2;
+/** An outlet that encrypts gets buffers of up to this total size at once, without waiting for the previous ones. */
+const UNQUEUED_BYTES_MAX = 64 * 1024;
 const NOTHING = Buffer.alloc(0);
 const SPARE_BYTES_MIN = 256 * 1024;
 const SPARE_BYTES_MAX = 2 * 1024 * 1024;
@@ -56,7 +57,7 @@ export class RegionTraffic {
 /**
  * Sends buffers and regions (ranges of a log file) in order. A region that is verified and cached goes from the page
  * cache to the socket. Any other is read, verified and written in pieces. While no region is queued, buffers go
- * straight to the outlet.
+ * straight to the outlet, unless they are large and it encrypts.
  */
 export class RegionSender {
   readonly #outlet: Outlet;
@@ -90,7 +91,8 @@ export class RegionSender {
   write(parts: readonly Part[]): boolean {
     if (this.#isClosed || this.#whenSent !== undefined) return false;
     const wasEmpty = this.#queue.length === 0;
-    if (wasEmpty && !parts.some(isRegion)) this.#hasSpace = this.#outlet.write(parts as readonly Uint8Array[]);
+    const buffers = wasEmpty ? this.#unqueued(parts) : undefined;
+    if (buffers !== undefined) this.#hasSpace = this.#outlet.write(buffers);
     else {
       for (const part of parts) {
         if (isRegion(part)) part.hold();
@@ -103,7 +105,16 @@ export class RegionSender {
     return hasSpace;
   }
 
-  /** Calls `written` when the kernel has all parts so far. It may never be called if the connection breaks. */
+  /** Returns what to write at once, or undefined if the parts must be queued. */
+  #unqueued(parts: readonly Part[]): readonly Uint8Array[] | undefined {
+    if (parts.some(isRegion)) return undefined;
+    const buffers = parts as readonly Uint8Array[];
+    if (!this.#outlet.encrypts) return buffers;
+    const bytes = buffers.reduce((sum, { length }) => sum + length, 0);
+    return bytes <= UNQUEUED_BYTES_MAX ? [Buffer.concat(buffers, bytes)] : undefined;
+  }
+
+  /** Calls `written` when the outlet no longer reads the parts so far. It may never be called if the connection breaks. */
   whenWritten(written: () => void): void {
     if (this.#isClosed) return;
     if (this.#queue.length > 0) this.#awaitingQueue.push(written);
@@ -133,14 +144,10 @@ export class RegionSender {
   #send(): void {
     this.#bytesSinceYield = 0;
     for (let part = this.#queue[this.#first]; part !== undefined; part = this.#queue[this.#first]) {
-      if (!isRegion(part)) this.#writeBuffers();
-      else if (this.#skipped < part.length) {
-        if (!this.#sendRegion(part)) return;
-      } else {
-        this.#first++;
-        this.#skipped = 0;
-        part.release();
-      }
+      if (this.#skipped === part.length) this.#finish(part);
+      else if (this.#outlet.encrypts) return this.#copyParts();
+      else if (!isRegion(part)) this.#writeBuffers();
+      else if (!this.#sendRegion(part)) return;
     }
     this.#queue = [];
     this.#first = 0;
@@ -153,6 +160,12 @@ export class RegionSender {
     if (this.#queue.length === 0 && this.#whenSent !== undefined) this.#whenSent();
     else this.#notifyDrained();
   };
+
+  #finish(part: Part): void {
+    this.#first++;
+    this.#skipped = 0;
+    if (isRegion(part)) part.release();
+  }
 
   #writeBuffers(): void {
     const first = this.#first;
@@ -175,7 +188,7 @@ export class RegionSender {
     const length = Math.min(region.length - this.#skipped, PIECE_BYTES);
     const sent = this.#outlet.sendPages(pages, region.position + this.#skipped, length);
     if (sent === undefined) {
-      this.#copyPages(region, pages);
+      this.#copy(region);
       return false;
     }
     this.#skipped += sent;
@@ -191,12 +204,32 @@ export class RegionSender {
     else this.#writeCopy(bytes, this.#resume);
   }
 
-  /** Copies a piece of a verified, cached region, which needs neither a checksum nor a disk read. */
-  #copyPages(region: FileRegion, pages: FilePages): void {
+  /**
+   * Joins the next parts into one piece, which takes one system call. It ends before a region that needs a checksum or a
+   * disk read.
+   */
+  #copyParts(): void {
     const memory = this.#traffic.take(SPARE_BYTES_MIN);
-    const bytes = memory.subarray(0, Math.min(SPARE_BYTES_MIN, region.length - this.#skipped));
-    if (pages.read(bytes, region.position + this.#skipped) < bytes.length) this.#copy(region);
-    else this.#writeSpare(bytes, memory);
+    let filled = 0;
+    for (let part = this.#queue[this.#first]; part && filled < SPARE_BYTES_MIN; part = this.#queue[this.#first]) {
+      const into = memory.subarray(filled, Math.min(filled + part.length - this.#skipped, SPARE_BYTES_MIN));
+      if (!isRegion(part)) into.set(part.subarray(this.#skipped, this.#skipped + into.length));
+      else if (into.length > 0 && !this.#readCached(part, into)) break;
+      filled += into.length;
+      this.#skipped += into.length;
+      if (this.#skipped === part.length) this.#finish(part);
+    }
+    if (filled > 0) return this.#outlet.writeThen(memory.subarray(0, filled), this.#resumeAfter(memory));
+    this.#traffic.giveBack(memory);
+    this.#copy(this.#queue[this.#first] as FileRegion);
+  }
+
+  #readCached(region: FileRegion, into: Buffer): boolean {
+    const { pages } = region.file;
+    if (pages === undefined || !region.isSound(this.#skipped)) return false;
+    if (pages.read(into, region.position + this.#skipped) < into.length) return false;
+    this.#traffic.copiedBytes += into.length;
+    return true;
   }
 
   #copy(region: FileRegion): void {
@@ -211,15 +244,15 @@ export class RegionSender {
         this.close();
         return this.#outlet.break(error.message);
       }
-      this.#writeSpare(bytes!, memory);
+      this.#writeCopy(bytes!, this.#resumeAfter(memory));
     });
   }
 
-  #writeSpare(bytes: Buffer, memory: Buffer): void {
-    this.#writeCopy(bytes, () => {
-      this.#traffic.giveBack(memory);
+  #resumeAfter(spare: Buffer): () => void {
+    return () => {
+      this.#traffic.giveBack(spare);
       this.#resume();
-    });
+    };
   }
 
   #writeCopy(bytes: Buffer, written: () => void): void {

@@ -291,8 +291,25 @@ describe.runIf(hasSendfile)('sendfile', () => {
   });
 });
 
-test.each(['buffers', 'a region'])('memory behind %s may be reused as soon as `whenSent` reports it', async (first) => {
-  const { stream, readAll } = await open();
+test('small buffers under TLS may be reused as soon as `whenSent` reports it, although the socket has not taken them', async () => {
+  const { stream, readAll } = await open(true);
+  const memory = Buffer.from(contents);
+  for (let at = 0; at < memory.length; at += 50_000) {
+    const buffer = memory.subarray(at, at + 50_000);
+    stream.write([buffer]);
+    stream.whenSent!(() => buffer.fill(0));
+  }
+  stream.end();
+  expect([(await readAll()).equals(contents), memory.equals(Buffer.alloc(memory.length))]).toEqual([true, true]);
+});
+
+test.each([
+  ['buffers', false],
+  ['a region', false],
+  ['buffers', true],
+  ['a region', true],
+])('memory behind %s may be reused as soon as `whenSent` reports it (TLS: %s)', async (first, hasTls) => {
+  const { stream, readAll } = await open(hasTls);
   const memory = Buffer.from(contents);
   const parts = [first === 'buffers' ? contents : new PlainRegion(0, contents.length), memory];
   const expected = bytesOf(parts);

@@ -7,8 +7,8 @@ import { identityOf } from './socket-identity.ts';
 import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
 
 /**
- * The node's side of a TLS connection. File regions (record batches on disk) are read and encrypted in pieces, so the
- * client decrypts one piece while the node encrypts the next, and no response is in memory as a whole.
+ * The node's side of a TLS connection. A large response is copied and encrypted in pieces, so the client decrypts one
+ * piece while the node encrypts the next, and no response is in memory twice.
  */
 export class TlsStream extends SecuredStream {
   override readonly takesRegions = true;
@@ -19,7 +19,8 @@ export class TlsStream extends SecuredStream {
     super(socket, identityOf(socket));
     const plain = new SocketOutlet(socket);
     const outlet: Outlet = {
-      isIdle: true, // nothing bypasses `write`
+      isIdle: true, // Nothing bypasses `write`, and the socket gets only copies.
+      encrypts: true,
       write: (buffers) => super.write(buffers),
       writeThen: (bytes, written) => plain.writeThen(bytes, written),
       sendPages: () => undefined,
@@ -51,6 +52,10 @@ export class TlsStream extends SecuredStream {
 
   override write(parts: readonly Part[]): boolean {
     return this.#sender.write(parts);
+  }
+
+  whenSent(sent: () => void): void {
+    this.#sender.whenWritten(sent);
   }
 
   override end(): void {
