@@ -38,7 +38,7 @@ export * from './start-refused.ts';
 export { counted } from './text/counted.ts';
 export { type DecodedText, decodeText } from './text/decode-text.ts';
 export * from './text/index.ts';
-export { NameFilter } from './text/name-filter.ts';
+export { droppedPatterns, NameFilter } from './text/name-filter.ts';
 export { NamePattern } from './text/name-pattern.ts';
 export * from './text/pattern-mistakes.ts';
 export { PatternSyntaxError } from './text/pattern-syntax.ts';

@@ -1,5 +1,5 @@
 import type { MirrorChanges, MirrorOptions, MirrorPlan } from '@moldau/client';
-import { NameFilter } from '@moldau/core';
+import { droppedPatterns, NameFilter } from '@moldau/core';
 
 /** Names what a plan copies only because it replaces a list of exclusions, if anything. */
 export function lostExclusions(before: MirrorOptions, changes: MirrorChanges, plan: MirrorPlan): string | undefined {
@@ -9,8 +9,8 @@ export function lostExclusions(before: MirrorOptions, changes: MirrorChanges, pl
     { list: 'excludeGroups', option: 'exclude-groups', noun: 'groups', names: plan.groups },
   ] as const;
   const losses = lists.flatMap(({ list, option, noun, names }) => {
-    const intended = new Set([...(changes[list] ?? before[list]), ...(changes.remove?.[list] ?? [])]);
-    const dropped = before[list].filter((pattern) => !intended.has(pattern));
+    const after = [...(changes[list] ?? before[list]), ...(changes.add?.[list] ?? [])];
+    const dropped = droppedPatterns(before[list], after, changes.remove?.[list]);
     const filter = new NameFilter(dropped);
     const exposed = names.filter((name) => filter.accepts(name));
     if (exposed.length === 0) return [];

@@ -41,3 +41,13 @@ function hintFor(pattern: string): string {
   if (pattern.startsWith('*')) return `; write '${withWildcards(`.${pattern}`)}' to match any characters`;
   return /\(\?<?!/.test(pattern) ? '; leave names out with --exclude, or with --exclude-groups for groups' : '';
 }
+
+/** The patterns that a list has lost, except those that were `removed` on purpose. */
+export function droppedPatterns(
+  before: readonly string[],
+  after: readonly string[],
+  removed: readonly string[] = [],
+): string[] {
+  const intended = new Set([...after, ...removed]);
+  return before.filter((pattern) => !intended.has(pattern));
+}

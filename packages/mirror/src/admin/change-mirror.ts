@@ -35,7 +35,7 @@ import { splitSecurity } from '../source/stored-security.ts';
 import { matchingGroups } from '../sync/group-sync.ts';
 import { invalidDeadLetterName, unreadConfigs } from '../sync/share-configs.ts';
 import { applyTopics, type PlannedTopic, planTopics, topicProblem } from '../sync/topic-sync.ts';
-import { droppedPatterns, editedLists, patternWarnings, unwantedTopics } from './pattern-lists.ts';
+import { editedLists, patternWarnings, replacementWarnings, unwantedTopics } from './pattern-lists.ts';
 
 type Action = 'create' | 'alter';
 type Request = messages.client.MirrorChangeRequest;
@@ -109,7 +109,7 @@ async function attemptChange(host: MirrorHost, action: Action, request: Request)
     if (action === 'create' && planned.length > 0 && planned.every((topic) => topic.action === 'skip'))
       throw new MirrorError(Errors.INVALID_REQUEST, topicProblem(planned[0]!));
     const { groups, warnings } = await surveySource(host, client, mirror, request, planned);
-    const dropped = existing ? droppedPatterns(optionsOf(existing), optionsOf(mirror), request) : [];
+    const dropped = existing ? replacementWarnings(optionsOf(existing), optionsOf(mirror), request) : [];
     const unwanted = unwantedTopics(image, mirror, request, planned);
     if (!request.validateOnly) {
       // An older controller ignores `previous`. This check leaves only the time of one commit for a conflict there.

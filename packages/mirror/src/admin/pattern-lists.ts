@@ -1,6 +1,7 @@
 // A request's changes to the four lists of patterns that a mirror has, and the warnings about them.
 import {
   DEFAULT_TOPIC_EXCLUSION,
+  droppedPatterns,
   Errors,
   exclusionWarnings,
   NameFilter,
@@ -48,10 +49,9 @@ export function editedLists(before: Lists, { add, remove }: Request): Lists {
 }
 
 /** Names the patterns that the request loses because it replaces their list. */
-export function droppedPatterns(before: Lists, after: Lists, { remove }: Request): string[] {
+export function replacementWarnings(before: Lists, after: Lists, { remove }: Request): string[] {
   return listNames.flatMap((list) => {
-    const intended = new Set([...after[list], ...(remove?.[list] ?? [])]);
-    const dropped = before[list].filter((pattern) => !intended.has(pattern));
+    const dropped = droppedPatterns(before[list], after[list], remove?.[list]);
     if (dropped.length === 0) return [];
     const { noun, option } = lists[list];
     return `the new list of ${noun} drops '${dropped.join("', '")}'; --add-${option} adds to the list without replacing it`;
