@@ -97,7 +97,7 @@ function checkRemovals(options: MirrorOptions, remove: Pick<MirrorOptions, keyof
     if (absent === undefined) continue;
     const listed = options[field].map((pattern) => `'${pattern}'`).join(', ') || 'no pattern';
     throw invalidCall(`cannot remove '${absent}', because the mirror's list has ${listed}`, {
-      hint: 'write the pattern as it is listed; to leave out a name that a pattern selects, add an exclusion',
+      hint: 'if an earlier change has removed it already, repeat this one without it; otherwise write the pattern as it is listed; to leave out a name that a pattern selects, add an exclusion',
     });
   }
 }

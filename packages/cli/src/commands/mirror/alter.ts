@@ -1,5 +1,5 @@
 import type { Admin } from '@moldau/client';
-import { invalidCall, MoldauError, promisesTls, wordsOf } from '@moldau/core';
+import { promisesTls, wordsOf } from '@moldau/core';
 import { clusterAddresses } from '../../client/kafka-client-file.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { applyMirrorChange } from '../../mirror/apply-mirror-change.ts';
@@ -39,13 +39,11 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
     if (args.sourceConfig === undefined) await checkStoredTls(admin, args.name, args.source);
     if (mayPrompt && !options.validateOnly) {
       const [before] = await admin.describeMirrors({ names: [args.name] });
-      const preview = await admin
-        .alterMirror(args.name, changes, { ...options, validateOnly: true })
-        .catch(explainRemoval);
+      const preview = await admin.alterMirror(args.name, changes, { ...options, validateOnly: true });
       const lost = lostExclusions(before!.options, changes, preview);
       if (lost !== undefined) await confirm(lost);
     }
-    return admin.alterMirror(args.name, changes, options).catch(explainRemoval);
+    return admin.alterMirror(args.name, changes, options);
   });
 }
 
@@ -54,10 +52,4 @@ async function checkStoredTls(admin: Admin, name: string, source = ''): Promise<
   if (!wordsOf(source).some(promisesTls)) return;
   const [mirror] = await admin.describeMirrors({ names: [name] });
   clusterAddresses('source', source, undefined, mirror!.securityProtocol.endsWith('SSL'));
-}
-
-function explainRemoval(cause: unknown): never {
-  if (!(cause instanceof MoldauError) || !cause.message.startsWith("cannot remove '")) throw cause;
-  const hint = `if an earlier command has removed it already, repeat this one without it; otherwise ${cause.hint}`;
-  throw invalidCall(cause.parts().what, { hint, cause });
 }
