@@ -284,20 +284,22 @@ function validatePatterns(patterns: readonly string[]): void {
   }
 }
 
-/** Reads the first batch of each topic's first partition. A failure that may pass is left to the fetchers. */
+/** Reads the first batch of each topic's first partition. A failure is only a warning, because the fetchers retry. */
 async function probeTopics(client: KafkaClient, mirror: Mirror, topics: readonly PlannedTopic[]): Promise<string[]> {
+  const unchecked = (what: string, cause: string) => [`cannot check whether the mirror can read ${what}: ${cause}`];
   const partitions = topics.map(({ sourceName }) => ({ topic: sourceName, partition: 0 }));
-  const starts = await listOffsets(client, partitions, EARLIEST).catch((error) => void expected(error));
-  if (starts === undefined) return [];
+  const starts = await listOffsets(client, partitions, EARLIEST).catch(expected);
+  if (starts instanceof MirrorError) return unchecked('its new topics', starts.message);
   const warnings = await mapConcurrently([...partitions.entries()], PROBES_AT_ONCE, async ([index, source]) => {
     try {
-      const { records } = await fetchOnce(client, source, starts[index]!, 1);
+      const { records, isOmitted } = await fetchOnce(client, source, starts[index]!, 1);
+      if (isOmitted) return unchecked(source.topic, 'it has exceeded its quota on the source');
       const isOld = records.length >= MAGIC_END && magicOf(records) < 2 && mirror.start === MirrorStart.EARLIEST;
       return isOld ? [`${source.topic} begins in a message format from before Kafka 0.11; choose a later --start`] : [];
     } catch (error) {
-      if (!(error instanceof KafkaClientError)) throw error;
-      const isDenied = error.error === 'TOPIC_AUTHORIZATION_FAILED';
-      return isDenied ? [`the source denies Read on ${source.topic}; its copy begins when you add that ACL there`] : [];
+      if (error instanceof KafkaClientError && error.error === 'TOPIC_AUTHORIZATION_FAILED')
+        return [`the source denies Read on ${source.topic}; its copy begins when you add that ACL there`];
+      return unchecked(source.topic, expected(error).message);
     }
   });
   return warnings.flat();

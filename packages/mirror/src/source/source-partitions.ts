@@ -19,14 +19,14 @@ export function sourceTopicProblem({ topics }: ClusterMetadata, topic: MirrorTop
 
 /**
  * Fetches one partition without waiting, from the leader of the client's last metadata. The result has at least one batch
- * if there is any, and may end in a partial one.
+ * if there is any, and may end in a partial one. A source that throttles may omit the partition, and so its error too.
  */
 export async function fetchOnce(
   client: KafkaClient,
   { topic, partition }: TopicPartition,
   fetchOffset: number,
   maxBytes: number,
-): Promise<{ readonly records: Buffer; readonly isThrottled: boolean }> {
+): Promise<{ readonly records: Buffer; readonly isThrottled: boolean; readonly isOmitted: boolean }> {
   const what = `cannot read ${topic}-${partition}`;
   const leader = client.leaderOf(topic, partition);
   if (leader === undefined) throw brokerError(Errors.LEADER_NOT_AVAILABLE, what);
@@ -39,5 +39,6 @@ export async function fetchOnce(
   const errorCode = response.errorCode || (found?.errorCode ?? Errors.NONE);
   if (errorCode !== Errors.NONE) throw brokerError(errorCode, what);
   if (found === undefined && !isThrottled) throw new KafkaClientError('malformed', `${what}: the response omits it`);
-  return { records: (found?.records as Buffer | null | undefined) ?? Buffer.alloc(0), isThrottled };
+  const records = (found?.records as Buffer | null | undefined) ?? Buffer.alloc(0);
+  return { records, isThrottled, isOmitted: found === undefined };
 }

@@ -90,11 +90,11 @@ export class PartitionPair {
   /** The source reveals its offsets with Describe alone. Only a fetch shows whether it also allows Read. */
   async isReadDenied({ sourceEnd }: Bounds): Promise<boolean> {
     try {
-      await fetchOnce(this.#client, this.#source, sourceEnd, 1);
+      while ((await fetchOnce(this.#client, this.#source, sourceEnd, 1)).isOmitted) this.#checkLeadership();
       return false;
     } catch (error) {
-      if (!(error instanceof KafkaClientError)) throw error;
-      return error.error === 'TOPIC_AUTHORIZATION_FAILED';
+      if (error instanceof KafkaClientError && error.error === 'TOPIC_AUTHORIZATION_FAILED') return true;
+      throw error;
     }
   }
 

@@ -1,4 +1,4 @@
-import type { Timestamp, Uuid } from '@moldau/core';
+import type { ErrorCode, Timestamp, Uuid } from '@moldau/core';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { type BatchRegistry, type SourceBatch, SourceLog } from './source-log.ts';
 
@@ -32,6 +32,8 @@ export class SourceCluster implements BatchRegistry {
   isThrottling = false;
   /** That quota is `request_percentage`, so all other responses have a throttle time too, but are complete. */
   limitsRequests = false;
+  /** The error of each partition in a Fetch response. */
+  fetchError: ErrorCode | undefined;
   /** The next Fetch response with records has an invalid checksum. */
   flipsBit = false;
   /** Called after each change, so that waiting fetches are served. */

@@ -166,7 +166,7 @@ export function readSource(
   const responses = request.topics.map(({ topic: name, topicId, partitions }) => {
     const topic = version < 13 ? source.topics.get(name) : [...source.topics.values()].find(({ id }) => id === topicId);
     const read = ({ partition, currentLeaderEpoch, fetchOffset, partitionMaxBytes }: (typeof partitions)[number]) => {
-      let log = ledLog(at, topic?.partitions[partition], hasWaited ? -1 : currentLeaderEpoch);
+      let log = source.fetchError ?? ledLog(at, topic?.partitions[partition], hasWaited ? -1 : currentLeaderEpoch);
       if (topic === undefined && version >= 13) log = Errors.UNKNOWN_TOPIC_ID;
       if (typeof log !== 'number' && (fetchOffset < log.startOffset || fetchOffset > log.endOffset))
         log = Errors.OFFSET_OUT_OF_RANGE;

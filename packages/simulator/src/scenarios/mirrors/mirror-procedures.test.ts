@@ -1,4 +1,4 @@
-import type { Offset } from '@moldau/core';
+import { Errors, type Offset } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { copyUntilEnd } from '../../client/mirror/copy-workload.ts';
 import { OperatorShell } from '../../client/mirror/operator-shell.ts';
@@ -49,4 +49,47 @@ test('a forced promotion keeps its warnings if its last response is lost', () =>
     });
     const { promoted, warnings } = await s.admin.promoteMirror(MIRROR, { topics: [PLAIN], force: true });
     expect([promoted, warnings]).toEqual([[PLAIN], [expect.stringMatching(/'billing' .* would repeat or skip/)]]);
+  }));
+
+test.each(['UNKNOWN_SERVER_ERROR', 'KAFKA_STORAGE_ERROR'] as const)(
+  'a verification of an empty range fails while the source responds to a fetch with %s',
+  (error) =>
+    runScenario('ids', async (s) => {
+      s.createSource(PLAIN);
+      await s.createMirror();
+      await s.caughtUp(PLAIN);
+      s.source.fetchError = Errors[error];
+      await expect(s.admin.verifyMirror(MIRROR, { timeoutMs: 3000 })).rejects.toThrow(error);
+      s.source.fetchError = undefined;
+      expect(await s.admin.verifyMirror(MIRROR)).toMatchObject([{ difference: '', incomplete: '' }]);
+    }),
+);
+
+test("a verification of an empty range waits out the source's quota, which hides a denial", () =>
+  runScenario('ids', async (s) => {
+    s.createSource(PLAIN);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    s.source.fetchError = Errors.TOPIC_AUTHORIZATION_FAILED;
+    s.source.isThrottling = true;
+    const verifying = s.admin.verifyMirror(MIRROR);
+    await s.sleep(2000);
+    s.source.isThrottling = false;
+    expect(await verifying).toMatchObject([{ incomplete: expect.stringContaining('the source denies Read') }]);
+  }));
+
+test('a preview warns if it cannot check that a new topic is readable', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    const mirror = { name: MIRROR, bootstrapServers: s.source.addresses, topics: [PLAIN], groups: [] };
+    const warnings = async () => (await s.admin.createMirror(mirror, { validateOnly: true })).warnings;
+    const unchecked = (cause: string) => [expect.stringMatching(new RegExp(`^cannot check .*${cause}`))];
+    expect(await warnings()).toEqual([]);
+    s.source.isThrottling = true;
+    expect(await warnings()).toEqual(unchecked('quota'));
+    s.source.isThrottling = false;
+    s.source.fetchError = Errors.KAFKA_STORAGE_ERROR;
+    expect(await warnings()).toEqual(unchecked('KAFKA_STORAGE_ERROR'));
+    log.leader = -1;
+    expect(await warnings()).toEqual(unchecked('LEADER'));
   }));
