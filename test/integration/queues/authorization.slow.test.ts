@@ -96,6 +96,18 @@ test('createQueue needs the permissions that the manual lists, and leaves a runn
   expect(await lagOf({ client: root }, 'own')).toBe(1);
 });
 
+test('createQueue needs no permission to list the queues that might have its default dead-letter topic', async () => {
+  const [group, letters] = ['eu-mail', 'dlq.eu-mail'];
+  await root.admin.createTopics([group, letters].map((name) => ({ name, partitions: 1 })));
+  await root.admin.addAcls([
+    ...(['read', 'alter-configs', 'describe-configs'] as const).map((operation) => acl(operation, 'group', group)),
+    ...(['alter-configs', 'write'] as const).map((operation) => acl(operation, 'topic', letters)),
+    acl('read', 'topic', group),
+  ]);
+  await worker.admin.createQueue({ group, topics: [group] });
+  expect(await root.admin.describeQueue(group)).toMatchObject({ deadLetterTopic: letters });
+});
+
 /** Creates a topic, and a dead-letter topic with three letters for it, which the worker may read. */
 async function withLetters(name: string): Promise<void> {
   await root.admin.createTopics([name, `dlq.${name}`].map((topic) => ({ name: topic, partitions: 1 })));

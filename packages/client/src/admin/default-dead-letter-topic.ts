@@ -3,6 +3,7 @@ import { MoldauError } from '@moldau/core';
 import type { CallOptions } from './admin-contract.ts';
 import type { ClusterAdmin } from './cluster-admin.ts';
 import type { GroupAdmin } from './group-admin.ts';
+import type { ListedGroup } from './group-contract.ts';
 import { DEAD_LETTER_TOPIC } from './queue-configs.ts';
 
 interface Parts {
@@ -12,7 +13,7 @@ interface Parts {
 
 const TOPIC_NAME_MAX = 249;
 const HASH_LENGTH = 12;
-/** Listing the queues needs every broker, and one that is down must not hold up a service's start. */
+/** Listing the queues needs every broker, and one that is down must not hold up a service's start without need. */
 const LIST_TIMEOUT_MS = 5000;
 
 /**
@@ -36,20 +37,37 @@ function plainName(group: string): string {
 }
 
 /** Whether another queue has the same default, and uses it. Topic names that differ only in `.` and `_` collide too. */
-async function isTaken({ cluster, groups }: Parts, group: string, options: CallOptions): Promise<boolean> {
+async function isTaken(parts: Parts, group: string, options: CallOptions): Promise<boolean> {
   if (!mayShareDefault(group)) return false;
   const collides = (topic: string) => topic.replaceAll('.', '_') === plainName(group).replaceAll('.', '_');
-  const timeoutMs = Math.min(options.timeoutMs ?? Infinity, LIST_TIMEOUT_MS);
-  const listed = await groups.listGroups({ ...options, timeoutMs, types: ['share'] }).catch((error: unknown) => {
-    if (!(error instanceof MoldauError)) throw error;
-  });
-  // A topic that another queue uses exists, and createQueue warns about an existing one.
-  if (listed === undefined) return false;
+  const listed = await listQueues(parts, plainName(group), options);
   const rivals = listed.filter((other) => other.group !== group && collides(plainName(other.group)));
   if (rivals.length === 0) return false;
   const resources = rivals.map((rival) => ({ type: 'group', name: rival.group }) as const);
-  return (await cluster.describeConfigs(resources, options)).some(
+  return (await parts.cluster.describeConfigs(resources, options)).some(
     ({ error, entries }) =>
       error !== undefined || entries.some(({ name, value }) => name === DEAD_LETTER_TOPIC && collides(value)),
   );
+}
+
+/**
+ * Lists the queues that may use the topic. The brokers omit those that the user may not describe, and report no error.
+ * A queue keeps its topic, so this throws if the list is unavailable and the topic may belong to another queue.
+ */
+async function listQueues({ cluster, groups }: Parts, topic: string, options: CallOptions): Promise<ListedGroup[]> {
+  const list = (limits: CallOptions) => groups.listGroups({ ...limits, types: ['share'] });
+  try {
+    return await list({ ...options, timeoutMs: Math.min(options.timeoutMs ?? Infinity, LIST_TIMEOUT_MS) });
+  } catch (error) {
+    if (!(error instanceof MoldauError)) throw error;
+  }
+  const [described] = await cluster.describeConfigs([{ type: 'topic', name: topic }], options);
+  // Without the permission to describe the topic, createQueue succeeds only if it creates it.
+  if (/^(?:UNKNOWN_TOPIC_OR_PARTITION|TOPIC_AUTHORIZATION_FAILED)$/.test(described!.error?.error ?? '')) return [];
+  return list(options).catch((cause: unknown) => {
+    if (!(cause instanceof MoldauError)) throw cause;
+    const hint = 'repeat the call, or name a topic with deadLetterTopic';
+    const detail = cause.parts().what;
+    throw new MoldauError(cause.error, `cannot check whether another queue uses ${topic}`, { cause, detail, hint });
+  });
 }
