@@ -98,7 +98,7 @@ test('an option that version 0.1.0 would ignore fails the call', { skip: process
   await expect(admin.recommissionNodes([1], { superseded: true })).rejects.toMatchObject(unsupported);
 });
 
-test("today's command adopts a topic on a broker of version 0.1.0", {
+test("today's commands adopt and redrive on a broker of version 0.1.0, and name the unchecked permissions", {
   skip: process.platform !== 'linux',
 }, async () => {
   await using nodes = new ProcessCluster();
@@ -109,7 +109,20 @@ test("today's command adopts a topic on a broker of version 0.1.0", {
   const [from, to] = [await nodes.connect([source]), await nodes.connect([former])];
   for (const { admin } of [from, to]) await admin.createTopic({ name: 'orders', partitions: 1 });
   await to.admin.alterGroupOffsets('billing', [{ topic: 'orders', partition: 0, offset: 0 }]);
-  const words = `mirror create back --source ${source.client} --topics orders --adopt --yes`;
-  expect(await moldau(words.split(' '), '', former.client)).toMatchObject({ code: 0 });
+  await to.admin.createTopics(['mail', 'dlq.mail'].map((name) => ({ name, partitions: 1 })));
+  await using producer = to.producer();
+  await producer.send({ topic: 'dlq.mail', value: 'letter' });
+  const adopt = `mirror create back --source ${source.client} --topics orders --adopt`;
+  const toAdopt = "Describe on the cluster, Read on topic 'orders', Delete on group 'billing'";
+  const toRedrive = "Read on group 'redrive.dlq.mail', Write on topic 'mail'";
+  for (const [words, unchecked] of [
+    [`${adopt} --dry-run`, toAdopt],
+    [`${adopt} --yes`, toAdopt],
+    ['redrive dlq.mail --to mail', toRedrive],
+    ['redrive dlq.mail --to mail --execute', toRedrive],
+  ] as const) {
+    const stderr = expect.stringContaining(`warning: the broker is too old to check whether you have ${unchecked};`);
+    expect(await moldau(words.split(' '), '', former.client)).toMatchObject({ code: 0, stderr });
+  }
   expect(await to.admin.groupOffsets('billing')).toEqual([]);
 });

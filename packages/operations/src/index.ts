@@ -54,7 +54,6 @@ export {
   finishAdoption,
   type OffsetRange,
   planAdoption,
-  recordsBelowSource,
   type UncopiedOffsets,
   uncopiedOffsets,
 } from './plan/plan-adoption.ts';

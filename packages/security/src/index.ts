@@ -4,6 +4,7 @@ export * from './authorization/index.ts';
 export * from './credential-fault.ts';
 export * from './jaas.ts';
 export * from './jaas-placeholders.ts';
+export * from './own-permissions.ts';
 export * from './quotas/index.ts';
 export type { ValidateToken } from './sasl/bearer-server.ts';
 export * from './sasl/client-authenticator.ts';

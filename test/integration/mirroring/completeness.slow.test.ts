@@ -283,11 +283,53 @@ describe.concurrent('a repeated --adopt', () => {
     await to.admin.createTopics(['shelf', 'shelf.more'].map((name) => ({ name, partitions: 1 })));
     await commit(to, 'reports', 'shelf', 0);
     await interrupt('shelf');
-    const warned = (group: string) => ({ code: 0, stderr: expect.stringContaining(`warning: group ${group} has`) });
-    expect(await mirror.run('alter shelf --adopt --yes')).toMatchObject(warned('reports'));
+    const warned = { code: 0, stderr: expect.stringContaining('warning: group reports has offsets for shelf ') };
+    const further = 'alter shelf --topics shelf,shelf.more --groups reports --adopt';
+    for (const words of ['--dry-run', '--yes'])
+      expect(await mirror.run(`alter shelf --adopt ${words}`)).toMatchObject(warned);
     await commit(from, 'reports', 'shelf', 9);
-    const further = await mirror.run('alter shelf --topics shelf,shelf.more --groups reports --adopt --yes');
-    expect([further, await offsetsOf('reports')]).toMatchObject([warned('reports'), [0]]);
+    for (const words of ['--dry-run', '--yes']) expect(await mirror.run(`${further} ${words}`)).toMatchObject(warned);
+    expect([(await mirror.describe('shelf')).topics.length, await offsetsOf('reports')]).toEqual([2, [0]]);
+  });
+
+  it('warns of a paused topic, without advising to delete offsets that may be copied', async () => {
+    await createWith('rest', 10);
+    await to.admin.createTopic({ name: 'rest', partitions: 1 });
+    await commit(to, 'rest', 'rest', 0);
+    await interrupt('rest');
+    await mirror.ok('pause rest rest');
+    for (const words of ['--dry-run', '--yes']) {
+      const result = await mirror.run(`alter rest --adopt ${words}`);
+      const stderr = expect.stringMatching(/warning: .* group rest .* moldau mirror resume rest rest/);
+      expect(result).toMatchObject({ code: 0, stderr });
+      expect(result.stderr).not.toContain('delete-offsets');
+    }
+  });
+
+  it('has a dry run that is rejected while a group has members, which later only cause a warning', async () => {
+    await createWith('live', 1);
+    await to.admin.createTopic({ name: 'live', partitions: 1 });
+    await write(to, 'live', ['0']);
+    await commit(to, 'live', 'live', 0);
+    const create = `create live --source ${source.bootstrap} --topics live --adopt`;
+    const named = { code: 0, stderr: expect.stringMatching(/warning: --adopt deletes the offsets .*: live\n/) };
+    expect(await mirror.run(`${create} --dry-run`)).toMatchObject(named);
+    await using consumer = to.consumer({ group: 'live', topics: ['live'] });
+    await until('the consumer has joined', async () => (await consumer.poll()).length > 0);
+    const rejected = { code: 2, stderr: expect.stringContaining('moldau: group live has members') };
+    expect(await mirror.run(`${create} --yes`)).toMatchObject({ ...rejected, stdout: '' });
+    const preview = await mirror.run(`${create} --dry-run --json`);
+    expect([preview, JSON.parse(preview.stdout).topics]).toMatchObject([rejected, [{ action: 'adopt' }]]);
+    await interrupt('live');
+    const warned = { code: 0, stderr: expect.stringContaining('warning: group live has offsets') };
+    expect(await mirror.run('alter live --adopt')).toMatchObject(warned);
+  });
+
+  it('is not blamed for another invalid request', async () => {
+    expect(await createMirror('wrong', ' --adopt --replication-factor 9')).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('the replication factor 9 exceeds'),
+    });
   });
 
   it('names them in a diverged partition too', async () => {

@@ -53,8 +53,9 @@ test('--adopt changes nothing until the operator may find and delete the offsets
     [/for Read on topic 'back', Delete on group 'billing'\n/, 'read', 'topic', 'back'],
     [/for Delete on group 'billing'\n/, 'delete', 'group', 'billing'],
   ] as const) {
-    expect((await mirror.run(`${adopt} --dry-run`)).stderr).toMatch(cause);
+    const preview = await mirror.run(`${adopt} --dry-run`);
     const { code, stderr } = await mirror.run(adopt);
+    expect(preview).toMatchObject({ code, stderr: expect.stringMatching(cause) });
     expect([code === 0, stderr]).toEqual([false, expect.stringMatching(cause)]);
     expect([await here.describeMirrors(), (await here.groupOffsets('billing')).length]).toEqual([[], 1]);
     await allow(here, 'app', acl[0], acl[1], acl[2]);

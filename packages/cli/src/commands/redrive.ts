@@ -44,6 +44,7 @@ export async function run(args: Redrive): Promise<number> {
   const selection = selectLetters(args);
   await using cluster = await connectCluster(args);
   const plan = await makePlan(cluster, args, selection);
+  for (const warning of plan.warnings) printNotice(`warning: ${warning}`);
   if (!args.execute) for (const line of plan.skipped) printNotice(`moldau: ${line}`);
   for (const { topic, queues } of plan.destinations)
     if (queues.length > 0)

@@ -1,10 +1,9 @@
 import type { Cluster, MirrorChangeOptions, MirrorChanges, MirrorPlan } from '@moldau/client';
-import { MoldauError } from '@moldau/core';
 import { finishAdoption, planAdoption } from '@moldau/operations';
 import { connectCluster } from '../client/connect-options.ts';
-import { CommandFailure, Exit } from '../command-failure.ts';
+import { Exit } from '../command-failure.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
-import { adoptionWarnings, confirmAdoption, failsAdoption, unfinishedAdoption } from './adopt-topics.ts';
+import { confirmAdoption, explainRepeat, failsAdoption, previewAdoption, unfinishedAdoption } from './adopt-topics.ts';
 import { awaitCopy } from './await-copy.ts';
 import type { MirrorArguments } from './mirror-options.ts';
 
@@ -24,33 +23,27 @@ export async function applyMirrorChange(
   await using cluster = await connectCluster(args, { requestTimeoutMs: TIMEOUT_MS });
   const send = (validateOnly: boolean) => change(cluster, { adopt, validateOnly, timeoutMs: TIMEOUT_MS });
   const { admin } = cluster;
-  const explainRepeat = async (error: unknown): Promise<never> => {
-    if (!(error instanceof MoldauError) || !error.message.includes(`mirror '${name}' exists already`)) throw error;
-    const unfinished = await unfinishedAdoption(admin, name, changes);
-    if (unfinished.length === 0) throw error;
-    throw new CommandFailure('rejected', [
-      `mirror '${name}' exists already`,
-      ...unfinished.map(({ message }) => message),
-    ]);
-  };
-  const preview = adopt ? await send(true).catch(explainRepeat) : undefined;
+  const explain = (error: unknown) =>
+    done === 'created' ? explainRepeat(admin, name, changes, error) : Promise.reject(error);
+  const preview = adopt ? await send(true).catch(explain) : undefined;
   const unfinished = adopt && done === 'altered' ? await unfinishedAdoption(admin, name, changes) : [];
-  const adoption = preview && !dryRun ? await planAdoption(admin, preview) : undefined;
-  if (adoption !== undefined) await confirmAdoption(adoption, args.yes);
+  const adoption = preview && (await planAdoption(admin, preview));
+  if (adoption && !dryRun) await confirmAdoption(adoption, args.yes);
   const plan = preview && dryRun ? preview : await send(dryRun);
+  const undeleted = adoption && !dryRun ? await finishAdoption(admin, adoption, plan) : [];
   const { failing = [], doubtful = [] } = Object.groupBy(unfinished, (offsets) =>
     failsAdoption(offsets, plan) ? 'failing' : 'doubtful',
   );
-  const undeleted = adoption === undefined ? [] : await finishAdoption(admin, adoption, plan);
   const failures = [...failing.map(({ message }) => message), ...undeleted];
+  const previewed = `nothing has changed${adoption?.obstacle === undefined ? '; omit --dry-run to apply this' : ''}`;
   if (json) printJson(plan);
-  else printPlan(plan, dryRun ? 'nothing has changed; omit --dry-run to apply this' : `${done} mirror ${name}`);
+  else printPlan(plan, dryRun ? previewed : `${done} mirror ${name}`);
   const skipped = plan.topics.filter(({ action }) => action === 'skip');
   for (const { name, reason } of skipped) printNotice(`warning: ${name} is not copied: ${reason}`);
   for (const { message } of doubtful) printNotice(`warning: ${message}`);
   for (const warning of plan.warnings) printNotice(`warning: ${warning}`);
-  for (const warning of adopt && dryRun ? await adoptionWarnings(admin, plan) : []) printNotice(`warning: ${warning}`);
   for (const failure of failures) printNotice(`moldau: ${failure}`);
+  if (adoption && dryRun) previewAdoption(adoption);
   if (args.wait) await awaitCopy(cluster, name);
   // A change of the rate or the credentials does not select the topics again.
   const editsTopics = [changes.add, changes.remove].some((edit) => edit?.topics?.length || edit?.exclude?.length);

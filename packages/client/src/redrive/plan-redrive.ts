@@ -1,4 +1,5 @@
 import { checkOptions, invalidCall, invalidConfig, MoldauError, originOf, partitionName } from '@moldau/core';
+import { checkOwnPermissions, type NeededPermission, uncheckedWarnings } from '@moldau/security';
 import type { TopicDescription } from '../admin/cluster-contract.ts';
 import { checkSignal } from '../check-signal.ts';
 import { findPending } from './dead-letters.ts';
@@ -38,7 +39,8 @@ export async function planRedrive(client: RedriveClient, topic: string, options:
       names.map(async (name) => [name, (await describeTopic(client, name)).partitions.length] as const),
     ),
   );
-  const missingPermissions = await findMissingPermissions(client, group, names);
+  const { denied, unchecked } = await checkOwnPermissions(client.admin, neededPermissions(group, names));
+  const missingPermissions = denied.map((permission) => `the redrive needs ${permission}; nothing was sent`);
   const job: RedriveJob = {
     range: { ...pending, to: ends },
     planned,
@@ -53,6 +55,7 @@ export async function planRedrive(client: RedriveClient, topic: string, options:
     unselected,
     skipped,
     missingPermissions,
+    warnings: uncheckedWarnings(unchecked, 'the redrive stops at its first denied request'),
     execute: async (own = {}) => {
       checkOptions(own, { signal: true, onSkipped: true, onStalled: true });
       checkSignal(own, 'execute()');
@@ -112,23 +115,7 @@ async function describeTopic({ admin }: RedriveClient, name: string): Promise<To
   return topic;
 }
 
-/** Returns a line for each permission that sending would need, and that the user lacks. */
-async function findMissingPermissions(
-  { admin }: RedriveClient,
-  group: string,
-  destinations: readonly string[],
-): Promise<string[]> {
+function neededPermissions(group: string, destinations: readonly string[]): NeededPermission[] {
   if (destinations.length === 0) return [];
-  const needed = [
-    ['Read', 'read', 'group', group] as const,
-    ...destinations.map((topic) => ['Write', 'write', 'topic', topic] as const),
-  ];
-  const lines = needed.map(async ([word, operation, resourceType, resourceName]) => {
-    const isAllowed = await admin.isAllowed({ operation, resourceType, resourceName }).catch((error: MoldauError) => {
-      if (error.error !== 'UNSUPPORTED_VERSION') throw error;
-      return true; // An older broker lacks the call. The redrive then stops at its first denied record.
-    });
-    return isAllowed ? [] : [`the redrive needs ${word} on ${resourceType} '${resourceName}'; nothing was sent`];
-  });
-  return (await Promise.all(lines)).flat();
+  return [['Read', 'group', group], ...destinations.map((topic) => ['Write', 'topic', topic] as const)];
 }

@@ -1,13 +1,6 @@
 // What `mirror create --adopt` deletes in the topics that it turns into mirror topics.
-import type {
-  Admin,
-  MirrorDescription,
-  MirrorPartitionDescription,
-  MirrorPlan,
-  MoldauError,
-  OwnAccessRequest,
-  TopicPartition,
-} from '@moldau/client';
+import type { Admin, MirrorDescription, MirrorPartitionDescription, MirrorPlan, TopicPartition } from '@moldau/client';
+import { checkOwnPermissions, type NeededPermission, uncheckedWarnings } from '@moldau/security';
 import { shellWord } from '../text/shell-word.ts';
 
 export interface AdoptionPlan {
@@ -16,6 +9,7 @@ export interface AdoptionPlan {
   readonly records: readonly OffsetRange[];
   /** Why the topics cannot be adopted now. The plan is then incomplete. */
   readonly obstacle?: string;
+  readonly warnings: readonly string[];
 }
 
 /** The partitions in which a group has an offset, or a share group has state. */
@@ -34,7 +28,7 @@ export interface UncopiedOffsets {
   /** Undefined if the groups could not be examined. */
   readonly group?: string;
   readonly message: string;
-  /** False if the group has members, or if its topics are paused. Either explains offsets that are not copied. */
+  /** False if the group has members, or if the topics are paused. Either explains offsets that are not copied. */
   readonly isSuspect: boolean;
 }
 
@@ -45,15 +39,22 @@ export interface OffsetRange extends TopicPartition {
 
 /** `plan` is the result of the change with `validateOnly`. */
 export async function planAdoption(admin: Admin, plan: MirrorPlan): Promise<AdoptionPlan> {
-  const found = await findOffsets(admin, adoptedTopics(plan));
-  if (typeof found === 'string') return { groups: new Map(), records: [], obstacle: found };
-  const groups = new Map(found.map(({ group, isShareGroup, all }) => [group, { isShareGroup, all }]));
-  const busy = found.find(({ hasMembers }) => hasMembers);
-  const obstacle = busy
-    ? `group ${busy.group} has members and offsets for ${busy.all[0]!.topic}; stop its consumers before you adopt the topic`
-    : await deniedDeletion(admin, found);
-  if (obstacle !== undefined) return { groups, records: [], obstacle };
-  return { groups, records: await recordsBelowSource(admin, plan) };
+  const topics = adoptedTopics(plan);
+  const nothing: AdoptionPlan = { groups: new Map(), records: [], warnings: [] };
+  if (topics.size === 0) return nothing;
+  const listing = await checkOwnPermissions(admin, [['Describe', 'cluster']]);
+  if (listing.denied.length > 0)
+    return { ...nothing, obstacle: '--adopt needs Describe on the cluster to find all groups; add that ACL' };
+  const found = await findOffsets(admin, topics);
+  if (typeof found === 'string') return { ...nothing, obstacle: found };
+  const { denied, unchecked } = await checkOwnPermissions(admin, permissionsToDelete(found));
+  const obstacle = deletionObstacle(found, denied);
+  return {
+    groups: new Map(found.map(({ group, isShareGroup, all }) => [group, { isShareGroup, all }])),
+    records: await recordsBelowSource(admin, plan),
+    warnings: uncheckedWarnings([...listing.unchecked, ...unchecked], 'groups keep their old offsets'),
+    ...(obstacle !== undefined && { obstacle }),
+  };
 }
 
 /**
@@ -79,9 +80,18 @@ export async function uncopiedOffsets(
     const topics = [...Map.groupBy(all, ({ topic }) => topic)]
       .filter(([topic, offsets]) => offsets.length > (copied.get(`${topic} ${group}`) ?? 0))
       .map(([topic]) => topic);
-    if (topics.length === 0) return [];
-    const message = `group ${group} has offsets for ${topics.join(', ')} that the mirror does not report as copied, as after an interrupted --adopt; unless the group reads here or a pause has stopped the copy, run ${deletionCommand(group, isShareGroup, topics)}`;
-    return { group, message, isSuspect: !hasMembers && topics.some((topic) => !paused.has(topic)) };
+    const { unknown, uncopied } = Object.groupBy(topics, (topic) => (paused.has(topic) ? 'unknown' : 'uncopied'));
+    const ofUncopied = uncopied && {
+      group,
+      message: `group ${group} has offsets for ${uncopied.join(', ')} that the mirror does not report as copied, as after an interrupted --adopt; unless the group reads here, run ${deletionCommand(group, isShareGroup, uncopied)}`,
+      isSuspect: !hasMembers,
+    };
+    const ofPaused = unknown && {
+      group,
+      message: `a pause hides whether the offsets of group ${group} for ${unknown.join(', ')} are copied, or left by an interrupted --adopt; run moldau mirror resume ${name} ${unknown.join(' ')}, and repeat this command`,
+      isSuspect: false,
+    };
+    return [ofUncopied ?? [], ofPaused ?? []].flat();
   });
 }
 
@@ -99,13 +109,13 @@ function copiedCounts({ topics, groups }: MirrorDescription): Map<string, number
   );
 }
 
-/** Returns the groups with offsets for the topics, or a sentence if the broker would hide some from this user. */
+/**
+ * Returns the groups with offsets for the topics, or a sentence if the broker would hide some from this user. The user must
+ * have Describe on the cluster, as for describing a mirror.
+ */
 async function findOffsets(admin: Admin, topics: ReadonlySet<string>): Promise<FoundGroup[] | string> {
   if (topics.size === 0) return [];
-  // Only a client that knows the brokers recognizes that they are too old for `isAllowed`.
   const { topics: here } = await admin.metadata({ topics: [...topics] });
-  if (!(await isAllowed(admin, { operation: 'describe', resourceType: 'cluster', resourceName: 'kafka-cluster' })))
-    return '--adopt needs Describe on the cluster to find all groups; add that ACL';
   const listed = await admin.listGroups();
   if (listed.length === 0) return [];
   const hidden = here.filter(({ error }) => error?.error === 'TOPIC_AUTHORIZATION_FAILED').map(({ name }) => name);
@@ -123,31 +133,24 @@ async function findOffsets(admin: Admin, topics: ReadonlySet<string>): Promise<F
   return found;
 }
 
-/** Names the permissions that the user lacks to delete the offsets, if any. */
-async function deniedDeletion(admin: Admin, found: readonly FoundGroup[]): Promise<string | undefined> {
+function permissionsToDelete(found: readonly FoundGroup[]): NeededPermission[] {
   const topics = new Set(found.flatMap(({ all }) => all.map(({ topic }) => topic)));
-  const needed = [
-    ...[...topics].map((topic) => ['Read', 'read', 'topic', topic] as const),
-    ...found.map(({ group }) => ['Delete', 'delete', 'group', group] as const),
+  return [
+    ...[...topics].map((topic) => ['Read', 'topic', topic] as const),
+    ...found.map(({ group }) => ['Delete', 'group', group] as const),
   ];
-  const denied: string[] = [];
-  for (const [word, operation, resourceType, resourceName] of needed)
-    if (!(await isAllowed(admin, { operation, resourceType, resourceName })))
-      denied.push(`${word} on ${resourceType} '${resourceName}'`);
+}
+
+function deletionObstacle(found: readonly FoundGroup[], denied: readonly string[]): string | undefined {
+  const busy = found.find(({ hasMembers }) => hasMembers);
+  if (busy !== undefined)
+    return `group ${busy.group} has members and offsets for ${busy.all[0]!.topic}; stop its consumers before you adopt the topic`;
   if (denied.length === 0) return undefined;
   return `--adopt cannot delete the offsets of groups; add an ACL for ${denied.join(', ')}`;
 }
 
-/** An older broker lacks the call. A denied deletion is then reported after the change. */
-function isAllowed(admin: Admin, request: OwnAccessRequest): Promise<boolean> {
-  return admin.isAllowed(request).catch((error: MoldauError) => {
-    if (error.error !== 'UNSUPPORTED_VERSION') throw error;
-    return true;
-  });
-}
-
 /** The records that an adoption deletes, because a mirror topic follows the source's log start offset. */
-export async function recordsBelowSource(admin: Admin, { topics }: MirrorPlan): Promise<OffsetRange[]> {
+async function recordsBelowSource(admin: Admin, { topics }: MirrorPlan): Promise<OffsetRange[]> {
   const cut = topics.filter(({ sourceStartOffsets }) => sourceStartOffsets.some((offset) => offset > 0));
   if (cut.length === 0) return [];
   const sourceStarts = new Map(cut.map(({ name, sourceStartOffsets }) => [name, sourceStartOffsets]));
