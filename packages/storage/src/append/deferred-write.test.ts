@@ -26,6 +26,12 @@ describe('batches that the journal has', () => {
     expect([first.segmentsEndOffset, machine.file(`${RIVER_PATH}/${FIRST_SEGMENT}`).length]).toEqual([4, bytes]);
   });
 
+  test('are written when a read bypasses the cache', async () => {
+    const { machine, first, write } = await sharedLogs(2);
+    await write(3);
+    expect(await machine.run(first.reader.readFromDisk(at(2), 10_000))).toMatchObject({ from: 2, next: 4 });
+  });
+
   test('cost one write for each commit, and one for each log', async () => {
     const { machine, write } = await sharedLogs(50);
     const before = machine.calls.writev!;
@@ -93,6 +99,13 @@ describe('a full disk that holds up a deferred write', () => {
     };
     return { ...shared, losePower };
   }
+
+  test('fails a read that bypasses the cache, instead of reporting the offset as removed', async () => {
+    const { machine, first } = await stalled();
+    const read = first.reader.readFromDisk(at(2), 10_000).catch(({ code }) => code);
+    await machine.advance(2000);
+    expect(await read).toBe('ENOSPC');
+  });
 
   test('keeps the journal until there is space', async () => {
     const { machine, first, journalFiles, losePower } = await stalled();

@@ -22,7 +22,10 @@ export interface DiskReaderHost {
   tryQuarantine(error: IoError, offset: Offset): boolean;
 }
 
-const UNWRITTEN: IoError = { code: 'ENOSPC', message: 'the disk is full, so the newest records cannot be searched' };
+const UNWRITTEN: IoError = {
+  code: 'ENOSPC',
+  message: 'the disk is full, so the newest records are not in their segment yet',
+};
 const ONLY_COPY = 'log is corrupt, and no other replica has its records; its valid batches are still served';
 
 /** Reads batches that are not cached from a log's segments. Each truncation of the log replaces this object. */
@@ -61,6 +64,12 @@ export class DiskReader {
     if (found === undefined || chunk === undefined) throw this.#reportCorruption(from);
     found.file.verified.add(chunk.bytes, found.position, chunk.from);
     return chunk;
+  }
+
+  /** Resolves when the deferred batches are in their segment. Rejects if the disk is full. A job must not wait for it. */
+  async writeDeferred(): Promise<void> {
+    const log = this.#log;
+    if (await log.runExclusive(() => Promise.resolve(log.hasDeferredWrite))) throw UNWRITTEN;
   }
 
   /** Finds the first written record at or after `timestamp`, or the one with the largest timestamp, if any. */

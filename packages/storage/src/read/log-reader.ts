@@ -81,8 +81,9 @@ export class LogReader {
   }
 
   /** Reads at least one batch from disk, bypassing the cache. Returns undefined if the offset was removed meanwhile. */
-  readFromDisk(from: Offset, bytesMax: number): Promise<Chunk | undefined> {
-    return this.#disk.read(from, { bytesMax });
+  async readFromDisk(from: Offset, bytesMax: number): Promise<Chunk | undefined> {
+    if (from >= this.#log.segmentsEndOffset && this.#log.hasDeferredWrite) await this.#disk.writeDeferred();
+    return await this.#disk.read(from, { bytesMax });
   }
 
   /** Finds the first written record at or after `timestamp`, or the one with the largest timestamp, if any. */
