@@ -34,6 +34,7 @@ test.each<[string, LaunchOptions]>([
   ['flags of its own', { nodeFlags: ['--max-old-space-size=512'] }],
   ['a young generation in NODE_OPTIONS', { env: { NODE_OPTIONS: '--max-semi-space-size=32' } }],
   ['an IPC channel', { ipc: true }],
+  ['an inherited file', { prefix: ['sh', '-c', 'exec "$@" 9<"$0"', import.meta.filename] }],
 ])('a process with %s is not replaced', async (_, options) => {
   await using cluster = new ProcessCluster();
   const node = await cluster.add(1);

@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { fstatSync } from 'node:fs';
 
 /**
  * Keeps V8's young generation at 4 MiB, so that its collections are short. With the default of 16 MiB, a burst of new
@@ -18,6 +19,8 @@ const FEWER_FULL_COLLECTIONS = [
   '--no-allocation-site-pretenuring',
 ];
 
+const DESCRIPTORS_CHECKED = 32;
+
 /** Returns the V8 flags for a node. Node.js exits on an unknown flag, so the undocumented ones are tested first. */
 export function v8Flags(node: string = process.execPath, version: string = process.versions.node): string[] {
   const isMeasured = version.startsWith('24.');
@@ -30,10 +33,33 @@ export function v8Flags(node: string = process.execPath, version: string = proce
  * id, the standard streams and the arguments stay, so a supervisor notices nothing.
  *
  * Returns without a change if Node has flags already, if `NODE_OPTIONS` sizes the young generation or restricts
- * permissions, or if a parent holds an IPC channel, which the replacement would close.
+ * permissions, or if the replacement would close an IPC channel or another inherited descriptor.
  */
 export function restartWithV8Flags(): void {
   const hasOwnFlags = process.execArgv.length > 0 || /semi[-_]space|--permission/.test(process.env.NODE_OPTIONS ?? '');
   if (hasOwnFlags || process.channel !== undefined || process.platform === 'win32') return;
+  if (hasInheritedDescriptor()) return;
   process.execve?.(process.execPath, [process.argv0, ...v8Flags(), ...process.argv.slice(1)], process.env);
+}
+
+/**
+ * Whether a file, socket or pipe was open beyond the standard streams when Node started, such as a supervisor's lock.
+ * Node marks the first descriptors to be closed on exec. Of its own pipes it has both ends.
+ */
+function hasInheritedDescriptor(): boolean {
+  const open = Array.from({ length: DESCRIPTORS_CHECKED }, (_, descriptor) => descriptor).flatMap((descriptor) => {
+    try {
+      return { descriptor, file: fstatSync(descriptor) };
+    } catch {
+      return [];
+    }
+  });
+  return open.some(({ descriptor, file }) => {
+    if (descriptor <= 2) return false;
+    if (file.isFile() || file.isDirectory() || file.isSocket()) return true;
+    // On macOS, the event loop's queue also looks like a pipe.
+    return (
+      process.platform === 'linux' && file.isFIFO() && open.filter((other) => other.file.ino === file.ino).length === 1
+    );
+  });
 }
