@@ -54,8 +54,8 @@ export const tieringMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'tiering/src/leader/leader-task.ts',
-        from: '{ from, upTo, state, epochs }',
-        to: '{ from: this.#context.replica.tiering.segments.findLast((each) => each.baseOffset <= from).baseOffset, upTo, state, epochs }',
+        from: '{ from, upTo, state, epochs, pauseMs }',
+        to: '{ from: this.#context.replica.tiering.segments.findLast((each) => each.baseOffset <= from).baseOffset, upTo, state, epochs, pauseMs }',
       },
     ],
     test: REPLICAS_TEST,
@@ -518,6 +518,12 @@ export const tieringMutants: readonly Mutant[] = [
     id: 452,
     name: 'all partitions of a broker upload at once',
     edits: [{ file: 'tiering/src/replica-ticks.ts', from: '(intervalMs * phase) / PHASES', to: '0' }],
+    test: UPLOADS_TEST,
+  },
+  {
+    id: 457,
+    name: 'records that have waited for remote.copy.interval.ms are uploaded with pauses',
+    edits: [{ file: 'tiering/src/leader/upload-schedule.ts', from: ' || from < this.#overdueEnd', to: '' }],
     test: UPLOADS_TEST,
   },
 ];

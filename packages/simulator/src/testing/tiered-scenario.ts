@@ -23,6 +23,8 @@ export interface ScenarioOptions {
   /** Set for a scenario that loses committed records, so that the invariants of replication cannot hold. */
   readonly isUnchecked?: boolean;
   readonly seed?: number;
+  /** The usual parts and chunks are tiny. */
+  readonly limits?: Partial<typeof tieringLimits>;
   /** Set for a scenario that changes the voters. */
   readonly membership?: ClusterOptions['membership'];
 }
@@ -61,7 +63,7 @@ export async function runScenario<Result>(
     nodes,
     voters,
     settings,
-    tieringLimits,
+    tieringLimits: { ...tieringLimits, ...options.limits },
     ...(membership && { membership }),
   });
   for (const [key, bytes] of objects) world.store.objects.set(key, bytes);

@@ -179,7 +179,8 @@ export class LeaderTask {
     if (upTo === undefined) return false;
     const { startOffset, epochs, earlier } = this.#manifests.retained(manifest);
     const state = await this.#stateAt(from, earlier?.last);
-    const uploaded = await new SegmentUpload(this.#context, { from, upTo, state, epochs }).run();
+    const pauseMs = (offset: Offset) => this.#schedule.pauseMs(offset);
+    const uploaded = await new SegmentUpload(this.#context, { from, upTo, state, epochs, pauseMs }).run();
     await this.#manifests.commit({ startOffset, epochs: uploaded.epochs, segments: [uploaded.segment], earlier });
     this.#uploaded = uploaded;
     return true;

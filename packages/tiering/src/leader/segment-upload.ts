@@ -17,6 +17,8 @@ export interface UploadPlan {
   readonly state: ProducerSeed;
   /** The leader epochs of the records below `from`. */
   readonly epochs: readonly EpochStart[];
+  /** How long to wait before the part at this offset. */
+  pauseMs(offset: Offset): number;
 }
 
 export interface Uploaded {
@@ -85,9 +87,11 @@ export class SegmentUpload {
     return { segment, epochs: this.#epochs.entries, state };
   }
 
-  /** Reads the next part when the broker has a slot for it. It resolves while the PUT is still running. */
+  /** Reads the next part after its pause, when the broker has a slot. It resolves while the PUT is still running. */
   async #startPart(): Promise<void> {
     const { tier, lifetime } = this.#context;
+    const pauseMs = this.#plan.pauseMs(this.#next);
+    if (pauseMs > 0) await lifetime.sleep(pauseMs);
     await tier.uploadSlots.acquire();
     try {
       const key = partKey(this.#name, this.#next);

@@ -4,6 +4,11 @@ import type { LeaderContext } from './leader-context.ts';
 
 /** Bounds the list of past observations during a long outage. The oldest ones decide the lag. */
 const OBSERVATIONS_MAX = 100;
+/** The limits of the period over which an upload is spread. A shorter one than the minimum is not worth a timer. */
+const SPREAD_MS_MIN = 1000;
+const SPREAD_MS_MAX = 20_000;
+/** An upload is never spread so far that it would be slower than this. */
+const BYTES_PER_MS_MIN = 1000;
 
 /** Decides which records of a partition are due for upload, and knows since when. */
 export class UploadSchedule {
@@ -15,9 +20,14 @@ export class UploadSchedule {
   /** The records below this offset have waited for `remote.copy.interval.ms`, so they need no closed segment. */
   #overdueEnd = 0 as Offset;
   #dueEnd = 0 as Offset;
+  /** When more records last became due, or when the leadership began. */
+  #grownAt: Instant;
+  /** The period from `#grownAt` on, over which the upload of those records is spread. */
+  #spreadMs = 0;
 
   constructor(context: LeaderContext) {
     this.#context = context;
+    this.#grownAt = context.tier.host.clock.now();
   }
 
   lag(remoteEnd: Offset): { readonly bytes: number; readonly ms: number } {
@@ -46,7 +56,24 @@ export class UploadSchedule {
     this.#dueEnd = Math.max(this.#closedDueEnd(remoteEnd, settings), this.#overdueEnd) as Offset;
     this.#due = this.#due.filter(({ endOffset }) => endOffset > remoteEnd);
     const hasGrown = this.#dueEnd > (this.#due.at(-1)?.endOffset ?? remoteEnd);
-    if (hasGrown && this.#due.length < OBSERVATIONS_MAX) this.#due.push({ endOffset: this.#dueEnd, at: now });
+    if (!hasGrown) return;
+    if (this.#due.length < OBSERVATIONS_MAX) this.#due.push({ endOffset: this.#dueEnd, at: now });
+    const spreadMs = Math.min((now - this.#grownAt) / 2, SPREAD_MS_MAX, this.lag(remoteEnd).bytes / BYTES_PER_MS_MIN);
+    this.#spreadMs = spreadMs < SPREAD_MS_MIN ? 0 : spreadMs;
+    this.#grownAt = now;
+  }
+
+  /**
+   * How long the part at `from` waits. An upload at full speed would take the cores and the disk from producers, so it is
+   * spread over half of the time in which its records arrived. The pauses are random, so that partitions that close their
+   * segments together do not stay in step. Nothing waits behind a backlog, or once `remote.copy.interval.ms` has passed.
+   */
+  pauseMs(from: Offset): number {
+    const { host, limits } = this.#context.tier;
+    const leftMs = this.#spreadMs - (host.clock.now() - this.#grownAt);
+    if (leftMs <= 0 || this.#due.length !== 1 || from < this.#overdueEnd) return 0;
+    const parts = Math.max(1, this.lag(from).bytes / limits.partBytes);
+    return (host.random.next() * leftMs) / parts;
   }
 
   /**

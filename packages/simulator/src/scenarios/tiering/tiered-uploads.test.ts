@@ -52,6 +52,43 @@ test('partitions that fill together upload one after the other, each within one 
   });
 });
 
+/** Writes 4 MB in 6 s, as eight parts, and resolves to the time from the first PUT of a part to the last. */
+function uploadDuration(configs: Record<string, string>, makeDue: (s: TieredScenario) => Promise<unknown>) {
+  return runScenario({ limits: { chunkBytes: 500_000, partBytes: 500_000 } }, async (s) => {
+    await s.admin.createTopic({
+      name: TOPIC,
+      assignment: [[1]],
+      configs: { 'remote.storage.enable': 'true', ...configs },
+    });
+    await s.atRest();
+    const producer = s.cluster.producer();
+    for (let part = 0; part < 8; part++) {
+      await producer.send({ ...WEB, value: Buffer.alloc(500_000) });
+      await s.sleep(750);
+    }
+    const puts: number[] = [];
+    s.store.inject(({ operation, key }) => {
+      if (operation === 'put' && key.endsWith('.log')) puts.push(s.world.scheduler.now);
+      return undefined;
+    });
+    await makeDue(s);
+    await s.until('the records are uploaded', () => (s.pointer?.endOffset ?? 0) >= 8);
+    expect(puts).toHaveLength(8);
+    return puts.at(-1)! - puts[0]!;
+  });
+}
+
+test('the upload of a closed segment is spread over at most half of the time in which it filled', async () => {
+  const closeSegment = (s: TieredScenario) => s.cluster.producer().send({ ...WEB, value: Buffer.alloc(500_000) });
+  const durationMs = await uploadDuration({ 'segment.bytes': '4100000' }, closeSegment);
+  expect(durationMs).toBeGreaterThan(1000);
+  expect(durationMs).toBeLessThan(3500);
+});
+
+test('records that have waited for remote.copy.interval.ms are uploaded without pauses', async () => {
+  expect(await uploadDuration({ 'remote.copy.interval.ms': '8000' }, async () => {})).toBeLessThan(500);
+});
+
 test('a part reaches the store as the chunks that were read, without being joined', () =>
   runScenario({}, async (s) => {
     await s.create({ 'local.retention.bytes': '-2' });
