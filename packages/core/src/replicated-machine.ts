@@ -86,6 +86,11 @@ export class ReplicatedMachineHost<Entry, Effect> {
     this.#committed = options.committed;
   }
 
+  /** Whether all of the state is committed and no input waits, so that the result of a read may be released at once. */
+  get isSettled(): boolean {
+    return !this.#busy && !this.#closed && this.#options.log.endOffset <= this.#committed;
+  }
+
   /**
    * Queues an input. Inputs run one at a time, because a write can trigger new inputs before its records are replayed.
    */

@@ -1,5 +1,5 @@
-import { type Configuration, type ErrorCode, Errors, type TopicId, ZERO_UUID } from '@moldau/core';
-import { type GroupRecord, groupRecords, type RequestOf } from '@moldau/kafka-protocol';
+import { type Configuration, type ErrorCode, Errors, NO_EPOCH, type TopicId, ZERO_UUID } from '@moldau/core';
+import type { GroupRecord, RequestOf } from '@moldau/kafka-protocol';
 import type { ClusterImage, TopicImage } from '@moldau/metadata';
 import { INT64_MAX } from '@moldau/records';
 import type { Moment } from '../runtime/coordinator-shard.ts';
@@ -93,19 +93,23 @@ function commitRecord(
   { wall }: Moment,
 ): GroupRecord {
   const { mirror, leaderEpoch } = topic.partitions[partitionIndex]!;
-  const hasExactEpoch = commitsExactEpochs && committedLeaderEpoch >= 0;
-  return groupRecords.make(
-    'OffsetCommit',
-    { group: groupId, topic: topic.name, partition: partitionIndex },
-    {
+  // No version of the OffsetCommit record has `expireTimestamp` together with `topicId` or one of the extensions.
+  const expires = retentionTimeMs !== -1;
+  // Naming every field is several times as fast as `groupRecords.make`, and consumers commit all the time.
+  return {
+    type: 'OffsetCommit',
+    key: { group: groupId, topic: topic.name, partition: partitionIndex },
+    value: {
       offset: committedOffset,
       leaderEpoch: committedLeaderEpoch,
       metadata: committedMetadata ?? '',
       commitTimestamp: wall,
-      // No version of the OffsetCommit record has both `topicId` and `expireTimestamp`.
-      ...(retentionTimeMs === -1
-        ? { topicId: topic.id, hasExactEpoch, ...(mirror && { committedInEpoch: leaderEpoch }) }
-        : { expireTimestamp: Math.min(wall + retentionTimeMs, INT64_MAX) }),
+      expireTimestamp: expires ? Math.min(wall + retentionTimeMs, INT64_MAX) : -1,
+      topicId: expires ? ZERO_UUID : topic.id,
+      isCopied: false,
+      copiedInEpoch: NO_EPOCH,
+      committedInEpoch: mirror && !expires ? leaderEpoch : NO_EPOCH,
+      hasExactEpoch: !expires && commitsExactEpochs && committedLeaderEpoch >= 0,
     },
-  );
+  };
 }

@@ -5,6 +5,7 @@ import { effectiveOffset } from './effective-offset.ts';
 import type { Group } from './group.ts';
 import type { GroupCalls, GroupDecision, GroupInput } from './group-calls.ts';
 import type { CommittedOffset, OffsetStore } from './offset-store.ts';
+import { sortBy } from './sort-by.ts';
 
 type Request = GroupCalls['offsetFetch']['request'];
 type FetchedTopic = GroupCalls['offsetFetch']['response']['topics'][number];
@@ -62,14 +63,14 @@ function allTopics(
   fetched: (topic: TopicImage, partition: number, committed: CommittedOffset) => FetchedPartition,
 ): FetchedTopic[] {
   const topics: FetchedTopic[] = [];
-  for (const name of [...stored.keys()].sort()) {
+  for (const name of stored.size > 1 ? [...stored.keys()].sort() : stored.keys()) {
     const topic = image.topicNamed(name);
     if (topic === undefined) continue;
     const partitions: FetchedPartition[] = [];
     stored.get(name)!.forEach((committed, partition) => {
       if (belongsToTopic(topic, committed)) partitions.push(fetched(topic, partition, committed));
     });
-    partitions.sort((a, b) => a.partitionIndex - b.partitionIndex);
+    sortBy(partitions, ({ partitionIndex }) => partitionIndex);
     if (partitions.length > 0) topics.push({ name, topicId: topic.id, partitions });
   }
   return topics;

@@ -25,6 +25,15 @@ import { rejectOtherProtocol } from './share/reject-other-protocol.ts';
 import { isShareRecord } from './share/share-group.ts';
 import { ShareGroups } from './share/share-groups.ts';
 
+type Query = GroupInput<'listGroups' | 'describeGroup' | 'describeConsumerGroup' | 'offsetFetch'>;
+
+function isQuery(input: GroupInput): input is Query {
+  const { type } = input;
+  return (
+    type === 'listGroups' || type === 'describeGroup' || type === 'describeConsumerGroup' || type === 'offsetFetch'
+  );
+}
+
 /** The group coordinator for one partition of `__consumer_offsets`. */
 export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, GroupReply> {
   readonly survey: GroupSurvey;
@@ -50,7 +59,7 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
 
   decide(input: GroupInput, at: Moment): GroupDecision {
     const { image } = this.#ports;
-    if (input.type === 'listGroups') return listGroups(input, this.#groups);
+    if (isQuery(input)) return this.#query(input);
     const group = this.#groups.get(input.request.groupId);
     const rejection = group?.type === 'share' ? rejectOtherProtocol(input) : undefined;
     if (rejection !== undefined) return rejection;
@@ -61,22 +70,16 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
       case 'leaveGroup':
       case 'consumerGroupHeartbeat':
         return this.#switch.decide(input, at);
-      case 'describeConsumerGroup':
-        return this.#consumer.decide(input, at);
       case 'offsetCommit':
         return this.#commit(input, group, at);
       case 'txnOffsetCommit':
         return commitInTransaction(input, group, this.#ports, at);
-      case 'offsetFetch':
-        return fetchOffsets(input, group, this.#offsets, image);
       case 'offsetDelete':
         return deleteOffsets(input, group, this.#offsets, image);
       case 'copyOffsets':
         return copyOffsets(input, group, this.#offsets, this.#ports, at);
       case 'deleteGroup':
         return deleteGroup(input, group, this.#offsets, this.#ports);
-      case 'describeGroup':
-        return describeGroup(input, group);
       case 'shareGroupHeartbeat':
       case 'describeShareGroup':
       case 'shareGroupStates':
@@ -86,6 +89,10 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
       case 'shareState':
         return this.#share.decide(input, at);
     }
+  }
+
+  query(input: GroupInput): GroupDecision | undefined {
+    return isQuery(input) ? this.#query(input) : undefined;
   }
 
   /**
@@ -135,6 +142,19 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
       this.#expiry.nextDeadline() ?? Number.POSITIVE_INFINITY,
     );
     return Number.isFinite(next) ? (next as Instant) : undefined;
+  }
+
+  #query(input: Query): GroupDecision {
+    switch (input.type) {
+      case 'listGroups':
+        return listGroups(input, this.#groups);
+      case 'describeGroup':
+        return describeGroup(input, this.#groups.get(input.request.groupId));
+      case 'describeConsumerGroup':
+        return this.#consumer.describe(input);
+      case 'offsetFetch':
+        return fetchOffsets(input, this.#groups.get(input.request.groupId), this.#offsets, this.#ports.image);
+    }
   }
 
   #commit(input: GroupInput<'offsetCommit'>, group: Group | undefined, at: Moment): GroupDecision {

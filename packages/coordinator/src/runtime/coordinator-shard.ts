@@ -83,6 +83,11 @@ export interface CoordinatorShard<Input, Entry, Reply> {
    * state, such as pending requests and deadlines, only in ways that stay correct if the append fails.
    */
   decide(input: Input, at: Moment): CoordinatorDecision<Entry, Reply>;
+  /**
+   * Decides like `decide` on a request that changes nothing, not even soft state, and whose only effect is its response.
+   * Returns undefined for any other request. The host can serve such a query with less work.
+   */
+  query?(input: Input, wall: Timestamp): CoordinatorDecision<Entry, Reply> | undefined;
   /** Called when a deadline has passed or the metadata has changed, and again as long as it returns records. */
   tick(at: Moment): CoordinatorDecision<Entry, Reply>;
   /** The only writer of replicated state. It is called during loading and right after each append. It never throws. */

@@ -65,7 +65,7 @@ export class IdMap<Value> implements ReadonlyMap<string, Value> {
   }
 
   forEach(visit: (value: Value, id: string, map: this) => void): void {
-    for (const [id, value] of this) visit(value, id, this);
+    this.#values.forEach((value, key) => void visit(value, idOf(key), this));
   }
 
   #keyOf(id: string): string | LongKey | undefined {

@@ -19,6 +19,9 @@ class Words implements CoordinatorShard<Input, string, Reply> {
     const reply = { words: [...this.words, ...add].join(' ') };
     return { records: add, whenCommitted: [{ type: 'response', caller, reply, proven }] };
   }
+  query(input: Input): CoordinatorDecision<string, Reply> | undefined {
+    return input.add === undefined ? this.decide(input) : undefined;
+  }
   tick(): CoordinatorDecision<string, Reply> {
     if (this.due === 0) return { records: [], whenCommitted: [] };
     return { records: ['due'], whenCommitted: [] };

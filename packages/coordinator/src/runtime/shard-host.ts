@@ -127,9 +127,11 @@ export class ShardHost<Input, Entry, Reply extends object> {
       return isEarly ? this.#pendingCalls.add(serve) : serve();
     }
     const caller = ++this.#lastCaller as Caller;
+    const request = input(caller);
+    if (machine.isSettled && this.#serveQuery(request, respond)) return;
     this.#callers.set(caller, respond);
     this.#decide(
-      (at) => this.#shard.decide(input(caller), at),
+      (at) => this.#shard.decide(request, at),
       () => this.#respond(caller, this.#writer.appendError),
       () => this.#respond(caller, Errors.UNKNOWN_SERVER_ERROR),
     );
@@ -195,6 +197,23 @@ export class ShardHost<Input, Entry, Reply extends object> {
     });
     this.#tick();
     this.#pendingCalls.release();
+  }
+
+  /** Responds from the committed state, without the queue of decisions. Returns false if the request needs that queue. */
+  #serveQuery(input: Input, respond: Respond<Reply>): boolean {
+    let effect: CoordinatorEffect<Reply> | undefined;
+    try {
+      effect = this.#shard.query?.(input, this.#environment.clock.wall())?.whenCommitted[0];
+    } catch {
+      return false; // The query has changed nothing. It fails again as a decision, which reports the error.
+    }
+    if (effect?.type !== 'response') return false;
+    if (this.#needsProof(effect)) {
+      this.#callers.set(effect.caller, respond);
+      const pending = this.#deadlines.add([effect.caller]);
+      this.#prove([effect], () => this.#deadlines.settle(pending));
+    } else respond(effect.reply);
+    return true;
   }
 
   #moment(): Moment {

@@ -1,4 +1,4 @@
-import { type ErrorCode, Errors, type Offset } from '@moldau/core';
+import { type ErrorCode, Errors, type Offset, pushAll } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import type { Caller, CoordinatorShard, ShardMarker } from './coordinator-shard.ts';
 import { type ShardEnvironment, ShardHost } from './shard-host.ts';
@@ -56,20 +56,23 @@ export class Shards<Input, Entry, Reply extends object> {
     return typeof host === 'object' && host.isStalled;
   }
 
-  /** Sends a request to every shard. It fails if any shard fails, as while loading, so that no result is incomplete. */
-  submitToAll(input: (caller: Caller) => Input, done: (replies: Reply[] | ErrorCode) => void): void {
+  /**
+   * Sends a request for a list to every shard, and joins their lists. It fails if any shard fails, as while loading, so
+   * that no result is incomplete.
+   */
+  submitToAll<Item>(input: (caller: Caller) => Input, done: (items: readonly Item[] | ErrorCode) => void): void {
     const hosts = [...this.#hosts.values()];
-    const replies: Reply[] = [];
+    const items: Item[] = [];
     let error: ErrorCode = Errors.NONE;
     let waitedFor = hosts.length;
-    if (waitedFor === 0) return done(replies);
-    for (const host of hosts)
-      host.submit(input, (reply) => {
-        if (typeof reply === 'number') error = reply;
-        else replies.push(reply);
-        waitedFor--;
-        if (waitedFor === 0) done(error === Errors.NONE ? replies : error);
-      });
+    if (waitedFor === 0) return done(items);
+    const respond = (reply: Reply | ErrorCode) => {
+      if (typeof reply === 'number') error = reply;
+      else pushAll(items, reply as unknown as readonly Item[]);
+      waitedFor--;
+      if (waitedFor === 0) done(error === Errors.NONE ? items : error);
+    };
+    for (const host of hosts) host.submit(input, respond);
   }
 
   /** The shards that are serving, for read-only use. */

@@ -1,7 +1,6 @@
 import { Errors, type Timestamp } from '@moldau/core';
-import type { Moment } from '../runtime/coordinator-shard.ts';
 import { Status, stateName, type Transaction } from './transaction.ts';
-import type { TransactionCalls, TransactionDecision, TransactionInput, TransactionReply } from './transaction-calls.ts';
+import type { TransactionCalls, TransactionDecision, TransactionInput } from './transaction-calls.ts';
 
 type Described = TransactionCalls['describeTransaction']['response'];
 
@@ -46,19 +45,18 @@ function unknown(transactionalId: string): Described {
 export function listTransactions(
   { request, caller }: TransactionInput<'listTransactions'>,
   transactions: ReadonlyMap<string, Transaction>,
-  { wall }: Moment,
+  wall: Timestamp,
 ): TransactionDecision {
   const { stateFilters, producerIdFilters, durationFilter, matches } = request;
   const isOld = (known: Transaction) => durationFilter < 0 || openFor(known, wall) > durationFilter;
-  const reply: TransactionReply = Array.from(transactions)
-    .filter(([, known]) => stateFilters.length === 0 || stateFilters.includes(stateName(known)))
-    .filter(([, { producerId }]) => producerIdFilters.length === 0 || producerIdFilters.some((id) => id === producerId))
-    .filter(([id, known]) => isOld(known) && matches(id))
-    .map(([transactionalId, known]) => ({
-      transactionalId,
-      producerId: known.producerId,
-      transactionState: stateName(known),
-    }));
+  const reply: TransactionCalls['listTransactions']['response'][number][] = [];
+  transactions.forEach((known, transactionalId) => {
+    const { producerId } = known;
+    const transactionState = stateName(known);
+    if (stateFilters.length > 0 && !stateFilters.includes(transactionState)) return;
+    if (producerIdFilters.length > 0 && !producerIdFilters.some((id) => id === producerId)) return;
+    if (isOld(known) && matches(transactionalId)) reply.push({ transactionalId, producerId, transactionState });
+  });
   return { records: [], whenCommitted: [{ type: 'response', caller, reply }] };
 }
 

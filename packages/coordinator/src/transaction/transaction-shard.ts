@@ -1,4 +1,4 @@
-import { type Instant, instantAfter } from '@moldau/core';
+import { type Instant, instantAfter, type Timestamp } from '@moldau/core';
 import type { TransactionRecord } from '@moldau/kafka-protocol';
 import type { CoordinatorShard, Moment, ShardEntry } from '../runtime/coordinator-shard.ts';
 import { DeadlineQueue } from '../runtime/deadline-queue.ts';
@@ -30,7 +30,7 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
   }
 
   decide(input: TransactionInput, at: Moment): TransactionDecision {
-    if (input.type === 'listTransactions') return listTransactions(input, this.#transactions, at);
+    if (input.type === 'listTransactions') return listTransactions(input, this.#transactions, at.wall);
     const { transactionalId } = input.request;
     const known = this.#transactions.get(transactionalId);
     switch (input.type) {
@@ -51,6 +51,10 @@ export class TransactionShard implements CoordinatorShard<TransactionInput, Tran
       case 'describeTransaction':
         return describeTransaction(input, known);
     }
+  }
+
+  query(input: TransactionInput, wall: Timestamp): TransactionDecision | undefined {
+    return input.type === 'listTransactions' ? listTransactions(input, this.#transactions, wall) : undefined;
   }
 
   /** Aborts one timed-out transaction, or expires unused transactional ids. */

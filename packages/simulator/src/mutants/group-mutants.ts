@@ -93,4 +93,12 @@ export const groupMutants: readonly Mutant[] = [
     edits: [{ file: 'coordinator/src/group/fetch-offsets.ts', from: 'proven: true', to: 'proven: false' }],
     test: 'broker/src/coordination/groups/group-coordinator.test.ts',
   },
+  {
+    id: 458,
+    name: 'a coordinator responds to a query from state that is not committed',
+    edits: [
+      { file: 'core/src/replicated-machine.ts', from: ' && this.#options.log.endOffset <= this.#committed;', to: ';' },
+    ],
+    test: 'coordinator/src/runtime/shard-host.test.ts',
+  },
 ];

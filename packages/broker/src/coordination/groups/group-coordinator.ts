@@ -129,11 +129,7 @@ export class GroupCoordinator {
     { client, version }: GroupCaller,
     done: (groups: GroupCalls['listGroups']['response'] | ErrorCode) => void,
   ): void {
-    this.shards.submitToAll(
-      (caller) => ({ type: 'listGroups', request, version, client, caller }),
-      (replies) =>
-        done(typeof replies === 'number' ? replies : (replies as GroupCalls['listGroups']['response'][]).flat()),
-    );
+    this.shards.submitToAll((caller) => ({ type: 'listGroups', request, version, client, caller }), done);
   }
 
   close(): void {

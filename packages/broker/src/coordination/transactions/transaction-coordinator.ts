@@ -118,15 +118,7 @@ export class TransactionCoordinator {
     request: TransactionCalls['listTransactions']['request'],
     done: (transactions: TransactionCalls['listTransactions']['response'] | ErrorCode) => void,
   ): void {
-    this.shards.submitToAll(
-      (caller) => ({ type: 'listTransactions', request, caller }),
-      (replies) =>
-        done(
-          typeof replies === 'number'
-            ? replies
-            : (replies as TransactionCalls['listTransactions']['response'][]).flat(),
-        ),
-    );
+    this.shards.submitToAll((caller) => ({ type: 'listTransactions', request, caller }), done);
   }
 
   close(): void {

@@ -32,7 +32,7 @@ const GROUPS_MAX = 100;
 /** After this time without a heartbeat response, Moldau's own client (the SDK) looks for another coordinator. */
 const SDK_HEARTBEAT_TIMEOUT_MS = 10_000;
 
-type ConsumerCallName = 'consumerGroupHeartbeat' | 'describeConsumerGroup' | ClassicCallName;
+type ConsumerCallName = 'consumerGroupHeartbeat' | ClassicCallName;
 type Heartbeat = GroupInput<'consumerGroupHeartbeat'>;
 
 /**
@@ -65,9 +65,17 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   /** Classic requests arrive here only for groups that already use the consumer protocol. */
   decide(input: GroupInput<ConsumerCallName>, at: Moment): GroupDecision {
     this.#now = at.now;
-    if (input.type === 'describeConsumerGroup') return this.#describe(input);
     if (input.type !== 'consumerGroupHeartbeat') return this.#handleClassic(input, at);
     return this.#heartbeat(input, at, this.#groups.get(input.request.groupId));
+  }
+
+  describe({ request: { groupId }, caller }: GroupInput<'describeConsumerGroup'>): GroupDecision {
+    const group = this.#groups.get(groupId);
+    if (group !== undefined) return respond(caller, describeConsumerGroup(group, this.#ports.image, this.#assignors));
+    const blank = { groupId, groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
+    const errorMessage = `There is no consumer group '${groupId}'.`;
+    const errorCode = groupId === '' ? Errors.INVALID_GROUP_ID : Errors.GROUP_ID_NOT_FOUND;
+    return respond(caller, { ...blank, errorCode, errorMessage });
   }
 
   /** Upgrades a classic group when its first consumer-protocol member joins. `records` hold the converted group. */
@@ -269,15 +277,6 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
   #reject({ caller }: Heartbeat, { errorCode, errorMessage }: HeartbeatError): GroupDecision {
     const reply = { errorCode, errorMessage, memberEpoch: 0, heartbeatIntervalMs: 0 };
     return respond(caller, { throttleTimeMs: 0, ...reply }, [errorCode]);
-  }
-
-  #describe({ request: { groupId }, caller }: GroupInput<'describeConsumerGroup'>): GroupDecision {
-    const group = this.#groups.get(groupId);
-    if (group !== undefined) return respond(caller, describeConsumerGroup(group, this.#ports.image, this.#assignors));
-    const blank = { groupId, groupState: '', groupEpoch: 0, assignmentEpoch: 0, assignorName: '', members: [] };
-    const errorMessage = `There is no consumer group '${groupId}'.`;
-    const errorCode = groupId === '' ? Errors.INVALID_GROUP_ID : Errors.GROUP_ID_NOT_FOUND;
-    return respond(caller, { ...blank, errorCode, errorMessage });
   }
 
   /** Members are added and removed during replay, so their deadlines start and end here. */

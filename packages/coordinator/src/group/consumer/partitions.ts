@@ -1,4 +1,5 @@
 import type { TopicId } from '@moldau/core';
+import { sortBy } from '../sort-by.ts';
 
 /** Partition numbers, as a set or as the keys of a map. */
 interface Numbers {
@@ -44,10 +45,10 @@ export function areSame(some: Partitions, others: Partitions): boolean {
 
 /** Sorts the partition numbers, so that equal sets produce equal records. */
 export function listed(partitions: Partitions): TopicPartitions[] {
-  return [...partitions].map(([topicId, numbers]) => ({
-    topicId,
-    partitions: [...numbers.keys()].sort((a, b) => a - b),
-  }));
+  const topics: TopicPartitions[] = [];
+  for (const [topicId, numbers] of partitions)
+    topics.push({ topicId, partitions: sortBy([...numbers.keys()], (partition) => partition) });
+  return topics;
 }
 
 /** Merges topics that are listed more than once. */

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { Timestamp, TopicId } from '@moldau/core';
+import { maxOf, type Timestamp, type TopicId } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { IdMap } from '../../runtime/id-map.ts';
@@ -70,13 +70,12 @@ export function targetEpochRecord(groupId: string, assignmentEpoch: number, wall
 /** The assignor that most members request. Ties go to the first one in the broker's list. */
 export function preferredAssignor(members: Iterable<MemberMetadata>, known: readonly string[]): string {
   const offered = known.filter((name) => name in assignors);
-  const votes = new Map(offered.map((name) => [name, 0]));
-  for (const { serverAssignor: name } of members) {
-    const count = votes.get(name ?? '');
-    if (count !== undefined) votes.set(name!, count + 1);
+  const votes = offered.map(() => 0);
+  for (const { serverAssignor } of members) {
+    const index = offered.indexOf(serverAssignor ?? '');
+    if (index >= 0) votes[index]!++;
   }
-  const [[winner] = ['uniform']] = [...votes].sort(([, a], [, b]) => b - a);
-  return winner;
+  return offered[votes.indexOf(maxOf(votes))] ?? 'uniform';
 }
 
 /**
