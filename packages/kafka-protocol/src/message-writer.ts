@@ -18,6 +18,13 @@ export class MessageWriter extends ByteWriter {
     return ++this.#structs % STEP_STRUCTS === 0;
   }
 
+  /** Most offsets, and the -1 of an absent value, need no floating-point arithmetic. */
+  override int64(value: number): void {
+    if ((value | 0) !== value) return super.int64(value);
+    this.int32(value >> 31);
+    this.int32(value);
+  }
+
   bool(value: boolean): void {
     this.int8(value ? 1 : 0);
   }

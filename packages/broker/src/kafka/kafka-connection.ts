@@ -32,7 +32,7 @@ import type { ConnectedClient } from '../requests/list-clients.ts';
 import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { RequestQueue } from '../requests/request-queue.ts';
 import type { Requester } from '../requests/requester.ts';
-import { runInSteps } from '../requests/run-in-steps.ts';
+import { joinSteps, runInSteps } from '../requests/run-in-steps.ts';
 import { ResponseOrder, type ResponseSlot } from './response-order.ts';
 import { SaslAuthenticator } from './sasl-authenticator.ts';
 
@@ -225,7 +225,8 @@ export class KafkaConnection {
     const failed = (error: unknown) => this.#closeOnError(`responding to ${api.name} v${apiVersion}`, error);
     if (!hotPathApis.has(api)) {
       const steps = responseFrameInSteps(api, apiVersion, correlationId, response as never);
-      return runInSteps(this.#options.pipeline.requestScheduler, steps, respond, failed);
+      const { requestScheduler } = this.#options.pipeline;
+      return runInSteps(requestScheduler, joinSteps(requestScheduler, steps), respond, failed);
     }
     let frame: readonly Part[];
     try {

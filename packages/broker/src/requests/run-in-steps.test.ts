@@ -2,7 +2,7 @@ import type { Instant, Timers } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { RequestScheduler } from './request-scheduler.ts';
-import { runInSteps } from './run-in-steps.ts';
+import { joinSteps, runInSteps } from './run-in-steps.ts';
 
 test('many long computations share one time slice, and a short one does not wait for them', () => {
   let now = 0;
@@ -38,4 +38,19 @@ test('many long computations share one time slice, and a short one does not wait
   }
   expect(done.slice(0, 2)).toEqual([1, 2]);
   expect(done.slice(2)).toEqual(Array.from({ length: 20 }, (_, i) => 20 + i));
+});
+
+test('joined steps yield after a millisecond, and keep their result', () => {
+  let now = 0;
+  function* work(): Generator<undefined, string> {
+    for (let i = 0; i < 12; i++) {
+      now += 0.25;
+      yield;
+    }
+    return 'result';
+  }
+  const joined = joinSteps({ now: () => now as Instant }, work());
+  expect([joined.next().done, now]).toEqual([false, 1.25]);
+  expect([joined.next().done, now]).toEqual([false, 2.5]);
+  expect(joined.next()).toEqual({ done: true, value: 'result' });
 });

@@ -2,6 +2,8 @@ import type { RequestScheduler } from './request-scheduler.ts';
 
 /** How many partitions a computation passed to `runInSteps` should process before it yields. */
 export const PARTITIONS_PER_STEP = 100;
+/** A fifth of a time slice. */
+const JOINED_MS = 1;
 
 /**
  * Runs a long computation, such as a response about all partitions, without blocking the event loop. Other clients run
@@ -26,4 +28,24 @@ export function runInSteps<Result>(
     },
   };
   task.work();
+}
+
+/**
+ * Runs short steps back to back for `JOINED_MS`. Most large responses then complete one after the other. If they took
+ * turns, all of them would stay in memory together, and the garbage collector would copy them again and again.
+ */
+export function joinSteps<Result>(
+  clock: Pick<RequestScheduler, 'now'>,
+  generator: Iterator<undefined, Result>,
+): Iterator<undefined, Result> {
+  return {
+    next() {
+      let step = generator.next();
+      if (step.done) return step;
+      const began = clock.now();
+      do step = generator.next();
+      while (!step.done && clock.now() - began < JOINED_MS);
+      return step;
+    },
+  };
 }

@@ -2,13 +2,14 @@ import {
   distinctBy,
   type ErrorCode,
   Errors,
+  getOrCreate,
   type LeaderEpoch,
   NO_EPOCH,
   type Offset,
   SHORT_STRING_BYTES_MAX,
   type Timestamp,
 } from '@moldau/core';
-import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
+import type { RequestOf } from '@moldau/kafka-protocol';
 import { hasRemoteRecords } from '@moldau/metadata';
 import type { Partition, TimedOffset } from '@moldau/replication';
 import { type ApiHandler, apiHandler } from '../../requests/api-handler.ts';
@@ -16,7 +17,15 @@ import type { ApiBroker } from '../api-broker.ts';
 import { leaderPartition } from '../leader-partition.ts';
 
 type PartitionRequest = RequestOf<'listOffsets'>['topics'][number]['partitions'][number];
-type PartitionResult = ResponseInputOf<'listOffsets'>['topics'][number]['partitions'][number];
+
+/** A partition's part of the response. All have the same fields, which keeps their encoding fast. */
+interface Result {
+  readonly partitionIndex: number;
+  errorCode: ErrorCode;
+  timestamp: number;
+  offset: number;
+  leaderEpoch: number;
+}
 
 /** Negative timestamps select special offsets. The last two find nothing until records are uploaded. */
 const LATEST = -1;
@@ -45,114 +54,101 @@ const FIRST_WITH_LEADER_EPOCH = 4;
 /** Finds the first committed offset at or after a timestamp, or one of the special offsets. */
 export function listOffsets(broker: ApiBroker): ApiHandler<'listOffsets'> {
   return apiHandler('listOffsets', (request, { apiVersion }, reply) => {
-    const topics: { readonly name: string; readonly partitions: PartitionResult[] }[] = [];
+    const topics: { readonly name: string; readonly partitions: readonly Result[] }[] = [];
     let pending = 1;
+    const reader: Reader = {
+      isDebugging: request.replicaId === DEBUGGING_REPLICA_ID,
+      readCommitted: request.isolationLevel === READ_COMMITTED,
+      complete(result, errorCode, offset = -1, leaderEpoch = NO_EPOCH) {
+        result.errorCode = errorCode;
+        result.offset = offset;
+        if (apiVersion >= FIRST_WITH_LEADER_EPOCH) result.leaderEpoch = leaderEpoch;
+        done();
+      },
+    };
     const done = () => {
       if (--pending === 0) reply({ throttleTimeMs: 0, topics });
     };
     const repeated = repeatedPartitions(request);
-    const reader = {
-      isDebugging: request.replicaId === DEBUGGING_REPLICA_ID,
-      readCommitted: request.isolationLevel === READ_COMMITTED,
-    };
     for (const { name, partitions: named } of request.topics) {
       if (named.length === 0) continue;
       const again = repeated.get(name);
-      const requested = again?.size === 0 ? named : distinctBy(named, ({ partitionIndex }) => partitionIndex);
-      const partitions = new Array<PartitionResult>(requested.length);
-      topics.push({ name, partitions });
+      const requested = again === undefined ? named : distinctBy(named, ({ partitionIndex }) => partitionIndex);
       pending += requested.length;
-      requested.forEach((partition, index) => {
+      const partitions = requested.map((partition) => {
         const { partitionIndex, timestamp } = partition;
+        const result = { partitionIndex, errorCode: Errors.NONE, timestamp: -1, offset: -1, leaderEpoch: NO_EPOCH };
         const isSupported = timestamp >= EARLIEST || apiVersion >= (timestampSince.get(timestamp) ?? Infinity);
-        const unsupported = isSupported ? undefined : Errors.UNSUPPORTED_VERSION;
-        const error = again?.has(partitionIndex) ? Errors.INVALID_REQUEST : unsupported;
-        lookUp(broker, name, error ?? partition, reader, (result) => {
-          partitions[index] = completedResult(partitionIndex, result, apiVersion);
-          done();
-        });
+        if (again?.has(partitionIndex)) reader.complete(result, Errors.INVALID_REQUEST);
+        else if (isSupported) lookUp(broker, name, partition, reader, result);
+        else reader.complete(result, Errors.UNSUPPORTED_VERSION);
+        return result;
       });
+      topics.push({ name, partitions });
     }
     done();
   });
 }
 
-/** Gives all results the same fields, which keeps their encoding fast. */
-function completedResult(partitionIndex: number, result: Partial<PartitionResult>, version: number): PartitionResult {
-  const { errorCode = Errors.NONE, timestamp = -1, offset = -1, leaderEpoch = NO_EPOCH } = result;
-  return {
-    partitionIndex,
-    errorCode,
-    timestamp,
-    offset,
-    leaderEpoch: version >= FIRST_WITH_LEADER_EPOCH ? leaderEpoch : NO_EPOCH,
-  };
-}
-
 /** Finds duplicate partitions. Kafka rejects them, and each timestamp search costs a read. */
 function repeatedPartitions({ topics }: RequestOf<'listOffsets'>): ReadonlyMap<string, ReadonlySet<number>> {
-  const seen = new Map<string, Set<number>>();
+  // Each entry has one bit for each of 32 partitions, so the map of a topic rarely has to grow.
+  const seen = new Map<string, Map<number, number>>();
   const repeated = new Map<string, Set<number>>();
   for (const { name, partitions } of topics) {
     // No topic has such a name, and a map of many takes quadratic time.
     if (name.length > SHORT_STRING_BYTES_MAX) continue;
-    const before = seen.get(name) ?? new Set();
-    const again = repeated.get(name) ?? new Set();
-    for (const { partitionIndex } of partitions) (before.has(partitionIndex) ? again : before).add(partitionIndex);
-    seen.set(name, before);
-    repeated.set(name, again);
+    const words = getOrCreate(seen, name, () => new Map());
+    for (const { partitionIndex } of partitions) {
+      const word = words.get(partitionIndex >> 5) ?? 0;
+      const bit = 1 << (partitionIndex & 31);
+      if ((word & bit) === 0) words.set(partitionIndex >> 5, word | bit);
+      else getOrCreate(repeated, name, () => new Set()).add(partitionIndex);
+    }
   }
   return repeated;
 }
 
+/** What the partitions of one request share, so that each allocates little more than its result. */
 interface Reader {
   readonly isDebugging: boolean;
   readonly readCommitted: boolean;
+  /** Called once for each result. */
+  complete(result: Result, errorCode: ErrorCode, offset?: number, leaderEpoch?: number): void;
 }
-
-type Done = (result: Partial<PartitionResult>) => void;
 
 function lookUp(
   broker: ApiBroker,
   topicName: string,
-  requested: PartitionRequest | ErrorCode,
+  requested: PartitionRequest,
   reader: Reader,
-  done: Done,
+  result: Result,
 ): void {
-  if (typeof requested === 'number') return done({ errorCode: requested });
-  const currentLeaderEpoch = requested.currentLeaderEpoch as LeaderEpoch;
-  const partition = leaderPartition(
-    broker,
-    topicName,
-    requested.partitionIndex,
-    currentLeaderEpoch,
-    reader.isDebugging,
-  );
-  if (typeof partition === 'number') return done({ errorCode: partition });
-  const { timestamp } = requested;
-  if (reader.isDebugging) find(partition, timestamp, reader, done);
+  const { partitionIndex, currentLeaderEpoch, timestamp } = requested;
+  const { isDebugging } = reader;
+  const partition = leaderPartition(broker, topicName, partitionIndex, currentLeaderEpoch as LeaderEpoch, isDebugging);
+  if (typeof partition === 'number') reader.complete(result, partition);
+  else if (isDebugging) find(partition, timestamp, reader, result);
   else if (timestamp === LATEST || timestamp === MAX_TIMESTAMP)
-    findConfirmed(broker, partition, timestamp, reader, done);
-  else if (timestamp < 0) find(partition, timestamp, reader, done);
-  else findByTime(broker, partition, timestamp, reader, done);
+    findConfirmed(broker, partition, timestamp, reader, result);
+  else if (timestamp < 0) find(partition, timestamp, reader, result);
+  else findByTime(broker, partition, timestamp, reader, result);
 }
 
 /**
  * A committed record that matches is correct even on a deposed leader. "Not found" is not, because a newer leader may
  * have a match, so that result needs a leadership check.
  */
-function findByTime(broker: ApiBroker, partition: Partition, wanted: number, reader: Reader, done: Done): void {
-  find(partition, wanted, reader, (result) => {
-    if (result.offset === undefined && result.errorCode === Errors.NONE)
-      findConfirmed(broker, partition, wanted, reader, done);
-    else done(result);
-  });
+function findByTime(broker: ApiBroker, partition: Partition, wanted: number, reader: Reader, result: Result): void {
+  search(partition, wanted as Timestamp, reader, result, () =>
+    findConfirmed(broker, partition, wanted, reader, result),
+  );
 }
 
-function findConfirmed(broker: ApiBroker, partition: Partition, wanted: number, reader: Reader, done: Done): void {
+function findConfirmed(broker: ApiBroker, partition: Partition, wanted: number, reader: Reader, result: Result): void {
   broker.replicas.confirmEnd(partition, (isLeader) => {
-    if (isLeader) find(partition, wanted, reader, done);
-    else done({ errorCode: Errors.NOT_LEADER_OR_FOLLOWER });
+    if (isLeader) find(partition, wanted, reader, result);
+    else reader.complete(result, Errors.NOT_LEADER_OR_FOLLOWER);
   });
 }
 
@@ -161,47 +157,59 @@ function epochAt({ log, leaderEpoch, remote }: Partition, offset: Offset): Leade
   return log.endOffset === 0 ? leaderEpoch : (remote ?? log).epochAt(offset);
 }
 
-function find(partition: Partition, wanted: number, reader: Reader, done: Done): void {
-  const { isDebugging, readCommitted } = reader;
+function find(partition: Partition, wanted: number, reader: Reader, result: Result): void {
   const { log, leaderEpoch, remote } = partition;
   switch (wanted) {
     case EARLIEST:
-      return done({ offset: partition.logStartOffset, leaderEpoch: epochAt(partition, partition.logStartOffset) });
+      return reader.complete(
+        result,
+        Errors.NONE,
+        partition.logStartOffset,
+        epochAt(partition, partition.logStartOffset),
+      );
     case EARLIEST_LOCAL:
-      return done({ offset: log.startOffset, leaderEpoch: epochAt(partition, log.startOffset) });
+      return reader.complete(result, Errors.NONE, log.startOffset, epochAt(partition, log.startOffset));
     case LATEST_TIERED:
     case EARLIEST_PENDING_UPLOAD: {
       const pointer = remote?.pointer;
-      if (!hasRemoteRecords(pointer)) return done({ offset: -1, leaderEpoch: NO_EPOCH });
-      if (wanted === LATEST_TIERED) return done({ offset: pointer.endOffset - 1, leaderEpoch: pointer.lastEpoch });
-      return done({ offset: pointer.endOffset, leaderEpoch: epochAt(partition, pointer.endOffset) });
+      if (!hasRemoteRecords(pointer)) return reader.complete(result, Errors.NONE);
+      const { endOffset, lastEpoch } = pointer;
+      if (wanted === LATEST_TIERED) return reader.complete(result, Errors.NONE, endOffset - 1, lastEpoch);
+      return reader.complete(result, Errors.NONE, endOffset, epochAt(partition, endOffset));
     }
     case LATEST: {
-      const latest = isDebugging
-        ? { error: Errors.NONE, offset: log.endOffset }
-        : partition.latestOffset(readCommitted);
-      return done(latest.error === Errors.NONE ? { offset: latest.offset, leaderEpoch } : { errorCode: latest.error });
+      if (reader.isDebugging) return reader.complete(result, Errors.NONE, log.endOffset, leaderEpoch);
+      const { error, offset } = partition.latestOffset(reader.readCommitted);
+      return error === Errors.NONE
+        ? reader.complete(result, error, offset, leaderEpoch)
+        : reader.complete(result, error);
     }
   }
-  search(partition, wanted === MAX_TIMESTAMP ? 'largest' : (wanted as Timestamp), reader, done);
+  const timestamp = wanted === MAX_TIMESTAMP ? 'largest' : (wanted as Timestamp);
+  search(partition, timestamp, reader, result, () => reader.complete(result, Errors.NONE));
 }
 
+/** Completes the result, or calls `notFound` instead. */
 function search(
   partition: Partition,
   timestamp: Timestamp | 'largest',
-  { isDebugging, readCommitted }: Reader,
-  done: Done,
+  reader: Reader,
+  result: Result,
+  notFound: () => void,
 ): void {
+  const { isDebugging, readCommitted } = reader;
   const { log, remote } = partition;
   const respond = (error: ErrorCode, found?: TimedOffset) => {
-    if (error !== Errors.NONE) return done({ errorCode: error });
+    if (error !== Errors.NONE) return reader.complete(result, error);
     // A new leader's high watermark may still be below records that its predecessor committed. A match there gets the
     // retriable error of `latestOffset` instead of "not found".
     const end = readCommitted ? log.lastStableOffset : partition.highWatermark;
     const isUncommitted = !isDebugging && found !== undefined && found.offset >= end;
     const errorCode = isUncommitted ? partition.latestOffset().error : Errors.NONE;
-    if (found === undefined || isUncommitted) return done({ errorCode, leaderEpoch: NO_EPOCH });
-    done({ offset: found.offset, timestamp: found.timestamp, leaderEpoch: found.leaderEpoch });
+    if (errorCode !== Errors.NONE) return reader.complete(result, errorCode);
+    if (found === undefined || isUncommitted) return notFound();
+    result.timestamp = found.timestamp;
+    reader.complete(result, Errors.NONE, found.offset, found.leaderEpoch);
   };
   if (remote !== undefined) return remote.offsetForTimestamp(timestamp, respond);
   log.reader.offsetForTimestamp(timestamp, (error, found) =>
