@@ -1,20 +1,22 @@
 // The work for requests that clients repeat. A real broker serves them in virtual time.
-import type { TopicId } from '@moldau/core';
-import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
+import { ReplicatedMachineHost, type TopicId } from '@moldau/core';
+import { type ApiName, groupRecords, type RequestInputOf } from '@moldau/kafka-protocol';
 import { ResourceType } from '@moldau/metadata';
 import { ByteWriter } from '@moldau/records';
 import { expect, type MockInstance, test, vi } from 'vitest';
 import { OFFSETS_TOPIC } from '../../packages/broker/src/coordination/groups/group-coordinator.ts';
+import { TRANSACTIONS_TOPIC } from '../../packages/broker/src/coordination/transactions/transaction-coordinator.ts';
 import { BrokerCluster } from '../../packages/broker/src/testing/broker-cluster.ts';
 import { OffsetMap } from '../../packages/coordinator/src/group/offset-map.ts';
 
 const NARROW = { id: 'AAAAAAAAAAAAAAAAAAAACA' as TopicId, name: 'narrow', replicas: [1], partitions: 1 };
 const WIDE = { id: 'AAAAAAAAAAAAAAAAAAAADA' as TopicId, name: 'wide', replicas: [1], partitions: 250 };
 const OFFSETS = { id: 'AAAAAAAAAAAAAAAAAAAAEA' as TopicId, name: OFFSETS_TOPIC, replicas: [1] };
+const TRANSACTIONS = { id: 'AAAAAAAAAAAAAAAAAAAAFA' as TopicId, name: TRANSACTIONS_TOPIC, replicas: [1] };
 type Topic = typeof WIDE;
 
 const cluster = new BrokerCluster();
-for (const topic of [NARROW, WIDE, OFFSETS]) cluster.createTopic(topic);
+for (const topic of [NARROW, WIDE, OFFSETS, TRANSACTIONS]) cluster.createTopic(topic);
 cluster.run(100);
 const { broker } = cluster.broker();
 const client = cluster.broker().connect();
@@ -63,18 +65,13 @@ test.each([
 test.each(['named', 'all'])('OffsetFetch for %s partitions does not look up the group for each', (which) => {
   const calls = (spy: MockInstance, topic: Topic) => {
     const [groupId, topicId, partitionIndexes] = [`${topic.name}-readers`, topic.id, indexesOf(topic)];
-    const partitions = partitionIndexes.map((partitionIndex) => ({
-      partitionIndex,
-      committedOffset: 7,
-      committedMetadata: '',
-    }));
-    client.call('offsetCommit', { groupId, memberId: '', topics: [{ topicId, partitions }] });
+    client.call('offsetCommit', commitOf(groupId, topic));
     const request = {
       groups: [{ groupId, topics: which === 'all' ? null : [{ topicId, partitionIndexes }] }],
       requireStable: true,
     };
     expect(client.call('offsetFetch', request).groups[0]!.topics[0]!.partitions).toMatchObject(
-      partitions.map(() => ({ committedOffset: 7 })),
+      partitionIndexes.map(() => ({ committedOffset: 7 })),
     );
     return callsFor(spy, 'offsetFetch', request);
   };
@@ -86,4 +83,46 @@ test('ListOffsets sets no timer for a partition without followers', () => {
   const partitions = indexesOf(WIDE).map((partitionIndex) => ({ partitionIndex, timestamp: -1 }));
   const request = { replicaId: -1, topics: [{ name: WIDE.name, partitions }] };
   expect(callsFor(vi.spyOn(broker.scheduler, 'after'), 'listOffsets', request)).toBe(0);
+});
+
+test('ListOffsets neither collects its partitions in a set nor pauses while it encodes them', () => {
+  const calls = (spy: MockInstance, topic: Topic) => {
+    const partitions = indexesOf(topic).map((partitionIndex) => ({ partitionIndex, timestamp: -2 }));
+    return callsFor(spy, 'listOffsets', { replicaId: -1, topics: [{ name: topic.name, partitions }] });
+  };
+  for (const spy of [vi.spyOn(Set.prototype, 'add'), vi.spyOn(broker.requestScheduler, 'schedule')])
+    expect(calls(spy, WIDE)).toBe(calls(spy, NARROW));
+});
+
+/** Returns a request that commits an offset for each partition. */
+function commitOf(groupId: string, topic: Topic): RequestInputOf<'offsetCommit'> {
+  const partitions = indexesOf(topic).map((partitionIndex) => ({
+    partitionIndex,
+    committedOffset: 7,
+    committedMetadata: '',
+  }));
+  return { groupId, memberId: '', topics: [{ topicId: topic.id, partitions }] };
+}
+
+test('OffsetCommit builds its records without walking their schema', () => {
+  expect(callsFor(vi.spyOn(groupRecords, 'make'), 'offsetCommit', commitOf('committing', WIDE))).toBe(0);
+});
+
+test('queries of groups and transactions bypass the queue of decisions, and sort nothing that is in order', () => {
+  const [simple, groupId] = ['simple', 'described'];
+  client.call('offsetCommit', commitOf(simple, WIDE));
+  const member = { groupId, memberId: WIDE.id, rebalanceTimeoutMs: 30_000, subscribedTopicNames: [WIDE.name] };
+  client.call('consumerGroupHeartbeat', { ...member, memberEpoch: 0, topicPartitions: [] });
+  const describe = { groupIds: [groupId], includeAuthorizedOperations: false };
+  const { assignment } = client.call('consumerGroupDescribe', describe).groups[0]!.members[0]!;
+  expect(assignment.topicPartitions).toMatchObject([{ topicName: WIDE.name, partitions: indexesOf(WIDE) }]);
+  expect(broker.transactions.coordinator.shards.serving()).toHaveLength(1);
+  for (const spy of [vi.spyOn(ReplicatedMachineHost.prototype, 'submit'), vi.spyOn(Array.prototype, 'sort')])
+    expect({
+      listGroups: callsFor(spy, 'listGroups', {}),
+      describeGroups: callsFor(spy, 'describeGroups', { groups: [simple] }),
+      consumerGroupDescribe: callsFor(spy, 'consumerGroupDescribe', describe),
+      offsetFetch: callsFor(spy, 'offsetFetch', { groups: [{ groupId: simple, topics: null }] }),
+      listTransactions: callsFor(spy, 'listTransactions', { stateFilters: [], producerIdFilters: [] }),
+    }).toEqual({ listGroups: 0, describeGroups: 0, consumerGroupDescribe: 0, offsetFetch: 0, listTransactions: 0 });
 });
