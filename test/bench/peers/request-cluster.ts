@@ -30,7 +30,7 @@ export interface Member {
   readonly topic: FilledTopic;
 }
 
-/** One node on which every partition has a record, and every topic has a group with committed offsets. */
+/** One node on which every partition has a record, and every topic has a transactional id and a group with offsets. */
 export interface RequestCluster {
   readonly port: number;
   readonly topics: readonly FilledTopic[];
@@ -43,6 +43,8 @@ export interface RequestCluster {
 /** The longest session that both systems allow. Each commit and heartbeat renews it. */
 const SESSION_MS = 1_800_000;
 const TIMEOUT_MS = 30_000;
+/** The key type of FindCoordinator. */
+const TRANSACTION = 1;
 const VALUE = Buffer.alloc(300, 'v');
 
 export async function fillCluster(system: System, size: ClusterSize): Promise<RequestCluster> {
@@ -54,6 +56,12 @@ export async function fillCluster(system: System, size: ClusterSize): Promise<Re
     await retried(`${topic.name} has records`, (socket) => produce(topic, topic.indexes).send(socket));
   const findCoordinator = new EncodedRequest('findCoordinator', { coordinatorKeys: ['any'] });
   await retried('groups have a coordinator', (socket) => findCoordinator.send(socket));
+  const findTransactions = new EncodedRequest('findCoordinator', { keyType: TRANSACTION, coordinatorKeys: ['any'] });
+  await retried('transactions have a coordinator', (socket) => findTransactions.send(socket));
+  for (const { name } of topics) {
+    const init = new EncodedRequest('initProducerId', { transactionalId: name, transactionTimeoutMs: TIMEOUT_MS });
+    await retried(`${name} has a transactional id`, (socket) => init.send(socket));
+  }
   const joinAll = async (half: number, join: typeof joinClassic) => {
     const members: Member[] = [];
     for (const topic of topics.filter((_, index) => index % 2 === half))

@@ -74,7 +74,12 @@ export const REQUEST_KINDS: Readonly<Record<string, RequestKind>> = {
     return repeated('consumerGroupDescribe', request, areStable(members));
   },
   InitProducerId: () => repeated('initProducerId', IDEMPOTENT),
-  ListTransactions: () => repeated('listTransactions', { stateFilters: [], producerIdFilters: [] }),
+  ListTransactions: ({ topics }) =>
+    repeated(
+      'listTransactions',
+      { stateFilters: [], producerIdFilters: [] },
+      ({ transactionStates }) => transactionStates.length === topics.length,
+    ),
   'Connect and close': () => reconnecting(async () => {}),
   'Connect, produce one record and close': ({ topics }) => reconnecting(producingOnce(topics.at(-1)!)),
 };
