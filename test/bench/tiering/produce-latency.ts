@@ -10,6 +10,8 @@ interface Run {
 }
 
 const BUSY_SHARE = 0.5;
+/** Filling the topics also warms up the JIT, whose work would otherwise lower the rate that counts as half idle. */
+const RATE_FILLING = 20e6;
 const RATE_FIRST = 10e6;
 /** Other programs may keep the machine busy at any rate. */
 const RATE_MIN = 2e6;
@@ -19,15 +21,16 @@ const TOPICS = ['steady-local', 'steady-tiered'] as const;
 
 /** Writes to a local and a tiered topic in turn, at the rate at which the local one leaves the machine half idle. */
 export async function produceLatency(bench: TieredBench, runs: number, seconds: number): Promise<Row[]> {
-  const rate = await halfIdleRate(bench);
   // In one cycle, every partition closes one segment. A run has whole cycles, so it has its full share of uploads.
   const cycleBytes = SIX.length * bench.segmentBytes;
-  const runBytes = Math.ceil((rate * seconds) / cycleBytes) * cycleBytes;
   for (const topic of TOPICS) {
     await bench.create(topic, SIX, topic === 'steady-tiered');
-    // Local retention has begun after this, and each run ends in the middle of a segment, when its uploads are over.
-    await bench.write(topic, 2 * rate, (bytes) => bytes >= 2.5 * cycleBytes);
+    // Local retention has begun after this, and segments close early in each cycle, so that a run includes all its uploads.
+    await bench.write(topic, RATE_FILLING, (bytes) => bytes >= 2.85 * cycleBytes);
   }
+  await bench.settled('steady-tiered');
+  const rate = await halfIdleRate(bench);
+  const runBytes = Math.ceil((rate * seconds) / cycleBytes) * cycleBytes;
   const [local, tiered]: [Run[], Run[]] = [[], []];
   for (let round = 0; round < runs; round++) {
     await bench.settled('steady-tiered');
@@ -47,12 +50,12 @@ export async function produceLatency(bench: TieredBench, runs: number, seconds: 
   ];
 }
 
-/** Also warms up the JIT. It takes several steps, because the CPU time is not proportional to the rate. */
+/** This takes several steps, because the CPU time is not proportional to the rate. */
 async function halfIdleRate(bench: TieredBench): Promise<number> {
-  await bench.create('warm-up', SIX, false);
+  await bench.create('adjustment', SIX, false);
   let rate = RATE_FIRST;
   for (let step = 0; step < RATE_ADJUSTMENTS; step++) {
-    const { idle } = await run(bench, 'warm-up', rate, rate * ADJUSTMENT_SECONDS);
+    const { idle } = await run(bench, 'adjustment', rate, rate * ADJUSTMENT_SECONDS);
     rate = Math.max(RATE_MIN, (rate * BUSY_SHARE) / (1 - idle));
   }
   return rate;
@@ -61,7 +64,10 @@ async function halfIdleRate(bench: TieredBench): Promise<number> {
 async function run(bench: TieredBench, topic: string, rate: number, runBytes: number): Promise<Run> {
   const idleShare = watchIdle();
   const [latencies, lagMs] = await bench.withLag(topic, () => bench.write(topic, rate, (bytes) => bytes >= runBytes));
-  return { p99Ms: percentile(latencies, 0.99), idle: idleShare(), lagMs };
+  const [p99Ms, idle] = [percentile(latencies, 0.99), idleShare()];
+  const load = `${(rate / 1e6).toFixed(1)} MB/s, ${(100 * idle).toFixed(0)} % idle`;
+  process.stderr.write(`${topic}: ${load}, p99 ${p99Ms.toFixed(0)} ms\n`);
+  return { p99Ms, idle, lagMs };
 }
 
 /** The median, and the range in parentheses. */
