@@ -37,7 +37,7 @@ function differences(other: readonly Buffer[], promotion: object | undefined): (
     data.entries.set(`${TOPIC}-0`, replica);
     replica.entries.set('0.log', segment);
     const log = { gapsBelow: END, endOffset: END, producers: { promotion } };
-    const machine = { disk: { tree }, state: { durable: () => undefined } };
+    const machine = { disk: { tree }, state: { durable: () => undefined, find: () => undefined } };
     return { machine, running: { node: { logs: { get: () => log } } } } as unknown as ClusterMember;
   });
   const topic = { name: TOPIC, partitions: [{ partition: 0, replicas: [1, 2] }] };

@@ -272,7 +272,7 @@ export class DirectoryHistory {
         logBytesMax: 1200,
         fileBytes: 500 * 4 ** machine.random(5),
         fileMs: 5000,
-        paddingBytes: this.#pick([0, 4096]),
+        paddingBytes: [0, 4096][this.#serial % 2]!,
         logsMax: this.#pick([3, 9]),
       },
       flushesMax: this.#pick([1, 2, 8]),
