@@ -84,6 +84,38 @@ describe('batches that the journal has', () => {
   });
 });
 
+describe('a disk that another program has filled', () => {
+  /** The journal has been in use for a second, and three batches are deferred. */
+  async function filled() {
+    const shared = await sharedLogs(2);
+    const { machine, first, write } = shared;
+    await machine.advance(1000);
+    await write(3, 100, [first]);
+    machine.freeBytes = 0;
+    machine.reclaimsSpace = true;
+    return { ...shared, files: () => machine.names('/data').filter((name) => name.includes('journal')) };
+  }
+
+  test('takes the deferred write in place of the ballast, so that the journal can be trimmed', async () => {
+    const { machine, first, files } = await filled();
+    await machine.advance(4000);
+    expect([first.segmentsEndOffset, files()]).toEqual([4, []]);
+  });
+
+  test('allows a clean shutdown', async () => {
+    const { machine, manager, files, losePower } = await filled();
+    await machine.run(manager.close());
+    expect([files(), await losePower()]).toEqual([[], [4, 1]]);
+  });
+
+  test('allows the replay after a crash', async () => {
+    const { machine, files } = await filled();
+    machine.killProcess();
+    const logs = [...(await machine.open()).logs()].sort((a, b) => a.partition - b.partition);
+    expect([logs.map(({ endOffset }) => endOffset), files()]).toEqual([[4, 1], []]);
+  });
+});
+
 describe('a full disk that holds up a deferred write', () => {
   /** The first log has flushed four batches, of which its segment has only one. */
   async function stalled() {

@@ -294,6 +294,7 @@ export class LogManager {
    */
   async close(options: { readonly brokerEpoch?: BrokerEpoch } = {}): Promise<void> {
     const stopped = this.#stopBackgroundWork();
+    for (const { journal } of this.#online) await journal?.ballast.release();
     let clean = this.#home.failure === undefined;
     await inParallel([...this.#logs], async (log) => {
       await log.close().catch((error: IoError) => {

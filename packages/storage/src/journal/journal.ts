@@ -13,6 +13,7 @@ import {
 import type { DiskReserve } from '../directory/disk-reserve.ts';
 import { inParallel } from '../directory/in-parallel.ts';
 import { isRetriable } from '../log/is-retriable.ts';
+import { Ballast } from './ballast.ts';
 import { COMMIT_BYTES_MAX, CommitBuilder, ENTRY_HEADER_BYTES, journalFileName, PADDING } from './journal-format.ts';
 
 export interface JournalOptions {
@@ -100,6 +101,8 @@ const TRIM_FLUSHES_MAX = 2;
 const FREE_BYTES_MIN = 64 * MiB;
 /** After a failed write, the logs flush their own segments for this long. */
 const SUSPENDED_MS = 5000;
+/** Each deferred write may need one more block of the file system than its bytes fill. */
+const BLOCK_BYTES = 4 * KiB;
 const WARNING_INTERVAL_MS = 60_000;
 const UNWRITTEN: IoError = { code: 'ENOSPC', message: 'a log has no space for batches that only the journal has' };
 
@@ -111,6 +114,7 @@ const UNWRITTEN: IoError = { code: 'ENOSPC', message: 'a log has no space for ba
 export class Journal {
   readonly logBytesMax: number;
   readonly deferMs: number;
+  readonly ballast: Ballast;
   /** When the running commit started. A commit that hangs indicates a stalled disk (L3). */
   busySince: Instant | undefined;
   readonly #host: JournalHost;
@@ -124,6 +128,7 @@ export class Journal {
   /** The files that get no more entries, oldest first. */
   readonly #closed: JournalFile[] = [];
   #lastNumber = 0;
+  #bytesSinceTick = 0;
   #hasLockedOut = false;
   /** The logs whose segments may lack batches that the journal has, and the last file with such batches. */
   readonly #members = new Map<JournalMember, JournalFile | 'waiting'>();
@@ -139,6 +144,7 @@ export class Journal {
     this.#options = options;
     this.logBytesMax = options.logBytesMax ?? 256 * KiB;
     this.deferMs = options.deferMs ?? 250;
+    this.ballast = new Ballast(host.files, host.path);
   }
 
   /** Whether logs are sharing flushes at present. */
@@ -158,6 +164,7 @@ export class Journal {
     if (!this.#hasRoom(write.member, bytes) || this.#host.reserve.take(bytes, this) !== undefined) return false;
     builder.add(write.tag, write.segment, write.position, batches, write.bytes);
     writes.push(write);
+    this.#bytesSinceTick += bytes;
     if (!this.#members.has(write.member)) this.#members.set(write.member, 'waiting');
     if (!this.#isBusy) {
       this.#isBusy = true;
@@ -177,6 +184,9 @@ export class Journal {
       this.#warnedAt = now;
     }
     this.#bypassedFor = undefined;
+    if (isScarce || (!this.isActive && this.#closed.length === 0)) void this.ballast.release();
+    else if (this.#bytesSinceTick > 0) this.ballast.growTo(this.#bytesSinceTick + this.#members.size * BLOCK_BYTES);
+    this.#bytesSinceTick = 0;
     if (this.#isBusy) return;
     this.#closeFileIfDue();
     this.#trim();
@@ -185,6 +195,7 @@ export class Journal {
   /** Stops accepting entries and trimming. Resolves when the accepted entries are committed and the file is closed. */
   async stop(): Promise<void> {
     this.#isStopped = true;
+    await this.ballast.release();
     if (this.#isBusy) await new Promise<void>((resolve) => this.#onIdle.push(resolve));
     this.#closeFile();
     await this.#trimming;

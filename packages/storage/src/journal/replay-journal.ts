@@ -5,6 +5,7 @@ import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import { fdatasync } from '../segment/open-files.ts';
 import { fileName } from '../segment/segment-files.ts';
+import { BALLAST_FILE } from './ballast.ts';
 import { type JournalEntry, journalFileNumber } from './journal-format.ts';
 import { readJournalFile } from './read-journal-file.ts';
 
@@ -25,7 +26,9 @@ export async function replayJournal(
   checkpoints: readonly ReplicaCheckpoint[],
 ): Promise<readonly ReplicaCheckpoint[]> {
   const { files, path, logger } = directory;
-  const names = ((await files.list(path)) ?? []).filter((name) => journalFileNumber(name) !== undefined);
+  const all = (await files.list(path)) ?? [];
+  if (all.includes(BALLAST_FILE)) await files.remove(`${path}/${BALLAST_FILE}`);
+  const names = all.filter((name) => journalFileNumber(name) !== undefined);
   if (names.length === 0) return checkpoints;
   // The log that is being reset or deleted needs none of its records, and may have lost some of its files already.
   const current = checkpoints.filter(({ resetting, deleting }) => !resetting && !deleting);

@@ -105,6 +105,8 @@ export class FakeMachine {
   /** If false, files opened from now on cannot report which of their pages are in the page cache. */
   reportsPages = true;
   freeBytes = Number.POSITIVE_INFINITY;
+  /** Whether the removal of a file adds its size to `freeBytes`. Otherwise another program takes that space. */
+  reclaimsSpace = false;
   /** After this many I/O calls, none completes until the next crash. */
   callsLeft = Number.POSITIVE_INFINITY;
   settings: TopicConfiguration;
@@ -331,7 +333,9 @@ export class FakeMachine {
       rename: (from, to) => this.#promise('rename', from, () => this.#rename(from, to)),
       remove: (path) =>
         this.#promise('remove', path, () => {
-          if (this.#find(path) === undefined) return;
+          const removed = this.#find(path);
+          if (removed === undefined) return;
+          if (this.reclaimsSpace && removed instanceof DiskFile) this.freeBytes += removed.live.length;
           const { directory, name } = this.#locate(path);
           directory.change((entries) => entries.delete(name));
         }),
