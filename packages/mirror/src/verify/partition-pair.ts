@@ -126,8 +126,12 @@ export class PartitionPair {
 
   async #readLocal(from: number, bytes: number): Promise<Buffer> {
     if (this.replica.remote !== undefined && from < this.replica.log.startOffset) return this.#readRemote(from, bytes);
-    const chunk = await this.replica.log.reader.readFromDisk!(from as Offset, bytes).catch(({ message }: IoError) => {
-      throw new InvalidBatchError(from, `the log here cannot be read at offset ${from}: ${message}`);
+    const chunk = await this.replica.log.reader.readFromDisk!(from as Offset, bytes).catch((error: IoError) => {
+      const message = `the log here cannot be read at offset ${from}: ${error.message}`;
+      // Only corruption is a difference. Any other failure leaves the result unknown.
+      throw error.code === 'EBADMSG'
+        ? new InvalidBatchError(from, message)
+        : new MirrorError(Errors.KAFKA_STORAGE_ERROR, message);
     });
     this.#checkLeadership();
     if (chunk === undefined)

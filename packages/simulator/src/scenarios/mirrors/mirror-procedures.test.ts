@@ -93,3 +93,15 @@ test('a preview warns if it cannot check that a new topic is readable', () =>
     log.leader = -1;
     expect(await warnings()).toEqual(unchecked('LEADER'));
   }));
+
+test('a verification fails, and finds no difference, while the log here cannot be read', () =>
+  runScenario('ids', async (s) => {
+    s.write(s.createSource(PLAIN), [...'abc']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    const { disk } = s.leaderOf(PLAIN)!.machine;
+    disk.failNext('read', 'EMFILE', { path: `${PLAIN}-0`, times: Number.POSITIVE_INFINITY });
+    await expect(s.admin.verifyMirror(MIRROR, { timeoutMs: 3000 })).rejects.toThrow('KAFKA_STORAGE_ERROR');
+    disk.failNoMore();
+    expect(await s.admin.verifyMirror(MIRROR)).toMatchObject([{ difference: '', incomplete: '' }]);
+  }));
