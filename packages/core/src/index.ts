@@ -21,7 +21,7 @@ export { getOrCreate } from './get-or-create.ts';
 export * from './identity.ts';
 export * from './ids.ts';
 export * from './invariant.ts';
-export { maxOf, minOf, pushAll } from './long-lists.ts';
+export { maxOf, minOf, pushAll, totalLength } from './long-lists.ts';
 export * from './long-strings.ts';
 export { isLoopback } from './loopback.ts';
 export * from './machine.ts';

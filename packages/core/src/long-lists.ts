@@ -18,3 +18,10 @@ export function minOf(numbers: Iterable<number>, ceiling = Number.POSITIVE_INFIN
 export function pushAll<Item>(list: Item[], items: Iterable<NoInfer<Item>>): void {
   for (const item of items) list.push(item);
 }
+
+/** The sum of the lengths, such as the bytes of several buffers. */
+export function totalLength(parts: readonly { readonly length: number }[]): number {
+  let total = 0;
+  for (const { length } of parts) total += length;
+  return total;
+}

@@ -1,5 +1,5 @@
 // The framing of Kafka messages on a connection: an int32 size, a header, and the body.
-import { type FileRegion, onlyBuffers } from '@moldau/core';
+import { type FileRegion, onlyBuffers, totalLength } from '@moldau/core';
 import { type Api, isFlexible } from './api.ts';
 import { apiByKey, apis } from './apis.ts';
 import { expectVersion } from './codec.ts';
@@ -112,7 +112,7 @@ function hasTaggedHeader(api: Api, version: number): boolean {
 
 function sized(writer: MessageWriter): (Buffer | FileRegion)[] {
   const parts = writer.parts();
-  const total = parts.reduce((sum, part) => sum + part.length, 0);
+  const total = totalLength(parts);
   (parts[0] as Buffer).writeInt32BE(total - SIZE_BYTES, 0);
   return parts;
 }

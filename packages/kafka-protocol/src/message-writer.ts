@@ -1,4 +1,4 @@
-import { type FileRegion, MoldauError } from '@moldau/core';
+import { type FileRegion, MoldauError, totalLength } from '@moldau/core';
 import { ByteWriter } from '@moldau/records';
 
 type Records = Buffer | readonly (Buffer | FileRegion)[] | null;
@@ -98,5 +98,5 @@ function stringLength(value: string | null): number {
 function recordsLength(value: Records): number {
   if (value === null) return -1;
   if (Buffer.isBuffer(value)) return value.length;
-  return value.reduce((total, batch) => total + batch.length, 0);
+  return totalLength(value);
 }

@@ -1,4 +1,4 @@
-import { type FilePages, type FileRegion, isRegion, type Part } from '@moldau/core';
+import { type FilePages, type FileRegion, isRegion, type Part, totalLength } from '@moldau/core';
 
 /** The sending side of a connection. */
 export interface Outlet {
@@ -110,7 +110,7 @@ export class RegionSender {
     if (parts.some(isRegion)) return undefined;
     const buffers = parts as readonly Uint8Array[];
     if (!this.#outlet.encrypts) return buffers;
-    const bytes = buffers.reduce((sum, { length }) => sum + length, 0);
+    const bytes = totalLength(buffers);
     return bytes <= UNQUEUED_BYTES_MAX ? [Buffer.concat(buffers, bytes)] : undefined;
   }
 

@@ -1,4 +1,4 @@
-import { pushAll } from '@moldau/core';
+import { pushAll, totalLength } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { ClusterEvent, ClusterEvents } from '../shapes/events.ts';
 import type { Decision } from './decision.ts';
@@ -31,7 +31,7 @@ export async function listEvents(
       groups = await describeDecisions(log.slicer, decisions, image, mayDescribe);
     }
     // Ignore the oldest group, because it may continue in the next chunk.
-    if (groups.slice(0, -1).reduce((sum, { length }) => sum + length, 0) >= limit) return page(groups, limit);
+    if (totalLength(groups.slice(0, -1)) >= limit) return page(groups, limit);
     const isEnough = end - part.from >= OFFSETS_MAX || decisions.length >= DECISIONS_MAX;
     if (isEnough && part.from > log.startOffset) return page(groups, limit, part.from);
   }

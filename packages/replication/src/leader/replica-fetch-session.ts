@@ -12,6 +12,7 @@ import {
   type Offset,
   pushAll,
   type TopicId,
+  totalLength,
   uuidFromBytes,
   type WheelEntry,
 } from '@moldau/core';
@@ -280,5 +281,5 @@ function isOffsetsOnly({ error, divergingEndOffset, records }: PartitionUpdate):
 
 function recordBytes({ records }: PartitionUpdate): number {
   if (records instanceof Uint8Array) return records.length;
-  return (records as readonly Uint8Array[]).reduce((total, piece) => total + piece.length, 0);
+  return totalLength(records as readonly Uint8Array[]);
 }

@@ -1,4 +1,13 @@
-import type { DiskSpace, FileHandle, FilePages, FileSystem, IoDone, IoError, Timestamp } from '@moldau/core';
+import {
+  type DiskSpace,
+  type FileHandle,
+  type FilePages,
+  type FileSystem,
+  type IoDone,
+  type IoError,
+  type Timestamp,
+  totalLength,
+} from '@moldau/core';
 import type { Incarnation } from '../kernel/incarnation.ts';
 import { Directory } from './directory-tree.ts';
 import { type DiskDevice, type DiskOperation, ioError } from './disk-device.ts';
@@ -154,7 +163,7 @@ class SimulatedFileHandle implements FileHandle {
 
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone): void {
     const list = [...buffers];
-    const length = list.reduce((sum, buffer) => sum + buffer.length, 0);
+    const length = totalLength(list);
     const perform = (share: number): IoError | null => {
       const growth = Math.max(0, position + length - this.#file.size);
       const excess = this.#disk.excess(growth);

@@ -1,4 +1,4 @@
-import type { Timestamp } from '@moldau/core';
+import { type Timestamp, totalLength } from '@moldau/core';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 
 /** An unflushed change, with the data that is needed to undo it. */
@@ -69,7 +69,7 @@ export class SimulatedFile {
   }
 
   write(buffers: readonly Uint8Array[], position: number, lengthMax = Number.POSITIVE_INFINITY): void {
-    const whole = buffers.reduce((sum, buffer) => sum + buffer.length, 0);
+    const whole = totalLength(buffers);
     const length = Math.min(whole, lengthMax);
     if (length <= 0) return;
     this.#remember(position, length, Math.min(position + length, this.#size));

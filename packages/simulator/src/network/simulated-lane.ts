@@ -1,4 +1,4 @@
-import type { MessageStream, Part, StreamHandler } from '@moldau/core';
+import { type MessageStream, type Part, type StreamHandler, totalLength } from '@moldau/core';
 import { RegionSender, type RegionTraffic } from '@moldau/server';
 import { SimulatedOutlet } from './simulated-outlet.ts';
 
@@ -39,7 +39,7 @@ export class SimulatedLane implements MessageStream {
   }
 
   sendParts(parts: readonly Part[]): boolean {
-    this.#lengths.push(parts.reduce((sum, { length }) => sum + length, 0));
+    this.#lengths.push(totalLength(parts));
     return this.#sender.write(parts.length === 0 ? [Buffer.alloc(0)] : parts);
   }
 

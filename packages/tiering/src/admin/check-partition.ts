@@ -1,4 +1,4 @@
-import { Errors, minOf, type Offset, pushAll, type StoredObject } from '@moldau/core';
+import { Errors, minOf, type Offset, pushAll, type StoredObject, totalLength } from '@moldau/core';
 import { hasRemoteRecords, ownedIds, type RemotePointer, type RemoteTopic } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { PendingMarker } from '@moldau/storage';
@@ -162,7 +162,7 @@ async function compareListing(
 }
 
 function sizeOf(chunks: readonly Chunk[]): number {
-  return chunks.reduce((sum, { length }) => sum + length, 0);
+  return totalLength(chunks);
 }
 
 function damageOf(error: unknown): Damage {

@@ -1,4 +1,4 @@
-import { firstIndex, type Offset, type ProducerId, type Timestamp } from '@moldau/core';
+import { firstIndex, type Offset, type ProducerId, type Timestamp, totalLength } from '@moldau/core';
 import { readInt64, writeInt64 } from '@moldau/records';
 import type { RemoteSegment } from './manifest.ts';
 import { indexKey } from './object-keys.ts';
@@ -69,7 +69,7 @@ export function decodeIndex(segment: RemoteSegment, bytes: Buffer): SegmentIndex
     demand(follows && isCount(chunk.partOffset) && chunk.length > 0, key, 'its chunks are out of order');
     chunks.push(chunk);
   }
-  const size = chunks.reduce((sum, { length }) => sum + length, 0);
+  const size = totalLength(chunks);
   demand(
     chunks.at(-1)?.endOffset === segment.endOffset && size === segment.bytes,
     key,

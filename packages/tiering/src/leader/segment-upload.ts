@@ -1,4 +1,4 @@
-import type { Offset, Timestamp } from '@moldau/core';
+import { type Offset, type Timestamp, totalLength } from '@moldau/core';
 import { baseOffset, batchBytes, crc32c, maxTimestamp, nextOffset, recordCountOf } from '@moldau/records';
 import { type EpochStart, LeaderEpochCache, type PendingMarker, type ProducerSeed } from '@moldau/storage';
 import type { RemoteSegment } from '../format/manifest.ts';
@@ -79,7 +79,7 @@ export class SegmentUpload {
       endOffset,
       maxTimestamp: chunks.reduce((time, chunk) => Math.max(time, chunk.maxTimestamp), -1) as Timestamp,
       uploadedAt: Math.floor(tier.host.clock.wall()) as Timestamp,
-      bytes: chunks.reduce((sum, { length }) => sum + length, 0),
+      bytes: totalLength(chunks),
       parts: this.#puts.length,
       indexCrc: crcOfSealed(index),
       stateCrc: crcOfSealed(state),

@@ -1,4 +1,4 @@
-import { Errors, type Offset, type Uuid } from '@moldau/core';
+import { Errors, type Offset, totalLength, type Uuid } from '@moldau/core';
 import type { RemotePointer } from '@moldau/metadata';
 import { batchBytes, nextOffset } from '@moldau/records';
 import type { LogRead } from '@moldau/replication';
@@ -108,7 +108,7 @@ export class RemoteReader {
   #download(segment: RemoteSegment, chunks: readonly Chunk[]): void {
     const { downloads, downloadThrottle, lifetime, store } = this.#tier;
     const wanted = chunks.map((chunk) => ({ key: chunkKey(segment, chunk), reservedBytes: chunk.length }));
-    const bytes = chunks.reduce((sum, { length }) => sum + length, 0);
+    const bytes = totalLength(chunks);
     const read = () => downloadThrottle.admit(bytes, lifetime).then(() => readChunks(store, segment, chunks));
     downloads.run<Buffer>(wanted, read, ({ length }) => length);
   }

@@ -1,4 +1,11 @@
-import { type ByteRange, mapConcurrently, type ObjectListing, pushAll, type StoredObject } from '@moldau/core';
+import {
+  type ByteRange,
+  mapConcurrently,
+  type ObjectListing,
+  pushAll,
+  type StoredObject,
+  totalLength,
+} from '@moldau/core';
 import type { Lifetime } from '../lifetime.ts';
 import { MissingObject } from '../remote-error.ts';
 import type { StoreRequest, StoreRequests } from './store-requests.ts';
@@ -32,10 +39,7 @@ export class RemoteStore {
     hooks: Pick<StoreRequest<void>, 'prepare' | 'failed'> = {},
   ): Promise<void> {
     await this.#send({ ...hooks, operation: 'put', send: (store, signal) => store.put(key, bytes, signal) });
-    this.requests.transferred(
-      'upload',
-      [bytes].flat().reduce((sum, { length }) => sum + length, 0),
-    );
+    this.requests.transferred('upload', totalLength([bytes].flat()));
   }
 
   /** Throws a MissingObject if there is none. */

@@ -1,4 +1,4 @@
-import type { Uuid } from '@moldau/core';
+import { totalLength, type Uuid } from '@moldau/core';
 import type { RemotePointer } from '@moldau/metadata';
 import { crc32c } from '@moldau/records';
 import type { ProducerSeed } from '@moldau/storage';
@@ -110,7 +110,7 @@ export async function readChunks(
 ): Promise<(Buffer | CorruptObject)[]> {
   const { partOffset, position } = chunks[0]!;
   const key = partKey(segment, partOffset);
-  const bytes = await store.get(key, { position, length: chunks.reduce((sum, { length }) => sum + length, 0) });
+  const bytes = await store.get(key, { position, length: totalLength(chunks) });
   return chunks.map((chunk) => {
     const own = bytes.subarray(chunk.position - position, chunk.position - position + chunk.length);
     if (own.length !== chunk.length || crc32c(own) !== chunk.crc)

@@ -1,6 +1,6 @@
 import { close, fdatasync, fstat, ftruncate, open, read, write, writev, writevSync } from 'node:fs';
 import { promisify } from 'node:util';
-import type { FileHandle, FilePages, IoDone, IoError, Timestamp } from '@moldau/core';
+import { type FileHandle, type FilePages, type IoDone, type IoError, type Timestamp, totalLength } from '@moldau/core';
 import { ioError, withIoError } from './io-error.ts';
 import { LoopWrites } from './loop-writes.ts';
 import { type PageCache, SystemPages } from './system-pages.ts';
@@ -26,7 +26,7 @@ class SystemFile implements FileHandle {
 
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone, mustNotBlock = false): void {
     if (mustNotBlock) return this.#writeInPool(buffers, position, done);
-    const bytes = bytesOf(buffers);
+    const bytes = totalLength(buffers);
     const start = performance.now();
     if (loopWrites.takes(bytes, start)) completeSoon(done, this.#writeSync(buffers, bytes, position, start));
     else this.#writeInPool(buffers, position, done);
@@ -112,12 +112,6 @@ function completeAll(): void {
   const callbacks = completed;
   completed = [];
   for (const done of callbacks) done(null);
-}
-
-function bytesOf(buffers: readonly Uint8Array[]): number {
-  let bytes = 0;
-  for (const buffer of buffers) bytes += buffer.length;
-  return bytes;
 }
 
 /** Returns what remains of the buffers after the first `bytes`. */

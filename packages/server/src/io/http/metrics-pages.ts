@@ -1,4 +1,5 @@
 import type { ServerResponse } from 'node:http';
+import { totalLength } from '@moldau/core';
 import type { MoldauNode } from '../../node.ts';
 import type { ProcessMetrics } from '../process/process-metrics.ts';
 import type { MetricsWriter, WrittenPage } from './metrics-writer.ts';
@@ -32,7 +33,7 @@ export class MetricsPages {
     const closed = new Promise<void>((resolve) => (response.destroyed ? resolve() : response.once('close', resolve)));
     try {
       const { status, contentType, parts } = await this.#write(kind, new URLSearchParams(query));
-      const length = parts.reduce((sum, part) => sum + part.length, 0);
+      const length = totalLength(parts);
       response.writeHead(status, {
         'content-type': contentType,
         'content-length': length,

@@ -11,7 +11,7 @@ import {
   S3Client,
   type ServerSideEncryption,
 } from '@aws-sdk/client-s3';
-import type { ByteRange, ListOptions, ObjectListing, ObjectStore } from '@moldau/core';
+import { type ByteRange, type ListOptions, type ObjectListing, type ObjectStore, totalLength } from '@moldau/core';
 import { inSteps } from './in-steps.ts';
 import { Md5Thread } from './md5-thread.ts';
 import { s3Agents } from './s3-agents.ts';
@@ -90,7 +90,7 @@ export class S3Store implements ObjectStore {
 
   async put(key: string, bytes: Buffer | readonly Buffer[], signal: AbortSignal): Promise<void> {
     const pieces = [bytes].flat();
-    const ContentLength = pieces.reduce((sum, { length }) => sum + length, 0);
+    const ContentLength = totalLength(pieces);
     if (ContentLength <= STEP_BYTES) {
       const Body = Buffer.concat(pieces);
       return await this.#put(key, { Body, ContentMD5: md5(Body) }, signal);
