@@ -65,12 +65,13 @@ export class UploadSchedule {
 
   /**
    * How long the part at `from` waits. An upload at full speed would take the cores and the disk from producers, so it is
-   * spread over half of the time in which its records arrived. The pauses are random, so that partitions that close their
-   * segments together do not stay in step. Nothing waits behind a backlog, or once `remote.copy.interval.ms` has passed.
+   * spread over half of the time since records last became due. The pauses are random, so that partitions that close their
+   * segments together do not stay in step. They end when more records become due, and never outlast `remote.copy.interval.ms`.
    */
   pauseMs(from: Offset): number {
     const { host, limits } = this.#context.tier;
-    const leftMs = this.#spreadMs - (host.clock.now() - this.#grownAt);
+    const overdueAt = (this.#waiting?.since ?? Number.POSITIVE_INFINITY) + this.#settings['remote.copy.interval.ms'];
+    const leftMs = Math.min(this.#grownAt + this.#spreadMs, overdueAt) - host.clock.now();
     if (leftMs <= 0 || this.#due.length !== 1 || from < this.#overdueEnd) return 0;
     const parts = Math.max(1, this.lag(from).bytes / limits.partBytes);
     return (host.random.next() * leftMs) / parts;

@@ -85,6 +85,12 @@ test('the upload of a closed segment is spread over at most half of the time in 
   expect(durationMs).toBeLessThan(3500);
 });
 
+test('the pauses of an upload end when its records have waited for remote.copy.interval.ms', async () => {
+  const closeSegment = (s: TieredScenario) => s.cluster.producer().send({ ...WEB, value: Buffer.alloc(500_000) });
+  const configs = { 'segment.bytes': '4100000', 'remote.copy.interval.ms': '7000' };
+  expect(await uploadDuration(configs, closeSegment)).toBeLessThan(1000);
+});
+
 test('records that have waited for remote.copy.interval.ms are uploaded without pauses', async () => {
   expect(await uploadDuration({ 'remote.copy.interval.ms': '8000' }, async () => {})).toBeLessThan(500);
 });
