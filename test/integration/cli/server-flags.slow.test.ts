@@ -40,4 +40,5 @@ test.each<[string, LaunchOptions]>([
   const node = await cluster.add(1);
   await serve(node, options).logged('"listening"');
   expect(commandByPs(node.pid!)).not.toContain('--max-semi-space-size=4');
+  expect(node.output.includes('runs without its V8 flags')).toBe(options.prefix !== undefined);
 });

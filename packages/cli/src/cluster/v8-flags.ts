@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { fstatSync } from 'node:fs';
+import { printNotice } from '../terminal/print.ts';
 
 /**
  * Keeps V8's young generation at 4 MiB, so that its collections are short. With the default of 16 MiB, a burst of new
@@ -38,7 +39,10 @@ export function v8Flags(node: string = process.execPath, version: string = proce
 export function restartWithV8Flags(): void {
   const hasOwnFlags = process.execArgv.length > 0 || /semi[-_]space|--permission/.test(process.env.NODE_OPTIONS ?? '');
   if (hasOwnFlags || process.channel !== undefined || process.platform === 'win32') return;
-  if (hasInheritedDescriptor()) return;
+  if (hasInheritedDescriptor())
+    return printNotice(
+      'warning: the node runs without its V8 flags, because a restart would close a descriptor that it has inherited',
+    );
   process.execve?.(process.execPath, [process.argv0, ...v8Flags(), ...process.argv.slice(1)], process.env);
 }
 
