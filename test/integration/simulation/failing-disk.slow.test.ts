@@ -9,7 +9,10 @@ type Machine = ClusterWorld['machines'][number];
 /**
  * Expects that within half a minute of the disk fault the broker knows it is deposed, and sends are acknowledged again.
  */
-async function expectOthersToLead(breakDisk: (leader: Machine) => void, settings = {}): Promise<void> {
+async function expectOthersToLead(
+  breakDisk: (leader: Machine, world: ClusterWorld) => Promise<void> | void,
+  settings = {},
+): Promise<void> {
   const options = { nodes: 4, voters: 3, settings: { 'replica.lag.time.max.ms': 5000, ...settings } };
   const { world, history, workload, scheduler } = startScenario(4, options, (check) => {
     throw new Error(check);
@@ -17,7 +20,7 @@ async function expectOthersToLead(breakDisk: (leader: Machine) => void, settings
   await scheduler.runUntil(5000);
   const leader = world.leader('partition')!;
   expect(leader).not.toBe(world.leader('quorum'));
-  breakDisk(leader);
+  await breakDisk(leader, world);
   await scheduler.runUntil(30_000);
   const before = history.acknowledgedCount;
   await scheduler.runUntil(35_000);
@@ -33,8 +36,11 @@ describe('another broker takes over', () => {
   });
 
   test.each(['fsync', 'page-cache'])('when the disk of a leader is full: %s', async (durability) => {
-    const fill = ({ disk }: Machine) => {
+    const fill = async ({ disk }: Machine, { scheduler }: ClusterWorld) => {
       disk.capacity = disk.used + 20_000;
+      // The node frees the space of its journal, and the other program takes that too.
+      await scheduler.runUntil(8000);
+      disk.capacity = Math.min(disk.capacity, disk.used + 20_000);
     };
     await expectOthersToLead(fill, { 'log.durability': durability });
   });
