@@ -32,12 +32,12 @@ describe('batches that the journal has', () => {
     expect(await machine.run(first.reader.readFromDisk(at(2), 10_000))).toMatchObject({ from: 2, next: 4 });
   });
 
-  test('cost one write for each commit, and one for each log', async () => {
+  test('cost one write for each commit, one for each log, and one that grows the ballast', async () => {
     const { machine, write } = await sharedLogs(50);
     const before = machine.calls.writev!;
     for (let commit = 0; commit < 20; commit++) await write();
     await machine.advance(DEFER_MS);
-    expect(machine.calls.writev! - before).toBe(20 + 50);
+    expect(machine.calls.writev! - before).toBe(20 + 50 + 1);
   });
 
   test('survive a crash of the process', async () => {
@@ -85,11 +85,10 @@ describe('batches that the journal has', () => {
 });
 
 describe('a disk that another program has filled', () => {
-  /** The journal has been in use for a second, and three batches are deferred. */
+  /** Three batches are deferred. */
   async function filled() {
     const shared = await sharedLogs(2);
     const { machine, first, write } = shared;
-    await machine.advance(1000);
     await write(3, 100, [first]);
     machine.freeBytes = 0;
     machine.reclaimsSpace = true;
@@ -100,6 +99,24 @@ describe('a disk that another program has filled', () => {
     const { machine, first, files } = await filled();
     await machine.advance(4000);
     expect([first.segmentsEndOffset, files()]).toEqual([4, []]);
+  });
+
+  test('takes a burst at once, although the other program keeps writing', async () => {
+    const { machine, logs, write } = await sharedLogs(12);
+    await write(3, 50_000);
+    machine.freeBytes = 0;
+    machine.reclaimsSpace = true;
+    await machine.advance(DEFER_MS);
+    expect(new Set(logs.map(({ segmentsEndOffset }) => segmentsEndOffset))).toEqual(new Set([4]));
+  });
+
+  test('finds a whole ballast after its growth has failed once', async () => {
+    const { machine, write } = await sharedLogs(12);
+    machine.failures.set('open', 'EMFILE');
+    await write(3, 50_000);
+    const { length } = machine.file('/data/journal.ballast');
+    await write();
+    expect([length < 1_800_000, machine.file('/data/journal.ballast').length > 1_800_000]).toEqual([true, true]);
   });
 
   test('allows a clean shutdown', async () => {

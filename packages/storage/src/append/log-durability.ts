@@ -20,6 +20,7 @@ export interface DurabilityWriter {
   readonly isDraining: boolean;
   /** Called when `flushedOffset` has advanced. */
   flushed(): void;
+  retryDeferred(): void;
   readonly deferred: DeferredWrite;
   /** Set while the disk is full. */
   readonly blocked: IoError | undefined;
@@ -165,6 +166,10 @@ export class LogDurability implements Flushable, JournalMember {
     if (blocked !== undefined && deferred.segment !== undefined) throw blocked;
     await deferred.whenWritten();
     await this.flushSegments();
+  }
+
+  writeNow(): void {
+    this.#writer.retryDeferred();
   }
 
   /** Resolves when everything that is in the segments now is flushed. Rejects if the log stops. */

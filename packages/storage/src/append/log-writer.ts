@@ -161,6 +161,14 @@ export class LogWriter implements DurabilityWriter {
     });
   }
 
+  /** Starts the deferred write, if there is one, without waiting for its next retry. */
+  retryDeferred(): void {
+    if (this.deferred.segment === undefined) return;
+    this.#retry?.cancel();
+    this.#retry = undefined;
+    this.deferred.expedite();
+  }
+
   /** Truncates the queue at once, and runs `onDisk` before the next write. */
   truncateTo(offset: Offset, onDisk: Work): void {
     this.generation++;
@@ -466,6 +474,7 @@ export class LogWriter implements DurabilityWriter {
     }
     for (const { reject } of this.#drained.splice(0)) reject(error);
     this.deferred.rejectWaiters(error);
+    this.#directory.journal?.makeRoom();
     const { clock, timers } = this.#directory;
     const deadline = (clock.now() + DISK_FULL_RETRY_MS) as ReturnType<typeof clock.now>;
     this.#retry = timers.at(deadline, () => {

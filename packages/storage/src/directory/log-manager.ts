@@ -294,9 +294,9 @@ export class LogManager {
    */
   async close(options: { readonly brokerEpoch?: BrokerEpoch } = {}): Promise<void> {
     const stopped = this.#stopBackgroundWork();
-    for (const { journal } of this.#online) await journal?.ballast.release();
     let clean = this.#home.failure === undefined;
     await inParallel([...this.#logs], async (log) => {
+      if (log.hasDeferredWrite) await log.directory.journal?.ballast.release();
       await log.close().catch((error: IoError) => {
         clean = false;
         this.#home.logger.warn('log was not closed cleanly at shutdown', {

@@ -14,6 +14,8 @@ export class Ballast {
   readonly #files: FileSystem;
   readonly #path: string;
   #bytes = 0;
+  #exists = false;
+  #isGrowing = false;
   /** The changes of the file run in order. */
   #changed: Promise<void> = Promise.resolve();
 
@@ -22,23 +24,35 @@ export class Ballast {
     this.#path = `${directory}/${BALLAST_FILE}`;
   }
 
+  get exists(): boolean {
+    return this.#exists;
+  }
+
+  /** Does nothing while the file is growing. After a failure, the next call tries again. */
   growTo(bytes: number): void {
-    const position = this.#bytes;
-    const pieces = Math.ceil((Math.min(bytes, BYTES_MAX) - position) / PADDING.length);
-    if (pieces <= 0) return;
-    this.#bytes += pieces * PADDING.length;
-    void this.#change(async () => {
-      const file = await this.#files.open(this.#path, 'write');
-      await new Promise<IoError | null>((done) => file.writev(Array(pieces).fill(PADDING), position, done, true));
-      await file.close();
-    });
+    const wanted = Math.min(bytes, BYTES_MAX);
+    if (this.#isGrowing || wanted <= this.#bytes) return;
+    this.#isGrowing = true;
+    this.#exists = true;
+    void this.#change(() => this.#append(wanted).finally(() => (this.#isGrowing = false)));
   }
 
   /** Resolves when the space is free. */
   release(): Promise<void> {
-    if (this.#bytes === 0) return this.#changed;
-    this.#bytes = 0;
-    return this.#change(() => this.#files.remove(this.#path));
+    if (!this.#exists) return this.#changed;
+    this.#exists = false;
+    return this.#change(() => {
+      this.#bytes = 0;
+      return this.#files.remove(this.#path);
+    });
+  }
+
+  async #append(wanted: number): Promise<void> {
+    const pieces = Array<Buffer>(Math.ceil((wanted - this.#bytes) / PADDING.length)).fill(PADDING);
+    const file = await this.#files.open(this.#path, 'write');
+    const error = await new Promise<IoError | null>((done) => file.writev(pieces, this.#bytes, done, true));
+    if (error === null) this.#bytes += pieces.length * PADDING.length;
+    await file.close();
   }
 
   #change(work: () => Promise<void>): Promise<void> {

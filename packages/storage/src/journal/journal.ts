@@ -44,6 +44,8 @@ export interface JournalMember {
   notCommitted(write: JournaledWrite): void;
   /** Resolves when the log's entries so far are flushed in its segments. Rejects if the log stops, or the disk is full. */
   flushEntries(): Promise<void>;
+  /** Starts the log's deferred write now, even if it has just failed. */
+  writeNow(): void;
 }
 
 /** A write to a segment file, completed or deferred. */
@@ -128,7 +130,9 @@ export class Journal {
   /** The files that get no more entries, oldest first. */
   readonly #closed: JournalFile[] = [];
   #lastNumber = 0;
+  /** The bytes that were added since the last tick, and between it and the one before. They include all deferred batches. */
   #bytesSinceTick = 0;
+  #bytesBeforeTick = 0;
   #hasLockedOut = false;
   /** The logs whose segments may lack batches that the journal has, and the last file with such batches. */
   readonly #members = new Map<JournalMember, JournalFile | 'waiting'>();
@@ -184,12 +188,22 @@ export class Journal {
       this.#warnedAt = now;
     }
     this.#bypassedFor = undefined;
-    if (isScarce || (!this.isActive && this.#closed.length === 0)) void this.ballast.release();
-    else if (this.#bytesSinceTick > 0) this.ballast.growTo(this.#bytesSinceTick + this.#members.size * BLOCK_BYTES);
+    if (isScarce) this.makeRoom();
+    else if (!this.isActive && this.#closed.length === 0) void this.ballast.release();
+    this.#bytesBeforeTick = this.#bytesSinceTick;
     this.#bytesSinceTick = 0;
     if (this.#isBusy) return;
     this.#closeFileIfDue();
     this.#trim();
+  }
+
+  /** Gives the space of the ballast to the deferred writes at once, before the program that filled the disk takes it. */
+  makeRoom(): void {
+    if (!this.ballast.exists) return;
+    this.#suspendedUntil = this.#host.clock.now() + SUSPENDED_MS;
+    void this.ballast.release().then(() => {
+      for (const member of this.#members.keys()) member.writeNow();
+    });
   }
 
   /** Stops accepting entries and trimming. Resolves when the accepted entries are committed and the file is closed. */
@@ -300,6 +314,8 @@ export class Journal {
     this.busySince = undefined;
     this.#running.builder.clear();
     this.#running.writes = [];
+    if (!this.#isStopped && !this.#isSuspended && this.#host.failure === undefined)
+      this.ballast.growTo(this.#bytesBeforeTick + this.#bytesSinceTick + this.#members.size * BLOCK_BYTES);
     this.#closeFileIfDue();
     this.#trim();
     this.#commit();

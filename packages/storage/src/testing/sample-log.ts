@@ -16,7 +16,7 @@ export function createRiver(manager: LogManager, machine: FakeMachine): Log {
 
 /** The names in the log directory, without those of the journal. */
 export function replicaNames(machine: FakeMachine): string[] {
-  return machine.names('/data').filter((name) => !name.endsWith('.journal'));
+  return machine.names('/data').filter((name) => !name.includes('journal'));
 }
 
 /** Appends `batches` batches of `count` records each in leader epoch 1, without waiting for the disk. */
