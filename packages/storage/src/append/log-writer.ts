@@ -5,7 +5,6 @@ import { isRetriable } from '../log/is-retriable.ts';
 import type { Sidecars } from '../log/sidecars.ts';
 import type { Chunk } from '../read/batch-cache.ts';
 import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts';
-import { fdatasync } from '../segment/open-files.ts';
 import { DeferredWrite } from './deferred-write.ts';
 import type { AppendOrigin } from './leader-append.ts';
 import { type DurabilityLog, type DurabilityWriter, LogDurability } from './log-durability.ts';
@@ -183,7 +182,7 @@ export class LogWriter implements DurabilityWriter {
       await onDisk();
       this.truncations++;
       // A write that failed on a full disk may also have left partial data beyond the new end.
-      if (this.#torn !== undefined && this.#torn === this.#files.last) await removePartialWrite(this.#torn);
+      if (this.#torn !== undefined && this.#torn === this.#files.last) await this.#torn.removePartialWrite();
       this.#torn = undefined;
       // The log has changed, so a clean shutdown must save it. Then update `segmentsEndOffset`, because a write that was
       // running during the truncation has completed without doing so.
@@ -326,7 +325,7 @@ export class LogWriter implements DurabilityWriter {
     } else {
       segment.unflushed ??= segment.file.hold();
       if (segment.unflushed !== undefined) this.#writeTo(segment, now);
-      else this.#perform(() => openForWrites(segment));
+      else this.#perform(() => segment.openForWrites());
     }
   }
 
@@ -367,7 +366,7 @@ export class LogWriter implements DurabilityWriter {
   async #roll(base: Offset): Promise<void> {
     if (!this.#files.exists) await this.#files.createDirectory();
     if (this.unsavedBytes > 0) void this.save();
-    if (this.#torn !== undefined && this.#torn === this.#files.last) await removePartialWrite(this.#torn);
+    if (this.#torn !== undefined && this.#torn === this.#files.last) await this.#torn.removePartialWrite();
     this.#torn = undefined;
     await this.#files.addSegment(base);
     await this.#host.markMaterialized();
@@ -489,18 +488,4 @@ export class LogWriter implements DurabilityWriter {
     this.#directory.blocked.delete(this);
     this.#directory.logger.info('writes to the log have resumed', { path: this.#files.path });
   }
-}
-
-/**
- * Removes a partial write from the end of a segment. Recovery would treat it as corruption once valid batches follow.
- */
-async function removePartialWrite(segment: LogSegment): Promise<void> {
-  await segment.file.use(async (file) => {
-    await file.truncate(segment.bytes);
-    await fdatasync(file);
-  });
-}
-
-async function openForWrites(segment: LogSegment): Promise<void> {
-  segment.unflushed = await segment.file.open();
 }

@@ -2,7 +2,7 @@ import type { FileHandle, Offset, Timestamp, Yield } from '@moldau/core';
 import { batchBytes, HEADER_BYTES, lastOffset, maxTimestamp, nextOffset, recordCountOf } from '@moldau/records';
 import { TransactionIndex } from '../producers/transaction-index.ts';
 import { OFFSET_ENTRY_BYTES, OffsetIndex } from './offset-index.ts';
-import type { OpenFile } from './open-files.ts';
+import { fdatasync, type OpenFile } from './open-files.ts';
 import { type BatchVisitor, readAt, scanBatches } from './scan-batches.ts';
 import { TIME_ENTRY_BYTES, type TimeEntry, TimeIndex } from './time-index.ts';
 
@@ -252,6 +252,18 @@ export class LogSegment {
     };
     const end = await scanBatches(file, { from, to: range.fileBytes, whole: false }, visit, pause);
     return arrived || end === range.fileBytes;
+  }
+
+  async openForWrites(): Promise<void> {
+    this.unflushed = await this.file.open();
+  }
+
+  /** Removes a partial write from the end of the file. Recovery would treat it as corruption once valid batches follow. */
+  async removePartialWrite(): Promise<void> {
+    await this.file.use(async (file) => {
+      await file.truncate(this.bytes);
+      await fdatasync(file);
+    });
   }
 
   /** The state of the segment just before the batch of the last offset index entry. */
