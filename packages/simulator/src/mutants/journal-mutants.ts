@@ -141,4 +141,24 @@ export const journalMutants: readonly Mutant[] = [
     edits: [{ file: writer, from: 'return this.blocked === undefined;', to: 'return false;' }],
     test: deferredTest,
   },
+  {
+    id: 524,
+    name: 'the replay takes a corrupt commit for a torn one',
+    edits: [
+      { file: 'storage/src/journal/read-journal-file.ts', from: ': isPadding(position + bytes);', to: ': true;' },
+    ],
+    test: test,
+  },
+  {
+    id: 525,
+    name: 'every small commit writes the padding again',
+    edits: [{ file: journal, from: 'if (file.bytes <= file.paddedTo) return [commit];', to: '' }],
+    test: test,
+  },
+  {
+    id: 526,
+    name: 'a failed write does not free the ballast',
+    edits: [{ file: writer, from: 'this.#directory.journal?.makeRoom();', to: '' }],
+    test: deferredTest,
+  },
 ];
