@@ -117,6 +117,15 @@ describe('a disk that another program has filled', () => {
     const { length } = machine.file('/data/journal.ballast');
     await write();
     expect([length < 1_800_000, machine.file('/data/journal.ballast').length > 1_800_000]).toEqual([true, true]);
+    expect(machine.warnings).toEqual([expect.stringContaining('cannot resize')]);
+  });
+
+  test('takes the deferred write although the first removal of the ballast fails', async () => {
+    const { machine, first, files } = await filled();
+    machine.failures.set('remove', 'EIO');
+    await machine.advance(5000);
+    expect([first.segmentsEndOffset, files()]).toEqual([4, []]);
+    expect(machine.warnings).toContainEqual(expect.stringContaining('cannot resize'));
   });
 
   test('allows a clean shutdown', async () => {

@@ -1,27 +1,30 @@
-import type { FileSystem, IoError } from '@moldau/core';
+import { errorFields, type FileSystem, type IoError, type Logger } from '@moldau/core';
 import { PADDING } from './journal-format.ts';
 
 export const BALLAST_FILE = 'journal.ballast';
-/** The batch cache has this size, and holds all deferred batches. */
+/** The batch cache holds all deferred batches, and has this size by default. */
 const BYTES_MAX = 32 * 1024 * 1024;
 
 /**
  * A file of zeros that keeps disk space for deferred writes. If another program filled the disk, they could not be written
- * until the journal is removed, and the journal could not be removed until they are written. Errors are ignored, because
- * no record depends on this file.
+ * until the journal is removed, and the journal could not be removed until they are written. An error only causes a
+ * warning, because no record depends on this file.
  */
 export class Ballast {
   readonly #files: FileSystem;
+  readonly #logger: Logger;
   readonly #path: string;
   #bytes = 0;
   #exists = false;
   #isGrowing = false;
+  #isFailing = false;
   /** The changes of the file run in order. */
   #changed: Promise<void> = Promise.resolve();
 
-  constructor(files: FileSystem, directory: string) {
+  constructor({ files, logger, path }: { readonly files: FileSystem; readonly logger: Logger; readonly path: string }) {
     this.#files = files;
-    this.#path = `${directory}/${BALLAST_FILE}`;
+    this.#logger = logger;
+    this.#path = `${path}/${BALLAST_FILE}`;
   }
 
   get exists(): boolean {
@@ -37,13 +40,16 @@ export class Ballast {
     void this.#change(() => this.#append(wanted).finally(() => (this.#isGrowing = false)));
   }
 
-  /** Resolves when the space is free. */
+  /** Resolves when the space is free, or the removal has failed. The next call then tries again. */
   release(): Promise<void> {
     if (!this.#exists) return this.#changed;
     this.#exists = false;
     return this.#change(() => {
       this.#bytes = 0;
-      return this.#files.remove(this.#path);
+      return this.#files.remove(this.#path).catch((error) => {
+        this.#exists = true;
+        throw error;
+      });
     });
   }
 
@@ -53,10 +59,23 @@ export class Ballast {
     const error = await new Promise<IoError | null>((done) => file.writev(pieces, this.#bytes, done, true));
     if (error === null) this.#bytes += pieces.length * PADDING.length;
     await file.close();
+    if (error !== null) throw error;
   }
 
   #change(work: () => Promise<void>): Promise<void> {
-    this.#changed = this.#changed.then(work).catch(() => {});
+    this.#changed = this.#changed.then(work).then(
+      () => {
+        this.#isFailing = false;
+      },
+      (error) => {
+        if (!this.#isFailing)
+          this.#logger.warn('cannot resize the file that keeps disk space for the journal; retrying', {
+            file: this.#path,
+            ...errorFields(error),
+          });
+        this.#isFailing = true;
+      },
+    );
     return this.#changed;
   }
 }

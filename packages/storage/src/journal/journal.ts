@@ -148,7 +148,7 @@ export class Journal {
     this.#options = options;
     this.logBytesMax = options.logBytesMax ?? 256 * KiB;
     this.deferMs = options.deferMs ?? 250;
-    this.ballast = new Ballast(host.files, host.path);
+    this.ballast = new Ballast(host);
   }
 
   /** Whether logs are sharing flushes at present. */
