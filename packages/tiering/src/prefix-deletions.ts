@@ -1,4 +1,4 @@
-import { type Instant, minOf, type Uuid } from '@moldau/core';
+import { minOf, type Uuid } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { Manifest } from './format/manifest.ts';
 import { expected } from './remote-error.ts';
@@ -14,8 +14,8 @@ import { callController } from './tiering-host.ts';
  */
 export class PrefixDeletions {
   readonly #tier: Tier;
-  /** When this broker first found each prefix empty or made it so. */
-  readonly #emptiedAt = new Map<Uuid, Instant>();
+  /** When the further passes are due, for each prefix that this broker has found empty or made so. */
+  readonly #passes = new Map<Uuid, number[]>();
   /** The prefixes that this broker has marked as deleted. */
   readonly #marked = new Set<Uuid>();
   /** The prefixes whose failed mark this broker has logged. */
@@ -28,7 +28,7 @@ export class PrefixDeletions {
 
   tick(): void {
     const { image, nodeId } = this.#tier.host;
-    for (const known of [this.#emptiedAt, this.#marked, this.#warned])
+    for (const known of [this.#passes, this.#marked, this.#warned])
       for (const remoteId of known.keys()) if (!image.remote.deletions.has(remoteId)) known.delete(remoteId);
     if (this.#isRunning || image.remote.deletions.size === 0) return;
     const able = [...image.brokers.values()].filter(({ fenced, hasObjectStore }) => !fenced && hasObjectStore);
@@ -50,7 +50,7 @@ export class PrefixDeletions {
 
   async #mark(remoteId: Uuid): Promise<void> {
     const { host, store, marker } = this.#tier;
-    if (this.#marked.has(remoteId) || this.#emptiedAt.has(remoteId)) return;
+    if (this.#marked.has(remoteId) || this.#passes.has(remoteId)) return;
     await marker.verify();
     try {
       await markDeleted(store, remoteId, host.clock.wall());
@@ -63,16 +63,25 @@ export class PrefixDeletions {
   }
 
   async #empty(remoteId: Uuid): Promise<void> {
-    const { host, store, marker, lifetime, limits } = this.#tier;
-    const emptiedAt = this.#emptiedAt.get(remoteId);
-    if (emptiedAt !== undefined && host.clock.now() - emptiedAt < limits.deleteAgainMs) return;
+    const { host, store, marker, lifetime } = this.#tier;
+    const passes = this.#passes.get(remoteId);
+    if (passes !== undefined && host.clock.now() < passes[0]!) return;
     // In another store the prefix would look empty.
     await marker.verify();
     await this.#markPredecessors(await anyNewestManifest(store, remoteId));
     const { deleted } = await emptyPrefix(store, remoteId);
     if (deleted > 0) host.logger.info('deleted the objects of a topic', { remoteId, objects: deleted });
-    if (emptiedAt === undefined) this.#emptiedAt.set(remoteId, host.clock.now());
+    if (passes === undefined) this.#passes.set(remoteId, this.#furtherPasses());
+    else if (passes.length > 1) passes.shift();
     else await callController(host, lifetime, methods.Controller.FinishRemoteDeletion, { remoteId });
+  }
+
+  /** One pass follows the uploads that were in flight at the deletion, and the last one those of a paused leader. */
+  #furtherPasses(): number[] {
+    const { host, limits } = this.#tier;
+    const inFlightMs = 2 * host.configuration['remote.log.storage.request.timeout.ms'];
+    const delays = inFlightMs < limits.deleteAgainMs ? [inFlightMs, limits.deleteAgainMs] : [limits.deleteAgainMs];
+    return delays.map((delayMs) => host.clock.now() + delayMs);
   }
 
   /** Marks the prefixes that the deleted topic had in this cluster before a recovery of the quorum. */

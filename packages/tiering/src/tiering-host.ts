@@ -11,7 +11,7 @@ export interface TieringLimits {
   readonly partBytes: number;
   /** The unit of downloads and checksums. A chunk is larger only if it is a single batch. */
   readonly chunkBytes: number;
-  /** How long after a prefix was emptied it is emptied again, because a paused leader may still have uploaded. */
+  /** How long after a prefix was emptied it is emptied for the last time, because a paused leader may still have uploaded. */
   readonly deleteAgainMs: number;
   /** How often a leader sweeps its partition when nothing has failed. */
   readonly sweepIntervalMs: number;

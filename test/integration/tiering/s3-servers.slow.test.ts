@@ -46,7 +46,11 @@ async function expectLifeOfTopic(server: S3Server): Promise<void> {
   await second.write(['new']);
   expect(await second.values()).toEqual([...values, 'new']);
   await second.ok('topics delete web');
-  await until('the store is empty', async () => (await second.client.admin.storage.list()).length === 0);
+  await until('the store is empty', async () => {
+    const left = await second.client.admin.storage.list();
+    if (left.length > 0) throw new Error(`it has ${JSON.stringify(left)}`);
+    return true;
+  });
 }
 
 for (const [name, program] of Object.entries(s3Programs))

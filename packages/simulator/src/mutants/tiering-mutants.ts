@@ -157,7 +157,11 @@ export const tieringMutants: readonly Mutant[] = [
     id: 412,
     name: 'the prefix of a deleted topic is emptied only once',
     edits: [
-      { file: 'tiering/src/prefix-deletions.ts', from: 'if (emptiedAt === undefined) this', to: 'if (false) this' },
+      {
+        file: 'tiering/src/prefix-deletions.ts',
+        from: 'if (passes === undefined) this.#passes.set(remoteId, this.#furtherPasses());\n    else if (passes.length > 1)',
+        to: 'if (false)',
+      },
     ],
     test: DELETION_TEST,
   },

@@ -165,9 +165,23 @@ test('a topic that is deleted while the store is down is removed from it later, 
     expect((await s.admin.storage.status()).pendingDeletions).toHaveLength(1);
     stop();
     await emptied(s);
+    await s.sleep(6000);
     s.store.objects.set(part!, Buffer.alloc(1));
     await s.until('the deletion has ended', () => !s.world.image.remote.isUsed);
     expect(s.keys()).toEqual([]);
+  }));
+
+test('an upload that is in flight when its topic is deleted is gone after twice the request timeout', () =>
+  runScenario({}, async (s) => {
+    await s.create();
+    await s.writeAndOffload(1);
+    const [part] = s.keys('.log');
+    await s.admin.deleteTopics([TOPIC]);
+    await emptied(s);
+    await s.sleep(1000);
+    s.store.objects.set(part!, Buffer.alloc(1));
+    await s.sleep(4000);
+    expect([s.keys(), s.world.image.remote.deletions.size]).toEqual([[], 1]);
   }));
 
 test('turning tiered storage off and on starts a new prefix at the local start', () =>
