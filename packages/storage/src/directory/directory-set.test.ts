@@ -211,6 +211,26 @@ test('a write that hangs counts as a stall of its directory alone', async () => 
   expect(directories.all.map(({ flushingSince }) => flushingSince)).toEqual([undefined, undefined, undefined]);
 });
 
+test('a shutdown closes the logs of a healthy directory while another one is stalled', async () => {
+  const { machine, manager, directories } = await open(new FakeMachine());
+  const create = (partition: number, directory: number) =>
+    manager.create({ ...RIVER, partition, settings: machine.settings }, false, directories.all[directory]);
+  const stalled = Array.from({ length: 40 }, (_, partition) => create(partition, 1));
+  const healthy = create(40, 2);
+  for (const log of [...stalled, healthy]) appendBatches(log, machine, 1);
+  await machine.run();
+  machine.held.add('writev');
+  for (const log of stalled) appendBatches(log, machine, 1, { bytes: 300_000 });
+  await machine.run();
+  machine.held.clear();
+  const closing = vi.spyOn(healthy, 'close');
+  const closed = manager.close();
+  await machine.run();
+  expect(closing).toHaveResolved();
+  machine.release('writev');
+  await machine.run(closed);
+});
+
 test('no write to a directory besides the home directory may block the event loop', async () => {
   const machine = new FakeMachine();
   const { files } = machine.ports();

@@ -295,7 +295,7 @@ export class LogManager {
   async close(options: { readonly brokerEpoch?: BrokerEpoch } = {}): Promise<void> {
     const stopped = this.#stopBackgroundWork();
     let clean = this.#home.failure === undefined;
-    await inParallel([...this.#logs], async (log) => {
+    const closeLog = async (log: Log) => {
       if (log.hasDeferredWrite) await log.directory.journal?.ballast.release();
       await log.close().catch((error: IoError) => {
         clean = false;
@@ -305,7 +305,10 @@ export class LogManager {
           ...errorFields(error),
         });
       });
-    });
+    };
+    // A stalled disk must not keep the logs of the other directories open.
+    const byDirectory = Map.groupBy(this.#logs, ({ directory }) => directory);
+    await Promise.all(Array.from(byDirectory.values(), (logs) => inParallel(logs, closeLog)));
     await stopped;
     if (!clean || this.#home.failure !== undefined) return;
     this.checkpoint();
