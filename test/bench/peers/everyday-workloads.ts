@@ -54,7 +54,7 @@ const FLAT_OUT = [THREE_CONSUMERS, smallBatches('lz4'), WAITING];
 export const EVERYDAY: readonly PeerWorkload[] = [
   fromPageCache(WAITING, WARM.first, flatOutMetrics([0.9, 0.6], [1])),
   ...(['none', 'lz4', 'snappy', 'zstd', 'gzip'] as const).map((codec) =>
-    fromPageCache(smallBatches(codec), WARM.alike, flatOutMetrics([1, 0.7], [1])),
+    fromPageCache(smallBatches(codec), WARM.different, flatOutMetrics([1, 0.7], [1])),
   ),
   fromPageCache(PARTITIONS, WARM.different, fixedRateMetrics(RATE, [0.9, 0.5], [1])),
   fromPageCache(IDLE, WARM.alike, fixedRateMetrics(RATE, PUBLISHED, PUBLISHED)),
@@ -77,7 +77,7 @@ export const KAFKA_TOOLS: readonly PeerWorkload[] = (['none', 'lz4'] as const).m
 /** Moldau has its default settings, here and in all the workloads below. */
 export const DEFAULTS: readonly PeerWorkload[] = [
   withDefaults('defaults', WAITING, WARM.first, flatOutMetrics([0.9, 0.6], [1])),
-  withDefaults('defaults', smallBatches('lz4'), WARM.alike, flatOutMetrics([0.9, 0.6], [1])),
+  withDefaults('defaults', smallBatches('lz4'), WARM.different, flatOutMetrics([0.9, 0.6], [1])),
   withDefaults('defaults', PARTITIONS, WARM.different, fixedRateMetrics(RATE, [0.7, 0.5], [1], p50(25))),
 ];
 
