@@ -161,4 +161,10 @@ export const journalMutants: readonly Mutant[] = [
     edits: [{ file: writer, from: 'this.#directory.journal?.makeRoom();', to: '' }],
     test: deferredTest,
   },
+  {
+    id: 527,
+    name: 'a write is deferred although the ballast has no space for it',
+    edits: [{ file: writer, from: '!this.#directory.journal!.ballast.covers(bytes.length)', to: 'false' }],
+    test: deferredTest,
+  },
 ];

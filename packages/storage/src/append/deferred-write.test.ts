@@ -110,19 +110,37 @@ describe('a disk that another program has filled', () => {
     expect(new Set(logs.map(({ segmentsEndOffset }) => segmentsEndOffset))).toEqual(new Set([4]));
   });
 
+  test('finds no more deferred batches than the ballast has space for', async () => {
+    const { machine, logs, write } = await sharedLogs(12);
+    const { length } = machine.file('/data/journal.ballast');
+    await write(1, 100_000);
+    const deferred = logs.filter(({ hasDeferredWrite }) => hasDeferredWrite);
+    expect([deferred.length, logs.every(({ flushedOffset }) => flushedOffset === 2)]).toEqual([
+      Math.floor(length / 105_000),
+      true,
+    ]);
+    await machine.advance(DEFER_MS);
+    expect(logs[0]!.directory.journal!.ballast.claimedBytes).toBe(0);
+  });
+
   test('finds a whole ballast after its growth has failed once', async () => {
     const { machine, write } = await sharedLogs(12);
+    await write(1, 15_000);
+    await machine.advance(DEFER_MS);
     machine.failures.set('open', 'EMFILE');
-    await write(3, 50_000);
+    await write(1, 15_000);
     const { length } = machine.file('/data/journal.ballast');
     await write();
-    expect([length < 1_800_000, machine.file('/data/journal.ballast').length > 1_800_000]).toEqual([true, true]);
+    expect([length < 400_000, machine.file('/data/journal.ballast').length > 400_000]).toEqual([true, true]);
     expect(machine.warnings).toEqual([expect.stringContaining('cannot resize')]);
   });
 
   test('takes the deferred write although the first removal of the ballast fails', async () => {
     const { machine, first, files } = await filled();
     machine.failures.set('remove', 'EIO');
+    const before = machine.calls.writev!;
+    await machine.advance(DEFER_MS);
+    expect(machine.calls.writev! - before).toBe(1);
     await machine.advance(5000);
     expect([first.segmentsEndOffset, files()]).toEqual([4, []]);
     expect(machine.warnings).toContainEqual(expect.stringContaining('cannot resize'));

@@ -1,5 +1,6 @@
 import { type IoError, type Offset, runAfter, type Timer } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
+import { type Ballast, BLOCK_BYTES } from '../journal/ballast.ts';
 import { Chunk } from '../read/batch-cache.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 
@@ -32,6 +33,8 @@ export class DeferredWrite {
   /** The last chunk, unless a running write uses it. */
   #growing: Chunk | undefined;
   #timer: Timer | undefined;
+  #ballast: Ballast | undefined;
+  #claimedBytes = 0;
   readonly #waiters: PromiseWithResolvers<void>[] = [];
 
   constructor(onDue: () => void) {
@@ -67,7 +70,9 @@ export class DeferredWrite {
     last.length += length;
     last.next = next;
     this.#end += length;
-    const { logBytesMax, deferMs } = directory.journal!;
+    const { logBytesMax, deferMs, ballast } = directory.journal!;
+    this.#ballast = ballast;
+    this.#updateClaim();
     if (this.bytes >= logBytesMax) this.isDue = true;
     this.#timer ??= runAfter(directory, deferMs, () => {
       this.#timer = undefined;
@@ -116,6 +121,7 @@ export class DeferredWrite {
         outcome.written(segment, buffers);
         chunks.splice(0, buffers.length);
         if (chunks.length === 0) this.end();
+        else this.#updateClaim();
         outcome.reached(next, generation);
         resolve();
       });
@@ -129,11 +135,18 @@ export class DeferredWrite {
     this.isDue = false;
     this.#chunks = [];
     this.#growing = undefined;
+    this.#updateClaim();
     for (const { resolve } of this.#waiters.splice(0)) resolve();
   }
 
   stop(): void {
     this.#timer?.cancel();
     this.end();
+  }
+
+  #updateClaim(): void {
+    const bytes = this.segment === undefined ? 0 : this.bytes + BLOCK_BYTES;
+    if (this.#ballast !== undefined) this.#ballast.claimedBytes += bytes - this.#claimedBytes;
+    this.#claimedBytes = bytes;
   }
 }

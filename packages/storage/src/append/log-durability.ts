@@ -168,7 +168,7 @@ export class LogDurability implements Flushable, JournalMember {
     await this.flushSegments();
   }
 
-  writeNow(): void {
+  retryDeferred(): void {
     this.#writer.retryDeferred();
   }
 

@@ -134,6 +134,7 @@ export class LogWriter implements DurabilityWriter {
     const { deferred, durability } = this;
     const segment = this.#files.last;
     if (!durability.prefersJournal(bytes.length) || segment === undefined || !this.#mayDeferTo(segment)) return false;
+    if (!this.#directory.journal!.ballast.covers(bytes.length)) return false;
     const before = deferred.bytes;
     if (!segment.hasRoomFor(bytes, next, before, this.#host.settings, this.#directory.clock.wall())) return false;
     if (!durability.addToJournal(segment, segment.bytes + before, [bytes], bytes.length, this.#endOffset, next))

@@ -2,7 +2,8 @@ import { errorFields, type FileSystem, type IoError, type Logger } from '@moldau
 import { PADDING } from './journal-format.ts';
 
 export const BALLAST_FILE = 'journal.ballast';
-/** The batch cache holds all deferred batches, and has this size by default. */
+/** Each deferred write may need one more block of the file system than its bytes fill. */
+export const BLOCK_BYTES = 4096;
 const BYTES_MAX = 32 * 1024 * 1024;
 
 /**
@@ -11,6 +12,8 @@ const BYTES_MAX = 32 * 1024 * 1024;
  * warning, because no record depends on this file.
  */
 export class Ballast {
+  /** The space that the deferred writes need at present. */
+  claimedBytes = 0;
   readonly #files: FileSystem;
   readonly #logger: Logger;
   readonly #path: string;
@@ -29,6 +32,11 @@ export class Ballast {
 
   get exists(): boolean {
     return this.#exists;
+  }
+
+  /** Whether the file has the space for one more deferred write of this size. */
+  covers(bytes: number): boolean {
+    return this.#exists && this.claimedBytes + bytes + BLOCK_BYTES <= this.#bytes;
   }
 
   /** Does nothing while the file is growing. After a failure, the next call tries again. */

@@ -13,7 +13,7 @@ import {
 import type { DiskReserve } from '../directory/disk-reserve.ts';
 import { inParallel } from '../directory/in-parallel.ts';
 import { isRetriable } from '../log/is-retriable.ts';
-import { Ballast } from './ballast.ts';
+import { Ballast, BLOCK_BYTES } from './ballast.ts';
 import { COMMIT_BYTES_MAX, CommitBuilder, ENTRY_HEADER_BYTES, journalFileName, PADDING } from './journal-format.ts';
 
 export interface JournalOptions {
@@ -45,7 +45,7 @@ export interface JournalMember {
   /** Resolves when the log's entries so far are flushed in its segments. Rejects if the log stops, or the disk is full. */
   flushEntries(): Promise<void>;
   /** Starts the log's deferred write now, even if it has just failed. */
-  writeNow(): void;
+  retryDeferred(): void;
 }
 
 /** A write to a segment file, completed or deferred. */
@@ -103,8 +103,6 @@ const TRIM_FLUSHES_MAX = 2;
 const FREE_BYTES_MIN = 64 * MiB;
 /** After a failed write, the logs flush their own segments for this long. */
 const SUSPENDED_MS = 5000;
-/** Each deferred write may need one more block of the file system than its bytes fill. */
-const BLOCK_BYTES = 4 * KiB;
 const WARNING_INTERVAL_MS = 60_000;
 const UNWRITTEN: IoError = { code: 'ENOSPC', message: 'a log has no space for batches that only the journal has' };
 
@@ -201,8 +199,9 @@ export class Journal {
   makeRoom(): void {
     if (!this.ballast.exists) return;
     this.#suspendedUntil = this.#host.clock.now() + SUSPENDED_MS;
+    this.#host.reserve.refresh(); // The reserve then keeps other writes out of that space.
     void this.ballast.release().then(() => {
-      for (const member of this.#members.keys()) member.writeNow();
+      if (!this.ballast.exists) for (const member of this.#members.keys()) member.retryDeferred();
     });
   }
 
