@@ -104,6 +104,7 @@ const handlers: { readonly [N in Name]: Handler<N> } = {
     const send = () => {
       clearTimeout(timer);
       topic.waitingReaders.delete(send);
+      if (connection.destroyed) return; // A read would make the topic keep its batches for this reader.
       const read = partitions.map(({ partition, fetchOffset, partitionMaxBytes }) => ({
         partitionIndex: partition,
         errorCode,
