@@ -38,5 +38,6 @@ export {
   type MetadataRecordType,
   metadataRecord,
 } from './metadata-record.ts';
+export { ResourceType } from './resource-type.ts';
 export { completed, type Field, isIn, isNullableIn, type Message, type MessageInput } from './schema.ts';
 export { type TransactionRecord, transactionRecords } from './transaction-record.ts';

@@ -1,16 +1,20 @@
 import { IdMap } from '@moldau/coordinator';
-import { byTopic, Errors, errorInfo } from '@moldau/core';
-import { type ResponseOf, readAssignment } from '@moldau/kafka-protocol';
-import { messages, methods, type Sendable } from '@moldau/rpc';
+import { Errors, errorInfo } from '@moldau/core';
+import { type messages, methods, type Sendable } from '@moldau/rpc';
+import {
+  classicGroup,
+  commitOffsets,
+  consumerGroup,
+  type DescribedGroup,
+  deleteOffsets,
+  fetchOffsets,
+  KeyType,
+  listGroups,
+} from '@moldau/translation';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 import type { GrpcClient } from '../../grpc/grpc-client.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { hasTooFewBrokersFor } from '../create-internal-topic.ts';
-
-type DescribedGroup = Sendable<messages.client.DescribedGroup>;
-
-/** The key types of FindCoordinator. */
-const KeyType = { GROUP: 0, TRANSACTION: 1 } as const;
 
 /** The gRPC service `moldau.client.v1.Groups`. Its methods translate to Kafka's group APIs. */
 export function groupsService(broker: ApiBroker, clients: ClientMethods): ServedMethod[] {
@@ -27,14 +31,9 @@ export function groupsService(broker: ApiBroker, clients: ClientMethods): Served
       else if (groups.length === 0) findOthers([]);
       else findCoordinators(broker, client, KeyType.GROUP, groups, findOthers);
     }),
-    clients.unary(Groups.List, ({ states, types }, client, reply) => {
+    clients.unary(Groups.List, (request, client, reply) => {
       const coverage = broker.groups.shards.watchCoverage();
-      client.call('listGroups', { statesFilter: states, typesFilter: types }, ({ errorCode, groups }) => {
-        const listed = groups.map(({ groupId, groupType, groupState, protocolType }) => {
-          return { group: groupId, type: groupType, state: groupState, protocolType };
-        });
-        reply({ error: errorCode, groups: listed, ...coverage() });
-      });
+      listGroups(request, client, (response) => reply({ ...response, ...coverage() }));
     }),
     clients.unary(Groups.Describe, ({ groups }, client, reply) => {
       describeGroups(groups, client, (described) => reply({ groups: described }));
@@ -45,7 +44,9 @@ export function groupsService(broker: ApiBroker, clients: ClientMethods): Served
         reply({ groups: results.map(({ groupId, errorCode }) => ({ group: groupId, error: errorCode })) });
       });
     }),
-    ...offsetMethods(clients),
+    clients.unary(Groups.FetchOffsets, fetchOffsets),
+    clients.unary(Groups.CommitOffsets, commitOffsets),
+    clients.unary(Groups.DeleteOffsets, deleteOffsets),
   ];
 }
 
@@ -66,39 +67,6 @@ function findCoordinators(
       }),
     ),
   );
-}
-
-function offsetMethods(clients: ClientMethods): ServedMethod[] {
-  const { Groups } = methods;
-  return [
-    clients.unary(Groups.FetchOffsets, ({ groups, requireStable }, client, reply) => {
-      const requested = groups.map((groupId) => ({ groupId, topics: null }));
-      client.call('offsetFetch', { groups: requested, requireStable }, (response) => {
-        reply({ groups: response.groups.map(groupOffsets) });
-      });
-    }),
-    clients.unary(Groups.CommitOffsets, ({ group, offsets, retentionMs }, client, reply) => {
-      const topics = byTopic(offsets).map(([name, its]) => ({
-        name,
-        partitions: its.map(({ partition, offset, metadata }) => {
-          return { partitionIndex: partition, committedOffset: offset, committedMetadata: metadata };
-        }),
-      }));
-      const retentionTimeMs = retentionMs > 0 ? retentionMs : -1;
-      client.call('offsetCommit', { groupId: group, memberId: '', retentionTimeMs, topics }, (response) => {
-        reply({ error: Errors.NONE, partitions: response.topics.flatMap(offsetResults) });
-      });
-    }),
-    clients.unary(Groups.DeleteOffsets, ({ group, partitions }, client, reply) => {
-      const topics = byTopic(partitions).map(([name, its]) => ({
-        name,
-        partitions: its.map(({ partition }) => ({ partitionIndex: partition })),
-      }));
-      client.call('offsetDelete', { groupId: group, topics }, (response) => {
-        reply({ error: response.errorCode, partitions: response.topics.flatMap(offsetResults) });
-      });
-    }),
-  ];
 }
 
 /**
@@ -138,93 +106,5 @@ function describeShareGroups(
     const found = described.groups.filter(({ errorCode }) => !absent.includes(errorCode));
     const share = new IdMap(found.map((group) => [group.groupId, consumerGroup(group, 'share')]));
     done(groups.map((group) => share.get(group.group) ?? group));
-  });
-}
-
-function classicGroup({
-  groupId,
-  errorCode,
-  groupState,
-  protocolType,
-  protocolData,
-  members,
-}: ResponseOf<'describeGroups'>['groups'][number]) {
-  return {
-    group: groupId,
-    error: errorCode,
-    type: 'classic',
-    state: groupState,
-    protocolType,
-    assignor: protocolData,
-    members: members.map((member) => {
-      // The assignments of other protocol types are opaque to the broker.
-      const assignment = protocolType === 'consumer' ? readAssignment(member.memberAssignment) : undefined;
-      return groupMember(member, member.groupInstanceId, assignment?.assignedPartitions ?? []);
-    }),
-  };
-}
-
-function consumerGroup(
-  {
-    groupId,
-    errorCode,
-    groupState,
-    assignorName,
-    members,
-  }: ResponseOf<'consumerGroupDescribe' | 'shareGroupDescribe'>['groups'][number],
-  type: 'consumer' | 'share' = 'consumer',
-): DescribedGroup {
-  return {
-    group: groupId,
-    error: errorCode,
-    type,
-    state: groupState,
-    protocolType: type,
-    assignor: assignorName,
-    members: members.map((member) => {
-      const assigned = member.assignment.topicPartitions.map(({ topicName: topic, partitions }) => {
-        return { topic, partitions };
-      });
-      return groupMember(member, 'instanceId' in member ? member.instanceId : null, assigned);
-    }),
-  };
-}
-
-function groupMember(
-  { memberId, clientId, clientHost }: { memberId: string; clientId: string; clientHost: string },
-  instanceId: string | null,
-  assignment: readonly Sendable<messages.client.AssignedPartitions>[],
-): Sendable<messages.client.GroupMember> {
-  const host = clientHost.replace(/^\//, ''); // Kafka's APIs report a host as `/10.0.0.1`.
-  return { id: memberId, instanceId: instanceId ?? '', clientId, host, assignment };
-}
-
-function groupOffsets({
-  groupId,
-  errorCode,
-  topics,
-}: ResponseOf<'offsetFetch'>['groups'][number]): Sendable<messages.client.GroupOffsets> {
-  const offsets = topics.flatMap(({ name, partitions }) =>
-    partitions.map((partition) => ({
-      topic: name,
-      partition: partition.partitionIndex,
-      error: partition.errorCode,
-      offset: partition.committedOffset,
-      leaderEpoch: partition.committedLeaderEpoch,
-      metadata: partition.metadata ?? '',
-    })),
-  );
-  return { group: groupId, error: errorCode, offsets };
-}
-
-function offsetResults({
-  name,
-  partitions,
-}: {
-  readonly name: string;
-  readonly partitions: readonly { readonly partitionIndex: number; readonly errorCode: number }[];
-}) {
-  return partitions.map(({ partitionIndex, errorCode }) => {
-    return messages.client.GroupOffsetResult.create({ topic: name, partition: partitionIndex, error: errorCode });
   });
 }

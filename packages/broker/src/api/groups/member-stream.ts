@@ -3,6 +3,7 @@ import { Errors, type Instant, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RequestOf, ResponseOf } from '@moldau/kafka-protocol';
 import { messages, type Sendable } from '@moldau/rpc';
 import { AclResource, Operation } from '@moldau/security';
+import { commitMemberOffsets } from '@moldau/translation';
 import type { StreamSession } from '../../grpc/client-methods.ts';
 import type { GrpcClient } from '../../grpc/grpc-client.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -14,7 +15,7 @@ type Heartbeat = RequestOf<'consumerGroupHeartbeat'>;
 type Identity = Pick<Heartbeat, 'groupId' | 'memberId' | 'instanceId' | 'rackId'>;
 type HeartbeatResponse = ResponseOf<'consumerGroupHeartbeat'>;
 
-const { MemberResponse, MemberOffsetError } = messages.client;
+const { MemberResponse } = messages.client;
 const LEAVE_GROUP_EPOCH = -1;
 /** A static member leaves with this epoch, and keeps its assignment for a while. */
 const LEAVE_GROUP_STATIC_EPOCH = -2;
@@ -68,7 +69,7 @@ export class MemberStream implements StreamSession<MemberRequest> {
     if (this.#member === undefined) this.#begin(request);
     this.#lastMessageAt = this.#broker.scheduler.now();
     this.#rebalanceTimeoutMs = request.subscription?.rebalanceTimeoutMs ?? this.#rebalanceTimeoutMs;
-    if (request.commit > 0) this.#commit(request);
+    if (request.commit > 0) commitMemberOffsets(request, this.#member!, this.#client, this.#send);
     if (request.heartbeat === 0) return;
     this.#waiting.push(request);
     this.#processNext();
@@ -173,26 +174,6 @@ export class MemberStream implements StreamSession<MemberRequest> {
       this.#silenceCheck = this.#checkSilence(ms);
     };
     return scheduler.after(ms, { expired });
-  }
-
-  #commit({ commit, memberEpoch, offsets }: MemberRequest): void {
-    const { groupId, memberId, instanceId } = this.#member!;
-    const topics = offsets.map(({ topic: name, topicId, partition: partitionIndex, offset, leaderEpoch, metadata }) => {
-      const committed = { committedOffset: offset, committedLeaderEpoch: leaderEpoch, committedMetadata: metadata };
-      return { name, topicId: uuidFromBytes(topicId), partitions: [{ partitionIndex, ...committed }] };
-    });
-    const request = { groupId, memberId, groupInstanceId: instanceId, generationIdOrMemberEpoch: memberEpoch, topics };
-    const retentionTimeMs = offsets.reduce((longest, { retentionMs }) => Math.max(longest, retentionMs), 0) || -1;
-    this.#client.call('offsetCommit', { ...request, retentionTimeMs }, (response) => {
-      const errors = response.topics.flatMap(({ name: topic, partitions }) =>
-        partitions
-          .filter(({ errorCode }) => errorCode !== Errors.NONE)
-          .map(({ partitionIndex: partition, errorCode: error }) =>
-            MemberOffsetError.create({ topic, partition, error }),
-          ),
-      );
-      this.#send(MemberResponse.create({ commit, errors }));
-    });
   }
 }
 

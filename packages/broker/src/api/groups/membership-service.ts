@@ -1,5 +1,6 @@
-import { Errors, NO_EPOCH, uuidFromBytes } from '@moldau/core';
+import { Errors, NO_EPOCH } from '@moldau/core';
 import { methods } from '@moldau/rpc';
+import { committedQuery } from '@moldau/translation';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { MemberStream } from './member-stream.ts';
@@ -9,12 +10,8 @@ export function membershipService(broker: ApiBroker, clients: ClientMethods): Se
   const { Membership } = methods;
   return [
     clients.session(Membership.Member, (client, send) => new MemberStream(broker, client, send)),
-    clients.unary(Membership.Committed, ({ group: groupId, memberId, memberEpoch, topics }, client, reply) => {
-      const member = memberId === '' ? { memberId: null, memberEpoch: -1 } : { memberId, memberEpoch };
-      const requested = topics.map(({ topic: name, topicId, partitions }) => {
-        return { name, topicId: uuidFromBytes(topicId), partitionIndexes: partitions };
-      });
-      const groups = [{ groupId, ...member, topics: requested }];
+    clients.unary(Membership.Committed, (request, client, reply) => {
+      const groups = [committedQuery(request)];
       // `call` would drop `hasExactEpoch`, which is no field of Kafka's response.
       client.callDirect('offsetFetch', { groupId: '', topics: [], groups, requireStable: true }, (response) => {
         const group = response.groups![0]!;

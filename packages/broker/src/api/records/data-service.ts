@@ -1,7 +1,8 @@
 import { errorInfo, maxOf, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
 import { type ClusterImage, hasOperations } from '@moldau/metadata';
-import { messages, methods } from '@moldau/rpc';
+import { type messages, methods } from '@moldau/rpc';
+import { initProducerId, partitionAck, partitionRecords, throttleOf } from '@moldau/translation';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
 
 type ProduceRequest = messages.client.ProduceRequest;
@@ -36,18 +37,8 @@ export function dataService(clients: ClientMethods, newestBroker: () => NewestBr
       client.setClientId(request.client);
       client.callDirect('fetch', toFetch(request), (response) => reply(fromFetch(request, response, newestBroker())));
     }),
-    clients.unary(Data.InitProducerId, (request, client, reply) => {
-      const kafkaRequest = { ...request, transactionalId: request.transactionalId || null };
-      client.call('initProducerId', kafkaRequest, ({ errorCode, producerId, producerEpoch }) =>
-        reply({ error: errorCode, message: '', producerId, producerEpoch }),
-      );
-    }),
+    clients.unary(Data.InitProducerId, initProducerId),
   ];
-}
-
-/** Converts a throttle time to the gRPC `Throttle` message, or to undefined if the client is not throttled. */
-export function throttleOf(waitMs = 0): messages.client.Throttle | undefined {
-  return waitMs > 0 ? { waitMs } : undefined;
 }
 
 function toProduce(request: ProduceRequest): RequestOf<'produce'> {
@@ -76,20 +67,7 @@ function fromProduce(
   { responses, throttleTimeMs }: ResponseInputOf<'produce'>,
   newestBroker: NewestBroker,
 ) {
-  const partitions = responses.flatMap(({ partitionResponses }) =>
-    partitionResponses.map((partition) =>
-      messages.client.PartitionAck.create({
-        error: partition.errorCode,
-        message: partition.errorMessage ?? '',
-        baseOffset: partition.baseOffset,
-        logAppendTime: partition.logAppendTimeMs ?? -1,
-        logStartOffset: partition.logStartOffset ?? -1,
-        leader: partition.currentLeader?.leaderId ?? -1,
-        leaderEpoch: partition.currentLeader?.leaderEpoch ?? -1,
-        recordErrors: (partition.recordErrors ?? []).map(({ batchIndex }) => batchIndex),
-      }),
-    ),
-  );
+  const partitions = responses.flatMap(({ partitionResponses }) => partitionResponses.map(partitionAck));
   return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs), newestBroker };
 }
 
@@ -131,21 +109,7 @@ function fromFetch(
   newestBroker: NewestBroker,
 ) {
   const partitions = responses.flatMap(({ topicId, partitions: results }) =>
-    results.map((respond) => ({
-      topicId: uuidToBytes(topicId!),
-      partition: respond.partitionIndex,
-      error: respond.errorCode,
-      highWatermark: respond.highWatermark,
-      lastStableOffset: respond.lastStableOffset ?? -1,
-      logStartOffset: respond.logStartOffset ?? -1,
-      divergingEpoch: respond.divergingEpoch?.epoch ?? -1,
-      divergingEndOffset: respond.divergingEpoch?.endOffset ?? -1,
-      leader: respond.currentLeader?.leaderId ?? -1,
-      leaderEpoch: respond.currentLeader?.leaderEpoch ?? -1,
-      preferredReadReplica: respond.preferredReadReplica ?? -1,
-      aborted: respond.abortedTransactions ?? [],
-      records: respond.records ?? Buffer.alloc(0),
-    })),
+    results.map((result) => partitionRecords(uuidToBytes(topicId!), result, result.records ?? Buffer.alloc(0))),
   );
   return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs), newestBroker };
 }

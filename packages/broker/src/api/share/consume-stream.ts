@@ -21,10 +21,11 @@ import type {
   ShareSession,
   TopicIdPartition,
 } from '@moldau/share';
+import { throttleOf } from '@moldau/translation';
 import type { StreamSession } from '../../grpc/client-methods.ts';
 import type { GrpcClient } from '../../grpc/grpc-client.ts';
 import type { ApiBroker } from '../api-broker.ts';
-import { type NewestBroker, throttleOf } from '../records/data-service.ts';
+import type { NewestBroker } from '../records/data-service.ts';
 import { queueSettings } from './describe-queue.ts';
 
 type ConsumeRequest = messages.client.ConsumeRequest;
