@@ -21,3 +21,11 @@ export function runAfter({ clock, timers }: TimePorts, ms: number, callback: () 
 export function sleep(ports: TimePorts, ms: number): Promise<void> {
   return new Promise((resolve) => runAfter(ports, ms, resolve));
 }
+
+/** Resolves to the result of `work`, or to undefined if that takes longer than `ms`. The work continues then. */
+export function within<Result>(ports: TimePorts, ms: number, work: Promise<Result>): Promise<Result | undefined> {
+  return new Promise((resolve, reject) => {
+    const timer = runAfter(ports, ms, () => resolve(undefined));
+    work.then(resolve, reject).finally(() => timer.cancel());
+  });
+}

@@ -32,6 +32,8 @@ export class KafkaClientError extends Error {
   readonly retriable: boolean;
   /** Kafka's name for the error code, if the kind is `broker`. */
   readonly error: ErrorName | undefined;
+  /** The broker closed a new connection after ApiVersions, as a SASL listener does if a client does not authenticate. */
+  suggestsSasl = false;
 
   constructor(kind: KafkaClientErrorKind, message: string, code?: { name: ErrorName; retriable: boolean }) {
     super(message);

@@ -1,6 +1,6 @@
-import { Errors } from '@moldau/core';
+import { Errors, within } from '@moldau/core';
 import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
-import { authenticate } from './authenticate.ts';
+import { authenticate, type Login, loginsOf } from './authenticate.ts';
 import { brokerError, KafkaClientError } from './kafka-client-error.ts';
 import { RequestChannel } from './request-channel.ts';
 import {
@@ -8,7 +8,6 @@ import {
   DEFAULT_SETUP_TIMEOUT_MS,
   type KafkaClientPorts,
   type KafkaClientSettings,
-  type SaslSettings,
 } from './settings.ts';
 
 /** A request, or a function that builds it for the negotiated version. */
@@ -19,6 +18,10 @@ export interface RequestOptions {
   readonly maxVersion?: number;
   /** Replaces the client's request timeout. */
   readonly timeoutMs?: number;
+  /** Replaces the client's id in the request header. Brokers apply quotas by it. */
+  readonly clientId?: string | undefined;
+  /** For a Produce request with `acks=0`. It resolves to undefined when the connection can take more. */
+  readonly hasNoResponse?: boolean;
 }
 
 /** The first version that names the client's software. Later ones add nothing that this client needs. */
@@ -36,6 +39,7 @@ export class KafkaConnection {
   readonly #ports: KafkaClientPorts;
   readonly #settings: KafkaClientSettings;
   readonly #channel: RequestChannel;
+  readonly #newLogin: (() => Login | Promise<Login>) | undefined;
   #versions = new Map<number, { readonly minVersion: number; readonly maxVersion: number }>();
   #reauthenticateAt = Number.POSITIVE_INFINITY;
   #reauthentication: Promise<void> | undefined;
@@ -45,6 +49,7 @@ export class KafkaConnection {
     this.#ports = ports;
     this.#settings = settings;
     this.#channel = new RequestChannel(ports, settings, address);
+    this.#newLogin = loginsOf(settings, address, ports.random);
   }
 
   get address(): string {
@@ -70,15 +75,19 @@ export class KafkaConnection {
 
   /** Negotiates versions and authenticates. Returns the id of the broker's cluster. */
   async setUp(): Promise<string | null> {
-    const { sasl } = this.#settings;
+    const usesSasl = this.#newLogin !== undefined;
     await this.#negotiateVersions();
-    if (sasl !== undefined) await this.#authenticate(sasl);
+    if (!this.#versions.has(apis.metadata.key) && this.#versions.has(apis.describeQuorum.key))
+      throw new KafkaClientError('unsupported', `${this.address} is a controller listener; connect to a broker's`);
+    if (usesSasl) await this.#authenticate();
     try {
       return (await this.#send('metadata', { topics: [] }, { timeoutMs: this.#setupTimeoutMs })).clusterId;
     } catch (error) {
-      if (sasl !== undefined || (error as KafkaClientError).kind !== 'disconnected') throw error;
+      if (usesSasl || (error as KafkaClientError).kind !== 'disconnected') throw error;
       const hint = 'it may require SASL: set security.protocol, sasl.mechanism and sasl.jaas.config';
-      throw new KafkaClientError('disconnected', `${(error as Error).message}; ${hint}`);
+      const explained = new KafkaClientError('disconnected', `${(error as Error).message}; ${hint}`);
+      explained.suggestsSasl = true;
+      throw explained;
     }
   }
 
@@ -109,7 +118,7 @@ export class KafkaConnection {
   async #send<Name extends ApiName>(
     name: Name,
     request: RequestFor<Name>,
-    { minVersion = 0, maxVersion, timeoutMs }: RequestOptions,
+    { minVersion = 0, maxVersion, timeoutMs, clientId, hasNoResponse }: RequestOptions,
   ): Promise<ResponseOf<Name>> {
     const api = apis[name];
     const version = this.versionOf(name, maxVersion);
@@ -125,7 +134,7 @@ export class KafkaConnection {
     // By default a Metadata request creates the topics that it names.
     const body = name === 'metadata' ? { ...given, allowAutoTopicCreation: false } : given;
     const waitMs = timeoutMs ?? this.#settings.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS;
-    return (await this.#channel.send(api, version, body, waitMs)) as ResponseOf<Name>;
+    return (await this.#channel.send(api, version, body, waitMs, { clientId, hasNoResponse })) as ResponseOf<Name>;
   }
 
   async #negotiateVersions(): Promise<void> {
@@ -140,18 +149,29 @@ export class KafkaConnection {
     this.#versions = new Map(response.apiKeys.map((offered) => [offered.apiKey, offered]));
   }
 
-  async #authenticate(sasl: SaslSettings): Promise<void> {
-    const { clock, random } = this.#ports;
+  async #authenticate(): Promise<void> {
+    const { clock } = this.#ports;
+    const login = await this.#obtainLogin();
     // The first request of a re-authentication may wait behind others, but its timeout does not run meanwhile.
     const options = { timeoutMs: this.#setupTimeoutMs };
-    const lifetimeMs = await authenticate((api, body) => this.#send(api, body, options), this.address, sasl, random);
+    const lifetimeMs = await authenticate((api, body) => this.#send(api, body, options), this.address, login);
     this.#reauthenticateAt = lifetimeMs > 0 ? clock.now() + lifetimeMs * SESSION_PART : Number.POSITIVE_INFINITY;
+  }
+
+  /** The application's function for tokens may never return. */
+  async #obtainLogin(): Promise<Login> {
+    const login = this.#newLogin!();
+    if (!(login instanceof Promise)) return login;
+    const ended = this.closed.then((cause) => Promise.reject(cause));
+    const obtained = await within(this.#ports, this.#setupTimeoutMs, Promise.race([login, ended]));
+    if (obtained !== undefined) return obtained;
+    throw new KafkaClientError('unreachable', `cannot obtain credentials within ${this.#setupTimeoutMs} ms`);
   }
 
   /** Never rejects. A failure closes the connection, so the requests that wait for it fail with its cause. */
   async #reauthenticate(): Promise<void> {
     try {
-      await this.#authenticate(this.#settings.sasl!);
+      await this.#authenticate();
     } catch (error) {
       this.#channel.close(error as KafkaClientError);
     }

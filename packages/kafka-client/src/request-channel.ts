@@ -6,6 +6,7 @@ import {
   INT32_MAX,
   type Instant,
   type OutgoingStream,
+  runAfter,
   type Timer,
 } from '@moldau/core';
 import { type Api, apis, decodeResponse, readResponseHeader, requestFrame } from '@moldau/kafka-protocol';
@@ -33,11 +34,17 @@ function responseMemory(pool: FrameMemory | undefined): FrameMemory {
   };
 }
 
+interface SendOptions {
+  readonly clientId?: string | undefined;
+  readonly hasNoResponse?: boolean | undefined;
+}
+
 interface Exchange {
   readonly api: Api;
   readonly version: number;
   readonly correlationId: number;
   readonly timeoutMs: number;
+  readonly hasNoResponse: boolean;
   readonly resolve: (response: unknown) => void;
   readonly reject: (error: KafkaClientError) => void;
   /** Dropped once it is written. */
@@ -58,6 +65,8 @@ export class RequestChannel {
   readonly #frames = new FrameReader(FIRST_RESPONSE_BYTES_MAX);
   readonly #waiting: Exchange[] = [];
   readonly #inFlight: Exchange[] = [];
+  /** The requests without a response that were written to a full socket. */
+  readonly #undrained: { readonly exchange: Exchange; readonly timer: Timer }[] = [];
   readonly #holds = new WeakMap<object, Hold>();
   readonly #onClosed: (cause: KafkaClientError) => void;
   #correlationId = 0;
@@ -85,7 +94,9 @@ export class RequestChannel {
         const invalid = this.isOpen ? frames.arrived(bytes, take) : undefined;
         if (invalid !== undefined) this.close(this.#describeInvalidFrame(invalid));
       },
-      drained() {},
+      drained: () => {
+        for (const { resolve } of this.#takeUndrained()) resolve(undefined);
+      },
       closed: () => this.close(this.#describeEnd()),
     });
   }
@@ -95,14 +106,15 @@ export class RequestChannel {
   }
 
   /** The timeout begins when all earlier requests have their responses, because a broker handles one at a time. */
-  send(api: Api, version: number, request: object, timeoutMs: number): Promise<unknown> {
+  send(api: Api, version: number, request: object, timeoutMs: number, options: SendOptions = {}): Promise<unknown> {
+    const { clientId = this.#settings.clientId ?? DEFAULT_CLIENT_ID, hasNoResponse = false } = options;
     return new Promise((resolve, reject) => {
       if (this.#cause !== undefined) return reject(this.#cause);
       const correlationId = this.#correlationId;
       this.#correlationId = (correlationId + 1) % INT32_MAX;
-      const header = { apiVersion: version, correlationId, clientId: this.#settings.clientId ?? DEFAULT_CLIENT_ID };
+      const header = { apiVersion: version, correlationId, clientId };
       const frame = requestFrame(api, header, request as never);
-      this.#waiting.push({ api, version, correlationId, timeoutMs, frame, resolve, reject });
+      this.#waiting.push({ api, version, correlationId, timeoutMs, hasNoResponse, frame, resolve, reject });
       this.#write();
     });
   }
@@ -117,7 +129,8 @@ export class RequestChannel {
     this.#timer?.cancel();
     this.#frames.close();
     this.#stream.destroy();
-    for (const { reject } of [...this.#inFlight.splice(0), ...this.#waiting.splice(0)]) reject(cause);
+    for (const { reject } of [...this.#inFlight.splice(0), ...this.#waiting.splice(0), ...this.#takeUndrained()])
+      reject(cause);
     this.#onClosed(cause);
   }
 
@@ -131,12 +144,25 @@ export class RequestChannel {
       if (isIdle) this.#timer = timers.at(this.#throttledUntil as Instant, () => this.#write());
       return;
     }
-    for (const exchange of this.#waiting.splice(0, IN_FLIGHT_MAX - this.#inFlight.length)) {
-      this.#inFlight.push(exchange);
-      this.#stream.write([exchange.frame!]);
+    while (this.#waiting.length > 0 && this.#inFlight.length < IN_FLIGHT_MAX) {
+      const exchange = this.#waiting.shift()!;
+      if (!exchange.hasNoResponse) this.#inFlight.push(exchange);
+      const hasRoom = this.#stream.write([exchange.frame!]);
       exchange.frame = undefined;
+      if (exchange.hasNoResponse) this.#resolveWhenDrained(exchange, hasRoom);
     }
     if (isIdle) this.#startDeadline();
+  }
+
+  #resolveWhenDrained(exchange: Exchange, hasRoom: boolean): void {
+    if (hasRoom) return exchange.resolve(undefined);
+    const timer = runAfter(this.#ports, exchange.timeoutMs, () => this.close(this.#describeTimeout(exchange)));
+    this.#undrained.push({ exchange, timer });
+  }
+
+  #takeUndrained(): Exchange[] {
+    for (const { timer } of this.#undrained) timer.cancel();
+    return this.#undrained.splice(0).map(({ exchange }) => exchange);
   }
 
   #startDeadline(): void {
@@ -184,9 +210,13 @@ export class RequestChannel {
         'malformed',
         `${address} announced a response of ${size} bytes, but the limit is ${this.#maxResponseBytes}`,
       );
+    const isHttp = start.toString('latin1').startsWith('HTTP/');
     return start[0] === TLS_ALERT && this.#settings.tls === undefined
       ? new KafkaClientError('tls', `${address} requires TLS; set security.protocol to SSL or SASL_SSL`)
-      : new KafkaClientError('malformed', `${address} does not speak the Kafka protocol; check the port`);
+      : new KafkaClientError(
+          'malformed',
+          `${address} does not speak the Kafka protocol${isHttp ? ', but HTTP' : ''}; check the port`,
+        );
   }
 
   #describeEnd(): KafkaClientError {

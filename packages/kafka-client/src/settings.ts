@@ -1,4 +1,5 @@
 import type { ClientTls, Ports, Secret } from '@moldau/core';
+import type { ClientAuthenticator } from '@moldau/security';
 
 /** With `frames`, responses are read into pooled memory, which `KafkaConnection.recycle` returns. */
 export type KafkaClientPorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'dial'> & Partial<Pick<Ports, 'frames'>>;
@@ -15,6 +16,8 @@ export interface KafkaClientSettings {
   readonly bootstrapServers: readonly string[];
   readonly tls?: ClientTls | undefined;
   readonly sasl?: SaslSettings | undefined;
+  /** Replaces `sasl`. It provides each SASL exchange, so it can present a new token. */
+  readonly authenticator?: ClientAuthenticator | undefined;
   readonly clientId?: string | undefined;
   /** Each new connection must lead to this cluster. Without it, the client pins the first id that it sees. */
   readonly clusterId?: string | undefined;

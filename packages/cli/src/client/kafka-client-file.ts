@@ -1,16 +1,13 @@
 import {
   type ClientConfiguration,
-  type ClientTls,
   hasSasl,
   invalidConfig,
   MoldauError,
   resolveClientConfiguration,
-  Secret,
-  tlsVersionsOf,
 } from '@moldau/core';
 import type { KafkaClientSettings, SaslSettings } from '@moldau/kafka-client';
 import { passwordLogin } from '@moldau/security';
-import { clientTlsContext } from '@moldau/security/tls';
+import { clientTlsSettings } from '@moldau/security/tls';
 import { CommandFailure } from '../command-failure.ts';
 import { readPropertiesFile } from '../properties-file.ts';
 import { printNotice } from '../terminal/print.ts';
@@ -41,7 +38,7 @@ export function readKafkaClientFile(path: string | undefined, option: string): O
       requestTimeoutMs: ifGiven('request.timeout.ms'),
       connectionSetupTimeoutMs: ifGiven('socket.connection.setup.timeout.ms'),
       sasl: saslOf(configuration),
-      tls: configuration['security.protocol'].endsWith('SSL') ? tlsOf(configuration) : undefined,
+      tls: configuration['security.protocol'].endsWith('SSL') ? clientTlsSettings(configuration) : undefined,
     };
   } catch (error) {
     if (!(error instanceof MoldauError)) throw error;
@@ -75,18 +72,4 @@ function saslOf(configuration: ClientConfiguration): SaslSettings | undefined {
       'use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or a client certificate',
     );
   return passwordLogin(configuration);
-}
-
-function tlsOf(configuration: ClientConfiguration): ClientTls {
-  const { keystore, truststore, checksHost } = clientTlsContext(configuration);
-  const enabled = tlsVersionsOf(configuration['ssl.enabled.protocols']).supported;
-  const isCapped = configuration['ssl.protocol'] === 'TLSv1.2' && (enabled.length === 0 || enabled.includes('TLSv1.2'));
-  return {
-    trustedCertificates: truststore?.join(''),
-    certificateChain: keystore?.chain.join(''),
-    key: keystore && new Secret(keystore.key.export({ type: 'pkcs8', format: 'pem' }).toString()),
-    checksHost,
-    protocols: isCapped ? ['TLSv1.2'] : enabled,
-    cipherSuites: configuration['ssl.cipher.suites'],
-  };
 }

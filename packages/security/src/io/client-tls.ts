@@ -1,5 +1,12 @@
 import type { Socket } from 'node:net';
-import { type ClientConfiguration, invalidConfig, type MoldauError, Secret } from '@moldau/core';
+import {
+  type ClientConfiguration,
+  type ClientTls,
+  invalidConfig,
+  type MoldauError,
+  Secret,
+  tlsVersionsOf,
+} from '@moldau/core';
 import { rejectPlaceholder } from '../sasl/client-authenticator.ts';
 import { startTls } from './start-tls.ts';
 import { type TlsContext, tlsContext } from './tls-context.ts';
@@ -23,6 +30,21 @@ export function clientTlsContext(configuration: ClientConfiguration): TlsContext
   for (const [name, value] of Object.entries(configuration))
     if (name.startsWith('ssl.') && value instanceof Secret) rejectPlaceholder(name, value);
   return contextOf({ value: (name) => configuration[name] as never, nameOf: (name) => name });
+}
+
+/** Like `clientTlsContext`, in the form that the `dial` port takes. */
+export function clientTlsSettings(configuration: ClientConfiguration): ClientTls {
+  const { keystore, truststore, checksHost } = clientTlsContext(configuration);
+  const enabled = tlsVersionsOf(configuration['ssl.enabled.protocols']).supported;
+  const isCapped = configuration['ssl.protocol'] === 'TLSv1.2' && (enabled.length === 0 || enabled.includes('TLSv1.2'));
+  return {
+    trustedCertificates: truststore?.join(''),
+    certificateChain: keystore?.chain.join(''),
+    key: keystore && new Secret(keystore.key.export({ type: 'pkcs8', format: 'pem' }).toString()),
+    checksHost,
+    protocols: isCapped ? ['TLSv1.2'] : enabled,
+    cipherSuites: configuration['ssl.cipher.suites'],
+  };
 }
 
 function contextOf(source: TlsSource): TlsContext {
