@@ -90,6 +90,9 @@ importers:
       '@moldau/tiering':
         specifier: workspace:*
         version: link:../tiering
+      '@moldau/translation':
+        specifier: workspace:*
+        version: link:../translation
 
   packages/cli:
     dependencies:
@@ -148,6 +151,9 @@ importers:
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
+      '@moldau/kafka-transport':
+        specifier: workspace:*
+        version: link:../kafka-transport
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
@@ -270,6 +276,24 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
+
+  packages/kafka-transport:
+    dependencies:
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/kafka-client':
+        specifier: workspace:*
+        version: link:../kafka-client
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../kafka-protocol
+      '@moldau/rpc':
+        specifier: workspace:*
+        version: link:../rpc
+      '@moldau/translation':
+        specifier: workspace:*
+        version: link:../translation
 
   packages/metadata:
     dependencies:
@@ -540,6 +564,9 @@ importers:
       '@moldau/kafka-protocol':
         specifier: workspace:*
         version: link:../kafka-protocol
+      '@moldau/kafka-transport':
+        specifier: workspace:*
+        version: link:../kafka-transport
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
@@ -621,6 +648,18 @@ importers:
       '@moldau/storage':
         specifier: workspace:*
         version: link:../storage
+
+  packages/translation:
+    dependencies:
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../kafka-protocol
+      '@moldau/rpc':
+        specifier: workspace:*
+        version: link:../rpc
 
   scripts:
     dependencies:

@@ -46,7 +46,10 @@ const allowed: readonly (readonly [name: RegExp, paths?: RegExp])[] = [
   [/authoriser\.class/g, /setting-names\.test/],
   // Exports, and types that the SDK's API reaches.
   [/StartRefused|start-refused/g],
-  [/\brefusal\b|['`]rights['`]/g, /^packages\/(?:core\/src\/ports|rpc\/|client\/src\/cluster\/any-broker)/],
+  [
+    /\brefusal\b|['`]rights['`]/g,
+    /^packages\/(?:core\/src\/ports|rpc\/|client\/src\/cluster\/any-broker|kafka-transport\/src\/connection-pool)/,
+  ],
   // Protos.
   [/OffsetAnswer|\bAsk(?:Request|Response)\b|(?:Broker\.|rpc )Ask\b/g],
   // Metrics, labels, alerts and log fields.

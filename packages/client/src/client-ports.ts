@@ -5,6 +5,8 @@ import type { ClientLogger } from './client-logger.ts';
 export interface ClientPorts {
   /** Opens streams to brokers. */
   readonly transport: Transport;
+  /** Whether the transport sends Kafka's protocol, so that the brokers may lack what only Moldau guarantees. */
+  readonly isKafka?: boolean;
   /** Provides monotonic time and wall-clock time. */
   readonly clock: Clock;
   /** Schedules timeouts and retries. */

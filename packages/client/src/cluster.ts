@@ -4,6 +4,7 @@ import {
   checkAreOptions,
   clientConfiguration,
   invalidConfig,
+  MoldauError,
 } from '@moldau/core';
 import { Admin } from './admin.ts';
 import { warnIfSettingsCapped } from './capped-backoff.ts';
@@ -18,6 +19,7 @@ import { DeadLetters } from './consumer/dead-letters.ts';
 import { checkSubscription, typedTopicsOf } from './consumer/subscription-options.ts';
 import { Consumer, type ConsumerOptions, type TypedAssignmentOptions, type TypedConsumerOptions } from './consumer.ts';
 import { CLOSE_TIMEOUT_MS } from './deadlines.ts';
+import { withKafkaDefaults } from './kafka-defaults.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
 import type { QueueOptions } from './queue/queue-contract.ts';
 import { checkQueueOptions } from './queue/queue-options.ts';
@@ -37,6 +39,9 @@ export interface ClusterOptions extends ClientOptions {
   readonly bootstrap?: string | readonly string[] | undefined;
 }
 
+/** How a client reaches its cluster: over gRPC, which only Moldau serves, or over Kafka's protocol. */
+export type Protocol = 'moldau' | 'kafka';
+
 /** The records of a consumer of these topics. With an empty list of topics they are not typed. */
 type ReceivedFrom<From extends Topic> = [From] extends [never] ? ConsumerRecord : RecordOf<From>;
 
@@ -47,6 +52,8 @@ type ReceivedFrom<From extends Topic> = [From] extends [never] ? ConsumerRecord 
 export class Cluster {
   /** The admin client, which manages topics, settings, consumer groups, transactions and security. */
   readonly admin: Admin;
+  /** The protocol that `connect` has chosen. Queues and the calls for operators need `moldau`. */
+  readonly protocol: Protocol;
   readonly #options: ClientOptions;
   readonly #ports: ClientPorts;
   readonly #closeTransport: () => void;
@@ -63,9 +70,11 @@ export class Cluster {
    * Performs all I/O through `ports`, so that the simulator can run it. Applications call `connect` instead.
    * @internal
    */
-  constructor({ bootstrap, ...options }: ClusterOptions, given: ClientPorts, closeTransport: () => void = () => {}) {
-    const history = new HistoryTransport(given);
-    const ports = { ...given, transport: history };
+  constructor({ bootstrap, ...own }: ClusterOptions, given: ClientPorts, closeTransport: () => void = () => {}) {
+    this.protocol = given.isKafka ? 'kafka' : 'moldau';
+    const options = given.isKafka ? withKafkaDefaults(own) : own;
+    const history = given.isKafka ? undefined : new HistoryTransport(given);
+    const ports = { ...given, transport: history ?? given.transport };
     const bootstrapServers = typeof bootstrap === 'string' ? bootstrap.split(',') : bootstrap;
     this.#options = bootstrapServers === undefined ? options : { ...options, bootstrapServers };
     this.#ports = ports;
@@ -143,6 +152,7 @@ export class Cluster {
     const given = {
       ...inherited,
       ...own,
+      groupProtocol: own.groupProtocol ?? inherited.groupProtocol,
       ...(groupId !== undefined && { groupId }),
       ...(isolation !== undefined && { isolationLevel: isolation }),
     };
@@ -168,11 +178,17 @@ export class Cluster {
    * Creates a worker of a queue. The workers of one `group` share the records of the topics, however many partitions
    * those have. Set up the group with {@link Admin.createQueue} first. With typed `topics` it delivers decoded records.
    * @throws `INVALID_CONFIG` if an option is unknown or invalid.
+   * @throws `UNSUPPORTED_VERSION` on Apache Kafka.
    */
   queue<From extends Topic>(options: QueueOptions<From>): Queue<ReceivedFrom<From>>;
   queue(options: QueueOptions): Queue;
   queue(options: QueueOptions<string | Topic>): Queue<AnyConsumerRecord> {
     checkAreOptions(options, "queue({ group: 'mail', topics: ['orders'] })");
+    if (this.#ports.isKafka)
+      throw new MoldauError('UNSUPPORTED_VERSION', "queues are not available over Kafka's protocol", {
+        hint: 'use a consumer group with run({ concurrency, retries, deadLetterTopic })',
+        isLocal: true,
+      });
     const typedTopics = typedTopicsOf({ topics: options.topics });
     const named = { ...options, topics: typedTopics?.map(({ name }) => name) ?? options.topics } as QueueOptions;
     checkQueueOptions(named);

@@ -36,7 +36,7 @@ export { Admin } from './admin.ts';
 export type { ClientLogger } from './client-logger.ts';
 export type { ClientPorts } from './client-ports.ts';
 export { bootstrapAddresses } from './cluster/bootstrap-addresses.ts';
-export { Cluster, Cluster as Client, type ClusterOptions } from './cluster.ts';
+export { Cluster, Cluster as Client, type ClusterOptions, type Protocol } from './cluster.ts';
 export type { PollOptions } from './consumer/consumer-contract.ts';
 export type { ConsumerEvents, RecordFailure } from './consumer/consumer-reporter.ts';
 export type { ConsumerStream, StreamOptions } from './consumer/consumer-stream.ts';

@@ -159,7 +159,12 @@ export class Producer extends EventEmitter<ProducerEvents> {
     });
     const requestBytesMax = Math.min(configuration['max.request.size'], BATCH_BYTES_MAX);
     const bounded = { ...configuration, 'max.request.size': requestBytesMax };
-    this.#machine = new ProducerMachine({ configuration: bounded, partitioner, random: ports.random });
+    this.#machine = new ProducerMachine({
+      configuration: bounded,
+      partitioner,
+      random: ports.random,
+      isKafka: ports.isKafka,
+    });
     this.#host = new MachineHost<ProducerInput, ProducerEffect>(this.#machine, ports, (effect) =>
       this.#perform(effect),
     );

@@ -128,7 +128,12 @@ export type StreamEnd =
   | { readonly kind: 'unreachable'; readonly message: string; readonly isResolving?: boolean }
   | { readonly kind: 'unavailable'; readonly message: string }
   | { readonly kind: 'cancelled' }
-  | { readonly kind: 'unimplemented'; readonly message: string }
+  | {
+      readonly kind: 'unimplemented';
+      readonly message: string;
+      /** The alternative, if no other peer implements the method either. */
+      readonly hint?: string;
+    }
   | {
       readonly kind: 'failed';
       readonly message: string;

@@ -10,5 +10,5 @@ export type { Method } from './method.ts';
 export * as methods from './methods.ts';
 export { serveUnary } from './serve-unary.ts';
 export type * from './session/connection-guard.ts';
-export { openStream, serveStream, type TypedHandler, type TypedStream } from './typed-stream.ts';
+export { openStream, serveStream, type TypedHandler, type TypedStream, type TypedTransport } from './typed-stream.ts';
 export type { Bytes } from './wire.ts';

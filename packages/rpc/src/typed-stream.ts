@@ -24,6 +24,15 @@ export interface TypedHandler<Received> {
   closed(end: StreamEnd): void;
 }
 
+/** A transport that serves the methods in this process, so that their messages need no encoding. */
+export interface TypedTransport extends Transport {
+  openTyped<Request, Response>(
+    address: string,
+    method: Method<Request, Response>,
+    handler: TypedHandler<Response>,
+  ): TypedStream<Request>;
+}
+
 /** Opens a stream for a method. A malformed response ends it with `failed`. */
 export function openStream<Request, Response>(
   transport: Transport,
@@ -32,6 +41,7 @@ export function openStream<Request, Response>(
   traffic: Traffic,
   handler: TypedHandler<Response>,
 ): TypedStream<Request> {
+  if ('openTyped' in transport) return (transport as TypedTransport).openTyped(address, method, handler);
   const stream = transport.open(address, method.path, traffic);
   attach(stream, (bytes) => method.response.decode(bytes), handler);
   return typed(stream, method.request);

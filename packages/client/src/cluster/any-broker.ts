@@ -10,13 +10,14 @@ import {
 } from '@moldau/core';
 import { call, type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import type { ClientPorts } from '../client-ports.ts';
+import { outageHints } from '../outage-hints.ts';
 import type { HistoryTransport } from './history-transport.ts';
 
 export interface AnyBrokerOptions {
   /** The addresses to try first, and to fall back to when no known broker responds. */
   readonly bootstrap: readonly string[];
   /** Checks every Metadata response. */
-  readonly history?: Pick<HistoryTransport, 'check'>;
+  readonly history?: Pick<HistoryTransport, 'check'> | undefined;
   readonly requestTimeoutMs: number;
   readonly retryBackoffMs: number;
   readonly retryBackoffMaxMs: number;
@@ -152,9 +153,6 @@ export class AnyBroker {
   }
 }
 
-export const UNAVAILABLE_HINT =
-  'check that a majority of the controllers is running and that this is a client port; list several brokers, because one may be down';
-
 const AUTHENTICATION_HINT =
   'check security.protocol, sasl.mechanism, username and password; the command line takes them from --config FILE or --user NAME';
 
@@ -191,7 +189,7 @@ class BrokerCall<Response> {
   #lacksMethod = false;
   #lastResponse: Response | undefined;
   #lastFailure = '';
-  #hint = UNAVAILABLE_HINT;
+  #hint: string | undefined;
 
   constructor(
     options: Call<Response>,
@@ -241,8 +239,13 @@ class BrokerCall<Response> {
       if (error.kind !== 'unreachable') this.#repeated = true;
       const reason = 'message' in error ? error.message : error.kind;
       this.#lastFailure = reason.includes(address) ? reason : `${address}: ${reason}`;
-      if (error.kind === 'failed' && error.refusal === 'login') return this.#failAuthentication();
-      if (error.kind === 'failed') this.#hint = error.hint ?? UNAVAILABLE_HINT;
+      if (error.kind === 'failed' && error.refusal === 'login')
+        return this.#fail(
+          new MoldauError('SASL_AUTHENTICATION_FAILED', this.#lastFailure, { hint: AUTHENTICATION_HINT }),
+        );
+      if (error.kind === 'unimplemented' && error.hint !== undefined)
+        return this.#fail(new MoldauError('UNSUPPORTED_VERSION', error.message, { hint: error.hint, isLocal: true }));
+      if (error.kind === 'failed') this.#hint = error.hint;
       this.#lacksMethod ||= error.kind === 'unimplemented';
       const isResolving = error.kind === 'unreachable' && error.isResolving;
       if (error.kind === 'failed' || (this.#options.address !== undefined && !isResolving))
@@ -255,13 +258,9 @@ class BrokerCall<Response> {
     this.#sendAfter(exponentialBackoffMs(retryBackoffMs, retryBackoffMaxMs, ++this.#rounds));
   }
 
-  #failAuthentication(): void {
+  #fail(error: MoldauError): void {
     this.cancel();
-    this.#done(
-      new MoldauError('SASL_AUTHENTICATION_FAILED', this.#lastFailure, { hint: AUTHENTICATION_HINT }),
-      undefined,
-      this.#repeated,
-    );
+    this.#done(error, undefined, this.#repeated);
   }
 
   #sendAfter(ms: number): void {
@@ -277,7 +276,10 @@ class BrokerCall<Response> {
     const isOld = this.#lacksMethod && this.#options.knowsBrokers();
     const error = isOld
       ? new MoldauError('UNSUPPORTED_VERSION', targets, { detail: reason, hint: 'upgrade the brokers to this version' })
-      : new MoldauError('BROKER_NOT_AVAILABLE', targets, { detail: reason, hint: this.#hint });
+      : new MoldauError('BROKER_NOT_AVAILABLE', targets, {
+          detail: reason,
+          hint: this.#hint ?? outageHints(this.#ports).unavailable,
+        });
     this.#done(error, undefined, this.#repeated);
   }
 }

@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { type Instant, MoldauError, partitionName, runAfter, type Timer } from '@moldau/core';
 import type { ClientPorts } from '../client-ports.ts';
-import { DIAGNOSIS_HINT } from '../producer/stall-detector.ts';
+import { outageHints } from '../outage-hints.ts';
 import type { TopicPartition } from '../record.ts';
 import type { ConsumerReporter } from './consumer-reporter.ts';
 
@@ -75,13 +75,13 @@ export class StallWatch {
       this.#stalledAt = undefined;
     } else if (this.#joining >= JOINING_CHECKS || this.#unserved.values().some((count) => count >= UNSERVED_CHECKS)) {
       this.#stalledAt = now;
-      this.#reporter.stalled(full.length > 0 ? waitingLimitError(full) : stallError(silent), unserved);
+      this.#reporter.stalled(full.length > 0 ? waitingLimitError(full) : stallError(silent, this.#ports), unserved);
     }
   }
 }
 
-function stallError(partitions: readonly TopicPartition[]): MoldauError {
-  const options = { hint: DIAGNOSIS_HINT, isLocal: true };
+function stallError(partitions: readonly TopicPartition[], ports: ClientPorts): MoldauError {
+  const options = { hint: outageHints(ports).diagnosis, isLocal: true };
   if (partitions.length === 0)
     return new MoldauError('COORDINATOR_NOT_AVAILABLE', 'the consumer cannot join its group', options);
   return new MoldauError('BROKER_NOT_AVAILABLE', `no broker responds to fetches of ${namesOf(partitions)}`, options);

@@ -1,15 +1,25 @@
 import { readFile } from 'node:fs/promises';
-import { type ClientConfiguration, checkAreOptions, clientConfiguration, hasTls, type MoldauError } from '@moldau/core';
+import { checkAreOptions, clientConfiguration, invalidConfig } from '@moldau/core';
 import { clientAuthenticator } from '@moldau/security';
 import type { CallOptions } from '../admin/admin-contract.ts';
 import { type ClientLogger, guardLogger } from '../client-logger.ts';
 import { bootstrapAddresses } from '../cluster/bootstrap-addresses.ts';
-import { Cluster, type ClusterOptions } from '../cluster.ts';
-import { SetupDiagnosis } from './setup-diagnosis.ts';
+import { Cluster, type ClusterOptions, type Protocol } from '../cluster.ts';
+import { withKafkaDefaults } from '../kafka-defaults.ts';
+import { grpcLink } from './grpc-link.ts';
+import { kafkaLink } from './kafka-link.ts';
+import { isKafkaOnly } from './setup-diagnosis.ts';
 import { systemClock, systemRandom, systemTimers } from './system-ports.ts';
+
+const PROTOCOLS: readonly unknown[] = ['auto', 'moldau', 'kafka'];
 
 /** Options for {@link connect}. Producers and consumers inherit the client settings given here. */
 export interface ConnectOptions extends ClusterOptions, CallOptions {
+  /**
+   * `moldau` is gRPC, and `kafka` is Kafka's protocol. The default, `auto`, tries gRPC first, for which Apache Kafka logs
+   * a warning. The choice holds for the life of the client.
+   */
+  readonly protocol?: Protocol | 'auto' | undefined;
   /**
    * The token for SASL/OAUTHBEARER, or a function that returns one. The function is called for each authentication, so
    * it should cache the token while that is valid.
@@ -23,12 +33,12 @@ export interface ConnectOptions extends ClusterOptions, CallOptions {
 }
 
 /**
- * Connects to a Moldau cluster. The SDK cannot connect to Apache Kafka.
+ * Connects to a cluster of Moldau or of Apache Kafka.
  *
  * @param options The bootstrap servers, the security options and other client settings.
  * @returns The client, once a broker has responded.
  * @throws BROKER_NOT_AVAILABLE if no broker responds within `timeoutMs` (default `default.api.timeout.ms`, 1 minute),
- *   or at once if the server is an Apache Kafka broker.
+ *   or at once if the server speaks another protocol.
  * @throws INVALID_CONFIG for an unknown or invalid option, a malformed address, or a rejected TLS handshake.
  * @throws SASL_AUTHENTICATION_FAILED if credentials are missing or rejected.
  * @example
@@ -42,50 +52,53 @@ export interface ConnectOptions extends ClusterOptions, CallOptions {
  */
 export async function connect(options: ConnectOptions = {}): Promise<Cluster> {
   checkAreOptions(options, "connect({ bootstrap: '127.0.0.1:9092' })");
+  const { protocol = 'auto', ...rest } = options;
+  if (!PROTOCOLS.includes(protocol))
+    throw invalidConfig(`protocol '${String(protocol)}' is unknown`, "use 'auto', 'moldau' or 'kafka'");
+  if (protocol !== 'auto') return await connectOver(protocol, rest);
+  const startedAt = systemClock.now();
+  try {
+    return await connectOver('moldau', rest);
+  } catch (error) {
+    if (!isKafkaOnly(error)) throw error;
+    const { timeoutMs = Number(rest.defaultApiTimeoutMs ?? Number.NaN) } = rest;
+    const leftMs = Math.max(Math.ceil(timeoutMs - (systemClock.now() - startedAt)), timeoutMs / 2);
+    return await connectOver('kafka', Number.isNaN(leftMs) ? rest : { ...rest, timeoutMs: leftMs });
+  }
+}
+
+async function connectOver(protocol: Protocol, options: Omit<ConnectOptions, 'protocol'>): Promise<Cluster> {
   const { signal, timeoutMs, bootstrap, token, logger: ownLogger, ...given } = options;
+  const isKafka = protocol === 'kafka';
   const { logger, ...reporting } = reportingTo(ownLogger);
   const servers = bootstrap ?? given.bootstrapServers;
   const usesTls = /ssl\s*$/i.test(given.securityProtocol ?? '');
   const clusterOptions =
     servers === undefined ? given : { ...given, bootstrapServers: bootstrapAddresses(servers, usesTls) };
-  // Imported lazily, so that a client with other I/O ports, as in the simulator, loads no networking code.
-  const { NetworkTransport, dial } = await import('@moldau/rpc/grpc');
+  const others = ['bootstrap', 'timeoutMs', 'signal', 'token', 'logger', 'protocol'];
+  const configuration = clientConfiguration(isKafka ? withKafkaDefaults(clusterOptions) : clusterOptions, others);
+  const system = { clock: systemClock, timers: systemTimers, random: systemRandom };
   const fatal = new AbortController();
-  const configuration = clientConfiguration(clusterOptions, ['bootstrap', 'timeoutMs', 'signal', 'token', 'logger']);
-  const attempt = clientAuthenticator(configuration, { token, random: systemRandom, clock: systemClock, readFile });
-  const time = { clock: systemClock, timers: systemTimers };
-  const secure = await tlsOf(configuration, (error) => fatal.abort(error));
-  const failed = (error: MoldauError) => fatal.abort(error);
-  const diagnosis = new SetupDiagnosis({
-    bootstrap: configuration['bootstrap.servers'],
-    hasCertificate: (configuration['ssl.keystore.location'] ?? configuration['ssl.keystore.key']) !== null,
-    dial,
-    secure,
-    failed,
-  });
-  const transport = new NetworkTransport({
-    ...time,
-    secure,
+  const link = await (isKafka ? kafkaLink : grpcLink)({
+    configuration,
+    authenticator: clientAuthenticator(configuration, { ...system, token, readFile }),
+    warn: reporting.warn,
     logger,
-    sasl: attempt && { ...time, attempt },
-    setupTimeoutMs: configuration['socket.connection.setup.timeout.ms'],
-    setupTimeoutMaxMs: configuration['socket.connection.setup.timeout.max.ms'],
-    setupFailed: diagnosis.setupFailed,
+    failed: (error) => fatal.abort(error),
   });
-  const ports = { transport, ...time, random: systemRandom, ...reporting };
-  const cluster = new Cluster(clusterOptions, ports, () => transport.close());
+  const { transport } = link;
+  const cluster = new Cluster(clusterOptions, { transport, isKafka, ...system, ...reporting }, () => transport.close());
   try {
     await cluster.admin.metadata({
       topics: [],
       ...(timeoutMs !== undefined && { timeoutMs }),
       signal: signal ? AbortSignal.any([signal, fatal.signal]) : fatal.signal,
     });
+    await link.connected();
     return cluster;
   } catch (error) {
     await cluster.close();
-    throw diagnosis.explain(error);
-  } finally {
-    diagnosis.close();
+    throw link.explain(error);
   }
 }
 
@@ -99,13 +112,4 @@ function reportingTo(own: ClientLogger | undefined) {
   const log = guardLogger(own, emit);
   const warn = (message: string, fields: object = {}) => void log.warn(fields, message);
   return { warn, log, logger: { warn } };
-}
-
-/**
- * Returns the function that secures a socket with TLS, or undefined without TLS. The TLS module loads only if needed.
- */
-async function tlsOf(configuration: ClientConfiguration, onRejected: (error: MoldauError) => void) {
-  if (!hasTls(configuration['security.protocol'])) return undefined;
-  const { clientTls } = await import('@moldau/security/tls');
-  return clientTls(configuration, onRejected);
 }

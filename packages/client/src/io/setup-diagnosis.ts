@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
-import { MoldauError } from '@moldau/core';
+import { invalidConfig, MoldauError } from '@moldau/core';
 import type { SetupFailure } from '@moldau/rpc/grpc';
-import { UNAVAILABLE_HINT } from '../cluster/any-broker.ts';
+import { outageHints } from '../outage-hints.ts';
 
 export interface SetupDiagnosisOptions {
   readonly bootstrap: readonly string[];
@@ -15,12 +15,22 @@ export interface SetupDiagnosisOptions {
 
 const CERTIFICATE_HINT =
   "the broker may not trust the client certificate: check ssl.keystore.location against the broker's truststore, and see the broker's log";
+const UNAVAILABLE_HINT = outageHints({}).unavailable;
 const PROBE_TIMEOUT_MS = 5000;
+/** How long the other bootstrap servers have to respond over gRPC once one is known to speak only Kafka's protocol. */
+const KAFKA_GRACE_MS = 1500;
 const CORRELATION_ID = '6d6f6c64';
 /** A complete Kafka ApiVersions request of version 0, with the client id `moldau`. */
 const API_VERSIONS = Buffer.from(`0000001000120000${CORRELATION_ID}00066d6f6c646175`, 'hex');
 /** The HTTP/2 connection preface and an empty SETTINGS frame. */
 const HTTP2_PREFACE = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0', 'latin1');
+
+const kafkaOnlyErrors = new WeakSet<object>();
+
+/** Whether `connect` has failed because the server speaks Kafka's protocol but not gRPC. */
+export function isKafkaOnly(error: unknown): boolean {
+  return kafkaOnlyErrors.has(error as object);
+}
 
 /** Finds out why the first connection of a client fails. */
 export class SetupDiagnosis {
@@ -28,7 +38,9 @@ export class SetupDiagnosis {
   readonly #failures = new Map<string, SetupFailure>();
   readonly #probed = new Set<string>();
   readonly #sockets = new Set<Socket>();
-  #kafkaBroker: string | undefined;
+  /** What the probes have found out about the first server that is not Moldau. Apache Kafka takes precedence. */
+  #foreign: MoldauError | undefined;
+  #graceTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
   constructor(options: SetupDiagnosisOptions) {
@@ -42,8 +54,12 @@ export class SetupDiagnosis {
     this.#conclude();
     if (!isClosedByServer(failure) || this.#probed.has(address)) return;
     this.#probed.add(address);
-    void this.#speaksOnlyKafka(address).then((isKafka) => {
-      if (isKafka) this.#kafkaBroker ??= address;
+    void this.#identify(address).then((foreign) => {
+      // The server may be Apache Kafka behind a proxy that accepts connections while the broker is starting.
+      if (foreign === undefined) this.#probed.delete(address);
+      if (foreign === undefined || this.#isClosed || isKafkaOnly(this.#foreign)) return;
+      this.#foreign = foreign;
+      if (isKafkaOnly(foreign)) this.#graceTimer = setTimeout(() => this.#options.failed(foreign), KAFKA_GRACE_MS);
       this.#conclude();
     });
   };
@@ -53,7 +69,8 @@ export class SetupDiagnosis {
    */
   explain(error: unknown): unknown {
     const isUnavailable = error instanceof MoldauError && error.error === 'BROKER_NOT_AVAILABLE';
-    if (!isUnavailable || this.#kafkaBroker !== undefined) return error;
+    if (!isUnavailable) return error;
+    if (this.#foreign !== undefined) return this.#foreign;
     const failures = [...this.#failures.values()];
     const { what, detail } = error.parts();
     const closed = this.#options.secure && failures.find(isClosedByServer);
@@ -69,35 +86,33 @@ export class SetupDiagnosis {
 
   close(): void {
     this.#isClosed = true;
+    clearTimeout(this.#graceTimer);
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /**
-   * Reports that the server is Apache Kafka, but only after every bootstrap address has failed, because another one may
-   * lead to a Moldau broker.
-   */
+  /** Reports a foreign server when every bootstrap address has failed, because another may lead to a Moldau broker. */
   #conclude(): void {
     const { bootstrap, failed } = this.#options;
-    if (this.#kafkaBroker === undefined || !bootstrap.every((address) => this.#failures.has(address))) return;
-    failed(
-      new MoldauError('BROKER_NOT_AVAILABLE', this.#kafkaBroker, {
-        detail: "it speaks Kafka's protocol but not gRPC, so it is Apache Kafka, a compatible broker or a Kafka proxy",
-        hint: "Moldau's SDK and command line connect only to Moldau; use a Kafka client for this cluster",
-      }),
-    );
+    if (this.#foreign === undefined || !bootstrap.every((address) => this.#failures.has(address))) return;
+    if (isKafkaOnly(this.#foreign) || bootstrap.length === 1) failed(this.#foreign);
   }
 
   /**
-   * Whether the server responds to Kafka's protocol but closes HTTP/2 connections. It probes twice, because a Moldau
-   * broker serves both protocols, but may close a connection while it starts or is at a connection limit.
+   * Returns the error for a server that is not Moldau, or undefined if it may be. It probes twice, because a Moldau broker
+   * serves both protocols, but may close a connection while it starts or is at a connection limit.
    */
-  async #speaksOnlyKafka(address: string): Promise<boolean> {
+  async #identify(address: string): Promise<MoldauError | undefined> {
     for (let round = 0; round < 2; round++) {
       const response = await this.#exchange(address, API_VERSIONS);
-      if (response?.toString('hex', 4, 8) !== CORRELATION_ID) return false;
-      if ((await this.#exchange(address, HTTP2_PREFACE))?.length !== 0) return false;
+      if (response?.toString('hex', 4, 8) !== CORRELATION_ID) return response && otherProtocol(address, response);
+      if ((await this.#exchange(address, HTTP2_PREFACE))?.length !== 0) return undefined;
     }
-    return true;
+    const error = new MoldauError('BROKER_NOT_AVAILABLE', address, {
+      detail: "it speaks Kafka's protocol but not gRPC, so it is Apache Kafka, a compatible broker or a Kafka proxy",
+      hint: "set protocol to 'auto' or 'kafka' for this cluster",
+    });
+    kafkaOnlyErrors.add(error);
+    return error;
   }
 
   /**
@@ -134,6 +149,14 @@ export class SetupDiagnosis {
       this.#sockets.delete(dialed);
     }
   }
+}
+
+function otherProtocol(address: string, response: Buffer): MoldauError | undefined {
+  const isTlsAlert = response[0] === 0x15 && response[1] === 0x03;
+  if (isTlsAlert) return invalidConfig(`${address} requires TLS`, 'set security.protocol to SSL or SASL_SSL');
+  if (!response.toString('latin1').startsWith('HTTP/1')) return undefined;
+  const hint = "use a broker's client port, which is 9092 by default";
+  return new MoldauError('BROKER_NOT_AVAILABLE', address, { detail: 'it is an HTTP server', hint });
 }
 
 function isClosedByServer({ step, timeoutMs }: SetupFailure): boolean {

@@ -39,9 +39,11 @@ const inconclusiveErrors: ReadonlySet<number> = new Set<ErrorCode>([
 
 /**
  * Whether the response ends its attempt. NOT_LEADER_OR_FOLLOWER does so even after an append, because the new leader
- * rejects the retry only when no replica can commit that append.
+ * rejects the retry only when no replica can commit that append. Kafka's leaders do not confirm their leadership
+ * before they reject a batch, so there such an error leaves the outcome unknown.
  */
-export function isRejection(error: number): boolean {
+export function isRejection(error: number, isKafka = false): boolean {
+  if (isKafka && (isStaleMetadataError(error) || error === Errors.UNKNOWN_SERVER_ERROR)) return false;
   return !inconclusiveErrors.has(error);
 }
 

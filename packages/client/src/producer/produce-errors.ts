@@ -46,8 +46,7 @@ export function writeDenied(topic: string, view: ClusterView): MoldauError {
   return new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic, needed);
 }
 
-export function throttled({ topic, partition }: PartitionQueue): MoldauError {
-  const hint = 'send less, or raise the quota: see moldau quotas list';
+export function throttled({ topic, partition }: PartitionQueue, hint: string): MoldauError {
   return new MoldauError('THROTTLING_QUOTA_EXCEEDED', `producing to ${topic}-${partition}`, { hint });
 }
 

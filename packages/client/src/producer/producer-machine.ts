@@ -18,6 +18,7 @@ import { BrokerConnections } from '../cluster/broker-connections.ts';
 import { clientName } from '../cluster/client-name.ts';
 import { EMPTY_VIEW, unusableTopic } from '../cluster/cluster-view.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
+import { type OutageHints, outageHints } from '../outage-hints.ts';
 import type { AnyProducerRecord } from '../record.ts';
 import { batchActionFor, isRejection } from './batch-action.ts';
 import { BatchPool } from './batch-pool.ts';
@@ -44,13 +45,14 @@ import type {
 import { RecordAccumulator } from './record-accumulator.ts';
 import { RecordSettler } from './record-settler.ts';
 import type { FencedParts } from './sequence-fence.ts';
-import { DIAGNOSIS_HINT, StallDetector } from './stall-detector.ts';
+import { StallDetector } from './stall-detector.ts';
 import type { Withdrawable } from './waiting-records.ts';
 
 export interface ProducerMachineOptions {
   readonly configuration: ClientConfiguration;
   readonly partitioner: 'default' | 'round-robin' | Partitioner;
   readonly random: Random;
+  readonly isKafka?: boolean | undefined;
 }
 
 const ACKS = { all: -1, '1': 1, '0': 0 } as const;
@@ -71,7 +73,9 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   readonly #links: BrokerConnections<ProduceLink>;
   readonly #search: LeaderSearch;
   readonly #pool: BatchPool;
-  readonly #stalls = new StallDetector();
+  readonly #stalls: StallDetector;
+  readonly #isKafka: boolean;
+  readonly #hints: OutageHints;
   #view = EMPTY_VIEW;
   /** Undefined while the producer waits for a producer id. */
   #identity: ProducerIdentity | undefined;
@@ -88,7 +92,10 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
   #deadline: Instant | undefined;
   #now = 0 as Instant;
 
-  constructor({ configuration, partitioner, random }: ProducerMachineOptions) {
+  constructor({ configuration, partitioner, random, isKafka = false }: ProducerMachineOptions) {
+    this.#isKafka = isKafka;
+    this.#hints = outageHints({ isKafka });
+    this.#stalls = new StallDetector(this.#hints.diagnosis);
     this.#configuration = configuration;
     const idempotent = configuration['enable.idempotence'];
     if (!idempotent) this.#identity = { producerId: NO_PRODUCER };
@@ -279,7 +286,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     const link = this.#links.to(partition.leader, address, this.#now);
     if (link === undefined) return true;
     if (link.throttledUntil > this.#now) {
-      partition.oldest!.lastError ??= throttled(partition);
+      partition.oldest!.lastError ??= throttled(partition, this.#hints.throttled);
       this.#wakeAt(link.throttledUntil);
       return false;
     }
@@ -325,7 +332,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     this.#links.markHealthy(link);
     for (const [index, sent] of request.batches.entries()) {
       const ack = partitions[index] ?? MISSING_ACK;
-      if (isRejection(ack.error)) sent.batch.noteRejection(sent.attempt);
+      if (isRejection(ack.error, this.#isKafka)) sent.batch.noteRejection(sent.attempt);
       if (isCurrentAttempt(sent)) this.#completeBatch(sent, ack);
     }
   }
@@ -418,7 +425,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
       const { lastError } = batch;
       const reason = lastError === undefined ? 'no response' : `last error ${lastError.error}`;
       const what = `${partition.topic}-${partition.partition}: not acknowledged within ${timeoutMs} ms, ${reason}`;
-      const hint = lastError?.hint ?? DIAGNOSIS_HINT;
+      const hint = lastError?.hint ?? this.#hints.diagnosis;
       const error = new MoldauError('REQUEST_TIMED_OUT', what, { hint, cause: lastError });
       this.#settler.fail(partition, batch, error, this.#now);
     }

@@ -1,8 +1,6 @@
 import { type ErrorName, type Instant, instantAfter, MoldauError, partitionName } from '@moldau/core';
 import type { PartitionQueue } from './partition-queue.ts';
 
-/** The hint for errors that have none of their own. */
-export const DIAGNOSIS_HINT = "run moldau doctor, or check the brokers' logs";
 /** A partition counts as stalled after this long without an acknowledgement. A leader election should take less. */
 const STALL_MS = 3000;
 /** A storage error that lasts this long needs an operator, so it is reported sooner. */
@@ -13,6 +11,13 @@ export class StallDetector {
   readonly #lastAcknowledgedAt = new Map<PartitionQueue, Instant>();
   /** The last cause reported for each partition since its last acknowledgement. */
   readonly #reported = new Map<PartitionQueue, ErrorName>();
+
+  readonly #hint: string;
+
+  /** `hint` is for errors that have none of their own. */
+  constructor(hint: string) {
+    this.#hint = hint;
+  }
 
   acknowledged(partition: PartitionQueue, now: Instant): void {
     this.#lastAcknowledgedAt.set(partition, now);
@@ -32,6 +37,6 @@ export class StallDetector {
     this.#reported.set(partition, cause);
     if (lastError?.hint !== undefined) return lastError;
     const what = partitionName(partition);
-    return new MoldauError(cause, what, { hint: DIAGNOSIS_HINT, cause: lastError });
+    return new MoldauError(cause, what, { hint: this.#hint, cause: lastError });
   }
 }

@@ -125,5 +125,7 @@ async function checkReachable(
 function stalled(unread: readonly TopicPartition[]): RedriveStoppedError {
   const names = unread.map(partitionName).join(', ') || 'the topic';
   const seconds = (EMPTY_POLLS_MAX * POLL_MS) / 1000;
-  return new RedriveStoppedError(`no record arrived from ${names} for ${seconds} s; run moldau doctor`);
+  return new RedriveStoppedError(
+    `no record arrived from ${names} for ${seconds} s; check that its partitions have leaders`,
+  );
 }

@@ -3,6 +3,7 @@ import type { Admin } from '../admin.ts';
 import { commitDetails } from '../consumer/group/commit-details.ts';
 import type { Consumer } from '../consumer.ts';
 import { type OffsetRanges, unionOf } from './offset-ranges.ts';
+import type { RedriveClient } from './redrive-client.ts';
 import {
   encodeProgress,
   type LetterTopic,
@@ -26,14 +27,16 @@ const PROGRESS_KEPT_MS = 100 * YEAR_MS;
  */
 export class ProgressStore {
   readonly #admin: Admin;
+  readonly #isKafka: boolean;
   readonly #source: LetterTopic;
   readonly #progress: Progress = new Map();
   readonly #committed = new Set<number>();
   /** The length of metadata that the coordinator has accepted. */
   #reserved = 0;
 
-  constructor(admin: Admin, source: LetterTopic) {
+  constructor({ admin, ports }: RedriveClient, source: LetterTopic) {
     this.#admin = admin;
+    this.#isKafka = ports.isKafka === true;
     this.#source = source;
   }
 
@@ -89,16 +92,16 @@ export class ProgressStore {
   }
 
   /**
-   * A coordinator of version 0.1.0 drops the metadata and the retention of a member's commit, so this stores them from
-   * outside the group. While another redrive is in the group, that is left to it.
+   * A coordinator of version 0.1.0 drops the metadata and the retention of a member's commit, and Kafka's drops the
+   * retention, so this stores them from outside the group. While another redrive is in the group, that is left to it.
    */
   async completeOldCommits(): Promise<void> {
     if (this.#committed.size === 0) return;
     const { topic, topicId } = this.#source;
     const group = redriveGroup(topic);
     const stored = await this.#admin.groupOffsets(group);
-    if (!stored.some((each) => each.topic === topic && this.#committed.has(each.partition) && each.metadata === ''))
-      return;
+    const own = stored.filter((each) => each.topic === topic && this.#committed.has(each.partition));
+    if (!own.some(({ metadata }) => metadata === '' || this.#isKafka)) return;
     if ((await this.#admin.describeGroups([group]))[0]!.members.length > 0) return;
     await this.refresh();
     const offsets = Array.from(this.#progress, ([partition, handled]) => {

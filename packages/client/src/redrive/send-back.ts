@@ -56,7 +56,7 @@ class Redrive {
     this.#client = client;
     this.#job = job;
     this.#options = options;
-    this.#progress = new ProgressStore(client.admin, job.range);
+    this.#progress = new ProgressStore(client, job.range);
     this.#producers = [{}, { compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX } as const].map((own) =>
       client
         .producer(own)

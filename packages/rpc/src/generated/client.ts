@@ -1518,16 +1518,32 @@ export const DeleteGroupsResponse = message<DeleteGroupsResponse>('DeleteGroupsR
   [1, 'groups', DeletedGroup, 'repeated'],
 ]);
 
+/** The settings of a member that joins with the classic group protocol. */
+export interface ClassicMember {
+  sessionTimeoutMs: number;
+  heartbeatIntervalMs: number;
+  /** do not try the consumer protocol first */
+  isRequired: boolean;
+}
+export const ClassicMember = message<ClassicMember>('ClassicMember', [
+  [1, 'sessionTimeoutMs', 'int32'],
+  [2, 'heartbeatIntervalMs', 'int32'],
+  [3, 'isRequired', 'bool'],
+]);
+
 export interface MemberSubscription {
   topics: string[];
   /** in RE2's syntax; empty: none */
   pattern: string;
   rebalanceTimeoutMs: number;
+  /** set only for the SDK's transport to Apache Kafka; a broker ignores it */
+  classic?: ClassicMember | undefined;
 }
 export const MemberSubscription = message<MemberSubscription>('MemberSubscription', [
   [1, 'topics', 'string', 'repeated'],
   [2, 'pattern', 'string'],
   [3, 'rebalanceTimeoutMs', 'int32'],
+  [4, 'classic', ClassicMember],
 ]);
 
 export interface MemberPartitions {

@@ -11,6 +11,7 @@ import {
 import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
+import { outageHints } from '../../outage-hints.ts';
 import type { GroupPartition } from './held-partition.ts';
 
 type MemberRequest = messages.client.MemberRequest;
@@ -145,7 +146,7 @@ export class GroupMember {
       });
       this.#timer?.cancel();
       this.#timer = runAfter(this.#parts.ports, LEAVE_TIMEOUT_MS, () => this.#left?.());
-      this.#send({ memberEpoch: this.#instanceId === '' ? LEAVING : LEAVING_STATIC, heartbeat: ++this.#heartbeats });
+      this.#sendLeave();
       await confirmed;
     }
     if (!this.#isActive) this.#disconnect();
@@ -153,13 +154,18 @@ export class GroupMember {
 
   /**
    * Closes the stream without a final heartbeat. The coordinator removes the member after
-   * `group.consumer.stream.grace.ms`.
+   * `group.consumer.stream.grace.ms`. Kafka would wait for the session timeout, so there the member leaves.
    */
   abandon(): void {
+    if (this.#parts.ports.isKafka && this.#isActive && this.id !== '') this.#sendLeave();
     this.#isActive = false;
     this.#endCommit(this.#notMember());
     this.#left?.();
     this.#disconnect();
+  }
+
+  #sendLeave(): void {
+    this.#send({ memberEpoch: this.#instanceId === '' ? LEAVING : LEAVING_STATIC, heartbeat: ++this.#heartbeats });
   }
 
   get #instanceId(): string {
@@ -174,7 +180,7 @@ export class GroupMember {
   }
 
   #commitTimedOut(): MoldauError {
-    const hint = 'check that a majority of the controllers is running';
+    const hint = outageHints(this.#parts.ports).commitTimeout;
     return new MoldauError('REQUEST_TIMED_OUT', `the offset commit of group ${this.#coordinator.name}`, { hint });
   }
 
@@ -229,6 +235,8 @@ export class GroupMember {
     if (!this.#isActive) return;
     this.#coordinator.forget();
     if (end.kind !== 'unimplemented') return this.#connectLater();
+    if (end.hint !== undefined)
+      return this.#fail(new MoldauError('UNSUPPORTED_VERSION', end.message, { hint: end.hint, isLocal: true }));
     const hint = 'upgrade the brokers to the version of this SDK';
     const what = `the broker at ${address} does not support ${this.#options.isShare ? 'queues' : 'consumer groups'}`;
     this.#fail(new MoldauError('UNSUPPORTED_VERSION', what, { hint }));
@@ -271,6 +279,7 @@ export class GroupMember {
           topics: [...subscription!.topics],
           pattern: subscription!.pattern,
           rebalanceTimeoutMs,
+          classic: this.#parts.ports.isKafka ? classicMember(this.#parts.configuration) : undefined,
         }),
       }),
     });
@@ -358,6 +367,14 @@ export class GroupMember {
     this.#timer?.cancel();
     this.#timer = runAfter(this.#parts.ports, ms, work);
   }
+}
+
+function classicMember(configuration: ClientParts['configuration']): messages.client.ClassicMember {
+  return {
+    sessionTimeoutMs: configuration['session.timeout.ms'],
+    heartbeatIntervalMs: configuration['heartbeat.interval.ms'],
+    isRequired: configuration['group.protocol'] === 'classic',
+  };
 }
 
 function topicKey({ topicId }: GroupPartition): string {

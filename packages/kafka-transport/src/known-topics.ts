@@ -1,0 +1,172 @@
+import { hash } from 'node:crypto';
+import { Errors, errorInfo, joinAddress, type Uuid, uuidFromBytes, ZERO_UUID } from '@moldau/core';
+import { KafkaClientError, type KafkaConnection } from '@moldau/kafka-client';
+import type { ResponseOf } from '@moldau/kafka-protocol';
+import type { ConnectionPool } from './connection-pool.ts';
+
+export type Metadata = ResponseOf<'metadata'>;
+export type TopicMetadata = Metadata['topics'][number];
+
+/** One topic of a name, or the absence of any. */
+interface Incarnation {
+  /** ZERO_UUID if the topic does not exist. */
+  readonly id: Uuid;
+  metadata: TopicMetadata;
+  /** The brokers that have reported it. A broker's metadata only advances, so what they report later is newer. */
+  readonly witnesses: Set<string>;
+}
+
+interface KnownTopic {
+  current: Incarnation;
+  /** The id of the last topic of this name, which may be deleted. */
+  lastId: Uuid;
+  readonly formerIds: Set<Uuid>;
+}
+
+const TOPIC_IDS_FROM = 10;
+
+/**
+ * Orders the metadata of several brokers, which Kafka's responses leave unordered. A producer discards its sequence
+ * numbers when a topic's id changes, so the former id that a lagging broker reports could cause duplicates (KT6).
+ */
+export class KnownTopics {
+  readonly #pool: ConnectionPool;
+  readonly #topics = new Map<string, KnownTopic>();
+  readonly #names = new Map<Uuid, string>();
+
+  constructor(pool: ConnectionPool) {
+    this.#pool = pool;
+  }
+
+  /** Undefined if the topic does not exist, or was never described. */
+  idOf(name: string): Uuid | undefined {
+    const id = this.#topics.get(name)?.current.id;
+    return id === ZERO_UUID ? undefined : id;
+  }
+
+  /** Undefined if the topic was deleted, or never described. */
+  nameOf(id: Uuid): string | undefined {
+    return this.#names.get(id);
+  }
+
+  isDeleted(name: string, id: Uuid): boolean {
+    const known = this.#topics.get(name);
+    return known !== undefined && known.current.id !== id && (known.lastId === id || known.formerIds.has(id));
+  }
+
+  leaderEpochOf(name: string, partition: number): number {
+    return this.#topics.get(name)?.current.metadata.partitions[partition]?.leaderEpoch ?? -1;
+  }
+
+  /** Returns the broker's metadata, with the newest known state of each of these topics. */
+  async describe(connection: KafkaConnection, names: readonly string[]): Promise<Metadata> {
+    const response = await readMetadata(connection, names);
+    const disputed = response.topics.filter((topic) => isConclusive(topic) && !this.#note(topic, connection.address));
+    if (disputed.length > 0) await this.#confirm(disputed, connection.address, addressesOf(response));
+    const topics = response.topics.map((topic) => {
+      const isFinal = topic.errorCode !== Errors.NONE && !errorInfo(topic.errorCode).retriable;
+      return isFinal ? topic : (this.#topics.get(topic.name!)?.current.metadata ?? topic);
+    });
+    return { ...response, topics };
+  }
+
+  /** Returns false if the broker reports another topic of this name than the known one, or none. */
+  #note(topic: TopicMetadata, address: string): boolean {
+    const id = idIn(topic);
+    const current = this.#topics.get(topic.name!)?.current;
+    if (current === undefined) {
+      if (id === ZERO_UUID) return true;
+      const first = { id, metadata: topic, witnesses: new Set([address]) };
+      this.#topics.set(topic.name!, { current: first, lastId: id, formerIds: new Set() });
+      this.#names.set(id, topic.name!);
+      return true;
+    }
+    if (current.id !== id) return false;
+    current.metadata = merged(current.metadata, topic);
+    current.witnesses.add(address);
+    return true;
+  }
+
+  /**
+   * Believes a change if every reachable broker reports it. Only lagging brokers may be reachable, so one of them must be
+   * a witness of the known state, or else all listed brokers must respond and the id must not be a former one.
+   */
+  async #confirm(disputed: readonly TopicMetadata[], reporter: string, listed: readonly string[]): Promise<void> {
+    const before = disputed.map(({ name }) => {
+      const known = this.#topics.get(name!)!;
+      return { name: name!, known, current: known.current, witnesses: new Set(known.current.witnesses) };
+    });
+    const names = before.map(({ name }) => name);
+    const responses = await this.#pool.queryAll([reporter, ...listed], (each) => readMetadata(each, names));
+    const haveAllResponded = [...responses.values()].flatMap(addressesOf).every((address) => responses.has(address));
+    for (const [index, { name, known, current, witnesses }] of before.entries()) {
+      const reports = Array.from(responses.values(), ({ topics }) => topics[index]!);
+      const id = reports[0] === undefined ? current.id : idIn(reports[0]);
+      const isUnanimous = reports.every((report) => isConclusive(report) && idIn(report) === id);
+      const hasWitness = responses.keys().some((address) => witnesses.has(address));
+      const isNewer = hasWitness || (haveAllResponded && !known.formerIds.has(id));
+      if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
+      this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses: new Set(responses.keys()) });
+    }
+  }
+
+  #replace(name: string, known: KnownTopic, next: Incarnation): void {
+    this.#names.delete(known.current.id);
+    known.current = next;
+    if (next.id === ZERO_UUID) return;
+    this.#names.set(next.id, name);
+    known.formerIds.add(known.lastId).delete(next.id);
+    known.lastId = next.id;
+  }
+}
+
+/**
+ * Describes these topics in this order, or all topics for null. A broker without topic ids gets ids that are derived
+ * from the names, and no leader epochs, because those would restart unnoticed when a topic is created again.
+ */
+export async function readMetadata(connection: KafkaConnection, names: readonly string[] | null): Promise<Metadata> {
+  const distinct = names && [...new Set(names)];
+  const response = await connection.request('metadata', { topics: distinct?.map((name) => ({ name })) ?? null });
+  if (response.errorCode !== Errors.NONE || response.brokers.length === 0)
+    throw new KafkaClientError('disconnected', `${connection.address} knows no live broker of its cluster`);
+  const hasIds = hasTopicIds(connection);
+  const described = new Map(response.topics.map((topic) => [topic.name, normalized(topic, hasIds)]));
+  const topics = distinct?.map((name) => described.get(name) ?? omitted(connection, `topic ${name}`));
+  return { ...response, topics: topics ?? [...described.values()] };
+}
+
+export function hasTopicIds(connection: KafkaConnection): boolean {
+  return connection.versionOf('metadata')! >= TOPIC_IDS_FROM;
+}
+
+export function addressesOf({ brokers }: Metadata): string[] {
+  return brokers.map(({ host, port }) => joinAddress(host, port));
+}
+
+/** Fails a request whose response lacks a result, so that its outcome counts as unknown (KT2). */
+export function omitted({ address }: KafkaConnection, what: string): never {
+  throw new KafkaClientError('malformed', `${address} sent a response without a result for ${what}`);
+}
+
+function normalized(topic: TopicMetadata, hasIds: boolean): TopicMetadata {
+  const partitions = topic.partitions.toSorted((a, b) => a.partitionIndex - b.partitionIndex);
+  if (topic.errorCode !== Errors.NONE || (hasIds && topic.topicId !== ZERO_UUID)) return { ...topic, partitions };
+  const topicId = uuidFromBytes(hash('sha256', topic.name ?? '', 'buffer').subarray(0, 16));
+  return { ...topic, topicId, partitions: partitions.map((partition) => ({ ...partition, leaderEpoch: -1 })) };
+}
+
+function isConclusive({ errorCode }: TopicMetadata): boolean {
+  return errorCode === Errors.NONE || errorCode === Errors.UNKNOWN_TOPIC_OR_PARTITION;
+}
+
+function idIn({ errorCode, topicId }: TopicMetadata): Uuid {
+  return errorCode === Errors.NONE ? topicId : ZERO_UUID;
+}
+
+/** Combines two descriptions of one topic. Leader epochs and the number of partitions only rise. */
+function merged(known: TopicMetadata, reported: TopicMetadata): TopicMetadata {
+  const partitions = [...reported.partitions];
+  for (const [index, partition] of known.partitions.entries())
+    if (partition.leaderEpoch > (partitions[index]?.leaderEpoch ?? -1)) partitions[index] = partition;
+  return { ...reported, partitions };
+}
