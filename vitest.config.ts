@@ -26,6 +26,9 @@ const apacheKafka = {
   fileParallelism: false, // one broker and one cluster fill two cores
 };
 
+/** Runs the SDK against real Apache Kafka brokers, so `npm run sdk-on-kafka` selects it by name. */
+const sdkOnKafka = { name: 'sdk-on-kafka', include: ['test/sdk-on-kafka/*.test.ts'], fileParallelism: false };
+
 /** Drives the console in Chromium, so `npm run console` selects it by name. */
 const browser = {
   name: 'console',
@@ -40,7 +43,9 @@ const slowFiles = ['packages/*/{src,web}/**/*.slow.test.ts', 'scripts/*.slow.tes
 
 const unitFiles = ['packages/*/{src,web}/**/*.test.ts', 'scripts/*.test.ts'];
 const integrationFiles = ['test/**/*.test.ts'];
-const separateSuites = [...containers.include, ...browser.include, ...apacheKafka.include, 'test/package/**'];
+const separateSuites = [containers, browser, apacheKafka, sdkOnKafka]
+  .flatMap(({ include }) => include)
+  .concat('test/package/**');
 
 /** Returns the files of `npm test` whose text matches. */
 function filesWith(pattern: RegExp): string[] {
@@ -81,7 +86,7 @@ export default defineConfig({
       slow,
       ...(process.env.MOLDAU_PACKAGE ? [installed] : []),
       ...(process.env.MOLDAU_CONSOLE ? [browser] : []),
-      ...(process.env.MOLDAU_APACHE_KAFKA ? [apacheKafka] : []),
+      ...(process.env.MOLDAU_APACHE_KAFKA ? [apacheKafka, sdkOnKafka] : []),
       ...(process.env.MOLDAU_CONTAINERS ? [containers] : []),
     ].map((project) => ({ test: { ...limits, ...project } })),
   },

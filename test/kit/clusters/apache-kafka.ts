@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openKafkaClient } from '../../../packages/cli/src/client/open-kafka-client.ts';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
+import { replication } from '../../../packages/testing/src/node-configurations.ts';
 import { type Authority, makeAuthority } from '../certificates.ts';
 import { kafkaJars } from '../clients/java.ts';
 import { mavenJars } from '../installation.ts';
@@ -47,10 +48,7 @@ const JVM_OPTIONS = [
 const START_TIMEOUT_MS = 240_000;
 
 const TEST_SETTINGS = {
-  'offsets.topic.replication.factor': 1,
   'offsets.topic.num.partitions': 3,
-  'transaction.state.log.replication.factor': 1,
-  'transaction.state.log.min.isr': 1,
   'transaction.state.log.num.partitions': 3,
   'group.initial.rebalance.delay.ms': 0,
 };
@@ -70,32 +68,53 @@ const newClusterId = () => randomBytes(16).toString('base64url').replace(/^-/, '
 
 /** Installs and starts one node of the released Apache Kafka on loopback. Resolves when it accepts requests. */
 export async function startKafka(options: KafkaOptions = {}): Promise<ApacheKafka> {
+  return (await startKafkaNodes(1, options)).nodes[0]!;
+}
+
+/** The nodes of one cluster of Apache Kafka. Node ids start at 1. */
+export interface KafkaNodes extends AsyncDisposable {
+  readonly nodes: readonly ApacheKafka[];
+  /** The plaintext listeners, separated by commas. */
+  readonly bootstrap: string;
+  /** Kills all nodes and deletes their data. */
+  stop(): Promise<void>;
+}
+
+/**
+ * Installs and starts a cluster for a test, and resolves when every node lists all of them. With three nodes, each
+ * topic has three replicas and tolerates the loss of one. A secured cluster has one node.
+ */
+export async function startKafkaNodes(count: number, options: KafkaOptions = {}): Promise<KafkaNodes> {
   const { version = '4.4.0', secured = false, jvmOptions = SHORT_RUN } = options;
   const jars = await (version === '4.4.0'
     ? kafkaJars()
     : mavenJars('kafka-3.9.1', join(import.meta.dirname, 'pom.xml')));
   const names = listenerNames.slice(0, secured ? undefined : 2);
-  const kafka = new ApacheKafka(1, {
+  const all = await freePorts(count * names.length);
+  const plan: Plan = {
     classPath: join(jars, '*'),
     clusterId: newClusterId(),
-    ports: [await freePorts(names.length)],
+    ports: Array.from({ length: count }, () => all.splice(0, names.length)),
     jvmOptions: [...jvmOptions, '-Xmx768M'],
-  });
+  };
+  const nodes = plan.ports.map((_, index) => new ApacheKafka(index + 1, plan));
   const protocols = names.map((name) => `${name}:${name.replace('CONTROLLER', 'PLAINTEXT')}`).join();
   const settings = {
     'listener.security.protocol.map': protocols,
     ...TEST_SETTINGS,
-    ...(secured && securitySettings(kafka.authority)),
+    ...replication(count),
+    ...(secured && securitySettings(nodes[0]!.authority)),
     ...options.settings,
   };
   const credential = `[name=${KAFKA_USER.username},password=${KAFKA_USER.password}]`;
   const users = secured ? ['256', '512'].flatMap((bits) => ['--add-scram', `SCRAM-SHA-${bits}=${credential}`]) : [];
+  const stop = async () => void (await Promise.all(nodes.map((node) => node.stop())));
   try {
-    await kafka.format(settings, users);
-    await kafka.start();
-    return kafka;
+    await Promise.all(nodes.map((node) => node.format(settings, users)));
+    await Promise.all(nodes.map((node) => node.start(count)));
+    return { nodes, bootstrap: nodes.map(({ bootstrap }) => bootstrap).join(), stop, [Symbol.asyncDispose]: stop };
   } catch (error) {
-    await kafka.stop();
+    await stop();
     throw error;
   }
 }
@@ -213,11 +232,11 @@ export class ApacheKafka implements AsyncDisposable {
     return this.#process;
   }
 
-  /** Starts the broker, also after `kill`, and waits until it lists itself. */
-  async start(): Promise<void> {
+  /** Starts the broker, also after `kill`, and waits until it responds and lists at least this many brokers. */
+  async start(brokers = 1): Promise<void> {
     const child = this.launch();
     const client = openKafkaClient({ bootstrapServers: [this.bootstrap] });
-    const isUp = async () => child.exitCode !== null || (await client.metadata([]));
+    const isUp = async () => child.exitCode !== null || (await client.metadata([])).brokers.size >= brokers;
     await until('Apache Kafka has started', isUp, START_TIMEOUT_MS).finally(() => client.close());
     if (child.exitCode !== null)
       throw new Error(`Apache Kafka exited: ${readFileSync(this.#output, 'utf8').slice(-2000)}`);
