@@ -163,7 +163,7 @@ function table(settings: readonly (readonly [string, Setting])[], ...more: reado
     ['Description', (_, setting) => setting.meaning],
   ];
   const rows = settings
-    .filter(([name]) => reasonWithoutEffect(name) === undefined)
+    .filter(([name, { kafkaOnly }]) => kafkaOnly || reasonWithoutEffect(name) === undefined)
     .map(([name, setting]) => columns.map(([, cell]) => cell(name, setting)));
   return markdown([columns.map(([title]) => title), ...rows]);
 }
@@ -210,7 +210,7 @@ function roleOptions(role: 'Producer' | 'Consumer', foreign: RegExp): string[] {
 }
 
 function withoutEffect(name: string): string {
-  const reason = reasonWithoutEffect(name);
+  const reason = (clientSettings as Settings)[name]?.kafkaOnly ? undefined : reasonWithoutEffect(name);
   return reason === undefined ? '' : ` **No effect**: ${reason}.`;
 }
 

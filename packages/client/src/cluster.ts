@@ -152,7 +152,6 @@ export class Cluster {
     const given = {
       ...inherited,
       ...own,
-      groupProtocol: own.groupProtocol ?? inherited.groupProtocol,
       ...(groupId !== undefined && { groupId }),
       ...(isolation !== undefined && { isolationLevel: isolation }),
     };

@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import {
   blameCommandLine,
   type ClientOptions,
+  clientSettings,
   optionName,
+  reasonWithoutEffect,
   resolveClientConfiguration,
+  type Settings,
   type SettingValue,
 } from '@moldau/core';
 import { readCluster } from '../cluster/cluster-file.ts';
@@ -31,6 +34,12 @@ const read = new WeakMap<SettingsSource, ClientOptions>();
 /** Returns the settings of the file and of `--set` as SDK options. Settings without effect are reported on stderr. */
 export function givenClientSettings(args: SettingsSource & { readonly set: readonly string[] }): ClientOptions {
   return settingsOf(args, args.set);
+}
+
+/** Reports on stderr the given settings that have no effect, because the cluster has turned out to be Moldau. */
+export function noteKafkaOnlySettings(given: object): void {
+  for (const [name, { kafkaOnly }] of Object.entries(clientSettings as Settings))
+    if (kafkaOnly && optionName(name) in given) printNotice(`${name}: ${reasonWithoutEffect(name)}`);
 }
 
 /** Returns only the settings that concern the connection. */

@@ -46,7 +46,7 @@ export function readSettings(
   if (truncated !== undefined) return { values, notes, errors: [truncated] };
   for (const [name, { text, origin, lostBackslash }] of given) {
     const setting = definitionOf(settings, name);
-    const reason = reasonWithoutEffect(name);
+    const reason = setting?.kafkaOnly ? undefined : reasonWithoutEffect(name);
     const problems = isIdle(name) ? notes : errors;
     if (reason !== undefined) notes.push(`${origin}: ${reason}`);
     if (setting === undefined) {

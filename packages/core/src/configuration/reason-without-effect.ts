@@ -130,11 +130,8 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'remote.list.offsets.request.timeout.ms',
   ],
   'a new replica always skips the records that are in the object store': ['follower.fetch.last.tiered.offset.enable'],
-  'the broker sets it for all members of a group, through group.consumer.*': [
-    'session.timeout.ms',
-    'heartbeat.interval.ms',
-  ],
-  'the SDK always uses the consumer protocol (KIP-848)': ['group.protocol'],
+  'it applies only to a consumer of Apache Kafka; on Moldau the SDK uses the consumer protocol (KIP-848), and the brokers set group.consumer.*':
+    ['group.protocol', 'session.timeout.ms', 'heartbeat.interval.ms'],
   'a coordinator appends records immediately': [
     'group.coordinator.append.linger.ms',
     'group.coordinator.cached.buffer.max.bytes',

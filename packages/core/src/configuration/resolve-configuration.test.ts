@@ -94,6 +94,7 @@ describe('sources', () => {
       KAFKA_SERVICE_HOST: '10.0.0.7',
       MOLDAU_1_PORT: 'tcp://10.0.0.8:9092',
       MOLDAU_BOOTSTRAP: '127.0.0.1:9092',
+      MOLDAU_PROTOCOL: 'auto',
       ALLOW_PLAINTEXT_LISTENER: 'yes',
     };
     const { given, notes, errors } = resolveConfiguration({ environment });

@@ -37,6 +37,8 @@ export interface Setting {
   readonly sensitive?: true;
   /** Kafka has no such setting. */
   readonly moldauOnly?: true;
+  /** A client setting that has an effect only over Kafka's protocol, so its reason without effect applies only to Moldau. */
+  readonly kafkaOnly?: true;
   /** The description that the reference, the console and DescribeConfigs show. */
   readonly meaning: string;
 }

@@ -30,9 +30,9 @@ export interface ClientOptions {
   readonly socketConnectionSetupTimeoutMs?: Value<'socket.connection.setup.timeout.ms'> | undefined;
   /** Upper limit of socket.connection.setup.timeout.ms, which also applies to the first attempt. A TLS handshake is always limited to 10 s. Default: `30000`. */
   readonly socketConnectionSetupTimeoutMaxMs?: Value<'socket.connection.setup.timeout.max.ms'> | undefined;
-  /** Time after which the client closes an idle connection. Default: `540000`. */
+  /** Time after which a client of Apache Kafka closes an idle connection. It is capped at one minute, and has no effect over gRPC. Default: `540000`. */
   readonly connectionsMaxIdleMs?: Value<'connections.max.idle.ms'> | undefined;
-  /** Time after which the client refreshes its cluster metadata. Default: `300000`. */
+  /** Time after which the client refreshes its cluster metadata. On Apache Kafka the default is 30000. Default: `300000`. */
   readonly metadataMaxAgeMs?: Value<'metadata.max.age.ms'> | undefined;
   /** Protocol of the listener that the client connects to. SSL enables TLS, and SASL enables authentication. Default: `PLAINTEXT`. */
   readonly securityProtocol?: Value<'security.protocol'> | undefined;
@@ -106,7 +106,7 @@ export interface ClientOptions {
   readonly groupId?: Value<'group.id'> | undefined;
   /** Makes the consumer a static member with this id, so that restarting it causes no rebalance. Default: unset. */
   readonly groupInstanceId?: Value<'group.instance.id'> | undefined;
-  /** Rebalance protocol: members assign the partitions (classic), or the coordinator does (consumer). **No effect**: the SDK always uses the consumer protocol (KIP-848). Default: `classic`. */
+  /** Rebalance protocol on Apache Kafka: members assign the partitions (classic), or the coordinator does (consumer, KIP-848). With consumer, the SDK falls back to classic where the cluster or the group requires it. Over gRPC it always uses consumer. Default: `consumer`. */
   readonly groupProtocol?: Value<'group.protocol'> | undefined;
   /** Where a consumer starts if it has no valid offset. With none it fails instead. Default: `latest`. */
   readonly autoOffsetReset?: Value<'auto.offset.reset'> | undefined;
@@ -124,9 +124,9 @@ export interface ClientOptions {
   readonly maxPollRecords?: Value<'max.poll.records'> | undefined;
   /** Maximum time between polls. A consumer that exceeds it leaves the group. Under `run()` it limits the time in which no handler returns. Default: `300000`. */
   readonly maxPollIntervalMs?: Value<'max.poll.interval.ms'> | undefined;
-  /** Time without a heartbeat after which a member is removed from its group. **No effect**: the broker sets it for all members of a group, through group.consumer.*. Default: `45000`. */
+  /** Time without a heartbeat after which a member is removed from a classic group on Apache Kafka. For other groups the broker sets it, through group.consumer.session.timeout.ms. Default: `45000`. */
   readonly sessionTimeoutMs?: Value<'session.timeout.ms'> | undefined;
-  /** Interval between heartbeats to the group coordinator. **No effect**: the broker sets it for all members of a group, through group.consumer.*. Default: `3000`. */
+  /** Interval between heartbeats in a classic group on Apache Kafka, at most half of session.timeout.ms. For other groups the broker sets it, through group.consumer.heartbeat.interval.ms. Default: `3000`. */
   readonly heartbeatIntervalMs?: Value<'heartbeat.interval.ms'> | undefined;
   /** Whether the consumer automatically commits the offsets of the records that it has delivered. Default: `true`. */
   readonly enableAutoCommit?: Value<'enable.auto.commit'> | undefined;
