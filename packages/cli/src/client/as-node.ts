@@ -3,7 +3,8 @@ import type { Logger, Transport } from '@moldau/core';
 import type { PeerAccess } from '@moldau/server/io';
 import { CommandFailure } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
-import { type ConnectArguments, connectCluster, connectOptions } from './connect-options.ts';
+import { type ConnectArguments, connectMoldau, connectOptions } from './connect-options.ts';
+import type { MoldauFeature } from './moldau-only.ts';
 
 export const asNodeOption = {
   'as-node': {
@@ -31,8 +32,8 @@ const warnings: Logger = {
   child: () => warnings,
 };
 
-export function checkAsNodeAlone({ bootstrap, dir, user, config, commandConfig }: ConnectArguments): void {
-  if ((bootstrap ?? dir ?? user ?? config ?? commandConfig) === undefined) return;
+export function checkAsNodeAlone({ bootstrap, protocol, dir, user, config, commandConfig }: ConnectArguments): void {
+  if ((bootstrap ?? protocol ?? dir ?? user ?? config ?? commandConfig) === undefined) return;
   const message = "--as-node takes the address and credentials from the node's file; omit the other connection options";
   throw new CommandFailure('usage', message);
 }
@@ -56,8 +57,8 @@ export async function openAsNode(file: string): Promise<PeerAccess> {
  * Connects as a client, or with `--as-node` as a node. A peer port serves only the `Operations` service of the SDK, so
  * the caller must use no other admin methods.
  */
-export async function connectOperator(args: OperatorArguments): Promise<Cluster> {
-  if (args.asNode === undefined) return connectCluster(args);
+export async function connectOperator(feature: MoldauFeature, args: OperatorArguments): Promise<Cluster> {
+  if (args.asNode === undefined) return connectMoldau(feature, args);
   checkAsNodeAlone(args);
   const [{ Cluster }, access] = await Promise.all([import('@moldau/client'), openAsNode(args.asNode)]);
   const transport = await checkedTransport(access).catch((error) => {

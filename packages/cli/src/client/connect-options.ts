@@ -1,11 +1,15 @@
 import type { Cluster } from '@moldau/client';
 import { type ClientOptions, jaasFileIn, type MoldauError, splitAddress } from '@moldau/core';
 import { hostResolver } from '@moldau/core/host-resolver';
+import { keywordOf } from '@moldau/core/text';
+import { CommandFailure } from '../command-failure.ts';
 import type { SettingsSource } from './client-settings.ts';
+import { type MoldauFeature, requireMoldau } from './moldau-only.ts';
 import { parseAddresses } from './parse-addresses.ts';
 import { checkAdvertisedListeners } from './unreachable-brokers.ts';
 
 const group = 'Connection options:';
+const PROTOCOLS = ['auto', 'moldau', 'kafka'] as const;
 
 /** The options of every command that connects to a cluster. */
 export const connectOptions = {
@@ -23,6 +27,12 @@ export const connectOptions = {
     describe: 'Connect to the local cluster in this directory, as its admin user if it is secured',
     group,
   },
+  protocol: {
+    type: 'string',
+    describe: "moldau for gRPC, kafka for Kafka's protocol, or auto to try them in that order",
+    defaultDescription: '$MOLDAU_PROTOCOL, or auto',
+    group,
+  },
   user: {
     type: 'string',
     describe: 'Authenticate as this user; the password comes from $MOLDAU_PASSWORD or a prompt',
@@ -33,6 +43,7 @@ export const connectOptions = {
 /** The parsed values of `connectOptions`. */
 export interface ConnectArguments extends SettingsSource {
   readonly bootstrap?: string | undefined;
+  readonly protocol?: string | undefined;
   readonly user?: string | undefined;
 }
 
@@ -40,6 +51,16 @@ export interface ConnectArguments extends SettingsSource {
 const CONNECT_TIMEOUT_MS = 5_000;
 /** The default timeout of each call after the initial connection. */
 const TIMEOUT_MS = 15_000;
+
+/** Returns the protocol of `--protocol`, else that of `MOLDAU_PROTOCOL`, else `auto`. */
+export function protocolOf({ protocol }: ConnectArguments): (typeof PROTOCOLS)[number] {
+  const text = protocol ?? (process.env.MOLDAU_PROTOCOL || 'auto');
+  const known = keywordOf(text, PROTOCOLS);
+  if (known !== undefined) return known;
+  const source = protocol === undefined ? 'MOLDAU_PROTOCOL' : '--protocol';
+  const hint = /ssl|sasl|plaintext/i.test(text) ? '; for TLS and SASL, set security.protocol in the --config file' : '';
+  throw new CommandFailure('usage', `${source} '${text}': expected auto, moldau or kafka${hint}`);
+}
 
 /** Returns the bootstrap servers and credentials. `options` override the file of client settings. */
 export async function connectionOptions(
@@ -65,16 +86,33 @@ async function jaasFileCredentials(given: ClientOptions): Promise<ClientOptions>
   return (await import('./jaas-credentials.ts')).jaasCredentials(location, given);
 }
 
-/** Resolves when a broker has responded. Throws a MoldauError if none does. */
+/** Resolves when a broker of Moldau or Apache Kafka has responded. Throws a MoldauError if none does. */
 export async function connectCluster(args: ConnectArguments, options: ClientOptions = {}): Promise<Cluster> {
-  return await connectWith(await connectionOptions(args, options));
+  const protocol = protocolOf(args);
+  return await connectWith(await connectionOptions(args, options), protocol);
+}
+
+/** Like `connectCluster`, but throws a CommandFailure over Kafka's protocol, which lacks the feature. */
+export async function connectMoldau(
+  feature: MoldauFeature,
+  args: ConnectArguments,
+  options: ClientOptions = {},
+): Promise<Cluster> {
+  requireMoldau(feature, protocolOf(args));
+  const cluster = await connectCluster(args, options);
+  if (cluster.protocol === 'kafka') await cluster.close();
+  requireMoldau(feature, cluster.protocol);
+  return cluster;
 }
 
 /** Like `connectCluster`, for a caller that needs the result of `connectionOptions` too. */
-export async function connectWith(connection: Awaited<ReturnType<typeof connectionOptions>>): Promise<Cluster> {
+export async function connectWith(
+  connection: Awaited<ReturnType<typeof connectionOptions>>,
+  protocol: (typeof PROTOCOLS)[number],
+): Promise<Cluster> {
   const { connect } = await import('@moldau/client');
   const timeoutMs = Math.max(CONNECT_TIMEOUT_MS, Number(connection.socketConnectionSetupTimeoutMs ?? 0));
-  const attempt = () => connect({ defaultApiTimeoutMs: TIMEOUT_MS, ...connection, timeoutMs });
+  const attempt = () => connect({ defaultApiTimeoutMs: TIMEOUT_MS, ...connection, protocol, timeoutMs });
   try {
     return await attempt();
   } catch (error) {

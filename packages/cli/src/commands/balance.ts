@@ -28,7 +28,7 @@ const POLL_MS = 250;
 const REPORT_MS = 5000;
 
 export async function run(args: Arguments<typeof options>): Promise<number> {
-  await using cluster = await connectOperator(args);
+  await using cluster = await connectOperator('moldau balance', args);
   if (args.unpin !== undefined) {
     const unpinned = await cluster.admin.alterBalancer({ unpin: [args.unpin] });
     (args.json ? printNotice : printLine)(`unpinned ${unpinned} partitions of ${args.unpin}`);

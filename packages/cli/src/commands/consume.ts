@@ -1,8 +1,9 @@
 import type { Cluster, ConsumerOptions, ConsumerRecord, StartingPoint } from '@moldau/client';
 import { findTopic, formatJsonRecord, HttpError, shellWord } from '@moldau/operations';
 import { checkOffset, checkPartition } from '../client/check-position.ts';
-import { clientSettingOptions, givenClientSettings } from '../client/client-settings.ts';
+import { clientSettingOptions, givenClientSettings, noteKafkaOnlySettings } from '../client/client-settings.ts';
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
+import { requireMoldau } from '../client/moldau-only.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { printJobs } from '../queues/print-jobs.ts';
@@ -78,6 +79,8 @@ export async function run(args: Consume): Promise<number> {
   checkQueueOptions(args);
   const group = groupOf(args, groupId ?? undefined);
   await using cluster = await connectToLeaders(args, settings);
+  if (args.queue !== undefined) requireMoldau('consume --queue', cluster.protocol);
+  if (cluster.protocol === 'moldau') noteKafkaOnlySettings(settings);
   const topic = await findTopic(cluster, args.topic);
   const print = { format, maxMessages: args.maxMessages, timeoutMs };
   if (args.queue !== undefined) {
@@ -98,7 +101,7 @@ export async function run(args: Consume): Promise<number> {
   );
   await printRecords(consumer, {
     ...print,
-    admin: cluster.admin,
+    cluster,
     isMember: false,
     signal: new AbortController().signal,
   });
@@ -109,7 +112,7 @@ export async function run(args: Consume): Promise<number> {
 async function printAsMember(
   cluster: Cluster,
   options: ConsumerOptions,
-  print: Omit<PrintOptions, 'admin' | 'isMember' | 'signal'>,
+  print: Omit<PrintOptions, 'cluster' | 'isMember' | 'signal'>,
 ): Promise<number> {
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => stop.abort());
@@ -119,7 +122,7 @@ async function printAsMember(
   const checkCoordinator = () => cluster.admin.describeGroups([options.group!], { timeoutMs: COORDINATOR_MS });
   const last = await printRecords(consumer, {
     ...print,
-    admin: cluster.admin,
+    cluster,
     isMember: true,
     checkCoordinator,
     signal: stop.signal,

@@ -1,7 +1,8 @@
 import { type Findings, hasLeader, quorumFindings } from '@moldau/operations';
 import type { Survey } from '@moldau/server';
 import { asNodeOption, checkAsNodeAlone, openAsNode } from '../client/as-node.ts';
-import { connectionOptions, connectOptions, connectWith } from '../client/connect-options.ts';
+import { connectionOptions, connectOptions, connectWith, protocolOf } from '../client/connect-options.ts';
+import { requireMoldau } from '../client/moldau-only.ts';
 import type { Arguments, Help } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { clientFindings } from '../doctor/client-findings.ts';
@@ -61,11 +62,14 @@ const AS_NODE =
   "on a node's machine, moldau doctor --as-node FILE works without a quorum and without client credentials";
 
 async function examineAsClient(args: Arguments<typeof options>, print: Print): Promise<Examination> {
+  const protocol = protocolOf(args);
+  requireMoldau('moldau doctor', protocol);
   const connection = await connectionOptions(args);
-  await using cluster = await connectWith(connection).catch((error) => {
+  await using cluster = await connectWith(connection, protocol).catch((error) => {
     if (args.bundle !== undefined) printNotice(AS_NODE);
     throw error;
   });
+  requireMoldau('moldau doctor', cluster.protocol);
   const forBundle = args.bundle !== undefined;
   // A bundle matters most when the checks fail, so they must not prevent it.
   const checked = clientFindings(cluster, print).catch((error: Error): Findings => {

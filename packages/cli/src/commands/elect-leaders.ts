@@ -1,6 +1,6 @@
 import type { TopicPartition } from '@moldau/client';
 import { findTopic } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../client/connect-options.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { printLine, printNotice } from '../terminal/print.ts';
@@ -28,7 +28,7 @@ export async function run(args: Arguments<typeof options, { readonly topic?: str
       'usage',
       `--partition ${partition} needs a topic: moldau elect-leaders TOPIC --partition ${partition}`,
     );
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau elect-leaders', args);
   let partitions: readonly TopicPartition[] | undefined;
   if (topic !== undefined) {
     const all = (await findTopic(cluster, topic)).partitions.map(({ partition }) => ({ topic, partition }));

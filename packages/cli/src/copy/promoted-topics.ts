@@ -14,9 +14,12 @@ export async function promotedTopics(
   clusterId: string,
 ): Promise<Map<string, PromotedTopic>> {
   const rejected = (message: string) => new CommandFailure('rejected', `--after-promotion: ${message}`);
-  await using cluster = await connectWith({ ...sdkOptions(source), bootstrapServers: source.bootstrapServers }).catch(
-    (error: Error) => Promise.reject(rejected(`cannot reach the source as a Moldau cluster: ${error.message}`)),
-  );
+  await using cluster = await connectWith(
+    { ...sdkOptions(source), bootstrapServers: source.bootstrapServers },
+    'auto',
+  ).catch((error: Error) => Promise.reject(rejected(`cannot reach the source as a Moldau cluster: ${error.message}`)));
+  if (cluster.protocol === 'kafka')
+    throw rejected('the source is not a Moldau cluster, so it has no mirror; check --source, or omit this option');
   for (const deadline = performance.now() + PROMOTION_OFFSETS_MS; ; ) {
     const mirrors = (await cluster.admin.describeMirrors()).filter(
       ({ sourceClusterId }) => sourceClusterId === clusterId,

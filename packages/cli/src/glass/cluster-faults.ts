@@ -31,7 +31,7 @@ export class ClusterFaults {
   constructor(directory: string) {
     this.#directory = directory;
     this.#writer = new GlassWriter(
-      () => connectCluster({ dir: directory }, { clientId: 'moldau-glass' }),
+      () => connectCluster({ dir: directory, protocol: 'moldau' }, { clientId: 'moldau-glass' }),
       (text) => this.#mark('seen', text),
     );
   }

@@ -6,7 +6,7 @@ import { type AclFilterWords, aclFromWords, aclInWords, CLUSTER_NAME, type NewAc
 import { parseOperation, parsePrincipal, storedPrincipal } from '../acls/acl-options.ts';
 import { checkNewAcls } from '../acls/check-acls.ts';
 import { printAcls } from '../acls/print-acls.ts';
-import { connectCluster } from '../client/connect-options.ts';
+import { connectMoldau } from '../client/connect-options.ts';
 import { printNotice } from '../terminal/print.ts';
 import { type KafkaOptions, usage } from './kafka-options.ts';
 import type { Connection } from './tool.ts';
@@ -31,7 +31,7 @@ export async function add(connection: Connection, given: KafkaOptions): Promise<
   const problem = acls.map(operationProblem).find(Boolean);
   if (problem !== undefined) throw usage(problem);
   checkNewAcls(acls);
-  await using cluster = await connectCluster(connection);
+  await using cluster = await connectMoldau('moldau acls', connection);
   await cluster.admin.addAcls(acls);
   printAcls(acls, { json: false });
 }
@@ -44,7 +44,7 @@ export async function remove(connection: Connection, given: KafkaOptions): Promi
     throw usage(`--${narrowing} needs --allow-principal or --deny-principal`);
   const filters = principals.length === 0 ? requiredResources(given) : combined(operationsOf(given), principals);
   if (!given.has('force')) throw usage('--remove does not prompt for confirmation here; add --force');
-  await using cluster = await connectCluster(connection);
+  await using cluster = await connectMoldau('moldau acls', connection);
   const removed = await cluster.admin.removeAcls(filters);
   if (removed.length === 0) printNotice('no ACL matches; kafka-acls.sh --list prints all');
   printAcls(removed, { json: false });
@@ -54,7 +54,7 @@ export async function list(connection: Connection, given: KafkaOptions): Promise
   const resources = resourcesOf(given);
   const principals = given.all('principal').map((text) => ({ principal: storedPrincipal('principal', text.trim()) }));
   const filters = combined(resources.length > 0 ? resources : [{}], principals.length > 0 ? principals : [{}]);
-  await using cluster = await connectCluster(connection);
+  await using cluster = await connectMoldau('moldau acls', connection);
   const found = await Promise.all(filters.map((filter) => cluster.admin.listAcls(filter)));
   const acls = distinctBy(found.flat(), (acl) => JSON.stringify(acl));
   printAcls(acls, { json: false });

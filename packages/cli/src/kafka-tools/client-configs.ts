@@ -1,6 +1,6 @@
 // `kafka-configs.sh` for users, client ids and addresses: their quotas, and the SCRAM credentials of users.
 import { entityFault, entityParts, entityText, type QuotaEntity, type QuotaKey, quotaKeyFault } from '@moldau/security';
-import { connectCluster } from '../client/connect-options.ts';
+import { connectMoldau } from '../client/connect-options.ts';
 import { parseLimits } from '../quotas/parse-limits.ts';
 import { printQuotas } from '../quotas/print-quotas.ts';
 import { printLine, printTable } from '../terminal/print.ts';
@@ -39,7 +39,7 @@ export async function alterClientConfigs(
           entity,
           added.map((limit) => limit.replace(/\s*=\s*/, '=')),
         );
-  await using cluster = await connectCluster(connection);
+  await using cluster = await connectMoldau('moldau quotas', connection);
   await cluster.admin.alterQuotas(entity, { set, remove: removed as QuotaKey[] });
   if (added.length > 0) printQuotas([{ entity, limits: set }], { json: false });
   for (const name of removed) printLine(`removed ${name} of ${entityText(entity)}`);
@@ -53,7 +53,7 @@ export async function describeClientConfigs(connection: Connection, entities: re
       const stored = entity[FIELDS[type]!];
       return name === undefined ? stored !== undefined : stored === name;
     });
-  await using cluster = await connectCluster(connection);
+  await using cluster = await connectMoldau('moldau quotas', connection);
   const hasCredentials = entities.every(({ type, name }) => type === 'user' && name !== null);
   const [quotas, users] = await Promise.all([
     cluster.admin.listQuotas(),

@@ -8,7 +8,7 @@ import {
   type ScramMechanism,
   userNameFault,
 } from '@moldau/security';
-import { connectCluster } from '../client/connect-options.ts';
+import { connectMoldau } from '../client/connect-options.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { printLine } from '../terminal/print.ts';
 import type { ConfigChange } from './config-change.ts';
@@ -30,7 +30,7 @@ export async function alterCredentials(connection: Connection, user: string, cha
   if (repeated !== undefined) throw usage(`${repeated} is named twice in --add-config and --delete-config`);
   const problem = user.startsWith('User:') ? 'leave out the User: prefix' : userNameFault(user);
   if (added.length > 0 && problem !== undefined) throw usage(`--entity-name: ${problem}`);
-  await using cluster = await connectCluster(connection);
+  await using cluster = await connectMoldau('moldau users', connection);
   const { admin } = cluster;
   const stored = removed.length === 0 ? undefined : (await admin.listUsers()).find(({ name }) => name === user);
   const missing = removed.find((wanted) => !stored?.credentials.some(({ mechanism }) => mechanism === wanted));

@@ -1,6 +1,6 @@
 import type { Cluster, MirrorChangeOptions, MirrorChanges, MirrorPlan } from '@moldau/client';
 import { finishAdoption, planAdoption } from '@moldau/operations';
-import { connectCluster } from '../client/connect-options.ts';
+import { connectMoldau } from '../client/connect-options.ts';
 import { Exit } from '../command-failure.ts';
 import { printJson, printLine, printNotice, printTable } from '../terminal/print.ts';
 import { confirmAdoption, explainRepeat, failsAdoption, previewAdoption, unfinishedAdoption } from './adopt-topics.ts';
@@ -20,7 +20,7 @@ export async function applyMirrorChange(
   change: Change,
 ): Promise<number> {
   const { name, adopt, dryRun, json } = args;
-  await using cluster = await connectCluster(args, { requestTimeoutMs: TIMEOUT_MS });
+  await using cluster = await connectMoldau('moldau mirror', args, { requestTimeoutMs: TIMEOUT_MS });
   const send = (validateOnly: boolean) => change(cluster, { adopt, validateOnly, timeoutMs: TIMEOUT_MS });
   const { admin } = cluster;
   const explain = (error: unknown) =>

@@ -15,7 +15,7 @@ export function throwExplainedForQueue(group: string): (error: unknown) => never
     if (!(error instanceof MoldauError)) throw error;
     const word = shellWord(group);
     if (error.error === 'NON_EMPTY_GROUP') throw hasWorkers(group);
-    if (error.error !== 'GROUP_ID_NOT_FOUND') return throwExplained(group)(error);
+    if (error.error !== 'GROUP_ID_NOT_FOUND') return throwExplained({ protocol: 'moldau' }, group)(error);
     throw new CommandFailure(
       'rejected',
       error instanceof WrongGroupTypeError

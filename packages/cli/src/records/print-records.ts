@@ -1,11 +1,12 @@
 import { fstatSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Admin, Consumer, ConsumerRecord } from '@moldau/client';
+import type { Cluster, Consumer, ConsumerRecord } from '@moldau/client';
 import { partitionName } from '@moldau/core';
+import { outageHint } from '../client/moldau-only.ts';
 import { CommandFailure } from '../command-failure.ts';
 
 export interface PrintOptions {
-  readonly admin: Pick<Admin, 'describeReplicas'>;
+  readonly cluster: Cluster;
   readonly format: (records: readonly ConsumerRecord[]) => Buffer;
   readonly maxMessages: number | undefined;
   /** Stop if no record arrives for this long. */
@@ -36,13 +37,13 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
     const records = await consumer.poll({ signal, ...(timeoutMs !== undefined && { timeoutMs }) });
     if (records.length === 0) {
       if (signal.aborted) return [];
-      const downloading = await awaitingStore(consumer, options.admin);
+      const downloading = await awaitingStore(consumer, options.cluster);
       if (downloading.length > 0 || !isServed(consumer)) {
         unservedSince ??= performance.now();
         const isWithinTimeout = performance.now() - unservedSince <= LEADER_TIMEOUT_MS;
         if (isWithinTimeout) continue;
         if (downloading.length > 0) throw notDownloaded(downloading);
-        if (!isMember || consumer.unserved.length > 0) throw unserved(consumer);
+        if (!isMember || consumer.unserved.length > 0) throw unserved(consumer, options.cluster);
         await options.checkCoordinator?.();
       }
       if (!Number.isFinite(left)) return [];
@@ -81,7 +82,8 @@ function isServed({ assignment, unserved }: Consumer): boolean {
 }
 
 /** The partitions whose next records are only in the object store. Their leaders respond without records meanwhile. */
-async function awaitingStore(consumer: Consumer, admin: PrintOptions['admin']): Promise<string[]> {
+async function awaitingStore(consumer: Consumer, { admin, protocol }: Cluster): Promise<string[]> {
+  if (protocol === 'kafka') return [];
   const behind = consumer.assignment.filter((partition) => (consumer.lag(partition) ?? 0) > 0);
   const described = behind.length === 0 ? [] : await admin.describeReplicas(behind, DESCRIBE).catch(() => []);
   return described
@@ -99,11 +101,11 @@ function notDownloaded(names: readonly string[]): CommandFailure {
   );
 }
 
-function unserved(consumer: Consumer): CommandFailure {
+function unserved(consumer: Consumer, cluster: Cluster): CommandFailure {
   const names = consumer.unserved.map(partitionName).join(', ');
   return new CommandFailure(
     'failed',
-    `no leader is reachable for ${names || 'the topic'}, so the output may be incomplete; run moldau doctor`,
+    `no leader is reachable for ${names || 'the topic'}, so the output may be incomplete; ${outageHint(cluster)}`,
   );
 }
 

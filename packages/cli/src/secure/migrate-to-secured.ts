@@ -71,7 +71,7 @@ async function untilInSync(directory: string, node: ClusterNode): Promise<void> 
 }
 
 function connectTo(directory: string, { client }: ClusterNode): Promise<Client> {
-  const open = { bootstrap: client, defaultApiTimeoutMs: CALL_MS };
+  const open = { bootstrap: client, protocol: 'moldau', defaultApiTimeoutMs: CALL_MS } as const;
   if (!requiresAuthentication(directory)) return connect(open);
   return connect({
     ...open,

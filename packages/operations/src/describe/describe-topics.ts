@@ -1,10 +1,10 @@
-import type { Cluster, ReplicasDescription, TopicDescription } from '@moldau/client';
+import type { Cluster, ReplicasDescription, TopicDescription, TopicPartition } from '@moldau/client';
 import { partitionName } from '@moldau/core';
 import type { DescribedTopic, DescribedTopics, TopicOffsets } from '../shapes/index.ts';
 
 export type TopicWithStates = DescribedTopic & { readonly states: readonly ReplicasDescription[] };
 
-/** Combines topic metadata with the offsets and replica states that only the partition leaders know. */
+/** Combines topic metadata with the offsets and replica states that only the partition leaders know. Kafka reports no replica states. */
 export async function describeTopics(
   cluster: Cluster,
   topics: readonly TopicDescription[],
@@ -12,8 +12,11 @@ export async function describeTopics(
   const led = topics.flatMap(({ name, partitions }) =>
     partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => ({ topic: name, partition })),
   );
-  const [states, configs] = await Promise.all([
-    cluster.admin.describeReplicas(led),
+  const isKafka = cluster.protocol === 'kafka';
+  const [states, starts, ends, configs] = await Promise.all([
+    isKafka ? [] : cluster.admin.describeReplicas(led),
+    isKafka ? offsetsAt(cluster, led, 'beginning') : undefined,
+    isKafka ? offsetsAt(cluster, led, 'end') : undefined,
     cluster.admin.describeConfigs(topics.map(({ name }) => ({ type: 'topic', name }))),
   ]);
   const stateOf = new Map(states.map((state) => [partitionName(state), state]));
@@ -30,12 +33,13 @@ export async function describeTopics(
           .map((entry) => [entry.name, entry.value]),
       ),
       partitions: inOrder.map((partition) => {
-        const state = stateOf.get(`${name}-${partition.partition}`);
+        const key = `${name}-${partition.partition}`;
+        const state = stateOf.get(key);
         const known = state !== undefined && state.error === undefined;
         return {
           ...partition,
-          logStartOffset: known ? state.logStartOffset : -1,
-          highWatermark: known ? state.highWatermark : -1,
+          logStartOffset: known ? state.logStartOffset : (starts?.get(key) ?? -1),
+          highWatermark: known ? state.highWatermark : (ends?.get(key) ?? -1),
           ...(known && state.compaction && { compaction: state.compaction }),
           ...(known && state.remote && { remote: { ...state.remote, localBytes: state.bytes } }),
         };
@@ -43,6 +47,12 @@ export async function describeTopics(
       states: inOrder.flatMap(({ partition }) => stateOf.get(`${name}-${partition}`) ?? []),
     };
   });
+}
+
+/** Returns the offsets by partition name, without the partitions whose lookup fails. */
+async function offsetsAt({ admin }: Cluster, partitions: readonly TopicPartition[], at: 'beginning' | 'end') {
+  const found = await admin.listOffsets(partitions.map((partition) => ({ ...partition, at })));
+  return new Map(found.filter(({ error }) => error === undefined).map((each) => [partitionName(each), each.offset]));
 }
 
 export function describedTopics(topics: readonly TopicWithStates[]): DescribedTopics {

@@ -3,7 +3,7 @@ import { aclFromWords, aclInWords, type NewAcl } from '@moldau/security';
 import { aclCombinations, aclOptions } from '../../acls/acl-options.ts';
 import { checkNewAcls } from '../../acls/check-acls.ts';
 import { printAcls } from '../../acls/print-acls.ts';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 
@@ -36,7 +36,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
     return aclInWords(aclFromWords(acl as NewAcl));
   });
   checkNewAcls(acls);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau acls', args);
   await cluster.admin.addAcls(acls);
   printAcls(acls, args);
 }

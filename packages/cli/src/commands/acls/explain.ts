@@ -2,7 +2,7 @@ import { aclAsOptions, type ExplainedAccess, explainAccess } from '@moldau/opera
 import { type Acl, aclFromWords, aclInWords } from '@moldau/security';
 import { parseOperation, parsePrincipal, resourceOptions, resourcesOf } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
@@ -32,7 +32,7 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
     throw new CommandFailure('usage', 'give exactly one resource: --topic, --group, --transactional-id or --cluster');
   const principal = parsePrincipal('principal', args.principal);
   const query = { principal, operation: parseOperation(args.operation), ...resource, host: args.host };
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau acls', args);
   const explanation = await explainAccess(cluster, query);
   if (args.json) printJson(explanation);
   else printExplanation(explanation, aclInWords(aclFromWords(query)), explanation.change);

@@ -3,7 +3,7 @@ import { aclInWords, TEMPLATES, type TemplateName, templateEntries } from '@mold
 import { parsePrincipal } from '../../acls/acl-options.ts';
 import { checkNewAcls } from '../../acls/check-acls.ts';
 import { printAcls } from '../../acls/print-acls.ts';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { printNotice } from '../../terminal/print.ts';
@@ -44,7 +44,7 @@ export async function run(args: Arguments<typeof options, { readonly template: s
   if ('error' in entries) throw new CommandFailure('usage', entries.error);
   const acls = entries.map(aclInWords);
   checkNewAcls(acls);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau acls', args);
   await cluster.admin.addAcls(acls);
   printAcls(acls, args);
   if (reassignments) printNotice(`moldau: with Alter on the cluster, ${principal} can also change ACLs and users`);

@@ -1,6 +1,6 @@
 import { aclCombinations, filterOptions, storedPrincipal } from '../../acls/acl-options.ts';
 import { printAcls } from '../../acls/print-acls.ts';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 
@@ -24,7 +24,7 @@ export async function run(args: Arguments<typeof options>): Promise<void> {
   const filters = given.map((filter) =>
     filter.resourceName === undefined ? filter : { pattern: 'literal', ...filter },
   );
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau acls', args);
   const removed = await cluster.admin.removeAcls(filters);
   if (removed.length === 0) aclCombinations(args); // stricter parsing reports a mistyped principal
   if (removed.length === 0 && !args.json) process.stderr.write('moldau: no ACL matches; see moldau acls list\n');

@@ -1,5 +1,5 @@
 import { BrokerLoads } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { hasQuorum } from '../../client/has-quorum.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
@@ -14,7 +14,7 @@ export const help: Help = {
 const QUORUM_MS = 2000;
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau brokers', args);
   const [{ brokers: known, topics }, hasActiveController] = await Promise.all([
     cluster.admin.metadata({ internal: true }),
     hasQuorum(cluster, QUORUM_MS),

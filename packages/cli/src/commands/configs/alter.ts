@@ -37,6 +37,7 @@ export async function run(args: Arguments<typeof options, Words>): Promise<void>
     throw new CommandFailure('usage', 'nothing to change; give --set name=value or --remove name');
   await using cluster = await connectCluster(args);
   await cluster.admin.alterConfigs(resource, { set, remove });
+  if (cluster.protocol === 'kafka') return;
   noteWithoutEffect(set);
   const cordon = set['cordoned.log.dirs'];
   const reason = cordon && cordonWithoutEffect(await cluster.admin.describeFeatures().catch(() => ({})));

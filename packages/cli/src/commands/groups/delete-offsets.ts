@@ -20,12 +20,12 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   if (named.length === 0) throw new CommandFailure('usage', '--topic is missing');
   await using cluster = await connectCluster(args);
   const partitions = await findPartitions(cluster, named);
-  const [described] = await cluster.admin.describeGroups([group]).catch(throwExplained(group));
-  if (described!.type === 'share') throw isQueue(group, 'delete-offsets');
+  const [described] = await cluster.admin.describeGroups([group]).catch(throwExplained(cluster, group));
+  if (described!.type === 'share') throw isQueue(cluster, group, 'delete-offsets');
   const committed = new Set((await cluster.admin.groupOffsets(group)).map(partitionName));
-  const results = await cluster.admin.deleteGroupOffsets(group, partitions).catch(throwExplained(group));
+  const results = await cluster.admin.deleteGroupOffsets(group, partitions).catch(throwExplained(cluster, group));
   const failed = results.flatMap(({ error }) => error ?? []);
-  for (const problem of new Set(failed.map((error) => explainGroupError(group, error))))
+  for (const problem of new Set(failed.map((error) => explainGroupError(cluster, group, error))))
     printNotice(`moldau: ${problem}`);
   if (failed.length === results.length) return Exit.rejected;
   const deleted = results.filter((entry) => entry.error === undefined && committed.has(partitionName(entry))).length;

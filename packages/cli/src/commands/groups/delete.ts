@@ -18,7 +18,7 @@ export async function run(args: Arguments<typeof options, { readonly groups: rea
   const results = await cluster.admin.deleteGroups([...new Set(args.groups)], { discardDeadLetters });
   for (const { group, error } of results) {
     if (error === undefined) printLine(`deleted ${group}`);
-    else printNotice(`moldau: ${explainGroupError(group, error)}`);
+    else printNotice(`moldau: ${explainGroupError(cluster, group, error)}`);
   }
   if (results.every(({ error }) => error !== undefined)) return Exit.rejected;
   return results.some(({ error }) => error !== undefined) ? Exit.failed : 0;

@@ -1,9 +1,9 @@
 import type { GroupLag, GroupMember, PartitionLag } from '@moldau/client';
-import { describedGroup, shellWord } from '@moldau/operations';
+import { describedGroup } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
-import { throwExplained } from '../../groups/explain-group-error.ts';
+import { queueCommand, throwExplained } from '../../groups/explain-group-error.ts';
 import { formatPartitions } from '../../terminal/format-partitions.ts';
 import { formatDuration } from '../../terminal/parse-duration.ts';
 import { printJson, printLine, printNotice, printTable } from '../../terminal/print.ts';
@@ -31,11 +31,11 @@ type Describe = Arguments<typeof options, { readonly group: string }>;
 
 export async function run(args: Describe): Promise<number> {
   await using cluster = await connectCluster(args);
-  const [group] = (await cluster.admin.groupLag([args.group]).catch(throwExplained(args.group))) as [GroupLag];
-  if (group.error !== undefined) throwExplained(group.group)(group.error);
+  const [group] = (await cluster.admin.groupLag([args.group]).catch(throwExplained(cluster, args.group))) as [GroupLag];
+  if (group.error !== undefined) throwExplained(cluster, group.group)(group.error);
   for (const { error } of group.partitions) if (error !== undefined) printNotice(`moldau: ${error.message}`);
   if (group.type === 'share')
-    printNotice(`this group is a queue; moldau queues describe ${shellWord(group.group)} shows its lag`);
+    printNotice(`this group is a queue; ${queueCommand(cluster, group.group, 'describe')} shows its lag`);
   if (args.json) printJson(describedGroup(group));
   else printGroup(group, args);
   return group.partitions.some(({ error }) => error !== undefined) ? Exit.failed : 0;

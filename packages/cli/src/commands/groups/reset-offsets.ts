@@ -113,10 +113,10 @@ async function execute(cluster: Cluster, plans: readonly GroupPlan[], args: Rese
   const countOf = (all: readonly GroupPlan[]) => all.reduce((sum, { planned }) => sum + planned.length, 0);
   try {
     for (const { group, planned } of plans) {
-      const results = await cluster.admin.alterGroupOffsets(group, planned).catch(throwExplained(group));
+      const results = await cluster.admin.alterGroupOffsets(group, planned).catch(throwExplained(cluster, group));
       const failed = new Set(results.filter(({ error }) => error !== undefined).map(partitionName));
       for (const { error } of results)
-        if (error !== undefined) printNotice(`moldau: ${explainGroupError(group, error)}`);
+        if (error !== undefined) printNotice(`moldau: ${explainGroupError(cluster, group, error)}`);
       done.push({ group, planned: planned.filter((entry) => !failed.has(partitionName(entry))) });
     }
   } finally {
@@ -141,13 +141,13 @@ function show(plans: readonly GroupPlan[], { andGroup, json }: Reset, remark: st
 
 /** Resolves to true if the group does not exist. Throws if it has members, whose commits would overwrite the reset. */
 async function checkUnused(cluster: Cluster, group: string): Promise<boolean> {
-  const [described] = await cluster.admin.describeGroups([group]).catch(throwExplained(group));
+  const [described] = await cluster.admin.describeGroups([group]).catch(throwExplained(cluster, group));
   const { error, members } = described!;
   if (error?.error === 'GROUP_ID_NOT_FOUND') return true;
   if (error !== undefined) throw error;
-  if (described!.type === 'share') throw isQueue(group, 'reset');
+  if (described!.type === 'share') throw isQueue(cluster, group, 'reset');
   if (members.length > 0)
-    throw new CommandFailure('rejected', explainGroupError(group, { error: 'NON_EMPTY_GROUP', message: '' }));
+    throw new CommandFailure('rejected', explainGroupError(cluster, group, { error: 'NON_EMPTY_GROUP', message: '' }));
   return false;
 }
 

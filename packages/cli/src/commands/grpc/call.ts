@@ -2,7 +2,8 @@ import { buffer } from 'node:stream/consumers';
 import { type Client, status } from '@grpc/grpc-js';
 import { decodeText } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
-import { connectionOptions, connectOptions } from '../../client/connect-options.ts';
+import { connectionOptions, connectOptions, connectWith, protocolOf } from '../../client/connect-options.ts';
+import { requireMoldau } from '../../client/moldau-only.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { findMethod } from '../../grpc/find-method.ts';
@@ -32,6 +33,8 @@ export async function run(args: Call): Promise<void> {
   const { field } = definition.requestType.type as { readonly field: readonly { readonly name: string }[] };
   const names = new Set(field.map(({ name }) => name));
   const requests = requestsIn(text).map((request) => parseRequest(request, names, args.method));
+  const protocol = protocolOf(args);
+  requireMoldau('moldau grpc call', protocol);
   const connection = await connectionOptions(args);
   const [address = ''] = connection.bootstrapServers;
   const { path, requestSerialize, responseDeserialize } = definition;
@@ -46,6 +49,13 @@ export async function run(args: Call): Promise<void> {
   } catch (error) {
     const { code, details } = error as { readonly code: number; readonly details?: string };
     if (details === undefined) throw error;
+    // Apache Kafka accepts the connection, and closes it after the first bytes.
+    if (protocol === 'auto' && code === status.UNAVAILABLE && !/ECONNREFUSED|ENOTFOUND/.test(details)) {
+      await using cluster = await connectWith({ ...connection, bootstrapServers: [address] }, protocol).catch(
+        () => undefined,
+      );
+      requireMoldau('moldau grpc call', cluster?.protocol ?? protocol);
+    }
     throw new CommandFailure('failed', `${args.method} at ${address}: ${details} (${status[code]})`);
   } finally {
     client?.close();

@@ -1,5 +1,5 @@
 import type { LogDirDescription } from '@moldau/client';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT32_MAX, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { formatByteSize } from '../../terminal/byte-size.ts';
@@ -20,7 +20,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau logdirs', args);
   const all = await cluster.admin.describeLogDirs({ replicas: true });
   const dirs = all.filter(({ broker }) => broker === (args.broker ?? broker)).sort((a, b) => a.broker - b.broker);
   if (dirs.length === 0) throw new CommandFailure('rejected', `broker ${args.broker} is not running`);

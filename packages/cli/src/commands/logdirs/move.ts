@@ -1,7 +1,7 @@
 import type { ReplicaLogDir } from '@moldau/client';
 import { distinctBy, type NamedPartitions, partitionName, partitionsOf } from '@moldau/core';
 import { LogDirLayout } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT32_MAX, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { type LogDirMove, printLogDirMoves, runLogDirMoves } from '../../reassign/run-log-dir-moves.ts';
@@ -33,7 +33,7 @@ export async function run(args: Arguments<typeof options, { readonly replicas: r
       'name the broker with --broker and the directory with --to; moldau logdirs lists both',
     );
   const named = args.replicas.flatMap(parsePartitions);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau logdirs', args);
   const layout = await LogDirLayout.read(cluster);
   const listed = named.flatMap(({ topic, partitions }) =>
     (partitions ?? partitionsOn(layout, broker, topic)).map((partition) => ({ topic, partition, broker, path })),

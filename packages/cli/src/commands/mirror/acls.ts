@@ -1,5 +1,5 @@
 import { printAcls } from '../../acls/print-acls.ts';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
 
@@ -15,7 +15,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau mirror', args);
   const acls = await cluster.admin.listSourceAcls(args.name);
   if (args.apply && acls.length > 0) await cluster.admin.addAcls(acls);
   printAcls(acls, args);

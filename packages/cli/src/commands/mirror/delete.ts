@@ -1,4 +1,4 @@
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { printLine } from '../../terminal/print.ts';
 
@@ -10,7 +10,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau mirror', args);
   await cluster.admin.deleteMirror(args.name);
   printLine(`deleted mirror ${args.name}`);
 }

@@ -1,6 +1,6 @@
 import type { MirrorDescription } from '@moldau/client';
 import { formatByteSize, formatDuration, mirrorRemedy, mirrorRow } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { awaitCopy } from '../../mirror/await-copy.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
@@ -22,7 +22,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau mirror', args);
   if (args.wait) await awaitCopy(cluster, args.name);
   const mirror = (await cluster.admin.describeMirrors({ names: [args.name], groups: args.groups }))[0]!;
   if (args.json) return printJson(mirror);

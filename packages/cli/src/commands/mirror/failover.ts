@@ -1,5 +1,5 @@
 import { formatDuration, mirrorTopicRow } from '@moldau/operations';
-import { connectCluster } from '../../client/connect-options.ts';
+import { connectMoldau } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import {
   changedLine,
@@ -19,7 +19,7 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, SelectionWords>): Promise<void> {
   const selected = selectedTopics(args);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau mirror', args);
   const [before] = await cluster.admin.describeMirrors({ names: [args.name], groups: true });
   const changed = await cluster.admin.failOverMirror(args.name, { topics: selected });
   const isChanged = new Set(changed);

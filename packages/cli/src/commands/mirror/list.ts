@@ -1,5 +1,5 @@
 import { mirrorRow } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
@@ -11,7 +11,7 @@ export const options = {
 export const help: Help = { examples: [['List the mirrors', 'moldau mirror list']] };
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau mirror', args);
   const mirrors = (await cluster.admin.describeMirrors()).map(mirrorRow);
   if (args.json) return printJson({ mirrors });
   if (mirrors.length === 0) return printLine('no mirrors');

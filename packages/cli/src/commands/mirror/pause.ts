@@ -1,4 +1,4 @@
-import { connectCluster } from '../../client/connect-options.ts';
+import { connectMoldau } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import {
   changedLine,
@@ -18,7 +18,7 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, SelectionWords>): Promise<void> {
   const selected = selectedTopics(args);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau mirror', args);
   const topics = await cluster.admin.pauseMirror(args.name, { topics: selected });
   if (args.json) printJson({ topics });
   else printLine(changedLine('paused', topics));

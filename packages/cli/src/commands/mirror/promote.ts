@@ -1,5 +1,5 @@
 import { formatByteSize } from '@moldau/operations';
-import { connectCluster } from '../../client/connect-options.ts';
+import { connectMoldau } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import {
@@ -33,7 +33,7 @@ const OBSTACLES_SHOWN = 20;
 
 export async function run(args: Arguments<typeof options, SelectionWords>): Promise<void> {
   const [topics, timeoutMs] = [selectedTopics(args), parseDuration('timeout', args.timeout)];
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau mirror', args);
   using bar = new ProgressBar();
   const result = await cluster.admin.promoteMirror(args.name, {
     topics,

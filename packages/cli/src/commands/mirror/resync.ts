@@ -1,4 +1,4 @@
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
@@ -22,7 +22,7 @@ export async function run(
   args: Arguments<typeof options, { readonly name: string; readonly topic: string }>,
 ): Promise<void> {
   const { name, topic, yes } = args;
-  await using cluster = await connectCluster(args, { requestTimeoutMs: TIMEOUT_MS });
+  await using cluster = await connectMoldau('moldau mirror', args, { requestTimeoutMs: TIMEOUT_MS });
   const cuts = await cluster.admin.resyncMirror(name, topic, { validateOnly: !yes, timeoutMs: TIMEOUT_MS });
   if (args.json) return printJson({ isApplied: yes, cuts });
   if (cuts.length === 0) return printLine(`no partition of ${topic} has the fault diverged`);

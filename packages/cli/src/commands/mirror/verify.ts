@@ -1,5 +1,5 @@
 import { formatByteSize } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { namedTopics, type SelectionWords } from '../../mirror/selected-topics.ts';
@@ -22,7 +22,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, SelectionWords>): Promise<number> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau mirror', args);
   using bar = new ProgressBar();
   const onProgress = (fraction: number, bytes: number) => bar.show(fraction, `${formatByteSize(bytes)} compared`);
   const request = { topics: namedTopics(args), full: args.full, onProgress };

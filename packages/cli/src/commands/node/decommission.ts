@@ -49,7 +49,7 @@ export async function run(args: Arguments<typeof options, { readonly ids?: reado
   const [ids, timeoutMs] = [parseNodeIds(allExcept === undefined ? words : [allExcept]), parseTimeout(args.timeout)];
   const say = (line: string) => void (json || printLine(line));
 
-  await using cluster = await connectOperator(args);
+  await using cluster = await connectOperator('moldau node', args);
   const partitions = args.partitions === undefined ? undefined : partitionNames(args.partitions);
   const request = { ids, allExcept: allExcept !== undefined, acceptDataLoss, partitions, execute };
   const { nodes, warnings, leaving, losses } = await decommission(cluster.admin, request);

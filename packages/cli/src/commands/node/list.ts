@@ -11,7 +11,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectOperator(args);
+  await using cluster = await connectOperator('moldau node', args);
   const described = await describeNodes(cluster);
   if (args.json) return printJson(described);
   printTable([

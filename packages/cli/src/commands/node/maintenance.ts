@@ -35,7 +35,7 @@ export async function run(args: Arguments<typeof options, { readonly id: string 
   const [durationMs, timeoutMs] = [Math.round(parseDuration('for', args.for ?? '1h')), parseTimeout(args.timeout)];
   if (durationMs === 0) throw new CommandFailure('usage', '--for must be longer than 0; to end maintenance, use --end');
 
-  await using cluster = await connectOperator(args);
+  await using cluster = await connectOperator('moldau node', args);
   if (args.end) {
     await cluster.admin.endMaintenance(id);
     if (args.json) printJson({ id, mayStop: false, blockers: [], warnings: [] });

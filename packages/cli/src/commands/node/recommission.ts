@@ -24,7 +24,7 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, { readonly ids: readonly string[] }>): Promise<void> {
   const ids = parseNodeIds(args.ids);
-  await using cluster = await connectOperator(args);
+  await using cluster = await connectOperator('moldau node', args);
   const recommissioned = await cluster.admin.recommissionNodes(ids, { superseded: args.superseded });
   if (args.json) return printJson({ recommissioned });
   for (const id of ids)

@@ -37,7 +37,7 @@ export async function run(args: Arguments<typeof options, { readonly ids?: reado
   const method = exec === undefined ? restartInDirectory(dir!) : restartByCommand(exec);
   const [named, timeoutMs] = [parseNodeIds(args.ids ?? []), parseTimeout(args.timeout)];
 
-  await using cluster = await connectOperator(args);
+  await using cluster = await connectOperator('moldau node', args);
   const { clusterId, nodes } = await cluster.admin.describeNodes();
   const gone = named.length > 0 ? [] : nodes.filter((node) => reasonToSkip(node, nodes) !== undefined);
   for (const node of gone)

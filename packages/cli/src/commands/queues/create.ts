@@ -1,7 +1,7 @@
 import type { NewQueue } from '@moldau/client';
 import { wordsOf } from '@moldau/core';
 import { describedQueue, findTopic } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT32_MAX, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
@@ -57,7 +57,7 @@ type Create = Arguments<typeof options, { readonly group: string }>;
 
 export async function run(args: Create): Promise<void> {
   const queue = newQueue(args);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau queues', args);
   for (const topic of queue.topics) await findTopic(cluster, topic);
   await cluster.admin.createQueue(queue).catch(throwExplainedForQueue(args.group));
   const described = describedQueue(await cluster.admin.describeQueue(args.group, { ages: false }));

@@ -1,4 +1,4 @@
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { discardOption } from '../../queues/discard-option.ts';
@@ -20,7 +20,7 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   const { group, discardDeadLetters } = args;
   const topics = [...new Set(args.topic)];
   if (topics.length === 0) throw new CommandFailure('usage', 'no topic is given; add --topic TOPIC');
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau queues', args);
   const explained = throwExplainedForQueue(group);
   const { partitions } = await cluster.admin.describeQueue(group, { ages: false }).catch(explained);
   const unread = topics.find((name) => !partitions.some(({ topic }) => topic === name));

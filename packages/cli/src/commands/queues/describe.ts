@@ -1,5 +1,5 @@
 import { describedQueue } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
@@ -14,7 +14,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<number> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau queues', args);
   const queue = await cluster.admin.describeQueue(args.group).catch(throwExplainedForQueue(args.group));
   for (const { error } of queue.partitions) if (error !== undefined) printNotice(`moldau: ${error.message}`);
   if (args.json) printJson(describedQueue(queue));

@@ -1,5 +1,5 @@
 import { inflightList } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { throwExplainedForQueue } from '../../queues/explain-queue-error.ts';
@@ -25,7 +25,7 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options, { readonly group: string }>): Promise<void> {
   const { group, limit } = args;
   if (limit < 1) throw new CommandFailure('usage', `--limit ${limit}: expected at least 1`);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau queues', args);
   const held = await cluster.admin.listInflight(group, { limit: limit + 1 }).catch(throwExplainedForQueue(group));
   const [described] = await cluster.admin.describeGroups([group]);
   const list = inflightList(group, held.slice(0, limit), described!.members);

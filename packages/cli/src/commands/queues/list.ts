@@ -1,6 +1,6 @@
 import { type MoldauError, mapConcurrently } from '@moldau/core';
 import { describedQueue } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { printJson, printNotice, printTable } from '../../terminal/print.ts';
@@ -14,7 +14,7 @@ export const help: Help = {
 const QUEUES_AT_ONCE = 16;
 
 export async function run(args: Arguments<typeof options>): Promise<number> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau queues', args);
   const groups = await cluster.admin.listGroups({ types: ['share'] });
   const errors: MoldauError[] = [];
   const described = await mapConcurrently(groups, QUEUES_AT_ONCE, ({ group }) =>

@@ -1,6 +1,6 @@
 import { partitionName } from '@moldau/core';
 import { planReset, type ResetTarget } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { findPartitions, parseTopics, topicOption } from '../../groups/parse-partitions.ts';
@@ -48,7 +48,7 @@ export async function run(args: Reset): Promise<number> {
       'usage',
       'select the partitions with either --topic TOPIC, --topic TOPIC:0,1, or --all-topics',
     );
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau queues', args);
   const explained = throwExplainedForQueue(group);
   const queue = await cluster.admin.describeQueue(group, { ages: false }).catch(explained);
   if (queue.members.length > 0) throw hasWorkers(group);

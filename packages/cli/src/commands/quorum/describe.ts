@@ -1,5 +1,5 @@
 import { describeQuorum } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 
@@ -10,7 +10,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau quorum', args);
   const quorum = await describeQuorum(cluster);
   if (args.json) return printJson(quorum);
   const { clusterId, leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;

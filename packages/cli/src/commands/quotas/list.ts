@@ -1,5 +1,5 @@
 import type { QuotaEntity } from '@moldau/security';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { entityOptions, givenEntity } from '../../quotas/entity-options.ts';
 import { printQuotas } from '../../quotas/print-quotas.ts';
@@ -14,7 +14,7 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options>): Promise<void> {
   const parts = Object.entries(givenEntity(args));
   const fits = (entity: QuotaEntity) => parts.every(([field, name]) => entity[field as keyof QuotaEntity] === name);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau quotas', args);
   const quotas = await cluster.admin.listQuotas();
   printQuotas(
     quotas.filter(({ entity }) => fits(entity)),

@@ -1,5 +1,5 @@
 import { entityKey, type QuotaKey, quotaKeyFault } from '@moldau/security';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { entityOptions, rejectTypedUser, requiredEntity } from '../../quotas/entity-options.ts';
@@ -18,7 +18,7 @@ export async function run(args: Arguments<typeof options, { readonly names?: rea
   const { names = [] } = args;
   const fault = names.map(quotaKeyFault).find(Boolean);
   if (fault !== undefined) throw new CommandFailure('usage', fault);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau quotas', args);
   const present = (await cluster.admin.listQuotas()).find((quota) => entityKey(quota.entity) === entityKey(entity));
   if (present === undefined) rejectTypedUser(args);
   const gone = Object.entries(present?.limits ?? {}).filter(([key]) => names.length === 0 || names.includes(key));

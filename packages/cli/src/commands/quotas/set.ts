@@ -1,4 +1,4 @@
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { entityOptions, rejectTypedUser, requiredEntity } from '../../quotas/entity-options.ts';
 import { parseLimits } from '../../quotas/parse-limits.ts';
@@ -18,7 +18,7 @@ export async function run(args: Arguments<typeof options, { readonly limits: rea
   rejectTypedUser(args);
   const entity = requiredEntity(args);
   const limits = parseLimits(entity, args.limits);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau quotas', args);
   await cluster.admin.alterQuotas(entity, { set: limits });
   printQuotas([{ entity, limits }], args);
 }

@@ -1,7 +1,7 @@
 import type { QuotaUse } from '@moldau/client';
 import { MoldauError } from '@moldau/core';
 import { entityText } from '@moldau/security';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { formatRate } from '../../quotas/print-quotas.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
@@ -13,7 +13,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau quotas', args);
   const omitted = new Map<number, MoldauError>();
   const accounts = await cluster.admin.quotaUse({ onOmitted: (broker, error) => omitted.set(broker, error) });
   if (args.json) printJson({ accounts });

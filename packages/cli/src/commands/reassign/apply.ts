@@ -1,5 +1,5 @@
 import { parsePlan } from '@moldau/operations';
-import { connectCluster } from '../../client/connect-options.ts';
+import { connectMoldau } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { readTextFile } from '../../read-text-file.ts';
 import { reassignOptions, runPlan } from '../../reassign/run-plan.ts';
@@ -13,6 +13,6 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, { readonly file: string }>): Promise<number> {
   const { assignments, logDirs } = parsePlan(args.file, readTextFile(args.file));
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau reassign', args);
   return await runPlan(cluster, { kind: 'assign', source: args.file, assignments }, args, logDirs);
 }

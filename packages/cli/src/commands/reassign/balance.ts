@@ -1,4 +1,4 @@
-import { connectCluster } from '../../client/connect-options.ts';
+import { connectMoldau } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
 import { reassignOptions, runPlan } from '../../reassign/run-plan.ts';
@@ -17,7 +17,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options>): Promise<number> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau reassign', args);
   const brokers = args.brokers === undefined ? undefined : parseBrokers('brokers', args.brokers);
   return await runPlan(cluster, { kind: 'balance', brokers }, args);
 }

@@ -1,7 +1,7 @@
 import type { TopicPartition } from '@moldau/client';
 import { partitionName } from '@moldau/core';
 import { drainedAmong } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
 import { partitionNames } from '../../groups/parse-partitions.ts';
@@ -19,7 +19,7 @@ export const help: Help = {
 /** Cancels reassignments and moves between log directories. The replicas stay, and the partial copies are deleted. */
 export async function run(args: Arguments<typeof options, { readonly names?: readonly string[] }>): Promise<number> {
   const names = (args.names ?? []).flatMap(partitionNames);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau reassign', args);
   const moves = await cluster.admin.listPartitionReassignments();
   const { reversals } = await listLogDirMoves(cluster);
   const isNamed = (name: string) => (move: TopicPartition) => name === move.topic || name === partitionName(move);

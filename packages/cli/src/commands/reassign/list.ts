@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { copyProgress } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printReassignments } from '../../reassign/print-reassignments.ts';
 import { listLogDirMoves } from '../../reassign/run-log-dir-moves.ts';
@@ -15,7 +15,7 @@ export const help: Help = {
 const POLL_MS = 1000;
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau reassign', args);
   const moves = (await cluster.admin.listPartitionReassignments()).toSorted(
     (one, other) => one.topic.localeCompare(other.topic) || one.partition - other.partition,
   );

@@ -1,5 +1,5 @@
 import { findTopic } from '@moldau/operations';
-import { connectCluster } from '../../client/connect-options.ts';
+import { connectMoldau } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT16_MAX } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { parseBrokers } from '../../reassign/parse-brokers.ts';
@@ -24,7 +24,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
     throw new CommandFailure('usage', 'nothing to change; give --replicas-to 1,2,3 or --replication-factor N');
   if (replicationFactor !== undefined && !(Number.isInteger(replicationFactor) && replicationFactor > 0))
     throw new CommandFailure('usage', `--replication-factor ${replicationFactor}: expected an integer of at least 1`);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau reassign', args);
   await findTopic(cluster, name);
   const brokers = replicasTo === undefined ? undefined : parseBrokers('replicas-to', replicasTo);
   return await runPlan(cluster, { kind: 'topics', topics: [name], brokers, replicationFactor }, args);

@@ -1,5 +1,5 @@
 import { counted } from '@moldau/core';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { awaitReassignments } from '../../reassign/await-reassignments.ts';
@@ -15,7 +15,7 @@ export const help: Help = {
 
 /** Waits for reassignments that were started without `--wait`, or by another client. */
 export async function run(args: Arguments<typeof options>): Promise<number> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau reassign', args);
   const moves = (await cluster.admin.listPartitionReassignments()).map(({ replicas, ...move }) => ({
     ...move,
     target: replicas.filter((id) => !move.removing.includes(id)),

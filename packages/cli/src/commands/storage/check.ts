@@ -1,7 +1,7 @@
 import type { CheckedPartition } from '@moldau/client';
 import { counted } from '@moldau/core';
 import { formatByteSize } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
@@ -20,7 +20,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly topics?: readonly string[] }>): Promise<number> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau storage', args);
   const { storage } = cluster.admin;
   using bar = new ProgressBar();
   const topics = args.topics?.length ? args.topics : undefined;

@@ -1,5 +1,5 @@
 import { formatByteSize } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
@@ -12,7 +12,7 @@ export const options = {
 export const help: Help = { examples: [['List the topics in the object store', 'moldau storage list']] };
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau storage', args);
   const topics = await cluster.admin.storage.list(STORE_CALL);
   if (args.json) return printJson({ topics });
   if (topics.length === 0) return printLine('the store has no topics');

@@ -1,6 +1,6 @@
 import { counted } from '@moldau/core';
 import { formatByteSize } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
@@ -19,7 +19,7 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   const { id } = args;
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau storage', args);
   const { storage } = cluster.admin;
   const stored = await storage.list(STORE_CALL);
   const topic = stored.find(({ remoteId }) => remoteId === id);

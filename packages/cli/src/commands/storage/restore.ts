@@ -1,7 +1,7 @@
 import type { RestoredTopic, RestoreOptions } from '@moldau/client';
 import { counted } from '@moldau/core';
 import { formatByteSize, planFullRestore, planTopicRestore, runRestore } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT16_MAX } from '../../command.ts';
 import { CommandFailure, isRejection } from '../../command-failure.ts';
 import { STORE_CALL } from '../../storage/store-call.ts';
@@ -60,7 +60,7 @@ const NOT_RESTORED =
 
 export async function run(args: Given): Promise<void> {
   checkArguments(args);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau storage', args);
   const { storage } = cluster.admin;
   const stored = await storage.list(STORE_CALL);
   const plan = args.all ? planFullRestore(stored, args) : planTopicRestore(stored, args.topic!, args);

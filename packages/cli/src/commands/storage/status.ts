@@ -1,7 +1,7 @@
 import type { BrokerStorageStatus } from '@moldau/client';
 import { counted } from '@moldau/core';
 import { formatByteSize, formatDuration, storageFindings } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
@@ -18,7 +18,7 @@ export const options = {
 export const help: Help = { examples: [['Check that every broker reaches the object store', 'moldau storage status']] };
 
 export async function run(args: Arguments<typeof options>): Promise<number> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau storage', args);
   const status = await cluster.admin.storage.status();
   const { brokers, topics, pendingDeletions } = status;
   const { problems, warnings } = storageFindings(status);

@@ -48,7 +48,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
       ...(partitions !== undefined && { partitions }),
       ...(replicationFactor !== undefined && { replicationFactor }),
     });
-    noteWithoutEffect(configs);
+    if (cluster.protocol === 'moldau') noteWithoutEffect(configs);
     printLine(`created ${name}: ${topic.partitions} partitions, ${topic.replicationFactor} replicas each`);
   } catch (error) {
     const exists = error instanceof MoldauError && error.error === 'TOPIC_ALREADY_EXISTS';

@@ -1,6 +1,7 @@
 import type { ReplicasDescription } from '@moldau/client';
 import { type DescribedTopic, describedTopics, describeTopics, findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { requireMoldau } from '../../client/moldau-only.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 import { COMPACTION_HEADINGS, compactionColumns, compactionFailures } from './compaction-columns.ts';
@@ -19,10 +20,11 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, { readonly name?: string }>): Promise<void> {
   await using cluster = await connectCluster(args);
+  if (args.replicas) requireMoldau('topics describe --replicas', cluster.protocol);
   const topics =
     args.name === undefined ? (await cluster.admin.metadata()).topics : [await findTopic(cluster, args.name)];
   const described = await describeTopics(cluster, topics);
-  if (args.json) return printJson(describedTopics(described));
+  if (args.json) return printJson(cluster.protocol === 'kafka' ? kafkaTopics(described) : describedTopics(described));
   for (const topic of described) {
     const configs = Object.entries(topic.configs).map(([name, value]) => ` ${name}=${value}`);
     const { name, id, partitionCount, replicationFactor } = topic;
@@ -31,6 +33,15 @@ export async function run(args: Arguments<typeof options, { readonly name?: stri
     else printPartitions(topic.partitions, topic.states);
     for (const failure of compactionFailures(topic.states)) printLine(failure);
   }
+}
+
+/** Leaves out the fields that Kafka's Metadata response lacks. An empty list would claim that there is no such replica. */
+function kafkaTopics(described: Parameters<typeof describedTopics>[0]): object {
+  const topics = describedTopics(described).topics.map((topic) => ({
+    ...topic,
+    partitions: topic.partitions.map(({ partitionEpoch, elr, lastKnownElr, adding, removing, ...known }) => known),
+  }));
+  return { topics };
 }
 
 function printPartitions(partitions: DescribedTopic['partitions'], states: readonly ReplicasDescription[]): void {

@@ -13,7 +13,7 @@ export const help: Help = {
 /** Aborts the open transaction. Its producer then receives PRODUCER_FENCED and must be restarted. */
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   await using cluster = await connectCluster(args);
-  const explain = throwExplained(args.id);
+  const explain = throwExplained(cluster, args.id);
   const [before] = await cluster.admin.describeTransactions([args.id]).catch(explain);
   await cluster.admin.abortTransaction(args.id).catch(explain);
   const wasOpen = before!.state === 'Ongoing';

@@ -15,7 +15,7 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, { readonly id: string }>): Promise<void> {
   await using cluster = await connectCluster(args);
-  const explain = throwExplained(args.id);
+  const explain = throwExplained(cluster, args.id);
   const [transaction] = await cluster.admin.describeTransactions([args.id]).catch(explain);
   const { error, ...known } = transaction as TransactionDescription;
   if (error !== undefined) explain(error);

@@ -4,7 +4,7 @@ import type { Cluster } from '@moldau/client';
 import { decodeText, type MoldauError, placeholderInNewPassword } from '@moldau/core';
 import { shellWord } from '@moldau/operations/terminal';
 import { isSameSecret, iterationsFault, passwordFault, userNameFault } from '@moldau/security';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
 import { printJson, printNotice } from '../../terminal/print.ts';
@@ -41,7 +41,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   const { name, role: roles, iterations } = args;
   const fault = faultIn(args);
   if (fault !== undefined) throw new CommandFailure('usage', fault);
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau users', args);
   const generated = args.generate ? randomBytes(GENERATED_BYTES).toString('base64url') : undefined;
   const replaced = !args.keepPassword && (await hasPassword(cluster, name));
   if (!args.keepPassword) await cluster.admin.setUser(name, generated ?? (await givenPassword(name)), { iterations });

@@ -1,5 +1,5 @@
 import { listUsers } from '@moldau/operations';
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printTable } from '../../terminal/print.ts';
 
@@ -10,7 +10,7 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options>): Promise<void> {
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau users', args);
   const { users } = await listUsers(cluster);
   if (args.json) return printJson({ users });
   const rows = users.map(({ name, credentials, roles }) => [

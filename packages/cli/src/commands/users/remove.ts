@@ -1,4 +1,4 @@
-import { connectCluster, connectOptions } from '../../client/connect-options.ts';
+import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { printJson, printLine } from '../../terminal/print.ts';
 
@@ -16,7 +16,7 @@ export const help: Help = {
 /** Removes a user and its role memberships, so that a later user with the same name does not inherit them. */
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   const { name } = args;
-  await using cluster = await connectCluster(args);
+  await using cluster = await connectMoldau('moldau users', args);
   const { admin } = cluster;
   const isWhole = args.role.length === 0;
   const held = async () => (await admin.listRoles()).filter(({ members }) => members.includes(name));
