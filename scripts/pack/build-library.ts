@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { type BuildOptions, build, type Metafile } from 'esbuild';
 import type { Contents } from './contents.ts';
+import { LATE_FILES, requireLate, withoutProtoLoader } from './loaded-code.ts';
 import { type ModuleUrl, rewriteModuleUrls } from './rewrite-module-urls.ts';
 import { shareSdk } from './share-sdk.ts';
 
@@ -33,7 +34,7 @@ export async function buildLibrary(
   const lib = join(folder, 'lib');
   const { name, nodeMin, libraries, programs } = contents;
   const check = versionCheck(contents);
-  const plugins = 'testing' in libraries ? [shareSdk(lib)] : [];
+  const plugins = [withoutProtoLoader, ...('testing' in libraries ? [shareSdk(lib)] : [])];
   const inModule: ModuleUrl = (path) =>
     path === NATIVE_LOADER ? OWN_LOCATION : `new URL(${JSON.stringify(`../${path}`)}, import.meta.url).href`;
   const inCommonJs: ModuleUrl = (path) =>
@@ -59,11 +60,11 @@ export async function buildLibrary(
   });
   const commonJs = await build({
     ...common,
-    entryPoints: libraries,
+    entryPoints: { ...libraries, ...LATE_FILES },
     outExtension: { '.js': '.cjs' },
     format: 'cjs',
     banner: { js: `${check}\nconst packageOfMoldau = require('node:url').pathToFileURL(__dirname + '/../').href;` },
-    plugins: [...plugins, rewriteModuleUrls(inCommonJs, name)],
+    plugins: [...plugins, requireLate, rewriteModuleUrls(inCommonJs, name)],
   });
   return [modules.metafile, commonJs.metafile];
 }

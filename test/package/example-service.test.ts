@@ -1,32 +1,15 @@
 // The example service, as the installed package contains it.
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { startCluster } from '@moldau/testing';
-import { expect, inject, onTestFinished, test } from 'vitest';
-import { root } from '../kit/package/tarballs.ts';
-import { ChildProgram, until } from '../kit/programs/child-program.ts';
+import { expect, inject, test } from 'vitest';
+import { copyExample, serveTwoOrders } from './example-service.ts';
 import { isFullRun } from './full-run.ts';
 
 const VALIBOT_SCHEMAS = `import * as v from 'valibot';
 const integer = v.pipe(v.number(), v.integer());
 export const Order = v.object({ id: v.string(), customer: v.string(), cents: v.pipe(integer, v.minValue(1)) });
 export const Invoice = v.object({ order: v.string(), cents: integer, taxCents: integer });`;
-
-function copyExample() {
-  const modules = join(inject('sharedInstallation'), 'node_modules');
-  const project = mkdtempSync(join(tmpdir(), 'moldau-example-'));
-  onTestFinished(() => rmSync(project, { recursive: true, force: true }));
-  cpSync(join(modules, 'moldau/docs/sdk/examples/order-service'), project, { recursive: true });
-  symlinkSync(modules, join(project, 'node_modules'));
-  const run = (program: string, ...words: string[]) => {
-    const { status, stdout, stderr } = spawnSync(program, words, { cwd: project, encoding: 'utf8' });
-    return status === 0 ? 'passed' : `${stdout}${stderr}`;
-  };
-  return { project, run, compile: () => run(join(root, 'node_modules/.bin/tsc')) };
-}
 
 test.each(['zod', 'valibot'])(
   'with %s it compiles and passes its test, and a wrong field does not compile',
@@ -44,22 +27,7 @@ test.each(['zod', 'valibot'])(
 test('it logs through pino, and on SIGTERM commits its offsets and exits with 0', async () => {
   const { project } = copyExample();
   await using cluster = await startCluster({ brokers: 1 });
-  const settings = JSON.stringify({ BOOTSTRAP: cluster.bootstrap, PORT: '0' });
-  writeFileSync(join(project, 'start.js'), `Object.assign(process.env, ${settings}); await import('./main.ts');`);
-  await using service = new ChildProgram(pathToFileURL(join(project, 'start.js')));
-  const logged = (message: string) => service.lines.map((line) => JSON.parse(line)).find(({ msg }) => msg === message);
-  await until([service], () => logged('listening'));
-  for (const cents of [500_000, 500]) {
-    const body = JSON.stringify({ id: `order of ${cents}`, customer: 'c7', cents });
-    const { status } = await fetch(`http://127.0.0.1:${logged('listening').port}/orders`, { method: 'POST', body });
-    expect(status).toBe(202);
-  }
-  await until([service], () => logged('charged'));
-  expect(await service.end('SIGTERM')).toBe(0);
-  expect(logged('a record became a dead letter')).toMatchObject({
-    group: 'charging',
-    err: { type: 'NonRetriableError' },
-  });
+  await serveTwoOrders(project, cluster.bootstrap);
   const { admin } = await cluster.client();
   const last = (await cluster.records('invoices')).at(-1)!;
   expect(await admin.groupOffsets('invoicing')).toMatchObject([{ offset: 2 }]);
