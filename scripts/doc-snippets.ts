@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path';
 const pages: Readonly<Record<string, number>> = {
   'docs/concepts/delivery-semantics.md': 4,
   'docs/sdk/admin.md': 5,
+  'docs/sdk/apache-kafka.md': 1,
   'docs/sdk/connecting.md': 2,
   'docs/sdk/consumer.md': 4,
   'docs/sdk/errors.md': 1,

@@ -36,7 +36,7 @@ export const packages: readonly Contents[] = [
   },
   {
     name: '@moldau/client',
-    description: 'Producers, consumers and administration for Moldau clusters',
+    description: 'Producers, consumers and administration for Moldau and Apache Kafka',
     engines: `>=${CLIENT_NODE_VERSION}`,
     nodeMin: CLIENT_NODE_VERSION,
     libraries: { index: client, otel },
