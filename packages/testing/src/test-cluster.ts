@@ -8,6 +8,7 @@ import {
   type RecordOf,
   type Topic,
 } from '@moldau/client';
+import { environmentProtocol } from './environment-protocol.ts';
 import { readTopic } from './read-topic.ts';
 
 /** The methods of `TestNode`. Importing that class would pull the server's types into the published declarations. */
@@ -50,9 +51,9 @@ export class TestCluster implements AsyncDisposable {
     this.#join = join;
   }
 
-  /** Connects a new SDK client, which {@link TestCluster.stop} closes. */
+  /** Connects a new SDK client, which {@link TestCluster.stop} closes. Its `protocol` defaults to `MOLDAU_PROTOCOL`. */
   async client(options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<Cluster> {
-    const client = await connect({ ...options, bootstrap: this.bootstrap });
+    const client = await this.#connect(options);
     this.#clients.push(client);
     return client;
   }
@@ -66,7 +67,7 @@ export class TestCluster implements AsyncDisposable {
   records<From extends Topic>(topic: From, options?: Omit<ConnectOptions, 'bootstrap'>): Promise<RecordOf<From>[]>;
   records(topic: string, options?: Omit<ConnectOptions, 'bootstrap'>): Promise<ConsumerRecord[]>;
   async records(topic: string | Topic, options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<AnyConsumerRecord[]> {
-    await using client = await connect({ ...options, bootstrap: this.bootstrap });
+    await using client = await this.#connect(options);
     return await readTopic(client, topic);
   }
 
@@ -109,6 +110,10 @@ export class TestCluster implements AsyncDisposable {
   /** Calls {@link TestCluster.stop} at the end of an `await using` scope. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.stop();
+  }
+
+  #connect(options: ConnectOptions): Promise<Cluster> {
+    return connect({ ...options, protocol: options.protocol ?? environmentProtocol(), bootstrap: this.bootstrap });
   }
 
   #node(id: number): ClusterNode {
