@@ -55,14 +55,7 @@ export const requestAdapters: { readonly [Name in ApiName]?: Adapter<Name> } = {
     return { ...responses[0]!, coordinators: keys.map((key) => found.get(key) ?? omitted(connection, key)) };
   },
 
-  async listGroups({ connection, send }, { statesFilter = [], typesFilter = [] }) {
-    const hasTypes = versionOf(connection, 'listGroups') >= 5;
-    const response = await send('listGroups', { statesFilter, typesFilter: hasTypes ? typesFilter : [] });
-    const types = typesFilter.map((type) => type.toLowerCase());
-    const groups = response.groups.map((each) => ({ ...each, groupType: each.groupType.toLowerCase() || 'classic' }));
-    return { ...response, groups: groups.filter(({ groupType }) => types.length === 0 || types.includes(groupType)) };
-  },
-
+  listGroups,
   listOffsets,
   offsetFetch,
 
@@ -178,6 +171,31 @@ async function offsetFetch(
     return { ...group, topics: named };
   });
   return { ...responses[0]!, groups: results };
+}
+
+/** Before version 4 a list has no states, so DescribeGroups supplies them. Before version 5 all groups are classic. */
+async function listGroups(
+  { connection, send }: Sender,
+  { statesFilter = [], typesFilter = [] }: RequestInputOf<'listGroups'>,
+): Promise<ResponseOf<'listGroups'>> {
+  const version = versionOf(connection, 'listGroups');
+  if (version >= 5) {
+    const response = await send('listGroups', { statesFilter, typesFilter });
+    return {
+      ...response,
+      groups: response.groups.map((each) => ({ ...each, groupType: each.groupType.toLowerCase() })),
+    };
+  }
+  const response = await send('listGroups', {});
+  const names = version >= 4 ? [] : response.groups.map(({ groupId }) => groupId);
+  const described = names.length > 0 ? (await send('describeGroups', { groups: names })).groups : [];
+  const states = new Map(described.map(({ groupId, groupState }) => [groupId, groupState]));
+  const passes = (filter: readonly string[], value: string) =>
+    filter.length === 0 || filter.some((wanted) => wanted.toLowerCase() === value.toLowerCase());
+  const groups = response.groups
+    .map((each) => ({ ...each, groupType: 'classic', groupState: states.get(each.groupId) ?? each.groupState }))
+    .filter(({ groupType, groupState }) => passes(typesFilter, groupType) && passes(statesFilter, groupState));
+  return { ...response, groups };
 }
 
 /** It names the newest known leader epochs, so that a deposed leader does not respond if the client knows better. */
