@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { TEST_SCALE } from './packages/test-kit/src/io/test-size.ts';
 import { WAIT } from './packages/test-kit/src/wait.ts';
+import { clientSuites } from './test/sdk-on-kafka/client-suite/projects.ts';
 
 /** Needs a Docker engine and the image of `npm run image`, so `npm run containers` selects it by name. */
 const containers = {
@@ -86,7 +87,7 @@ export default defineConfig({
       slow,
       ...(process.env.MOLDAU_PACKAGE ? [installed] : []),
       ...(process.env.MOLDAU_CONSOLE ? [browser] : []),
-      ...(process.env.MOLDAU_APACHE_KAFKA ? [apacheKafka, sdkOnKafka] : []),
+      ...(process.env.MOLDAU_APACHE_KAFKA ? [apacheKafka, sdkOnKafka, ...clientSuites] : []),
       ...(process.env.MOLDAU_CONTAINERS ? [containers] : []),
     ].map((project) => ({ test: { ...limits, ...project } })),
   },

@@ -52,6 +52,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('handover', 'test:all test/integration/handover/planned-changes', size(undefined, { HANDOVER_FULL: '1' })),
     part('mirroring', 'mirroring', scale),
     part('sdk-on-kafka', 'sdk-on-kafka'),
+    part('sdk-on-kafka', 'sdk-on-kafka:client'),
     part('queues', `bench queues ${size('--seconds 3', '')}`),
     part('tiering', `bench tiering ${size('--scale 0.05', '')}`),
     part('chaos', `chaos ${size('--rounds 2', '')}`),

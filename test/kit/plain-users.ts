@@ -1,4 +1,4 @@
-import type { Cluster } from '@moldau/client';
+import type { Cluster, ConnectOptions } from '@moldau/client';
 import type { TestCluster } from '@moldau/testing';
 
 export const PASSWORD = 'hunter2';
@@ -14,6 +14,16 @@ export const SECURED = {
   'listener.name.plaintext.plain.sasl.jaas.config': `${PLAIN} username="node" password="${PASSWORD}" ${USERS.map((user) => `user_${user}="${PASSWORD}"`).join(' ')};`,
 };
 
-export function userOf(cluster: TestCluster, username: (typeof USERS)[number]): Promise<Cluster> {
-  return cluster.client({ securityProtocol: 'SASL_PLAINTEXT', saslMechanism: 'PLAIN', username, password: PASSWORD });
+export function userOf(
+  cluster: TestCluster,
+  username: (typeof USERS)[number],
+  options: ConnectOptions = {},
+): Promise<Cluster> {
+  return cluster.client({
+    securityProtocol: 'SASL_PLAINTEXT',
+    saslMechanism: 'PLAIN',
+    username,
+    password: PASSWORD,
+    ...options,
+  });
 }

@@ -1,15 +1,10 @@
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { SHORT_SESSIONS } from '../../kit/client-protocol.ts';
 import { ChildProgram, until } from '../../kit/programs/child-program.ts';
 
 test('a handler that blocks its process for 25 s keeps its partitions', async () => {
-  const settings = {
-    'group.consumer.min.session.timeout.ms': 6000,
-    'group.consumer.session.timeout.ms': 6000,
-    'group.consumer.min.heartbeat.interval.ms': 1000,
-    'group.consumer.heartbeat.interval.ms': 1000,
-  };
-  await using cluster = await startCluster({ settings });
+  await using cluster = await startCluster({ settings: SHORT_SESSIONS });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders', partitions: 1 });
   const values = ['0', '1', '2', '3'];

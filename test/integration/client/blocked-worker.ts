@@ -1,8 +1,9 @@
 // A consumer whose handler blocks the event loop for longer than the broker's keepalive timeout.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
+import { workerOptions } from '../../kit/client-protocol.ts';
 
-const client = await connect({ bootstrap: process.argv[2]! });
+const client = await connect({ bootstrap: process.argv[2]!, ...workerOptions });
 const consumer = client.consumer({
   group: 'slow',
   topics: ['orders'],

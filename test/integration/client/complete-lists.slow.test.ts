@@ -14,7 +14,7 @@ test('a client that may not describe the internal topics gets complete lists in 
     'transaction.state.log.min.isr': 1,
   };
   await using cluster = await startCluster({ brokers: 3, settings });
-  const [root, app] = await Promise.all([userOf(cluster, 'root'), userOf(cluster, 'app')]);
+  const [root, app] = await Promise.all([userOf(cluster, 'root', { protocol: 'moldau' }), userOf(cluster, 'app')]);
   const allow = { permission: 'allow', principal: 'User:app', operation: 'describe', resourceName: 'billing' } as const;
   await root.admin.addAcls([
     { ...allow, resourceType: 'group' },
@@ -38,6 +38,9 @@ test('a client that may not describe the internal topics gets complete lists in 
   expect(await app.admin.listGroups()).toMatchObject([{ group: 'billing' }]);
   expect(await app.admin.listTransactions()).toMatchObject([{ transactionalId: 'billing' }]);
   await cluster.restart(2);
+  // Kafka's lists do not say which partitions they cover, so only the metadata can show that one has no leader.
+  if (app.protocol === 'kafka')
+    await root.admin.addAcls(internal.map((resourceName) => ({ ...allow, resourceType: 'topic', resourceName })));
   await stop(3);
   const unavailable = { status: 'rejected', reason: { error: expect.stringMatching(/_NOT_AVAILABLE$/) } };
   const impatient = { timeoutMs: 2000 };

@@ -1,6 +1,7 @@
 import type { Cluster, MoldauError } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { Peer } from '../../kit/protocol/peer.ts';
 import { until } from '../../kit/until.ts';
 import { DelayingNetwork } from './delaying-network.ts';
 
@@ -41,10 +42,13 @@ async function start() {
     return Promise.all(outcomes);
   };
   const elect = async (leader: number) => {
-    const partition = { topic, partition: 0 };
-    await admin.alterPartitionReassignments([{ ...partition, replicas: [leader, 3 - leader] }]);
+    // The admin client has these calls only over gRPC.
+    const peer = new Peer('a broker', cluster.bootstrap);
+    onTestFinished(() => peer.close());
+    const topics = [{ name: topic, partitions: [{ partitionIndex: 0, replicas: [leader, 3 - leader] }] }];
+    await peer.request('alterPartitionReassignments', { topics, timeoutMs: 30_000 }, 0);
     await until(`broker ${leader} leads`, async () => {
-      await admin.electLeaders({ partitions: [partition] });
+      await peer.request('electLeaders', { topicPartitions: [{ topic, partitions: [0] }], timeoutMs: 30_000 });
       return (await admin.metadata({ topics: [topic] })).topics[0]!.partitions[0]!.leader === leader;
     });
     await log(); // Only the new leader reports the end of the log.

@@ -1,9 +1,8 @@
-import { Cluster } from '@moldau/client';
-import { errorInfo, type MessageStream, type StreamHandler, type Transport } from '@moldau/core';
-import { systemClock, systemRandom, systemTimers } from '../../../packages/client/src/io/system-ports.ts';
+import type { Cluster } from '@moldau/client';
+import { errorInfo, type MessageStream, type StreamHandler } from '@moldau/core';
 import { decodeBatch } from '../../../packages/records/src/index.ts';
 import { messages } from '../../../packages/rpc/src/index.ts';
-import { NetworkTransport } from '../../../packages/rpc/src/io/network-transport.ts';
+import { clientOnNetwork } from '../../kit/load/client-network.ts';
 
 const { ProduceRequest, ProduceResponse } = messages.client;
 
@@ -81,9 +80,7 @@ export class DelayingNetwork {
   readonly #rules: { readonly selects: Selector; readonly stalled: (stream: DelayedStream) => void }[] = [];
 
   constructor(bootstrap: string) {
-    const time = { clock: systemClock, timers: systemTimers };
-    const network = new NetworkTransport(time);
-    const open: Transport['open'] = (address, method, traffic) => {
+    this.client = clientOnNetwork(bootstrap, (network) => (address, method, traffic) => {
       const broker = network.open(address, method, traffic);
       if (!method.endsWith('/Produce')) return broker;
       const stream = new DelayedStream(broker);
@@ -92,9 +89,7 @@ export class DelayingNetwork {
         this.#rules.shift()!.stalled(stream);
         return true;
       });
-    };
-    const ports = { ...time, random: systemRandom, transport: { open } };
-    this.client = new Cluster({ bootstrap }, ports, () => network.close());
+    });
   }
 
   /** Stalls the stream of the next selected request, and resolves to it. Several calls take effect in their order. */

@@ -1,10 +1,11 @@
 // A consumer in its own process. On request it kills itself at the worst moment of its first batch. Each
 // record that it handles becomes a line of its output.
 import { connect } from '@moldau/client';
+import { workerOptions } from '../../kit/client-protocol.ts';
 import { printLine } from '../../kit/programs/print-line.ts';
 
 const [bootstrap, promise, fate] = process.argv.slice(2);
-const client = await connect({ bootstrap: bootstrap! });
+const client = await connect({ bootstrap: bootstrap!, ...workerOptions });
 const consumer = client.consumer({
   group: 'readers',
   topics: ['orders'],

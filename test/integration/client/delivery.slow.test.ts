@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { quickRemoval } from '../../kit/client-protocol.ts';
 import { ChildProgram, until } from '../../kit/programs/child-program.ts';
 
 const RECORDS = 100;
@@ -11,7 +12,7 @@ const worker = new URL('delivery-worker.ts', import.meta.url);
 const values = Array.from({ length: RECORDS }, (_, index) => `${index}`);
 
 async function startWithOrders() {
-  const cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });
+  const cluster = await startCluster({ settings: quickRemoval() });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders', partitions: 1 });
   await client.producer().sendMany(values.map((value) => ({ topic: 'orders', value })));

@@ -1,17 +1,17 @@
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
-import { Cluster, type Consumer, type ConsumerOptions, type ConsumerRecord, type Transaction } from '@moldau/client';
+import type { Cluster, Consumer, ConsumerOptions, ConsumerRecord, Transaction } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { systemClock, systemRandom, systemTimers } from '../../../packages/client/src/io/system-ports.ts';
-import { NetworkTransport } from '../../../packages/rpc/src/io/network-transport.ts';
+import { quickRemoval } from '../../kit/client-protocol.ts';
+import { clientOnNetwork } from '../../kit/load/client-network.ts';
 
 const INPUT = ['0', '1', '2', '3', '4', '5', '6', '7', '8'];
 
 let cluster: TestCluster;
 let pipelines = 0;
 beforeAll(async () => {
-  const settings = { 'group.consumer.stream.grace.ms': 100, 'offsets.topic.num.partitions': 1 };
+  const settings = { ...quickRemoval(), 'offsets.topic.num.partitions': 1 };
   cluster = await startCluster({ brokers: 1, settings: { ...settings, 'transaction.state.log.num.partitions': 1 } });
 });
 afterAll(() => cluster.stop());
@@ -313,13 +313,13 @@ async function startRelayedClient() {
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const relay = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-  const time = { clock: systemClock, timers: systemTimers };
-  const network = new NetworkTransport(time);
-  const open: NetworkTransport['open'] = (_address, ...rest) => network.open(relay, ...rest);
-  const client = new Cluster({ bootstrap: relay }, { ...time, random: systemRandom, transport: { open } }, () => {
-    network.close();
-    server.close();
-  });
+  onTestFinished(() => void server.close());
+  const client = clientOnNetwork(
+    relay,
+    (network) =>
+      (_address, ...rest) =>
+        network.open(relay, ...rest),
+  );
   const cutUntil = async (condition: () => Promise<void>) => {
     isCut = true;
     for (const socket of sockets) socket.destroy();

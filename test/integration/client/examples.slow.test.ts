@@ -1,11 +1,12 @@
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { quickRemoval } from '../../kit/client-protocol.ts';
 import { ChildProgram, until } from '../../kit/programs/child-program.ts';
 
 const example = (name: string) => new URL(`../../../docs/sdk/examples/${name}.ts`, import.meta.url);
 
 test('a work queue delivers each job to one worker, and continues when one is killed', async () => {
-  await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });
+  await using cluster = await startCluster({ settings: quickRemoval() });
   const client = await cluster.client();
   const producer = client.producer();
   await client.admin.createTopic({ name: 'jobs', partitions: 12 });

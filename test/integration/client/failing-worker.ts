@@ -2,9 +2,10 @@
 // becomes a line: partition, offset, value.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '@moldau/client';
+import { workerOptions } from '../../kit/client-protocol.ts';
 import { printLine } from '../../kit/programs/print-line.ts';
 
-const client = await connect({ bootstrap: process.argv[2]! });
+const client = await connect({ bootstrap: process.argv[2]!, ...workerOptions });
 const consumer = client.consumer({
   group: 'billing',
   topics: ['orders'],

@@ -9,7 +9,7 @@ import { makeAuthority } from '../../kit/certificates.ts';
 import type { NodeCluster } from '../../kit/clusters/node-cluster.ts';
 import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 
-const NOT_MOLDAU = /speaks Kafka's protocol but not gRPC.*use a Kafka client/;
+const NOT_MOLDAU = /speaks Kafka's protocol but not gRPC.*set protocol to 'auto' or 'kafka'/;
 let nodes: NodeCluster;
 
 beforeAll(async () => {
@@ -37,18 +37,21 @@ async function proxy(rejections: number, keystore?: string): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-test("connect fails without waiting for its timeout at a broker that speaks only Kafka's protocol", async () => {
-  const timeoutMs = 3_600_000;
-  const bootstrap = [await proxy(Infinity), nodes.address(2)];
-  await expect(connect({ bootstrap, timeoutMs })).rejects.toThrow(NOT_MOLDAU);
+test("at a broker without gRPC, connect falls back to Kafka's protocol or fails, without waiting for its timeout", async () => {
   const secured = await proxy(Infinity, authorityOf(nodes).issue({ name: 'kafka' }).keystore);
   const tls = { securityProtocol: 'SSL', sslTruststoreLocation: authorityOf(nodes).file } as const;
-  await expect(connect({ bootstrap: secured, timeoutMs, ...tls })).rejects.toThrow(NOT_MOLDAU);
+  for (const target of [{ bootstrap: [await proxy(Infinity), nodes.address(2)] }, { bootstrap: secured, ...tls }]) {
+    const options = { ...target, timeoutMs: 3_600_000 };
+    await expect(connect({ ...options, protocol: 'moldau' })).rejects.toThrow(NOT_MOLDAU);
+    await using client = await connect(options);
+    expect(client.protocol).toBe('kafka');
+  }
 });
 
 test('a Moldau broker that closes one connection, or follows a Kafka broker in the list, is still reached', async () => {
   for (const bootstrap of [[await proxy(1)], [await proxy(Infinity), nodes.address(1)]]) {
     await using client = await connect({ bootstrap });
+    expect(client.protocol).toBe('moldau');
     expect((await client.admin.metadata({ topics: [] })).brokers).toHaveLength(1);
   }
 });

@@ -1,6 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { quickRemoval } from '../../kit/client-protocol.ts';
 import { ChildProgram, until } from '../../kit/programs/child-program.ts';
 
 async function write(client: Cluster, from: number, to: number): Promise<void> {
@@ -35,7 +36,7 @@ test('errors of group operations come with a remedy', async () => {
 });
 
 test('three members share six partitions; one is killed, and the others resume from its last commit', async () => {
-  await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 500 } });
+  await using cluster = await startCluster({ settings: quickRemoval(500) });
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'orders', partitions: 6 });
   const worker = new URL('delivery-worker.ts', import.meta.url);

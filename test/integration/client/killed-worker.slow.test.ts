@@ -1,6 +1,7 @@
 import { scaled } from '@moldau/test-kit';
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { quickRemoval } from '../../kit/client-protocol.ts';
 import { ChildProgram, until } from '../../kit/programs/child-program.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 
@@ -28,7 +29,7 @@ function checkOrder({ lines }: ChildProgram): void {
 }
 
 test('a worker on 16 concurrent keys is killed five times: it keeps the order, and loses no record or dead letter', async () => {
-  await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });
+  await using cluster = await startCluster({ settings: quickRemoval() });
   const client = await cluster.client();
   await client.admin.createTopics([
     { name: 'orders', partitions: partitions.length },

@@ -10,7 +10,7 @@ let admin: Cluster['admin'];
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1, settings: { 'quota.window.num': 2, 'controller.quota.window.num': 1 } });
-  ({ admin } = await cluster.client());
+  ({ admin } = await cluster.client({ protocol: 'moldau' })); // Only gRPC has the calls for quotas.
 });
 
 afterAll(() => cluster.stop());

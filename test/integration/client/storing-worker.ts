@@ -1,9 +1,10 @@
 // Stores its offset together with its results, in a file with one line for each record of the only partition.
 import { appendFileSync, readFileSync } from 'node:fs';
 import { connect } from '@moldau/client';
+import { workerOptions } from '../../kit/client-protocol.ts';
 
 const [bootstrap, results, fate] = process.argv.slice(2) as [string, string, string];
-const client = await connect({ bootstrap });
+const client = await connect({ bootstrap, ...workerOptions });
 const consumer = client.consumer({
   group: 'readers',
   topics: ['orders'],

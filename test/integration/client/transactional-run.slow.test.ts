@@ -12,6 +12,7 @@ import {
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { methods } from '../../../packages/rpc/src/index.ts';
+import { quickRemoval } from '../../kit/client-protocol.ts';
 import { connectThrough } from '../../kit/load/disturbed-client.ts';
 import { until } from '../../kit/until.ts';
 import { INPUT, type PipelineOptions, startPipeline } from './pipeline.ts';
@@ -21,7 +22,7 @@ const never = () => new Promise<void>(() => {});
 
 let cluster: TestCluster;
 beforeAll(async () => {
-  const settings = { 'group.consumer.stream.grace.ms': 100, 'offsets.topic.num.partitions': 1 };
+  const settings = { ...quickRemoval(), 'offsets.topic.num.partitions': 1 };
   cluster = await startCluster({ brokers: 1, settings: { ...settings, 'transaction.state.log.num.partitions': 1 } });
 });
 afterAll(() => cluster.stop());

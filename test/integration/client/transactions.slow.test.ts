@@ -134,10 +134,12 @@ test.each([
   await producer.close({ timeoutMs: 1000 });
   await outcome;
   // The abort is decided now. Its markers reach the partitions afterward.
-  const [decided] = await client.admin.listTransactions();
+  const listed = async () =>
+    (await client.admin.listTransactions()).filter(({ transactionalId }) => transactionalId === 'shop-1');
+  const [decided] = await listed();
   expect(decided!.state).toMatch(/^(Prepare|Complete)Abort$/);
   await expect.poll(() => client.admin.listTransactions({ longerThanMs: 1 })).toEqual([]);
-  expect(await client.admin.listTransactions()).toMatchObject([{ state: 'CompleteAbort' }]);
+  expect(await listed()).toMatchObject([{ state: 'CompleteAbort' }]);
 });
 
 test('a producer continues after its transaction timed out because the group coordinator was unavailable', async () => {

@@ -5,9 +5,8 @@ import { z } from 'zod';
 
 test('a typed topic stands for its name in the calls of the admin client', async () => {
   await using cluster = await startCluster({ brokers: 1, settings: undefined });
-  const client = await cluster.client();
-  const { admin } = client;
-  const [orders, letters] = [topic('orders'), topic('dlq.mail')];
+  const { admin } = await cluster.client();
+  const orders = topic('orders');
   const first = { topic: orders, partition: 0 };
   const named = [{ topic: 'orders', partition: 0, error: undefined }];
   const resource = { type: 'topic', name: orders } as const;
@@ -18,11 +17,22 @@ test('a typed topic stands for its name in the calls of the admin client', async
   expect(configs!.entries).toContainEqual(expect.objectContaining({ value: '77777777' }));
   expect((await admin.metadata({ topics: [orders] })).topics).toMatchObject([{ name: 'orders', partitions: [{}, {}] }]);
   expect(await admin.listOffsets([{ ...first, at: 'end' }])).toMatchObject(named);
-  expect(await admin.describeReplicas([first])).toMatchObject([{ topic: 'orders' }]);
-  expect(await admin.electLeaders({ partitions: [first] })).toMatchObject([{ topic: 'orders' }]);
   expect(await admin.alterGroupOffsets('billing', [{ ...first, offset: 0 }])).toMatchObject(named);
   expect(await admin.deleteGroupOffsets('billing', [first])).toMatchObject(named);
   expect(await admin.openTransactions([first])).toEqual([]);
+  expect(await admin.deleteTopics([orders])).toMatchObject([{ name: 'orders', error: undefined }]);
+});
+
+test('a typed topic stands for its name in the admin calls that only Moldau serves', async () => {
+  await using cluster = await startCluster({ brokers: 1 });
+  const client = await cluster.client();
+  const { admin } = client;
+  const [orders, letters] = [topic('orders'), topic('dlq.mail')];
+  const first = { topic: orders, partition: 0 };
+  const named = [{ topic: 'orders', partition: 0, error: undefined }];
+  await admin.createTopics([orders]);
+  expect(await admin.describeReplicas([first])).toMatchObject([{ topic: 'orders' }]);
+  expect(await admin.electLeaders({ partitions: [first] })).toMatchObject([{ topic: 'orders' }]);
   expect(await admin.isAllowed({ operation: 'read', resourceType: 'topic', resourceName: orders })).toBe(true);
   await admin.createQueue({ group: 'mail', topics: [orders], deadLetterTopic: letters, lockMs: undefined });
   expect(await admin.describeQueue('mail')).toMatchObject({ deadLetterTopic: 'dlq.mail' });
@@ -34,7 +44,6 @@ test('a typed topic stands for its name in the calls of the admin client', async
     { set: { producer_byte_rate: 5000, consumer_byte_rate: undefined } },
   );
   expect(await admin.listQuotas()).toEqual([{ entity: { user: 'alice' }, limits: { producer_byte_rate: 5000 } }]);
-  expect(await admin.deleteTopics([orders])).toMatchObject([{ name: 'orders', error: undefined }]);
 });
 
 test('a transactional run carries a large id exactly, and both kinds of tx.send warn of a job option', async () => {

@@ -1,12 +1,13 @@
 import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
+import { quickRemoval } from '../../kit/client-protocol.ts';
 import { ChildProgram } from '../../kit/programs/child-program.ts';
 
 const LINES = 3_000;
 const program = new URL('../../../docs/sdk/examples/word-count.ts', import.meta.url);
 
 test('a word count is correct although its counters are killed in the middle of transactions', async () => {
-  await using cluster = await startCluster({ settings: { 'group.consumer.stream.grace.ms': 100 } });
+  await using cluster = await startCluster({ settings: quickRemoval() });
   const client = await cluster.client();
   await client.admin.createTopics([
     { name: 'web', partitions: 2 },

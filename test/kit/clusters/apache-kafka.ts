@@ -193,6 +193,10 @@ export class ApacheKafka implements AsyncDisposable {
     return this.#process?.pid;
   }
 
+  get isRunning(): boolean {
+    return this.#process?.exitCode === null && this.#process.signalCode === null;
+  }
+
   addressOf(listener: KafkaListener): string {
     return `127.0.0.1:${this.#plan.ports[this.#id - 1]![listenerNames.indexOf(listener)]}`;
   }
@@ -244,10 +248,9 @@ export class ApacheKafka implements AsyncDisposable {
 
   /** Ends the broker and keeps its data. SIGTERM is a controlled shutdown. */
   async kill(signal: 'SIGKILL' | 'SIGTERM' = 'SIGKILL'): Promise<void> {
-    const child = this.#process;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
-    child.kill(signal);
-    await once(child, 'exit');
+    if (!this.isRunning) return;
+    this.#process!.kill(signal);
+    await once(this.#process!, 'exit');
   }
 
   /** Kills the broker and deletes its data. */

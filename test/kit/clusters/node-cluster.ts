@@ -8,6 +8,7 @@ import { Server } from '@moldau/server/io';
 import type { SecurityTimeouts } from '../../../packages/server/src/io/authentication/security-timeouts.ts';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import { replication } from '../../../packages/testing/src/node-configurations.ts';
+import { protocol } from '../client-protocol.ts';
 import { until, within } from '../until.ts';
 
 /** Node settings by their Kafka names. `undefined` restores the product's default. */
@@ -135,7 +136,7 @@ export class NodeCluster implements AsyncDisposable {
 
   /** The cluster closes this client when it is disposed of. */
   async client(ids: readonly number[], options: ConnectOptions = {}): Promise<Cluster> {
-    const client = await connect({ bootstrap: ids.map((id) => this.address(id)).join(), ...options });
+    const client = await connect({ bootstrap: ids.map((id) => this.address(id)).join(), protocol, ...options });
     this.#clients.push(client);
     return client;
   }

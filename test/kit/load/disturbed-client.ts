@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Cluster } from '@moldau/client';
+import type { Cluster } from '@moldau/client';
 import type { Clock, Instant, MessageStream, Timer, Timers, Transport } from '@moldau/core';
 import { onTestFinished } from 'vitest';
-import { systemClock, systemRandom, systemTimers } from '../../../packages/client/src/io/system-ports.ts';
-import { NetworkTransport } from '../../../packages/rpc/src/io/network-transport.ts';
+import { systemClock, systemTimers } from '../../../packages/client/src/io/system-ports.ts';
+import { clientOnNetwork } from './client-network.ts';
 
 /** The system's clock and timers, for a client whose waits are too long for a test. */
 export class SkippingTime implements Clock, Timers {
@@ -51,12 +51,11 @@ export function connectThrough(
   disturb: (stream: MessageStream, method: string) => MessageStream,
   time: Clock & Timers = new SkippingTime(),
 ): Cluster {
-  const network = new NetworkTransport({ clock: systemClock, timers: systemTimers });
-  const transport: Transport = {
-    open: (address, method, ...rest) => disturb(network.open(address, method, ...rest), method),
-  };
-  const ports = { transport, clock: time, timers: time, random: systemRandom };
-  const client = new Cluster({ bootstrap }, ports, () => network.close());
+  const open =
+    (network: Transport): Transport['open'] =>
+    (address, method, ...rest) =>
+      disturb(network.open(address, method, ...rest), method);
+  const client = clientOnNetwork(bootstrap, open, time);
   onTestFinished(() => client.close({ timeoutMs: 200 }));
   return client;
 }

@@ -1,0 +1,18 @@
+import { join } from 'node:path';
+import { skips, targets } from './skipped-tests.ts';
+
+const FOLDER = 'test/integration/client';
+
+/** The vitest projects that run the SDK's integration tests over Kafka's protocol, one for each target. */
+export const clientSuites = targets.map((target) => ({
+  name: `client-on-${target}`,
+  include: [`${FOLDER}/*.test.ts`],
+  exclude: skips.filter(({ on, tests }) => on.includes(target) && !tests).map(({ file }) => `${FOLDER}/${file}`),
+  env: { MOLDAU_PROTOCOL: 'kafka', CLIENT_SUITE_TARGET: target },
+  setupFiles: join(import.meta.dirname, 'apply-skips.ts'),
+  ...(target !== 'kafka-port' && {
+    alias: { '@moldau/testing': join(import.meta.dirname, 'start-cluster.ts') },
+    fileParallelism: false,
+    isolate: false, // the files share their brokers
+  }),
+}));
