@@ -27,6 +27,7 @@ import {
   type Reassignment,
   type ReassignmentResult,
 } from './reassignments.ts';
+import { rejectOnKafka } from './reject-on-kafka.ts';
 import { sendRequest } from './send-request.ts';
 import { warnOfQueueBackoff } from './warn-of-queue-backoff.ts';
 
@@ -177,6 +178,7 @@ export class ClusterAdmin {
   }
 
   async describeReplicas(partitions: readonly TopicPartition[], options: CallOptions): Promise<ReplicasDescription[]> {
+    if (this.#parts.ports.isKafka) await rejectOnKafka(this.#parts, methods.Admin.DescribeReplicas);
     checkOptions(options, callOptions);
     const toRequest = (batch: readonly TopicPartition[]) => ({ partitions: batch });
     const replies = await this.#parts.leaders.call(methods.Admin.DescribeReplicas, partitions, toRequest, {
@@ -202,6 +204,7 @@ export class ClusterAdmin {
   }
 
   async describeLogDirs(given: DescribeLogDirsOptions): Promise<LogDirDescription[]> {
+    if (this.#parts.ports.isKafka) await rejectOnKafka(this.#parts, methods.Admin.DescribeLogDirs);
     checkOptions(given, { ...callOptions, replicas: true });
     const { replicas: withReplicas = false, ...options } = given;
     const { brokers } = await this.metadata({ ...options, topics: [] });

@@ -25,6 +25,7 @@ import type {
   QueuePartitionDescription,
 } from './queue-contract.ts';
 import { recordAges } from './record-ages.ts';
+import { rejectOnKafka } from './reject-on-kafka.ts';
 import type { TopicAdmin } from './topic-admin.ts';
 import { WrongGroupTypeError } from './wrong-group-type-error.ts';
 
@@ -179,6 +180,7 @@ export class QueueAdmin {
 
   /** Returns undefined if no group has this id. Throws if a consumer group has it. */
   async #findGroup(group: string, options: CallOptions): Promise<GroupDescription | undefined> {
+    if (this.#parts.ports.isKafka) await rejectOnKafka(this.#parts, methods.Queues.Describe);
     const [described] = (await this.#others.groups.describeGroups([group], options)) as [GroupDescription];
     if (described.error?.error === 'GROUP_ID_NOT_FOUND') return undefined;
     if (described.error !== undefined) throw described.error;

@@ -35,6 +35,7 @@ import { type BrokerCallResult, callBroker } from '../cluster/call-broker.ts';
 import { type CallOptions, type ChangeOptions, callOptions, type Optional } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
 import { errorOf, isTransient } from './admin-responses.ts';
+import { rejectOnKafka } from './reject-on-kafka.ts';
 import type {
   AccessExplanation,
   AccessRequest,
@@ -174,6 +175,7 @@ export class SecurityAdmin {
   }
 
   async listRoles(options: CallOptions): Promise<Role[]> {
+    if (this.#parts.ports.isKafka) await rejectOnKafka(this.#parts, methods.Admin.AlterRoles);
     checkOptions(options, callOptions);
     const resources = [{ type: 'broker', name: '' }];
     const { response } = await this.#send(
@@ -234,6 +236,7 @@ export class SecurityAdmin {
   }
 
   async quotaUse(options: QuotaUseOptions): Promise<QuotaUse[]> {
+    if (this.#parts.ports.isKafka) await rejectOnKafka(this.#parts, methods.Admin.DescribeQuotaUse);
     checkOptions(options, { ...callOptions, onOmitted: true });
     const { timeoutMs = this.#parts.timeoutMs, signal } = options;
     const noTopics = { topics: [], topicIds: [], allTopics: false, createMissing: false, internal: false };
