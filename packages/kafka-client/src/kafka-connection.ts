@@ -75,6 +75,19 @@ export class KafkaConnection {
 
   /** Negotiates versions and authenticates. Returns the id of the broker's cluster. */
   async setUp(): Promise<string | null> {
+    try {
+      return await this.#setUp();
+    } catch (error) {
+      if ((error as KafkaClientError).kind !== 'disconnected' || !this.#channel.hasPartialResponse) throw error;
+      const hint = "check the broker's log, and any proxy in between";
+      throw new KafkaClientError(
+        'malformed',
+        `${this.address} closed the connection in the middle of a response; ${hint}`,
+      );
+    }
+  }
+
+  async #setUp(): Promise<string | null> {
     const usesSasl = this.#newLogin !== undefined;
     await this.#negotiateVersions();
     if (!this.#versions.has(apis.metadata.key) && this.#versions.has(apis.describeQuorum.key))

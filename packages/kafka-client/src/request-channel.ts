@@ -105,6 +105,11 @@ export class RequestChannel {
     return this.#cause === undefined;
   }
 
+  /** Whether only a part of a response has arrived. */
+  get hasPartialResponse(): boolean {
+    return this.#frames.lackingBytes > 0;
+  }
+
   /** The timeout begins when all earlier requests have their responses, because a broker handles one at a time. */
   send(api: Api, version: number, request: object, timeoutMs: number, options: SendOptions = {}): Promise<unknown> {
     const { clientId = this.#settings.clientId ?? DEFAULT_CLIENT_ID, hasNoResponse = false } = options;

@@ -20,6 +20,8 @@ export interface PoolOptions {
   /** An unused connection closes after this long. */
   readonly idleMs: number;
   readonly onFault?: ((fault: ConnectionFault) => void) | undefined;
+  /** Called when no connection could be made, which includes a TLS handshake that the broker has ended. */
+  readonly onUnreachable?: ((address: string) => void) | undefined;
 }
 
 /** The use of one connection. End it once, with either method. */
@@ -148,6 +150,7 @@ export class ConnectionPool {
   }
 
   #report(address: string, { kind, message, suggestsSasl }: KafkaClientError): void {
+    if (kind === 'unreachable') this.#options.onUnreachable?.(address);
     const faultKind = suggestsSasl ? 'sasl' : faultKinds[kind];
     if (faultKind !== undefined) this.#options.onFault?.({ address, kind: faultKind, message });
   }

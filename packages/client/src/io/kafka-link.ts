@@ -1,7 +1,8 @@
-import { hasTls, MoldauError } from '@moldau/core';
+import { hasTls, MoldauError, splitAddress } from '@moldau/core';
 import type { ConnectionFault } from '@moldau/kafka-transport';
 import { warnOnce } from '../warn-once.ts';
 import type { Link, LinkOptions } from './link.ts';
+import { SetupDiagnosis } from './setup-diagnosis.ts';
 import { systemClock, systemRandom, systemTimers } from './system-ports.ts';
 
 const IDLE_MS_MAX = 60_000;
@@ -12,6 +13,7 @@ export async function kafkaLink({ configuration, authenticator, warn, failed }: 
   const usesTls = hasTls(configuration['security.protocol']);
   const tls = usesTls ? (await import('@moldau/security/tls')).clientTlsSettings(configuration) : undefined;
   const bootstrapServers = configuration['bootstrap.servers'];
+  const diagnosis = usesTls ? await tlsDiagnosis(bootstrapServers, failed) : undefined;
   const idleMs = configuration['connections.max.idle.ms'];
   /** The last fault of each address. Undefined once the client is connected. */
   let faults: Map<string, ConnectionFault> | undefined = new Map();
@@ -37,11 +39,13 @@ export async function kafkaLink({ configuration, authenticator, warn, failed }: 
       idleMs: idleMs < 0 ? IDLE_MS_MAX : Math.min(idleMs, IDLE_MS_MAX),
       metadataMaxAgeMs: configuration['metadata.max.age.ms'],
       onFault,
+      onUnreachable: (address) => diagnosis?.setupFailed({ address, step: 'security' }),
     },
   );
   return {
     transport,
     async connected() {
+      diagnosis?.close();
       await transport.checkBootstrapServers();
       const found = [...faults!.values()];
       const foreign = found.find(({ kind }) => kind === 'cluster-id');
@@ -50,10 +54,20 @@ export async function kafkaLink({ configuration, authenticator, warn, failed }: 
       for (const fault of found) if (fault.kind !== 'sasl') onFault(fault);
     },
     explain(error) {
+      diagnosis?.close();
       const [fault] = faults?.values() ?? [];
-      return fault !== undefined && (error as MoldauError).error === 'BROKER_NOT_AVAILABLE' ? errorOf(fault) : error;
+      return fault !== undefined && (error as MoldauError).error === 'BROKER_NOT_AVAILABLE'
+        ? errorOf(fault)
+        : (diagnosis?.explain(error) ?? error);
     },
   };
+}
+
+/** Finds out whether the brokers end the TLS handshakes because they do not use TLS. */
+async function tlsDiagnosis(bootstrap: readonly string[], failed: LinkOptions['failed']): Promise<SetupDiagnosis> {
+  const { connect } = await import('node:net');
+  const dial = (address: string) => connect(splitAddress(address)).on('error', () => {});
+  return new SetupDiagnosis({ bootstrap, dial, secure: undefined, hasCertificate: false, failed });
 }
 
 function errorOf({ kind, message }: ConnectionFault): MoldauError {

@@ -37,6 +37,8 @@ export class SetupDiagnosis {
   readonly #options: SetupDiagnosisOptions;
   readonly #failures = new Map<string, SetupFailure>();
   readonly #probed = new Set<string>();
+  /** The addresses whose servers the probes have shown to be unusable over gRPC. */
+  readonly #identified = new Set<string>();
   readonly #sockets = new Set<Socket>();
   /** What the probes have found out about the first server that is not Moldau. Apache Kafka takes precedence. */
   #foreign: MoldauError | undefined;
@@ -52,13 +54,15 @@ export class SetupDiagnosis {
     const { address } = failure;
     this.#failures.set(address, failure);
     this.#conclude();
-    if (!isClosedByServer(failure) || this.#probed.has(address)) return;
+    const hasTlsFailed = failure.step === 'security' && failure.timeoutMs === undefined;
+    if (!(hasTlsFailed || isClosedByServer(failure)) || this.#probed.has(address)) return;
     this.#probed.add(address);
-    void this.#identify(address).then((foreign) => {
+    void (hasTlsFailed ? this.#identifyPlaintext(address) : this.#identify(address)).then((foreign) => {
       // The server may be Apache Kafka behind a proxy that accepts connections while the broker is starting.
       if (foreign === undefined) this.#probed.delete(address);
       if (foreign === undefined || this.#isClosed || isKafkaOnly(this.#foreign)) return;
       this.#foreign = foreign;
+      this.#identified.add(address);
       if (isKafkaOnly(foreign)) this.#graceTimer = setTimeout(() => this.#options.failed(foreign), KAFKA_GRACE_MS);
       this.#conclude();
     });
@@ -94,7 +98,8 @@ export class SetupDiagnosis {
   #conclude(): void {
     const { bootstrap, failed } = this.#options;
     if (this.#foreign === undefined || !bootstrap.every((address) => this.#failures.has(address))) return;
-    if (isKafkaOnly(this.#foreign) || bootstrap.length === 1) failed(this.#foreign);
+    if (isKafkaOnly(this.#foreign) || bootstrap.every((address) => this.#identified.has(address)))
+      failed(this.#foreign);
   }
 
   /**
@@ -115,11 +120,19 @@ export class SetupDiagnosis {
     return error;
   }
 
+  /** A broker without TLS ends a handshake just as one that is starting does. The probe contains nothing secret. */
+  async #identifyPlaintext(address: string): Promise<MoldauError | undefined> {
+    const response = await this.#exchange(address, API_VERSIONS, { isPlaintext: true });
+    if (response?.toString('hex', 4, 8) !== CORRELATION_ID) return undefined;
+    const hint = 'set security.protocol to PLAINTEXT or SASL_PLAINTEXT, or connect to a listener with TLS';
+    return new MoldauError('BROKER_NOT_AVAILABLE', address, { detail: 'it does not use TLS', hint });
+  }
+
   /**
    * Sends the request on a new connection, and returns the first bytes of the response. The result is empty if the
    * server closes the connection without responding, and undefined after any other failure.
    */
-  async #exchange(address: string, request: Buffer): Promise<Buffer | undefined> {
+  async #exchange(address: string, request: Buffer, { isPlaintext = false } = {}): Promise<Buffer | undefined> {
     if (this.#isClosed) return undefined;
     const { dial, secure } = this.#options;
     const dialed = dial(address);
@@ -127,7 +140,7 @@ export class SetupDiagnosis {
     const timer = setTimeout(() => dialed.destroy(), PROBE_TIMEOUT_MS).unref();
     try {
       await new Promise((resolve, reject) => dialed.once('connect', resolve).once('close', reject));
-      const socket = (await secure?.(dialed, address)) ?? dialed;
+      const socket = isPlaintext || secure === undefined ? dialed : await secure(dialed, address);
       return await new Promise((resolve) => {
         let received = Buffer.alloc(0);
         socket.on('data', (chunk: Buffer) => {
