@@ -1,0 +1,90 @@
+import { Errors } from '@moldau/core';
+import type { Script } from '@moldau/kafka-client/testing';
+import { methods } from '@moldau/rpc';
+import { expect, test } from 'vitest';
+import { idBytes, metadataWith, ScriptedTransport, topicId, topicMetadata } from '../testing/scripted-transport.ts';
+
+const { Membership, Transactions } = methods;
+const identity = { group: 'billing', memberId: 'sdk' };
+const joining = { ...identity, heartbeat: 1, subscription: { topics: ['a', 'b'], pattern: '', rebalanceTimeoutMs: 1 } };
+const offset = { topicId: idBytes(1), topic: 'a', partition: 0, offset: 5, leaderEpoch: -1, metadata: '' };
+const commit = { memberEpoch: 1, commit: 1, offsets: [{ ...offset, retentionMs: 0 }] };
+const committed = {
+  throttleTimeMs: 0,
+  topics: [{ name: 'a', topicId: topicId(1), partitions: [{ partitionIndex: 0, errorCode: 0 }] }],
+};
+
+async function join(script: Script = {}) {
+  const topicPartitions = [1, 2].map((id) => ({ topicId: topicId(id), partitions: [0] }));
+  const kafka = new ScriptedTransport({
+    consumerGroupHeartbeat: () => {
+      return {
+        throttleTimeMs: 0,
+        errorCode: 0,
+        memberEpoch: 1,
+        heartbeatIntervalMs: 5000,
+        assignment: { topicPartitions },
+      };
+    },
+    metadata: () => metadataWith([topicMetadata('a', 1), topicMetadata('b', 2)]),
+    offsetCommit: () => committed,
+    txnOffsetCommit: () => committed,
+    ...script,
+  });
+  const stream = kafka.open(Membership.Member);
+  stream.send(joining as never);
+  const commitInTransaction = () =>
+    kafka.call(Transactions.CommitOffsets, { ...identity, memberEpoch: 1, offsets: [offset] } as never);
+  return { kafka, stream, joined: await stream.next(), commitInTransaction };
+}
+
+test('an assignment is withheld until the name of every topic is known, and is then delivered once (KT7)', async () => {
+  const known = [topicMetadata('a', 1)];
+  const { stream, joined } = await join({ metadata: () => metadataWith(known) });
+  expect(joined).toMatchObject({ error: Errors.NONE, memberEpoch: 1 });
+  expect(joined.assignment).toBeUndefined();
+  known.push(topicMetadata('b', 2));
+  stream.send({ heartbeat: 2, memberEpoch: 1 });
+  expect((await stream.next()).assignment?.topics).toEqual([
+    { topic: 'a', topicId: idBytes(1), partitions: [0] },
+    { topic: 'b', topicId: idBytes(2), partitions: [0] },
+  ]);
+  stream.send({ heartbeat: 3, memberEpoch: 1 });
+  expect((await stream.next()).assignment).toBeUndefined();
+});
+
+test('the error of a commit by topic id has the name of the topic', async () => {
+  const partitions = [{ partitionIndex: 0, errorCode: Errors.UNKNOWN_TOPIC_ID }];
+  const { kafka, stream } = await join({ offsetCommit: () => ({ topics: [{ topicId: topicId(1), partitions }] }) });
+  stream.send(commit);
+  expect((await stream.next()).errors).toEqual([{ topic: 'a', partition: 0, error: Errors.UNKNOWN_TOPIC_ID }]);
+  expect(kafka.received('offsetCommit')).toMatchObject([{ version: 10 }]);
+});
+
+test('a member whose commits have responses commits in a transaction', async () => {
+  const { kafka, stream, commitInTransaction } = await join();
+  stream.send(commit);
+  expect(await commitInTransaction()).toMatchObject({ error: Errors.NONE });
+  const { memberId } = kafka.received('consumerGroupHeartbeat')[0]!.request;
+  expect(kafka.received('txnOffsetCommit')).toMatchObject([{ request: { memberId } }]);
+});
+
+test.each(['disconnect', 'silence'] as const)(
+  'after a commit ends in %s, a transaction fences (KT8)',
+  async (reply) => {
+    const { kafka, stream, commitInTransaction } = await join({ offsetCommit: () => reply });
+    stream.send(commit);
+    expect(await commitInTransaction()).toMatchObject({ error: Errors.UNKNOWN_MEMBER_ID });
+    expect(kafka.received('txnOffsetCommit')).toEqual([]);
+
+    const next = kafka.open(Membership.Member);
+    next.send({ ...identity, heartbeat: 2, memberEpoch: 1 });
+    expect(await next.next()).toMatchObject({ error: Errors.UNKNOWN_MEMBER_ID });
+    next.send({ ...joining, heartbeat: 3 } as never);
+    await next.next();
+    const [first, leave, second] = kafka.received('consumerGroupHeartbeat').map(({ request }) => request);
+    expect(leave).toMatchObject({ memberId: first!.memberId, memberEpoch: -1 });
+    expect(second!.memberId).not.toBe(first!.memberId);
+    expect(await commitInTransaction()).toMatchObject({ error: Errors.NONE });
+  },
+);
