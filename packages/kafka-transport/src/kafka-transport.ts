@@ -23,10 +23,10 @@ export class KafkaTransport implements TypedTransport {
   readonly #members: Members;
   readonly #unary: ReturnType<typeof unaryMethods>;
 
-  constructor(ports: KafkaClientPorts, options: KafkaTransportOptions) {
+  constructor(ports: KafkaClientPorts, options: KafkaTransportOptions, members = new Members()) {
     const pool = new ConnectionPool(ports, options);
     this.#parts = { ports, options, pool, topics: new KnownTopics(pool) };
-    this.#members = new Members(this.#parts);
+    this.#members = members;
     this.#unary = unaryMethods(this.#members);
   }
 
