@@ -59,6 +59,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     ...size([], [`${everyRound} --rounds 40 --seconds 180`, '--only history --seconds 1200']).map((scenarios) =>
       part('chaos', `chaos ${scenarios}`),
     ),
+    part('chaos', 'chaos --only history-on-kafka --seconds 1200'),
     part('dns', 'dns'),
     part('kubernetes', 'kubernetes'),
     part('console', 'console:whole'),

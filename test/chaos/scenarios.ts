@@ -9,7 +9,7 @@ import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { fanOutLeaderKilled } from './scenarios/fan-out-leader-killed.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
 import { foundersWiped, voterAddressStale } from './scenarios/founders-wiped.ts';
-import { history } from './scenarios/history.ts';
+import { history, historyOnKafka } from './scenarios/history.ts';
 import { journalDeleted, journalReplayed } from './scenarios/journal-replayed.ts';
 import { leaderKilled } from './scenarios/leader-killed.ts';
 import { leaderPaused } from './scenarios/leader-paused.ts';
@@ -80,5 +80,6 @@ export const scenarios: readonly Scenario[] = [
   roundsAcksOne,
   roundsUnflushed,
   history,
+  historyOnKafka,
   workersKilled,
 ];

@@ -3,8 +3,8 @@ import { closeSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { TopicPartition } from '@moldau/client';
-import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import type { HistoryEvent } from './events.ts';
+import type { HistoryCluster } from './history-cluster.ts';
 import type { HistoryLog } from './history-log.ts';
 
 export const JAVA_COPIERS = 'java-copiers';
@@ -20,7 +20,7 @@ export class JavaClients implements Disposable {
   readonly #failed: Promise<never>;
 
   /** `options` go before the program's name. */
-  constructor(options: readonly string[], cluster: ProcessCluster, log: HistoryLog) {
+  constructor(options: readonly string[], cluster: HistoryCluster, log: HistoryLog) {
     const { bootstrap, directory } = cluster;
     const errors = openSync(join(directory, 'java.log'), 'a');
     const child = spawn('java', ['-Xmx256m', ...options, program, bootstrap], { stdio: ['pipe', 'pipe', errors] });

@@ -1,20 +1,17 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Machines } from '../kit/machines.ts';
 import type { Evaluation } from '../rounds/evaluate-round.ts';
-import type { PlannedFault } from '../rounds/fault-plan.ts';
-import { describeEffects, injectFaults } from '../rounds/faults.ts';
+import { describeEffects } from '../rounds/faults.ts';
 import { GapWatch } from '../rounds/gap-watch.ts';
 import { checkHistory } from './check-history.ts';
 import { measureCoverage } from './coverage.ts';
 import { evaluateHistory } from './evaluate-history.ts';
+import type { HistoryCluster } from './history-cluster.ts';
 import { HistoryLog, partitionName } from './history-log.ts';
 import { IndexedHistory } from './indexed-history.ts';
 import { Workload } from './workload.ts';
 
 export interface HistoryOptions {
-  readonly plan: readonly PlannedFault[];
-  readonly lengthMs: number;
   /** Undefined: the Java client is not available. */
   readonly javaOptions: readonly string[] | undefined;
   readonly report: (line: string) => void;
@@ -23,15 +20,16 @@ export interface HistoryOptions {
 /** Examples printed per kind of anomaly. `anomalies.txt` has all of them. */
 const EXAMPLES = 3;
 
-/** Runs the workload under the planned faults and checks its history, which it leaves in the cluster's directory. */
-export async function runHistory(machines: Machines, options: HistoryOptions): Promise<Evaluation> {
-  const { plan, lengthMs, javaOptions, report } = options;
-  await machines.up();
-  using log = new HistoryLog(join(machines.cluster.directory, 'history.jsonl'));
-  using workload = new Workload(machines.cluster, await machines.cluster.connect(), log, javaOptions);
+/** Runs the workload under the cluster's faults and checks its history, which it leaves in the cluster's directory. */
+export async function runHistory(
+  cluster: HistoryCluster,
+  { javaOptions, report }: HistoryOptions,
+): Promise<Evaluation> {
+  using log = new HistoryLog(join(cluster.directory, 'history.jsonl'));
+  using workload = new Workload(cluster, await cluster.connect(), log, javaOptions);
   await workload.start();
-  using gaps = new GapWatch(machines, () => workload.producers, report);
-  const effects = await injectFaults(machines, plan, lengthMs, {
+  using gaps = new GapWatch(cluster, () => workload.producers, report);
+  const effects = await cluster.injectFaults({
     began(fault) {
       log.note(`${fault.kind} begins at node ${fault.machine}`);
       gaps.began(fault);
@@ -42,7 +40,7 @@ export async function runHistory(machines: Machines, options: HistoryOptions): P
       gaps.ended(fault);
     },
   });
-  const problems = [...(await workload.finish()), ...machines.all.flatMap(({ crashes }) => crashes)];
+  const problems = [...(await workload.finish()), ...cluster.crashes];
 
   const history = new IndexedHistory(log.events);
   const anomalies = checkHistory(history);
@@ -59,7 +57,7 @@ export async function runHistory(machines: Machines, options: HistoryOptions): P
   for (const ofKind of Map.groupBy(anomalies, ([kind]) => kind).values())
     for (const anomaly of ofKind.slice(0, EXAMPLES)) report(anomaly.join(': '));
   writeFileSync(
-    join(machines.cluster.directory, 'anomalies.txt'),
+    join(cluster.directory, 'anomalies.txt'),
     anomalies.map((anomaly) => `${anomaly.join(': ')}\n`).join(''),
   );
   return evaluateHistory({ anomalies, problems, coverage, effects: effects.size });

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, Consumer, ConsumerOptions, ConsumerRecord, Producer } from '@moldau/client';
-import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
+import type { HistoryCluster } from './history-cluster.ts';
 import { byPartition, type HistoryLog, now, partitionName } from './history-log.ts';
 import { PlannedAbort, RecordingProducer } from './recording-producer.ts';
 import { COPIES, DATA_PATTERN, INPUT, type Topics } from './topics.ts';
@@ -44,7 +44,7 @@ export class SdkClients implements Disposable {
     return new Map(this.#producers.map(({ name, producer }) => [name, producer]));
   }
 
-  async start(cluster: ProcessCluster): Promise<void> {
+  async start(cluster: HistoryCluster): Promise<void> {
     const run = (loops: Promise<void>[], loop: Promise<void>) => {
       loop.catch(() => {}); // `stopWriting` or `stopReading` throws it
       loops.push(loop);

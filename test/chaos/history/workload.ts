@@ -1,12 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ConsumerRecord, Producer } from '@moldau/client';
-import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { readThrough } from '../../kit/load/read-all.ts';
-import { compareReplicas } from '../../kit/replica-bytes.ts';
 import { until, within } from '../../kit/until.ts';
-import type { PlannedFault } from '../rounds/fault-plan.ts';
+import type { InjectedFault } from '../rounds/faults.ts';
 import type { ReadRecord } from './events.ts';
 import { findUnread } from './find-unread.ts';
+import type { HistoryCluster } from './history-cluster.ts';
 import { byPartition, type HistoryLog, now, partitionName } from './history-log.ts';
 import { JAVA_COPIERS, JAVA_TAIL, JavaClients } from './java-clients.ts';
 import { READERS, SDK_COPIERS, SDK_TAIL, SdkClients } from './sdk-clients.ts';
@@ -19,7 +18,7 @@ const STOP_TIMEOUT_MS = 180_000;
 /** All clients of a round, from their start to the final read. */
 export class Workload implements Disposable {
   readonly topics: Topics;
-  readonly #cluster: ProcessCluster;
+  readonly #cluster: HistoryCluster;
   readonly #client: Cluster;
   readonly #log: HistoryLog;
   readonly #sdk: SdkClients;
@@ -30,7 +29,7 @@ export class Workload implements Disposable {
   #isOver = false;
 
   /** Without `javaOptions` only the SDK takes part. */
-  constructor(cluster: ProcessCluster, client: Cluster, log: HistoryLog, javaOptions: readonly string[] | undefined) {
+  constructor(cluster: HistoryCluster, client: Cluster, log: HistoryLog, javaOptions: readonly string[] | undefined) {
     this.#cluster = cluster;
     this.#client = client;
     this.#log = log;
@@ -63,7 +62,7 @@ export class Workload implements Disposable {
    * Creates a topic or partition as a fault begins. A broker whose metadata lags gets no replica of it: the partition can then
    * take writes that this broker must coordinate without knowing the partition.
    */
-  growDuring({ kind, machine }: PlannedFault): void {
+  growDuring({ kind, machine }: InjectedFault): void {
     const others = this.#cluster.brokers.map(({ id }) => id).filter((id) => id !== machine);
     const added = this.topics.grow(kind === 'metadata-lags' ? others : undefined);
     if (added !== undefined) this.#java?.offer(added);
@@ -138,7 +137,7 @@ export class Workload implements Disposable {
     const read: ConsumerRecord[] = [];
     try {
       // A full ISR also shows that no deposed leader is left to report an end offset that is too low.
-      await compareReplicas(this.#cluster, this.#client, topic);
+      await this.#cluster.checkReplicas(this.#client, topic);
     } finally {
       await readThrough(this.#client, topic, (record) => read.push(record)).finally(() => {
         for (const [partition, records] of byPartition(read)) this.#addLog(partition, records);

@@ -23,7 +23,10 @@ export function socketsOf(pid: number): number {
  * Closes the clients, and throws if a socket still keeps their process alive, or if a node has more sockets than its
  * peers need. The nodes must still run, because their exit would close the leaked sockets too.
  */
-export async function checkLeaks(clusters: readonly ProcessCluster[], liveBefore: number): Promise<void> {
+export async function checkLeaks(
+  clusters: readonly Pick<ProcessCluster, 'closeClients' | 'pids'>[],
+  liveBefore: number,
+): Promise<void> {
   await Promise.all(clusters.map((cluster) => cluster.closeClients()));
   const isClean = () => {
     if (liveSockets() > liveBefore) throw new Error(`${liveSockets() - liveBefore} sockets outlive the closed clients`);

@@ -85,9 +85,14 @@ const faults: Record<FaultKind, Fault> = {
   },
 };
 
+export interface InjectedFault {
+  readonly kind: string;
+  readonly machine: number;
+}
+
 export interface FaultListener {
-  began(fault: PlannedFault): void;
-  ended(fault: PlannedFault): void;
+  began(fault: InjectedFault): void;
+  ended(fault: InjectedFault): void;
 }
 
 /**
@@ -142,8 +147,8 @@ async function losePower(victims: readonly Machine[]): Promise<() => boolean> {
 }
 
 /** One `kind count` for each kind, sorted. */
-export function describeEffects(effects: Iterable<readonly [FaultKind, number]>): string[] {
-  const sums = new Map<FaultKind, number>();
+export function describeEffects(effects: Iterable<readonly [string, number]>): string[] {
+  const sums = new Map<string, number>();
   for (const [kind, times] of effects) sums.set(kind, (sums.get(kind) ?? 0) + times);
   return [...sums].map(([kind, times]) => `${kind} ${times}`).sort();
 }

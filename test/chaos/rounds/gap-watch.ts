@@ -1,8 +1,5 @@
 import { connect, type PendingPartition, type Producer } from '@moldau/client';
-import type { Machine } from '../kit/machine.ts';
-import type { Machines } from '../kit/machines.ts';
-import type { PlannedFault } from './fault-plan.ts';
-import type { FaultListener } from './faults.ts';
+import type { FaultListener, InjectedFault } from './faults.ts';
 
 /** A gap is reported when it passes this length, and again after each further such time. */
 const GAP_MS = 10_000;
@@ -13,6 +10,12 @@ const AFTERMATH_MS = 20_000;
 
 type WatchedProducer = Pick<Producer, 'metrics' | 'pending'>;
 
+export interface WatchedBroker {
+  readonly id: number;
+  readonly isRunning: boolean;
+  readonly node: { readonly client: string };
+}
+
 interface Progress {
   readonly acknowledged: number;
   readonly since: number;
@@ -20,17 +23,17 @@ interface Progress {
 
 /** Reports what faults, producers and brokers are doing while a producer waits long for any acknowledgement. */
 export class GapWatch implements FaultListener, Disposable {
-  readonly #machines: Pick<Machines, 'brokers'>;
+  readonly #machines: { readonly brokers: readonly WatchedBroker[] };
   readonly #producers: () => ReadonlyMap<string, WatchedProducer>;
   readonly #report: (line: string) => void;
   readonly #start = performance.now();
-  readonly #faults = new Map<PlannedFault, { readonly began: number; ended?: number }>();
+  readonly #faults = new Map<InjectedFault, { readonly began: number; ended?: number }>();
   readonly #progress = new WeakMap<WatchedProducer, Progress>();
   readonly #timer = setInterval(() => this.#check(), CHECK_MS);
   #reportedAt = Number.NEGATIVE_INFINITY;
 
   constructor(
-    machines: Pick<Machines, 'brokers'>,
+    machines: { readonly brokers: readonly WatchedBroker[] },
     producers: () => ReadonlyMap<string, WatchedProducer>,
     report: (line: string) => void,
   ) {
@@ -39,11 +42,11 @@ export class GapWatch implements FaultListener, Disposable {
     this.#report = report;
   }
 
-  began(fault: PlannedFault): void {
+  began(fault: InjectedFault): void {
     this.#faults.set(fault, { began: this.#now });
   }
 
-  ended(fault: PlannedFault): void {
+  ended(fault: InjectedFault): void {
     this.#faults.get(fault)!.ended = this.#now;
   }
 
@@ -96,7 +99,7 @@ function describePending({ topic, partition, leader, leaderEpoch, inFlight, erro
 }
 
 /** The leader and ISR of these partitions in the metadata of one broker. */
-async function describeView(broker: Machine, wanted: readonly PendingPartition[]): Promise<string> {
+async function describeView(broker: WatchedBroker, wanted: readonly PendingPartition[]): Promise<string> {
   if (!broker.isRunning) return `node ${broker.id}: not running`;
   const timeoutMs = METADATA_TIMEOUT_MS;
   try {

@@ -1,6 +1,10 @@
 import { javaOptions } from '../../kit/clients/java.ts';
+import { startKafkaNodes } from '../../kit/clusters/apache-kafka.ts';
 import { Skipped } from '../../kit/skipped.ts';
-import { runHistory } from '../history/run-history.ts';
+import { onMachines } from '../history/history-cluster.ts';
+import { KafkaUnderFaults } from '../history/kafka-under-faults.ts';
+import { type HistoryOptions, runHistory } from '../history/run-history.ts';
+import { checkLeaks, liveSockets } from '../kit/leaks.ts';
 import type { Layout } from '../kit/machine.ts';
 import type { Evaluation } from '../rounds/evaluate-round.ts';
 import { type FaultKind, planFaults } from '../rounds/fault-plan.ts';
@@ -23,45 +27,79 @@ const kinds: readonly FaultKind[] = [
   ...(['paused', 'cut-from-all', 'cut-from-one', 'cut-one-way', 'connections-reset'] as const),
 ];
 
+/** Kafka's own timeouts would outlast most faults, so that few would move a leader. */
+const kafkaSettings = {
+  ...Object.fromEntries(settings.map((setting) => setting.split('='))),
+  'broker.heartbeat.interval.ms': 500,
+  'broker.session.timeout.ms': 3000,
+};
+const KAFKA_NODES = 3;
+
+type Round = (context: ScenarioContext, seed: number, options: HistoryOptions) => Promise<Evaluation>;
+
 /** A black-box check of what the SDK and the Java client see under faults, after Jepsen's Kafka workload. */
-export const history: Scenario = {
-  name: 'history',
-  rounds: 1,
-  async run(context) {
+export const history = historyScenario('history', async (context, seed, options) => {
+  const machines = context.machines(settings, layout);
+  const lengthMs = context.seconds * 1000;
+  const plan = planFaults({ seed, lengthMs, kinds, layout });
+  const evaluation = await evaluate(async () => {
+    await machines.up();
+    return await runHistory(onMachines(machines, plan, lengthMs), options);
+  });
+  await machines.cluster.close({ keep: evaluation.outcome === 'failed' });
+  return withFiles(evaluation, `history.jsonl, anomalies.txt and the node logs are in ${machines.cluster.directory}`);
+});
+
+/** The same clients and checks on Apache Kafka. */
+export const historyOnKafka = historyScenario('history-on-kafka', async (context, seed, options) => {
+  const liveBefore = liveSockets();
+  const kafka = await startKafkaNodes(KAFKA_NODES, { settings: kafkaSettings });
+  const cluster = new KafkaUnderFaults(kafka, seed, context.seconds * 1000);
+  const evaluation = await evaluate(async () => {
+    const evaluated = await runHistory(cluster, options);
+    if (evaluated.outcome !== 'failed')
+      await checkLeaks([{ pids: [], closeClients: () => cluster.closeClients() }], liveBefore);
+    return evaluated;
+  });
+  await cluster.close({ keep: evaluation.outcome === 'failed' });
+  const nodes = kafka.nodes.map(({ directory }) => directory).join(', ');
+  return withFiles(
+    evaluation,
+    `history.jsonl and anomalies.txt are in ${cluster.directory}, and the nodes in ${nodes}`,
+  );
+});
+
+function historyScenario(name: string, runRound: Round): Scenario {
+  const run = async (context: ScenarioContext) => {
     const java = await javaOptions().catch((error: Error) => {
       context.log(`WARNING: THE JAVA CLIENT IS SKIPPED, because it cannot be installed: ${error.message}`);
       return undefined;
     });
     const outcomes: Evaluation['outcome'][] = [];
-    for (let round = 0; round < context.rounds; round++)
-      outcomes.push(await runSeed(context, context.seed + round, java));
+    for (let seed = context.seed; seed < context.seed + context.rounds; seed++) {
+      const report = (line: string) => context.log(`seed ${seed}  ${line}`);
+      const { outcome, why } = await runRound(context, seed, { javaOptions: java, report });
+      context.log([`${outcome}  seed ${seed}`, why].filter((text) => text !== '').join('; '));
+      outcomes.push(outcome);
+    }
     const count = (wanted: Evaluation['outcome']) => outcomes.filter((outcome) => outcome === wanted).length;
     const clients = java === undefined ? 'the SDK only, THE JAVA CLIENT WAS SKIPPED' : 'the SDK and the Java client';
     const summary = `${context.rounds} rounds of ${context.seconds} s with ${clients}: ${count('failed')} failed, ${count('unknown')} unknown`;
     if (count('failed') > 0) throw new Error(summary);
     if (count('unknown') > 0) throw new Unknown(summary);
     return summary;
-  },
-};
+  };
+  return { name, rounds: 1, run };
+}
 
-async function runSeed(
-  context: ScenarioContext,
-  seed: number,
-  java: readonly string[] | undefined,
-): Promise<Evaluation['outcome']> {
-  const machines = context.machines(settings, layout);
-  const lengthMs = context.seconds * 1000;
-  const plan = planFaults({ seed, lengthMs, kinds, layout });
-  const report = (line: string) => context.log(`seed ${seed}  ${line}`);
-  const { outcome, why } = await runHistory(machines, { plan, lengthMs, javaOptions: java, report }).catch(
-    (error): Evaluation => {
-      if (error instanceof Skipped) throw error;
-      return { outcome: 'failed', why: error.message };
-    },
-  );
-  const keep = outcome === 'failed';
-  await machines.cluster.close({ keep });
-  const kept = keep ? `history.jsonl, anomalies.txt and the node logs are in ${machines.cluster.directory}` : '';
-  context.log([`${outcome}  seed ${seed}`, why, kept].filter((text) => text !== '').join('; '));
-  return outcome;
+function evaluate(run: () => Promise<Evaluation>): Promise<Evaluation> {
+  return run().catch((error): Evaluation => {
+    if (error instanceof Skipped) throw error;
+    return { outcome: 'failed', why: error.message };
+  });
+}
+
+/** Only a failed round keeps its files. */
+function withFiles({ outcome, why }: Evaluation, where: string): Evaluation {
+  return { outcome, why: outcome === 'failed' ? `${why}; ${where}` : why };
 }
