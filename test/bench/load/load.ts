@@ -2,9 +2,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
 import { platformaticEntrance } from '../../kit/clients/platformatic.ts';
 import { compile } from '../../kit/compile.ts';
 import { debianPackage } from '../../kit/installation.ts';
+import { installConfluent } from './install-confluent.ts';
 
 /** Describes a stream of numbered records. Record n goes to partition n modulo `partitions`. */
 export interface Stream {
@@ -27,6 +29,8 @@ export interface Latency {
 /** Latencies are measured only at a fixed rate, from the moment a record was due to its acknowledgement. */
 export interface LoadResult extends Partial<Latency> {
   readonly records: number;
+  /** How many of the records came before the clocks started. */
+  readonly untimed?: number;
   readonly seconds: number;
   /** The client's CPU time. Only the JavaScript clients report it. */
   readonly cpuSeconds?: number;
@@ -58,19 +62,31 @@ export class Load {
     return new Load('librdkafka', [await librdkafkaProgram('kafka-load')]);
   }
 
-  static sdk(): Load {
-    return new Load('SDK', [process.execPath, join(import.meta.dirname, 'sdk-load.ts')]);
+  /** By default the SDK's sources in this checkout. */
+  static sdk(name = 'SDK', entryPoint = fileURLToPath(import.meta.resolve('@moldau/client'))): Load {
+    return Load.#inNode(name, 'sdk-load.ts', entryPoint);
   }
 
-  /** The SDK of another checkout, under that checkout's own load program. */
+  /** The SDK's sources in another checkout. */
   static sdkOf({ name, checkout }: { readonly name: string; readonly checkout: string }): Load {
-    return new Load(name, [process.execPath, join(checkout, 'test/bench/load/sdk-load.ts')]);
+    return Load.sdk(name, join(checkout, 'packages/client/src/index.ts'));
   }
 
-  /** The fastest other JavaScript client. It does not support a fixed rate. */
+  /** Like the next two clients, it does not support a fixed rate. */
   static async platformatic(): Promise<Load> {
-    const program = join(import.meta.dirname, 'platformatic-load.ts');
-    return new Load('@platformatic/kafka', [process.execPath, program, await platformaticEntrance()]);
+    return Load.#inNode('@platformatic/kafka', 'platformatic-load.ts', await platformaticEntrance());
+  }
+
+  static kafkaJs(): Load {
+    return Load.#inNode('KafkaJS', 'kafkajs-load.ts', 'kafkajs');
+  }
+
+  static async confluent(): Promise<Load> {
+    return Load.#inNode('@confluentinc/kafka-javascript', 'confluent-load.ts', await installConfluent());
+  }
+
+  static #inNode(name: string, program: string, entryPoint: string): Load {
+    return new Load(name, [process.execPath, join(import.meta.dirname, program), entryPoint]);
   }
 
   /** Produces for `seconds`, as fast as possible or at `rate` records per second. */
@@ -81,6 +97,26 @@ export class Load {
   /** Consumes all records. Rejects if one is missing, duplicated, changed or out of order. */
   consume(stream: Stream, records: number): Promise<LoadResult> {
     return this.#start('consume', stream, [records], 0).finish();
+  }
+
+  /** Warms up, and then produces for `seconds` as fast as possible. JavaScript clients only, like the next two. */
+  produceWarm(stream: Stream, seconds: number): Promise<LoadResult> {
+    return this.#start('produce-warm', stream, [seconds], seconds).finish();
+  }
+
+  /** Warms up, and then consumes for `seconds` or to the last of `records`. It verifies each record that it reads. */
+  consumeWarm(stream: Stream, records: number, seconds: number): Promise<LoadResult> {
+    return this.#start('consume-warm', stream, [records, seconds], seconds).finish();
+  }
+
+  /** Warms up, and then sends one record after the other for `seconds`. The latency is that of each awaited send. */
+  sendEach(stream: Stream, seconds: number): Promise<LoadResult> {
+    return this.#start('send-each', stream, [seconds], seconds).finish();
+  }
+
+  /** Measures how long a new process takes to import the client and connect. The SDK only. */
+  connect(stream: Stream): Promise<LoadResult> {
+    return this.#start('connect', stream, [], 0).finish();
   }
 
   /** Produces at a fixed rate until `finish`. Resolves when the first records are acknowledged. librdkafka only. */

@@ -57,7 +57,14 @@ export interface Row extends Metric {
 export type BoundStatus = 'aim met' | 'met' | 'missed';
 
 /** Returns undefined if the row has no bound. */
-export function boundStatus({ least, aim, better, ratio, moldau, kafka }: Row): BoundStatus | undefined {
+export function boundStatus({
+  least,
+  aim,
+  better,
+  ratio,
+  moldau,
+  kafka,
+}: Pick<Row, 'least' | 'aim' | 'better' | 'ratio' | 'moldau' | 'kafka'>): BoundStatus | undefined {
   if (least === undefined || Object.keys(least).length === 0) return undefined;
   const loss = (better === 'more' ? -1 : 1) * (moldau.median - kafka.median);
   const meets = (bound: Bound) =>
@@ -80,6 +87,6 @@ export function isLimit({ least }: Metric): boolean {
   return least?.alwaysBelow !== undefined;
 }
 
-export function rangesOverlap({ moldau, kafka }: Row): boolean {
+export function rangesOverlap({ moldau, kafka }: Pick<Row, 'moldau' | 'kafka'>): boolean {
   return moldau.min <= kafka.max && kafka.min <= moldau.max;
 }
