@@ -60,6 +60,21 @@ describe('versions', () => {
 });
 
 describe('a connection', () => {
+  it.each([
+    [{}, 'a'],
+    [{ sharesRecords: true }, 'b'],
+  ])('copies the batches of a request unless the caller shares them: %j', async (options, written) => {
+    const { brokers, client } = setUp({ produce: () => ({ responses: [] }) });
+    const connection = await brokers.run(client.connect(ONE));
+    const records = Buffer.alloc(100_000, 'a');
+    const topicData = [{ name: 'orders', partitionData: [{ index: 0, records }] }];
+    const sent = connection.request('produce', { acks: 1, timeoutMs: 1, topicData }, { ...options, maxVersion: 11 });
+    records.fill('b');
+    await brokers.run(sent);
+    const { topicData: received } = brokers.received.at(-1)!.request as { topicData: typeof topicData };
+    expect(String(received[0]!.partitionData[0]!.records.subarray(-1))).toBe(written);
+  });
+
   it('matches pipelined responses that arrive one byte at a time', async () => {
     const { brokers, client } = setUp({
       listGroups: ({ statesFilter }) => ({ errorCode: 0, groups: [{ groupId: statesFilter[0]!, protocolType: '' }] }),

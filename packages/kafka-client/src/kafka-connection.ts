@@ -22,6 +22,11 @@ export interface RequestOptions {
   readonly clientId?: string | undefined;
   /** For a Produce request with `acks=0`. It resolves to undefined when the connection can take more. */
   readonly hasNoResponse?: boolean;
+  /**
+   * Writes the request's batches without copying them. The caller must not reuse their memory unless the response has
+   * arrived, because a socket may still hold them after a failure.
+   */
+  readonly sharesRecords?: boolean;
 }
 
 /** The first version that names the client's software. Later ones add nothing that this client needs. */
@@ -131,7 +136,7 @@ export class KafkaConnection {
   async #send<Name extends ApiName>(
     name: Name,
     request: RequestFor<Name>,
-    { minVersion = 0, maxVersion, timeoutMs, clientId, hasNoResponse }: RequestOptions,
+    { minVersion = 0, maxVersion, timeoutMs, ...options }: RequestOptions,
   ): Promise<ResponseOf<Name>> {
     const api = apis[name];
     const version = this.versionOf(name, maxVersion);
@@ -147,7 +152,7 @@ export class KafkaConnection {
     // By default a Metadata request creates the topics that it names.
     const body = name === 'metadata' ? { ...given, allowAutoTopicCreation: false } : given;
     const waitMs = timeoutMs ?? this.#settings.requestTimeoutMs ?? DEFAULT_REQUEST_TIMEOUT_MS;
-    return (await this.#channel.send(api, version, body, waitMs, { clientId, hasNoResponse })) as ResponseOf<Name>;
+    return (await this.#channel.send(api, version, body, waitMs, options)) as ResponseOf<Name>;
   }
 
   async #negotiateVersions(): Promise<void> {

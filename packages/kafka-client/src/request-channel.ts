@@ -9,7 +9,7 @@ import {
   runAfter,
   type Timer,
 } from '@moldau/core';
-import { type Api, apis, decodeResponse, readResponseHeader, requestFrame } from '@moldau/kafka-protocol';
+import { type Api, apis, decodeResponse, readResponseHeader, requestParts } from '@moldau/kafka-protocol';
 import { KafkaClientError } from './kafka-client-error.ts';
 import {
   DEFAULT_CLIENT_ID,
@@ -37,6 +37,7 @@ function responseMemory(pool: FrameMemory | undefined): FrameMemory {
 interface SendOptions {
   readonly clientId?: string | undefined;
   readonly hasNoResponse?: boolean | undefined;
+  readonly sharesRecords?: boolean | undefined;
 }
 
 interface Exchange {
@@ -48,7 +49,7 @@ interface Exchange {
   readonly resolve: (response: unknown) => void;
   readonly reject: (error: KafkaClientError) => void;
   /** Dropped once it is written. */
-  frame: Buffer | undefined;
+  frame: readonly Buffer[] | undefined;
 }
 
 /**
@@ -118,7 +119,8 @@ export class RequestChannel {
       const correlationId = this.#correlationId;
       this.#correlationId = (correlationId + 1) % INT32_MAX;
       const header = { apiVersion: version, correlationId, clientId };
-      const frame = requestFrame(api, header, request as never);
+      const parts = requestParts(api, header, request as never);
+      const frame = options.sharesRecords ? parts : [Buffer.concat(parts)];
       this.#waiting.push({ api, version, correlationId, timeoutMs, hasNoResponse, frame, resolve, reject });
       this.#write();
     });
@@ -152,7 +154,7 @@ export class RequestChannel {
     while (this.#waiting.length > 0 && this.#inFlight.length < IN_FLIGHT_MAX) {
       const exchange = this.#waiting.shift()!;
       if (!exchange.hasNoResponse) this.#inFlight.push(exchange);
-      const hasRoom = this.#stream.write([exchange.frame!]);
+      const hasRoom = this.#stream.write(exchange.frame!);
       exchange.frame = undefined;
       if (exchange.hasNoResponse) this.#resolveWhenDrained(exchange, hasRoom);
     }

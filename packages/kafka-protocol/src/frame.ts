@@ -36,6 +36,15 @@ export function requestFrame<F extends Fields>(
   header: Pick<RequestHeader, 'apiVersion' | 'correlationId' | 'clientId'>,
   request: MessageInput<F>,
 ): Buffer {
+  return Buffer.concat(requestParts(api, header, request));
+}
+
+/** Like `requestFrame`, but as buffers for one `writev`. Large batches are not copied. */
+export function requestParts<F extends Fields>(
+  api: Api<F>,
+  header: Pick<RequestHeader, 'apiVersion' | 'correlationId' | 'clientId'>,
+  request: MessageInput<F>,
+): Buffer[] {
   const { apiVersion } = header;
   expectVersion(api, apiVersion);
   const writer = new MessageWriter();
@@ -46,7 +55,7 @@ export function requestFrame<F extends Fields>(
   writer.string(header.clientId);
   if (isFlexible(api, apiVersion)) writer.unsignedVarint(0);
   api.request.write(writer, apiVersion, request);
-  return Buffer.concat(onlyBuffers(sized(writer)));
+  return onlyBuffers(sized(writer));
 }
 
 /** Encodes a complete response, including its size, as buffers for one `writev`. Large batches are not copied. */

@@ -25,6 +25,7 @@ export {
   readRequestHeader,
   readResponseHeader,
   requestFrame,
+  requestParts,
   responseFrame,
   responseFrameInSteps,
   responseParts,

@@ -114,7 +114,12 @@ export class ProduceStream implements StreamServer<ProduceRequest> {
       return { name: name!, topicId, partitionData };
     });
     const request = { transactionalId: transactionalId || null, acks, timeoutMs, topicData };
-    const options = { timeoutMs: timeoutMs + TIMEOUT_MARGIN_MS, clientId: client?.id, hasNoResponse: acks === 0 };
+    const options = {
+      timeoutMs: timeoutMs + TIMEOUT_MARGIN_MS,
+      clientId: client?.id,
+      hasNoResponse: acks === 0,
+      sharesRecords: true,
+    };
     const response = await connection.request('produce', request, options);
     if (acks === 0) return 0;
     // Kafka lists the results in any order (KT2).
