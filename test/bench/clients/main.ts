@@ -70,7 +70,7 @@ async function installedSdk(name: string, checkout: string): Promise<Load> {
   await installMoldau(checkout);
   const project = projectWith([tarballs(checkout)[1]!]);
   process.once('exit', () => rmSync(project, { recursive: true, force: true }));
-  return Load.sdk(name, createRequire(join(project, 'package.json')).resolve('@moldau/client'));
+  return Load.sdk(name, join(project, 'node_modules/@moldau/client/lib/index.js'));
 }
 
 async function describeConditions(stealPercent: number): Promise<string> {
