@@ -30,6 +30,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('sim', `sim --seeds ${size(16, 100)} --start ${freshSeed}`),
     part('models', `models ${size('--states 200000', '')}`),
     preset('static', 2, 100),
+    preset('kafka-transport', 4, 200),
     preset('everything', 2, 50),
     preset('disaster', 2, 50),
     // The swarm has these features too, but each only in half of its seeds.

@@ -2,12 +2,14 @@ import type { LeaderEpoch, NodeId, TopicId, Transport } from '@moldau/core';
 import type { ImageDelta } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import { isLifeTopic } from '../client/life/life-topics.ts';
+import { onlyAdvances } from '../client/rising-groups.ts';
 import type { ClusterMember, RunningNode } from '../cluster/cluster-member.ts';
 import type { Incarnation } from '../kernel/incarnation.ts';
 import type { ImageCheck } from './image/image-check.ts';
 import { ImageMonitor } from './image/image-monitor.ts';
 import { LogView } from './log-view.ts';
 import type { InspectedLog } from './observed-log.ts';
+import { AbandonedCommits, OffsetsNeverFall } from './partition/offsets-never-fall.ts';
 import type { PartitionCheck, Replica } from './partition/partition-check.ts';
 import { PartitionMonitor } from './partition/partition-monitor.ts';
 import { observeVoteRequests } from './quorum/observe-votes.ts';
@@ -36,6 +38,7 @@ interface MonitoredReplica {
 export class ClusterMonitor {
   /** A scenario that forces an unclean election turns this off. */
   checksPartitions = true;
+  readonly abandonedCommits = new AbandonedCommits();
   readonly #quorum = new QuorumMonitor();
   readonly #image: ImageMonitor;
   readonly #partitions = new Map<string, PartitionMonitor>();
@@ -43,7 +46,10 @@ export class ClusterMonitor {
   readonly #replicas = new WeakMap<Partition, MonitoredReplica>();
   readonly #incarnations = new Map<Incarnation, MonitoredNode>();
   readonly #givenUp = new Set<TopicId>();
-  readonly #addedChecks: ((partition: Partition) => readonly PartitionCheck[])[] = [];
+  readonly #addedChecks: ((partition: Partition) => readonly PartitionCheck[])[] = [
+    ({ topicName }) =>
+      topicName === '__consumer_offsets' ? [new OffsetsNeverFall(onlyAdvances, this.abandonedCommits)] : [],
+  ];
 
   /** `agreed` is called for each new or changed partition once the change is committed. */
   constructor(agreed: ConstructorParameters<typeof ImageMonitor>[0]) {

@@ -1,4 +1,4 @@
-import { Cluster, type Producer } from '@moldau/client';
+import type { Cluster, Producer } from '@moldau/client';
 import { type Ports, runAfter } from '@moldau/core';
 import type { ClientHistory, Send } from '../history/client-history.ts';
 import { encodeValue } from './record-value.ts';
@@ -30,11 +30,10 @@ export class SimulatedProducer {
   /** The last delivery error, if there was one. */
   lastError: string | undefined;
 
-  constructor(ports: Ports, brokers: readonly string[], history: ClientHistory, options: ProducerOptions) {
+  constructor(ports: Ports, cluster: Cluster, history: ClientHistory, options: ProducerOptions) {
     this.#ports = ports;
     this.#history = history;
     this.#options = options;
-    const cluster = new Cluster({ bootstrap: brokers }, ports);
     this.#producer = cluster.producer({ acks: options.acks === 'all' ? 'all' : '1' });
     this.#producer.on('error', ({ message }) => {
       this.lastError = message;

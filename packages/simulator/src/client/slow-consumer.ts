@@ -1,7 +1,6 @@
-import { Cluster, type Consumer } from '@moldau/client';
+import type { Cluster, Consumer } from '@moldau/client';
 import { type Ports, sleep } from '@moldau/core';
 import type { ClientHistory } from '../history/client-history.ts';
-import { OUTLAST_OUTAGES } from './outlast-outages.ts';
 import { decodeValue } from './record-value.ts';
 
 export interface SlowConsumerOptions {
@@ -24,12 +23,11 @@ export class SlowConsumer {
   readonly #consumer: Consumer;
   #hurries = false;
 
-  constructor(ports: Ports, brokers: readonly string[], history: ClientHistory, options: SlowConsumerOptions) {
+  constructor(ports: Ports, cluster: Cluster, history: ClientHistory, options: SlowConsumerOptions) {
     const { topic, recordsMax: maxPollRecords, fetchBytes: maxPartitionFetchBytes } = options;
     this.#ports = ports;
     this.#history = history;
     this.#options = options;
-    const cluster = new Cluster({ bootstrap: brokers, ...OUTLAST_OUTAGES }, ports);
     this.#consumer = cluster.consumer({ topics: [topic], from: 'beginning', maxPollRecords, maxPartitionFetchBytes });
     void this.#read();
   }

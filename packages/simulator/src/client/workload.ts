@@ -8,6 +8,7 @@ import { createTopic } from './create-topic.ts';
 import { EpochProbe } from './epoch-probe.ts';
 import { FinalReader } from './final-reader.ts';
 import { ListOffsetsChecker } from './list-offsets-checker.ts';
+import { OUTLAST_OUTAGES } from './outlast-outages.ts';
 import { SimulatedConsumer } from './simulated-consumer.ts';
 import { SimulatedProducer } from './simulated-producer.ts';
 import { SlowConsumer, type SlowConsumerOptions } from './slow-consumer.ts';
@@ -120,7 +121,8 @@ export class Workload implements Party {
         const acks = index < careful ? 'all' : 'leader';
         const target = { producer: this.#producers.length, topic: topic.name, partition, partitions };
         const options = { ...target, acks, pauseMs, recordsMax } as const;
-        const producer = new SimulatedProducer(client.ports, this.#brokers, this.#history, options);
+        const cluster = this.#world.connect({ bootstrap: this.#brokers }, client.ports);
+        const producer = new SimulatedProducer(client.ports, cluster, this.#history, options);
         if (this.#stopping) producer.stop();
         this.#producers.push(producer);
       }
@@ -129,7 +131,8 @@ export class Workload implements Party {
     const { slowConsumer } = this.#options;
     if (slowConsumer === undefined) return;
     const options = { ...slowConsumer, consumer: partitions, topic: topic.name };
-    this.#slowConsumer = new SlowConsumer(client.ports, this.#brokers, this.#history, options);
+    const cluster = this.#world.connect({ bootstrap: this.#brokers, ...OUTLAST_OUTAGES }, client.ports);
+    this.#slowConsumer = new SlowConsumer(client.ports, cluster, this.#history, options);
     if (this.#stopping) this.#slowConsumer.hurry();
   }
 }

@@ -5,7 +5,7 @@ import { ACL_USERS } from '../checks/acl-history.ts';
 import { SimulatedLane } from '../network/simulated-lane.ts';
 import { KAFKA_METHOD, kafkaMethodFor, SimulatedSocket } from '../network/simulated-socket.ts';
 
-/** A user of Moldau's RPCs who is subject to ACLs. */
+/** A user of the SDK who is subject to ACLs. */
 export const RESTRICTED_USER: Identity = { principal: 'User:restricted', roles: [] };
 const AS_RESTRICTED = ' as restricted';
 
@@ -41,6 +41,7 @@ export function clientServices(node: MoldauNode, localAddress: string, regions: 
     ...ofRestricted,
     ...(fetch ? [[path, acceptFetch] as const] : []),
     [KAFKA_METHOD, acceptKafka()],
+    [KAFKA_METHOD + AS_RESTRICTED, acceptKafka(RESTRICTED_USER)],
     ...authenticated,
   ]);
 }

@@ -9,6 +9,7 @@ import { checkPlannedChanges } from '../checks/partition/planned-changes.ts';
 import { fail, ViolationError } from '../checks/violation.ts';
 import { CHECKED_TOPIC } from '../client/checked-topic.ts';
 import { INPUT_TOPIC } from '../client/pipeline/pipeline-names.ts';
+import { type Connect, overGrpc, overKafka } from '../client/sdk-clients.ts';
 import { DiskFaultPolicy } from '../faults/disk-fault-policy.ts';
 import type { Effect, FaultContext, Led } from '../faults/fault-context.ts';
 import type { Incarnation } from '../kernel/incarnation.ts';
@@ -46,6 +47,7 @@ export class ClusterWorld implements FaultContext {
   readonly voters: readonly SimulatedMachine[];
   readonly others: readonly SimulatedMachine[];
   readonly clients: SimulatedMachine[] = [];
+  readonly connect: Connect;
   readonly diskPolicy: DiskFaultPolicy;
   /** How often faults caused each of their intended states, such as a stale leader. */
   readonly effects = new Map<Effect, number>();
@@ -64,7 +66,10 @@ export class ClusterWorld implements FaultContext {
     this.options = options;
     this.network = new SimulatedNetwork(this.scheduler, random.fork('network'));
     this.store = new SimulatedStore(this.scheduler, random.fork('store'));
-    const { membership } = options;
+    const { membership, kafkaClients } = options;
+    this.connect = kafkaClients
+      ? overKafka(random.fork('kafka clients'), kafkaClients, (commit) => this.monitor.abandonedCommits.add(commit))
+      : overGrpc;
     this.members = Array.from({ length: options.nodes }, (_, index) => {
       const machine = this.#machine(`node-${index + 1}`);
       machine.disk.reportsPageCache = index + 1 !== options.withoutSendfile;

@@ -1,6 +1,7 @@
 import { type Configuration, defaultConfiguration, type NodeId, type Uuid } from '@moldau/core';
 import type { NodeOptions } from '@moldau/server';
 import { LOG_DIRECTORY, OTHER_LOG_DIRECTORIES } from '../checks/stored-batches.ts';
+import type { KafkaClientsOptions } from '../client/sdk-clients.ts';
 import type { ClusterMember } from './cluster-member.ts';
 
 export const CLIENT_PORT = 9092;
@@ -41,6 +42,8 @@ export interface ClusterOptions {
   readonly home?: 'shared' | 'metadata';
   /** Set if operators change the cluster. All nodes then have both roles. */
   readonly membership?: MembershipOptions;
+  /** Set if the applications use the SDK over Kafka's protocol. */
+  readonly kafkaClients?: KafkaClientsOptions;
 }
 
 export interface MembershipOptions {

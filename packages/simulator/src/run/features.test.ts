@@ -21,5 +21,11 @@ test('static voters are rare, and exclude voter changes and the balancer', () =>
 
 test('chosen features replace those of the profile', () => {
   const draw = drawFeatures(new SeededRandom(1), 'static', ['balancer']);
-  expect(draw).toEqual({ features: new Set(['balancer']), isStatic: false, hasFaults: true, hasDisaster: false });
+  expect(draw).toEqual({
+    features: new Set(['balancer']),
+    isStatic: false,
+    hasFaults: true,
+    hasDisaster: false,
+    usesKafka: false,
+  });
 });

@@ -23,10 +23,12 @@ export interface Draw {
   readonly hasFaults: boolean;
   /** A majority of the voters is destroyed. */
   readonly hasDisaster: boolean;
+  /** The applications use the SDK over Kafka's protocol. */
+  readonly usesKafka: boolean;
 }
 
 /** The probability of each part of a draw. What is missing is never drawn, and faults always are. */
-type Odds = Partial<Record<Feature | 'static' | 'disaster' | 'calm', number>>;
+type Odds = Partial<Record<Feature | 'static' | 'disaster' | 'calm' | 'Kafka', number>>;
 
 const SWARM: Odds = { ...Object.fromEntries(features.map((feature) => [feature, 0.5])), static: 0.06 };
 const COMMON: Odds = { compaction: 1, transactions: 1, ACLs: 1 / 3 };
@@ -46,6 +48,7 @@ const presets = {
   mirror: { ...STATIC, mirrors: 1 },
   queue: { ...STATIC, queues: 1, tiering: 0.5 },
   tiered: { ...STATIC, tiering: 1 },
+  'kafka-transport': { ...STATIC, Kafka: 1, 'transactional run': 0.5 },
 } satisfies Record<string, Odds>;
 
 export type Profile = keyof typeof presets;
@@ -58,5 +61,11 @@ export function drawFeatures(random: SeededRandom, profile: Profile, only?: read
   const needsResizing = (feature: Feature) => feature === 'voters' || feature === 'balancer';
   const isStatic = isDrawn('static') && !only?.some(needsResizing);
   const drawn = only ?? features.filter((feature) => isDrawn(feature) && !(isStatic && needsResizing(feature)));
-  return { features: new Set(drawn), isStatic, hasFaults: !isDrawn('calm'), hasDisaster: isDrawn('disaster') };
+  return {
+    features: new Set(drawn),
+    isStatic,
+    hasFaults: !isDrawn('calm'),
+    hasDisaster: isDrawn('disaster'),
+    usesKafka: isDrawn('Kafka'),
+  };
 }

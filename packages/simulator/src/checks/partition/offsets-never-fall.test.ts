@@ -2,7 +2,8 @@ import type { Offset, ProducerId, Timestamp } from '@moldau/core';
 import { groupRecords } from '@moldau/kafka-protocol';
 import { encodeBatch, encodeControlBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { OffsetsNeverFall } from './offsets-never-fall.ts';
+import { AUDITOR_GROUP, PROCESSOR_GROUP } from '../../client/pipeline/pipeline-names.ts';
+import { AbandonedCommits, OffsetsNeverFall } from './offsets-never-fall.ts';
 
 const timestamp = 0 as Timestamp;
 const producer = { producerId: 7 as ProducerId, producerEpoch: 0 };
@@ -28,6 +29,20 @@ test('an offset may rise or stay, but not fall', () => {
   expect(firstProblem({ offset: 3 }, { offset: 3 }, { offset: 5 })).toBeUndefined();
   expect(firstProblem({ offset: 5 }, { offset: 3 })).toBe('the offset of group checked in input-0 falls from 5 to 3');
   expect(firstProblem({ offset: 5, group: 'other' }, { offset: 3, group: 'other' })).toBeUndefined();
+});
+
+test('only an abandoned commit of the group without transactions may lower an offset', () => {
+  const fall = (group: string, offset: number) => {
+    const abandoned = new AbandonedCommits();
+    const partitions = [{ partitionIndex: 0, committedOffset: 3, committedMetadata: '' }];
+    abandoned.add({ groupId: group, memberId: 'member', topics: [{ partitions }] });
+    const check = new OffsetsNeverFall(() => true, abandoned);
+    check.add(batchOf({ offset: 5, group }, 0 as Offset));
+    return check.add(batchOf({ offset, group }, 1 as Offset));
+  };
+  expect(fall(AUDITOR_GROUP, 3)).toBeUndefined();
+  expect(fall(AUDITOR_GROUP, 4)).toContain('from 5 to 4');
+  expect(fall(PROCESSOR_GROUP, 3)).toContain('from 5 to 3');
 });
 
 test('the offset of a transaction takes effect with its commit marker', () => {

@@ -1,6 +1,7 @@
 import type { Offset } from '@moldau/core';
-import { groupRecords } from '@moldau/kafka-protocol';
+import { groupRecords, type RequestInputOf } from '@moldau/kafka-protocol';
 import { decodeBatch, decodeControlRecord, isControl, isTransactional, producerIdOf } from '@moldau/records';
+import { toleratesDelayedCommits } from '../../client/rising-groups.ts';
 import type { Commit } from './commit.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 
@@ -10,6 +11,23 @@ interface OffsetCommit {
   readonly offset: number;
   /** The offset of the commit record in `__consumer_offsets`. */
   readonly at: number;
+  /** Whether its client has given it up, and its group tolerates that it takes effect after a later commit. */
+  readonly mayBeLate: boolean;
+}
+
+/** The commits that SDK clients have sent over Kafka's protocol, and whose connections ended without a response. */
+export class AbandonedCommits {
+  readonly #keys = new Set<string>();
+
+  add({ groupId, topics }: RequestInputOf<'offsetCommit'>): void {
+    if (!toleratesDelayedCommits(groupId)) return;
+    for (const { partitionIndex, committedOffset } of topics.flatMap(({ partitions }) => partitions))
+      this.#keys.add(`${groupId} ${partitionIndex} ${committedOffset}`);
+  }
+
+  has(group: string, partition: number, offset: number): boolean {
+    return this.#keys.has(`${group} ${partition} ${offset}`);
+  }
 }
 
 /**
@@ -20,13 +38,15 @@ export class OffsetsNeverFall implements PartitionCheck {
   readonly name = 'G10 a committed offset never falls';
   compared = 0;
   readonly #isChecked: (group: string) => boolean;
+  readonly #abandoned: AbandonedCommits;
   readonly #current = new Map<string, OffsetCommit>();
   /** The commits of open transactions, by producer id. */
   readonly #pending = new Map<number, OffsetCommit[]>();
   #committedTo = 0 as Offset;
 
   /** `isChecked` selects the groups that never seek and whose offsets are never reset. */
-  constructor(isChecked: (group: string) => boolean) {
+  constructor(isChecked: (group: string) => boolean, abandoned = new AbandonedCommits()) {
+    this.#abandoned = abandoned;
     this.#isChecked = isChecked;
   }
 
@@ -57,7 +77,9 @@ export class OffsetsNeverFall implements PartitionCheck {
       const record = groupRecords.decode(key, value);
       if (record?.type !== 'OffsetCommit' || !this.#isChecked(record.key.group)) return [];
       const { group, topic, partition } = record.key;
-      return [{ key: `group ${group} in ${topic}-${partition}`, offset: record.value?.offset ?? -1, at }];
+      const offset = record.value?.offset ?? -1;
+      const mayBeLate = this.#abandoned.has(group, partition, offset);
+      return [{ key: `group ${group} in ${topic}-${partition}`, offset, at, mayBeLate }];
     });
   }
 
@@ -68,7 +90,7 @@ export class OffsetsNeverFall implements PartitionCheck {
       if (current !== undefined && current.at > commit.at) continue;
       this.compared++;
       this.#current.set(commit.key, commit);
-      if (current !== undefined && commit.offset < current.offset)
+      if (current !== undefined && commit.offset < current.offset && !commit.mayBeLate)
         return `the offset of ${commit.key} falls from ${current.offset} to ${commit.offset}`;
     }
     return undefined;

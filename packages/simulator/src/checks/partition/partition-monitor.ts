@@ -2,7 +2,6 @@ import type { NodeId, Offset } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import { RESTORED_TOPIC } from '../../client/life/life-topics.ts';
-import { onlyAdvances } from '../../client/rising-groups.ts';
 import type { ClusterMember, RunningNode } from '../../cluster/cluster-member.ts';
 import { isSourceTopic } from '../../source/source-topics.ts';
 import { isCompacted } from '../compacted-topics.ts';
@@ -11,7 +10,6 @@ import { Digests, ObservedLog } from '../observed-log.ts';
 import { isSwapping, storedBatches, storedLog } from '../stored-batches.ts';
 import { fail } from '../violation.ts';
 import { gatherCommits } from './commit.ts';
-import { OffsetsNeverFall } from './offsets-never-fall.ts';
 import type { PartitionCheck, Replica } from './partition-check.ts';
 import { partitionChecks } from './partition-checks.ts';
 
@@ -37,8 +35,7 @@ export class PartitionMonitor {
     const isCopy = isSourceTopic(topic) || topic === RESTORED_TOPIC;
     const keepsBatches = isCopy || isCompacted(topic) || added.some(({ needsBatches }) => needsBatches);
     this.#digests = new Digests({ keepsBatches, isChained: !isCopy });
-    const ofGroups = topic === '__consumer_offsets' ? [new OffsetsNeverFall(onlyAdvances)] : [];
-    this.checks = [...partitionChecks(agreed), ...ofGroups, ...added];
+    this.checks = [...partitionChecks(agreed), ...added];
     this.#whileLeading = this.checks.filter(({ leading }) => leading !== undefined);
   }
 

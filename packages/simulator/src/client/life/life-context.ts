@@ -15,6 +15,8 @@ export interface LifeContext {
   readonly admin: Admin;
   /** The application's connection. In a run with ACLs, its user has only the permissions that it needs. */
   readonly cluster: Cluster;
+  /** The application's connection over gRPC, which a queue needs. */
+  readonly grpc: Cluster;
   /** `writing` ends with the run's other workloads, and `reading` when the readers have caught up. */
   phase: 'writing' | 'reading' | 'over';
   /** While it is set, clients that are in the middle of a transaction on the living topic wait for `released`. */

@@ -88,7 +88,7 @@ export class LifeQueue implements LifeReader {
   }
 
   async run(context: LifeContext): Promise<void> {
-    const { admin, cluster, ports, world } = context;
+    const { admin, grpc, ports, world } = context;
     const set = {
       'share.auto.offset.reset': 'earliest',
       'share.isolation.level': 'read_committed',
@@ -98,7 +98,7 @@ export class LifeQueue implements LifeReader {
     const configure = () => admin.alterConfigs({ type: 'group', name: QUEUE }, { set }).then(() => true);
     while (!(await attempt(configure()))) await sleep(ports, POLL_MS);
     await keepReading(context, (topics) => {
-      const queue = cluster.queue({ group: QUEUE, topics, prefetch: 50 });
+      const queue = grpc.queue({ group: QUEUE, topics, prefetch: 50 });
       const openedAt = world.scheduler.now;
       const work = async () => {
         for await (const job of queue) void this.#accept(context, job, openedAt);

@@ -69,11 +69,12 @@ export class LifeWorkload implements Party {
         if (decoded(record).startsWith('single')) world.pairs.acted('ACLs', topicId, partition);
       });
     world.addClient().start((ports) => {
-      const connect = (own: Ports) => new Cluster({ bootstrap: world.addresses, ...TIMEOUTS }, own);
-      const superUser = connect(ports);
-      const cluster = hasAcls ? connect(ofApplication(ports)) : superUser;
-      const { admin } = superUser;
-      const context: LifeContext = { world, history, random, ports, admin, cluster, phase: 'writing', hold: undefined };
+      const client = { bootstrap: world.addresses, ...TIMEOUTS };
+      const superUser = new Cluster(client, ports);
+      const grpc = hasAcls ? new Cluster(client, ofApplication(ports)) : superUser;
+      const cluster = world.options.kafkaClients ? world.connect(client, ofApplication(ports), 'topic ids') : grpc;
+      const clients = { admin: superUser.admin, cluster, grpc };
+      const context: LifeContext = { world, history, random, ports, ...clients, phase: 'writing', hold: undefined };
       this.#context = context;
       const machine = world.addClient();
       machine.start(

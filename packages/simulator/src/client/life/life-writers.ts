@@ -1,4 +1,4 @@
-import { Cluster, MoldauError, type Producer } from '@moldau/client';
+import { MoldauError, type Producer } from '@moldau/client';
 import { type Ports, sleep } from '@moldau/core';
 import { readOnlyReason } from '@moldau/metadata';
 import { fail } from '../../checks/violation.ts';
@@ -28,7 +28,7 @@ export class LifeWriters {
   constructor(context: LifeContext, ports: Ports, machine: string) {
     const { world, history, random } = context;
     this.#context = context;
-    this.#producer = new Cluster({ bootstrap: world.addresses }, ports).producer(TIMEOUTS);
+    this.#producer = world.connect({ bootstrap: world.addresses }, ports, 'topic ids').producer(TIMEOUTS);
     this.#producer.on('error', () => {});
     history.listeners.push((partition, record) => {
       if (!decoded(record).startsWith('single') || !random.chance(this.#last.has(partition) ? 0.04 : 0.7)) return;

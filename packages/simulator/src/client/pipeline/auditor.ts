@@ -1,4 +1,4 @@
-import { Cluster, type ClusterOptions, type Consumer, type ConsumerRecord } from '@moldau/client';
+import type { Cluster, Consumer, ConsumerRecord } from '@moldau/client';
 import { MoldauError, type Ports, sleep } from '@moldau/core';
 import { AUDITOR_GROUP, INPUT_TOPIC } from './pipeline-names.ts';
 
@@ -12,9 +12,9 @@ export class Auditor {
   readonly #consumer: Consumer;
   #isClosed = false;
 
-  constructor(ports: Ports, client: ClusterOptions) {
+  constructor(ports: Ports, client: Cluster) {
     this.#ports = ports;
-    this.#client = new Cluster(client, ports);
+    this.#client = client;
     this.#consumer = this.#client.consumer({ group: AUDITOR_GROUP, topics: [INPUT_TOPIC], from: 'beginning' });
     void this.#run();
   }

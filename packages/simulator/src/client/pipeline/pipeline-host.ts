@@ -68,14 +68,14 @@ export class PipelineHost {
     this.#machine.start((ports) => {
       this.#processor = new (this.#options.usesRun ? RunProcessor : Processor)(ports, {
         style: random.chance(0.6) ? 'as documented' : random.pick(BOUND_STYLES),
-        client,
+        connect: () => this.#world.connect(client, ports, 'transactions'),
         transactionalId: `processor on ${this.#machine.name}`,
         transactionTimeoutMs,
         targets,
         misbehaves: () => !this.#isSettling,
         stall: () => this.#stall(ports),
       });
-      const members = [this.#processor, new Auditor(ports, client)];
+      const members = [this.#processor, new Auditor(ports, this.#world.connect(client, ports))];
       void sleep(ports, random.between(0, 2 * uptimeMs)).then(() => this.#restart(members, targets));
     });
   }

@@ -1,4 +1,4 @@
-import { Cluster, type ClusterOptions, type ConsumerRecord, type TopicPartition } from '@moldau/client';
+import type { ClusterOptions, ConsumerRecord, TopicPartition } from '@moldau/client';
 import { type NodeId, type Ports, partitionName, sleep } from '@moldau/core';
 import { mayReceiveReplicas } from '@moldau/metadata';
 import type { ClusterWorld } from '../../cluster/cluster-world.ts';
@@ -134,7 +134,7 @@ export class Pipeline implements Party {
   /** A send that fails ends the run: the delivery timeout is longer than all faults together. */
   async #writeInput(ports: Ports, client: ClusterOptions): Promise<void> {
     const { random } = ports;
-    const producer = new Cluster(client, ports).producer();
+    const producer = this.#world.connect(client, ports).producer();
     while (!this.#isStopped) {
       const partition = random.integer(this.#options.partitions);
       for (let left = 1 + random.integer(INPUT_RECORDS_MAX); left > 0; left--) {
@@ -146,7 +146,10 @@ export class Pipeline implements Party {
   }
 
   async #readOutput(ports: Ports): Promise<void> {
-    const cluster = new Cluster({ bootstrap: this.#world.addresses, fetchMaxWaitMs: 2000, ...OUTLAST_OUTAGES }, ports);
+    const cluster = this.#world.connect(
+      { bootstrap: this.#world.addresses, fetchMaxWaitMs: 2000, ...OUTLAST_OUTAGES },
+      ports,
+    );
     for await (const record of cluster.consumer({ topics: [OUTPUT_TOPIC], from: 'beginning' })) {
       const output = outputIn(record);
       this.#history.readOutput(output);
@@ -161,7 +164,7 @@ export class Pipeline implements Party {
     const { id, partitions } = monitor.image.topicNamed(target.topic)!;
     const leader = members[partitions[target.partition]!.leader - 1]!;
     const { endOffset } = leader.running!.node.logs.get(id, target.partition)!;
-    const cluster = new Cluster({ bootstrap: addresses }, ports);
+    const cluster = this.#world.connect({ bootstrap: addresses }, ports);
     const consumer = cluster.consumer({ assignments: [{ ...target, from: 'beginning' }] });
     const copies: Output[] = [];
     while ((consumer.position(target) ?? 0) < endOffset)

@@ -1,12 +1,4 @@
-import {
-  Cluster,
-  type ClusterOptions,
-  type Consumer,
-  type ConsumerRecord,
-  type Producer,
-  type TopicPartition,
-  type Transaction,
-} from '@moldau/client';
+import type { Cluster, Consumer, ConsumerRecord, Producer, TopicPartition, Transaction } from '@moldau/client';
 import { MoldauError, type Ports, partitionName, sleep } from '@moldau/core';
 import type { Output } from '../../history/pipeline-history.ts';
 import { decodeValue } from '../record-value.ts';
@@ -22,10 +14,10 @@ export type LoopStyle = 'as documented' | 'two clients' | 'two polls before' | '
 
 export interface ProcessorOptions {
   readonly style: LoopStyle;
-  readonly client: ClusterOptions;
   readonly transactionalId: string;
   readonly transactionTimeoutMs: number;
   readonly targets: CopyTargets;
+  connect(): Cluster;
   /** Whether the transaction handler may throw or stall on purpose. It returns false near the end of the run. */
   misbehaves(): boolean;
   /** Waits for so long that the member may lose its partitions. */
@@ -57,8 +49,8 @@ export class Processor {
   constructor(ports: Ports, options: ProcessorOptions) {
     this.#ports = ports;
     this.#options = options;
-    this.#consumerClient = new Cluster(options.client, ports);
-    this.#producerClient = options.style === 'two clients' ? new Cluster(options.client, ports) : this.#consumerClient;
+    this.#consumerClient = options.connect();
+    this.#producerClient = options.style === 'two clients' ? options.connect() : this.#consumerClient;
     this.#producer = this.#newProducer();
     this.#consumer = this.#consumerClient.consumer({
       group: PROCESSOR_GROUP,

@@ -1,5 +1,5 @@
 import {
-  Cluster,
+  type Cluster,
   type Consumer,
   type ConsumerRecord,
   NonRetriableError,
@@ -36,7 +36,7 @@ export class RunProcessor {
   constructor(ports: Ports, options: Omit<ProcessorOptions, 'style'>) {
     this.#ports = ports;
     this.#options = options;
-    this.#client = new Cluster(options.client, ports);
+    this.#client = options.connect();
     const enableAutoCommit = ports.random.integer(4) > 0;
     const subscription = { group: PROCESSOR_GROUP, topics: [INPUT_TOPIC], from: 'beginning' } as const;
     this.#consumer = this.#client.consumer({ ...subscription, enableAutoCommit });

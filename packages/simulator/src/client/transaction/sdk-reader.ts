@@ -1,6 +1,5 @@
-import { Cluster, type Consumer } from '@moldau/client';
-import { type Ports, pushAll } from '@moldau/core';
-import { OUTLAST_OUTAGES } from '../outlast-outages.ts';
+import type { Cluster, Consumer } from '@moldau/client';
+import { pushAll } from '@moldau/core';
 import { decodeValue } from '../record-value.ts';
 import type { Reading } from './transaction-checker.ts';
 import { TRANSACTIONAL_TOPIC } from './transactional-topic.ts';
@@ -11,9 +10,8 @@ export class SdkReader implements Reading {
   readonly #partition: { readonly topic: string; readonly partition: number };
   readonly numbers: number[] = [];
 
-  constructor(ports: Ports, brokers: readonly string[], partition: number) {
+  constructor(cluster: Cluster, partition: number) {
     this.#partition = { topic: TRANSACTIONAL_TOPIC, partition };
-    const cluster = new Cluster({ bootstrap: brokers, ...OUTLAST_OUTAGES }, ports);
     this.#consumer = cluster.consumer({ assignments: [{ ...this.#partition, from: 'beginning' }] });
     void this.#read();
   }

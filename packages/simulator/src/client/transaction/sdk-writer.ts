@@ -1,5 +1,5 @@
-import { Cluster, type Consumer, type ConsumerRecord, type Producer } from '@moldau/client';
-import { MoldauError, type Ports } from '@moldau/core';
+import type { Cluster, Consumer, ConsumerRecord, Producer } from '@moldau/client';
+import { MoldauError } from '@moldau/core';
 import { INPUT_TOPIC } from '../pipeline/pipeline-names.ts';
 import { ApplicationAbort } from './application-abort.ts';
 import { TRANSACTIONAL_TOPIC } from './transactional-topic.ts';
@@ -17,8 +17,7 @@ export class SdkWriter implements TransactionalWriter {
   isFenced = false;
   lastError: string | undefined;
 
-  constructor(ports: Ports, { brokers, transactionalId, group, timeoutMs }: WriterOptions) {
-    const cluster = new Cluster({ bootstrap: brokers }, ports);
+  constructor(cluster: Cluster, { transactionalId, group, timeoutMs }: WriterOptions) {
     this.#producer = cluster.producer({ transactionalId, transactionTimeoutMs: timeoutMs });
     this.#producer.on('error', () => {});
     this.#consumer = cluster.consumer({ group, assignments: [INPUT], enableAutoCommit: false, maxPollRecords: 1 });

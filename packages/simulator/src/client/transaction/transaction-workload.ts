@@ -9,8 +9,10 @@ import type { Party } from '../../run/party.ts';
 import { ClusterClient, type SimulatedTopic } from '../cluster-client.ts';
 import { createTopic } from '../create-topic.ts';
 import { CoordinatorLink } from '../group/coordinator-link.ts';
+import { OUTLAST_OUTAGES } from '../outlast-outages.ts';
 import { INPUT_TOPIC, OUTPUT_TOPIC } from '../pipeline/pipeline-names.ts';
 import { groupOf } from '../rising-groups.ts';
+import type { Connect } from '../sdk-clients.ts';
 import { CommittedReader } from './committed-reader.ts';
 import { KafkaWriter } from './kafka-writer.ts';
 import { ProducerSuccession } from './producer-succession.ts';
@@ -32,6 +34,7 @@ export interface TransactionOptions {
 /** What the workload needs of the cluster. Only the checks use `members` and `monitor`. */
 export interface TransactionCluster {
   addClient(): SimulatedMachine;
+  readonly connect: Connect;
   readonly addresses: readonly string[];
   readonly members: readonly ClusterMember[];
   readonly monitor: { readonly image: ClusterImage };
@@ -83,8 +86,9 @@ export class TransactionWorkload implements Party {
       const spec = { name: TRANSACTIONAL_TOPIC, partitions, replicationFactor: REPLICAS, configs };
       createTopic(client, spec, (topic) => {
         this.#topic = topic;
+        const connect = () => cluster.connect({ bootstrap: cluster.addresses, ...OUTLAST_OUTAGES }, ports);
         this.#readers = Array.from({ length: partitions }, (_, i) =>
-          i % 2 === 0 ? new CommittedReader(client, topic, i) : new SdkReader(ports, cluster.addresses, i),
+          i % 2 === 0 ? new CommittedReader(client, topic, i) : new SdkReader(connect(), i),
         );
         for (const [i, id] of ids.entries()) {
           const begin = (each: Ports) => this.#producer(each, id, topic);
@@ -147,12 +151,12 @@ export class TransactionWorkload implements Party {
   }
 
   #producer(ports: Ports, transactionalId: string, topic: SimulatedTopic): TransactionalProducer {
-    const { addresses: brokers } = this.#cluster;
+    const { addresses: brokers, connect } = this.#cluster;
     const { timeoutMs, pauseMs } = this.#options;
     const options = { brokers, transactionalId, group: groupOf(transactionalId), timeoutMs };
     const writer =
       transactionalId === 'today'
-        ? new SdkWriter(ports, options)
+        ? new SdkWriter(connect({ bootstrap: brokers }, ports, 'transactions'), options)
         : new KafkaWriter(new ClusterClient(ports, brokers), topic, options);
     const inputTopic = inputTopicOf(transactionalId);
     return new TransactionalProducer(ports, writer, { ...options, topic, inputTopic, history: this.#history, pauseMs });
