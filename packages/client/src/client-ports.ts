@@ -1,10 +1,16 @@
 import type { Clock, Offload, Random, Timers, Transport } from '@moldau/core';
 import type { ClientLogger } from './client-logger.ts';
 
+/** @internal Over Kafka's protocol, a member has another id at its coordinator, which only its own transport knows. */
+export interface MemberIds {
+  /** Resolves to that id, or to undefined if the member must not commit in a transaction (KT8). */
+  idForTransaction?(group: string, memberId: string): Promise<string | undefined>;
+}
+
 /** @internal The I/O interfaces of a client. `connect` supplies the real ones, and the simulator supplies its own. */
 export interface ClientPorts {
   /** Opens streams to brokers. */
-  readonly transport: Transport;
+  readonly transport: Transport & MemberIds;
   /** Whether the transport sends Kafka's protocol, so that the brokers may lack what only Moldau guarantees. */
   readonly isKafka?: boolean;
   /** Provides monotonic time and wall-clock time. */

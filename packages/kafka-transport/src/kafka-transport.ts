@@ -52,6 +52,11 @@ export class KafkaTransport implements TypedTransport {
     };
   }
 
+  /** Returns the id at the coordinator of a member of this client, or undefined if it must not commit in a transaction. */
+  async idForTransaction(group: string, memberId: string): Promise<string | undefined> {
+    return await this.#members.get(group, memberId)?.idForTransaction();
+  }
+
   /** Connects to each bootstrap server, so that `onFault` reports one that belongs to another cluster. */
   async checkBootstrapServers(): Promise<void> {
     const { pool, options } = this.#parts;

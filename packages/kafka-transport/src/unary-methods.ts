@@ -40,7 +40,7 @@ export function unaryMethods(members: Members): ReadonlyMap<string, Serve<never,
       return { groups: results.map(({ groupId, errorCode }) => ({ group: groupId, error: errorCode })) };
     }),
     served(Membership.Committed, (request, broker) => committedOffsets(request, broker, members)),
-    served(Transactions.CommitOffsets, (request, broker) => commitInTransaction(request, broker, members)),
+    served(Transactions.CommitOffsets, translated(translation.commitTransactionOffsets)),
     served(Transactions.End, endTransaction),
     served(Transactions.List, translated(translation.listTransactions)),
     served(Transactions.Describe, translated(translation.describeTransactions)),
@@ -95,18 +95,6 @@ async function endTransaction(request: messages.client.EndTransactionRequest, br
   const response = await translated(translation.endTransaction)(request, broker);
   const isTooLate = request.commit && response.error === Errors.INVALID_TXN_STATE;
   return isTooLate ? { ...response, error: Errors.TRANSACTION_ABORTABLE } : response;
-}
-
-async function commitInTransaction(
-  request: messages.client.CommitTransactionOffsetsRequest,
-  broker: BrokerCalls,
-  members: Members,
-) {
-  const commit = translated(translation.commitTransactionOffsets);
-  if (request.memberId === '') return await commit(request, broker);
-  const memberId = await members.get(request.group, request.memberId)?.idForTransaction();
-  if (memberId === undefined) return { error: Errors.UNKNOWN_MEMBER_ID, partitions: [] };
-  return await commit({ ...request, memberId }, broker);
 }
 
 async function committedOffsets(request: messages.client.CommittedRequest, broker: BrokerCalls, members: Members) {

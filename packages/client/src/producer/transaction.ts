@@ -9,6 +9,8 @@ export interface HandedOver {
   readonly group: string;
   /** The consumer's member id, which the coordinator uses for fencing. */
   readonly memberId: string;
+  /** Replaces `memberId` if it is set. It resolves to undefined if the member must not commit in a transaction. */
+  readonly resolveMemberId?: () => Promise<string | undefined>;
   /** The consumer's member epoch, which the coordinator uses for fencing. */
   readonly memberEpoch: number;
   /** The offset of the next record to read in each partition. `topicId` distinguishes the topic from a later one of its name. */

@@ -272,7 +272,7 @@ export class Transactions {
 
   async #commitOffsets(handedOver: HandedOver, transaction: OpenTransaction): Promise<void> {
     await handedOver.after;
-    const { group, memberId, memberEpoch } = handedOver;
+    const { group, memberEpoch, resolveMemberId } = handedOver;
     const offsets = handedOver.offsets.map(({ leaderEpoch = -1, topicId = NO_TOPIC_ID, ...offset }) => {
       return { ...offset, topicId, leaderEpochPlusOne: leaderEpoch + 1 };
     });
@@ -283,7 +283,6 @@ export class Transactions {
       producerId,
       producerEpoch,
       group,
-      memberId,
       memberEpoch,
       offsets,
     };
@@ -291,7 +290,10 @@ export class Transactions {
     const { clock } = this.#parts.ports;
     const graceEnd = clock.now() + MISSING_TOPIC_GRACE_MS;
     await this.#callWithRetries(`the offsets of group ${group}`, async (timeoutMs) => {
-      const { error, partitions } = await coordinator.call(methods.Transactions.CommitOffsets, request, timeoutMs);
+      const memberId = resolveMemberId === undefined ? handedOver.memberId : await resolveMemberId();
+      if (memberId === undefined) return { error: Errors.UNKNOWN_MEMBER_ID };
+      const { CommitOffsets } = methods.Transactions;
+      const { error, partitions } = await coordinator.call(CommitOffsets, { ...request, memberId }, timeoutMs);
       const { error: failed, topic } = partitions.find((partition) => partition.error !== Errors.NONE) ?? {
         error,
         topic: '',

@@ -33,8 +33,12 @@ async function join(script: Script = {}) {
   });
   const stream = kafka.open(Membership.Member);
   stream.send(joining as never);
-  const commitInTransaction = () =>
-    kafka.call(Transactions.CommitOffsets, { ...identity, memberEpoch: 1, offsets: [offset] } as never);
+  const commitInTransaction = async () => {
+    const memberId = await kafka.brokers.run(kafka.transport.idForTransaction(identity.group, identity.memberId));
+    if (memberId === undefined) return { error: Errors.UNKNOWN_MEMBER_ID };
+    const request = { ...identity, memberId, memberEpoch: 1, offsets: [offset] };
+    return await kafka.call(Transactions.CommitOffsets, request as never);
+  };
   return { kafka, stream, joined: await stream.next(), commitInTransaction };
 }
 

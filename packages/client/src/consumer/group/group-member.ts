@@ -12,6 +12,7 @@ import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
 import { outageHints } from '../../outage-hints.ts';
+import type { HandedOver } from '../../producer/transaction.ts';
 import type { GroupPartition } from './held-partition.ts';
 
 type MemberRequest = messages.client.MemberRequest;
@@ -100,6 +101,14 @@ export class GroupMember {
   /** The member epoch. It is negative for a consumer that does not join the group. */
   get epoch(): number {
     return this.id === '' ? LEAVING : this.#epoch;
+  }
+
+  /** Identifies the member in a transaction, whose producer may belong to another client. */
+  get committer(): Pick<HandedOver, 'memberId' | 'memberEpoch' | 'resolveMemberId'> {
+    const { transport } = this.#parts.ports;
+    const own = { memberId: this.id, memberEpoch: this.epoch };
+    if (transport.idForTransaction === undefined || this.id === '') return own;
+    return { ...own, resolveMemberId: () => transport.idForTransaction!(this.#coordinator.name, this.id) };
   }
 
   join(): void {

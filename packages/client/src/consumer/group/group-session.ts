@@ -308,8 +308,7 @@ export class GroupSession {
       if (rejoinsSilently) this.leaveSilently();
       else this.#leave(unknownOutcome(group));
     };
-    const { id: memberId, epoch: memberEpoch } = this.#member;
-    return { ...input, group, memberId, memberEpoch, after: this.#commits.settled, ended };
+    return { ...input, group, ...this.#member.committer, after: this.#commits.settled, ended };
   }
 
   /** Gives up the partitions, because their committed offsets are in doubt. The next poll rejoins and fetches them. */
