@@ -10,6 +10,7 @@ import { groupMutants } from './group-mutants.ts';
 import { handoverMutants } from './handover-mutants.ts';
 import { historyMutants } from './history-mutants.ts';
 import { journalMutants } from './journal-mutants.ts';
+import { kafkaTransportMutants } from './kafka-transport-mutants.ts';
 import { lifeMutants } from './life-mutants.ts';
 import { logDirMutants } from './log-dir-mutants.ts';
 import { mirrorFetchMutants } from './mirror-fetch-mutants.ts';
@@ -68,4 +69,5 @@ export const mutants: readonly Mutant[] = [
   ...balancerMutants,
   ...recoveryMutants,
   ...lifeMutants,
+  ...kafkaTransportMutants,
 ].sort((a, b) => a.id - b.id);
