@@ -46,7 +46,12 @@ export class MemberStream implements StreamServer<MemberRequest> {
     if (this.#broker === undefined) this.#begin(request);
     const respond = (serve: (broker: BrokerCalls) => Promise<MemberResponse>) =>
       void this.#broker!.then(serve).then((response) => this.#stream.send(response), this.#stream.fail);
-    if (request.commit > 0) respond((broker) => this.#commit(broker, request));
+    if (request.commit > 0) {
+      const member = this.#member;
+      const commit = this.#broker!.then((broker) => this.#commit(broker, member, request));
+      member?.trackCommit(commit);
+      commit.then((response) => this.#stream.send(response), this.#stream.fail);
+    }
     if (request.heartbeat === 0) return true;
     if (request.memberEpoch >= 0) {
       this.#isHeartbeatInFlight = true;
@@ -126,8 +131,7 @@ export class MemberStream implements StreamServer<MemberRequest> {
     await this.#parts.pool.use(this.#address, (other) => member.leave(new BrokerCalls(this.#parts, other, () => true)));
   }
 
-  async #commit(broker: BrokerCalls, request: MemberRequest): Promise<MemberResponse> {
-    const member = this.#member;
+  async #commit(broker: BrokerCalls, member: Member | undefined, request: MemberRequest): Promise<MemberResponse> {
     const memberId = this.#first.memberId === '' ? '' : member?.committerId;
     if (memberId === undefined) {
       const errors = request.offsets.map(({ topic, partition }) => {
@@ -136,11 +140,9 @@ export class MemberStream implements StreamServer<MemberRequest> {
       return MemberResponse.create({ commit: request.commit, errors });
     }
     const committer = { groupId: this.#first.group, memberId, instanceId: member?.settings.instanceId ?? null };
-    const commit = broker.translate<MemberResponse>((kafka, reply) =>
+    const response = await broker.translate<MemberResponse>((kafka, reply) =>
       commitMemberOffsets(request, committer, kafka, reply),
     );
-    member?.trackCommit(commit);
-    const response = await commit;
     const errors = response.errors.map((failed) =>
       staleGenerationErrors.includes(failed.error) ? { ...failed, error: Errors.UNKNOWN_MEMBER_ID } : failed,
     );

@@ -1,5 +1,6 @@
 import { Errors } from '@moldau/core';
 import type { BrokerCalls } from '../broker-calls.ts';
+import { StreamFailure } from '../local-stream.ts';
 import type { TransportParts } from '../transport-parts.ts';
 import { ClassicProtocol } from './classic-protocol.ts';
 import { ConsumerProtocol } from './consumer-protocol.ts';
@@ -63,11 +64,12 @@ export class Member {
     return this.committerId;
   }
 
-  /** Must be called for each commit outside a transaction. */
+  /** Must be called for each commit outside a transaction, also while it still waits for its connection. */
   trackCommit(commit: Promise<unknown>): void {
     const settled = commit
-      .catch(() => {
-        this.#hasUnknownCommit = true;
+      .catch((error) => {
+        // After a failed setup nothing was sent.
+        if (!(error instanceof StreamFailure)) this.#hasUnknownCommit = true;
       })
       .finally(() => this.#commits.delete(settled));
     this.#commits.add(settled);

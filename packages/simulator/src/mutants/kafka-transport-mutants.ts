@@ -62,7 +62,7 @@ export const kafkaTransportMutants: readonly Mutant[] = [
       {
         file: 'kafka-transport/src/group/member.ts',
         from: 'this.#hasUnknownCommit = true;',
-        to: '',
+        to: 'this.#hasUnknownCommit = false;',
       },
     ],
   },
