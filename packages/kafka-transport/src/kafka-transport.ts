@@ -23,10 +23,10 @@ export class KafkaTransport implements TypedTransport {
   readonly #members: Members;
   readonly #unary: ReturnType<typeof unaryMethods>;
 
-  constructor(ports: KafkaClientPorts, options: KafkaTransportOptions, members = new Members()) {
+  constructor(ports: KafkaClientPorts, options: KafkaTransportOptions) {
     const pool = new ConnectionPool(ports, options);
     this.#parts = { ports, options, pool, topics: new KnownTopics(pool) };
-    this.#members = members;
+    this.#members = new Members(this.#parts);
     this.#unary = unaryMethods(this.#members);
   }
 

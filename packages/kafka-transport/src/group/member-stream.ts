@@ -119,7 +119,7 @@ export class MemberStream implements StreamServer<MemberRequest> {
     if (!this.#stream.isOpen || this.#leaving !== undefined) return;
     const { group: groupId, memberId, instanceId, rack } = this.#first;
     const settings = { groupId, instanceId: instanceId || null, rackId: rack || null, subscription: subscription! };
-    this.#attach(this.#members.add(this.#parts, memberId, settings));
+    this.#attach(this.#members.add(memberId, settings));
   }
 
   async #leave(): Promise<void> {

@@ -5,23 +5,25 @@ import { Member } from './member.ts';
 /** A member without a stream is forgotten after this long. The SDK would join again. */
 const DETACHED_MS_MAX = 30 * 60_000;
 
-/**
- * Memberships by the SDK's group and member id. Clients can share them, so that the producer of one can commit the offsets
- * of another's consumer.
- */
+/** The memberships of a client, by the SDK's group and member id. */
 export class Members {
+  readonly #parts: TransportParts;
   readonly #members = new Map<string, Member>();
+
+  constructor(parts: TransportParts) {
+    this.#parts = parts;
+  }
 
   get(group: string, memberId: string): Member | undefined {
     return this.#members.get(`${memberId} ${group}`);
   }
 
   /** Replaces any earlier membership. */
-  add(parts: TransportParts, memberId: string, settings: MemberSettings): Member {
-    const now = parts.ports.clock.now();
+  add(memberId: string, settings: MemberSettings): Member {
+    const now = this.#parts.ports.clock.now();
     for (const [key, { detachedAt = now }] of this.#members)
       if (now - detachedAt > DETACHED_MS_MAX) this.#members.delete(key);
-    const member = new Member(parts, settings);
+    const member = new Member(this.#parts, settings);
     this.#members.set(`${memberId} ${settings.groupId}`, member);
     return member;
   }

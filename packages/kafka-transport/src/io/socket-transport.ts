@@ -1,13 +1,9 @@
 import type { KafkaClientPorts } from '@moldau/kafka-client';
 import { socketDial } from '@moldau/kafka-client/sockets';
-import { Members } from '../group/members.ts';
 import { KafkaTransport } from '../kafka-transport.ts';
 import type { KafkaTransportOptions } from '../transport-parts.ts';
 
-/** Member ids are random, so all clients of the process can share this. */
-const members = new Members();
-
 /** Returns a transport on the sockets of the operating system. */
 export function socketTransport(ports: Omit<KafkaClientPorts, 'dial'>, options: KafkaTransportOptions): KafkaTransport {
-  return new KafkaTransport({ ...ports, dial: socketDial }, options, members);
+  return new KafkaTransport({ ...ports, dial: socketDial }, options);
 }
