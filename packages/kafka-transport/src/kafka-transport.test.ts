@@ -109,3 +109,12 @@ test.each([
   const request = { retentionTimeMs: retentionMs || -1, topics: [{ name: 'orders' }] };
   expect(kafka.received('offsetCommit')).toMatchObject([{ version, request }]);
 });
+
+test('the error of a coordinator applies to a whole commit, also beside a missing partition', async () => {
+  const partitions = [Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.NOT_COORDINATOR].map((errorCode, partitionIndex) => {
+    return { partitionIndex, errorCode };
+  });
+  const kafka = new ScriptedTransport({ offsetCommit: () => ({ topics: [{ name: 'orders', partitions }] }) });
+  const offsets = [0, 1].map((partition) => ({ topic: 'orders', partition, offset: 7, leaderEpoch: -1, metadata: '' }));
+  expect((await kafka.call(Groups.CommitOffsets, { group: 'billing', offsets })).error).toBe(Errors.NOT_COORDINATOR);
+});

@@ -14,6 +14,12 @@ const { Admin, Data, Groups, Membership, Transactions } = methods;
 const NO_COORDINATOR =
   'if this lasts, check that the cluster has as many brokers as offsets.topic.replication.factor and transaction.state.log.replication.factor require';
 
+const coordinatorErrors: readonly number[] = [
+  Errors.NOT_COORDINATOR,
+  Errors.COORDINATOR_LOAD_IN_PROGRESS,
+  Errors.COORDINATOR_NOT_AVAILABLE,
+];
+
 /** The unary methods of the SDK that work on Kafka, by their paths. */
 export function unaryMethods(members: Members): ReadonlyMap<string, Serve<never, unknown>> {
   return new Map([
@@ -33,7 +39,7 @@ export function unaryMethods(members: Members): ReadonlyMap<string, Serve<never,
     served(Groups.List, translated(translation.listGroups)),
     served(Groups.Describe, describeGroups),
     served(Groups.FetchOffsets, translated(translation.fetchOffsets)),
-    served(Groups.CommitOffsets, translated(translation.commitOffsets)),
+    served(Groups.CommitOffsets, commitOffsets),
     served(Groups.DeleteOffsets, translated(translation.deleteOffsets)),
     served(Groups.Delete, async ({ groups }, broker) => {
       const { results } = await broker.request('deleteGroups', { groupsNames: groups });
@@ -95,6 +101,13 @@ async function endTransaction(request: messages.client.EndTransactionRequest, br
   const response = await translated(translation.endTransaction)(request, broker);
   const isTooLate = request.commit && response.error === Errors.INVALID_TXN_STATE;
   return isTooLate ? { ...response, error: Errors.TRANSACTION_ABORTABLE } : response;
+}
+
+/** Kafka reports the error of a coordinator only for the partitions that exist. The SDK retries that of a whole group. */
+async function commitOffsets(request: messages.client.CommitOffsetsRequest, broker: BrokerCalls) {
+  const response = await translated(translation.commitOffsets)(request, broker);
+  const failed = response.partitions.find(({ error }) => coordinatorErrors.includes(error));
+  return failed === undefined ? response : { ...response, error: failed.error };
 }
 
 async function committedOffsets(request: messages.client.CommittedRequest, broker: BrokerCalls, members: Members) {
