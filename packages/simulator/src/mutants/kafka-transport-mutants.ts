@@ -2,7 +2,6 @@ import type { Mutant } from './mutant.ts';
 
 const produce = 'kafka-transport/src/produce-stream.ts';
 const topics = 'kafka-transport/src/known-topics.ts';
-const laggingBrokers = 'simulator/src/scenarios/kafka-transport/lagging-brokers.test.ts';
 
 /** Bugs of the SDK over Kafka's protocol. */
 export const kafkaTransportMutants: readonly Mutant[] = [
@@ -46,18 +45,18 @@ export const kafkaTransportMutants: readonly Mutant[] = [
     id: 543,
     name: 'a changed topic id is believed although the brokers disagree',
     edits: [{ file: topics, from: ' || !isUnanimous', to: '' }],
-    test: laggingBrokers,
+    test: 'kafka-transport/src/known-topics.test.ts',
   },
   {
     id: 544,
     name: 'a changed topic id is believed although only a lagging broker is reachable',
     edits: [{ file: topics, from: ' || !isNewer', to: '' }],
-    test: laggingBrokers,
+    test: 'kafka-transport/src/known-topics.test.ts',
   },
   {
     id: 545,
     name: 'a member whose commit may still arrive at Kafka commits in a transaction',
-    profile: 'kafka-transport',
+    test: 'kafka-transport/src/group/member-stream.test.ts',
     edits: [
       {
         file: 'kafka-transport/src/group/member.ts',
