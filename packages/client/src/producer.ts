@@ -556,7 +556,13 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   #initProducerId(): void {
-    const request = { transactionalId: '', transactionTimeoutMs: 0, producerId: -1, producerEpoch: -1 };
+    const request = {
+      transactionalId: '',
+      transactionTimeoutMs: 0,
+      producerId: -1,
+      producerEpoch: -1,
+      fencesOnly: false,
+    };
     const options = {
       timeoutMs: PRODUCER_ID_TIMEOUT_MS,
       again: ({ error }: messages.client.InitProducerIdResponse) =>

@@ -80,7 +80,7 @@ const alterConfigs: Serve<messages.client.AlterConfigsRequest, messages.client.A
 
 /** The SDK's abort relies on the epoch bump at the end of each transaction (KIP-890). */
 async function initProducerId(request: messages.client.InitProducerIdRequest, broker: BrokerCalls) {
-  if (request.transactionalId !== '') {
+  if (request.transactionalId !== '' && !request.fencesOnly) {
     const { features } = await translated(translation.describeFeatures)({}, broker);
     const level = features.find(({ name }) => name === 'transaction.version')?.level ?? 0;
     if (level < 2 || (broker.connection.versionOf('endTxn') ?? 0) < 5)

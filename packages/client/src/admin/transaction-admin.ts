@@ -71,7 +71,8 @@ export class TransactionAdmin {
     if (known!.error !== undefined) throw known!.error;
     // InitProducerId bumps the producer epoch, which aborts the open transaction and fences the producer.
     const { timeoutMs: transactionTimeoutMs } = known!;
-    const request = { transactionalId, transactionTimeoutMs, producerId: NO_PRODUCER, producerEpoch: -1 };
+    const fencesOnly = this.#parts.ports.isKafka === true;
+    const request = { transactionalId, transactionTimeoutMs, producerId: NO_PRODUCER, producerEpoch: -1, fencesOnly };
     const [result] = await this.#coordinators.send(
       methods.Data.InitProducerId,
       [transactionalId],

@@ -196,7 +196,13 @@ export class Transactions {
       const { configuration } = this.#parts;
       const transactionTimeoutMs = configuration['transaction.timeout.ms'];
       const transactionalId = this.#coordinator.name;
-      const request = { transactionalId, transactionTimeoutMs, producerId: NO_PRODUCER, producerEpoch: -1 };
+      const request = {
+        transactionalId,
+        transactionTimeoutMs,
+        producerId: NO_PRODUCER,
+        producerEpoch: -1,
+        fencesOnly: false,
+      };
       const response = await this.#callWithRetries('the initialization of the producer', (timeoutMs) =>
         this.#coordinator.call(methods.Data.InitProducerId, request, timeoutMs),
       );

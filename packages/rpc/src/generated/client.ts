@@ -1204,12 +1204,15 @@ export interface InitProducerIdRequest {
   producerId: number;
   /** -1 in the first request */
   producerEpoch: number;
+  /** no transaction follows; set only for the SDK's transport to Apache Kafka, and a broker ignores it */
+  fencesOnly: boolean;
 }
 export const InitProducerIdRequest = message<InitProducerIdRequest>('InitProducerIdRequest', [
   [1, 'transactionalId', 'string'],
   [2, 'transactionTimeoutMs', 'int32'],
   [3, 'producerId', 'int64'],
   [4, 'producerEpoch', 'int32'],
+  [5, 'fencesOnly', 'bool'],
 ]);
 
 export interface InitProducerIdResponse {
