@@ -258,7 +258,7 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
       'moldau grpc call': 'Admin.Metadata {}',
       'moldau logdirs move': 'web:0 --broker 1 --to /other',
       'moldau mirror create': `main --source ${kafka.bootstrap} --topics web`,
-      'moldau node roll': '--exec true',
+      'moldau node roll': '--exec true{id}',
       'moldau queues create': 'jobs --topic web',
       'moldau queues delete-offsets': 'jobs --topic web',
       'moldau queues reset': 'jobs --topic web --to-earliest',
