@@ -61,7 +61,7 @@ await runJob({
 async function promiseSender(): Promise<Sender> {
   const producer = new library.KafkaJS.Kafka().producer({ ...common, log_level: 0 });
   await producer.connect();
-  return senderOfLists((messages) => producer.send({ topic, messages }), { sendBytes: 1, sendsAtATime: 1 });
+  return senderOfLists((messages) => producer.send({ topic, messages }), 1);
 }
 
 /** Only a failed record gets a delivery report, which spares the library a callback for each record. */

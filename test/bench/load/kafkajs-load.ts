@@ -3,7 +3,7 @@ import kafkajs from 'kafkajs';
 import { job, runJob, senderOfLists } from './load-program.ts';
 
 /** Concurrent sends overtake each other, and the idempotent producer has only one request in flight anyway. */
-const SENDS = { sendBytes: 1_000_000, sendsAtATime: 1 };
+const SENDS_AT_A_TIME = 1;
 
 const { bootstrap, topic, settings } = job;
 const kafka = new kafkajs.Kafka({ brokers: bootstrap.split(','), logLevel: kafkajs.logLevel.NOTHING });
@@ -13,7 +13,7 @@ await runJob({
     const [acks, idempotent] = [settings.get('acks') === 'all' ? -1 : 1, settings.get('enable.idempotence') === 'true'];
     const producer = kafka.producer({ idempotent, createPartitioner: kafkajs.Partitioners.DefaultPartitioner });
     await producer.connect();
-    return senderOfLists((messages) => producer.send({ topic, acks, messages }), SENDS);
+    return senderOfLists((messages) => producer.send({ topic, acks, messages }), SENDS_AT_A_TIME);
   },
   async read(take) {
     const consumer = kafka.consumer({ groupId: `bench-${process.pid}` });

@@ -30,6 +30,8 @@ export interface Driver {
 const WARM_MS = 1000;
 /** A reader of a short backlog warms up with at most this part of it. */
 const WARM_PART_MAX = 1 / 3;
+/** Much shorter or longer lists cost a client more for each record, and a partition's batch must stay below 1 MB. */
+const LIST_MAX = { records: 4000, bytes: 4_000_000 } as const;
 /** A reader looks at the clock once in this many records. */
 const CLOCK_EVERY = 256;
 
@@ -69,11 +71,8 @@ export async function openSender(driver: Driver): Promise<Sender> {
 }
 
 /** For a client without linger, whose `send` takes many records and makes one request of them. */
-export function senderOfLists(
-  send: (records: NumberedRecord[]) => Promise<unknown>,
-  { sendBytes, sendsAtATime }: { readonly sendBytes: number; readonly sendsAtATime: number },
-): Sender {
-  const length = Math.ceil(sendBytes / bytes);
+export function senderOfLists(send: (records: NumberedRecord[]) => Promise<unknown>, sendsAtATime: number): Sender {
+  const length = Math.min(LIST_MAX.records, Math.ceil(LIST_MAX.bytes / bytes));
   const keepSending = async (end: number) => {
     while (performance.now() < end) await send(Array.from({ length }, nextRecord));
   };

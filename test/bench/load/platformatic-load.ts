@@ -10,8 +10,7 @@ interface Library {
   readonly Consumer: new (options: object) => { consume(options: object): Promise<Readable> };
 }
 
-/** Smaller requests cost the library more, and a batch must stay below 1 MB. */
-const SENDS = { sendBytes: 4_000_000, sendsAtATime: 4 };
+const SENDS_AT_A_TIME = 4;
 
 const { entryPoint, bootstrap, topic, settings } = job;
 const library = (await import(pathToFileURL(entryPoint).href)) as Library;
@@ -21,7 +20,7 @@ await runJob({
   async sender() {
     const [acks, idempotent] = [settings.get('acks') === 'all' ? -1 : 1, settings.get('enable.idempotence') === 'true'];
     const producer = new library.Producer({ ...options, acks, idempotent });
-    return senderOfLists((messages) => producer.send({ messages }), SENDS);
+    return senderOfLists((messages) => producer.send({ messages }), SENDS_AT_A_TIME);
   },
   /** The library's record stream needs a group. */
   async read(take) {
