@@ -41,7 +41,7 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
 
   if (version === kafkaVersions[0])
     test.each(['esm', 'cjs'] as const)('so does its %s bundle of the published library', async (format) => {
-      const library = join(kafka.directory, 'client');
+      const library = join(kafka.directory, 'node_modules/@moldau/client');
       await buildLibrary(library, packages.find(({ name }) => name === '@moldau/client')!, NATIVE_PACKAGES);
       const outfile = join(kafka.directory, 'app', format === 'esm' ? 'main.mjs' : 'main.cjs');
       const alias = { '@moldau/client': join(library, 'lib/index.js') };
