@@ -192,7 +192,7 @@ describe('the page', () => {
       row('everyday-partitions', 'throughput', [19_900], [19_950]),
       { ...row('durable-flushes', 'device writes', [3], [2]), rival: 'Moldau with 12 partitions' },
     ]);
-    const section = /as fast or faster\n\n(.*)\n<!--/s.exec(readFileSync(page, 'utf8'))![1]!;
+    const section = /as fast or faster\n\n(.*?)\n<!--/s.exec(readFileSync(page, 'utf8'))![1]!;
     expect(section.replace(/([ -])\1+/g, '$1').split(/\n+/)).toEqual([
       "Kafka's median is as good as Moldau's or better in 1 of 3 results. In 1 more, the ranges of the runs overlap.",
       '| Workload | Metric | Moldau | Apache Kafka |',
