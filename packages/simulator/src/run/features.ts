@@ -30,7 +30,7 @@ export interface Draw {
 /** The probability of each part of a draw. What is missing is never drawn, and faults always are. */
 type Odds = Partial<Record<Feature | 'static' | 'disaster' | 'calm' | 'Kafka', number>>;
 
-const SWARM: Odds = { ...Object.fromEntries(features.map((feature) => [feature, 0.5])), static: 0.06 };
+const SWARM: Odds = { ...Object.fromEntries(features.map((feature) => [feature, 0.5])), static: 0.06, Kafka: 1 / 3 };
 const COMMON: Odds = { compaction: 1, transactions: 1, ACLs: 1 / 3 };
 const STATIC: Odds = { ...COMMON, static: 1 };
 const RESIZING: Odds = { ...COMMON, voters: 1, balancer: 1 };
