@@ -1,5 +1,6 @@
 import { type ErrorName, isRecordError, MoldauError, partitionName } from '@moldau/core';
 import { isOversizedBatch } from '../producer/produce-errors.ts';
+import type { HandedOver, Transaction } from '../producer/transaction.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { Output } from './collected-output.ts';
@@ -86,6 +87,15 @@ export class ResultWriter {
       if (!(error.retriable || transientErrors.includes(error.error))) throw error;
       return { is: 'failed', error };
     }
+  }
+
+  /** Commits offsets that have no output, such as the position at which the run begins. */
+  commitOffsets(handOver: () => HandedOver): Promise<void> {
+    const work = (tx: Transaction) => {
+      const handedOver = handOver();
+      if (handedOver.offsets.length > 0) tx.commit({ handOver: () => handedOver });
+    };
+    return this.#producer.transaction(work, { consumer: [] });
   }
 
   /** Aborts a transaction that is still open, without waiting for the brokers. */

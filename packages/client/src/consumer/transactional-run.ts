@@ -94,10 +94,12 @@ export class TransactionalRun implements Run {
   async run(): Promise<void> {
     const recheck = () => this.recheck();
     this.#ending.addEventListener('abort', recheck);
+    this.#session.automatic.useTransactions((handOver) => this.#writer.commitOffsets(handOver));
     try {
       await Promise.race([this.#loop(), this.#abandoned.promise]);
     } finally {
       this.#isAbandoned = true;
+      this.#session.automatic.endTransactions();
       this.#ending.removeEventListener('abort', recheck);
       if (this.#isWriting) this.#giveUpTransaction();
       this.#settlePoll();
@@ -154,6 +156,8 @@ export class TransactionalRun implements Run {
       this.#settlePoll();
       if (this.#failures > 0) await this.#prepare();
     }
+    if (this.#isWriting) return;
+    await withinShutdown(this.#host.ports, this.#signal, this.#session.automatic.flushTransactions());
   }
 
   /** Rewinds to the first uncommitted record of each partition, and lets a waiting rebalance continue. */

@@ -1,4 +1,4 @@
-import { invalidCall, type MoldauError, partitionName, runAfter, type Timer, uuidFromBytes } from '@moldau/core';
+import { invalidCall, partitionName, runAfter, type Timer, uuidFromBytes } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
@@ -7,6 +7,7 @@ import type { HandedOver } from '../../producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record.ts';
 import { shownOffset } from '../../record.ts';
 import { assignmentLost, notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
+import { AutomaticCommits } from './automatic-commits.ts';
 import { commitDetails, type NamedOffset } from './commit-details.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { GroupMember } from './group-member.ts';
@@ -24,11 +25,10 @@ import { TransactionInput } from './transaction-input.ts';
 
 type CommittedOffsets = ReadonlyMap<string, messages.client.CommittedOffset>;
 
-const COMMIT_INTERVAL_MIN_MS = 10;
-
 /** The group side of a consumer: its partitions, its processed records and its committed offsets. */
 export class GroupSession {
   readonly input: TransactionInput;
+  readonly automatic: AutomaticCommits;
   readonly running: RunRecords;
   readonly streamed: StreamedRecords;
   readonly #parts: ClientParts;
@@ -47,9 +47,7 @@ export class GroupSession {
   readonly #everHeld = new Set<string>();
   readonly #hooks: RebalanceHooks;
   readonly #pollTimer: PollTimer;
-  #commitTimer: Timer | undefined;
   #waiting: (() => void)[] = [];
-  #lastCommitError: MoldauError | undefined;
   #isClosed = false;
 
   constructor(parts: ClientParts, options: GroupOptions, consumer: SessionConsumer) {
@@ -95,6 +93,18 @@ export class GroupSession {
       progressed: () => this.#pollTimer.progressed(),
     });
     this.input = this.#newTransactionInput();
+    this.automatic = this.#newAutomaticCommits();
+  }
+
+  #newAutomaticCommits(): AutomaticCommits {
+    return new AutomaticCommits(this.#parts, {
+      group: this.#options.group,
+      commits: this.#commits,
+      joins: this.#options.partitions.length === 0,
+      isActive: () => this.#member.isActive,
+      dirty: () => this.#dirty(false),
+      failed: (error) => this.#consumer.reporter.commitFailed(error),
+    });
   }
 
   #newTransactionInput(): TransactionInput {
@@ -132,6 +142,7 @@ export class GroupSession {
   /** The application waits for records, so `max.poll.interval.ms` does not apply until `pollEnded`. */
   pollStarted(options?: { readonly joins: false }): void {
     this.#pollTimer.pollStarted();
+    this.automatic.resume();
     if (options === undefined) this.ensureJoined();
   }
 
@@ -240,7 +251,7 @@ export class GroupSession {
    * restarted consumer would otherwise apply `auto.offset.reset` again and could skip records.
    */
   located(partition: TopicPartition): void {
-    if (this.#held.get(partition)?.committed === -1) this.#autoCommit();
+    if (this.#held.get(partition)?.committed === -1) void this.automatic.commit();
   }
 
   /** Commits these offsets, or else all processed records and those of the last poll. */
@@ -353,14 +364,14 @@ export class GroupSession {
   #forget(): void {
     this.#isClosed = true;
     this.#pollTimer.stop();
-    this.#commitTimer?.cancel();
+    this.automatic.stop();
     this.#held.lose();
     this.#wake();
   }
 
   #join(): void {
     this.#member.join();
-    this.#scheduleAutoCommit();
+    this.automatic.schedule();
     if (this.#options.partitions.length > 0) this.#held.assign(this.#named.all);
   }
 
@@ -424,8 +435,7 @@ export class GroupSession {
   async #revoke(partitions: readonly HeldPartition[]): Promise<void> {
     const known = partitions.filter(({ isAnnounced, state }) => isAnnounced && state !== 'gone');
     await this.#hooks.call(this.#options.onRevoked, known);
-    const commits = this.#dirty(false).filter(({ partition }) => known.includes(partition));
-    await this.#commits.commit(commits).catch(this.#commitFailed); // Uncommitted records are delivered again.
+    await this.automatic.commit(known); // Uncommitted records are delivered again.
     this.#consumer.reporter.rebalanced('revoked', known);
   }
 
@@ -453,26 +463,6 @@ export class GroupSession {
       return offset < 0 || offset === partition.committed ? [] : this.#commitOf(partition, offset);
     });
   }
-
-  #scheduleAutoCommit(): void {
-    const interval = Math.max(this.#parts.configuration['auto.commit.interval.ms'], COMMIT_INTERVAL_MIN_MS);
-    this.#commitTimer?.cancel();
-    this.#commitTimer = runAfter(this.#parts.ports, interval, () => {
-      if (!this.#member.isActive) return;
-      this.#autoCommit();
-      this.#scheduleAutoCommit();
-    });
-  }
-
-  #autoCommit(): void {
-    void this.#commits.commit(this.#dirty(false)).catch(this.#commitFailed); // The next interval retries it.
-  }
-
-  /** Commits that were merged into one request share their error, which is reported once. */
-  readonly #commitFailed = (error: MoldauError) => {
-    if (error !== this.#lastCommitError) this.#consumer.reporter.commitFailed(error);
-    this.#lastCommitError = error;
-  };
 
   /** Leaves the group because the application has exceeded `max.poll.interval.ms`, so that other members can take over. */
   #onPollTimeout(isRun: boolean): void {

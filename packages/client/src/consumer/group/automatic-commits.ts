@@ -1,0 +1,114 @@
+import { type MoldauError, runAfter, type Timer } from '@moldau/core';
+import type { ClientParts } from '../../client-parts.ts';
+import type { HandedOver } from '../../producer/transaction.ts';
+import type { HeldPartition } from './held-partition.ts';
+import type { Commit, OffsetCommits } from './offset-commits.ts';
+
+/** Runs a transaction that commits only offsets. It calls `handOver` when the transaction begins. */
+export type Transact = (handOver: () => HandedOver) => Promise<void>;
+
+export interface AutomaticSession {
+  readonly group: string;
+  readonly commits: OffsetCommits;
+  /** False for a consumer that names its partitions. */
+  readonly joins: boolean;
+  isActive(): boolean;
+  /** The offsets that have changed since the last commit. */
+  dirty(): Commit[];
+  /** Reports a failed commit. The next interval retries it. */
+  failed(error: MoldauError): void;
+}
+
+const INTERVAL_MIN_MS = 10;
+
+/**
+ * The commits that the application does not request.
+ *
+ * No coordinator fences a consumer that is not a member. Its delayed commit could lower the offset of a later
+ * transaction, whose output would then be written twice. So under a transactional run it commits in transactions.
+ */
+export class AutomaticCommits {
+  readonly #parts: ClientParts;
+  readonly #session: AutomaticSession;
+  /** `suspended` lasts from the end of such a run until the consumer is read again. */
+  #mode: 'plain' | 'suspended' | Transact = 'plain';
+  #transaction: Promise<void> | undefined;
+  #timer: Timer | undefined;
+  #lastError: MoldauError | undefined;
+
+  constructor(parts: ClientParts, session: AutomaticSession) {
+    this.#parts = parts;
+    this.#session = session;
+  }
+
+  schedule(): void {
+    const interval = Math.max(this.#parts.configuration['auto.commit.interval.ms'], INTERVAL_MIN_MS);
+    this.stop();
+    this.#timer = runAfter(this.#parts.ports, interval, () => {
+      if (!this.#session.isActive()) return;
+      void this.commit();
+      this.schedule();
+    });
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  /** Commits the offsets of these partitions, by default of all. It reports a failure, and never rejects. */
+  commit(partitions?: readonly HeldPartition[]): Promise<void> {
+    const mode = this.#mode;
+    const commits = this.#session.dirty().filter(({ partition }) => partitions?.includes(partition) ?? true);
+    if (mode === 'plain') return this.#session.commits.commit(commits).catch(this.#failed);
+    if (mode === 'suspended' || commits.length === 0) return Promise.resolve();
+    if (this.#transaction !== undefined) return this.#transaction;
+    // An offset that changes after the transaction has begun needs another one.
+    const transaction = mode(() => {
+      this.#transaction = undefined;
+      return this.#handOver();
+    })
+      .catch(this.#failed)
+      .finally(() => {
+        if (this.#transaction === transaction) this.#transaction = undefined;
+      });
+    this.#transaction = transaction;
+    return transaction;
+  }
+
+  /** Called when a transactional run begins. */
+  useTransactions(transact: Transact): void {
+    if (!this.#session.joins) this.#mode = transact;
+  }
+
+  /** Commits what a transactional run has left, unless a plain commit can do that later. */
+  async flushTransactions(): Promise<void> {
+    if (typeof this.#mode === 'function') await this.commit();
+  }
+
+  /** Called when a transactional run has ended. */
+  endTransactions(): void {
+    if (!this.#session.joins) this.#mode = 'suspended';
+  }
+
+  /** Called when the application reads the consumer. */
+  resume(): void {
+    if (this.#mode === 'suspended') this.#mode = 'plain';
+  }
+
+  #handOver(): HandedOver {
+    const commits = this.#session.dirty();
+    const offsets = commits.map(({ partition: { topic, topicId, partition }, offset, leaderEpoch }) => {
+      return { topic, topicId, partition, offset, leaderEpoch };
+    });
+    const ended: HandedOver['ended'] = (how) => {
+      if (how === 'committed') for (const { partition, offset } of commits) partition.committed = offset;
+    };
+    return { group: this.#session.group, memberId: '', memberEpoch: -1, offsets, ended };
+  }
+
+  /** Commits that were merged into one request share their error, which is reported once. */
+  readonly #failed = (error: MoldauError): void => {
+    if (error !== this.#lastError && this.#mode !== 'suspended') this.#session.failed(error);
+    this.#lastError = error;
+  };
+}
