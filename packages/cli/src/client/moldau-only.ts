@@ -29,9 +29,10 @@ export type HasProtocol = Pick<Cluster, 'protocol'>;
 /** Throws a CommandFailure over Kafka's protocol. */
 export function requireMoldau(feature: MoldauFeature, protocol: string): void {
   if (protocol !== 'kafka') return;
+  const onMoldau = process.env.MOLDAU_PROTOCOL ? '; on Moldau, unset MOLDAU_PROTOCOL' : '';
   throw new CommandFailure(
     'rejected',
-    `${feature} is not available over Kafka's protocol; on Apache Kafka, use ${alternatives[feature]}`,
+    `${feature} is not available over Kafka's protocol; on Apache Kafka, use ${alternatives[feature]}${onMoldau}`,
   );
 }
 

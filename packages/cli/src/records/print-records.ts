@@ -42,7 +42,7 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
         unservedSince ??= performance.now();
         const isWithinTimeout = performance.now() - unservedSince <= LEADER_TIMEOUT_MS;
         if (isWithinTimeout) continue;
-        if (downloading.length > 0) throw notDownloaded(downloading);
+        if (downloading.length > 0) throw notDownloaded(downloading, options.cluster);
         if (!isMember || consumer.unserved.length > 0) throw unserved(consumer, options.cluster);
         await options.checkCoordinator?.();
       }
@@ -81,9 +81,13 @@ function isServed({ assignment, unserved }: Consumer): boolean {
   return assignment.length > 0 && unserved.length === 0;
 }
 
-/** The partitions whose next records are only in the object store. Their leaders respond without records meanwhile. */
+/**
+ * The partitions whose next records are only in the object store. Their leaders respond without records meanwhile. Kafka
+ * does not name the cause, and responds in the same way to a client that has exceeded its quota.
+ */
 async function awaitingStore(consumer: Consumer, { admin, protocol }: Cluster): Promise<string[]> {
-  if (protocol === 'kafka') return [];
+  if (protocol === 'kafka')
+    return isServed(consumer) ? consumer.assignment.filter((each) => consumer.lag(each) !== 0).map(partitionName) : [];
   const behind = consumer.assignment.filter((partition) => (consumer.lag(partition) ?? 0) > 0);
   const described = behind.length === 0 ? [] : await admin.describeReplicas(behind, DESCRIBE).catch(() => []);
   return described
@@ -94,7 +98,12 @@ async function awaitingStore(consumer: Consumer, { admin, protocol }: Cluster): 
     .map(partitionName);
 }
 
-function notDownloaded(names: readonly string[]): CommandFailure {
+function notDownloaded(names: readonly string[], { protocol }: Cluster): CommandFailure {
+  if (protocol === 'kafka')
+    return new CommandFailure(
+      'failed',
+      `the next records of ${names.join(', ')} do not arrive, so the output is incomplete; check this client's quota, and raise --timeout`,
+    );
   return new CommandFailure(
     'failed',
     `the next records of ${names.join(', ')} do not arrive from the object store, so the output is incomplete; run moldau storage status and moldau storage check`,

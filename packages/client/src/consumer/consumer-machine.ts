@@ -302,7 +302,10 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     let hasRecords = false;
     for (const [index, reader] of request.readers.entries()) {
       const response = responses.get(request.keys[index]!);
-      if (!reader.endFetch(correlation) || response === undefined) continue;
+      if (!reader.endFetch(correlation)) continue;
+      // A broker leaves out the partitions of a client that has exceeded its quota. That is no outage.
+      if (response === undefined && throttle !== undefined) reader.servedAt = link.throttledUntil;
+      if (response === undefined) continue;
       if (response.error === Errors.NONE)
         reader.served(Math.max(this.#now, link.throttledUntil) as Instant, this.#endOf(response));
       if (response.error !== Errors.NONE && reader.preferredReplica !== undefined) this.#fallBackToLeader(reader);
