@@ -163,6 +163,34 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     expect(await valuesOf(other, name)).toEqual(['c', 'd']);
   });
 
+  test.each(groupProtocols)(
+    'a member of the %s protocol gets no internal topic by a pattern',
+    async (groupProtocol) => {
+      const { client, name } = await start(1, { groupProtocol });
+      await using consumer = client.consumer({ group: name, pattern: `${name}|_.*`, from: 'beginning' });
+      void consumer.run({ handle() {} });
+      await until('the member has partitions', () => consumer.assignment.length > 0);
+      expect(consumer.assignment).toEqual([{ topic: name, partition: 0 }]);
+    },
+  );
+
+  test('the offset of a deleted topic is not committed for its successor', async () => {
+    const { client, name } = await start();
+    await client.producer().send({ topic: name, value: 'old' });
+    const assignments = [{ topic: name, partition: 0 }];
+    const consumer = client.consumer({ group: name, assignments, from: 'beginning', enableAutoCommit: false });
+    await until('the record is read', async () => (await consumer.poll({ timeoutMs: 100 })).length > 0);
+    // The client learns nothing while its next fetch is held.
+    await proxy.hold(name, 'fetch');
+    await using other = await connect({ bootstrap: proxy.address, protocol: 'kafka' });
+    await other.admin.deleteTopics([name]);
+    await other.admin.createTopic({ name, partitions: 1 });
+    await expect(consumer.commit()).rejects.toMatchObject({
+      error: expect.stringMatching(/^UNKNOWN_(?:TOPIC|MEMBER)_ID/),
+    });
+    expect(await other.admin.groupOffsets(name)).toEqual([]);
+  });
+
   test('with acks=0 sends wait for a broker that does not read, and close delivers them all', async () => {
     const { client, name } = await start();
     const producer = client.producer({ acks: '0' });
@@ -261,6 +289,21 @@ function transactionTests(): void {
     await Promise.all([held.release(), first]);
     await producer.transaction((tx) => tx.send({ topic: name, value: 'next' }));
     expect(await valuesOf(client, name)).toEqual(['first', 'next']);
+  });
+
+  test('a run of named partitions commits its start in a transaction, which no delayed commit can undo', async () => {
+    const { client, name, sent } = await start();
+    const committed = async () => (await client.admin.groupOffsets(name))[0]?.offset;
+    const consumer = client.consumer({ group: name, assignments: [{ topic: name, partition: 0 }] });
+    const run = consumer.run({ transactionalId: name, handle() {} });
+    await expect.poll(committed).toBe(0);
+    await client
+      .producer({ transactionalId: `${name}-input` })
+      .transaction((tx) => tx.send({ topic: name, value: 'a' }));
+    await until('the run has passed the marker', () => consumer.position({ topic: name, partition: 0 }) === 2);
+    await Promise.all([consumer.close(), run]);
+    await expect.poll(committed).toBe(2);
+    expect(sent('offsetCommit')).toEqual([]);
   });
 
   test.each(groupProtocols)('a delayed commit of the %s protocol doubles no output (KT8)', async (groupProtocol) => {

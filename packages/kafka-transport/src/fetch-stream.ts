@@ -35,7 +35,8 @@ export class FetchStream implements StreamServer<FetchRequest> {
     lease.connection
       .then((connection) => this.#fetch(connection, request))
       .then((response) => {
-        if (this.#leases.delete(lease)) lease.release();
+        // Kafka reads nothing from a throttled connection, so the next call must not get it.
+        if (this.#leases.delete(lease)) (response.throttle === undefined ? lease.release : lease.discard)();
         this.#stream.send(response);
         if (this.#hasEnded) this.ended();
       }, this.#stream.fail);

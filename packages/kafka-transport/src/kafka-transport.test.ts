@@ -40,6 +40,21 @@ test('a connection closes when it has been idle, and each use postpones that', a
   await kafka.call(Admin.Metadata, {});
 });
 
+test('a throttled fetch does not leave its connection to other calls', async () => {
+  const kafka = new ScriptedTransport({ fetch: () => ({ throttleTimeMs: 20_000, responses: [] }) });
+  expect((await kafka.call(Data.Fetch, {})).throttle).toEqual({ waitMs: 20_000 });
+  const before = kafka.brokers.time.now();
+  await kafka.call(Admin.Metadata, {});
+  expect(kafka.brokers.time.now() - before).toBeLessThan(1000);
+});
+
+test('a call gives up a silent broker after 2 s, so that the SDK can try another', async () => {
+  const kafka = new ScriptedTransport({ apiVersions: () => 'silence' });
+  const before = kafka.brokers.time.now();
+  await expect(kafka.call(Admin.Metadata, {})).rejects.toMatchObject({ kind: 'unreachable' });
+  expect(kafka.brokers.time.now() - before).toBe(2000);
+});
+
 test('many short calls share four connections', async () => {
   const kafka = new ScriptedTransport();
   const streams = Array.from({ length: 20 }, () => kafka.open(Admin.Metadata));

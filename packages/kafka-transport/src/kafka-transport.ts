@@ -1,4 +1,4 @@
-import type { MessageStream } from '@moldau/core';
+import { type MessageStream, within } from '@moldau/core';
 import type { KafkaClientPorts } from '@moldau/kafka-client';
 import { type Method, methods, type TypedHandler, type TypedStream, type TypedTransport } from '@moldau/rpc';
 import { BrokerCalls } from './broker-calls.ts';
@@ -7,13 +7,15 @@ import { FetchStream } from './fetch-stream.ts';
 import { MemberStream } from './group/member-stream.ts';
 import { Members } from './group/members.ts';
 import { KnownTopics } from './known-topics.ts';
-import { LocalStream, type StreamServer } from './local-stream.ts';
+import { LocalStream, StreamFailure, type StreamServer } from './local-stream.ts';
 import { missingFeature } from './missing-features.ts';
 import { ProduceStream } from './produce-stream.ts';
 import type { KafkaTransportOptions, TransportParts } from './transport-parts.ts';
 import { type Serve, unaryMethods } from './unary-methods.ts';
 
 const { Admin, Data, Membership } = methods;
+/** A call that has no connection after this long may try another broker. The setup continues for the next call. */
+const FAILOVER_MS = 2000;
 /** These wait at the broker for the controller. */
 const slowPaths: readonly string[] = [Admin.CreateTopics.path, Admin.DeleteTopics.path, Admin.CreatePartitions.path];
 
@@ -101,7 +103,10 @@ export class KafkaTransport implements TypedTransport {
     const request = requests.decode(requests.encode(given as never));
     const lease = this.#parts.pool.lease(address, slowPaths.includes(path) ? 'exclusive' : 'shared');
     try {
-      const broker = new BrokerCalls(this.#parts, await lease.connection, () => stream.isOpen);
+      const connection = await within(this.#parts.ports, FAILOVER_MS, lease.connection);
+      const message = `no connection to ${address} within ${FAILOVER_MS} ms`;
+      if (connection === undefined) throw new StreamFailure({ kind: 'unreachable', message, isResolving: true });
+      const broker = new BrokerCalls(this.#parts, connection, () => stream.isOpen);
       return responses.decode(responses.encode(await serve(request, broker)));
     } finally {
       lease.release();

@@ -65,17 +65,17 @@ test.each([
   await idAt(1, 1, 1, 1);
   expect(await idAt(1, ...reports)).toBe(topicId(2));
   expect([topics.nameOf(topicId(1)), topics.nameOf(topicId(2))]).toEqual([undefined, 'orders']);
-  expect([1, 2, 3].map((id) => topics.isDeleted('orders', topicId(id)))).toEqual([true, false, false]);
+  expect([1, 2, 3].map((id) => topics.nameOf(topicId(id)))).toEqual([undefined, 'orders', undefined]);
 });
 
 test('a deletion is believed, and a lagging broker does not revive the topic', async () => {
   const { topics, describeAt, idAt } = start();
   await idAt(1, 1, 1, 1);
   expect((await describeAt(1, 0, 0, 'down')).errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
-  expect([topics.idOf('orders'), topics.isDeleted('orders', topicId(1))]).toEqual([undefined, true]);
+  expect([topics.idOf('orders'), topics.nameOf(topicId(1))]).toEqual([undefined, undefined]);
   expect((await describeAt(3, 'down', 'down', 1)).errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
   expect(await idAt(1, 2, 2, 2)).toBe(topicId(2));
-  expect(topics.isDeleted('orders', topicId(1))).toBe(true);
+  expect(topics.nameOf(topicId(1))).toBeUndefined();
 });
 
 test('a former id is not believed from a lagging broker that alone is reachable', async () => {
@@ -105,7 +105,7 @@ test('two concurrent confirmations replace the topic once', async () => {
   const { topics, idAt } = start();
   await idAt(1, 1, 1, 1);
   expect(await Promise.all([idAt(1, 2, 2, 2), idAt(2, 2, 2, 2)])).toEqual([topicId(2), topicId(2)]);
-  expect(topics.isDeleted('orders', topicId(2))).toBe(false);
+  expect(topics.nameOf(topicId(2))).toBe('orders');
 });
 
 test('an error that a retry cannot fix is passed on, and keeps the topic', async () => {

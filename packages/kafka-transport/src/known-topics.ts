@@ -49,11 +49,6 @@ export class KnownTopics {
     return this.#names.get(id);
   }
 
-  isDeleted(name: string, id: Uuid): boolean {
-    const known = this.#topics.get(name);
-    return known !== undefined && known.current.id !== id && (known.lastId === id || known.formerIds.has(id));
-  }
-
   leaderEpochOf(name: string, partition: number): number {
     return this.#topics.get(name)?.current.metadata.partitions[partition]?.leaderEpoch ?? -1;
   }
@@ -155,7 +150,8 @@ function normalized(topic: TopicMetadata, hasIds: boolean): TopicMetadata {
   return { ...topic, topicId, partitions: partitions.map((partition) => ({ ...partition, leaderEpoch: -1 })) };
 }
 
-function isConclusive({ errorCode }: TopicMetadata): boolean {
+/** Whether the broker says if the topic exists. */
+export function isConclusive({ errorCode }: TopicMetadata): boolean {
   return errorCode === Errors.NONE || errorCode === Errors.UNKNOWN_TOPIC_OR_PARTITION;
 }
 

@@ -4,7 +4,7 @@ import { Errors, partitionName, type Uuid, ZERO_UUID } from '@moldau/core';
 import type { KafkaConnection, RequestOptions } from '@moldau/kafka-client';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
 import { distinctRounds } from './distinct-rounds.ts';
-import { hasTopicIds, type KnownTopics, omitted } from './known-topics.ts';
+import { hasTopicIds, isConclusive, type KnownTopics, omitted, readMetadata } from './known-topics.ts';
 
 export interface Sender {
   readonly connection: KafkaConnection;
@@ -64,15 +64,19 @@ export const requestAdapters: { readonly [Name in ApiName]?: Adapter<Name> } = {
     const keepsRetention = (request.retentionTimeMs ?? -1) > 0 && !request.memberId;
     const maxVersion = keepsRetention ? 4 : maxVersionFor(request.topics, 10);
     const groupInstanceId = request.memberId ? (request.groupInstanceId ?? null) : null;
-    return commit(sender, request.topics, (topics) =>
+    const hasIds = Math.min(versionOf(sender.connection, 'offsetCommit'), maxVersion) >= 10;
+    return commit(sender.connection, request.topics, hasIds, (topics) =>
       sender.send('offsetCommit', { ...request, groupInstanceId, topics }, { maxVersion }),
     );
   },
 
-  txnOffsetCommit: (sender, request) =>
-    commit(sender, request.topics, (topics) =>
-      sender.send('txnOffsetCommit', { ...request, topics }, { maxVersion: maxVersionFor(topics, 6) }),
-    ),
+  txnOffsetCommit({ connection, send }, request) {
+    const maxVersion = maxVersionFor(request.topics, 6);
+    const hasIds = Math.min(versionOf(connection, 'txnOffsetCommit'), maxVersion) >= 6;
+    return commit(connection, request.topics, hasIds, (topics) =>
+      send('txnOffsetCommit', { ...request, topics }, { maxVersion }),
+    );
+  },
 };
 
 function versionOf(connection: KafkaConnection, name: ApiName): number {
@@ -106,15 +110,21 @@ function resultsIn<Result extends { readonly partitionIndex: number }>(
     results.get(`name ${name} ${partition}`) ?? results.get(`id ${topicId} ${partition}`);
 }
 
-/** A version with topic names would store the offset of a deleted topic for its successor, so those are left out. */
+/**
+ * A version with topic names would store the offset of a deleted topic for its successor, whose first records the group
+ * would then skip. So the ids are first compared with the coordinator's.
+ */
 async function commit<Topic extends NamedTopic & { readonly partitions: readonly { partitionIndex: number }[] }>(
-  { connection, topics: known }: Sender,
+  connection: KafkaConnection,
   requested: readonly Topic[],
+  hasIds: boolean,
   send: (topics: Topic[]) => Promise<ResponseOf<'offsetCommit'>>,
 ): Promise<ResponseOf<'offsetCommit'>> {
-  const isDeleted = ({ name, topicId }: Topic) => known.isDeleted(name!, topicId as Uuid);
   const all = joined(requested, 'partitions');
-  const existing = all.filter((topic) => !isDeleted(topic));
+  const checked = hasIds ? [] : all.filter(hasId).map(({ name }) => name!);
+  const current = checked.length > 0 ? (await readMetadata(connection, checked)).topics : [];
+  const ids = new Map(current.filter(isConclusive).map(({ name, topicId }) => [name, topicId]));
+  const existing = all.filter((topic) => !hasId(topic) || (ids.get(topic.name!) ?? topic.topicId) === topic.topicId);
   const response = existing.length > 0 ? await send(existing) : { throttleTimeMs: 0, topics: [] };
   const resultOf = resultsIn(response.topics);
   const sent = new Set(existing);

@@ -3,6 +3,7 @@ import type { messages, Sendable } from '@moldau/rpc';
 import * as translation from '@moldau/translation';
 import { BrokerCalls } from './broker-calls.ts';
 import { addressesOf, omitted, readMetadata, type TopicMetadata } from './known-topics.ts';
+import { StreamFailure } from './local-stream.ts';
 
 type TopicResult = Sendable<messages.client.TopicResult>;
 type TopicResults = Sendable<messages.client.TopicResults>;
@@ -100,7 +101,7 @@ export async function deleteTopics(
   return deleted;
 }
 
-/** Runs `work` at a broker that is given by its id. If no live broker has that id, it runs at this one. */
+/** Runs `work` at a broker that is given by its id. */
 export async function atBroker<Result>(
   broker: BrokerCalls,
   id: number | 'controller',
@@ -108,7 +109,9 @@ export async function atBroker<Result>(
 ): Promise<Result> {
   const { brokers, controllerId } = await readMetadata(broker.connection, []);
   const target = brokers.find(({ nodeId }) => nodeId === (id === 'controller' ? controllerId : id));
-  if (target === undefined) return await work(broker);
+  if (target === undefined && id === 'controller') return await work(broker);
+  if (target === undefined)
+    throw new StreamFailure({ kind: 'failed', message: `no live broker has the id ${id}`, hint: 'start that broker' });
   return await broker.parts.pool.use(joinAddress(target.host, target.port), (connection) =>
     work(new BrokerCalls(broker.parts, connection, () => true)),
   );

@@ -75,7 +75,7 @@ const alterConfigs: Serve<messages.client.AlterConfigsRequest, messages.client.A
 ) => {
   const alter = (target: BrokerCalls) => translated(translation.alterConfigs)(request, target);
   const { type, name } = request.resource ?? {};
-  return type === 'broker' && name ? atBroker(broker, Number(name), alter) : alter(broker);
+  return type === 'broker' && /^\d+$/.test(name ?? '') ? atBroker(broker, Number(name), alter) : alter(broker);
 };
 
 /** The SDK's abort relies on the epoch bump at the end of each transaction (KIP-890). */

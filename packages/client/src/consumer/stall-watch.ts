@@ -82,8 +82,11 @@ export class StallWatch {
 
 function stallError(partitions: readonly TopicPartition[], ports: ClientPorts): MoldauError {
   const options = { hint: outageHints(ports).diagnosis, isLocal: true };
-  if (partitions.length === 0)
-    return new MoldauError('COORDINATOR_NOT_AVAILABLE', 'the consumer cannot join its group', options);
+  if (partitions.length === 0) {
+    const classic = 'a classic group waits until its other members have finished their records; otherwise, ';
+    const hint = `${ports.isKafka ? classic : ''}${options.hint}`;
+    return new MoldauError('COORDINATOR_NOT_AVAILABLE', 'the consumer cannot join its group', { ...options, hint });
+  }
   return new MoldauError('BROKER_NOT_AVAILABLE', `no broker responds to fetches of ${namesOf(partitions)}`, options);
 }
 

@@ -18,7 +18,8 @@ export async function kafkaLink({ configuration, authenticator, warn, failed }: 
   /** The last fault of each address. Undefined once the client is connected. */
   let faults: Map<string, ConnectionFault> | undefined = new Map();
   const onFault = (fault: ConnectionFault) => {
-    if (faults === undefined) return warnOnce(warn, `${fault.kind} ${fault.address}`, () => fault.message);
+    const remedy = fault.kind === 'cluster-id' ? '; a client stays with its first cluster, so connect again' : '';
+    if (faults === undefined) return warnOnce(warn, `${fault.kind} ${fault.address}`, () => fault.message + remedy);
     // A broker may close one connection for any reason.
     const isCertain = fault.kind !== 'sasl' || faults.has(fault.address);
     faults.set(fault.address, fault);

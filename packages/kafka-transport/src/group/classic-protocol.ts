@@ -1,4 +1,4 @@
-import { Errors, INT32_MAX, NamePattern, PatternSyntaxError, uuidToBytes, within } from '@moldau/core';
+import { Errors, INT32_MAX, PatternSyntaxError, uuidToBytes, within } from '@moldau/core';
 import {
   type ResponseOf,
   readAssignment,
@@ -7,10 +7,10 @@ import {
   writeSubscription,
 } from '@moldau/kafka-protocol';
 import type { BrokerCalls } from '../broker-calls.ts';
-import { readMetadata } from '../known-topics.ts';
 import type { TransportParts } from '../transport-parts.ts';
 import { assign, assignors } from './assignors.ts';
 import type { Assignment, GroupProtocol, HeartbeatResult, MemberSettings } from './group-protocol.ts';
+import { PatternSubscription } from './pattern-subscription.ts';
 
 /** The SDK gives up a heartbeat after 10 s, so one that waits for a join gets a response after this long. */
 const JOIN_POLL_MS = 4000;
@@ -40,6 +40,7 @@ const hints: Readonly<Record<number, string>> = {
 export class ClassicProtocol implements GroupProtocol {
   readonly #parts: TransportParts;
   readonly #settings: MemberSettings;
+  readonly #pattern: PatternSubscription;
   #memberId = '';
   #generation = 0;
   /** `revoking`: the group is rebalancing, and the SDK may still commit. `joining`: the SDK holds nothing. */
@@ -51,11 +52,11 @@ export class ClassicProtocol implements GroupProtocol {
   /** What the assignment is based on, if this member has computed it. */
   #partitionCounts: ReadonlyMap<string, number> | undefined;
   #partitionsCheckedAt = 0;
-  #patternCheckedAt = 0;
 
   constructor(parts: TransportParts, settings: MemberSettings) {
     this.#parts = parts;
     this.#settings = settings;
+    this.#pattern = new PatternSubscription(parts, settings);
   }
 
   get committerId(): string | undefined {
@@ -139,7 +140,7 @@ export class ClassicProtocol implements GroupProtocol {
   async #join(broker: BrokerCalls): Promise<number> {
     const { rebalanceTimeoutMs, classic } = this.#settings.subscription;
     const { requestTimeoutMs } = this.#parts.options.settings;
-    this.#subscribed = await this.#subscription(broker);
+    this.#subscribed = await this.#pattern.topics(broker.connection);
     const metadata = writeSubscription({ topics: this.#subscribed, userData: FORMAT.userData }, FORMAT.version);
     const request = {
       ...this.#identity,
@@ -193,22 +194,10 @@ export class ClassicProtocol implements GroupProtocol {
     return new Map(topics.map(({ name, partitions }) => [name!, partitions.length]));
   }
 
-  async #subscription({ connection }: BrokerCalls): Promise<string[]> {
-    const { topics, pattern } = this.#settings.subscription;
-    if (pattern === '') return topics;
-    const wanted = new NamePattern(pattern);
-    this.#patternCheckedAt = this.#parts.ports.clock.now();
-    const all = (await readMetadata(connection, null)).topics;
-    const matching = all.filter(({ name, isInternal }) => !isInternal && wanted.matches(name!));
-    return [...new Set([...topics, ...matching.map(({ name }) => name!)])].sort();
-  }
-
   /** The coordinator of a classic group does not watch the topics, so the members must start the rebalance. */
   async #haveTopicsChanged(broker: BrokerCalls): Promise<boolean> {
-    const { ports, options } = this.#parts;
-    const now = ports.clock.now();
-    const isPatternDue = now - this.#patternCheckedAt >= options.metadataMaxAgeMs;
-    if (isPatternDue && (await this.#subscription(broker)).join() !== this.#subscribed.join()) return true;
+    if ((await this.#pattern.topics(broker.connection)).join() !== this.#subscribed.join()) return true;
+    const now = this.#parts.ports.clock.now();
     const before = this.#partitionCounts;
     if (before === undefined || now - this.#partitionsCheckedAt < PARTITIONS_CHECK_MS) return false;
     const counts = await this.#countPartitions(broker, [...before.keys()]);

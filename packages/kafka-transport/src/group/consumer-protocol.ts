@@ -2,6 +2,7 @@ import { Errors, type Uuid, uuidFromBytes, uuidToBytes } from '@moldau/core';
 import type { KafkaClientPorts } from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import type { BrokerCalls } from '../broker-calls.ts';
+import type { TransportParts } from '../transport-parts.ts';
 import {
   type Assignment,
   assignmentKey,
@@ -9,6 +10,7 @@ import {
   type HeartbeatResult,
   type MemberSettings,
 } from './group-protocol.ts';
+import { PatternSubscription } from './pattern-subscription.ts';
 
 type AssignedIds = NonNullable<ResponseOf<'consumerGroupHeartbeat'>['assignment']>['topicPartitions'];
 
@@ -24,12 +26,18 @@ export class ConsumerProtocol implements GroupProtocol {
   readonly committerId: string;
   readonly #ports: KafkaClientPorts;
   readonly #settings: MemberSettings;
+  /** Set if the coordinator must not match the pattern, because it would assign internal topics. */
+  readonly #pattern: PatternSubscription | undefined;
   /** The names of the assigned topics. */
   #names = new Map<Uuid, string>();
   #lastAssignment: string | undefined;
   #changedAt: number;
+  #hasLeft = false;
 
-  constructor(ports: KafkaClientPorts, settings: MemberSettings) {
+  constructor(parts: TransportParts, settings: MemberSettings) {
+    const { ports } = parts;
+    const pattern = new PatternSubscription(parts, settings);
+    this.#pattern = pattern.matchesInternalTopics ? pattern : undefined;
     this.committerId = ports.random.uuid();
     this.#ports = ports;
     this.#settings = settings;
@@ -40,15 +48,19 @@ export class ConsumerProtocol implements GroupProtocol {
     if ((broker.connection.versionOf('consumerGroupHeartbeat') ?? 0) < VERSION_MIN)
       return { error: Errors.UNSUPPORTED_VERSION };
     const { subscription, ...identity } = this.#settings;
+    const topics = (await this.#pattern?.topics(broker.connection)) ?? subscription.topics;
+    if (this.#hasLeft) return { error: Errors.UNKNOWN_MEMBER_ID };
     const response = await broker.request('consumerGroupHeartbeat', {
       ...identity,
       memberId: this.committerId,
       memberEpoch,
       rebalanceTimeoutMs: subscription.rebalanceTimeoutMs,
-      subscribedTopicNames: subscription.topics,
-      subscribedTopicRegex: subscription.pattern || null,
+      subscribedTopicNames: topics,
+      subscribedTopicRegex: this.#pattern === undefined ? subscription.pattern || null : null,
       topicPartitions: held.map(({ topicId, partitions }) => ({ topicId: uuidFromBytes(topicId), partitions })),
     });
+    if (response.errorCode === Errors.TOPIC_AUTHORIZATION_FAILED)
+      return { error: response.errorCode, message: `this user needs READ on each of the topics ${topics.join(', ')}` };
     if (response.errorCode !== Errors.NONE) return { error: response.errorCode, message: response.errorMessage ?? '' };
     const assignment = response.assignment ? await this.#named(broker, response.assignment.topicPartitions) : undefined;
     const heartbeatMs = Math.min(response.heartbeatIntervalMs, this.#backoffMs(assignment));
@@ -56,6 +68,7 @@ export class ConsumerProtocol implements GroupProtocol {
   }
 
   async leave(broker: BrokerCalls): Promise<void> {
+    this.#hasLeft = true;
     const { groupId, instanceId } = this.#settings;
     const memberEpoch = instanceId === null ? -1 : -2;
     await broker.request('consumerGroupHeartbeat', { groupId, instanceId, memberId: this.committerId, memberEpoch });

@@ -37,7 +37,7 @@ export class Member {
     this.#parts = parts;
     this.#protocol = settings.subscription.classic?.isRequired
       ? new ClassicProtocol(parts, settings)
-      : new ConsumerProtocol(parts.ports, settings);
+      : new ConsumerProtocol(parts, settings);
   }
 
   get isFenced(): boolean {

@@ -361,7 +361,7 @@ export class GroupMember {
     if (error === Errors.UNRELEASED_INSTANCE_ID && clock.now() - this.#rejectedSince < timeoutMs)
       return this.#after(this.#parts.configuration['retry.backoff.max.ms'], () => this.#heartbeat());
     const hint = (this.#options.isShare ? shareHints : hints)[error] ?? message;
-    this.#fail(new MoldauError(name, `group ${this.#coordinator.name}`, { hint }));
+    this.#fail(new MoldauError(name, `group ${this.#coordinator.name}`, hint === '' ? {} : { hint }));
   }
 
   #fail(error: MoldauError): void {
