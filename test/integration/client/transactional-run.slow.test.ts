@@ -466,3 +466,15 @@ describe('when the topic is created again before the offsets of its last records
     expect(await consumer.committed([partition, partition])).toEqual([12, 12]);
   });
 });
+
+test('a run of named partitions that fails at its first record has committed where it began', async () => {
+  const client = await cluster.client();
+  const name = `named-${randomBytes(4).toString('hex')}`;
+  await client.admin.createTopic({ name, partitions: 1 });
+  await client.producer().sendMany(['a', 'b'].map((value) => ({ topic: name, value })));
+  const consumer = client.consumer({ group: name, assignments: [{ topic: name, partition: 0 }], from: 'beginning' });
+  const handle = () => Promise.reject(new NonRetriableError('poison'));
+  await expect(consumer.run({ transactionalId: name, handle })).rejects.toThrow('poison');
+  await consumer.close();
+  await expect.poll(async () => (await client.admin.groupOffsets(name))[0]?.offset).toBe(0);
+});

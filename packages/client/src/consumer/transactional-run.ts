@@ -96,7 +96,7 @@ export class TransactionalRun implements Run {
     this.#ending.addEventListener('abort', recheck);
     this.#session.automatic.useTransactions((handOver) => this.#writer.commitOffsets(handOver));
     try {
-      await Promise.race([this.#loop(), this.#abandoned.promise]);
+      await Promise.race([this.#loop().finally(() => this.#commitPositions()), this.#abandoned.promise]);
     } finally {
       this.#isAbandoned = true;
       this.#session.automatic.endTransactions();
@@ -156,8 +156,16 @@ export class TransactionalRun implements Run {
       this.#settlePoll();
       if (this.#failures > 0) await this.#prepare();
     }
-    if (this.#isWriting) return;
-    await withinShutdown(this.#host.ports, this.#signal, this.#session.automatic.flushTransactions());
+  }
+
+  /** Runs also after a handler has failed, or a restart would apply `from` again and skip that record. */
+  async #commitPositions(): Promise<void> {
+    if (this.#isWriting || this.#isAbandoned) return;
+    const flushed = this.#session.automatic.flushTransactions();
+    if ((await withinShutdown(this.#host.ports, this.#signal, flushed)) !== 'late') return;
+    const what = `the run of ${this.#options.transactionalId} has ended before the brokers confirmed its position`;
+    const hint = 'in a partition without a committed offset, the next run begins at `from` again';
+    this.#host.reporter.commitFailed(new MoldauError('REQUEST_TIMED_OUT', what, { hint, isLocal: true }));
   }
 
   /** Rewinds to the first uncommitted record of each partition, and lets a waiting rebalance continue. */

@@ -58,7 +58,7 @@ export class AutomaticCommits {
   /** Commits the offsets of these partitions, by default of all. It reports a failure, and never rejects. */
   commit(partitions?: readonly HeldPartition[]): Promise<void> {
     const mode = this.#mode;
-    const commits = this.#session.dirty().filter(({ partition }) => partitions?.includes(partition) ?? true);
+    const commits = this.#dirty().filter(({ partition }) => partitions?.includes(partition) ?? true);
     if (mode === 'plain') return this.#session.commits.commit(commits).catch(this.#failed);
     if (mode === 'suspended' || commits.length === 0) return Promise.resolve();
     if (this.#transaction !== undefined) return this.#transaction;
@@ -90,20 +90,29 @@ export class AutomaticCommits {
     if (!this.#session.joins) this.#mode = 'suspended';
   }
 
-  /** Called when the application reads the consumer. */
+  /** Called when the application reads the consumer, or marks a record as processed. */
   resume(): void {
     if (this.#mode === 'suspended') this.#mode = 'plain';
   }
 
-  #handOver(): HandedOver {
+  /** A transaction would wait for a deleted topic and then fail, and meanwhile delay the results of the others. */
+  #dirty(): Commit[] {
     const commits = this.#session.dirty();
+    if (this.#mode === 'plain') return commits;
+    const { topics } = this.#parts.metadata.view;
+    return commits.filter(({ partition }) => topics.get(partition.topic)?.partitions.length !== 0);
+  }
+
+  #handOver(): HandedOver {
+    const commits = this.#dirty();
     const offsets = commits.map(({ partition: { topic, topicId, partition }, offset, leaderEpoch }) => {
       return { topic, topicId, partition, offset, leaderEpoch };
     });
     const ended: HandedOver['ended'] = (how) => {
       if (how === 'committed') for (const { partition, offset } of commits) partition.committed = offset;
     };
-    return { group: this.#session.group, memberId: '', memberEpoch: -1, offsets, ended };
+    const { group, commits: plain } = this.#session;
+    return { group, memberId: '', memberEpoch: -1, offsets, after: plain.settled, ended };
   }
 
   /** Commits that were merged into one request share their error, which is reported once. */

@@ -335,6 +335,7 @@ export class GroupSession {
     const assignment = RecordOrigin.of(record)?.delivered.assignment;
     if (held === undefined || assignment?.state === 'gone') return;
     if (assignment === undefined && this.#isFromLostAssignment(held, record.offset)) return;
+    this.automatic.resume();
     held.doneTo = Math.max(held.doneTo, record.offset + 1);
     if (held.doneTo > (held.delivered.uncommitted?.from ?? held.doneTo)) held.delivered.committed(held.doneTo);
   }
