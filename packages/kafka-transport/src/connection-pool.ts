@@ -39,12 +39,15 @@ interface Entry {
   leases: number;
   isExclusive: boolean;
   idleTimer: Timer | undefined;
+  /** Its setup failed after all calls had given up waiting. The next one gets that failure. */
+  hasFailed: boolean;
 }
 
 /** Short requests to one broker use at most this many connections. Further ones queue on them. */
 const SHARED_CONNECTIONS_MAX = 4;
 /** A broker that takes longer to respond to `queryAll` counts as unreachable. */
 const QUERY_MS = 1000;
+const FAILURE_KEPT_MS = 15_000;
 const faultKinds: Readonly<Record<string, ConnectionFault['kind']>> = {
   tls: 'tls',
   'cluster-id': 'cluster-id',
@@ -72,6 +75,7 @@ export class ConnectionPool {
     const entries = getOrCreate(this.#entries, address, () => new Set<Entry>());
     const entry = reusable(entries, use) ?? this.#open(address, entries);
     entry.idleTimer?.cancel();
+    if (entry.hasFailed) entries.delete(entry);
     entry.leases++;
     entry.isExclusive = use === 'exclusive';
     const discard = () => {
@@ -138,13 +142,19 @@ export class ConnectionPool {
         return opened;
       },
       (error: unknown) => {
+        const isUnobserved = entry.leases === 0 && entries.has(entry);
         forget();
+        if (isUnobserved) {
+          entry.hasFailed = true;
+          entries.add(entry);
+          entry.idleTimer = runAfter(this.#ports, FAILURE_KEPT_MS, forget);
+        }
         if (!(error instanceof KafkaClientError)) throw error;
         this.#report(address, error);
         throw new StreamFailure(setupEnd(error));
       },
     );
-    const entry: Entry = { connection, leases: 0, isExclusive: false, idleTimer: undefined };
+    const entry: Entry = { connection, leases: 0, isExclusive: false, idleTimer: undefined, hasFailed: false };
     entries.add(entry);
     return entry;
   }

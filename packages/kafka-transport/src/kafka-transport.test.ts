@@ -55,6 +55,15 @@ test('a call gives up a silent broker after 2 s, so that the SDK can try another
   expect(kafka.brokers.time.now() - before).toBe(2000);
 });
 
+test('the failure of a setup that no call has waited for reaches the next call, once', async () => {
+  const kafka = new ScriptedTransport({ apiVersions: () => 'silence' });
+  await expect(kafka.call(Admin.Metadata, {})).rejects.toMatchObject({ isResolving: true });
+  await kafka.sleep(10_000);
+  await expect(kafka.call(Admin.Metadata, {})).rejects.toMatchObject({ message: expect.stringContaining('10000 ms') });
+  await expect(kafka.call(Admin.Metadata, {})).rejects.toMatchObject({ isResolving: true });
+  expect(kafka.brokers.dialed).toHaveLength(2);
+});
+
 test('many short calls share four connections', async () => {
   const kafka = new ScriptedTransport();
   const streams = Array.from({ length: 20 }, () => kafka.open(Admin.Metadata));
