@@ -10,7 +10,8 @@ import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { threeNodes } from '../../kit/clusters/node-cluster.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 
-const IMPATIENT = { defaultApiTimeoutMs: 1500 };
+/** `timeoutMs` applies only to `connect`, which must succeed on a loaded machine too. */
+const IMPATIENT = { defaultApiTimeoutMs: 1500, timeoutMs: WAIT.timeout };
 const GROUP = { group: 'billing', topics: ['web'], from: 'beginning' } as const;
 
 describe('one broker with the replication factors of three', { concurrent: true }, async () => {
