@@ -43,6 +43,11 @@ export class DelayedStream {
     };
   }
 
+  /** Whether the client still waits for a stalled request. */
+  get isAwaited(): boolean {
+    return this.#client !== undefined && this.#queue.length > 0;
+  }
+
   /** Breaks the connection on the client's side only. */
   disconnect(): void {
     this.#client?.closed({ kind: 'unavailable', message: 'the connection was reset' });
@@ -78,14 +83,18 @@ export class DelayedStream {
 export class DelayingNetwork {
   readonly client: Cluster;
   readonly #rules: { readonly selects: Selector; readonly stalled: (stream: DelayedStream) => void }[] = [];
+  readonly #stalled: DelayedStream[] = [];
 
   constructor(bootstrap: string) {
     this.client = clientOnNetwork(bootstrap, (network) => (address, method, traffic) => {
+      // Otherwise a slow test would let the producer find a new leader, and send the stalled batch there.
+      if (method.endsWith('/Metadata') && this.#stalled.some(({ isAwaited }) => isAwaited)) return unreachable();
       const broker = network.open(address, method, traffic);
       if (!method.endsWith('/Produce')) return broker;
       const stream = new DelayedStream(broker);
       return stream.clientEnd((initials) => {
         if (!this.#rules[0]?.selects(initials)) return false;
+        this.#stalled.push(stream);
         this.#rules.shift()!.stalled(stream);
         return true;
       });
@@ -96,4 +105,10 @@ export class DelayingNetwork {
   delay(selects: Selector = () => true): Promise<DelayedStream> {
     return new Promise((stalled) => this.#rules.push({ selects, stalled }));
   }
+}
+
+function unreachable(): MessageStream {
+  const receive = ({ closed }: StreamHandler) =>
+    void setImmediate(closed, { kind: 'unreachable', message: 'the test withholds the metadata' });
+  return { receive, send: () => true, end() {}, cancel() {}, pause() {}, resume() {} };
 }
