@@ -38,7 +38,7 @@ export function unaryMethods(members: Members): ReadonlyMap<string, Serve<never,
     served(Groups.FindCoordinators, findCoordinators),
     served(Groups.List, translated(translation.listGroups)),
     served(Groups.Describe, describeGroups),
-    served(Groups.FetchOffsets, translated(translation.fetchOffsets)),
+    served(Groups.FetchOffsets, fetchOffsets),
     served(Groups.CommitOffsets, commitOffsets),
     served(Groups.DeleteOffsets, translated(translation.deleteOffsets)),
     served(Groups.Delete, async ({ groups }, broker) => {
@@ -108,6 +108,22 @@ async function commitOffsets(request: messages.client.CommitOffsetsRequest, brok
   const response = await translated(translation.commitOffsets)(request, broker);
   const failed = response.partitions.find(({ error }) => coordinatorErrors.includes(error));
   return failed === undefined ? response : { ...response, error: failed.error };
+}
+
+/**
+ * Kafka serves a plain OffsetFetch from its state at the high watermark, which on a new coordinator can be behind an
+ * acknowledged commit. A request for stable offsets waits until it has caught up, but omits those of open transactions.
+ */
+async function fetchOffsets(request: messages.client.FetchOffsetsRequest, broker: BrokerCalls) {
+  const query = translated(translation.fetchOffsets);
+  const stable = await query({ ...request, requireStable: true }, broker);
+  const unstable = stable.groups
+    .filter(({ offsets }) => offsets.some(({ error }) => error === Errors.UNSTABLE_OFFSET_COMMIT))
+    .map(({ group }) => group);
+  if (request.requireStable || unstable.length === 0) return stable;
+  const { groups } = await query({ ...request, groups: unstable }, broker);
+  const complete = new Map(groups.map((each) => [each.group, each]));
+  return { groups: stable.groups.map((each) => complete.get(each.group) ?? each) };
 }
 
 async function committedOffsets(request: messages.client.CommittedRequest, broker: BrokerCalls, members: Members) {

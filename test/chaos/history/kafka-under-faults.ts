@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, connect } from '@moldau/client';
-import { Errors } from '@moldau/core';
 import { SeededRandom } from '@moldau/simulator';
 import { openKafkaClient } from '../../../packages/cli/src/client/open-kafka-client.ts';
 import type { ApacheKafka, KafkaNodes } from '../../kit/clusters/apache-kafka.ts';
+import { moveKafkaLeaders } from '../../kit/clusters/move-kafka-leaders.ts';
 import { until } from '../../kit/until.ts';
 import type { FaultListener } from '../rounds/faults.ts';
 import type { WatchedBroker } from '../rounds/gap-watch.ts';
@@ -28,7 +28,6 @@ type Repair = () => Promise<boolean>;
 const NODE_FAULTS: readonly Kind[] = ['killed', 'killed', 'stopped', 'paused', 'paused', 'paused'];
 /** The time from one repair to the next fault of its series. */
 const PAUSE_MS = [1000, 9000] as const;
-const MOVE_TIMEOUT_MS = 5000;
 
 /** Nodes of Apache Kafka. One at a time is killed, stopped or paused, and meanwhile leaderships move. */
 export class KafkaUnderFaults implements HistoryCluster {
@@ -120,7 +119,7 @@ export class KafkaUnderFaults implements HistoryCluster {
 
   async #inject(kind: Kind, id: number): Promise<Repair> {
     if (kind === 'leaders-moved') {
-      const hasMoved = await this.#moveLeaders(id).catch(() => false); // the cluster may lack a controller
+      const hasMoved = await moveKafkaLeaders(this.#kafka, id).catch(() => false); // the cluster may lack a controller
       return async () => hasMoved;
     }
     const node = this.#kafka.nodes[id - 1]!;
@@ -131,31 +130,6 @@ export class KafkaUnderFaults implements HistoryCluster {
     }
     await node.kill(kind === 'stopped' ? 'SIGTERM' : 'SIGKILL');
     return () => node.start().then(() => true);
-  }
-
-  /** Makes another replica the leader of each partition that the node leads. That moves its coordinators too. */
-  async #moveLeaders(from: number): Promise<boolean> {
-    const { bootstrap } = this.#kafka.nodes[from - 1]!;
-    const timeoutMs = MOVE_TIMEOUT_MS;
-    const client = openKafkaClient({ bootstrapServers: [bootstrap], requestTimeoutMs: timeoutMs });
-    try {
-      const topics = Array.from((await client.metadata(null)).topics.values(), ({ name, partitions }) => ({
-        name,
-        partitions: partitions
-          .filter(({ leaderId }) => leaderId === from)
-          .map(({ partition, replicas }) => ({
-            partitionIndex: partition,
-            replicas: [...replicas.filter((id) => id !== from), from],
-          })),
-      }));
-      const connection = await client.shared(bootstrap);
-      await connection.request('alterPartitionReassignments', { topics, timeoutMs });
-      const elected = await connection.request('electLeaders', { electionType: 0, topicPartitions: null, timeoutMs });
-      const results = elected.replicaElectionResults.flatMap(({ partitionResult }) => partitionResult);
-      return results.some(({ errorCode }) => errorCode === Errors.NONE);
-    } finally {
-      client.close();
-    }
   }
 
   /** Call it only while no fault has taken a node down. */
