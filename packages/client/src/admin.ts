@@ -3,11 +3,13 @@ import type {
   CallOptions,
   ChangeOptions,
   CreatePartitionsOptions,
+  DeletedRecords,
   ListOffsetsOptions,
   NewTopic,
   OffsetQuery,
   OffsetResult,
   Optional,
+  RecordsToDelete,
   TopicResult,
 } from './admin/admin-contract.ts';
 import type { AdminParts } from './admin/admin-parts.ts';
@@ -181,6 +183,15 @@ export class Admin {
   /** Looks up an offset in each partition, and returns the results in the same order. */
   listOffsets(partitions: readonly OrTopic<OffsetQuery>[], options: ListOffsetsOptions = {}): Promise<OffsetResult[]> {
     return this.#topics.listOffsets(withNames(partitions), options);
+  }
+
+  /**
+   * Deletes the records below an offset in each partition, and returns the results in the same order. An offset below the
+   * start of the log changes nothing. It needs the Delete permission on the topics.
+   * @throws `INVALID_REQUEST` if an offset is negative or not an integer, or a partition is listed twice. Nothing is deleted.
+   */
+  deleteRecords(partitions: readonly OrTopic<RecordsToDelete>[], options: CallOptions = {}): Promise<DeletedRecords[]> {
+    return this.#topics.deleteRecords(partitions, options);
   }
 
   /** Returns the settings of each resource, in the same order. */

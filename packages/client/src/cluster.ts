@@ -148,15 +148,16 @@ export class Cluster {
   ): Consumer {
     checkConnectionOptions(this.#options, options);
     const { group: groupId = options.groupId, from, signal, onAssigned, onRevoked, onLost, ...rest } = options;
-    const { topics = [], pattern = '', assignments: partitions = [], isolation, ...own } = rest;
+    const { topics = [], pattern = '', assignments: partitions = [], isolation, assignor, ...own } = rest;
     const given = {
       ...inherited,
       ...own,
       ...(groupId !== undefined && { groupId }),
       ...(isolation !== undefined && { isolationLevel: isolation }),
+      ...(assignor !== undefined && { groupRemoteAssignor: assignor }),
     };
     const others = ['topics', 'pattern', 'assignments', 'from', 'group', 'signal', 'onAssigned', 'onRevoked', 'onLost'];
-    const configuration = clientConfiguration(given, others);
+    const configuration = clientConfiguration(given, [...others, 'assignor']);
     const group = configuration['group.id'] ?? '';
     checkSubscription(options, group);
     const consumer: Consumer = new Consumer({
@@ -217,7 +218,13 @@ export class Cluster {
    */
   planRedrive(topic: string | Topic, options: OrTopic<RedriveOptions> = {}): Promise<RedrivePlan> {
     // The client's defaults for the application's own consumers and producers must not make a redrive skip a letter.
-    const { transactionalId: _id, groupId: _group, groupInstanceId: _instance, ...inherited } = this.#options;
+    const {
+      transactionalId: _id,
+      groupId: _group,
+      groupInstanceId: _instance,
+      groupRemoteAssignor: _assignor,
+      ...inherited
+    } = this.#options;
     const reading = { isolationLevel: 'read_committed', autoOffsetReset: 'earliest' } as const;
     const client: RedriveClient = {
       admin: this.admin,

@@ -13,11 +13,13 @@ export type {
   CallOptions,
   ChangeOptions,
   CreatePartitionsOptions,
+  DeletedRecords,
   ListOffsetsOptions,
   NewTopic,
   OffsetQuery,
   OffsetResult,
   Optional,
+  RecordsToDelete,
   TopicResult,
 } from './admin/admin-contract.ts';
 export type * from './admin/balancer-contract.ts';

@@ -31,6 +31,7 @@ export function unaryMethods(members: Members): ReadonlyMap<string, Serve<never,
       const idOf = (topic: string) => broker.parts.topics.idOf(topic);
       return broker.translate((kafka, reply) => translation.listOffsets(request, kafka, idOf, reply));
     }),
+    served(Admin.DeleteRecords, translated(translation.deleteRecords)),
     served(Admin.DescribeConfigs, translated(translation.describeConfigs)),
     served(Admin.AlterConfigs, alterConfigs),
     served(Admin.DescribeFeatures, translated(translation.describeFeatures)),

@@ -1,4 +1,4 @@
-import { Errors, type Uuid, uuidToBytes, ZERO_UUID } from '@moldau/core';
+import { Errors, partitionName, type Uuid, uuidToBytes, ZERO_UUID } from '@moldau/core';
 import type { RequestInputOf } from '@moldau/kafka-protocol';
 import { messages } from '@moldau/rpc';
 import type { KafkaCalls, Reply } from './kafka-calls.ts';
@@ -90,6 +90,30 @@ export function listOffsets(
         topicId: errorCode === Errors.NONE ? uuidToBytes(ids.get(name)!) : Buffer.alloc(0),
       })),
     );
+    reply({ partitions });
+  });
+}
+
+export function deleteRecords(
+  request: messages.client.DeleteRecordsRequest,
+  kafka: KafkaCalls,
+  reply: Reply<messages.client.DeleteRecordsResponse>,
+): void {
+  const topics = [...Map.groupBy(request.partitions, ({ topic }) => topic)].map(([name, partitions]) => ({
+    name,
+    partitions: partitions.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
+  }));
+  kafka.call('deleteRecords', { topics, timeoutMs: request.timeoutMs || DEFAULT_TIMEOUT_MS }, (response) => {
+    const results = new Map(
+      response.topics.flatMap(({ name: topic, partitions }) =>
+        partitions.map((result) => [partitionName({ topic, partition: result.partitionIndex }), result]),
+      ),
+    );
+    const partitions = request.partitions.map(({ topic, partition }) => {
+      const result = results.get(partitionName({ topic, partition }));
+      const error = result?.errorCode ?? Errors.UNKNOWN_SERVER_ERROR;
+      return { topic, partition, error, logStartOffset: error === Errors.NONE ? result!.lowWatermark : -1 };
+    });
     reply({ partitions });
   });
 }

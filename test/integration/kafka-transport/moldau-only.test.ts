@@ -15,6 +15,7 @@ const portable: readonly (keyof Admin)[] = [
   ...(['groupOffsets', 'alterGroupOffsets', 'deleteGroupOffsets', 'deleteGroups', 'listTransactions'] as const),
   ...(['describeTransactions', 'abortTransaction', 'openTransactions', 'hangingTransactions'] as const),
   'abortHangingTransaction',
+  'deleteRecords',
 ];
 
 /** The arguments of the calls that only Moldau serves, by the words that name their feature and its alternative. */

@@ -45,6 +45,12 @@ export const skips: readonly Skip[] = [
     tests: ['doctor warns of finalized features and dynamic settings that have no effect'],
     reason: '`moldau doctor` needs gRPC.',
   },
+  {
+    on: apacheKafka,
+    file: 'assignors.test.ts',
+    tests: ['copartitioned gives a member the same partitions of two topics'],
+    reason: 'Only Moldau has the assignor copartitioned.',
+  },
   { on: apacheKafka, file: 'features.test.ts', reason: "It tests the features of Moldau's controller." },
   { on: apacheKafka, file: 'regions.slow.test.ts', reason: "It tests how Moldau's broker sends a backlog." },
   { on: apacheKafka, file: 'foreign-broker.slow.test.ts', reason: "It tests how a client finds Moldau's gRPC." },

@@ -77,3 +77,17 @@ export interface OffsetResult extends TopicPartition {
   /** Why the lookup failed for this partition, or undefined if it succeeded. */
   readonly error: MoldauError | undefined;
 }
+
+/** The records of one partition that {@link Admin.deleteRecords} deletes. */
+export interface RecordsToDelete extends TopicPartition {
+  /** The offset of the first record to keep, from 0 to the high watermark. */
+  readonly offset: number;
+}
+
+/** The outcome of {@link Admin.deleteRecords} for one partition. */
+export interface DeletedRecords extends TopicPartition {
+  /** The offset at which the partition now starts, or -1 after an error. */
+  readonly logStartOffset: number;
+  /** Why the deletion failed for this partition, or undefined if it succeeded. */
+  readonly error: MoldauError | undefined;
+}

@@ -1,19 +1,24 @@
 import { checkIsList, checkOptions, Errors } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { listOffsets } from '../cluster/list-offsets.ts';
+import { namedPartitions } from '../consumer/subscription-options.ts';
+import type { OrTopic } from '../topic/topic-names.ts';
 import {
   type CallOptions,
   type ChangeOptions,
   type CreatePartitionsOptions,
   callOptions,
+  type DeletedRecords,
   type ListOffsetsOptions,
   type NewTopic,
   type OffsetQuery,
   type OffsetResult,
+  type RecordsToDelete,
   type TopicResult,
 } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
 import { allTransient, newTopic, singleResult, TopicAttempts, topicResult } from './admin-responses.ts';
+import { deleteRecords } from './delete-records.ts';
 import { describeCreatedTopics } from './describe-created-topics.ts';
 import { retryThrottled } from './retry-throttled.ts';
 import { sendRequest } from './send-request.ts';
@@ -98,6 +103,15 @@ export class TopicAdmin {
     checkOptions(options, { ...callOptions, readCommitted: true });
     const { readCommitted = false, signal } = options;
     return listOffsets(this.#parts.leaders, partitions, readCommitted, { timeoutMs: this.#timeout(options), signal });
+  }
+
+  async deleteRecords(
+    partitions: readonly OrTopic<RecordsToDelete>[],
+    options: CallOptions,
+  ): Promise<DeletedRecords[]> {
+    const named = namedPartitions<RecordsToDelete>(partitions, 'deleteRecords', ', offset');
+    checkOptions(options, callOptions);
+    return deleteRecords(this.#parts.leaders, named, { timeoutMs: this.#timeout(options), signal: options.signal });
   }
 
   #timeout({ timeoutMs = this.#parts.timeoutMs }: CallOptions): number {

@@ -52,12 +52,12 @@ export class LeaderCalls {
   async call<Query extends TopicPartition, Request, Reply extends PartitionResult>(
     method: Method<Request, { partitions: Reply[] }>,
     queries: readonly Query[],
-    toRequest: (queries: readonly Query[]) => Sendable<Request>,
+    toRequest: (queries: readonly Query[], leftMs: number) => Sendable<Request>,
     { timeoutMs, signal }: LeaderCallOptions,
   ): Promise<(Reply | PartitionResult)[]> {
     const sendToLeader: SendToLeader<Query, Reply> = async (leaderQueries, address, leftMs) => {
       const options = { address, timeoutMs: leftMs, signal };
-      const { response } = await callBroker(this.#brokers, method, toRequest(leaderQueries), options);
+      const { response } = await callBroker(this.#brokers, method, toRequest(leaderQueries, leftMs), options);
       return response.partitions;
     };
     const { clock } = this.#ports;

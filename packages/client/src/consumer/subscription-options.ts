@@ -18,6 +18,11 @@ export interface SubscriptionOptions {
   /** Subscribes to all topics whose whole name matches this regular expression in RE2 syntax. It requires a group. */
   readonly pattern?: string | undefined;
   /**
+   * How the group divides the partitions, an alias of `groupRemoteAssignor`. With `copartitioned`, which only Moldau has,
+   * one member reads the partitions with the same number in all topics. Give all members the same value.
+   */
+  readonly assignor?: 'copartitioned' | 'range' | 'uniform' | undefined;
+  /**
    * Individual partitions to read. A `from` here overrides the consumer's `from`. With a group, the consumer commits
    * offsets there but does not join it, and cannot also have `topics` or a `pattern`.
    */
@@ -45,6 +50,11 @@ export function checkSubscription(options: SubscriptionOptions, group: string): 
   checkTopicNames(assignments, '`assignments`');
   for (const start of [from, ...assignments.map((assignment) => assignment.from)])
     if (start !== undefined) checkStart(start);
+  if (options.assignor !== undefined && (group === '' || assignments.length > 0))
+    throw invalidConfig(
+      `assignor '${options.assignor}' for a consumer that joins no group`,
+      'name a group and its topics, or omit the option',
+    );
   if (group === '') {
     if (pattern !== '') throw invalidConfig(`pattern '${pattern}' without a group`, 'name a group, or list the topics');
     return;

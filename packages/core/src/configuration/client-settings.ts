@@ -71,6 +71,8 @@ export const clientSettings = {
     meaning: 'Makes the consumer a static member with this id, so that restarting it causes no rebalance.' },
   'group.protocol': { type: 'enum', default: 'consumer', allowed: ['classic', 'consumer'], kafkaOnly: true,
     meaning: 'Rebalance protocol on Apache Kafka: members assign the partitions (classic), or the coordinator does (consumer, KIP-848). With consumer, the SDK falls back to classic where the cluster or the group requires it. Over gRPC it always uses consumer.' },
+  'group.remote.assignor': { type: 'enum', default: null, allowed: ['uniform', 'range', 'copartitioned'],
+    meaning: 'Partition assignor that the consumer requests for its group. If no member requests one, the coordinator uses the first of group.consumer.assignors.' },
   'auto.offset.reset': { type: 'enum', default: 'latest', allowed: ['earliest', 'latest', 'none'],
     meaning: 'Where a consumer starts if it has no valid offset. With none it fails instead.' },
   'isolation.level': { type: 'enum', default: 'read_committed', allowed: ['read_uncommitted', 'read_committed'],

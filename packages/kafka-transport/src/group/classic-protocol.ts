@@ -29,7 +29,6 @@ const rejoinErrors: readonly number[] = [
 const hints: Readonly<Record<number, string>> = {
   [Errors.INVALID_SESSION_TIMEOUT]:
     "set sessionTimeoutMs between the brokers' group.min.session.timeout.ms and group.max.session.timeout.ms",
-  [Errors.INCONSISTENT_GROUP_PROTOCOL]: `the group's other members must be consumers that offer one of the assignors ${[...assignors.keys()].join(', ')}`,
   [Errors.GROUP_AUTHORIZATION_FAILED]: 'this user needs READ on the group',
 };
 
@@ -41,6 +40,8 @@ export class ClassicProtocol implements GroupProtocol {
   readonly #parts: TransportParts;
   readonly #settings: MemberSettings;
   readonly #pattern: PatternSubscription;
+  /** The assignors that the member offers. It is empty if the requested one needs the consumer protocol. */
+  readonly #offered: readonly string[];
   #memberId = '';
   #generation = 0;
   /** `revoking`: the group is rebalancing, and the SDK may still commit. `joining`: the SDK holds nothing. */
@@ -57,6 +58,8 @@ export class ClassicProtocol implements GroupProtocol {
     this.#parts = parts;
     this.#settings = settings;
     this.#pattern = new PatternSubscription(parts, settings);
+    const { assignor } = settings.subscription;
+    this.#offered = [...assignors.keys()].filter((name) => assignor === '' || name === assignor);
   }
 
   get committerId(): string | undefined {
@@ -69,9 +72,13 @@ export class ClassicProtocol implements GroupProtocol {
   }
 
   async heartbeat(broker: BrokerCalls, _memberEpoch: number, held: Assignment): Promise<HeartbeatResult> {
+    if (this.#offered.length === 0) {
+      const message = `the consumer must use the classic group protocol, which lacks the assignor '${this.#settings.subscription.assignor}'; choose 'range', or omit the option`;
+      return { error: Errors.UNSUPPORTED_ASSIGNOR, message };
+    }
     if (this.#state === 'stable' || (this.#state === 'revoking' && held.length > 0)) {
       const error = await this.#sendHeartbeat(broker);
-      if (error !== Errors.NONE) return { error, message: hints[error] ?? '' };
+      if (error !== Errors.NONE) return { error, message: this.#hint(error) };
       if (this.#state === 'stable' || held.length > 0) return await this.#result(broker);
     }
     if (this.#attempt?.broker !== broker && this.#state !== 'left') {
@@ -82,7 +89,7 @@ export class ClassicProtocol implements GroupProtocol {
       const error = await within(this.#parts.ports, JOIN_POLL_MS, this.#attempt?.done ?? Promise.resolve(undefined));
       if (error !== undefined) this.#attempt = undefined;
       if (error === Errors.UNKNOWN_MEMBER_ID) this.#memberId = '';
-      if (error && !rejoinErrors.includes(error)) return { error, message: hints[error] ?? '' };
+      if (error && !rejoinErrors.includes(error)) return { error, message: this.#hint(error) };
       if (error === Errors.NONE && this.#state === 'joining') this.#state = 'stable';
       return await this.#result(broker);
     } catch (error) {
@@ -99,6 +106,12 @@ export class ClassicProtocol implements GroupProtocol {
     if (instanceId !== null || memberId === '') return;
     const hasList = (broker.connection.versionOf('leaveGroup') ?? 0) >= 3;
     await broker.request('leaveGroup', hasList ? { groupId, members: [{ memberId }] } : { groupId, memberId });
+  }
+
+  #hint(error: number): string {
+    if (error !== Errors.INCONSISTENT_GROUP_PROTOCOL) return hints[error] ?? '';
+    const which = this.#offered.length === 1 ? 'the assignor' : 'one of the assignors';
+    return `the group's other members must be consumers that offer ${which} ${this.#offered.join(', ')}`;
   }
 
   get #identity() {
@@ -147,7 +160,7 @@ export class ClassicProtocol implements GroupProtocol {
       sessionTimeoutMs: classic!.sessionTimeoutMs,
       rebalanceTimeoutMs,
       protocolType: 'consumer',
-      protocols: Array.from(assignors.keys(), (name) => ({ name, metadata })),
+      protocols: this.#offered.map((name) => ({ name, metadata })),
     };
     // A member with an id can repeat its request on a new connection, so it need not trust a silent one for long.
     const timeoutMs = Math.min(requestTimeoutMs + (this.#memberId === '' ? rebalanceTimeoutMs : 0), INT32_MAX);

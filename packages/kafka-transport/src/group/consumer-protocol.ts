@@ -57,6 +57,7 @@ export class ConsumerProtocol implements GroupProtocol {
       rebalanceTimeoutMs: subscription.rebalanceTimeoutMs,
       subscribedTopicNames: topics,
       subscribedTopicRegex: this.#pattern === undefined ? subscription.pattern || null : null,
+      serverAssignor: subscription.assignor || null,
       topicPartitions: held.map(({ topicId, partitions }) => ({ topicId: uuidFromBytes(topicId), partitions })),
     });
     if (response.errorCode === Errors.TOPIC_AUTHORIZATION_FAILED)

@@ -6,7 +6,11 @@ import { idBytes, metadataWith, ScriptedTransport, topicId, topicMetadata } from
 
 const { Membership, Transactions } = methods;
 const identity = { group: 'billing', memberId: 'sdk' };
-const joining = { ...identity, heartbeat: 1, subscription: { topics: ['a', 'b'], pattern: '', rebalanceTimeoutMs: 1 } };
+const joining = {
+  ...identity,
+  heartbeat: 1,
+  subscription: { topics: ['a', 'b'], pattern: '', assignor: '', rebalanceTimeoutMs: 1 },
+};
 const offset = { topicId: idBytes(1), topic: 'a', partition: 0, offset: 5, leaderEpoch: -1, metadata: '' };
 const commit = { memberEpoch: 1, commit: 1, offsets: [{ ...offset, retentionMs: 0 }] };
 const committed = {
@@ -90,5 +94,38 @@ test.each(['disconnect', 'silence'] as const)(
     expect(leave).toMatchObject({ memberId: first!.memberId, memberEpoch: -1 });
     expect(second!.memberId).not.toBe(first!.memberId);
     expect(await commitInTransaction()).toMatchObject({ error: Errors.NONE });
+  },
+);
+
+test.each([
+  ['', ['range', 'roundrobin', 'RoundRobinAssigner'], 'offer one of the assignors range, roundrobin'],
+  ['range', ['range'], 'offer the assignor range'],
+  ['uniform', [], "classic group protocol, which lacks the assignor 'uniform'"],
+])(
+  "a member that requests the assignor '%s' and falls back to a classic group offers %j",
+  async (assignor, offered, hint) => {
+    const kafka = new ScriptedTransport({
+      consumerGroupHeartbeat: () => ({
+        throttleTimeMs: 0,
+        errorCode: Errors.UNSUPPORTED_VERSION,
+        memberEpoch: 0,
+        heartbeatIntervalMs: 0,
+      }),
+      joinGroup: () => ({
+        errorCode: Errors.INCONSISTENT_GROUP_PROTOCOL,
+        protocolName: '',
+        leader: '',
+        memberId: '',
+        members: [],
+      }),
+    });
+    const stream = kafka.open(Membership.Member);
+    const classic = { sessionTimeoutMs: 6000, heartbeatIntervalMs: 1000, isRequired: false };
+    stream.send({ ...joining, subscription: { ...joining.subscription, assignor, classic } });
+    expect((await stream.next()).message).toContain(hint);
+    expect(kafka.received('consumerGroupHeartbeat')).toMatchObject([{ request: { serverAssignor: assignor || null } }]);
+    expect(kafka.received('joinGroup').flatMap(({ request }) => request.protocols.map(({ name }) => name))).toEqual(
+      offered,
+    );
   },
 );

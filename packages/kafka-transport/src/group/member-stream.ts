@@ -104,7 +104,8 @@ export class MemberStream implements StreamServer<MemberRequest> {
     const result = (await member?.heartbeat(broker, memberEpoch, held?.topics ?? [])) ?? lost;
     this.#isHeartbeatInFlight = false;
     if (result.error !== undefined) return MemberResponse.create({ heartbeat, message: '', ...result });
-    const { assignment: topics, ...state } = result;
+    const { assignment: topics, ...rest } = result;
+    const state = { ...rest, assignor: member!.settings.subscription.assignor };
     const key = topics && assignmentKey(topics);
     if (topics === undefined || key === this.#delivered) return MemberResponse.create({ heartbeat, ...state });
     this.#delivered = key;

@@ -266,6 +266,51 @@ export const ListOffsetsResponse = message<ListOffsetsResponse>('ListOffsetsResp
   [1, 'partitions', OffsetAnswer, 'repeated'],
 ]);
 
+export interface RecordsToDelete {
+  topic: string;
+  partition: number;
+  /** of the first record to keep; -1: the high watermark */
+  offset: number;
+}
+export const RecordsToDelete = message<RecordsToDelete>('RecordsToDelete', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'offset', 'int64'],
+]);
+
+export interface DeleteRecordsRequest {
+  /** if a partition is repeated, its last entry applies */
+  partitions: RecordsToDelete[];
+  /** how long the leader waits for its followers */
+  timeoutMs: number;
+}
+export const DeleteRecordsRequest = message<DeleteRecordsRequest>('DeleteRecordsRequest', [
+  [1, 'partitions', RecordsToDelete, 'repeated'],
+  [2, 'timeoutMs', 'int32'],
+]);
+
+export interface DeletedRecords {
+  topic: string;
+  partition: number;
+  error: number;
+  /** -1 after an error */
+  logStartOffset: number;
+}
+export const DeletedRecords = message<DeletedRecords>('DeletedRecords', [
+  [1, 'topic', 'string'],
+  [2, 'partition', 'int32'],
+  [3, 'error', 'int32'],
+  [4, 'logStartOffset', 'int64'],
+]);
+
+export interface DeleteRecordsResponse {
+  /** in request order */
+  partitions: DeletedRecords[];
+}
+export const DeleteRecordsResponse = message<DeleteRecordsResponse>('DeleteRecordsResponse', [
+  [1, 'partitions', DeletedRecords, 'repeated'],
+]);
+
 export interface ConfigResource {
   /** topic, broker, group */
   type: string;
@@ -1541,12 +1586,15 @@ export interface MemberSubscription {
   rebalanceTimeoutMs: number;
   /** set only for the SDK's transport to Apache Kafka; a broker ignores it */
   classic?: ClassicMember | undefined;
+  /** empty: no preference; an older broker ignores it, so check MemberResponse.assignor */
+  assignor: string;
 }
 export const MemberSubscription = message<MemberSubscription>('MemberSubscription', [
   [1, 'topics', 'string', 'repeated'],
   [2, 'pattern', 'string'],
   [3, 'rebalanceTimeoutMs', 'int32'],
   [4, 'classic', ClassicMember],
+  [5, 'assignor', 'string'],
 ]);
 
 export interface MemberPartitions {
@@ -1656,6 +1704,8 @@ export interface MemberResponse {
   commit: number;
   /** the partitions of that commit that failed */
   errors: MemberOffsetError[];
+  /** confirms the requested assignor in each heartbeat response and push without an error */
+  assignor: string;
 }
 export const MemberResponse = message<MemberResponse>('MemberResponse', [
   [1, 'heartbeat', 'int64'],
@@ -1666,6 +1716,7 @@ export const MemberResponse = message<MemberResponse>('MemberResponse', [
   [6, 'assignment', HeldPartitions],
   [7, 'commit', 'int64'],
   [8, 'errors', MemberOffsetError, 'repeated'],
+  [9, 'assignor', 'string'],
 ]);
 
 export interface CommittedRequest {
@@ -3476,6 +3527,8 @@ export const Admin = {
   CreatePartitions: method('/moldau.client.v1.Admin/CreatePartitions', 'unary', CreatePartitionsRequest, TopicResults),
   /** Returns the first offset at or after a timestamp, or the start or end of the log. */
   ListOffsets: method('/moldau.client.v1.Admin/ListOffsets', 'unary', ListOffsetsRequest, ListOffsetsResponse),
+  /** Advances the log start offset of partitions. Send it to their leader. */
+  DeleteRecords: method('/moldau.client.v1.Admin/DeleteRecords', 'unary', DeleteRecordsRequest, DeleteRecordsResponse),
   DescribeConfigs: method('/moldau.client.v1.Admin/DescribeConfigs', 'unary', DescribeConfigsRequest, DescribeConfigsResponse),
   AlterConfigs: method('/moldau.client.v1.Admin/AlterConfigs', 'unary', AlterConfigsRequest, AlterConfigsResponse),
   DescribeQuorum: method('/moldau.client.v1.Admin/DescribeQuorum', 'unary', DescribeQuorumRequest, DescribeQuorumResponse),

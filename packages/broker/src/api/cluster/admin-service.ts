@@ -7,6 +7,7 @@ import {
   createPartitionsRequest,
   createTopicsRequest,
   DEFAULT_TIMEOUT_MS,
+  deleteRecords,
   deleteTopics,
   describeConfigs,
   describeFeatures,
@@ -48,6 +49,7 @@ export function adminService(broker: ApiBroker, clients: ClientMethods): ServedM
     clients.unary(Admin.ListOffsets, (request, client, reply) => {
       listOffsets(request, client, (topic) => broker.image.topicNamed(topic)?.id, reply);
     }),
+    clients.unary(Admin.DeleteRecords, deleteRecords),
     clients.unary(Admin.ElectLeaders, (request, client, reply) => {
       const topicPartitions = request.partitions.map(({ topic, partition }) => ({ topic, partitions: [partition] }));
       const kafkaRequest = {

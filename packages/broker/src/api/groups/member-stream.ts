@@ -123,6 +123,7 @@ export class MemberStream implements StreamSession<MemberRequest> {
       rebalanceTimeoutMs: subscription?.rebalanceTimeoutMs ?? -1,
       subscribedTopicNames: subscription?.topics ?? null,
       subscribedTopicRegex: subscription?.pattern || null,
+      serverAssignor: subscription?.assignor || null,
       topicPartitions: held?.topics.map(({ topicId, partitions }) => ({ topicId: uuidFromBytes(topicId), partitions })),
     };
     this.#sendHeartbeat({ ...UNCHANGED, ...request, topicPartitions: request.topicPartitions ?? null }, (response) =>
@@ -158,7 +159,8 @@ export class MemberStream implements StreamSession<MemberRequest> {
       const topic = image.topics.get(topicId)?.name;
       return topic === undefined ? [] : [{ topicId: uuidToBytes(topicId), topic, partitions: [...partitions] }];
     });
-    const fields = { heartbeat, error, message: errorMessage ?? '', memberEpoch, heartbeatMs };
+    const assignor = error === Errors.NONE ? (this.#subscription?.assignor ?? '') : '';
+    const fields = { heartbeat, error, message: errorMessage ?? '', memberEpoch, heartbeatMs, assignor };
     this.#send(MemberResponse.create({ ...fields, ...(topics && { assignment: { topics } }) }));
   }
 

@@ -53,7 +53,7 @@ class TestMember {
       group: 'readers',
       memberId: this.id,
       stream: number,
-      subscription: { topics: ['web'], pattern: '', rebalanceTimeoutMs: 5000 },
+      subscription: { topics: ['web'], pattern: '', assignor: '', rebalanceTimeoutMs: 5000 },
     });
   }
 
@@ -99,7 +99,7 @@ describe('members of a group over gRPC', () => {
     const cluster = clusterWithTopic();
     const member = new TestMember(cluster, 'first');
     cluster.run(100);
-    member.beat({ subscription: { topics: [], pattern: '.*', rebalanceTimeoutMs: 5000 } });
+    member.beat({ subscription: { topics: [], pattern: '.*', assignor: '', rebalanceTimeoutMs: 5000 } });
     cluster.run(12_000);
     const assigned = member.responses.flatMap(({ assignment }) => assignment?.topics.map(({ topic }) => topic) ?? []);
     expect([new Set(assigned), member.held]).toEqual([new Set(['web']), [0, 1]]);
@@ -247,7 +247,7 @@ describe('when the coordinator fails', () => {
 
   test('a member that has blocked its event loop before has a whole session to reconnect', () => {
     const { cluster, first, second, members } = twoBrokers();
-    first.beat({ subscription: { topics: ['web'], pattern: '', rebalanceTimeoutMs: 300_000 } });
+    first.beat({ subscription: { topics: ['web'], pattern: '', assignor: '', rebalanceTimeoutMs: 300_000 } });
     for (let beats = 0; beats < 5; beats++) {
       second.beat();
       cluster.run(5_000);

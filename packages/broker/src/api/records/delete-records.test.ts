@@ -1,5 +1,8 @@
 import { Errors, type TopicId } from '@moldau/core';
+import { methods } from '@moldau/rpc';
+import { AclResource, Operation } from '@moldau/security';
 import { describe, expect, test } from 'vitest';
+import { AuthorizingCluster } from '../../testing/authorizing-cluster.ts';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import { fetchRequest, produceRequest } from '../../testing/requests.ts';
 
@@ -69,4 +72,20 @@ describe('deleteRecords', () => {
     expect(remove(1, 7)!.errorCode).toBe(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     expect(filled({ 'cleanup.policy': 'compact' }).remove(1)!.errorCode).toBe(Errors.POLICY_VIOLATION);
   });
+});
+
+test('DeleteRecords over gRPC needs Delete on each topic', () => {
+  const cluster = new AuthorizingCluster();
+  cluster.allow(Operation.WRITE, AclResource.TOPIC, '*');
+  cluster.allow(Operation.DELETE, AclResource.TOPIC, 'pay');
+  cluster
+    .broker()
+    .connect()
+    .call('produce', produceRequest(WEB, ['a']));
+  const partitions = ['web', 'pay'].map((topic) => ({ topic, partition: 0, offset: -1 }));
+  expect(cluster.broker().call(methods.Admin.DeleteRecords, { partitions, timeoutMs: 500 }).partitions).toEqual([
+    { topic: 'web', partition: 0, error: Errors.TOPIC_AUTHORIZATION_FAILED, logStartOffset: -1 },
+    { topic: 'pay', partition: 0, error: Errors.NONE, logStartOffset: 0 },
+  ]);
+  expect(cluster.broker().log(WEB).values).toHaveLength(1);
 });

@@ -125,7 +125,7 @@ test.each([
   const { transport } = new ScenarioNode(cluster.world, 'member');
   const received: string[] = [];
   const handler = { message: ({ message }: messages.client.MemberResponse) => received.push(message), closed() {} };
-  const subscription = { topics, pattern: '', rebalanceTimeoutMs: 1_000 };
+  const subscription = { topics, pattern: '', assignor: '', rebalanceTimeoutMs: 1_000 };
   const request = { group: 'billing', memberId: 'member', heartbeat: 1, held: { topics: [] }, subscription, ...fields };
   openStream(transport, cluster.broker().node.name, methods.Membership.Member, 'control', handler).send(
     messages.client.MemberRequest.create(request),

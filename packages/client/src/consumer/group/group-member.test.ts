@@ -19,3 +19,23 @@ test.each([1, 2])('a member rejoins after %i pushed errors and a heartbeat of it
   await world.until(() => ends.length > 0 || (groups.members.has(id) && seen.includes('1')));
   expect(ends).toEqual([]);
 });
+
+test('a member accepts no assignment from a broker that does not confirm its assignor', async () => {
+  const { world, groups, join } = await startGroup(1, 1);
+  const seen: unknown[] = [];
+  const note = (event: unknown) => void seen.push(event);
+  const run = join({ assignor: 'copartitioned', onAssigned: note }).run({ handle: note });
+  await expect(world.settle(run)).rejects.toThrow(
+    /group billing ignores the assignor 'copartitioned'.*upgrade the brokers/s,
+  );
+  await world.until(() => groups.members.size === 0);
+  expect(seen).toEqual([]);
+});
+
+test('an assignor must be known, and needs a member of a group', async () => {
+  const { join } = await startGroup(1, 0);
+  const assignments = [{ topic: 'web', partition: 0 }];
+  expect(() => join({ assignor: 'sticky' as never })).toThrow(/uniform.*range.*copartitioned/);
+  expect(() => join({ assignor: 'range', group: undefined })).toThrow('joins no group');
+  expect(() => join({ assignor: 'range', topics: [], assignments })).toThrow('joins no group');
+});

@@ -55,6 +55,7 @@ const LEAVE_TIMEOUT_MS = 3000;
  * `max.poll.interval.ms` at the latest, and needs time to report that before the coordinator fences it.
  */
 const REBALANCE_RESERVE_MS = 10_000;
+const UPGRADE_HINT = 'upgrade the brokers to the version of this SDK';
 /** After these errors the member has lost its partitions, and must rejoin. */
 const lostErrors: readonly number[] = [Errors.UNKNOWN_MEMBER_ID, Errors.FENCED_MEMBER_EPOCH, Errors.GROUP_ID_NOT_FOUND];
 
@@ -181,6 +182,15 @@ export class GroupMember {
     return this.#options.isShare ? '' : (this.#parts.configuration['group.instance.id'] ?? '');
   }
 
+  get #assignor(): string {
+    return this.#options.isShare ? '' : (this.#parts.configuration['group.remote.assignor'] ?? '');
+  }
+
+  #assignorIgnored(): MoldauError {
+    const what = `the coordinator of group ${this.#coordinator.name} ignores the assignor '${this.#assignor}'`;
+    return new MoldauError('UNSUPPORTED_VERSION', what, { hint: UPGRADE_HINT, isLocal: true });
+  }
+
   #notMember(): MoldauError {
     const hint = 'the group delivers uncommitted records again, to this or another member';
     return new MoldauError('UNKNOWN_MEMBER_ID', `the consumer is not a member of group ${this.#coordinator.name}`, {
@@ -246,9 +256,8 @@ export class GroupMember {
     if (end.kind !== 'unimplemented') return this.#connectLater();
     if (end.hint !== undefined)
       return this.#fail(new MoldauError('UNSUPPORTED_VERSION', end.message, { hint: end.hint, isLocal: true }));
-    const hint = 'upgrade the brokers to the version of this SDK';
     const what = `the broker at ${address} does not support ${this.#options.isShare ? 'queues' : 'consumer groups'}`;
-    this.#fail(new MoldauError('UNSUPPORTED_VERSION', what, { hint }));
+    this.#fail(new MoldauError('UNSUPPORTED_VERSION', what, { hint: UPGRADE_HINT }));
   }
 
   #disconnect(): void {
@@ -288,6 +297,7 @@ export class GroupMember {
           topics: [...subscription!.topics],
           pattern: subscription!.pattern,
           rebalanceTimeoutMs,
+          assignor: this.#assignor,
           classic: this.#parts.ports.isKafka ? classicMember(this.#parts.configuration) : undefined,
         }),
       }),
@@ -328,6 +338,8 @@ export class GroupMember {
       return;
     }
     if (response.error !== Errors.NONE) return this.#onHeartbeatError(response);
+    // Every response is checked, because the group may move to an older broker.
+    if (this.#assignor !== '' && response.assignor !== this.#assignor) return this.#fail(this.#assignorIgnored());
     this.#rejectedSince = undefined;
     this.#epoch = response.memberEpoch;
     this.#heartbeatMs = response.heartbeatMs;

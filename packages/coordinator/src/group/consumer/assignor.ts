@@ -13,7 +13,7 @@ export interface AssignorMember {
 
 export type Assignment = ReadonlyMap<TopicId, ReadonlySet<number>>;
 
-/** Assigns the partitions of all existing subscribed topics. It is deterministic and returns one entry per member. */
+/** Assigns partitions of the existing subscribed topics. It is deterministic and returns one entry per member. */
 export type Assignor = (
   members: readonly AssignorMember[],
   /** The partition count of each topic. */

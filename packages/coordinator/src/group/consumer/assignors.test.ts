@@ -2,6 +2,7 @@ import type { TopicId } from '@moldau/core';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { AssignorMember } from './assignor.ts';
+import { assignCopartitioned } from './copartitioned-assignor.ts';
 import { areSame, each, includes, NO_PARTITIONS, type Partitions, partitionsOf } from './partitions.ts';
 import { assignRanges } from './range-assignor.ts';
 import { assignUniformly } from './uniform-assignor.ts';
@@ -138,4 +139,58 @@ test('100,000 partitions stay balanced when 1,000 members become 2,000', () => {
   );
   const loads = [...assignUniformly(next, many).values()].map(load);
   expect(new Set(loads)).toEqual(new Set([50]));
+});
+
+const numbersOf = ({ target }: AssignorMember) => new Set(Array.from(each(target), ([, partition]) => partition));
+
+function copartition({ members, topics }: Group): AssignorMember[] {
+  const assignment = assignCopartitioned(members, topics);
+  return members.map((member) => ({ ...member, target: assignment.get(member.id)! }));
+}
+
+test('copartitioned gives each number to one member, in all of its topics, and is balanced and stable', () => {
+  fc.assert(
+    fc.property(fc.oneof(alike, mixed), ({ members: before, topics }) => {
+      const members = copartition({ members: [...before, member('idle', new Set())], topics });
+      for (let number = 0; number < 10; number++) {
+        const topicsOf = (one: AssignorMember) =>
+          topicIds.filter((id) => one.topics.has(id) && number < topics.get(id)!);
+        const eligible = members.filter((one) => topicsOf(one).length > 0);
+        const owners = members.filter((one) => numbersOf(one).has(number));
+        expect(owners.length).toBe(Math.min(1, eligible.length));
+        for (const owner of owners) {
+          expect(topicIds.filter((id) => includes(owner.target, id, number))).toEqual(topicsOf(owner));
+          for (const other of eligible) expect(numbersOf(owner).size - numbersOf(other).size).toBeLessThan(2);
+        }
+      }
+      expect(copartition({ members, topics })).toEqual(members);
+    }),
+  );
+});
+
+function fiveMembers(subscribed: readonly TopicId[]) {
+  const topics = new Map(topicIds.map((id, index) => [id, [24, 24, 6, 1][index]!]));
+  const members = Array.from({ length: 5 }, (_, index) => member(`m${index}`, new Set(subscribed)));
+  return { members: copartition({ members, topics }), topics };
+}
+
+test('copartitioned moves 4 of 24 numbers to a sixth member', () => {
+  const { members, topics } = fiveMembers(topicIds);
+  const before = [member('new', new Set(topicIds)), ...members];
+  const after = copartition({ members: before, topics });
+  const gained = after.map((one, index) => numbersOf(one).difference(numbersOf(before[index]!)).size);
+  expect(gained).toEqual([4, 0, 0, 0, 0, 0]);
+});
+
+test.each([
+  ['adds topics', [a], topicIds],
+  ['removes topics', topicIds, [a]],
+  ['replaces a topic', [a], [b]],
+])('copartitioned moves no number while one member after another %s', (_, from, to) => {
+  let { members, topics } = fiveMembers(from);
+  const before = members.map(numbersOf);
+  for (const index of before.keys()) {
+    members = copartition({ members: members.with(index, { ...members[index]!, topics: new Set(to) }), topics });
+    expect(members.map(numbersOf)).toEqual(before);
+  }
 });

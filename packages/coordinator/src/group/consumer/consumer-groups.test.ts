@@ -124,6 +124,14 @@ describe('members', () => {
     expect(settle(join('m1', joining), join('m2', joining))).toEqual(['t0 u0', 't1 u1']);
     expect(group().assignorName).toBe('range');
   });
+
+  test('a copartitioned group is stable although a partition is unassigned', () => {
+    const { harness, join, settle, group } = groupWithTopic(2);
+    harness.createTopic('u', 2);
+    const first = join('m1', { subscribedTopicNames: ['t', 'u'], serverAssignor: 'copartitioned' });
+    expect(settle(first, join('m2', { subscribedTopicNames: ['t'] }))).toEqual(['t0 u0', 't1']);
+    expect(group()).toMatchObject({ assignorName: 'copartitioned', groupState: 'Stable' });
+  });
 });
 
 describe('requests', () => {

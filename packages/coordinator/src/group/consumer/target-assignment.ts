@@ -4,12 +4,17 @@ import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { IdMap } from '../../runtime/id-map.ts';
 import type { Assignment, Assignor, AssignorMember } from './assignor.ts';
+import { assignCopartitioned } from './copartitioned-assignor.ts';
 import { type GroupState, type MemberMetadata, type ResolvedPatterns, topicNamesOf } from './group-state.ts';
 import { areSame, listed, NO_PARTITIONS } from './partitions.ts';
 import { assignRanges } from './range-assignor.ts';
 import { assignUniformly } from './uniform-assignor.ts';
 
-const assignors: Readonly<Record<string, Assignor>> = { uniform: assignUniformly, range: assignRanges };
+const assignors: Readonly<Record<string, Assignor>> = {
+  uniform: assignUniformly,
+  range: assignRanges,
+  copartitioned: assignCopartitioned,
+};
 
 /** The input of a target assignment: the group as it will be once the current decision is replayed. */
 export interface Assignees {

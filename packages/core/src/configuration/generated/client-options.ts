@@ -108,6 +108,8 @@ export interface ClientOptions {
   readonly groupInstanceId?: Value<'group.instance.id'> | undefined;
   /** Rebalance protocol on Apache Kafka: members assign the partitions (classic), or the coordinator does (consumer, KIP-848). With consumer, the SDK falls back to classic where the cluster or the group requires it. Over gRPC it always uses consumer. Default: `consumer`. */
   readonly groupProtocol?: Value<'group.protocol'> | undefined;
+  /** Partition assignor that the consumer requests for its group. If no member requests one, the coordinator uses the first of group.consumer.assignors. Default: unset. */
+  readonly groupRemoteAssignor?: Value<'group.remote.assignor'> | undefined;
   /** Where a consumer starts if it has no valid offset. With none it fails instead. Default: `latest`. */
   readonly autoOffsetReset?: Value<'auto.offset.reset'> | undefined;
   /** With read_committed, a consumer does not receive records of open or aborted transactions. Default: `read_committed`. */
@@ -144,6 +146,8 @@ export interface ProducerClientOptions extends ClientOptions {
   readonly groupInstanceId?: ClientOptions['groupInstanceId'];
   /** @deprecated A producer ignores this option. */
   readonly groupProtocol?: ClientOptions['groupProtocol'];
+  /** @deprecated A producer ignores this option. */
+  readonly groupRemoteAssignor?: ClientOptions['groupRemoteAssignor'];
   /** @deprecated A producer ignores this option. */
   readonly autoOffsetReset?: ClientOptions['autoOffsetReset'];
   /** @deprecated A producer ignores this option. */
