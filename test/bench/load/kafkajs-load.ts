@@ -17,7 +17,10 @@ await runJob({
   },
   async read(take) {
     const consumer = kafka.consumer({ groupId: `bench-${process.pid}` });
-    const crashed = new Promise((_, reject) => consumer.on('consumer.crash', ({ payload }) => reject(payload.error)));
+    // KafkaJS restarts its consumer after a retriable error, such as that of a coordinator that is still loading.
+    const crashed = new Promise((_, reject) =>
+      consumer.on('consumer.crash', ({ payload }) => payload.restart || reject(payload.error)),
+    );
     await consumer.connect();
     await consumer.subscribe({ topics: [topic], fromBeginning: true });
     await consumer.run({
