@@ -1,15 +1,12 @@
-import { linkSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { type DiskSpace, StartRefused, TemporaryStartFailure } from '@moldau/core';
+import { findCorruption, LOCK_BYTES, writeLockFile } from '@moldau/core/lmdb';
 import { systemFiles } from './file-system.ts';
-import { findCorruption } from './state-file.ts';
 import { usableDirectory } from './usable-directory.ts';
 
 export const STATE_FILE = 'state.mdb';
 /** Written and freed at the first start, which leaves space in the file for votes and epochs when the disk is full. */
 export const RESERVE_BYTES = 1024 * 1024;
-/** More than LMDB needs for its table of readers. */
-const LOCK_BYTES = 16 * 1024;
 /** The space that a first start needs: the reserve, the lock file and LMDB's initial pages. */
 const FIRST_BYTES = RESERVE_BYTES + 4 * LOCK_BYTES;
 
@@ -21,7 +18,7 @@ export async function prepareStateDirectory(directory: string): Promise<void> {
   const names = usableDirectory(directory, STATE_FILE);
   if (names.includes(STATE_FILE)) await checkStateFile(directory, names);
   else if (!(await hasSpace(directory, FIRST_BYTES))) throw diskFull(directory);
-  if (!names.includes(`${STATE_FILE}-lock`)) writeLockFile(directory);
+  if (!names.includes(`${STATE_FILE}-lock`) && !writeLockFile(`${directory}/${STATE_FILE}`)) throw diskFull(directory);
 }
 
 /** Flushes the parent directories at the first start, so that a power failure cannot undo their creation. */
@@ -63,21 +60,4 @@ async function checkStateFile(directory: string, names: readonly string[]): Prom
 export function corruptState(directory: string, corruption: string): StartRefused {
   const hint = `while all other voters run, empty ${directory}, and this node will copy everything from them`;
   return new StartRefused(`${directory}/${STATE_FILE} is corrupt: ${corruption}`, hint);
-}
-
-/**
- * Creates LMDB's lock file with its space allocated. LMDB would create a sparse file, and crash on a full disk when it
- * fills it. The hard link makes the file appear atomically.
- */
-function writeLockFile(directory: string): void {
-  const path = `${directory}/${STATE_FILE}-lock`;
-  const temporary = `${path}.${process.pid}`;
-  try {
-    writeFileSync(temporary, Buffer.alloc(LOCK_BYTES));
-    linkSync(temporary, path);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOSPC') throw diskFull(directory);
-  } finally {
-    rmSync(temporary, { force: true });
-  }
 }

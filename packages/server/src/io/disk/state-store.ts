@@ -1,15 +1,14 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
-import { getSystemErrorName } from 'node:util';
 import {
   INSTALL_PARTS,
   type IoDone,
   type IoError,
   missingPart,
-  pushAll,
   StartRefused,
   type StateStore,
   TemporaryStartFailure,
 } from '@moldau/core';
+import { commitFailure, FLUSHED_WRITES, lockOrFindOwner } from '@moldau/core/lmdb';
 import type { RootDatabase } from 'lmdb';
 import { ioError } from './io-error.ts';
 import {
@@ -68,8 +67,7 @@ export class LmdbStateStore implements StateStore {
     const database = loaded.open<string, string>({
       path: `${directory}/${STATE_FILE}`,
       encoding: 'string',
-      eventTurnBatching: false, // it creates promises whose rejection would be unhandled
-      overlappingSync: false, // so that a resolved write is flushed, not merely visible
+      ...FLUSHED_WRITES,
     });
     try {
       lockDirectory(database, directory);
@@ -163,7 +161,7 @@ export class LmdbStateStore implements StateStore {
       });
       return undefined;
     } catch (error) {
-      const cause = await causeOf(error as Error);
+      const cause = ioError(await commitFailure(error as Error));
       // LMDB reports a partial write on a full disk as EIO.
       return cause.code === 'EIO' && !(await hasSpace(this.#directory, RESERVE_BYTES))
         ? { ...cause, code: 'ENOSPC' }
@@ -172,35 +170,12 @@ export class LmdbStateStore implements StateStore {
   }
 }
 
-/** The lmdb package puts the cause in a second promise, with the errno as its code. */
-async function causeOf(error: Error & { commitError?: Promise<unknown> }): Promise<IoError> {
-  const cause = (await error.commitError?.then(undefined, (reason) => reason)) ?? error;
-  const number = Number(cause.code);
-  return ioError(number > 0 ? Object.assign(cause, { code: getSystemErrorName(-number) }) : cause);
-}
-
-/**
- * Throws if another process has the store open. LMDB lists every reading process in its lock file, and resets that list
- * when no other process has the file open. So any reader that is listed before this process has read is alive. This
- * holds after a crash, and between containers that share a volume.
- */
+/** Throws if another process has the store open. */
 function lockDirectory(database: RootDatabase<string, string>, directory: string): void {
-  const others = readers(database);
-  if (others.length === 0) {
-    database.get(''); // adds this process to the list of readers
-    const now = readers(database);
-    if (now.length === 1) return;
-    pushAll(
-      others,
-      now.filter((pid) => pid !== process.pid),
-    );
-  }
+  const owner = lockOrFindOwner(database);
+  if (owner === undefined) return;
   const hint = 'stop it first, or give this node a directory of its own (log.dirs)';
-  throw new TemporaryStartFailure(`${directory} is in use by process ${others[0]}`, hint);
-}
-
-function readers(database: RootDatabase<string, string>): number[] {
-  return [...database.readerList().matchAll(/^ *(\d+) /gm)].map(([, pid]) => Number(pid));
+  throw new TemporaryStartFailure(`${directory} is in use by process ${owner}`, hint);
 }
 
 async function reserve(database: RootDatabase<string, string>): Promise<void> {
