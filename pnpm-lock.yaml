@@ -366,6 +366,24 @@ importers:
 
   packages/placement: {}
 
+  packages/processing:
+    dependencies:
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../client
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../records
+      croner:
+        specifier: 11.2.0
+        version: 11.2.0
+      lmdb:
+        specifier: 3.5.6
+        version: 3.5.6
+
   packages/raft:
     dependencies:
       '@moldau/core':
@@ -573,6 +591,9 @@ importers:
       '@moldau/operations':
         specifier: workspace:*
         version: link:../operations
+      '@moldau/processing':
+        specifier: workspace:*
+        version: link:../processing
       '@moldau/raft':
         specifier: workspace:*
         version: link:../raft
@@ -2119,6 +2140,10 @@ packages:
   crc32-stream@6.0.0:
     resolution: {integrity: sha512-piICUB6ei4IlTv1+653yq5+KoqfBYmj9bw6LqXoOneTMDXk5nM1qt12mFW1caG3LlJXEKW1Bp0WggEmIfQB34g==}
     engines: {node: '>= 14'}
+
+  croner@11.2.0:
+    resolution: {integrity: sha512-+Aq6/3KuXdJLKVS7sjykUMyqgfIOogCJwcaqhB/6QU/toTrOnEWNhr5EPblhms5Wx+rlOr63N9m7al6lQR0NrQ==}
+    engines: {node: '>=18.0'}
 
   cross-spawn@7.1.2:
     resolution: {integrity: sha512-8BPK2r+sKWC8sDinRwLwrFMq2lXTBBwzYYEB9LiCznfMurOi4FOvQflq3XOLGG+HPdMSVpe+k/s96+AtDEOgPg==}
@@ -4152,6 +4177,8 @@ snapshots:
     dependencies:
       crc-32: 1.2.2
       readable-stream: 4.8.0
+
+  croner@11.2.0: {}
 
   cross-spawn@7.1.2:
     dependencies:

@@ -26,6 +26,7 @@ export const mayImport: Readonly<Record<string, string>> = {
     'core records kafka-protocol metadata storage rpc replication coordinator security mirror share tiering translation',
   copy: 'core records kafka-protocol kafka-client',
   client: 'core records rpc security kafka-transport',
+  processing: 'core records client',
   placement: '',
   operations: 'core metadata rpc security client placement',
   console: 'core records kafka-protocol metadata security rpc client operations',
@@ -33,7 +34,7 @@ export const mayImport: Readonly<Record<string, string>> = {
     'core records kafka-protocol raft metadata storage rpc controller replication broker security operations console kafka-client tiering',
   cli: 'core client server records metadata rpc security operations console kafka-client copy',
   simulator:
-    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client kafka-transport copy share tiering',
+    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client kafka-transport copy share tiering processing',
   'test-kit': 'core',
   testing: 'core server client',
 };
