@@ -1,6 +1,7 @@
 // Writes a TypeScript project that holds the whole repository and the code blocks of the SDK's pages, for one run of tsc.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { entryFiles } from './pack/contents.ts';
 
 /** The pages whose code is checked, each with its least number of code blocks. A page with fewer has probably changed its markup. */
 const pages: Readonly<Record<string, number>> = {
@@ -44,7 +45,8 @@ export function writeSnippetProject(root: string): string {
       return name;
     }),
   );
-  const compilerOptions = { tsBuildInfoFile: 'types.tsbuildinfo' };
+  const paths = Object.fromEntries(entryFiles.map(([name, file]) => [name, [join(root, file)]]));
+  const compilerOptions = { tsBuildInfoFile: 'types.tsbuildinfo', paths };
   const project = { extends: join(root, 'tsconfig.json'), compilerOptions, files };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(project));
   return folder;

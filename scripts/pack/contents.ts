@@ -31,6 +31,7 @@ export const packages: readonly Contents[] = [
       testing: 'packages/testing/src/index.ts',
       testcontainers: 'packages/testing/src/moldau-container.ts',
       otel,
+      processing: 'packages/processing/src/index.ts',
     },
     programs: { cli: 'packages/cli/src/bin.ts', server: 'packages/server/src/main.ts' },
   },
@@ -43,3 +44,8 @@ export const packages: readonly Contents[] = [
     programs: {},
   },
 ];
+
+/** The source file of each import path. `@moldau/client` is not listed, because it is the same module as `moldau`. */
+export const entryFiles = Object.entries(packages.find(({ name }) => name === 'moldau')!.libraries).map(
+  ([name, file]) => [name === 'index' ? 'moldau' : `moldau/${name}`, file] as const,
+);

@@ -8,7 +8,7 @@ import {
   SymbolFlags,
   type Symbol as TypeScriptSymbol,
 } from 'typescript/unstable/sync';
-import { packages } from '../pack/contents.ts';
+import { entryFiles } from '../pack/contents.ts';
 
 export type ApiSymbol = TypeScriptSymbol;
 
@@ -20,11 +20,6 @@ export interface PublishedApi {
 
 /** Replacement contents of source files, by path from the root. */
 export type Overlay = Readonly<Record<string, string>>;
-
-/** `@moldau/client` is not listed, because it is the same module as `moldau`. */
-const entryFiles = Object.entries(packages.find(({ name }) => name === 'moldau')!.libraries).map(
-  ([name, file]) => [name === 'index' ? 'moldau' : `moldau/${name}`, file] as const,
-);
 
 /** Calls `inspect` with the API of the source tree at `root`. Symbols and types are valid only during that call. */
 export function inspectApi<Result>(
