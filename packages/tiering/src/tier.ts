@@ -1,8 +1,7 @@
-import { getOrCreate, type TopicConfiguration } from '@moldau/core';
+import { getOrCreate, Slots, type TopicConfiguration } from '@moldau/core';
 import { topicConfiguration } from '@moldau/replication';
 import { Lifetime } from './lifetime.ts';
 import { Downloads } from './read/downloads.ts';
-import { Slots } from './slots.ts';
 import { RemoteStore } from './store/remote-store.ts';
 import { StoreMarker } from './store/store-marker.ts';
 import { StoreRequests } from './store/store-requests.ts';

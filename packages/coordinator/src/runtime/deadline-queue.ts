@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, TimeHeap } from '@moldau/core';
 import { IdMap } from './id-map.ts';
 
 interface Deadline {
@@ -16,15 +16,14 @@ const STALE_ENTRIES_MIN = 64;
 export class DeadlineQueue {
   /** The current deadline of each id. Heap entries that differ from it are stale. */
   readonly #current = new IdMap<Instant>();
-  /** A binary min-heap ordered by deadline. */
-  readonly #heap: Deadline[] = [];
+  readonly #heap = new TimeHeap<Deadline>();
 
   /** Schedules `id`. If it already has an earlier deadline, that one stays. */
   schedule(id: string, at: Instant): void {
     if ((this.#current.get(id) ?? Number.POSITIVE_INFINITY) <= at) return;
     this.#current.set(id, at);
-    this.#push({ id, at });
-    if (this.#heap.length > 2 * this.#current.size + STALE_ENTRIES_MIN) this.#dropStaleEntries();
+    this.#heap.push({ id, at });
+    if (this.#heap.size > 2 * this.#current.size + STALE_ENTRIES_MIN) this.#dropStaleEntries();
   }
 
   get size(): number {
@@ -51,39 +50,15 @@ export class DeadlineQueue {
   }
 
   #dropStaleEntries(): void {
-    this.#heap.length = 0;
-    for (const [id, at] of this.#current) this.#push({ id, at });
+    this.#heap.clear();
+    for (const [id, at] of this.#current) this.#heap.push({ id, at });
   }
 
   #first(): Deadline | undefined {
-    for (let first = this.#heap[0]; first !== undefined; first = this.#heap[0]) {
+    for (let first = this.#heap.first; first !== undefined; first = this.#heap.first) {
       if (this.#current.get(first.id) === first.at) return first;
-      this.#dropFirst();
+      this.#heap.dropFirst();
     }
     return undefined;
-  }
-
-  #push(deadline: Deadline): void {
-    const heap = this.#heap;
-    let at = heap.length;
-    for (let parent = (at - 1) >> 1; at > 0 && heap[parent]!.at > deadline.at; parent = (at - 1) >> 1) {
-      heap[at] = heap[parent]!;
-      at = parent;
-    }
-    heap[at] = deadline;
-  }
-
-  #dropFirst(): void {
-    const heap = this.#heap;
-    const last = heap.pop()!;
-    if (heap.length === 0) return;
-    let at = 0;
-    for (let child = 1; child < heap.length; child = 2 * at + 1) {
-      if (child + 1 < heap.length && heap[child + 1]!.at < heap[child]!.at) child++;
-      if (heap[child]!.at >= last.at) break;
-      heap[at] = heap[child]!;
-      at = child;
-    }
-    heap[at] = last;
   }
 }

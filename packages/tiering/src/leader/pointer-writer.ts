@@ -1,8 +1,7 @@
-import { Errors, errorInfo, NO_EPOCH, type Timestamp } from '@moldau/core';
+import { Errors, errorInfo, NO_EPOCH, Slots, type Timestamp } from '@moldau/core';
 import type { RemotePointer } from '@moldau/metadata';
 import { methods } from '@moldau/rpc';
 import { Ended } from '../remote-error.ts';
-import { Slots } from '../slots.ts';
 import { callController } from '../tiering-host.ts';
 import type { LeaderContext } from './leader-context.ts';
 

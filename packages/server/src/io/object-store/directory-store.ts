@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { mkdir, open, readdir, rename, rm, rmdir, stat, unlink, writeFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import type { ByteRange, ListOptions, ObjectListing, ObjectStore, StoredObject } from '@moldau/core';
-import { Slots } from '@moldau/tiering';
+import { Slots } from '@moldau/core';
 import { syncDirectory } from '../disk/sync-directory.ts';
 
 /** A mount that hangs blocks a thread for each call. The logs need the other threads of the pool (TS6). */
