@@ -20,13 +20,13 @@ import { checkSubscription, typedTopicsOf } from './consumer/subscription-option
 import { Consumer, type ConsumerOptions, type TypedAssignmentOptions, type TypedConsumerOptions } from './consumer.ts';
 import { CLOSE_TIMEOUT_MS } from './deadlines.ts';
 import { withKafkaDefaults } from './kafka-defaults.ts';
+import { LIBRARY_CLIENT, type LibraryClient } from './library-client.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
 import type { QueueOptions } from './queue/queue-contract.ts';
 import { checkQueueOptions } from './queue/queue-options.ts';
 import { Queue } from './queue.ts';
 import type { ConsumerRecord } from './record.ts';
 import { planRedrive } from './redrive/plan-redrive.ts';
-import type { RedriveClient } from './redrive/redrive-client.ts';
 import type { RedriveOptions, RedrivePlan } from './redrive/redrive-contract.ts';
 import type { AnyConsumerRecord, RecordOf, Topic } from './topic/topic.ts';
 import { type OrTopic, withNames } from './topic/topic-names.ts';
@@ -60,6 +60,7 @@ export class Cluster {
   readonly #brokers: AnyBroker;
   readonly #leaders: LeaderCalls;
   readonly #metadata: MetadataCache;
+  readonly #library: LibraryClient;
   readonly #open = new Set<Producer | Consumer | Queue>();
   readonly #deadLetters = new DeadLetters((options) => {
     const { transactionalId: _, ...inherited } = this.#options;
@@ -103,6 +104,8 @@ export class Cluster {
       consumer,
       client: clientName(configuration),
     });
+    this.#library = this.#newLibraryClient(configuration);
+    Object.defineProperty(this, LIBRARY_CLIENT, { value: this.#library });
   }
 
   /**
@@ -217,7 +220,11 @@ export class Cluster {
    * @throws UNKNOWN_TOPIC_OR_PARTITION if the topic or a destination does not exist.
    */
   planRedrive(topic: string | Topic, options: OrTopic<RedriveOptions> = {}): Promise<RedrivePlan> {
-    // The client's defaults for the application's own consumers and producers must not make a redrive skip a letter.
+    return planRedrive(this.#library, withNames(topic), withNames(options));
+  }
+
+  /** The client's defaults for the application's own consumers and producers must not make a library skip a record. */
+  #newLibraryClient(configuration: ClientConfiguration): LibraryClient {
     const {
       transactionalId: _id,
       groupId: _group,
@@ -226,21 +233,24 @@ export class Cluster {
       ...inherited
     } = this.#options;
     const reading = { isolationLevel: 'read_committed', autoOffsetReset: 'earliest' } as const;
-    const client: RedriveClient = {
+    return {
       admin: this.admin,
       ports: this.#ports,
+      configuration,
       consumer: (own) => this.#consumer({ ...reading, ...own }, undefined, inherited),
       producer: (own) => this.#producer({ ...inherited, acks: 'all', ...own }, undefined),
+      dependents: new Set(),
     };
-    return planRedrive(client, withNames(topic), withNames(options));
   }
 
   /**
-   * Closes this client's consumers and queues, then its producers, which first send their buffered records, and then its
-   * connections. Pending admin calls reject. This method itself never rejects.
+   * Closes this client's topologies, tables, consumers and queues, then its producers, which first send their buffered
+   * records, and then its connections. Pending admin calls reject. This method itself never rejects.
    * @param options `timeoutMs` limits the wait for the consumers, and again for the producers. It defaults to 30 seconds.
    */
   async close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
+    const { dependents } = this.#library;
+    if (dependents.size > 0) await Promise.all(Array.from(dependents, (dependent) => dependent.close({ timeoutMs })));
     // Consumers close first, because a handler that is still running may need a producer.
     const readers = [...this.#open].filter((opened) => !(opened instanceof Producer));
     await Promise.all(readers.map((reader) => reader.close({ timeoutMs })));

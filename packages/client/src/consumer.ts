@@ -46,7 +46,13 @@ import { checkStart, namedPartitions, type SubscriptionOptions } from './consume
 import { TransactionalRun } from './consumer/transactional-run.ts';
 import { CLOSE_TIMEOUT_MS, closeTimeoutOf, waitUntil } from './deadlines.ts';
 import { type ConsumerMessage, consumerChannel, identityOf } from './diagnostics.ts';
-import { type Claim, type ClaimableConsumer, claimRecords, type HandedOver } from './producer/transaction.ts';
+import {
+  type Claim,
+  type ClaimableConsumer,
+  claimRecords,
+  type GroupReader,
+  type HandedOver,
+} from './producer/transaction.ts';
 import { TransactionScope } from './producer/transaction-scope.ts';
 import type { Producer, ProducerOptions } from './producer.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from './record.ts';
@@ -418,6 +424,22 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     return this.#forTransaction().handOver(records);
   }
 
+  /**
+   * Names offsets for {@link Transaction.commit}, for an application that tracks its own positions. The transaction
+   * commits only while the consumer owns these partitions, even if no offset has changed. That fences output without
+   * new input, such as that of a timer. If the transaction fails, the application must seek back itself.
+   *
+   * @param offsets For each partition, the offset of the next record to read.
+   * @example
+   * ```ts
+   * await producer.transaction((tx) => tx.commit(consumer.atOffsets([{ topic: 'orders', partition: 0, offset: 7 }])));
+   * ```
+   */
+  atOffsets(offsets: readonly OrTopic<TopicPartition & { readonly offset: number }>[]): GroupReader {
+    const named = namedPartitions<TopicPartition & { readonly offset: number }>(offsets, 'atOffsets', ', offset: 7');
+    return { handOver: () => this.#forTransaction().handOverOffsets(named) };
+  }
+
   /** @internal Called when a transaction starts, so that this consumer can redeliver its records if it fails. */
   [claimRecords](how: Parameters<ClaimableConsumer[typeof claimRecords]>[0]): Claim | undefined {
     if (!how.isBound) return this.#group?.input.claim(how.producerHasCommitted);
@@ -492,6 +514,16 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       lag += Math.max(end - position, 0) + (this.#run?.waiting(reader) ?? 0);
     }
     return lag;
+  }
+
+  /**
+   * Returns a partition's high watermark as of the last fetch response. Unlike {@link Consumer.lag}, it includes the
+   * records that an open transaction holds back.
+   *
+   * @returns Undefined if the partition is not assigned, or has not been fetched yet.
+   */
+  highWatermark(partition: OrTopic<TopicPartition>): number | undefined {
+    return this.#machine.assignment.get(withNames<TopicPartition>(partition))?.highWatermark;
   }
 
   /**

@@ -306,8 +306,9 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       // A broker leaves out the partitions of a client that has exceeded its quota. That is no outage.
       if (response === undefined && throttle !== undefined) reader.servedAt = link.throttledUntil;
       if (response === undefined) continue;
+      const servedAt = Math.max(this.#now, link.throttledUntil) as Instant;
       if (response.error === Errors.NONE)
-        reader.served(Math.max(this.#now, link.throttledUntil) as Instant, this.#endOf(response));
+        reader.served(servedAt, this.#endOf(response), response.highWatermark as Offset);
       if (response.error !== Errors.NONE && reader.preferredReplica !== undefined) this.#fallBackToLeader(reader);
       else if (response.error !== Errors.NONE) this.#onPartitionError(reader, response);
       else if (response.preferredReadReplica >= 0)

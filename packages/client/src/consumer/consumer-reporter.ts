@@ -75,8 +75,10 @@ export abstract class Reporter<
   }
 }
 
-export class ConsumerReporter extends Reporter<ConsumerEvents> {
-  protected readonly subject = 'consumer';
+export class ConsumerReporter<
+  Events extends ConsumerEvents & Record<keyof Events, [object]> = ConsumerEvents,
+> extends Reporter<Events> {
+  protected readonly subject: string = 'consumer';
 
   retry(failure: RecordFailure, delayMs: number): void {
     this.log('warn', { ...fieldsOf(failure), delayMs }, 'a handler failed, and will be retried');

@@ -42,6 +42,8 @@ export class PartitionReader implements TopicPartition {
   servedAt = Number.NEGATIVE_INFINITY as Instant;
   /** The high watermark, or the last stable offset with `read_committed`, as of the last successful fetch. */
   end: Offset | undefined;
+  /** The high watermark as of the last successful fetch. */
+  highWatermark: Offset | undefined;
   /** The application has paused the partition. */
   isPaused = false;
   /** No records are delivered, because the group is still assigning the partition or is revoking it. */
@@ -164,9 +166,10 @@ export class PartitionReader implements TopicPartition {
     return true;
   }
 
-  served(now: Instant, end: Offset): void {
+  served(now: Instant, end: Offset, highWatermark: Offset): void {
     this.servedAt = now;
     this.end = end;
+    this.highWatermark = highWatermark;
     this.needsLeader = false;
   }
 

@@ -37,6 +37,11 @@ const transientErrors: readonly ErrorName[] = [
   'UNKNOWN_PRODUCER_ID',
 ];
 
+/** Whether a later transaction may succeed after this error. */
+export function isTransient(error: MoldauError): boolean {
+  return error.retriable || transientErrors.includes(error.error);
+}
+
 /** Runs the transactions of a transactional run. Its methods reject with an error that no later transaction can avoid. */
 export class ResultWriter {
   readonly #producer: Producer;
@@ -84,7 +89,7 @@ export class ResultWriter {
       if (sendErrors.has(error) && isRecordError(error)) return { is: 'rejected', error };
       if (sendErrors.has(error) && error.error === 'UNKNOWN_TOPIC_OR_PARTITION')
         throw missingDestination(error, sendErrors.get(error)!);
-      if (!(error.retriable || transientErrors.includes(error.error))) throw error;
+      if (!isTransient(error)) throw error;
       return { is: 'failed', error };
     }
   }

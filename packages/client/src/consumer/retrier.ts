@@ -19,7 +19,7 @@ const BACKOFF_MAX_MS = 60_000;
 /** The parts of the consumer that `Retrier` uses. */
 export interface RetrierHost extends Pick<ClientParts, 'configuration' | 'ports'> {
   readonly session: GroupSession | undefined;
-  readonly reporter: ConsumerReporter;
+  readonly reporter: Pick<ConsumerReporter, 'retry' | 'handlerAbandoned'>;
 }
 
 /** How a kind of run handles its unit of work, which is one record or a batch. */

@@ -173,13 +173,13 @@ function checkTransactionOptions(options: EveryOption): void {
     );
 }
 
-export function checkBackoff(backoff: Backoff): void {
-  checkOptions(backoff, { initialMs: 'number', maxMs: 'number', jitter: 'number' }, 'run() with backoff.');
+export function checkBackoff(backoff: Backoff, call = 'run()'): void {
+  checkOptions(backoff, { initialMs: 'number', maxMs: 'number', jitter: 'number' }, `${call} with backoff.`);
   for (const [name, value] of Object.entries(backoff)) {
     const isFraction = name === 'jitter';
     if (value === undefined || (Number.isFinite(value) && value >= 0 && (!isFraction || value <= 1))) continue;
     throw invalidConfig(
-      `run() with backoff.${name}=${value}`,
+      `${call} with backoff.${name}=${value}`,
       `use a number ${isFraction ? 'from 0 to 1' : 'of at least 0'}`,
     );
   }

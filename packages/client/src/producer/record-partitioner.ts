@@ -35,7 +35,7 @@ export class RecordPartitioner {
       return this.#current;
     }
     const { key = null } = record;
-    if (key !== null) return (hashOf(key) & INT32_MAX) % partitions.length;
+    if (key !== null) return partitionOfKey(key, partitions.length);
     return this.#sticky(bytes, partitions);
   }
 
@@ -57,6 +57,11 @@ export class RecordPartitioner {
     const [one, other] = [this.#random.integer(partitions.length), this.#random.integer(partitions.length)];
     return load(partitions[one]!) <= load(partitions[other]!) ? one : other;
   }
+}
+
+/** The partition that the default partitioner chooses for a key, as that of Kafka's Java client does. */
+export function partitionOfKey(key: string | Uint8Array, partitions: number): number {
+  return (hashOf(key) & INT32_MAX) % partitions;
 }
 
 function hashOf(key: string | Uint8Array): number {

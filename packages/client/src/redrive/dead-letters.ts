@@ -1,7 +1,7 @@
 import { partitionName } from '@moldau/core';
 import type { Consumer } from '../consumer.ts';
+import type { LibraryClient } from '../library-client.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
-import type { RedriveClient } from './redrive-client.ts';
 import { type LetterTopic, offsetOf, type Progress } from './redrive-progress.ts';
 import { RedriveStoppedError } from './redrive-stopped-error.ts';
 
@@ -27,7 +27,7 @@ export interface PendingRange extends LetterTopic {
 
 /** Returns the range that the group has not redriven yet. Throws a MoldauError if a partition has no leader. */
 export async function findPending(
-  client: RedriveClient,
+  client: LibraryClient,
   { topic, topicId }: LetterTopic,
   partitions: number,
   progress: Progress,
@@ -50,7 +50,7 @@ export async function findPending(
 
 /** Yields the records of the range, without joining a group. */
 export async function* readPending(
-  client: RedriveClient,
+  client: LibraryClient,
   { topic, from, to }: PendingRange,
 ): AsyncGenerator<readonly ConsumerRecord[], void> {
   const assignments = from.flatMap((offset, partition) =>
@@ -84,7 +84,7 @@ export interface ReadOptions {
  * throws if the cluster stops serving it.
  */
 export async function* readUpTo(
-  client: RedriveClient,
+  client: LibraryClient,
   consumer: Consumer,
   options: ReadOptions,
 ): AsyncGenerator<readonly ConsumerRecord[], void> {
@@ -111,7 +111,7 @@ export async function* readUpTo(
 
 /** Throws a MoldauError if the coordinator or a leader does not respond within the timeout of admin calls. */
 async function checkReachable(
-  { admin }: RedriveClient,
+  { admin }: LibraryClient,
   unread: readonly TopicPartition[],
   { group }: ReadOptions,
 ): Promise<void> {

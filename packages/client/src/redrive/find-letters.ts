@@ -1,7 +1,7 @@
 import { describeOmission, errorTextOf, invalidCall, originOf, queueOf, timesRedriven } from '@moldau/core';
+import type { LibraryClient } from '../library-client.ts';
 import { type PendingRange, positionOf, readPending } from './dead-letters.ts';
 import { appendRange, hasOffset, type OffsetRange, type OffsetRanges } from './offset-ranges.ts';
-import type { RedriveClient } from './redrive-client.ts';
 import type { RedriveOptions } from './redrive-contract.ts';
 import type { Progress } from './redrive-progress.ts';
 
@@ -25,7 +25,7 @@ export interface FoundLetters {
 
 /** Reads all pending dead letters. Throws INVALID_REQUEST if a selected one has no destination. */
 export async function findLetters(
-  client: RedriveClient,
+  client: LibraryClient,
   pending: PendingRange,
   progress: Progress,
   { to, select, onHandled }: RedriveOptions,

@@ -2,10 +2,10 @@ import { checkOptions, invalidCall, invalidConfig, MoldauError, originOf, partit
 import { checkOwnPermissions, type NeededPermission, uncheckedWarnings } from '@moldau/security';
 import type { TopicDescription } from '../admin/cluster-contract.ts';
 import { checkSignal } from '../check-signal.ts';
+import type { LibraryClient } from '../library-client.ts';
 import { findPending } from './dead-letters.ts';
 import { type FoundLetters, findLetters } from './find-letters.ts';
 import { unionOf } from './offset-ranges.ts';
-import type { RedriveClient } from './redrive-client.ts';
 import type { RedriveOptions, RedrivePlan } from './redrive-contract.ts';
 import {
   encodeProgress,
@@ -19,7 +19,7 @@ import {
 import { type RedriveJob, sendBack } from './send-back.ts';
 
 /** Reads the pending dead letters, and changes nothing. */
-export async function planRedrive(client: RedriveClient, topic: string, options: RedriveOptions): Promise<RedrivePlan> {
+export async function planRedrive(client: LibraryClient, topic: string, options: RedriveOptions): Promise<RedrivePlan> {
   checkRedrive(topic, options);
   const { to } = options;
   const { id: topicId, partitions } = await describeTopic(client, topic);
@@ -105,7 +105,7 @@ function longestMetadata({ topic, topicId }: LetterTopic, found: FoundLetters, p
   return longest;
 }
 
-async function describeTopic({ admin }: RedriveClient, name: string): Promise<TopicDescription> {
+async function describeTopic({ admin }: LibraryClient, name: string): Promise<TopicDescription> {
   const topic = (await admin.metadata({ topics: [name] })).topics.find((each) => each.name === name);
   if (topic === undefined || topic.error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') {
     const hint = `create it with moldau topics create ${/^[\w.-]+$/.test(name) ? name : 'TOPIC'}`;

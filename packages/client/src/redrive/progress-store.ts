@@ -2,8 +2,8 @@ import type { MoldauError } from '@moldau/core';
 import type { Admin } from '../admin.ts';
 import { commitDetails } from '../consumer/group/commit-details.ts';
 import type { Consumer } from '../consumer.ts';
+import type { LibraryClient } from '../library-client.ts';
 import { type OffsetRanges, unionOf } from './offset-ranges.ts';
-import type { RedriveClient } from './redrive-client.ts';
 import {
   encodeProgress,
   type LetterTopic,
@@ -34,7 +34,7 @@ export class ProgressStore {
   /** The length of metadata that the coordinator has accepted. */
   #reserved = 0;
 
-  constructor({ admin, ports }: RedriveClient, source: LetterTopic) {
+  constructor({ admin, ports }: LibraryClient, source: LetterTopic) {
     this.#admin = admin;
     this.#isKafka = ports.isKafka === true;
     this.#source = source;

@@ -1,11 +1,11 @@
 import { describeOmission, isRecordError, type MoldauError, redrivenRecord, sleep } from '@moldau/core';
 import type { Consumer } from '../consumer.ts';
+import type { LibraryClient } from '../library-client.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
 import { LEAVE_MS, type PendingRange, positionOf, readUpTo } from './dead-letters.ts';
 import { hasOffset, type OffsetRanges, rangesBelow } from './offset-ranges.ts';
 import { ProgressStore } from './progress-store.ts';
-import type { RedriveClient } from './redrive-client.ts';
 import type { ExecuteRedriveOptions, RedriveOutcome } from './redrive-contract.ts';
 import { type Progress, redriveGroup } from './redrive-progress.ts';
 import { RedriveStoppedError } from './redrive-stopped-error.ts';
@@ -29,7 +29,7 @@ const REJOIN_MS = 1000;
 
 /** Throws a RedriveStoppedError if a send fails for a reason other than its record. The next run resumes at that record. */
 export async function sendBack(
-  client: RedriveClient,
+  client: LibraryClient,
   job: RedriveJob,
   options: ExecuteRedriveOptions,
 ): Promise<RedriveOutcome> {
@@ -45,14 +45,14 @@ export async function sendBack(
 /** One execution of a plan. */
 class Redrive {
   readonly outcome = { sent: 0, rejected: 0 };
-  readonly #client: RedriveClient;
+  readonly #client: LibraryClient;
   readonly #job: RedriveJob;
   readonly #options: ExecuteRedriveOptions;
   readonly #progress: ProgressStore;
   /** The second one compresses a record that is too large, because the original may have fit only that way. */
   readonly #producers: readonly Producer[];
 
-  constructor(client: RedriveClient, job: RedriveJob, options: ExecuteRedriveOptions) {
+  constructor(client: LibraryClient, job: RedriveJob, options: ExecuteRedriveOptions) {
     this.#client = client;
     this.#job = job;
     this.#options = options;

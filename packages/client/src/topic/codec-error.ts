@@ -34,14 +34,17 @@ export class CodecError extends MoldauError {
     const what =
       typeof source === 'string'
         ? `cannot encode the ${part} of a record for ${source}`
-        : `cannot decode the ${part} at offset ${source.offset} of ${source.topic}-${source.partition}`;
+        : source.offset < 0
+          ? `cannot decode a stored ${part} of ${source.topic}`
+          : `cannot decode the ${part} at offset ${source.offset} of ${source.topic}-${source.partition}`;
     super('INVALID_RECORD', `${what}: ${describe(issues)}`, { cause, isLocal: true });
     this.part = part;
     this.issues = issues;
     this.retriable = Object(cause).retriable === true;
     if (typeof source === 'string') return;
     this.#raw = source;
-    if (!this.retriable) this.record = { topic: source.topic, partition: source.partition, offset: source.offset };
+    if (!this.retriable && source.offset >= 0)
+      this.record = { topic: source.topic, partition: source.partition, offset: source.offset };
   }
 
   /** The record that could not be decoded, with its bytes. Loggers do not print it. */

@@ -23,8 +23,7 @@ export function encodeRecord(
   if (pairs === undefined && record.headers !== undefined)
     return { ...copy, key: null, value: null } as AnyProducerRecord;
   const headers = pairs ?? [];
-  const encode = (part: Part) =>
-    convert(topic.name, part, () => encodePart(topic[part], copy[part], { topic: topic.name, part, headers, warn }));
+  const encode = (part: Part) => encodePart(topic[part], copy[part], { topic: topic.name, part, headers, warn });
   // Both codecs start at once, so that they see the record before the caller can change it.
   const key = encode('key');
   if (isPromise(key)) key.then(undefined, () => {}); // The value's codec may throw first.
@@ -40,7 +39,12 @@ export function headerPairs(headers: RecordHeaders | undefined): EncodeContext['
   return Object.entries(headers!).filter(([, value]) => value !== undefined);
 }
 
-function encodePart(codec: Codec, given: unknown, context: EncodeContext): Encoded | Promise<Encoded> {
+/** Encodes a key or a value. Throws or rejects with a CodecError. */
+export function encodePart(codec: Codec, given: unknown, context: EncodeContext): Encoded | Promise<Encoded> {
+  return convert(context.topic, context.part, () => callEncode(codec, given, context));
+}
+
+function callEncode(codec: Codec, given: unknown, context: EncodeContext): Encoded | Promise<Encoded> {
   // A missing key is null. A missing value is a mistake, and must not become a tombstone.
   if (codec.isNullable && (given === null || (given === undefined && context.part === 'key'))) return null;
   if (given === undefined) throw new TypeError(`the record has no ${context.part}`);
@@ -56,14 +60,18 @@ export function decodeRecord(
   raw: ConsumerRecord,
   warn: DecodeContext['warn'],
 ): TypedRecord | Promise<TypedRecord> {
-  const decode = (part: Part) =>
-    convert(raw, part, () => {
-      const content = raw[part];
-      if (content !== null) return topic[part].decode(content, { topic: raw.topic, part, headers: raw.headers, warn });
-      if (topic[part].isNullable) return null;
-      throw new TypeError(`the ${part} is null, which only a nullable() codec allows`);
-    });
+  const decode = (part: Part) => decodePart(topic[part], raw, part, warn);
   return andThen(decode('key'), (key) => andThen(decode('value'), (value) => new DecodedRecord(raw, key, value)));
+}
+
+/** Decodes a record's key or value. Throws or rejects with a CodecError. */
+export function decodePart(codec: Codec, raw: ConsumerRecord, part: Part, warn: DecodeContext['warn']): unknown {
+  return convert(raw, part, () => {
+    const content = raw[part];
+    if (content !== null) return codec.decode(content, { topic: raw.topic, part, headers: raw.headers, warn });
+    if (codec.isNullable) return null;
+    throw new TypeError(`the ${part} is null, which only a nullable() codec allows`);
+  });
 }
 
 function convert<Result>(

@@ -1,14 +1,13 @@
-import { invalidCall, partitionName, runAfter, type Timer, uuidFromBytes } from '@moldau/core';
+import { partitionName, runAfter, type Timer, uuidFromBytes } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
 import { Coordinator } from '../../cluster/coordinator.ts';
 import type { HandedOver } from '../../producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record.ts';
-import { shownOffset } from '../../record.ts';
 import { assignmentLost, notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
 import { AutomaticCommits } from './automatic-commits.ts';
-import { commitDetails, type NamedOffset } from './commit-details.ts';
+import { checkOffset, commitDetails, type NamedOffset } from './commit-details.ts';
 import { committedOffsets } from './committed-offsets.ts';
 import { GroupMember } from './group-member.ts';
 import { type HeldPartition, NO_TOPIC_ID } from './held-partition.ts';
@@ -21,7 +20,7 @@ import { RecordOrigin } from './record-origin.ts';
 import { RunRecords } from './run-records.ts';
 import type { GroupOptions, SessionConsumer } from './session-contract.ts';
 import { StreamedRecords } from './streamed-records.ts';
-import { TransactionInput } from './transaction-input.ts';
+import { type InputOffsets, TransactionInput } from './transaction-input.ts';
 
 type CommittedOffsets = ReadonlyMap<string, messages.client.CommittedOffset>;
 
@@ -266,10 +265,7 @@ export class GroupSession {
       const partition = this.#held.get(target);
       if (partition === undefined || (details && details.topicId !== uuidFromBytes(partition.topicId)))
         throw notHeld(target);
-      if (!Number.isSafeInteger(offset) || offset < 0)
-        throw invalidCall(`offset ${shownOffset(offset)} of ${partitionName(target)} is not valid`, {
-          hint: 'commit the offset of the next record to read',
-        });
+      checkOffset(target, offset);
       if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(target);
       return { ...this.#commitOf(partition, offset), ...(details && { details }) };
     });
@@ -311,8 +307,16 @@ export class GroupSession {
    * member leaves its group, and the next poll throws unless `rejoinsSilently` is set.
    */
   handOver(records?: readonly ConsumerRecord[], { rejoinsSilently = false } = {}): HandedOver {
+    return this.#asMember(this.input.handOver(records), rejoinsSilently);
+  }
+
+  /** Like `handOver`, for offsets that the application has named. */
+  handOverOffsets(offsets: readonly NamedOffset[]): HandedOver {
+    return this.#asMember(this.input.handOverOffsets(offsets), false);
+  }
+
+  #asMember(input: InputOffsets, rejoinsSilently: boolean): HandedOver {
     const { group } = this.#options;
-    const input = this.input.handOver(records);
     const ended: HandedOver['ended'] = (how) => {
       input.ended(how);
       if (how !== 'unknown') return;

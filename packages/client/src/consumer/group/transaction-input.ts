@@ -3,6 +3,7 @@ import type { Claim, HandedOver } from '../../producer/transaction.ts';
 import { TransactionScope } from '../../producer/transaction-scope.ts';
 import type { ConsumerRecord, TopicPartition } from '../../record.ts';
 import { assignmentLost, notHeld } from './assignment-errors.ts';
+import { checkOffset, type NamedOffset } from './commit-details.ts';
 import type { DeliveredRecords, Generation, OffsetRange } from './delivered-records.ts';
 import type { HeldPartition } from './held-partition.ts';
 import type { HeldPartitions } from './held-partitions.ts';
@@ -30,7 +31,7 @@ interface Input {
   readonly range: OffsetRange;
 }
 
-type Offsets = Pick<HandedOver, 'offsets' | 'verify' | 'ended'>;
+export type InputOffsets = Pick<HandedOver, 'offsets' | 'verify' | 'ended'>;
 
 /**
  * Makes sure that each record of a group consumer is committed by at most one transaction, and that the input of a
@@ -158,7 +159,7 @@ export class TransactionInput {
    * Returns the offsets for a transaction to commit: those after these records, or by default after all delivered ones.
    * Throws if committing them could skip or duplicate records.
    */
-  handOver(records: readonly ConsumerRecord[] | undefined): Offsets {
+  handOver(records: readonly ConsumerRecord[] | undefined): InputOffsets {
     this.#isTransactional = true;
     const { ranges: selected, inputs, problem } = records === undefined ? this.#selectAll() : this.#select(records);
     const ranges = this.#withEarlierCalls(selected);
@@ -170,6 +171,23 @@ export class TransactionInput {
       this.#fail(inputs, true);
       throw rejection;
     }
+    return this.#offsetsOf(ranges, inputs);
+  }
+
+  /** Returns these offsets for a transaction to commit. Throws unless the member owns their partitions. */
+  handOverOffsets(offsets: readonly NamedOffset[]): InputOffsets {
+    this.#isTransactional = true;
+    const ranges = offsets.map(({ offset, ...target }) => {
+      checkOffset(target, offset);
+      const held = this.#session.held.get(target);
+      if (held === undefined) throw notHeld(target);
+      if (held.state === 'taking' || !held.isAnnounced || offset < held.regainedAt) throw assignmentLost(target);
+      return [held, { from: offset, to: offset }] as const;
+    });
+    return this.#offsetsOf(new Map(ranges), []);
+  }
+
+  #offsetsOf(ranges: Selection['ranges'], inputs: readonly Input[]): InputOffsets {
     const commits = Array.from(ranges, ([partition, { to: offset }]) => {
       partition.transactions++;
       return { partition, offset, leaderEpoch: this.#session.leaderEpochBefore(partition, offset) };

@@ -1,0 +1,20 @@
+// What the libraries of this repository share with the SDK. It is not a published entry point.
+export { checkSignal } from './check-signal.ts';
+export { ConsumerReporter } from './consumer/consumer-reporter.ts';
+export { durable, uncompressedLetters } from './consumer/dead-letters.ts';
+export { describeFailure } from './consumer/describe-failure.ts';
+export { isTransient } from './consumer/result-writer.ts';
+export { Retrier } from './consumer/retrier.ts';
+export { checkBackoff } from './consumer/run-options.ts';
+export { CLOSE_TIMEOUT_MS } from './deadlines.ts';
+export { identityOf, processChannel, traceWrapped } from './diagnostics.ts';
+export { type LibraryClient, libraryClientOf } from './library-client.ts';
+export { andThen, isPromise } from './maybe-promise.ts';
+export { sizeOf } from './producer/pending-record.ts';
+export { isOversizedBatch } from './producer/produce-errors.ts';
+export { partitionOfKey } from './producer/record-partitioner.ts';
+export { typeName, validateRecord } from './producer/validate-record.ts';
+export { checkCodec } from './topic/codec.ts';
+export { decodePart, decodeRecord, encodePart, encodeRecord } from './topic/convert-record.ts';
+export { isTopic } from './topic/topic.ts';
+export { isUsageError, usageError } from './usage-error.ts';
