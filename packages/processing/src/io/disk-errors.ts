@@ -1,7 +1,7 @@
 import { statfsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { isUsageError, usageError } from '@moldau/client/internal';
-import { CorruptStateError } from '../state/state-file.ts';
+import { CorruptStateError } from '../state/corrupt-state-error.ts';
 
 /** A disk with less free space counts as full. */
 const FREE_BYTES_MIN = 1024 * 1024;

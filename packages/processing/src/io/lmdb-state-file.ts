@@ -4,7 +4,8 @@ import { setImmediate } from 'node:timers/promises';
 import { getOrCreate } from '@moldau/core';
 import { commitFailure } from '@moldau/core/lmdb';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
-import { type Changes, CorruptStateError, type Entry, type KeyTimer, type StateFile } from '../state/state-file.ts';
+import { CorruptStateError } from '../state/corrupt-state-error.ts';
+import type { Changes, Entry, KeyTimer, StateFile } from '../state/state-file.ts';
 import { corrupt, explained, unusable } from './disk-errors.ts';
 import { type Database, isCorrupt, openDatabase, removeDatabase, STRIKES, STRIKES_MAX, sizeOf } from './lmdb-files.ts';
 import {

@@ -1,0 +1,10 @@
+export { type RestartOptions, TestDriver, type TestDriverOptions, type TestRecord } from './driver/test-driver.ts';
+export { openTable, scheduler, testDriver, topology } from './io/entry-points.ts';
+export { type JobSender, type ScheduledJob, Scheduler, type SchedulerOptions } from './jobs/scheduler.ts';
+export type * from './run-contract.ts';
+export { StepError } from './step-error.ts';
+export { type RowOf, Table } from './table/table.ts';
+export type { TableOptions } from './table/table-follower.ts';
+export { Stream } from './topology/stream.ts';
+export type * from './topology/stream-contract.ts';
+export { Topology } from './topology.ts';

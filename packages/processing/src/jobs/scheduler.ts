@@ -1,0 +1,182 @@
+import {
+  type Cluster,
+  topic as defineTopic,
+  nullable,
+  type OutgoingRecord,
+  type Timestamp,
+  type Topic,
+  text,
+} from '@moldau/client';
+import { andThen, encodeRecord, libraryClientOf, sizeOf, validateRecord } from '@moldau/client/internal';
+import { checkAreOptions, checkOptions, invalidConfig, mistakenTime } from '@moldau/core';
+import { checkTexts } from '../run/check-options.ts';
+import { ensureTopics, PURGED } from '../run/topics.ts';
+import type { TopologyRunOptions } from '../run-contract.ts';
+import type { OpenStateDirectory } from '../state/state-file.ts';
+import { TASKS_MAX } from '../task/layout.ts';
+import { checkIntegers, timeOf } from '../topology/check-arguments.ts';
+import { inputStep } from '../topology/input-step.ts';
+import type { Item } from '../topology/item.ts';
+import type { Plan } from '../topology/plan.ts';
+import { streamOf } from '../topology/stream.ts';
+import { planOf, Topology } from '../topology.ts';
+import { nextCronTime } from './cron.ts';
+import { recordOf, type StoredJob, storedContents, storedJobs } from './stored-job.ts';
+
+/** Options for {@link scheduler}. They apply when its topics are created. */
+export interface SchedulerOptions {
+  /** The number of tasks. Defaults to the cluster's `num.partitions`. */
+  readonly partitions?: number | undefined;
+  /** Defaults to the cluster's `default.replication.factor`. */
+  readonly replicationFactor?: number | undefined;
+}
+
+/** A record to write later. It has exactly one of `at`, `delayMs` and `cron`. */
+export interface ScheduledJob<To extends Topic = Topic> {
+  /** Identifies the job. It replaces a waiting job with the same id. */
+  readonly id: string;
+  /** The topic, key, value and headers to write. */
+  readonly record: OutgoingRecord<To> & { readonly partition?: undefined; readonly timestamp?: undefined };
+  /** When the job is due. A time in the past means now. */
+  readonly at?: number | Date | undefined;
+  /** The time from now until the job is due. */
+  readonly delayMs?: number | undefined;
+  /** Repeats the job: minute, hour, day, month and weekday, optionally after a field for the second. */
+  readonly cron?: string | undefined;
+  /** The IANA time zone of `cron`. Defaults to `UTC`. */
+  readonly timeZone?: string | undefined;
+}
+
+/** A producer, a transaction, or the `producer` of a test driver. */
+export interface JobSender {
+  /** Sends a record. */
+  send(record: OutgoingRecord<never>): unknown;
+  /** Replaces the system's clock. */
+  readonly now?: () => number;
+}
+
+/**
+ * A topology that writes each scheduled record once, when it is due. Create one with {@link scheduler}. Any process can
+ * schedule jobs, and at least one must call {@link Scheduler.run}.
+ */
+export class Scheduler extends Topology {
+  readonly #requests: string;
+  readonly #now: () => number;
+
+  /** @internal Applications call {@link scheduler} instead. */
+  constructor(name: string, options: SchedulerOptions, openDirectory: OpenStateDirectory, now: () => number) {
+    super(name, openDirectory);
+    checkOptions(options, { partitions: 'number', replicationFactor: 'number' });
+    const { partitions = 1, replicationFactor = 1 } = options;
+    checkIntegers({ partitions, replicationFactor }, 1, 'scheduler()');
+    if (partitions > TASKS_MAX)
+      throw invalidConfig(`scheduler() with partitions=${partitions}`, `use at most ${TASKS_MAX}`);
+    this.#requests = `${name}.requests`;
+    this.#now = now;
+    const plan = planOf(this)!;
+    plan.created.push({ ...options, name: this.#requests, configs: PURGED });
+    plan.created.push({ ...options, name: `${name}.failed`, configs: { 'cleanup.policy': 'delete' } });
+    addSteps(plan, this.#requests);
+  }
+
+  /**
+   * Schedules a job, or replaces the waiting one with its id. With a producer it resolves when the job is durable.
+   *
+   * @throws INVALID_CONFIG for an invalid time, cron expression or time zone, and the errors of `producer.send`.
+   */
+  async schedule<To extends Topic = never>(sender: JobSender, job: ScheduledJob<To>): Promise<void> {
+    checkOptions(job, { id: true, record: true, at: true, delayMs: 'number', cron: true, timeZone: true });
+    checkOptions(job.record as object, { topic: true, key: true, value: true, headers: true });
+    const { id, cron, timeZone } = job;
+    const now = (sender?.now ?? this.#now)() as Timestamp;
+    const at = firstTime(job as ScheduledJob, now);
+    await andThen(encodeRecord(job.record as OutgoingRecord, undefined), (record) => {
+      const invalid = validateRecord(record, sizeOf(record), now, now);
+      if (invalid !== undefined) throw invalid;
+      checkTarget(planOf(this)!, this.#requests, record.topic);
+      return this.#send(sender, id, { at, cron, timeZone, ...storedContents(record) });
+    });
+  }
+
+  /** Cancels the job with this id, if one is waiting. A job that becomes due at the same moment may still be written. */
+  async cancel(sender: JobSender, id: string): Promise<void> {
+    await this.#send(sender, id, null);
+  }
+
+  /** Creates `NAME.requests` and the dead-letter topic `NAME.failed`, unless they exist. `run` does that too. */
+  async createTopics(client: Cluster): Promise<void> {
+    await ensureTopics(libraryClientOf(client, 'createTopics()'), planOf(this)!.created, new AbortController().signal);
+  }
+
+  /** Writes the jobs that are due, as {@link Topology.run} describes. `deadLetterTopic` defaults to `NAME.failed`. */
+  override async run(client: Cluster, options: TopologyRunOptions = {}): Promise<void> {
+    checkAreOptions(options, "run(client, { stateDir: 'state' })");
+    await super.run(client, { ...options, deadLetterTopic: options.deadLetterTopic ?? `${this.name}.failed` });
+  }
+
+  #send(sender: JobSender, id: string, job: StoredJob | null): unknown {
+    checkTexts({ id: id ?? null }, 'a job');
+    if (typeof sender?.send !== 'function')
+      throw invalidConfig('the first argument cannot send a job', 'pass client.producer() or a transaction');
+    return sender.send({ topic: this.#requests, key: id, value: job && JSON.stringify(job) });
+  }
+}
+
+function firstTime({ at, delayMs, cron, timeZone }: ScheduledJob, now: number): number {
+  if ([at, delayMs, cron].filter((given) => given !== undefined).length !== 1)
+    throw invalidConfig('the time of a job', 'pass exactly one of `at`, `delayMs` and `cron`');
+  checkTexts({ cron, timeZone }, 'a job');
+  if (cron !== undefined) {
+    const next = nextCronTime(cron, timeZone ?? 'UTC', now);
+    if (next !== undefined) return next;
+    throw invalidConfig(
+      `the cron expression ${JSON.stringify(cron)} matches no future time`,
+      'check its day and month',
+    );
+  }
+  if (timeZone !== undefined) throw invalidConfig('a job with `timeZone` but no `cron`', 'remove the time zone');
+  if (delayMs !== undefined) {
+    checkIntegers({ delayMs: typeof delayMs === 'number' ? Math.ceil(delayMs) : delayMs }, 0, 'a job');
+    return now + Math.ceil(delayMs);
+  }
+  try {
+    const time = Math.ceil(timeOf(at, 'it'));
+    const mistake = mistakenTime(time, now);
+    if (mistake === undefined) return time;
+    throw new RangeError(mistake);
+  } catch (error) {
+    throw invalidConfig('the `at` of a job', (error as Error).message);
+  }
+}
+
+function checkTarget(plan: Plan, requests: string, topic: string): void {
+  if (topic === requests || plan.isInternal(topic))
+    throw invalidConfig(`a job for ${topic}, which is a topic of the scheduler`, 'name another topic');
+}
+
+/** Event time plays no part, so the clock of a request's producer may be wrong. */
+function addSteps(plan: Plan, requests: string): void {
+  const input = inputStep('stream', defineTopic(requests, { key: text, value: nullable(storedJobs) }), {
+    time: () => 0,
+  });
+  streamOf<string, StoredJob | null>(plan, plan.add({ ...input, isPurged: true })).process('waiting', {
+    state: storedJobs,
+    clock: 'wall',
+    handle(job, { state, timerAt }) {
+      if (job === null) return { state: null };
+      checkTarget(plan, requests, job.topic);
+      if (job.cron === undefined) return { state: job, timerAt: job.at };
+      nextCronTime(job.cron, job.timeZone ?? 'UTC', job.at - 1); // Throws if another client has sent an invalid one.
+      // Applications register their repeating jobs at each start. That must neither skip nor repeat a time.
+      const isSame = job.cron === state?.cron && job.timeZone === state.timeZone;
+      return { state: job, timerAt: (isSame ? timerAt : undefined) ?? job.at };
+    },
+    onTimer({ state: job, time, timerAt }) {
+      const output = [{ ...job, at: timerAt! }];
+      const next = job.cron === undefined ? undefined : nextCronTime(job.cron, job.timeZone ?? 'UTC', time);
+      return next === undefined ? { state: null, output } : { timerAt: next, output };
+    },
+  });
+  const toRecord = ({ key, value }: Item) => recordOf(key as string, value as StoredJob);
+  plan.add({ kind: 'sink', label: 'writing a job', parents: plan.steps.slice(-1), topic: undefined, toRecord });
+}

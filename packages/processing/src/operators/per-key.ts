@@ -1,0 +1,111 @@
+// The operators with one entry for each key.
+import { checkCodec, typeName, usageError } from '@moldau/client/internal';
+import { checkOptions } from '@moldau/core';
+import type { Binary } from '../state/binary.ts';
+import type { Entry } from '../state/state-file.ts';
+import { checkChoice, checkFunction, checkIntegers, synchronous, timeOf } from '../topology/check-arguments.ts';
+import type { Item } from '../topology/item.ts';
+import type { AggregateOptions, ProcessOptions, ProcessResult } from '../topology/stream-contract.ts';
+import { contextOf, type KeyState, type Operator } from './operator.ts';
+
+type Result = ProcessResult<unknown, unknown>;
+export type AnyAggregate = AggregateOptions<unknown, unknown, unknown>;
+
+export const PER_KEY = { hasSlots: false, rejectsLateRecords: false, holdBackMs: 0, clock: undefined } as const;
+
+export function processOperator(label: string, options: ProcessOptions<unknown, unknown, unknown, unknown>): Operator {
+  checkOptions(options, { state: true, handle: true, onTimer: true, clock: true });
+  const { state: codec, handle, onTimer, clock = 'event' } = options;
+  checkCodec(codec, `the \`state\` of ${label}`);
+  checkFunction(handle, `\`handle\` of ${label}`);
+  if (onTimer !== undefined) checkFunction(onTimer, `\`onTimer\` of ${label}`);
+  checkChoice('clock', clock, ['event', 'wall'], label);
+  const withState = async ({ key, time, origin }: Item, entry: Entry | undefined, state: KeyState) => {
+    const current = entry && (await state.decode(codec, entry.value));
+    return { key, time, headers: origin.headers, state: current, timerAt: entry?.timerAt };
+  };
+  const apply = async (result: Result, entry: Entry | undefined, state: KeyState, firedAt?: number) => {
+    const { state: next, timerAt: due = next === null || firedAt !== undefined ? null : entry?.timerAt } = result;
+    const timerAt = due === null || due === undefined ? undefined : Math.ceil(timeOf(due, 'timerAt'));
+    const value = next === undefined ? entry?.value : next === null ? undefined : await state.encode(codec, next);
+    if (timerAt !== undefined && timerAt !== entry?.timerAt && onTimer === undefined)
+      throw usageError('INVALID_REQUEST', `${label} sets a timer`, 'give it an `onTimer`');
+    if (timerAt !== undefined && value === undefined) throw new TypeError('a key without state cannot have a timer');
+    if (timerAt !== undefined && timerAt <= (firedAt ?? -1))
+      throw new RangeError(`the timer of ${firedAt} sets the next one to ${timerAt}, which is not later`);
+    if (value !== entry?.value || timerAt !== entry?.timerAt)
+      if (value === undefined) state.delete('');
+      else state.set('', value, timerAt);
+    for (const output of result.output ?? []) state.emit(output);
+  };
+  return {
+    ...PER_KEY,
+    shape: { kind: 'process', clock },
+    clock: onTimer && clock,
+    async handle(item, state) {
+      const entry = state.get('');
+      await apply(checkResult(handle(item.value, await withState(item, entry, state)), label), entry, state);
+    },
+    async onTimer(timer, _, entry, state) {
+      await apply(checkResult(onTimer!(await withState(timer, entry, state)), label), entry, state, entry.timerAt);
+    },
+  };
+}
+
+function checkResult(result: Result | undefined, label: string): Result {
+  if (synchronous(result, label) === undefined) return {};
+  const reject = (what: string) =>
+    usageError('INVALID_REQUEST', `a handler of ${label} returned ${what}`, 'return { state, timerAt, output: [] }');
+  if (typeof result !== 'object' || result === null || Array.isArray(result)) throw reject(typeName(result));
+  for (const field in result)
+    if (field !== 'state' && field !== 'timerAt' && field !== 'output') throw reject(`the unknown field '${field}'`);
+  const { state, output = [] } = result;
+  if (!Array.isArray(output)) throw reject(`${typeName(output)} as its output`);
+  for (const each of [state, ...output]) synchronous(each, label);
+  return result;
+}
+
+export function aggregateOperator(label: string, options: AnyAggregate): Operator {
+  checkOptions(options, { state: true, initial: true, add: true });
+  const add = adder(label, options);
+  return {
+    ...PER_KEY,
+    shape: { kind: 'aggregate' },
+    async handle(item, state) {
+      const value = await add(state.get('')?.value, item, state);
+      if (value === null) state.delete('');
+      else state.set('', await state.encode(options.state, value), undefined);
+      state.emit(value);
+    },
+  };
+}
+
+/** Checks the options, and returns a function that adds a record to a stored aggregate. */
+export function adder(
+  label: string,
+  { state: codec, initial, add }: AnyAggregate,
+): (stored: Binary | undefined, item: Item, state: KeyState) => Promise<unknown> {
+  checkCodec(codec, `the \`state\` of ${label}`);
+  checkFunction(initial, `\`initial\` of ${label}`);
+  checkFunction(add, `\`add\` of ${label}`);
+  return async (stored, item, state) => {
+    const before = stored === undefined ? synchronous(initial(), label) : await state.decode(codec, stored);
+    return synchronous(add(before, item.value, contextOf(item)), label);
+  };
+}
+
+export function distinctOperator(label: string, options: { readonly forMs: number }): Operator {
+  checkOptions(options, { forMs: 'number' });
+  const { forMs } = options;
+  checkIntegers({ forMs }, 1, label);
+  return {
+    ...PER_KEY,
+    shape: { kind: 'distinct' },
+    clock: 'event',
+    async handle({ value, streamTime }, state) {
+      if (streamTime < (state.get('')?.timerAt ?? -1)) return;
+      state.set('', '' as Binary, streamTime + forMs);
+      state.emit(value);
+    },
+  };
+}

@@ -1,0 +1,58 @@
+import { type ClientPorts, MoldauError } from '@moldau/client';
+import { isTransient, isUsageError } from '@moldau/client/internal';
+import { type ClientConfiguration, retryDelayMs, runAfter, type TimePorts } from '@moldau/core';
+
+/** Failures that last this long are reported as a stall, as a consumer's are. */
+const STALL_MS = 3000;
+
+export interface Retrying {
+  readonly ports: ClientPorts;
+  readonly configuration: ClientConfiguration;
+  readonly reporter?: { stalled(error: MoldauError, partitions: []): void; recovered(durationMs: number): void };
+}
+
+/** Whether the error is an outage of the cluster or a temporary failure of a codec. */
+export function mayPass(error: unknown): error is MoldauError {
+  return error instanceof MoldauError && isTransient(error) && !isUsageError(error);
+}
+
+/** Repeats `work` for as long as its error may pass. Once the signal has aborted, it rejects with the signal's reason. */
+export async function retry<Result>(
+  { ports, configuration, reporter }: Retrying,
+  signal: AbortSignal,
+  work: () => Result | PromiseLike<Result>,
+): Promise<Result> {
+  let failingSince: number | undefined;
+  let isStalled = false;
+  for (let attempts = 1; ; attempts++)
+    try {
+      const result = await work();
+      if (isStalled) reporter?.recovered(ports.clock.now() - failingSince!);
+      return result;
+    } catch (error) {
+      if (!mayPass(error)) throw error;
+      failingSince ??= ports.clock.now();
+      if (!isStalled && ports.clock.now() - failingSince >= STALL_MS) {
+        isStalled = true;
+        reporter?.stalled(error, []);
+      }
+      await pause(ports, retryDelayMs(configuration, attempts), signal);
+    }
+}
+
+/** Like `sleep`, but it rejects when the signal aborts, and leaves no timer behind. */
+export async function pause(ports: TimePorts, ms: number, signal: AbortSignal): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const timer = runAfter(ports, ms, resolve);
+  await unlessAborted(promise, signal).finally(() => timer.cancel());
+}
+
+/** Rejects with the signal's reason as soon as it aborts. The work continues then. */
+export function unlessAborted<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    const abort = () => reject(signal.reason);
+    if (signal.aborted) abort();
+    else signal.addEventListener('abort', abort);
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+  });
+}

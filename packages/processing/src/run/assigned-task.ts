@@ -1,0 +1,144 @@
+import { type Consumer, MoldauError, type TopicPartition } from '@moldau/client';
+import { mayPass } from '../retry.ts';
+import type { RestoreProgress, TaskStatus } from '../run-contract.ts';
+import { CorruptStateError } from '../state/corrupt-state-error.ts';
+import { LocalState } from '../state/local-state.ts';
+import type { StateDirectory } from '../state/state-file.ts';
+import type { Task } from '../task/task.ts';
+import { type RestoreParts, restoreTask } from './restore-task.ts';
+
+const PROGRESS_EVERY_MS = 1000;
+
+export interface TaskHost extends RestoreParts {
+  readonly consumer: Consumer;
+  readonly directory: StateDirectory;
+  /** The fraction of the process's memory between checkpoints that one restore may use. */
+  readonly share: () => number;
+  /** Ends the run. */
+  readonly fail: (error: unknown) => void;
+}
+
+/** From the start of a restore until the state file is closed. */
+interface Incarnation {
+  readonly lost: AbortController;
+  /** Resolved between two rounds, when nothing uses the state. */
+  readonly released: PromiseWithResolvers<void>;
+  state?: LocalState;
+  task?: Task;
+  restore?: RestoreProgress;
+}
+
+/** A task number of which this process owns some partitions. The task runs while it owns all. */
+export class AssignedTask {
+  /** The topics whose partition the process owns. */
+  readonly owned: Set<string> = new Set();
+  /** Resolves when the state file is closed. It never rejects. */
+  closed: Promise<void> = Promise.resolve();
+  readonly #host: TaskHost;
+  readonly #partition: number;
+  readonly #partitions: readonly TopicPartition[];
+  #current: Incarnation | undefined;
+  #isCorrupt = false;
+  #reported: { readonly phase: TaskStatus['phase']; readonly at: number } | undefined;
+
+  constructor(host: TaskHost, partition: number) {
+    const { layout } = host.environment;
+    const topics = [...layout.sourcesOf(partition).map(({ topic }) => topic.name), layout.plan.tasksTopic];
+    this.#host = host;
+    this.#partition = partition;
+    this.#partitions = topics.map((topic) => ({ topic, partition }));
+  }
+
+  /** The task, while it may process and commit. */
+  get running(): Task | undefined {
+    return this.#current?.lost.signal.aborted ? undefined : this.#current?.task;
+  }
+
+  get phase(): TaskStatus['phase'] {
+    if (this.owned.size === 0) return 'closed';
+    if (this.running !== undefined) return 'running';
+    return this.#partitions.every(({ topic }) => this.owned.has(topic)) ? 'restoring' : 'waiting';
+  }
+
+  get isGone(): boolean {
+    return this.owned.size === 0 && this.#current === undefined;
+  }
+
+  get status(): TaskStatus {
+    return {
+      task: this.#partition,
+      phase: this.phase,
+      waitingFor: this.#partitions.filter(({ topic }) => !this.owned.has(topic)),
+      restore: this.#current?.restore,
+      stateBytes: this.#current?.state?.file.bytes ?? 0,
+      ...(this.running?.status ?? { lag: undefined, watermark: undefined, heldBy: undefined }),
+    };
+  }
+
+  /** Abandons the uncommitted work. The task commits nothing until it is restored again. */
+  stop(): void {
+    const what = `task ${this.#partition} has stopped in this process`;
+    this.#current?.lost.abort(new MoldauError('UNKNOWN_MEMBER_ID', what, { isLocal: true }));
+    this.#host.consumer.pause(this.#partitions);
+  }
+
+  /** Rebuilds corrupt state from the changelogs. Any other error ends the run. */
+  failed(error: unknown): void {
+    if (!(error instanceof CorruptStateError)) return this.#host.fail(error);
+    this.#host.environment.ports.warn?.(`${error.message}; task ${this.#partition} restores its state again`);
+    this.#isCorrupt = true;
+    this.stop();
+  }
+
+  /** Closes a task that has stopped, or starts one. Called only between two rounds. */
+  reconcile(): void {
+    if (this.#current?.lost.signal.aborted) this.#current.released.resolve();
+    if (this.#current === undefined && this.phase === 'restoring') {
+      this.#current = { lost: new AbortController(), released: Promise.withResolvers() };
+      this.closed = this.#live(this.#current)
+        .catch((error) => this.failed(error))
+        .finally(() => {
+          this.#current = undefined;
+        });
+    }
+    const [phase, at] = [this.phase, this.#host.environment.ports.clock.now()];
+    if (phase === this.#reported?.phase && (phase !== 'restoring' || at < this.#reported.at + PROGRESS_EVERY_MS))
+      return;
+    this.#reported = { phase, at };
+    this.#host.environment.reporter.task(this.status);
+  }
+
+  async #live(current: Incarnation): Promise<void> {
+    const { directory, share } = this.#host;
+    const { signal } = current.lost;
+    const file = await directory.open(String(this.#partition));
+    try {
+      if (this.#isCorrupt) await file.clear();
+      this.#isCorrupt = false;
+      const state = new LocalState(file);
+      current.state = state;
+      const onProgress = (progress: RestoreProgress) => (current.restore = progress);
+      try {
+        const task = await restoreTask(this.#host, { partition: this.#partition, state, signal, share, onProgress });
+        signal.throwIfAborted();
+        this.#resume(task);
+        current.task = task;
+        await current.released.promise;
+      } catch (error) {
+        const isEnding = signal.aborted || this.#host.environment.ending.aborted;
+        if (error instanceof CorruptStateError || !(isEnding || mayPass(error))) throw error;
+      }
+      await (this.#isCorrupt ? file.clear() : state.checkpoint());
+    } finally {
+      await file.close();
+    }
+  }
+
+  /** The offsets come from the task's own record, because those of a group expire. */
+  #resume({ inputs, state }: Task): void {
+    const { consumer } = this.#host;
+    for (const partition of this.#partitions)
+      consumer.seek(partition, { offset: inputs.get(partition.topic)?.offset ?? state.position(partition) });
+    consumer.resume(this.#partitions);
+  }
+}

@@ -1,0 +1,138 @@
+import { type Consumer, type ConsumerRecord, MoldauError, type TopicPartition } from '@moldau/client';
+import { getOrCreate, partitionName } from '@moldau/core';
+import { mayPass } from '../retry.ts';
+import type { TaskStatus } from '../run-contract.ts';
+import type { Input } from '../task/input.ts';
+import type { Task } from '../task/task.ts';
+import { AssignedTask, type TaskHost } from './assigned-task.ts';
+
+const POLL_RECORDS = 2000;
+/** A longer time between two polls does not count as idle, because the process may have been paused. */
+const OBSERVED_GAP_MAX_MS = 1000;
+
+/** The group member of a process. It turns assigned partitions into tasks, and feeds them. */
+export class Assignment {
+  readonly consumer: Consumer;
+  readonly #host: TaskHost;
+  readonly #tasks = new Map<number, AssignedTask>();
+  readonly #paused = new WeakSet<Input>();
+  /** Each gives up the partitions of a revocation that waits for a commit. */
+  readonly #revocations: (() => void)[] = [];
+  #polledAt: number;
+  #isClosed = false;
+
+  constructor(parts: Omit<TaskHost, 'consumer' | 'share'>, instanceId: string | undefined) {
+    const { layout, ports, reporter } = parts.environment;
+    this.consumer = parts.client.consumer({
+      group: layout.plan.name,
+      topics: [...layout.plan.sources.map(({ topic }) => topic.name), layout.plan.tasksTopic],
+      assignor: ports.isKafka ? 'range' : 'copartitioned',
+      groupInstanceId: instanceId,
+      from: 'end',
+      autoOffsetReset: 'none',
+      enableAutoCommit: false,
+      maxPollRecords: POLL_RECORDS,
+      // These run one at a time, so a restore in one would block all revocations.
+      onAssigned: (partitions) => this.#setOwned(partitions, true),
+      onLost: (partitions) => this.#setOwned(partitions, false),
+      onRevoked: (partitions) => this.#revoke(partitions),
+    });
+    this.consumer.on('stalled', (event) => reporter.forward('stalled', event));
+    this.consumer.on('recovered', (event) => reporter.forward('recovered', event));
+    const share = () => 1 / Math.max([...this.#tasks.values()].filter(({ phase }) => phase === 'restoring').length, 1);
+    this.#host = { ...parts, consumer: this.consumer, share };
+    this.#polledAt = ports.clock.now();
+  }
+
+  get running(): Task[] {
+    return [...this.#tasks.values()].flatMap(({ running }) => running ?? []);
+  }
+
+  get status(): TaskStatus[] {
+    const statuses = Array.from(this.#tasks.values(), ({ status }) => status);
+    return statuses.filter(({ phase }) => phase !== 'closed').sort((a, b) => a.task - b.task);
+  }
+
+  get isRevoking(): boolean {
+    return this.#revocations.length > 0;
+  }
+
+  of({ partition }: Task): AssignedTask {
+    return this.#tasks.get(partition)!;
+  }
+
+  /** Starts and closes tasks. Called only between two rounds. */
+  reconcile(): void {
+    for (const [partition, task] of this.#tasks) {
+      task.reconcile();
+      if (task.isGone) this.#tasks.delete(partition);
+    }
+  }
+
+  endRevocations(): void {
+    for (const end of this.#revocations.splice(0)) end();
+  }
+
+  /** Adds the next records to the inputs of the running tasks. */
+  async poll(timeoutMs: number): Promise<void> {
+    const { consumer } = this;
+    const { ports, ending } = this.#host.environment;
+    for (const task of this.running) for (const input of task.inputs.values()) this.#throttle(input);
+    const records = await consumer.poll({ timeoutMs, signal: ending }).catch((error) => this.#recover(error));
+    for (const record of records) this.#tasks.get(record.partition)?.running?.inputs.get(record.topic)?.add(record);
+    const elapsedMs = Math.min(ports.clock.now() - this.#polledAt, OBSERVED_GAP_MAX_MS);
+    this.#polledAt = ports.clock.now();
+    const unserved = new Set(consumer.unserved.map(partitionName));
+    for (const task of this.running)
+      for (const input of task.inputs.values()) {
+        const partition = { topic: input.topic, partition: input.partition };
+        const position = consumer.position(partition);
+        if (position === undefined) continue;
+        const end = unserved.has(partitionName(input)) ? undefined : consumer.highWatermark(partition);
+        input.observe({ position, lag: consumer.lag(partition), isAtEnd: position === end }, elapsedMs);
+      }
+  }
+
+  /** Stops all tasks, checkpoints their state, and leaves the group. */
+  async close(timeoutMs: number): Promise<void> {
+    this.#isClosed = true;
+    this.endRevocations();
+    const tasks = [...this.#tasks.values()];
+    for (const task of tasks) {
+      task.owned.clear();
+      task.stop();
+    }
+    this.reconcile();
+    await Promise.all([this.consumer.close({ timeoutMs }), ...tasks.map(({ closed }) => closed)]);
+  }
+
+  #throttle(input: Input): void {
+    const { topic, partition, isFull } = input;
+    if (isFull === this.#paused.has(input)) return;
+    this.#paused[isFull ? 'add' : 'delete'](input);
+    this.consumer[isFull ? 'pause' : 'resume']([{ topic, partition }]);
+  }
+
+  /** A partition that has failed needs a seek. The restore does that, and names an offset that is really lost. */
+  #recover(error: unknown): ConsumerRecord[] {
+    const name = error instanceof MoldauError && error.error;
+    if (name === 'CORRUPT_MESSAGE' || (name !== 'OFFSET_OUT_OF_RANGE' && !mayPass(error))) throw error;
+    for (const task of this.running) this.of(task).stop();
+    return [];
+  }
+
+  #setOwned(partitions: readonly TopicPartition[], isOwned: boolean): void {
+    if (this.#isClosed) return;
+    for (const { topic, partition } of partitions) {
+      const task = getOrCreate(this.#tasks, partition, () => new AssignedTask(this.#host, partition));
+      task.owned[isOwned ? 'add' : 'delete'](topic);
+      task.stop();
+    }
+    this.consumer.pause(partitions);
+  }
+
+  #revoke(partitions: readonly TopicPartition[]): Promise<void> | undefined {
+    if (this.#isClosed) return undefined;
+    return new Promise((resolve) => this.#revocations.push(() => resolve(this.#setOwned(partitions, false))));
+  }
+}

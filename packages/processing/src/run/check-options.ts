@@ -1,0 +1,63 @@
+import { checkSignal, isTopic } from '@moldau/client/internal';
+import { checkAreOptions, checkOptions, invalidConfig } from '@moldau/core';
+import type { ProcessingOptions, TopologyRunOptions } from '../run-contract.ts';
+import { checkIntegers } from '../topology/check-arguments.ts';
+import type { Plan } from '../topology/plan.ts';
+
+export const processingOptions = { deadLetterTopic: true, idleMs: 'number', dropSteps: true } as const;
+
+export interface CheckedOptions {
+  readonly deadLetterTopic: string | undefined;
+  readonly idleMs: number;
+  readonly dropSteps: readonly string[];
+}
+
+export type CheckedRunOptions = Omit<TopologyRunOptions, keyof CheckedOptions> &
+  CheckedOptions & { readonly commitIntervalMs: number };
+
+/** Applies the defaults. Throws INVALID_CONFIG for an invalid option. */
+export function checkProcessingOptions(plan: Plan, options: ProcessingOptions, call: string): CheckedOptions {
+  const { idleMs = 10_000, dropSteps = [] } = options;
+  const deadLetterTopic = isTopic(options.deadLetterTopic) ? options.deadLetterTopic.name : options.deadLetterTopic;
+  checkTexts({ deadLetterTopic }, call);
+  if (plan.sources.some(({ topic }) => topic.name === deadLetterTopic) || plan.isInternal(deadLetterTopic ?? ''))
+    throw invalidConfig(`deadLetterTopic '${deadLetterTopic}' is an input or an internal topic`, 'name another topic');
+  if (idleMs !== Number.POSITIVE_INFINITY) checkIntegers({ idleMs }, 1, call);
+  if (!Array.isArray(dropSteps) || dropSteps.some((name) => typeof name !== 'string'))
+    throw invalidConfig(`the \`dropSteps\` of ${call}`, "pass a list of names, such as ['per-minute']");
+  const kept = plan.stepsOf('stateful', 'receive').find(({ name }) => dropSteps.includes(name));
+  if (kept !== undefined)
+    throw invalidConfig(`dropSteps names ${kept.label}, which the topology still has`, 'remove or rename the step');
+  return { deadLetterTopic, idleMs, dropSteps };
+}
+
+export function checkRunOptions(plan: Plan, options: TopologyRunOptions): CheckedRunOptions {
+  checkOptions(options, {
+    ...processingOptions,
+    stateDir: true,
+    instanceId: true,
+    commitIntervalMs: 'number',
+    replicationFactor: 'number',
+    producer: true,
+    signal: true,
+  });
+  checkSignal(options, 'run()');
+  const { stateDir, instanceId, commitIntervalMs = 100, replicationFactor = 1, producer = {} } = options;
+  checkTexts({ stateDir, instanceId }, 'run()');
+  checkIntegers({ commitIntervalMs, replicationFactor }, 1, 'run()');
+  checkAreOptions(producer, "producer: { compressionType: 'lz4' }");
+  for (const option of ['transactionalId', 'partitioner'])
+    if (Object(producer)[option] !== undefined)
+      throw invalidConfig(`run() with producer.${option}`, 'remove it, because the run chooses it');
+  const [stateful] = plan.stepsOf('stateful');
+  if (stateful !== undefined && stateDir === undefined)
+    throw invalidConfig(`${stateful.label} needs a directory for its state`, "pass stateDir: 'state' to run()");
+  return { ...options, ...checkProcessingOptions(plan, options, 'run()'), commitIntervalMs };
+}
+
+/** Throws INVALID_CONFIG unless each option is undefined or a string that is not empty. */
+export function checkTexts(options: Readonly<Record<string, unknown>>, call: string): void {
+  for (const [name, value] of Object.entries(options))
+    if (value !== undefined && (typeof value !== 'string' || value === ''))
+      throw invalidConfig(`the \`${name}\` of ${call}`, 'pass a string that is not empty');
+}

@@ -1,0 +1,138 @@
+import {
+  type Consumer,
+  type GroupReader,
+  MoldauError,
+  type Producer,
+  type ProducerOptions,
+  type RecordMetadata,
+  type TopicPartition,
+  type Transaction,
+} from '@moldau/client';
+import { durable, type LibraryClient } from '@moldau/client/internal';
+import type { Task } from '../task/task.ts';
+import { RECORD_BYTES_MAX } from '../topic-descriptions.ts';
+
+/** No code of the application runs inside a transaction. The next owner of a task waits this long for one that hangs. */
+const TRANSACTION_TIMEOUT_MS = 10_000;
+/** A transaction's records are sent at once, so large batches add no delay. */
+const BATCH_BYTES = 256 * 1024;
+
+export interface CommitFailure {
+  readonly error: MoldauError;
+  /** Whether the transaction may be committed. */
+  readonly isUnknown: boolean;
+  /** The topic of the output that has caused the failure, if one has. */
+  readonly topic: string | undefined;
+}
+
+/** Runs the transactions of one process. */
+export class Committer {
+  readonly #client: LibraryClient;
+  readonly #options: ProducerOptions;
+  /** Whether another process may have the same transactional id. */
+  readonly #isStatic: boolean;
+  #producer: Producer;
+  #isClosed = false;
+
+  constructor(client: LibraryClient, application: string, instanceId: string | undefined, own: ProducerOptions) {
+    const transactionalId = `${application}.${instanceId ?? client.ports.random.uuid()}`;
+    const { transactionTimeoutMs = TRANSACTION_TIMEOUT_MS, batchSize = BATCH_BYTES } = own;
+    const { maxRequestSize = RECORD_BYTES_MAX } = own;
+    this.#client = client;
+    this.#isStatic = instanceId !== undefined;
+    this.#options = { ...durable, ...own, transactionTimeoutMs, batchSize, maxRequestSize, transactionalId };
+    this.#producer = client.producer(this.#options);
+  }
+
+  /** Ends a transaction that this process or its predecessor has left open. */
+  prepare(): Promise<void> {
+    return this.#transact(() => {});
+  }
+
+  /** Commits the output, the state and the offsets of these tasks together (SP1). Resolves to undefined on success. */
+  async commit(consumer: Consumer, tasks: readonly Task[]): Promise<CommitFailure | undefined> {
+    const beganAt = this.#client.ports.clock.wall();
+    const lastChanges: [Task, Promise<RecordMetadata>][] = [];
+    const outputs: Promise<RecordMetadata>[] = [];
+    let isUnknown = false;
+    try {
+      await this.#transact((tx) => {
+        tx.commit(offsetsOf(consumer, tasks, () => (isUnknown = true)));
+        for (const task of tasks) {
+          for (const record of task.output.records) outputs.push(tx.send(record));
+          for (const records of task.changelogRecords())
+            if (records.length > 0) lastChanges.push([task, records.map((record) => tx.send(record)).at(-1)!]);
+        }
+      });
+    } catch (error) {
+      if (!(error instanceof MoldauError)) throw error;
+      const index = (await Promise.allSettled(outputs)).findIndex((sent) => 'reason' in sent && sent.reason === error);
+      return { error, isUnknown, topic: tasks.flatMap(({ output }) => output.records)[index]?.topic };
+    }
+    const ends = await Promise.all(lastChanges.map(([, sent]) => sent));
+    if (this.#isClosed) return undefined; // The tasks are writing their last checkpoints.
+    for (const [index, [{ state }]] of lastChanges.entries()) state.advance(ends[index]!, ends[index]!.offset + 1);
+    for (const task of tasks) {
+      task.state.completeAt(beganAt);
+      task.committed();
+    }
+    return undefined;
+  }
+
+  /**
+   * Returns an offset for each partition that no committed record has reached. On Apache Kafka a deposed leader can report
+   * an old end, but it cannot acknowledge a record. The records are aborted.
+   */
+  async probeEnds(partitions: readonly TopicPartition[]): Promise<number[]> {
+    const abort = new MoldauError('TRANSACTION_ABORTABLE', 'a broker did not report the offset of a record');
+    let ends: number[] = [];
+    await this.#transact(async (tx) => {
+      const sent = partitions.map(({ topic, partition }) => tx.send({ topic, partition, key: '', value: null }));
+      ends = (await Promise.all(sent)).map(({ offset }) => offset);
+      throw abort;
+    }).catch((error) => {
+      if (error !== abort || ends.includes(-1)) throw error;
+    });
+    return ends;
+  }
+
+  /** Aborts a transaction that is still open, without waiting for the brokers. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.#producer.close({ timeoutMs: 0 });
+  }
+
+  /** A random transactional id is fenced only by an operator's abort or by its expiry, so a new producer can continue. */
+  async #transact(work: (tx: Transaction) => unknown): Promise<void> {
+    const producer = this.#producer;
+    try {
+      await producer.transaction(work, { consumer: [] });
+    } catch (cause) {
+      if (!(cause instanceof MoldauError) || cause.error !== 'PRODUCER_FENCED') throw cause;
+      const { what } = cause.parts();
+      if (this.#isStatic) throw new MoldauError(cause.error, what, { hint: 'give each process its own instanceId' });
+      if (producer === this.#producer && !this.#isClosed) this.#producer = this.#client.producer(this.#options);
+      void producer.close({ timeoutMs: 0 });
+      throw new MoldauError('TRANSACTION_ABORTABLE', what, { cause });
+    }
+  }
+}
+
+/**
+ * Each task has an offset in the tasks topic, even if it has read nothing. So the group coordinator rejects the output
+ * of a timer in a task that has moved (SP4).
+ */
+function offsetsOf(consumer: Consumer, tasks: readonly Task[], onUnknown: () => unknown): GroupReader {
+  const offsets = tasks.flatMap(({ inputs, partition, state, environment, lost }) => {
+    lost.throwIfAborted();
+    const own = { topic: environment.layout.plan.tasksTopic, partition };
+    const read = Array.from(inputs.values(), ({ topic, offset }) => ({ topic, partition, offset }));
+    return [...read, { ...own, offset: state.position(own) }];
+  });
+  const handedOver = consumer.atOffsets(offsets).handOver();
+  const ended: typeof handedOver.ended = (how) => {
+    if (how === 'unknown') onUnknown();
+    handedOver.ended(how);
+  };
+  return { handOver: () => ({ ...handedOver, ended }) };
+}

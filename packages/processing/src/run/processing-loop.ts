@@ -1,0 +1,147 @@
+import { isOversizedBatch } from '@moldau/client/internal';
+import { isRecordError, maxOf, retryDelayMs, sleep } from '@moldau/core';
+import { mayPass, pause, retry } from '../retry.ts';
+import { CHECKPOINT_AT } from '../state/local-state.ts';
+import type { Environment } from '../task/environment.ts';
+import type { Task } from '../task/task.ts';
+import type { Assignment } from './assignment.ts';
+import type { CommitFailure, Committer } from './committer.ts';
+import type { Topics } from './topics.ts';
+
+const COMMIT_BYTES = { min: 16 * 1024, max: 8 * 1024 * 1024 } as const;
+/** Tasks without input run this often, for their timers and their idleness. */
+const TICK_MS = 100;
+const YIELD_EVERY_MS = 10;
+const ROUND_SIZE_MAX = 500;
+/** A round waits for its slowest async call, so it should have many more calls than run at once. */
+const ROUND_MS = { synchronous: 20, async: 500 } as const;
+/** Wall-clock timers wait during a checkpoint, so a topology that has them writes smaller ones. */
+const WALL_CLOCK_CHECKPOINT_ENTRIES = 10_000;
+/** Every task reports its progress to every other, so with more tasks than this it does so half as often. */
+const PROGRESS = { everyMs: 500, tasksMax: 16 } as const;
+
+export interface LoopParts {
+  readonly environment: Environment;
+  readonly assignment: Assignment;
+  readonly committer: Committer;
+  readonly topics: Topics;
+  readonly commitIntervalMs: number;
+}
+
+/** Polls, processes, commits and checkpoints in turn, so that none of these overlaps another. */
+export class ProcessingLoop {
+  readonly #parts: LoopParts;
+  /** The highest concurrency of an async step, or 0. */
+  readonly #concurrency: number;
+  readonly #checkpointEntries: number;
+  /** When each periodic action is next due. */
+  readonly #due = { tick: 0, progress: 0, commit: 0, checkpoint: 0, yield: 0 };
+  #roundSize = 1;
+  #commitBytes: number = COMMIT_BYTES.max;
+  #failures = 0;
+  #wasRejected = false;
+
+  constructor(parts: LoopParts) {
+    const { plan } = parts.environment.layout;
+    this.#parts = parts;
+    this.#concurrency = maxOf([0, ...plan.stepsOf('async').map(({ options }) => options.concurrency)]);
+    const hasWallClock = plan.stepsOf('stateful').some(({ operator }) => operator.clock === 'wall');
+    this.#checkpointEntries = hasWallClock ? WALL_CLOCK_CHECKPOINT_ENTRIES : CHECKPOINT_AT.entries;
+  }
+
+  /** Resolves when the run is ending, after a last commit. */
+  async run(): Promise<void> {
+    const { assignment, environment } = this.#parts;
+    for (let isBusy = false; !environment.ending.aborted; ) {
+      assignment.reconcile();
+      const commitAt = assignment.running.some((task) => task.needsCommit) ? this.#due.commit : this.#due.tick;
+      await assignment.poll(isBusy ? 0 : Math.max(Math.min(this.#due.tick, commitAt) - this.#now, 0));
+      if (environment.ending.aborted) break;
+      isBusy = await this.#process();
+      const { isRevoking } = assignment;
+      if (isRevoking || this.#now >= this.#due.commit || this.#uncommittedBytes >= this.#commitBytes)
+        await this.#commit();
+      if (isRevoking) assignment.endRevocations();
+      await this.#checkpoint();
+      if (this.#isDue('yield', YIELD_EVERY_MS)) await sleep(environment.ports, 0);
+    }
+    await this.#commit();
+  }
+
+  get #now(): number {
+    return this.#parts.environment.ports.clock.now();
+  }
+
+  get #uncommittedBytes(): number {
+    return this.#parts.assignment.running.reduce((sum, task) => sum + task.uncommittedBytes, 0);
+  }
+
+  #isDue(action: 'tick' | 'progress' | 'checkpoint' | 'yield', everyMs: number): boolean {
+    if (this.#now < this.#due[action]) return false;
+    this.#due[action] = Math.ceil(this.#now) + everyMs;
+    return true;
+  }
+
+  /** Runs a round of each task that has work. Resolves to whether any did something. */
+  async #process(): Promise<boolean> {
+    const { assignment, environment } = this.#parts;
+    const progressMs = PROGRESS.everyMs * (environment.layout.tasks > PROGRESS.tasksMax ? 2 : 1);
+    const sendsProgress = this.#isDue('progress', progressMs);
+    const isTick = this.#isDue('tick', TICK_MS) || sendsProgress;
+    const tasks = assignment.running.filter((task) => isTick || task.hasWork);
+    const sizeMin = Math.ceil(this.#concurrency / Math.max(tasks.filter((task) => task.hasWork).length, 1));
+    const size = Math.max(this.#roundSize, sizeMin);
+    const [beganAt, bytesBefore] = [this.#now, this.#uncommittedBytes];
+    const results = await this.#each(tasks, (task) => task.process({ size, sendsProgress }));
+    const targetMs = this.#concurrency > 0 ? ROUND_MS.async : ROUND_MS.synchronous;
+    const load = Math.max((this.#now - beganAt) / targetMs, (this.#uncommittedBytes - bytesBefore) / this.#commitBytes);
+    if (load > 1) this.#roundSize = Math.ceil(size / 2);
+    else if (load < 0.5 && results.includes('full'))
+      this.#roundSize = Math.min(2 * size, Math.max(ROUND_SIZE_MAX, 8 * this.#concurrency));
+    return results.some((result) => result !== 'empty');
+  }
+
+  async #commit(): Promise<void> {
+    const { assignment, committer, commitIntervalMs } = this.#parts;
+    const tasks = assignment.running.filter((task) => task.needsCommit);
+    if (tasks.length === 0) return;
+    const failure = await committer.commit(assignment.consumer, tasks);
+    if (failure === undefined) {
+      [this.#failures, this.#wasRejected] = [0, false];
+      this.#commitBytes = Math.min(2 * this.#commitBytes, COMMIT_BYTES.max);
+    } else await this.#recover(tasks, failure);
+    this.#due.commit = Math.ceil(this.#now) + commitIntervalMs;
+  }
+
+  /** Rejects if no later transaction can avoid the error. */
+  async #recover(tasks: readonly Task[], { error, isUnknown, topic }: CommitFailure): Promise<void> {
+    const { assignment, committer, environment, topics } = this.#parts;
+    const { ports, configuration, ending, reporter } = environment;
+    // The transaction may have timed out because of its size.
+    this.#commitBytes = Math.max(Math.min(this.#commitBytes, this.#uncommittedBytes) / 2, COMMIT_BYTES.min);
+    await this.#each(tasks, async (task) => (isUnknown ? assignment.of(task).stop() : task.rewind()));
+    const isHandled = isOversizedBatch(error) || (topic !== undefined && topics.rejected(topic, error));
+    const isRejection = !isHandled && !mayPass(error);
+    // With the topic's current limits, the next attempt finds the record that it rejects.
+    if (isRejection && (this.#wasRejected || !isRecordError(error))) throw error;
+    this.#wasRejected ||= isRejection;
+    reporter.commitFailed(error);
+    await pause(ports, this.#failures++ === 0 ? 0 : retryDelayMs(configuration, this.#failures), ending);
+    if (isRejection) await retry(environment, ending, () => topics.refresh());
+    await retry(environment, ending, () => committer.prepare());
+  }
+
+  async #checkpoint(): Promise<void> {
+    const tasks = this.#parts.assignment.running;
+    if (tasks.reduce((sum, { state }) => sum + state.load(this.#checkpointEntries), 0) >= 1) this.#due.checkpoint = 0;
+    if (!this.#isDue('checkpoint', CHECKPOINT_AT.ms)) return;
+    await this.#commit(); // Uncommitted timers would stay in memory.
+    await this.#each(this.#parts.assignment.running, ({ state }) => state.checkpoint());
+  }
+
+  /** Waits for all tasks, even if one fails. */
+  #each<Result>(tasks: readonly Task[], work: (task: Task) => Promise<Result>): Promise<(Result | undefined)[]> {
+    const { assignment } = this.#parts;
+    return Promise.all(tasks.map((task) => work(task).catch((error) => void assignment.of(task).failed(error))));
+  }
+}

@@ -1,0 +1,29 @@
+import { type Admin, MoldauError } from '@moldau/client';
+import type { Plan } from '../topology/plan.ts';
+
+/** Deletes the group and the internal topics, and returns the names of those. */
+export async function resetTopology(admin: Admin, plan: Plan): Promise<string[]> {
+  const { error } = (await admin.deleteGroups([plan.name]))[0]!;
+  if (error?.error === 'NON_EMPTY_GROUP') {
+    const hint = 'stop all its processes; one with an instanceId stays a member until its session times out';
+    throw new MoldauError(error.error, `cannot reset '${plan.name}'`, { hint });
+  }
+  if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
+  // A list omits the topics that the client may not describe, and those that its broker does not know yet.
+  const listed = (await admin.metadata()).topics.map(({ name }) => name);
+  const own = [...plan.changelogs, ...plan.sources.map(({ topic }) => topic.name), plan.lateTopic];
+  const others = [...new Set([...own, ...listed])].filter((name) => plan.isInternal(name) && name !== plan.tasksTopic);
+  const deleted: string[] = [];
+  // The tasks topic goes last, so that a run detects a reset that was interrupted.
+  for (const names of [others, [plan.tasksTopic]]) {
+    const results = (await admin.deleteTopics(names)).filter(
+      (one) => one.error?.error !== 'UNKNOWN_TOPIC_OR_PARTITION',
+    );
+    const failed = results.filter((one) => one.error !== undefined);
+    const cause = failed[0]?.error;
+    const what = `the reset of '${plan.name}' has not deleted ${failed.map(({ name }) => name).join(', ')}`;
+    if (cause !== undefined) throw new MoldauError(cause.error, what, { cause, hint: 'call reset() again' });
+    for (const { name } of results) deleted.push(name);
+  }
+  return deleted.sort();
+}

@@ -1,0 +1,67 @@
+import { MoldauError } from '@moldau/client';
+import { isUsageError, type LibraryClient } from '@moldau/client/internal';
+import { retry, unlessAborted } from '../retry.ts';
+import type { RestoreProgress } from '../run-contract.ts';
+import { ChangelogReader, offsetsAt } from '../state/changelog-reader.ts';
+import { entryOf } from '../state/changelog-record.ts';
+import type { LocalState } from '../state/local-state.ts';
+import type { Environment } from '../task/environment.ts';
+import { Task } from '../task/task.ts';
+import type { Committer } from './committer.ts';
+import type { Topics } from './topics.ts';
+
+/** A lagging broker, or a task that has already moved on, can show a mismatch that the next attempt does not. */
+const MISMATCHES_MAX = 3;
+
+export interface RestoreParts {
+  readonly client: LibraryClient;
+  readonly environment: Environment;
+  readonly topics: Topics;
+  readonly committer: Committer;
+  readonly dropSteps: readonly string[];
+}
+
+export interface Restore {
+  readonly partition: number;
+  readonly state: LocalState;
+  readonly signal: AbortSignal;
+  readonly share: () => number;
+  readonly onProgress: (progress: RestoreProgress) => void;
+}
+
+/** Restores a task whose partitions are all assigned to this process (SP3). It keeps trying during an outage. */
+export function restoreTask(parts: RestoreParts, restore: Restore): Promise<Task> {
+  let mismatches = 0;
+  return retry(parts.environment, restore.signal, () =>
+    attempt(parts, restore).catch((cause) => {
+      if (!isUsageError(cause) || ++mismatches === MISMATCHES_MAX) throw cause;
+      throw new MoldauError('OFFSET_NOT_AVAILABLE', cause.parts().what, { isLocal: true });
+    }),
+  );
+}
+
+async function attempt(parts: RestoreParts, { partition, state, signal, share, onProgress }: Restore): Promise<Task> {
+  const { client, environment, topics, committer, dropSteps } = parts;
+  const { layout, ports } = environment;
+  const logs = layout.plan.changelogs.map((topic) => ({ topic, partition }));
+  const sources = layout.sourcesOf(partition).map(({ topic }) => ({ topic: topic.name, partition }));
+  const beganAt = ports.clock.wall();
+  await unlessAborted(topics.refresh(), signal);
+  // The last stable offset can be behind a transaction that is already committed.
+  const query = ports.isKafka ? committer.probeEnds(logs) : offsetsAt(client, logs, 'end', signal);
+  const ends = await unlessAborted(query, signal);
+  const changelogs = logs.map((log, index) => {
+    const { id: topicId, deleteRetentionMs } = topics.get(log.topic);
+    return { ...log, topicId, deleteRetentionMs, end: ends[index]! };
+  });
+  await state.follow(changelogs, beganAt);
+  const reader = new ChangelogReader(client, { state, changelogs, entryOf, share, signal });
+  await reader.catchUp(onProgress).finally(() => reader.consumer.close());
+  state.completeAt(beganAt);
+  const [starts, highWatermarks] = await Promise.all([
+    offsetsAt(client, sources, 'beginning', signal),
+    offsetsAt(client, sources, 'end', signal),
+  ]);
+  const bounds = new Map(sources.map(({ topic }, at) => [topic, { start: starts[at]!, end: highWatermarks[at]! }]));
+  return new Task(environment, { partition, state, ids: topics.ids, dropSteps, bounds, lost: signal });
+}

@@ -1,0 +1,149 @@
+import { MoldauError, type NewTopic } from '@moldau/client';
+import { type LibraryClient, usageError } from '@moldau/client/internal';
+import { maxOf } from '@moldau/core';
+import { mayPass } from '../retry.ts';
+import type { TopicLimits } from '../task/environment.ts';
+import { Layout } from '../task/layout.ts';
+import { needsReset, type TopicIds } from '../task/task-records.ts';
+import { checkIsCompacted, describeTopics, missingTopics, type TopicFacts } from '../topic-descriptions.ts';
+import type { Plan } from '../topology/plan.ts';
+
+/** Only closed segments are compacted or purged, and by default a segment closes at 1 GiB or after a week. */
+const SMALL_SEGMENTS = { 'segment.bytes': String(64 * 1024 * 1024), 'segment.ms': '3600000' } as const;
+const CHANGELOG = { ...SMALL_SEGMENTS, 'cleanup.policy': 'compact' } as const;
+/** The settings of a topic whose records are deleted only after they are processed. */
+export const PURGED: Readonly<Record<string, string>> = {
+  ...SMALL_SEGMENTS,
+  'cleanup.policy': 'delete',
+  'retention.ms': '-1',
+  'retention.bytes': '-1',
+};
+/** For a topic that a record names. The whole process waits meanwhile. */
+const LOOKUP = { graceMs: 200, failureKeptMs: 3000, keptMax: 1000 } as const;
+
+export interface TopicsOptions {
+  readonly plan: Plan;
+  readonly deadLetterTopic: string | undefined;
+  readonly replicationFactor: number | undefined;
+  readonly signal: AbortSignal;
+}
+
+/** The topics of a run, as they were when it began. */
+export class Topics {
+  readonly layout: Layout;
+  readonly ids: TopicIds;
+  readonly #client: LibraryClient;
+  readonly #signal: AbortSignal;
+  readonly #facts: Map<string, TopicFacts>;
+  readonly #lookups = new Map<string, { readonly result: TopicLimits | MoldauError; readonly until: number }>();
+
+  private constructor(client: LibraryClient, layout: Layout, facts: Map<string, TopicFacts>, signal: AbortSignal) {
+    const { sources, changelogs, tasksTopic } = layout.plan;
+    this.layout = layout;
+    this.#client = client;
+    this.#facts = facts;
+    this.#signal = signal;
+    const topics = [...sources.map(({ topic }) => topic.name), ...changelogs];
+    this.ids = { cluster: this.get(tasksTopic).clusterId, topics: topics.map((name) => [name, this.get(name).id]) };
+  }
+
+  /** Checks the application's topics, and creates the internal ones. */
+  static async prepare(client: LibraryClient, options: TopicsOptions): Promise<Topics> {
+    const { plan, deadLetterTopic, signal } = options;
+    const inputs = plan.stepsOf('stream', 'table');
+    const outputs = [...plan.stepsOf('sink').map(({ topic }) => topic), deadLetterTopic];
+    const named = [...new Set([...inputs.map(({ topic }) => topic.name), ...outputs.flatMap((name) => name ?? [])])];
+    if (plan.created.length > 0) await ensureTopics(client, plan.created, signal);
+    const facts = await describeTopics(client, named, signal);
+    const missing = named.filter((name) => !facts.has(name));
+    if (missing.length > 0) throw missingTopics(missing, `'${plan.name}'`);
+    const layout = new Layout(plan, (name) => facts.get(name)!.partitions);
+    if (client.ports.isKafka && inputs.some((input) => layout.partitionsOf(input) !== layout.tasks)) {
+      const what = `over Kafka's protocol all inputs need the same partition count, but ${layout.describe(inputs)}`;
+      throw usageError('INVALID_CONFIG', what, 'use a topology for each count, or openTable() for a table');
+    }
+    const { replicationFactor = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.replicas)) } = options;
+    const internal = internalTopics(plan).map((topic) => ({ ...topic, partitions: layout.tasks, replicationFactor }));
+    for (const [name, found] of await ensureTopics(client, internal, signal)) {
+      facts.set(name, found);
+      if (name !== plan.lateTopic && found.partitions !== layout.tasks)
+        throw needsReset(`${name} has ${found.partitions} partitions, but ${layout.describe(inputs)}`);
+      if (plan.changelogs.includes(name)) checkIsCompacted(name, found);
+    }
+    return new Topics(client, layout, facts, signal);
+  }
+
+  get(name: string): TopicFacts {
+    return this.#facts.get(name)!;
+  }
+
+  /** Reads the settings again. Throws if a topic is missing, or if one that the tasks read has been replaced or has grown. */
+  async refresh(): Promise<void> {
+    const { name: application } = this.layout.plan;
+    const current = await describeTopics(this.#client, [...this.#facts.keys()], this.#signal);
+    for (const [name, id] of this.ids.topics) {
+      const [before, now] = [this.get(name).partitions, current.get(name)];
+      if (now?.id !== id) throw needsReset(`${name} was deleted after '${application}' had used it`);
+      if (now.partitions > before)
+        throw needsReset(`${name} has grown from ${before} to ${now.partitions} partitions, which moves its keys`);
+    }
+    const missing = [...this.#facts.keys()].filter((name) => !current.has(name));
+    if (missing.length > 0) throw missingTopics(missing, `'${application}'`);
+    for (const [name, facts] of current) this.#facts.set(name, facts);
+    for (const name of this.layout.plan.changelogs) checkIsCompacted(name, this.get(name));
+  }
+
+  /** Returns the limits of a topic that a record names, or why it cannot be written. Rejects during an outage. */
+  async lookUp(name: string): Promise<TopicLimits | MoldauError> {
+    const known = this.#lookups.get(name);
+    if (known !== undefined && this.#client.ports.clock.now() < known.until) return known.result;
+    try {
+      const found = (await describeTopics(this.#client, [name], this.#signal, LOOKUP.graceMs)).get(name);
+      const missing = () => new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `${name} does not exist`, { isLocal: true });
+      return this.#remember(name, found ?? missing());
+    } catch (error) {
+      if (!(error instanceof MoldauError) || mayPass(error)) throw error;
+      return this.#remember(name, error);
+    }
+  }
+
+  /** Called when a broker has rejected a record. Returns whether the next attempt makes a dead letter of it. */
+  rejected(name: string, error: MoldauError): boolean {
+    if (!this.#lookups.delete(name) || this.#facts.has(name)) return false;
+    if (error.error === 'MESSAGE_TOO_LARGE' || mayPass(error)) return false;
+    this.#remember(name, error);
+    return true;
+  }
+
+  #remember(name: string, result: TopicLimits | MoldauError): TopicLimits | MoldauError {
+    const keptMs = result instanceof MoldauError ? LOOKUP.failureKeptMs : Number.POSITIVE_INFINITY;
+    if (this.#lookups.size >= LOOKUP.keptMax) this.#lookups.delete(this.#lookups.keys().next().value!);
+    this.#lookups.set(name, { result, until: this.#client.ports.clock.now() + keptMs });
+    return result;
+  }
+}
+
+function internalTopics(plan: Plan): NewTopic[] {
+  const hasLateRecords = plan.stepsOf('stateful').some(({ operator }) => operator.rejectsLateRecords);
+  return [
+    ...plan.changelogs.map((name) => ({ name, configs: CHANGELOG })),
+    ...plan.stepsOf('receive').map(({ topic }) => ({ name: topic.name, configs: PURGED })),
+    ...(hasLateRecords ? [{ name: plan.lateTopic, configs: { 'cleanup.policy': 'delete' } }] : []),
+  ];
+}
+
+/** Creates only the topics that are missing, so a client needs no permission to create those that exist. */
+export async function ensureTopics(
+  client: LibraryClient,
+  topics: readonly NewTopic[],
+  signal: AbortSignal,
+): Promise<Map<string, TopicFacts>> {
+  const names = topics.map(({ name }) => name);
+  for (let graceMs: number | undefined = 0; ; graceMs = undefined) {
+    const found = await describeTopics(client, names, signal, graceMs);
+    const missing = topics.filter(({ name }) => !found.has(name));
+    if (missing.length === 0) return found;
+    for (const { error } of await client.admin.createTopics(missing, { signal }))
+      if (error !== undefined && error.error !== 'TOPIC_ALREADY_EXISTS') throw error;
+  }
+}

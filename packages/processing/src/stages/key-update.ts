@@ -1,0 +1,102 @@
+import { type Codec, CodecError, type ConsumerRecord, type EncodeContext } from '@moldau/client';
+import { andThen, decodePart, encodePart, usageError } from '@moldau/client/internal';
+import type { KeyState } from '../operators/operator.ts';
+import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
+import { ENTRY_OVERHEAD_BYTES } from '../state/changelog-record.ts';
+import type { Entry } from '../state/state-file.ts';
+import type { Store } from '../state/store.ts';
+import { loadValue, storedRecord } from '../state/stored-value.ts';
+import { shownKey } from '../step-error.ts';
+import { tooLarge } from '../task/task-output.ts';
+import type { StatefulStep } from '../topology/step.ts';
+import type { StageHost } from './stage.ts';
+
+/** Separates a key from its slot, which never contains it. */
+export const SLOT_SEPARATOR = '@';
+
+/** Collects what an operator does for one record or timer. */
+export class KeyUpdate implements KeyState {
+  readonly closedTo: number;
+  readonly changes: (readonly [Binary, Entry | null])[] = [];
+  readonly outputs: (readonly [value: unknown, time: number | undefined])[] = [];
+  isLate = false;
+  readonly #host: StageHost;
+  readonly #step: StatefulStep;
+  readonly #store: Store;
+  readonly #key: Binary;
+
+  constructor(host: StageHost, step: StatefulStep, store: Store, key: Binary, closedTo: number) {
+    this.#host = host;
+    this.#step = step;
+    this.#store = store;
+    this.#key = key;
+    this.closedTo = closedTo;
+  }
+
+  get(slot: string): Entry | undefined {
+    return this.#store.get(this.#keyOf(slot));
+  }
+
+  set(slot: string, value: Binary, timerAt: number | undefined): void {
+    this.#change(this.#keyOf(slot), { value, timerAt });
+  }
+
+  delete(slot: string): void {
+    this.#change(this.#keyOf(slot), null);
+  }
+
+  emit(value: unknown, time?: number): void {
+    this.outputs.push([value, time]);
+  }
+
+  late(): void {
+    this.isLate = true;
+  }
+
+  encode(codec: Codec, value: unknown): Promise<Binary> {
+    const { changelog: topic, label } = this.#step;
+    const context: EncodeContext = { topic, part: 'value', headers: [], warn: this.#host.environment.ports.warn };
+    const binaryOf = (encoded: string | Uint8Array | null) => {
+      if (context.headers.length > 0)
+        throw usageError('INVALID_CONFIG', `a codec of ${label} writes headers`, 'state needs a codec that does not');
+      if (encoded === null) throw new TypeError('the state is null, which a nullable() codec cannot store');
+      return toBinary(encoded);
+    };
+    return this.#host.convert(() => andThen(encodePart(codec, value, context), binaryOf));
+  }
+
+  decode(codec: Codec, stored: Binary): Promise<unknown> {
+    return this.#decode(codec, storedRecord(this.#step.changelog, null, toBuffer(stored)), 'value');
+  }
+
+  decodeStored(codec: Codec, stored: Binary, topic: string = this.#step.changelog): Promise<unknown> {
+    return this.#decode(codec, loadValue(topic, stored), 'value');
+  }
+
+  decodeKey(): Promise<unknown> {
+    const { codec, topic } = this.#step.key;
+    return this.#decode(codec, storedRecord(topic, toBuffer(this.#key), null), 'key');
+  }
+
+  #keyOf(slot: string): Binary {
+    return slot === '' ? this.#key : (`${this.#key}${SLOT_SEPARATOR}${slot}` as Binary);
+  }
+
+  #change(key: Binary, entry: Entry | null): void {
+    const { changelog } = this.#step;
+    const bytes = key.length + (entry?.value.length ?? 0) + ENTRY_OVERHEAD_BYTES;
+    if (bytes > this.#host.environment.limitsOf(changelog).recordBytes) throw tooLarge(changelog, bytes);
+    this.changes.push([key, entry]);
+  }
+
+  async #decode(codec: Codec, record: ConsumerRecord, part: 'key' | 'value'): Promise<unknown> {
+    try {
+      return await this.#host.convert(() => decodePart(codec, record, part, this.#host.environment.ports.warn));
+    } catch (error) {
+      if (!(error instanceof CodecError)) throw error;
+      const what = `${this.#step.label} cannot read its state for the key ${shownKey(toBuffer(this.#key))}`;
+      const hint = 'let the codec accept what earlier versions have stored, or rename the step to start it empty';
+      throw usageError('INVALID_RECORD', `${what}: ${error.parts().what}`, hint);
+    }
+  }
+}

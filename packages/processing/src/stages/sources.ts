@@ -1,0 +1,165 @@
+import { type ConsumerRecord, nullable, type Topic } from '@moldau/client';
+import { decodeRecord } from '@moldau/client/internal';
+import { isInFuture, mistakenTime, partitionName } from '@moldau/core';
+import { toBinary } from '../state/binary.ts';
+import type { Input } from '../task/input.ts';
+import { synchronous, timeOf } from '../topology/check-arguments.ts';
+import { type Batch, END_OF_TIME, type Item, NO_TIME, type Progress } from '../topology/item.ts';
+import type { InputStep, ReceiveStep, SourceStep } from '../topology/step.ts';
+import { carriedBy } from './repartition-record.ts';
+import type { StageHost } from './stage.ts';
+import { Watermarks } from './watermarks.ts';
+
+/** The next record of an input, decoded as far as is needed to order it. */
+interface Head {
+  readonly time: number;
+  take(order: number): void;
+}
+
+/** Turns the records of one partition into items. */
+export abstract class Source<Of extends SourceStep = SourceStep> {
+  protected readonly host: StageHost;
+  protected readonly step: Of;
+  protected readonly input: Input;
+  #head: Head | undefined;
+  #items: Item[] = [];
+
+  constructor(host: StageHost, step: Of, input: Input) {
+    this.host = host;
+    this.step = step;
+    this.input = input;
+  }
+
+  /**
+   * Takes up to `limit` records from these sources in the order of event time, and on a tie from the first. It stops when
+   * one has records that are not fetched yet, because those may be earlier. Resolves to the number of records.
+   */
+  static async takeInOrder(sources: readonly Source[], limit: number): Promise<number> {
+    for (let order = 0; order < limit; order++) {
+      let first: Source | undefined;
+      for (const source of sources) {
+        const record = source.input.next;
+        if (record === undefined && source.input.lag !== 0) return order;
+        if (record === undefined) continue;
+        try {
+          source.#head ??= await source.read(record);
+        } catch (error) {
+          source.#head = { time: NO_TIME, take: () => source.host.output.fail(source.step.label, record, error) };
+        }
+        if (first === undefined || source.#head.time < first.#head!.time) first = source;
+      }
+      if (first === undefined) return order;
+      first.#head!.take(order);
+      first.#head = undefined;
+      first.input.take();
+    }
+    return limit;
+  }
+
+  /** What the task commits with the offset, and passes to the constructor after a restore. */
+  abstract get times(): readonly number[];
+
+  takeBatch(): Batch {
+    const items = this.#items;
+    this.#items = [];
+    return { ...this.progress(), items };
+  }
+
+  protected abstract read(record: ConsumerRecord): Promise<Head>;
+  protected abstract progress(): Progress;
+
+  protected decode(topic: Topic, record: ConsumerRecord): Promise<Pick<Item, 'key' | 'value'>> {
+    return this.host.convert(() => decodeRecord(topic, record, this.host.environment.ports.warn));
+  }
+
+  protected add({ key, value, time, streamTime, watermark, order, origin }: Omit<Item, 'keyBytes'>): void {
+    const keyBytes = origin.key && toBinary(origin.key);
+    this.#items.push({ key, keyBytes, value, time, streamTime, watermark, order, origin });
+  }
+}
+
+export class InputSource extends Source<InputStep> {
+  readonly #topic: Topic;
+  #streamTime: number;
+  /** For how long the partition has been idle since its stream time last advanced. */
+  #idleMs: number;
+
+  constructor(host: StageHost, step: InputStep, input: Input, [streamTime = NO_TIME, idleMs = 0]: readonly number[]) {
+    super(host, step, input);
+    this.#topic = step.kind === 'table' ? { ...step.topic, value: nullable(step.topic.value) } : step.topic;
+    this.#streamTime = streamTime;
+    this.#idleMs = idleMs;
+  }
+
+  get times(): readonly number[] {
+    return [this.#streamTime, this.#idleMs];
+  }
+
+  protected async read(origin: ConsumerRecord): Promise<Head> {
+    const { key, value } = await this.decode(this.#topic, origin);
+    const time = this.#eventTime(value, origin);
+    const take = (order: number) => {
+      if (time > this.#streamTime) [this.#streamTime, this.#idleMs] = [time, 0];
+      this.add({ key, value, time, streamTime: this.#streamTime, watermark: this.#watermark, order, origin });
+    };
+    return { time, take };
+  }
+
+  protected progress(): Progress {
+    const heldBy = partitionName(this.input);
+    if (!this.input.isIdle || this.step.kind === 'table')
+      return { watermark: this.#watermark, heldBy, idleUpTo: undefined };
+    if (this.#streamTime !== NO_TIME) this.#idleMs += this.input.takeIdleMs();
+    return { watermark: this.#streamTime + this.#idleMs, heldBy, idleUpTo: END_OF_TIME };
+  }
+
+  get #watermark(): number {
+    return this.step.kind === 'table' ? END_OF_TIME : this.#streamTime;
+  }
+
+  /** One time in the future would make all following records late, so it is rejected. */
+  #eventTime(value: unknown, record: ConsumerRecord): number {
+    const { time: extract, label } = this.step;
+    const given = extract === undefined ? record.timestamp : synchronous(extract(value as never, record), label);
+    const time = Math.floor(timeOf(given, 'the event time'));
+    const now = this.host.environment.ports.clock.wall();
+    const mistake = mistakenTime(time, now);
+    if (mistake !== undefined) throw new RangeError(`the event time is not in milliseconds: ${mistake}`);
+    if (isInFuture(time, now))
+      throw new RangeError(`the event time ${new Date(time).toISOString()} is more than a minute ahead of the clock`);
+    return time;
+  }
+}
+
+export class RepartitionSource extends Source<ReceiveStep> {
+  readonly #watermarks: Watermarks;
+
+  constructor(host: StageHost, step: ReceiveStep, input: Input, times: readonly number[]) {
+    super(host, step, input);
+    const senders = Array.from({ length: host.environment.layout.tasks }, (_, partition) => {
+      return { watermark: times[partition] ?? NO_TIME, heldBy: partitionName({ topic: step.upstream, partition }) };
+    });
+    this.#watermarks = new Watermarks(senders);
+  }
+
+  get times(): readonly number[] {
+    return this.#watermarks.own;
+  }
+
+  protected async read(origin: ConsumerRecord): Promise<Head> {
+    const carried = carriedBy(origin, this.host.environment.layout.tasks);
+    if ('heldBy' in carried) return { time: NO_TIME, take: () => this.#watermarks.report(carried.sender, carried) };
+    const { key, value } = await this.decode(this.step.topic, origin);
+    const { sender, watermark, time, streamTime } = carried;
+    const take = (order: number) => {
+      this.#watermarks.record(sender, watermark);
+      this.add({ key, value, time, streamTime, watermark: this.#watermarks.watermark, order, origin });
+    };
+    return { time, take };
+  }
+
+  protected progress(): Progress {
+    const progress = this.#watermarks.takeProgress();
+    return this.input.isLive ? progress : { ...progress, idleUpTo: undefined };
+  }
+}

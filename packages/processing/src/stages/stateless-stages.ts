@@ -1,0 +1,104 @@
+import type { HandlerContext } from '@moldau/client';
+import { Retrier } from '@moldau/client/internal';
+import { getOrCreate, Slots } from '@moldau/core';
+import { contextOf } from '../operators/operator.ts';
+import { type Batch, type Item, NO_TIME } from '../topology/item.ts';
+import type { AsyncStep, TransformStep } from '../topology/step.ts';
+import type { Stage, StageHost } from './stage.ts';
+import { Watermarks } from './watermarks.ts';
+
+export function transformStage(host: StageHost, { apply, label }: TransformStep): Stage {
+  return ([batch]) => {
+    const items: Item[] = [];
+    for (const item of batch!.items)
+      try {
+        for (const value of apply(item)) items.push(Object.is(value, item.value) ? item : { ...item, value });
+      } catch (error) {
+        host.output.fail(label, item.origin, error);
+      }
+    return { ...batch!, items };
+  };
+}
+
+export function mergeStage(): Stage {
+  const watermarks = new Watermarks([0, 1].map(() => ({ watermark: NO_TIME, heldBy: '' })));
+  return (batches) => {
+    const items: Item[] = [];
+    const taken = [0, 0];
+    const nextOf = (side: number) => {
+      const item = batches[side]!.items[taken[side]!];
+      if (item === undefined) watermarks.report(side, batches[side]!);
+      else watermarks.record(side, item.watermark);
+      return item;
+    };
+    for (;;) {
+      const [left, right] = [nextOf(0), nextOf(1)];
+      if (left === undefined) nextOf(0); // An idle side is lifted to the other's new watermark.
+      const side = left !== undefined && (right === undefined || left.order <= right.order) ? 0 : 1;
+      const item = side === 0 ? left : right;
+      if (item === undefined) return { ...watermarks.takeProgress(), items };
+      items.push({ ...item, watermark: watermarks.watermark });
+      taken[side]!++;
+    }
+  };
+}
+
+interface Call {
+  readonly item: Item;
+  /** The attempt that may still deliver its result. One that has timed out may end after its successor. */
+  current?: HandlerContext;
+  result?: unknown;
+}
+
+export function asyncStage(host: StageHost, step: AsyncStep): Stage {
+  const { environment, interrupted, lost } = host;
+  const slots = getOrCreate(environment.slots, step, () => new Slots(step.options.concurrency));
+  const retrier = retrierOf(host, step);
+  const recheck = () => retrier.recheck();
+  return async ([batch]): Promise<Batch> => {
+    if (batch!.items.length === 0) return batch!;
+    const calls = batch!.items.map((item): Call => ({ item }));
+    let endsRound = false;
+    const run = async (call: Call) => {
+      if (endsRound || lost.aborted) return 'unfinished';
+      const outcome = await retrier.process(call).catch((error: unknown) => ({ error, attempts: 1 }));
+      endsRound ||= outcome === 'unfinished' || (outcome !== 'done' && environment.deadLetterTopic === undefined);
+      return outcome;
+    };
+    for (const signal of [interrupted, lost]) signal.addEventListener('abort', recheck);
+    const outcomes = await Promise.all(calls.map((call) => slots.run(() => run(call))));
+    for (const signal of [interrupted, lost]) signal.removeEventListener('abort', recheck);
+    const items = calls.flatMap(({ item, result }, index) => {
+      const outcome = outcomes[index]!;
+      if (outcome === 'done') return { ...item, value: result };
+      if (outcome === 'unfinished') throw interrupted.reason;
+      host.output.fail(step.label, item.origin, outcome.error, outcome.attempts);
+      return [];
+    });
+    return { ...batch!, items };
+  };
+}
+
+function retrierOf({ environment, interrupted, lost }: StageHost, step: AsyncStep): Retrier<Call> {
+  const backoff = environment.skipsBackoff ? { initialMs: 0 } : step.options.backoff;
+  // With any dead-letter topic the retrier returns a failure, which the task then handles.
+  const options = { ...step.options, backoff, deadLetterTopic: '' };
+  return new Retrier<Call>({ ...environment, session: undefined }, options, {
+    async call(call, current) {
+      call.current = current;
+      const result = await step.call(call.item.value as never, {
+        ...contextOf<never>(call.item),
+        attempt: current.attempt,
+        isLastAttempt: current.isLastAttempt,
+        get signal() {
+          return current.signal;
+        },
+      });
+      if (call.current === current) call.result = result;
+    },
+    recordsOf: ({ item }) => [item.origin],
+    isHeld: () => !lost.aborted,
+    isLost: () => lost.aborted,
+    isEnding: () => interrupted.aborted,
+  });
+}

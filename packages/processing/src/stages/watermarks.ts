@@ -1,0 +1,67 @@
+import { maxOf, minOf } from '@moldau/core';
+import { END_OF_TIME, type Progress } from '../topology/item.ts';
+
+interface Sender {
+  /** The watermark that it has reported. */
+  own: number;
+  /** Its own watermark, or the higher one that the others had when it last reported being idle. */
+  effective: number;
+  heldBy: string;
+  /** Set from its report of being idle until that is passed on. */
+  idleUpTo: number | undefined;
+}
+
+/**
+ * The minimum of the watermarks of a merge's inputs or a repartition's senders. An idle sender does not leave the
+ * minimum. Each of its reports lifts it to the others, so one that crashes or restores holds the watermark back at once.
+ */
+export class Watermarks {
+  readonly #senders: readonly Sender[];
+
+  constructor(senders: readonly Pick<Progress, 'watermark' | 'heldBy'>[]) {
+    this.#senders = senders.map(({ watermark: own, heldBy }) => ({ own, effective: own, heldBy, idleUpTo: undefined }));
+  }
+
+  get own(): number[] {
+    return this.#senders.map(({ own }) => own);
+  }
+
+  get watermark(): number {
+    return this.#slowest.effective;
+  }
+
+  /** Notes the watermark of a sender's record, which ends its idleness. */
+  record(index: number, watermark: number): void {
+    const sender = this.#senders[index]!;
+    sender.own = sender.effective = watermark;
+    sender.idleUpTo = undefined;
+  }
+
+  report(index: number, { watermark, heldBy, idleUpTo }: Progress): void {
+    const sender = this.#senders[index]!;
+    if (watermark < sender.own) this.record(index, watermark);
+    sender.own = watermark;
+    sender.heldBy = heldBy;
+    sender.idleUpTo = idleUpTo ?? sender.idleUpTo;
+    const lifted =
+      idleUpTo === undefined ? sender.effective : Math.min(idleUpTo, maxOf(this.own.filter((at) => at < END_OF_TIME)));
+    sender.effective = Math.max(watermark, lifted);
+  }
+
+  /** Returns the combined progress. It is idle once each time that all senders have reported being idle. */
+  takeProgress(): Progress {
+    const { effective: watermark, heldBy } = this.#slowest;
+    const limits = this.#senders.map(({ own, idleUpTo }) => (own === END_OF_TIME ? own : idleUpTo));
+    if (limits.includes(undefined)) return { watermark, heldBy, idleUpTo: undefined };
+    for (const sender of this.#senders) sender.idleUpTo = undefined;
+    return { watermark, heldBy, idleUpTo: minOf(limits as number[]) };
+  }
+
+  /** On a tie it is the sender to which the others were lifted. */
+  get #slowest(): Sender {
+    let slowest = this.#senders[0]!;
+    for (const sender of this.#senders)
+      if ((sender.effective - slowest.effective || slowest.own - sender.own) < 0) slowest = sender;
+    return slowest;
+  }
+}

@@ -1,0 +1,76 @@
+import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
+import type { LibraryClient } from '@moldau/client/internal';
+import { sleep } from '@moldau/core';
+import type { RestoreProgress } from '../run-contract.ts';
+import { toBinary } from './binary.ts';
+import type { Changelog, LocalState } from './local-state.ts';
+import type { Entry } from './state-file.ts';
+
+/** A poll does not return for a transaction marker, so the reader checks its positions after a growing wait. */
+const POLL_MS = { first: 10, max: 250 } as const;
+
+export interface ReaderOptions {
+  readonly state: LocalState;
+  readonly changelogs: readonly Changelog[];
+  readonly entryOf: (record: ConsumerRecord) => Entry | null;
+  /** The fraction of the process's memory between checkpoints that the state may use. */
+  readonly share: () => number;
+  readonly signal: AbortSignal;
+}
+
+/** Applies the committed records of changelogs to local state, from its positions on. */
+export class ChangelogReader {
+  readonly consumer: Consumer;
+  readonly #client: LibraryClient;
+  readonly #options: ReaderOptions;
+  #waitMs: number = POLL_MS.first;
+
+  constructor(client: LibraryClient, options: ReaderOptions) {
+    this.#client = client;
+    this.#options = options;
+    const assignments = options.changelogs.map(({ topic, partition }) => {
+      return { topic, partition, from: { offset: options.state.position({ topic, partition }) } };
+    });
+    this.consumer = client.consumer({ assignments, signal: options.signal, maxPollRecords: 2000 });
+  }
+
+  /** Reads until each position has reached the end. The last offset need not have a record. */
+  async catchUp(onProgress: (progress: RestoreProgress) => void): Promise<void> {
+    const { state, changelogs } = this.#options;
+    const left = () => changelogs.reduce((sum, each) => sum + Math.max(each.end - state.position(each), 0), 0);
+    const total = left();
+    for (;;) {
+      const remaining = left();
+      onProgress({ restored: total - remaining, total });
+      if (remaining === 0) return;
+      await this.poll();
+    }
+  }
+
+  async poll(): Promise<void> {
+    const { state, changelogs, entryOf, share, signal } = this.#options;
+    const records = await this.consumer.poll({ timeoutMs: this.#waitMs });
+    signal.throwIfAborted();
+    this.#waitMs = records.length > 0 ? POLL_MS.first : Math.min(2 * this.#waitMs, POLL_MS.max);
+    for (const record of records)
+      if (record.key !== null) state.store(record.topic).restore(toBinary(record.key), entryOf(record));
+    for (const changelog of changelogs) state.advance(changelog, this.consumer.position(changelog) ?? 0);
+    if (state.load() >= share()) await state.checkpoint();
+    else if (records.length > 0) await sleep(this.#client.ports, 0);
+  }
+}
+
+/** Returns the offset of each partition at a starting point, where the end is the high watermark. */
+export async function offsetsAt(
+  { admin }: LibraryClient,
+  partitions: readonly TopicPartition[],
+  at: 'beginning' | 'end',
+  signal: AbortSignal,
+): Promise<number[]> {
+  if (partitions.length === 0) return [];
+  const queries = partitions.map(({ topic, partition }) => ({ topic, partition, at }));
+  return (await admin.listOffsets(queries, { readCommitted: false, signal })).map(({ offset, error }) => {
+    if (error !== undefined) throw error;
+    return offset;
+  });
+}

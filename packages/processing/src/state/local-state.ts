@@ -1,0 +1,101 @@
+import type { TopicPartition } from '@moldau/client';
+import { getOrCreate, partitionName } from '@moldau/core';
+import type { StateFile } from './state-file.ts';
+import { Store } from './store.ts';
+
+/** A partition of a compacted topic, which fills the store of the topic's name. */
+export interface Changelog extends TopicPartition {
+  readonly topicId: string;
+  readonly deleteRetentionMs: number;
+  /** Every committed change is below this offset. */
+  readonly end: number;
+}
+
+interface Checkpoint {
+  /** The wall-clock time at which the state was last known to be complete. */
+  completeAt: number;
+  /** By partition name. The state has every committed change below the offset. */
+  readonly positions: Record<string, { readonly topicId: string; offset: number }>;
+}
+
+/** How much a process keeps in memory between checkpoints, and for how long. */
+export const CHECKPOINT_AT = { entries: 100_000, bytes: 32 * 1024 * 1024, ms: 10_000 } as const;
+/** In a large file each entry changes another page, and the cost of an LMDB transaction is quadratic in its pages. */
+const LARGE_FILE = { bytes: 64 * 1024 * 1024, entries: 15_000 } as const;
+
+/** The stores of a task or table, and how far they have followed their changelogs. */
+export class LocalState {
+  readonly file: StateFile;
+  readonly stores: Map<string, Store> = new Map();
+  #checkpoint: Checkpoint;
+  /** A shutdown that has run out of time closes a task during its checkpoint. */
+  #writing: Promise<void> | undefined;
+
+  constructor(file: StateFile) {
+    this.file = file;
+    this.#checkpoint = file.checkpoint === undefined ? { completeAt: 0, positions: {} } : JSON.parse(file.checkpoint);
+  }
+
+  store(topic: string): Store {
+    return getOrCreate(this.stores, topic, () => new Store(topic, this.file));
+  }
+
+  /** The fraction of the limits between checkpoints that this state uses. */
+  load(entriesMax: number = CHECKPOINT_AT.entries): number {
+    const entries = Math.min(entriesMax, this.file.bytes > LARGE_FILE.bytes ? LARGE_FILE.entries : entriesMax);
+    let load = 0;
+    for (const store of this.stores.values())
+      load += Math.max(store.unflushedCount / entries, store.unflushedBytes / CHECKPOINT_AT.bytes);
+    return load;
+  }
+
+  /** Whether reading on from its positions gives the state of these changelogs. */
+  canFollow(changelogs: readonly Changelog[], wall: number): boolean {
+    const byName = new Map(changelogs.map((changelog) => [partitionName(changelog), changelog]));
+    const age = Math.abs(wall - this.#checkpoint.completeAt);
+    return Object.entries(this.#checkpoint.positions).every(([name, { topicId, offset }]) => {
+      const changelog = byName.get(name);
+      if (changelog?.topicId !== topicId || offset > changelog.end) return false;
+      return age <= changelog.deleteRetentionMs / 2; // Compaction removes older tombstones.
+    });
+  }
+
+  /** Prepares a restore, and discards state that it cannot build on. */
+  async follow(changelogs: readonly Changelog[], wall: number): Promise<void> {
+    if (!this.canFollow(changelogs, wall)) await this.clear();
+    const { positions } = this.#checkpoint;
+    if (Object.keys(positions).length === 0) this.completeAt(wall);
+    for (const log of changelogs) positions[partitionName(log)] ??= { topicId: log.topicId, offset: 0 };
+  }
+
+  async clear(): Promise<void> {
+    this.stores.clear();
+    this.#checkpoint = { completeAt: 0, positions: {} };
+    await this.file.clear();
+  }
+
+  position(changelog: TopicPartition): number {
+    return this.#checkpoint.positions[partitionName(changelog)]?.offset ?? 0;
+  }
+
+  advance(changelog: TopicPartition, offset: number): void {
+    const position = this.#checkpoint.positions[partitionName(changelog)]!;
+    position.offset = Math.max(position.offset, offset);
+  }
+
+  completeAt(wall: number): void {
+    this.#checkpoint.completeAt = wall;
+  }
+
+  /** Writes the committed changes to the file (SP2). No change may be committed or restored meanwhile. */
+  async checkpoint(): Promise<void> {
+    const checkpoint = JSON.stringify(this.#checkpoint);
+    if (checkpoint === this.file.checkpoint && this.load() === 0) return;
+    const changes = new Map(Array.from(this.stores, ([name, store]) => [name, store.unflushed]));
+    this.#writing ??= this.file.write(changes, checkpoint).finally(() => {
+      this.#writing = undefined;
+    });
+    await this.#writing;
+    for (const store of this.stores.values()) store.flushed();
+  }
+}

@@ -1,0 +1,119 @@
+import { TimeHeap } from '@moldau/core';
+import type { Binary } from './binary.ts';
+import type { Entry, KeyTimer, StateFile } from './state-file.ts';
+
+/** How many timers are read from the file at a time. */
+const TIMER_PAGE = 256;
+
+/** The entries of one step in one task: uncommitted changes, over committed ones, over the last checkpoint. */
+export class Store {
+  readonly uncommitted: Map<Binary, Entry | null> = new Map();
+  /** The committed changes that the file lacks. */
+  readonly unflushed: Map<Binary, Entry | null> = new Map();
+  uncommittedBytes = 0;
+  unflushedBytes = 0;
+  readonly #name: string;
+  readonly #file: StateFile;
+  /** The timers of the changes, and those of the file up to `#lastRead`. One that differs from its entry's is stale. */
+  readonly #timers = new TimeHeap<KeyTimer>();
+  #lastRead: KeyTimer | undefined;
+  #hasReadAll = false;
+
+  constructor(name: string, file: StateFile) {
+    this.#name = name;
+    this.#file = file;
+  }
+
+  /** How many entries or timers a checkpoint would remove from memory. */
+  get unflushedCount(): number {
+    return Math.max(this.unflushed.size, this.#timers.size - TIMER_PAGE);
+  }
+
+  get(key: Binary): Entry | undefined {
+    let entry = this.uncommitted.get(key);
+    if (entry === undefined) entry = this.unflushed.get(key);
+    return entry === undefined ? this.#file.get(this.#name, key) : (entry ?? undefined);
+  }
+
+  set(key: Binary, entry: Entry | null): void {
+    const former = this.uncommitted.get(key);
+    this.#index(key, entry, former === undefined ? this.unflushed.get(key) : former);
+    this.uncommittedBytes += sizeOf(key, entry) - sizeOf(key, former);
+    this.uncommitted.set(key, entry);
+  }
+
+  /** Applies a record of the changelog. */
+  restore(key: Binary, entry: Entry | null): void {
+    this.#index(key, entry, undefined);
+    this.#setCommitted(key, entry);
+  }
+
+  /** The committed entries. A key that exists during the whole iteration is yielded once. */
+  *entries(): Generator<readonly [Binary, Entry]> {
+    const changed = new Map(this.unflushed);
+    for (const [key, entry] of changed) if (entry !== null) yield [key, entry];
+    for (const stored of this.#file.entries(this.#name)) if (!changed.has(stored[0])) yield stored;
+  }
+
+  /** No timer is earlier than this. It costs less than `firstTimer`. */
+  get timersFrom(): number {
+    if (!this.#hasReadAll && (this.#timers.first?.at ?? Number.POSITIVE_INFINITY) > (this.#lastRead?.at ?? -1)) {
+      const page = this.#file.timers(this.#name, this.#lastRead, TIMER_PAGE);
+      for (const timer of page) this.#timers.push(timer);
+      this.#lastRead = page.at(-1);
+      this.#hasReadAll = page.length < TIMER_PAGE;
+    }
+    return this.#timers.first?.at ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** The earliest timer with its entry. It stays the first until that entry changes. */
+  firstTimer(): (KeyTimer & { readonly entry: Entry }) | undefined {
+    for (; this.timersFrom !== Number.POSITIVE_INFINITY; this.#timers.dropFirst()) {
+      const { at, key } = this.#timers.first!;
+      const entry = this.get(key);
+      if (entry?.timerAt === at) return { at, key, entry };
+    }
+    return undefined;
+  }
+
+  commit(): void {
+    for (const [key, entry] of this.uncommitted) this.#setCommitted(key, entry);
+    this.uncommitted.clear();
+    this.uncommittedBytes = 0;
+  }
+
+  discard(): void {
+    this.uncommitted.clear();
+    this.uncommittedBytes = 0;
+    this.#indexAgain();
+  }
+
+  /** Called when the file has the committed changes. */
+  flushed(): void {
+    this.unflushed.clear();
+    this.unflushedBytes = 0;
+    this.#indexAgain();
+  }
+
+  #setCommitted(key: Binary, entry: Entry | null): void {
+    this.unflushedBytes += sizeOf(key, entry) - sizeOf(key, this.unflushed.get(key));
+    this.unflushed.set(key, entry);
+  }
+
+  #index(key: Binary, entry: Entry | null, former: Entry | null | undefined): void {
+    const at = entry?.timerAt;
+    if (at !== undefined && at !== former?.timerAt) this.#timers.push({ at, key });
+  }
+
+  #indexAgain(): void {
+    this.#timers.clear();
+    this.#lastRead = undefined;
+    this.#hasReadAll = false;
+    for (const changes of [this.unflushed, this.uncommitted])
+      for (const [key, entry] of changes) this.#index(key, entry, undefined);
+  }
+}
+
+function sizeOf(key: Binary, entry: Entry | null | undefined): number {
+  return entry === undefined ? 0 : key.length + (entry?.value.length ?? 0);
+}

@@ -1,0 +1,32 @@
+import type { ClientPorts, MoldauError } from '@moldau/client';
+import type { ClientConfiguration, Slots } from '@moldau/core';
+import type { AsyncStep } from '../topology/step.ts';
+import type { Layout } from './layout.ts';
+import type { TopologyReporter } from './topology-reporter.ts';
+
+/** What a topic requires of a record. */
+export interface TopicLimits {
+  /** The most that `sizeOf` may return. */
+  readonly recordBytes: number;
+  readonly needsKey: boolean;
+}
+
+/** What the tasks of one run or test driver share. */
+export interface Environment {
+  readonly layout: Layout;
+  readonly ports: ClientPorts;
+  readonly configuration: ClientConfiguration;
+  readonly reporter: TopologyReporter;
+  readonly deadLetterTopic: string | undefined;
+  readonly idleMs: number;
+  /** Aborts when the run begins to end. Nothing is retried from then on. */
+  readonly ending: AbortSignal;
+  /** Limits the calls of each async step in all tasks together. */
+  readonly slots: Map<AsyncStep, Slots>;
+  /** Whether a call is retried without a delay, as a test needs it. */
+  readonly skipsBackoff: boolean;
+  /** The limits of a topic that the topology names. */
+  limitsOf(topic: string): TopicLimits;
+  /** The limits of a topic that a record names, or why the topic cannot be written. */
+  lookUp(topic: string): Promise<TopicLimits | MoldauError>;
+}

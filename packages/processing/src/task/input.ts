@@ -1,0 +1,111 @@
+import type { ConsumerRecord, TopicPartition } from '@moldau/client';
+import { sizeOf } from '@moldau/client/internal';
+
+/** A partition with this much unprocessed input is paused. */
+const BUFFERED_MAX = { records: 2000, bytes: 1024 * 1024 } as const;
+
+/** What the consumer knows about a partition. */
+export interface Observation {
+  readonly position: number;
+  /** Undefined before the first fetch. */
+  readonly lag: number | undefined;
+  /** Whether the leader is responding, and the position is at the high watermark. */
+  readonly isAtEnd: boolean;
+}
+
+/** The polled records of one partition. It keeps them until they are committed, so a rewind needs no fetch. */
+export class Input implements TopicPartition {
+  readonly topic: string;
+  readonly partition: number;
+  /** The high watermark when the task was restored. */
+  readonly backlogEnd: number;
+  committedOffset: number;
+  /** The number and size of the records that are processed but not committed. */
+  taken = 0;
+  takenBytes = 0;
+  /** The offset of a failed record, before which processing stops. */
+  stopAt: number = Number.POSITIVE_INFINITY;
+  readonly #idleMs: number;
+  #records: ConsumerRecord[] = [];
+  #bytes = 0;
+  #observed: Observation;
+  #observedMs = 0;
+  #quietMs = 0;
+  #uncountedIdleMs = 0;
+
+  constructor({ topic, partition }: TopicPartition, offset: number, backlogEnd: number, idleMs: number) {
+    this.topic = topic;
+    this.partition = partition;
+    this.committedOffset = offset;
+    this.backlogEnd = backlogEnd;
+    this.#idleMs = idleMs;
+    this.#observed = { position: offset, lag: undefined, isAtEnd: false };
+  }
+
+  get next(): ConsumerRecord | undefined {
+    const record = this.#records[this.taken];
+    return record !== undefined && record.offset < this.stopAt ? record : undefined;
+  }
+
+  /** The offset at which processing continues. */
+  get offset(): number {
+    return this.#records[this.taken]?.offset ?? this.#observed.position;
+  }
+
+  get lag(): number | undefined {
+    const { lag } = this.#observed;
+    return lag === undefined ? undefined : lag + this.#records.length - this.taken;
+  }
+
+  get isFull(): boolean {
+    const { records, bytes } = BUFFERED_MAX;
+    return this.#records.length - this.taken >= records || this.#bytes - this.takenBytes >= bytes;
+  }
+
+  get isIdle(): boolean {
+    return this.#quietMs >= this.#idleMs;
+  }
+
+  /** Whether the last record was written recently, and not read from a backlog. */
+  get isLive(): boolean {
+    return this.lag === 0 && this.#observedMs >= this.#idleMs;
+  }
+
+  add(record: ConsumerRecord): void {
+    this.#records.push(record);
+    this.#bytes += sizeOf(record);
+  }
+
+  /** Called after each poll, once its records are added. */
+  observe(observed: Observation, elapsedMs: number): void {
+    this.#observed = observed;
+    this.#observedMs += elapsedMs;
+    if (observed.isAtEnd && this.lag === 0) {
+      this.#quietMs += elapsedMs;
+      this.#uncountedIdleMs += Math.max(Math.min(elapsedMs, this.#quietMs - this.#idleMs), 0);
+    } else this.#quietMs = this.#uncountedIdleMs = 0;
+  }
+
+  /** Returns for how long the partition has been idle since the last call. */
+  takeIdleMs(): number {
+    const idleMs = Math.floor(this.#uncountedIdleMs);
+    this.#uncountedIdleMs -= idleMs;
+    return idleMs;
+  }
+
+  take(): void {
+    this.takenBytes += sizeOf(this.#records[this.taken++]!);
+  }
+
+  commit(): void {
+    this.committedOffset = this.offset;
+    this.#records = this.#records.slice(this.taken);
+    this.#bytes -= this.takenBytes;
+    this.taken = this.takenBytes = 0;
+  }
+
+  rewind(): void {
+    if (this.taken > 0) this.#quietMs = this.#uncountedIdleMs = 0;
+    this.taken = this.takenBytes = 0;
+  }
+}

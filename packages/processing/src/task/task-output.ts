@@ -1,0 +1,90 @@
+import { type AnyProducerRecord, type ConsumerRecord, MoldauError, type RecordFailure } from '@moldau/client';
+import { isUsageError, sizeOf, uncompressedLetters, validateRecord } from '@moldau/client/internal';
+import type { Timestamp } from '@moldau/core';
+import type { LateRecord } from '../run-contract.ts';
+import { CorruptStateError } from '../state/corrupt-state-error.ts';
+import { StepError } from '../step-error.ts';
+import type { Item } from '../topology/item.ts';
+import type { StatefulStep } from '../topology/step.ts';
+import type { Environment, TopicLimits } from './environment.ts';
+
+/** A redrive would send a letter with these headers to its origin, and that of a timer is a changelog. */
+const ORIGIN = /^x-original-(?:topic|partition|offset)$/;
+
+/** The records that a task has produced since its last commit. Each is checked here, so that no broker rejects it. */
+export class TaskOutput {
+  readonly records: AnyProducerRecord[] = [];
+  bytes = 0;
+  readonly #environment: Environment;
+  readonly #interrupted: AbortSignal;
+  readonly #failures: RecordFailure[] = [];
+  readonly #late: LateRecord[] = [];
+
+  constructor(environment: Environment, interrupted: AbortSignal) {
+    this.#environment = environment;
+    this.#interrupted = interrupted;
+  }
+
+  /** Throws if the topic would reject the record. */
+  send(record: AnyProducerRecord, limits: TopicLimits = this.#environment.limitsOf(record.topic)): void {
+    const rejection = this.#trySend(record, limits);
+    if (rejection !== undefined) throw rejection;
+  }
+
+  /** Writes a dead letter (SP7). Throws if there is no topic for it, or if the record is not the cause of the error. */
+  fail(label: string, record: ConsumerRecord, error: unknown, attempts = 1): void {
+    const isInterruption = this.#interrupted.aborted && error === this.#interrupted.reason;
+    if (isInterruption || isUsageError(error) || error instanceof CorruptStateError) throw error;
+    const { deadLetterTopic } = this.#environment;
+    if (deadLetterTopic === undefined)
+      throw new StepError(label, record, error, 'fix the step, or pass a deadLetterTopic to continue without it');
+    this.#sendLetter(deadLetterTopic, label, { record, error, attempts });
+    this.#failures.push({ record, error, attempts });
+  }
+
+  late({ name, label }: StatefulStep, { origin: record, time }: Item): void {
+    const error = `the record of ${new Date(time).toISOString()} arrived after its window had closed`;
+    this.#sendLetter(this.#environment.layout.plan.lateTopic, label, { record, error, attempts: 1 });
+    this.#late.push({ step: name, record, time });
+  }
+
+  /** Reports the dead letters and late records, and forgets everything. */
+  committed(): void {
+    const { reporter, deadLetterTopic, layout } = this.#environment;
+    reporter.counts.deadLetters += this.#failures.length;
+    for (const failure of this.#failures) reporter.deadLetter(failure, deadLetterTopic!);
+    for (const late of this.#late) reporter.late(late, layout.plan.lateTopic);
+    this.discard();
+  }
+
+  discard(): void {
+    this.records.length = this.#failures.length = this.#late.length = this.bytes = 0;
+  }
+
+  #sendLetter(topic: string, label: string, failure: RecordFailure): void {
+    const limits = this.#environment.limitsOf(topic);
+    for (const letter of uncompressedLetters({ ...failure, topic, group: this.#environment.layout.plan.name })) {
+      const kept = letter.headers!.filter(([name]) => failure.record.offset >= 0 || !ORIGIN.test(name));
+      if (this.#trySend({ ...letter, headers: [...kept, ['x-step', label]] }, limits) === undefined) return;
+    }
+    throw new StepError(label, failure.record, failure.error, `raise max.message.bytes of ${topic}`);
+  }
+
+  #trySend(record: AnyProducerRecord, limits: TopicLimits): MoldauError | undefined {
+    const { topic, key = null, timestamp = 0 } = record;
+    const bytes = sizeOf(record);
+    const invalid = validateRecord(record, bytes, timestamp as Timestamp, this.#environment.ports.clock.wall());
+    if (invalid !== undefined) return invalid;
+    if (bytes > limits.recordBytes) return tooLarge(topic, bytes);
+    if (key === null && limits.needsKey)
+      return new MoldauError('INVALID_RECORD', `${topic} is compacted, so a record needs a key`, { isLocal: true });
+    this.records.push(record);
+    this.bytes += bytes;
+    return undefined;
+  }
+}
+
+export function tooLarge(topic: string, bytes: number): MoldauError {
+  const what = `a record of ${bytes} bytes does not fit into max.message.bytes of ${topic}`;
+  return new MoldauError('MESSAGE_TOO_LARGE', what, { isLocal: true });
+}

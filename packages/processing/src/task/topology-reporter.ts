@@ -1,0 +1,25 @@
+import { ConsumerReporter } from '@moldau/client/internal';
+import type { LateRecord, TaskStatus, TopologyEvents } from '../run-contract.ts';
+
+/** Reports to the listeners of a topology and to the client's logger. */
+export class TopologyReporter extends ConsumerReporter<TopologyEvents> {
+  protected override readonly subject = 'topology';
+  readonly counts = { processed: 0, late: 0, deadLetters: 0 };
+
+  task(status: TaskStatus): void {
+    const { task, phase, waitingFor, restore } = status;
+    const details = phase === 'waiting' ? { waitingFor } : phase === 'restoring' && restore;
+    this.log('info', { task, ...details }, `a task is ${phase}`);
+    this.emit('task', status);
+  }
+
+  late(late: LateRecord, topic: string): void {
+    if (this.counts.late++ === 0) this.log('warn', { step: late.step, topic }, 'records are late');
+    this.emit('late', late);
+  }
+
+  /** Passes on an event of the run's consumer, which has logged it. */
+  forward<Name extends 'stalled' | 'recovered'>(name: Name, event: TopologyEvents[Name][0]): void {
+    this.emit(name, event);
+  }
+}

@@ -1,0 +1,232 @@
+import { type Codec, json, NonRetriableError, nullable, text, topic } from '@moldau/client';
+import { describe, expect, expectTypeOf, test } from 'vitest';
+import {
+  StepError,
+  type Stream,
+  type TestDriver,
+  type TestDriverOptions,
+  type Topology,
+  testDriver,
+  topology,
+} from './index.ts';
+
+const NOW = Date.UTC(2026, 0);
+const numbers = topic('numbers', { key: nullable(text), value: json<number>() });
+const out = topic('out', { key: nullable(text), value: json<unknown>() });
+const sum = { state: json<number>(), initial: () => 0, add: (total: number, value: number) => total + value };
+type Steps = (input: Stream<string | null, number>, app: Topology) => Pick<Stream<string | null, unknown>, 'to'>;
+
+function define(steps: Steps): Topology {
+  const app = topology('app');
+  steps(app.stream(numbers), app).to(out);
+  return app;
+}
+
+const drive = (steps: Steps, options: TestDriverOptions = {}) => testDriver(define(steps), { now: NOW, ...options });
+const values = (driver: TestDriver) => driver.read(out).map(({ value }) => value);
+const records = (...all: number[]) => all.map((value) => ({ key: 'a', value }));
+const at = (...times: number[]) => times.map((timestamp) => ({ key: 'a', value: 1, timestamp }));
+const letters = (driver: TestDriver, name = 'failed') =>
+  driver.read(name).map(({ headers }) => Object.fromEntries(headers.map(([header, value]) => [header, String(value)])));
+const rejectThree = (value: number) => {
+  if (value === 3) throw new Error('three');
+  return value;
+};
+
+describe('steps', () => {
+  test('a result has the key, the time and the headers of its input, and its type', async () => {
+    const driver = drive((input) => {
+      const texts = input
+        .keyBy('parity', (value) => `${value % 2}`)
+        .aggregate('sum', sum)
+        .map(String);
+      expectTypeOf(texts).toEqualTypeOf<Stream<string, string>>();
+      // @ts-expect-error A topic of numbers does not accept strings.
+      void (() => texts.to(numbers));
+      return texts;
+    });
+    await driver.send(numbers, records(1, 2));
+    await driver.restart();
+    await driver.send(numbers, { value: 3, timestamp: 7, headers: { trace: 't' } });
+    expect(values(driver)).toEqual(['1', '2', '4']);
+    expect(driver.read(out)[2]).toMatchObject({ key: '1', timestamp: 7, headers: [['trace', Buffer.from('t')]] });
+  });
+
+  test('distinct forgets a key after its time', async () => {
+    const driver = drive((input) => input.distinct('seen', { forMs: 10 }).map((_, { time }) => time));
+    await driver.send(numbers, at(100, 109, 50, 110, 119));
+    expect(values(driver)).toEqual([100, 110]);
+  });
+
+  test('a timer fires before a later record of its key, however many are due', async () => {
+    const driver = drive((input) =>
+      input.process('silence', {
+        state: json<true>(),
+        handle: (_, { time }) => ({ state: true, timerAt: time + 5000 }),
+        onTimer: ({ key }) => ({ state: null, output: [key] }),
+      }),
+    );
+    const keys = Array.from({ length: 1000 }, (_, index) => `k${index}`);
+    await driver.send(
+      numbers,
+      keys.map((key, timestamp) => ({ key, value: 1, timestamp })),
+    );
+    await driver.restart();
+    await driver.send(numbers, { key: 'k999', value: 1, timestamp: 9000 });
+    expect(values(driver).sort()).toEqual(keys.sort());
+  });
+
+  test('an update of a session covers the sessions that its record connects', async () => {
+    const options = { ...sum, gapMs: 10, graceMs: 50, merge: sum.add, emit: 'updates' } as const;
+    const driver = drive((input) => input.window('visits', options).map((w) => `${w.start}-${w.end}: ${w.value}`));
+    await driver.send(numbers, at(100, 120, 110, 500));
+    expect(values(driver)).toEqual(['100-100: 1', '120-120: 1', '100-120: 3', '500-500: 1']);
+  });
+
+  test('a table join sees updates and deletions, also after a restart', async () => {
+    const names = topic('names', { key: text, value: text });
+    const driver = drive((input) =>
+      input.joinTable('named', names, (value, name) => `${name} ${value}`, { left: true }),
+    );
+    for (const name of ['one', 'two', null]) {
+      await driver.producer.send({ topic: 'names', key: 'a', value: name });
+      await driver.restart();
+      await driver.send(numbers, records(1));
+    }
+    expect(values(driver)).toEqual(['one 1', 'two 1', 'undefined 1']);
+    const partitioned = drive((input) => input.joinTable('named', names, String), { partitions: 2 });
+    const both = [0, 1].map((partition) => ({ key: 'a', value: 1, partition }));
+    await expect(partitioned.send(numbers, both)).rejects.toThrow(/not co-partitioned.*use keyBy/);
+  });
+
+  test('async calls overlap up to their limit, are retried, and keep their order', async () => {
+    let [running, most] = [0, 0];
+    const call = async (value: number, { attempt }: { attempt: number }) => {
+      most = Math.max(most, ++running);
+      for (let turns = 10 - value; turns > 0; turns--) await new Promise(setImmediate);
+      running--;
+      if (value === 4) throw new NonRetriableError('four');
+      return attempt < 3 ? rejectThree(value) : value;
+    };
+    const driver = drive((input) => input.mapAsync(call, { concurrency: 3, retries: 2 }), {
+      deadLetterTopic: 'failed',
+    });
+    await driver.send(numbers, records(1, 2, 3, 4, 5, 6));
+    expect([values(driver), most]).toEqual([[1, 2, 3, 5, 6], 3]);
+    expect(letters(driver)).toMatchObject([{ 'x-original-offset': '3', 'x-attempts': '1' }]);
+  });
+});
+
+describe('idle inputs', () => {
+  const minute = { ...sum, sizeMs: 60_000, graceMs: 5000 };
+
+  test('the last window closes by the clock, and a later record for it is late', async () => {
+    const driver = drive((input) => input.keyBy('all', () => 'all').window('minute', minute), { partitions: 3 });
+    await driver.send(numbers, records(1, 2));
+    await driver.advanceTime(74_999);
+    expect(values(driver)).toEqual([]);
+    await driver.advanceTime(1);
+    await driver.restart();
+    await driver.send(numbers, at(NOW + 1));
+    expect(values(driver)).toEqual([{ start: NOW, end: NOW + 60_000, value: 3 }]);
+    expect(letters(driver, 'app.late')).toMatchObject([{ 'x-step': "window 'minute'" }]);
+  });
+
+  test('the open window of an idle task holds back the windows that its result belongs to', async () => {
+    const steps: Steps = (input) =>
+      input
+        .window('each', minute)
+        .map(({ value }) => value)
+        .keyBy('all', () => 'all', { value: json<number>() })
+        .window('total', { ...sum, sizeMs: 60_000 });
+    const driver = drive(steps, { partitions: 2 });
+    await driver.send(numbers, { key: 'idle', value: 100, partition: 0 });
+    for (let seconds = 0; seconds < 90; seconds += 5) {
+      await driver.send(numbers, { key: 'busy', value: 1, partition: 1 });
+      await driver.advanceTime(5000);
+    }
+    expect(values(driver)).toMatchObject([{ value: 112 }]);
+  });
+});
+
+describe('bad input', () => {
+  test('a bad record becomes a dead letter, and the failing step changes nothing', async () => {
+    const add = (total: string, value: number) => total + 'x'.repeat(rejectThree(value));
+    const driver = drive((input) => input.aggregate('all', { state: text, initial: () => '', add }), {
+      deadLetterTopic: 'failed',
+    });
+    await driver.producer.send({ topic: 'numbers', key: 'a', value: '{' });
+    for (const bad of [{ value: 1 }, ...at(-1, NOW + 61_000), ...records(3, 2_000_000, 2)])
+      await driver.send(numbers, bad);
+    expect(values(driver)).toEqual(['xx']);
+    const causes = ['cannot decode', 'no key', 'event time is -1', 'ahead of the clock', 'three', 'max.message.bytes'];
+    expect(letters(driver).map((letter) => letter['x-exception-message'])).toEqual(
+      causes.map((c) => expect.stringContaining(c)),
+    );
+  });
+
+  test('without a dead-letter topic the earlier records are committed, and the failed one has no effect', async () => {
+    const driver = drive((input) => input.aggregate('sum', sum).map(rejectThree));
+    const error = await driver.send(numbers, records(1, 1, 1, 1)).catch((thrown) => thrown);
+    expect(error).toBeInstanceOf(StepError);
+    expect(error.message).toContain("map after aggregate 'sum' failed at offset 2 of numbers-0: three");
+    expect(values(driver)).toEqual([1, 2]);
+    await driver.restart({ topology: define((input) => input.aggregate('sum', sum)) });
+    expect(values(driver)).toEqual([1, 2, 3, 4]);
+  });
+
+  test('the dead letter of a timer cannot be redriven into its changelog', async () => {
+    const steps: Steps = (input) => input.window('w', { ...sum, sizeMs: 10 }).map(({ value }) => rejectThree(value));
+    const driver = drive(steps, { deadLetterTopic: 'failed' });
+    await driver.send(numbers, at(11, 12, 13, 20));
+    expect(driver.read('failed').map(({ key, value }) => `${key} ${value}`)).toEqual(['a@10 3']);
+    expect(letters(driver)[0]).not.toHaveProperty('x-original-topic');
+  });
+
+  test('a temporary failure of a codec is retried, and unreadable state ends the run', async () => {
+    const failures = [Object.assign(new Error('no registry'), { retriable: true }), undefined, new Error('old schema')];
+    const state: Codec<number> = {
+      encode: async (value) => String(value),
+      async decode(bytes) {
+        const failure = failures.shift();
+        return failure ? Promise.reject(failure) : Number(bytes);
+      },
+    };
+    const driver = drive((input) => input.aggregate('sum', { ...sum, state }), { deadLetterTopic: 'failed' });
+    await driver.send(numbers, records(1, 2));
+    await expect(driver.send(numbers, records(3))).rejects.toThrow(/aggregate 'sum' .* key "a".*old schema/);
+    expect([values(driver), letters(driver)]).toEqual([[1, 3], []]);
+  });
+
+  test.each<[string, Steps]>([
+    ['returned a promise', (input) => input.filter(async () => true)],
+    [
+      "unknown field 'outputs'",
+      (input) => input.process('p', { state: text, handle: () => ({ outputs: [] }) as never }),
+    ],
+    ['give it an `onTimer`', (input) => input.process('p', { state: text, handle: () => ({ state: '', timerAt: 1 }) })],
+    ["are named 'sum'", (input) => input.aggregate('sum', sum).aggregate('sum', sum)],
+    ['the step name "a.b"', (input) => input.aggregate('a.b', sum)],
+    ['graceMs=-1', (input) => input.window('w', { ...sum, sizeMs: 1, graceMs: -1 })],
+    ['did you mean sizeMs', (input) => input.window('w', { ...sum, sizems: 1 } as never)],
+    ["`value` of keyBy 'k' is missing", (input) => input.map(String).keyBy('k', String)],
+    ["pass a stream of 'app'", (input) => input.merge(topology('other').stream(numbers))],
+    ['in two different ways', (_, app) => app.stream(numbers, { time: Number })],
+  ])('a mistake in the topology is no dead letter: %s', async (message, steps) => {
+    const run = async () => drive(steps, { deadLetterTopic: 'failed' }).send(numbers, records(1));
+    await expect(run()).rejects.toThrow(message);
+  });
+
+  test('a changed, removed or reused step stops the start', async () => {
+    const windowOf =
+      (sizeMs: number): Steps =>
+      (input) =>
+        input.window('w', { ...sum, sizeMs });
+    const driver = drive(windowOf(10));
+    await driver.send(numbers, records(1));
+    await expect(driver.restart({ topology: define(windowOf(20)) })).rejects.toThrow(/sizeMs=20.* with 10.*rename it/);
+    await expect(driver.restart({ topology: define((input) => input) })).rejects.toThrow("pass dropSteps: ['w']");
+    await driver.restart({ dropSteps: ['w'] });
+    await expect(driver.restart({ topology: define(windowOf(10)) })).rejects.toThrow('the state of an earlier step');
+  });
+});

@@ -1,0 +1,42 @@
+import { isPromise, isTopic, typeName, usageError } from '@moldau/client/internal';
+import { invalidConfig } from '@moldau/core';
+
+/** The latest time of a Date. Sums of a time and a few durations stay safe integers. */
+const TIME_MAX = 8.64e15;
+const DURATION_MAX_MS = 1e14;
+
+export function checkFunction(given: unknown, what: string): void {
+  if (typeof given !== 'function') throw invalidConfig(`${what} is ${typeName(given)}`, 'pass a function');
+}
+
+export function checkTopic(given: unknown, call: string): void {
+  if (!isTopic(given))
+    throw invalidConfig(`the topic of ${call} is ${typeName(given)}`, "pass topic('orders', { key, value })");
+}
+
+/** Throws INVALID_CONFIG unless each option is an integer of at least `min`. */
+export function checkIntegers(options: Readonly<Record<string, unknown>>, min: number, call: string): void {
+  for (const [name, value] of Object.entries(options))
+    if (!Number.isInteger(value) || (value as number) < min || (value as number) > DURATION_MAX_MS)
+      throw invalidConfig(`${call} with ${name}=${String(value)}`, `use an integer from ${min} to 10^14`);
+}
+
+export function checkChoice(name: string, value: unknown, choices: readonly unknown[], call: string): void {
+  if (!choices.includes(value))
+    throw invalidConfig(`${call} with ${name}=${JSON.stringify(value)}`, `use ${choices.join(' or ')}`);
+}
+
+/** Returns the result of an application's function. A promise would recur for every record, so it ends the run. */
+export function synchronous<Result>(result: Result, label: string): Result {
+  if (!isPromise(result)) return result;
+  result.then(undefined, () => {});
+  throw usageError('INVALID_REQUEST', `a function of ${label} returned a promise`, 'move async calls into mapAsync()');
+}
+
+/** Returns a number or a Date as milliseconds since 1970, or throws. */
+export function timeOf(given: unknown, what: string): number {
+  const time = typeof given === 'object' && typeName(given) === 'a Date' ? Number(given) : given;
+  if (typeof time === 'number' && time >= 0 && time <= TIME_MAX) return time;
+  const shown = typeof time === 'number' ? time : typeName(time);
+  throw new RangeError(`${what} is ${shown}, but must be a Date or a number of milliseconds since 1970`);
+}

@@ -1,0 +1,41 @@
+import type { ConsumerRecord } from '@moldau/client';
+import type { Binary } from '../state/binary.ts';
+
+/** The stream time and the watermark before the first record. */
+export const NO_TIME = -1;
+/** The watermark of an input that never holds a step back: a table, or a partition that does not exist. */
+export const END_OF_TIME: number = Number.MAX_SAFE_INTEGER;
+
+/** A record on its way through the steps of a task. Branches share it, so it never changes. */
+export interface Item {
+  readonly key: unknown;
+  readonly keyBytes: Binary | null;
+  readonly value: unknown;
+  /** The event time. */
+  readonly time: number;
+  /** The highest event time of its input partition when it was read. It decides whether the record is late. */
+  readonly streamTime: number;
+  /** Neither this item nor a later one from the same step has a lower stream time, unless an input was idle. */
+  readonly watermark: number;
+  /** The rank of its input record in the round. A merge keeps this order. */
+  readonly order: number;
+  /** The input record. For the output of a timer it has the changelog's name, the state, and the offset -1. */
+  readonly origin: ConsumerRecord;
+}
+
+/** How far event time has advanced at a step. */
+export interface Progress {
+  readonly watermark: number;
+  /** The name of the input partition that determines the watermark. */
+  readonly heldBy: string;
+  /**
+   * Set if all inputs of the step have just been found idle. Other inputs may then advance a later step's watermark up
+   * to this time, after which a timer may still produce output.
+   */
+  readonly idleUpTo: number | undefined;
+}
+
+/** What a step passes on in one round. */
+export interface Batch extends Progress {
+  readonly items: readonly Item[];
+}

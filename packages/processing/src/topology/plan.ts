@@ -1,0 +1,108 @@
+import type { NewTopic } from '@moldau/client';
+import { invalidConfig } from '@moldau/core';
+import type { InputStep, SourceStep, Step } from './step.ts';
+
+/** Two names of this length still fit into the name of a topic. */
+const APPLICATION_NAME = /^[A-Za-z0-9][\w.-]{0,99}$/;
+/** It has no dot, so that no internal topic of one application can be mistaken for that of another. */
+const STEP_NAME = /^[\w-]{1,100}$/;
+
+/** The steps of a topology, each after its parents, and the names of its internal topics. */
+export class Plan {
+  readonly name: string;
+  readonly tasksTopic: string;
+  readonly lateTopic: string;
+  readonly steps: Step[] = [];
+  /** The inputs and outputs that a run creates if they are missing. */
+  readonly created: NewTopic[] = [];
+  readonly #sources = new Map<Step, readonly SourceStep[]>();
+  #isSealed = false;
+
+  constructor(name: string) {
+    if (typeof name !== 'string' || !APPLICATION_NAME.test(name))
+      throw invalidConfig(
+        `the topology name ${JSON.stringify(name)}`,
+        'begin with a letter or a digit, and use up to 100 letters, digits, dots, underscores and hyphens',
+      );
+    this.name = name;
+    this.tasksTopic = `${name}.tasks`;
+    this.lateTopic = `${name}.late`;
+  }
+
+  stepsOf<Kind extends Step['kind']>(...kinds: Kind[]): (Step & { readonly kind: Kind })[] {
+    return this.steps.filter((step): step is Step & { kind: Kind } => kinds.includes(step.kind as Kind));
+  }
+
+  get sources(): SourceStep[] {
+    return this.stepsOf('stream', 'table', 'receive');
+  }
+
+  /** The compacted topics that hold the state of a task. */
+  get changelogs(): string[] {
+    return [this.tasksTopic, ...this.stepsOf('stateful').map(({ changelog }) => changelog)];
+  }
+
+  /** The sources from which records reach the step without a repartition. */
+  sourcesOf(step: Step): readonly SourceStep[] {
+    return this.#sources.get(step)!;
+  }
+
+  /** The groups of sources whose records meet in a merge or a join. */
+  get subtopologies(): SourceStep[][] {
+    let groups: SourceStep[][] = [];
+    for (const sources of this.#sources.values()) {
+      const met = groups.filter((group) => group.some((source) => sources.includes(source)));
+      groups = [...groups.filter((group) => !met.includes(group)), [...new Set([...met.flat(), ...sources])]];
+    }
+    return groups;
+  }
+
+  add<Added extends Step>(step: Added): Added {
+    if (this.#isSealed)
+      throw invalidConfig(`${step.label} is added after '${this.name}' has started`, 'define all steps before run()');
+    const sources = step.parents.length === 0 ? [step as SourceStep] : step.parents.flatMap((p) => this.sourcesOf(p));
+    this.#sources.set(step, [...new Set(sources)]);
+    this.steps.push(step);
+    return step;
+  }
+
+  /** A task reads each partition once, so equal inputs share a step. */
+  addInput(input: InputStep): SourceStep {
+    const { kind, topic, time, from } = input;
+    if (this.isInternal(topic.name))
+      throw invalidConfig(
+        `${input.label} reads an internal topic of '${this.name}'`,
+        'rename the topic or the topology',
+      );
+    const known = this.stepsOf('stream', 'table').find((step) => step.topic.name === topic.name);
+    if (known === undefined) return this.add(input);
+    const hasSameCodecs = known.topic.key === topic.key && known.topic.value === topic.value;
+    if (hasSameCodecs && known.kind === kind && known.time === time && known.from === from) return known;
+    const hint = 'read it once and use that stream several times, or look values up with openTable()';
+    throw invalidConfig(`'${this.name}' reads ${topic.name} in two different ways`, hint);
+  }
+
+  /** Checks the name of a new step, and returns the name of its topic. */
+  topicOf(name: string, kind: 'changelog' | 'repartition'): string {
+    if (typeof name !== 'string' || !STEP_NAME.test(name))
+      throw invalidConfig(
+        typeof name === 'string' ? `the step name ${JSON.stringify(name)}` : 'a step without a name',
+        'the first argument names the topic of the step, with up to 100 letters, digits, underscores and hyphens',
+      );
+    if (this.stepsOf('stateful', 'receive').some((step) => step.name === name))
+      throw invalidConfig(`two steps of '${this.name}' are named '${name}'`, 'give each its own name');
+    return `${this.name}.${name}.${kind}`;
+  }
+
+  /** Also recognizes the topics of steps that have been removed. */
+  isInternal(topic: string): boolean {
+    const rest = topic.startsWith(`${this.name}.`) ? topic.slice(this.name.length + 1) : '';
+    return /^(?:tasks|late|[\w-]+\.(?:changelog|repartition))$/.test(rest);
+  }
+
+  /** Called before tasks are built from the steps. */
+  seal(): void {
+    if (this.steps.length === 0) throw invalidConfig(`'${this.name}' has no input`, 'call stream(topic) before run()');
+    this.#isSealed = true;
+  }
+}

@@ -1,0 +1,141 @@
+import type { Backoff, Codec, ConsumerRecord, EncodeContext, HandlerContext } from '@moldau/client';
+
+/** A codec that can encode every `Value`. */
+export interface Accepts<Value> {
+  /** The codec's own method. */
+  readonly encode: (value: Value, context: EncodeContext) => unknown;
+}
+
+/** Options for {@link Topology.stream}. */
+export interface InputOptions<Value> {
+  /** Returns a record's event time. Defaults to its timestamp. */
+  readonly time?: ((value: Value, record: ConsumerRecord) => number | Date) | undefined;
+  /** Where a task begins when it first reads the topic. Defaults to `'beginning'`. */
+  readonly from?: 'beginning' | 'end' | undefined;
+}
+
+/** What a function knows about a record besides its value. */
+export interface RecordContext<Key> {
+  /** The record's key. */
+  readonly key: Key;
+  /** The record's event time, in milliseconds since 1970. */
+  readonly time: number;
+  /** The headers of the input record. The output of a timer or of a final window has none. */
+  readonly headers: ConsumerRecord['headers'];
+}
+
+/** The second argument of the function of {@link Stream.mapAsync}. */
+export interface AsyncContext<Key> extends RecordContext<Key>, HandlerContext {}
+
+/** Options for {@link Stream.mapAsync}. */
+export interface MapAsyncOptions {
+  /** The most calls that run at once in this process. Defaults to 1. */
+  readonly concurrency?: number | undefined;
+  /** How often a failed call is repeated, unless it throws a NonRetriableError. Defaults to 0. */
+  readonly retries?: number | undefined;
+  /** The delays before retries, as in `consumer.run`. */
+  readonly backoff?: Backoff | undefined;
+  /** Limits each call, whose signal then aborts. Defaults to 30,000. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/** The argument of a handler of {@link Stream.process}. */
+export interface ProcessContext<Key, State> extends RecordContext<Key> {
+  /** A copy of the key's state. */
+  readonly state: State;
+  /** When the key's timer is due. */
+  readonly timerAt: number | undefined;
+}
+
+/** What a handler of {@link Stream.process} returns. */
+export interface ProcessResult<State, Output> {
+  /** The key's new state. Null deletes the state and the timer. If it is left out, the state stays. */
+  readonly state?: State | null | undefined;
+  /** Sets the key's timer, which needs a state. Null cancels it. If it is left out, a timer that has not fired stays. */
+  readonly timerAt?: number | Date | null | undefined;
+  /** The values to pass on. */
+  readonly output?: readonly Output[] | undefined;
+}
+
+/** Options for {@link Stream.process}. */
+export interface ProcessOptions<Key, Value, State, Output, TimerOutput = Output> {
+  /** The codec of the state. */
+  readonly state: Codec<State, never>;
+  /** Handles a record. */
+  readonly handle: (
+    value: Value,
+    context: ProcessContext<Key, NoInfer<State> | undefined>,
+  ) => ProcessResult<NoInfer<State>, Output> | undefined;
+  /** Handles a due timer. `time` is the timer's own, or the current time with `clock: 'wall'`. */
+  readonly onTimer?:
+    | ((context: ProcessContext<Key, NoInfer<State>>) => ProcessResult<NoInfer<State>, TimerOutput> | undefined)
+    | undefined;
+  /** Whether timers fire by the watermark, which is the default, or by the clock of the process. */
+  readonly clock?: 'event' | 'wall' | undefined;
+}
+
+/** Options for {@link Stream.aggregate}. */
+export interface AggregateOptions<Key, Value, State> {
+  /** The codec of the aggregate. */
+  readonly state: Codec<State, never>;
+  /** Returns the aggregate of no records. */
+  readonly initial: () => NoInfer<State>;
+  /** Returns the aggregate with one more record. */
+  readonly add: (state: NoInfer<State>, value: Value, context: RecordContext<Key>) => NoInfer<State>;
+}
+
+/** The options of all windows. */
+export interface WindowOptions<Key, Value, State> extends AggregateOptions<Key, Value, State> {
+  /** For how much event time a window waits for records that are out of order. Defaults to 0. */
+  readonly graceMs?: number | undefined;
+  /** Whether a window is emitted once when it closes, which is the default, or after each of its records. */
+  readonly emit?: 'final' | 'updates' | undefined;
+}
+
+/** Options for tumbling and hopping windows, which are aligned to 1970 in UTC. */
+export interface FixedWindowOptions<Key, Value, State> extends WindowOptions<Key, Value, State> {
+  /** The length of a window. */
+  readonly sizeMs: number;
+  /** The time between the starts of two windows. Defaults to `sizeMs`, and must be at least a thousandth of it. */
+  readonly advanceMs?: number | undefined;
+}
+
+/** Options for session windows. */
+export interface SessionWindowOptions<Key, Value, State> extends WindowOptions<Key, Value, State> {
+  /** Records that are at most this far apart belong to one session. */
+  readonly gapMs: number;
+  /** Returns the aggregate of two consecutive parts of a session. It is also called for input that is in order. */
+  readonly merge: (earlier: NoInfer<State>, later: NoInfer<State>) => NoInfer<State>;
+}
+
+/** The result of a window. */
+export interface Windowed<State> {
+  /** The start of the window, or the time of a session's first record. */
+  readonly start: number;
+  /** The first time after the window, or the time of a session's last record. */
+  readonly end: number;
+  /** The aggregate. */
+  readonly value: State;
+}
+
+/** Options for {@link Stream.joinTable}. */
+export interface TableJoinOptions<Row, Left extends boolean> {
+  /** Whether a record without a match is joined with undefined. By default it has no result. */
+  readonly left?: Left | undefined;
+  /** Returns the time from which a row applies. Defaults to its timestamp. With `() => 0` the table is loaded first. */
+  readonly time?: InputOptions<Row | null>['time'];
+}
+
+/** Options for {@link Stream.join}. */
+export interface JoinOptions<Value, Other, Left extends boolean> {
+  /** Records match if their event times are at most this far apart. */
+  readonly withinMs: number;
+  /** For how much event time the join waits for records that are out of order. Defaults to 0. */
+  readonly graceMs?: number | undefined;
+  /** Whether a record of this stream is joined with undefined once it can no longer find a match. */
+  readonly left?: Left | undefined;
+  /** The codec of this stream's values. It is needed unless they are still those of a topic or of `keyBy`. */
+  readonly value?: Codec<Value, never> | undefined;
+  /** The same for the other stream. */
+  readonly otherValue?: Codec<Other, never> | undefined;
+}
