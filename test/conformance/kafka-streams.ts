@@ -2,13 +2,12 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { mavenJars } from '../kit/installation.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
+import { installStreams, streamsProgram } from './streams/streams-program.ts';
 
 const SOURCE = 'streams-lines';
 const TARGET = 'streams-counts';
 const PARTITIONS = 3;
-const VERSION = '4.4.0';
 const INSTANCES = 2;
 const WORDS = 50;
 const LINES_AT_ONCE = 30;
@@ -22,10 +21,7 @@ const TIMEOUT_MS = 120_000;
 export function kafkaStreams(seconds: number): ConformanceTest {
   return {
     name: 'kafka-streams',
-    async install() {
-      await streamsJars();
-      return VERSION;
-    },
+    install: installStreams,
     async begin(context) {
       for (const topic of [SOURCE, TARGET]) await context.reference.createTopic(topic, { partitions: PARTITIONS });
       const counting = new Counting(context);
@@ -34,10 +30,6 @@ export function kafkaStreams(seconds: number): ConformanceTest {
       return { steps: [{ scenario, apis: ['EndTxn'], run }], end: () => counting.end() };
     },
   };
-}
-
-function streamsJars(): Promise<string> {
-  return mavenJars(`kafka-streams-${VERSION}`, join(import.meta.dirname, 'streams/pom.xml'));
 }
 
 class Counting {
@@ -84,10 +76,9 @@ class Counting {
   }
 
   async #start(instance: number): Promise<void> {
-    const options = ['-Xmx200m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', join(await streamsJars(), '*')];
-    const program = join(import.meta.dirname, 'streams/WordCount.java');
+    const program = await streamsProgram('WordCount.java');
     const words = [this.#context.cluster.bootstrap, this.#directory(instance), SOURCE, TARGET];
-    const child = spawn('java', [...options, program, ...words], { stdio: ['ignore', 'ignore', 'pipe'] });
+    const child = spawn('java', [...program, ...words], { stdio: ['ignore', 'ignore', 'pipe'] });
     child.stderr!.on('data', (chunk: Buffer) => {
       this.#errorOutput = `${this.#errorOutput}${chunk}`.slice(-2_000);
     });

@@ -36,6 +36,7 @@ import { SECURED } from './secured.ts';
 import { shareConsumers } from './share/share-consumers.ts';
 import { shareTools } from './share/share-tools.ts';
 import { storedBytes } from './stored-bytes.ts';
+import { streamsOracle } from './streams/oracle.ts';
 import { voterChanges } from './voter-changes.ts';
 
 const clients = [kcat, debianKafkaPython, kafkaPython, confluentKafka, kafkaJs, platformatic, java, franzGo];
@@ -49,6 +50,7 @@ const {
   megabytes,
   kills,
   quotaSeconds,
+  cases,
   allowMissing,
   secure: isSecured,
 } = commandLine('conformance', {
@@ -67,13 +69,14 @@ const {
   megabytes: { type: 'number', default: 10, describe: 'how much to produce to the compacted topic' },
   kills: { type: 'number', default: 2, describe: 'how many times a node is killed during compaction' },
   'quota-seconds': { type: 'number', default: 10, describe: 'how long the throttled producer runs' },
+  cases: { type: 'number', default: 1000, describe: 'how many random topologies are compared with Kafka Streams' },
   secure: { type: 'boolean', default: false, describe: 'run the suite faults on a secured cluster' },
   'allow-missing': { type: 'boolean', default: false, describe: 'skip clients that cannot be installed' },
 });
 const faults = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
 const quotas = quotaTools(quotaSeconds);
 /** These take minutes and need large downloads, so CI neither runs nor installs them. */
-const ecosystem = [debezium, sarama];
+const ecosystem = [streamsOracle(cases), debezium, sarama];
 const all = [
   ...clients.map(clientTest),
   kafkaTools,
