@@ -6,6 +6,11 @@ import { entryFiles } from './pack/contents.ts';
 /** The pages whose code is checked, each with its least number of code blocks. A page with fewer has probably changed its markup. */
 const pages: Readonly<Record<string, number>> = {
   'docs/concepts/delivery-semantics.md': 4,
+  'docs/processing/running.md': 3,
+  'docs/processing/scheduled-jobs.md': 3,
+  'docs/processing/tables.md': 2,
+  'docs/processing/topologies.md': 4,
+  'docs/processing/tutorial.md': 5,
   'docs/sdk/admin.md': 5,
   'docs/sdk/apache-kafka.md': 1,
   'docs/sdk/connecting.md': 2,
@@ -20,10 +25,14 @@ const pages: Readonly<Record<string, number>> = {
   'docs/sdk/typed-topics.md': 3,
 };
 
+/** The code blocks of such a page form one program. */
+const CONTINUOUS = /docs\/processing\/[^/]+$/;
+
 const sdk = "import('@moldau/client')";
 
 /** The types of the names that a page leaves to its reader, or that a snippet takes from an earlier one. */
 const surroundings: Readonly<Record<string, string>> = {
+  app: "import('moldau/processing').Topology",
   client: `${sdk}.Cluster`,
   consumer: `${sdk}.Consumer`,
   worker: `${sdk}.Consumer`,
@@ -55,7 +64,7 @@ export function writeSnippetProject(root: string): string {
 function snippetsOf(page: string, least: number): string[] {
   const snippets = Array.from(readFileSync(page, 'utf8').matchAll(/```ts\n(.*?)```/gs), ([, snippet]) => snippet!);
   if (snippets.length < least) throw new Error(`${page} has only ${snippets.length} TypeScript code blocks`);
-  return snippets;
+  return CONTINUOUS.test(page) ? [snippets.join('\n')] : snippets;
 }
 
 /** The names are declared in each module, because global ones would hide a missing variable in the repository's own code. */
