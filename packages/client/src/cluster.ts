@@ -239,22 +239,23 @@ export class Cluster {
       configuration,
       consumer: (own) => this.#consumer({ ...reading, ...own }, undefined, inherited),
       producer: (own) => this.#producer({ ...inherited, acks: 'all', ...own }, undefined),
-      dependents: new Set(),
+      runs: new Set(),
+      tables: new Set(),
     };
   }
 
   /**
-   * Closes this client's topologies, tables, consumers and queues, then its producers, which first send their buffered
+   * Closes this client's topologies, consumers and queues, then its tables and producers, which first send their buffered
    * records, and then its connections. Pending admin calls reject. This method itself never rejects.
    * @param options `timeoutMs` limits the wait for the consumers, and again for the producers. It defaults to 30 seconds.
    */
   async close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
-    const { dependents } = this.#library;
-    if (dependents.size > 0) await Promise.all(Array.from(dependents, (dependent) => dependent.close({ timeoutMs })));
-    // Consumers close first, because a handler that is still running may need a producer.
+    const { runs, tables } = this.#library;
+    if (runs.size > 0) await Promise.all(Array.from(runs, (run) => run.close({ timeoutMs })));
+    // Consumers close first, because a handler that is still running may need a producer or a table.
     const readers = [...this.#open].filter((opened) => !(opened instanceof Producer));
     await Promise.all(readers.map((reader) => reader.close({ timeoutMs })));
-    await Promise.all([...this.#open].map((opened) => opened.close({ timeoutMs })));
+    await Promise.all([...tables, ...this.#open].map((opened) => opened.close({ timeoutMs })));
     this.#metadata.close();
     this.#brokers.close();
     this.#closeTransport();

@@ -30,6 +30,7 @@ import { type DeadLetters, durable } from './consumer/dead-letters.ts';
 import { GroupSession } from './consumer/group/group-session.ts';
 import type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
 import type { GroupOptions } from './consumer/group/session-contract.ts';
+import { LIBRARY_CONSUMER, type LibraryConsumer } from './consumer/library-consumer.ts';
 import type { PartitionReader } from './consumer/partition-reader.ts';
 import { RecordDecoder } from './consumer/record-decoder.ts';
 import type { OnTaken, RoomOf, Run, RunHost } from './consumer/run-host.ts';
@@ -196,6 +197,11 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     this.#stalls = new StallWatch(ports, watched, this.#reporter);
     if (ports.log !== undefined) this.#stalls.start();
     this.#stalls.startWithListener(this as EventEmitter);
+    const library: LibraryConsumer = {
+      fetchedAt: (partition) => this.#machine.assignment.get(partition)?.fetchedAt ?? Number.NEGATIVE_INFINITY,
+      keepAlive: () => this.#group?.pollEnded(),
+    };
+    Object.defineProperty(this, LIBRARY_CONSUMER, { value: library });
     this.#announce(false);
   }
 

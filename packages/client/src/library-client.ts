@@ -11,8 +11,14 @@ export interface LibraryClient {
   readonly configuration: ClientConfiguration;
   readonly consumer: (options: ConsumerOptions) => Consumer;
   readonly producer: (options: ProducerOptions) => Producer;
-  /** The client closes these before its consumers and producers. They never reject. */
-  readonly dependents: Set<{ close(options: { readonly timeoutMs: number }): Promise<void> }>;
+  /** The client closes its runs first, and its tables after all that may read them. */
+  readonly runs: Set<Dependent>;
+  readonly tables: Set<Dependent>;
+}
+
+interface Dependent {
+  /** It never rejects. */
+  close(options: { readonly timeoutMs: number }): Promise<void>;
 }
 
 /** A registered symbol, because a library may be bundled with its own copy of this module. */

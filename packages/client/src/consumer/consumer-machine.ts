@@ -308,7 +308,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       if (response === undefined) continue;
       const servedAt = Math.max(this.#now, link.throttledUntil) as Instant;
       if (response.error === Errors.NONE)
-        reader.served(servedAt, this.#endOf(response), response.highWatermark as Offset);
+        reader.served(servedAt, this.#endOf(response), response.highWatermark as Offset, request.sentAt);
       if (response.error !== Errors.NONE && reader.preferredReplica !== undefined) this.#fallBackToLeader(reader);
       else if (response.error !== Errors.NONE) this.#onPartitionError(reader, response);
       else if (response.preferredReadReplica >= 0)

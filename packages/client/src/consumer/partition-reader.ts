@@ -44,6 +44,8 @@ export class PartitionReader implements TopicPartition {
   end: Offset | undefined;
   /** The high watermark as of the last successful fetch. */
   highWatermark: Offset | undefined;
+  /** When that fetch was sent. */
+  fetchedAt: Instant | undefined;
   /** The application has paused the partition. */
   isPaused = false;
   /** No records are delivered, because the group is still assigning the partition or is revoking it. */
@@ -166,7 +168,8 @@ export class PartitionReader implements TopicPartition {
     return true;
   }
 
-  served(now: Instant, end: Offset, highWatermark: Offset): void {
+  served(now: Instant, end: Offset, highWatermark: Offset, fetchedAt: Instant): void {
+    this.fetchedAt = fetchedAt;
     this.servedAt = now;
     this.end = end;
     this.highWatermark = highWatermark;

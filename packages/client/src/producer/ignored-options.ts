@@ -9,7 +9,7 @@ const DEADLINE = 'for a deadline, call send() for each record';
 /** The options of a job in BullMQ, pg-boss and similar libraries, each with what applies here. */
 const jobOptions: ReadonlyMap<string, string> = new Map(
   Object.entries({
-    'a record is available as soon as it is written':
+    'a record is available as soon as it is written, so use scheduler() of moldau/processing':
       'delay delayMs delaySeconds DelaySeconds startAfter runAt repeat cron',
     'the retries are set by admin.createQueue(), or by the `retries` and `backoff` of run()':
       'attempts maxAttempts retries backoff retryLimit retryDelay retryDelayMax retryBackoff',

@@ -7,6 +7,9 @@ import type { Partitioner } from './producer-contract.ts';
 
 type Content = AnyProducerRecord['key'];
 
+/** Marks a library's record that must go to its key's partition, whatever partitioner the application has chosen. */
+export const BY_KEY: unique symbol = Symbol.for('moldau.byKey');
+
 /** A scratch buffer for string keys. Allocating one per key would cost more than the hash. */
 const keyBytes = Buffer.alloc(1024);
 /** The maximum number of UTF-8 bytes per UTF-16 code unit. */
@@ -29,6 +32,7 @@ export class RecordPartitioner {
   /** Returns the partition number. It may be out of range if the record or a custom partitioner supplied it. */
   choose({ record, bytes }: PendingRecord, partitions: readonly PartitionQueue[]): number {
     if (record.partition !== undefined) return record.partition;
+    if (this.#choice !== 'default' && BY_KEY in record) return partitionOfKey(record.key!, partitions.length);
     if (typeof this.#choice === 'function') return this.#choice(withBuffers(record), partitions.length);
     if (this.#choice === 'round-robin') {
       this.#current = (this.#current + 1) % partitions.length;

@@ -1,0 +1,16 @@
+import type { TopicPartition } from '../record.ts';
+
+/** What a library that drives a consumer needs besides its public methods. */
+export interface LibraryConsumer {
+  /** When the last successful fetch of the partition was sent. Its high watermark covers all that was committed then. */
+  fetchedAt(partition: TopicPartition): number;
+  /** Restarts `max.poll.interval.ms` without a poll. */
+  keepAlive(): void;
+}
+
+/** A registered symbol, like that of the library's client. */
+export const LIBRARY_CONSUMER: unique symbol = Symbol.for('moldau.libraryConsumer');
+
+export function libraryConsumerOf(consumer: object): LibraryConsumer {
+  return Object(consumer)[LIBRARY_CONSUMER];
+}
