@@ -12,7 +12,7 @@ export interface Retrying {
 }
 
 /** Whether the error is an outage of the cluster or a temporary failure of a codec. */
-export function mayPass(error: unknown): error is MoldauError {
+export function mayPass(error: unknown): boolean {
   return error instanceof MoldauError && isTransient(error) && !isUsageError(error);
 }
 
@@ -34,7 +34,7 @@ export async function retry<Result>(
       failingSince ??= ports.clock.now();
       if (!isStalled && ports.clock.now() - failingSince >= STALL_MS) {
         isStalled = true;
-        reporter?.stalled(error, []);
+        reporter?.stalled(error as MoldauError, []);
       }
       await pause(ports, retryDelayMs(configuration, attempts), signal);
     }

@@ -50,7 +50,10 @@ export async function describeTopics(
       if (error !== undefined && error.error !== 'TOPIC_AUTHORIZATION_FAILED') throw error;
       const setting = (wanted: string) => entries.find((entry) => entry.name === wanted)?.value;
       const number = (wanted: keyof typeof DEFAULTS) => Number(setting(wanted) ?? DEFAULTS[wanted]);
+      const bound = (side: string) => Number(setting(`message.timestamp.${side}.max.ms`) ?? Number.POSITIVE_INFINITY);
+      const isAppendTime = setting('message.timestamp.type') === 'LogAppendTime';
       const facts = {
+        timestampMs: isAppendTime ? undefined : { before: bound('before'), after: bound('after') },
         clusterId,
         id,
         partitions: partitions.length,
@@ -64,6 +67,17 @@ export async function describeTopics(
     });
     return new Map(described);
   }
+}
+
+export function warnOfHiddenSettings(
+  { ports }: LibraryClient,
+  topics: readonly (readonly [string, TopicFacts])[],
+): void {
+  const hidden = topics.flatMap(([name, { cleanupPolicy }]) => (cleanupPolicy === undefined ? name : []));
+  if (hidden.length > 0)
+    ports.warn?.(
+      `the client lacks DescribeConfigs on ${hidden.join(', ')}, so it assumes the default limits and cannot check cleanup.policy`,
+    );
 }
 
 export function missingTopics(names: readonly string[], user: string): MoldauError {

@@ -230,3 +230,41 @@ describe('bad input', () => {
     await expect(driver.restart({ topology: define(windowOf(10)) })).rejects.toThrow('the state of an earlier step');
   });
 });
+
+describe('upgrades and redrives', () => {
+  const names = topic('names', { key: nullable(text), value: text });
+
+  test('a version that lacks an input keeps its offset', async () => {
+    const both: Steps = (input, app) => input.merge(app.stream(names));
+    const driver = drive(both);
+    await driver.send(names, { value: 'once' });
+    await driver.restart({ topology: define((input) => input) });
+    await driver.restart({ topology: define(both) });
+    expect(values(driver)).toEqual(['once']);
+  });
+
+  test('a renamed table join loads its rows again', async () => {
+    const driver = drive((input) => input.joinTable('old', names, (_, name) => name));
+    await driver.send(names, { key: 'a', value: 'row' });
+    const renamed = define((input) => input.joinTable('new', names, (_, name) => name));
+    await driver.restart({ topology: renamed, dropSteps: ['old'] });
+    await driver.send(numbers, records(1));
+    expect(values(driver)).toEqual(['row']);
+  });
+
+  test('a new keyBy before a stateful step stops the start', async () => {
+    const driver = drive((input) => input.aggregate('sum', sum));
+    await driver.send(numbers, records(1));
+    const moved = define((input) => input.keyBy('moved', String).aggregate('sum', sum));
+    await expect(driver.restart({ topology: moved })).rejects.toThrow('has keyBy=[moved]');
+  });
+
+  test('distinct keeps a record that returns from the dead letter of a later step', async () => {
+    const driver = drive((input) => input.distinct('seen', { forMs: 1000 }).map(rejectThree), {
+      deadLetterTopic: 'failed',
+    });
+    await driver.send(numbers, records(3, 5));
+    await driver.send(numbers, { key: 'a', value: 4, headers: driver.read('failed')[0]!.headers });
+    expect(values(driver)).toEqual([4]);
+  });
+});

@@ -169,8 +169,7 @@ test('a process that has lost its task cannot commit the output of a timer', asy
         handle: (state) => ({ state, timerAt: Date.now() + 500 }),
         onTimer: ({ state }) => ({ state: null, output: [state] }),
       })
-      .mapAsync(call)
-      .to(output);
+      .to({ ...output, value: { ...codecs.value, encode: () => call().then(String) } });
     return app;
   };
   const hang = () => {
@@ -227,4 +226,45 @@ test('a scheduler reads its backlog before it writes, and a job for a missing to
   await expect.poll(() => lines(output)).toEqual(['later1']);
   expect((await cluster.records(output))[0]!.timestamp).toBeGreaterThanOrEqual(at);
   await expect.poll(async () => (await cluster.records('jobs.failed')).map(({ key }) => `${key}`)).toEqual(['nowhere']);
+});
+
+test('a cancellation counts even behind an open transaction, and with any partitioner', async () => {
+  const { output } = await counting('canceled');
+  const jobs = scheduler('canceling', { partitions: 2 });
+  await jobs.createTopics(client);
+  const rotating = client.producer({ partitioner: 'round-robin' });
+  const record = { topic: output, key: 'a', value: 1 };
+  await jobs.schedule(rotating, { id: 'id', delayMs: 0, record });
+  await client.producer({ transactionalId: 'open' }).transaction(async (tx) => {
+    await jobs.cancel(tx, 'id');
+    await jobs.schedule(rotating, { id: 'id', delayMs: 0, record: { ...record, key: 'replaced' } });
+    start(jobs);
+    await expect.poll(() => jobs.status().processed).toBe(1);
+  });
+  await expect.poll(() => lines(output)).toEqual(['replaced1']);
+});
+
+test('slow retries keep the task, and an output with too old a time is a dead letter', async () => {
+  const { input, output } = await counting('slow', 1);
+  await admin.createTopic({ name: 'slow-letters' });
+  await admin.alterConfigs(
+    { type: 'topic', name: output.name },
+    { set: { 'message.timestamp.before.max.ms': '3600000' } },
+  );
+  await producer.sendMany([1000, Date.now()].map((timestamp, value) => ({ topic: input, key: 'a', value, timestamp })));
+  const app = topology('slow');
+  const options = { concurrency: 2, retries: 1, backoff: { initialMs: 3000 } };
+  app
+    .stream(input)
+    .mapAsync((value, { attempt }) => (attempt === 1 ? Promise.reject(new Error('busy')) : value), options)
+    .to(output);
+  start(app, { deadLetterTopic: 'slow-letters' }, await cluster.client({ maxPollIntervalMs: 1500 }));
+  await expect.poll(() => lines(output)).toEqual(['a1']);
+  await expect.poll(() => lines(topic('slow-letters'))).toEqual(['a0']);
+});
+
+test('a topology does not start over where its group has offsets', async () => {
+  const { input, define } = await counting('taken', 1);
+  await admin.alterGroupOffsets('taken', [{ topic: input, partition: 0, offset: 0 }]);
+  await expect(start(define()).done).rejects.toThrow('but taken.tasks has none');
 });

@@ -67,6 +67,7 @@ export const skips: readonly Skip[] = [
   })),
   { ...transactions, file: 'exactly-once.test.ts' },
   { ...transactions, file: 'mixed-records.test.ts' },
+  { ...transactions, file: 'named-offsets.test.ts' },
   { ...transactions, file: 'partial-results.test.ts' },
   { ...transactions, file: 'read-committed.test.ts' },
   { ...transactions, file: 'transactional-run.slow.test.ts' },

@@ -93,7 +93,8 @@ export class DrivenTasks {
       const position = Math.min(from + maxRecords, log.length);
       for (const record of log.slice(from, position)) input.add(record);
       this.#positions.set(input, position);
-      input.observe({ position, lag: log.length - position, isAtEnd: position === log.length }, elapsedMs);
+      const fetch = { end: log.length, fetchedAt: Number.POSITIVE_INFINITY, isCurrent: true };
+      input.observe({ position, lag: log.length - position, ...fetch }, elapsedMs);
     }
   }
 

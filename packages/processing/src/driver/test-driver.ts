@@ -78,7 +78,7 @@ export class TestDriver {
   /** Writes one or several records to an input, and processes them. */
   async send<To extends Topic>(topic: To, records: TestRecord<To> | readonly TestRecord<To>[]): Promise<void> {
     checkTopic(topic, 'send()');
-    await this.#send(([records].flat() as object[]).map((record) => ({ ...record, topic }) as OutgoingRecord));
+    await this.#send(([records].flat() as TestRecord<Topic>[]).map((record) => ({ ...record, topic: topic as Topic })));
   }
 
   /** Returns all records of a topic so far. Given a name, it returns them as bytes, which an async codec requires. */

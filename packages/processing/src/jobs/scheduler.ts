@@ -1,17 +1,17 @@
 import {
   type Cluster,
   topic as defineTopic,
+  MoldauError,
   nullable,
   type OutgoingRecord,
   type Timestamp,
   type Topic,
   text,
 } from '@moldau/client';
-import { andThen, encodeRecord, libraryClientOf, sizeOf, validateRecord } from '@moldau/client/internal';
-import { checkAreOptions, checkOptions, invalidConfig, mistakenTime } from '@moldau/core';
+import { andThen, BY_KEY, encodeRecord, libraryClientOf, sizeOf, validateRecord } from '@moldau/client/internal';
+import { checkOptions, invalidConfig, mistakenTime } from '@moldau/core';
 import { checkTexts } from '../run/check-options.ts';
 import { ensureTopics, PURGED } from '../run/topics.ts';
-import type { TopologyRunOptions } from '../run-contract.ts';
 import type { OpenStateDirectory } from '../state/state-file.ts';
 import { TASKS_MAX } from '../task/layout.ts';
 import { checkIntegers, timeOf } from '../topology/check-arguments.ts';
@@ -57,7 +57,7 @@ export interface JobSender {
 
 /**
  * A topology that writes each scheduled record once, when it is due. Create one with {@link scheduler}. Any process can
- * schedule jobs, and at least one must call {@link Scheduler.run}.
+ * schedule jobs, and at least one must call `run`, whose `deadLetterTopic` defaults to `NAME.failed`.
  */
 export class Scheduler extends Topology {
   readonly #requests: string;
@@ -75,7 +75,8 @@ export class Scheduler extends Topology {
     this.#now = now;
     const plan = planOf(this)!;
     plan.created.push({ ...options, name: this.#requests, configs: PURGED });
-    plan.created.push({ ...options, name: `${name}.failed`, configs: { 'cleanup.policy': 'delete' } });
+    plan.deadLetterTopic = `${name}.failed`;
+    plan.created.push({ ...options, name: plan.deadLetterTopic, configs: { 'cleanup.policy': 'delete' } });
     addSteps(plan, this.#requests);
   }
 
@@ -86,6 +87,7 @@ export class Scheduler extends Topology {
    */
   async schedule<To extends Topic = never>(sender: JobSender, job: ScheduledJob<To>): Promise<void> {
     checkOptions(job, { id: true, record: true, at: true, delayMs: 'number', cron: true, timeZone: true });
+    if (job.record === undefined) throw invalidConfig('a job without a `record`', 'write record: { topic, value }');
     checkOptions(job.record as object, { topic: true, key: true, value: true, headers: true });
     const { id, cron, timeZone } = job;
     const now = (sender?.now ?? this.#now)() as Timestamp;
@@ -98,7 +100,7 @@ export class Scheduler extends Topology {
     });
   }
 
-  /** Cancels the job with this id, if one is waiting. A job that becomes due at the same moment may still be written. */
+  /** Cancels the job with this id, if one is waiting. A job that becomes due within a second may still be written. */
   async cancel(sender: JobSender, id: string): Promise<void> {
     await this.#send(sender, id, null);
   }
@@ -108,17 +110,17 @@ export class Scheduler extends Topology {
     await ensureTopics(libraryClientOf(client, 'createTopics()'), planOf(this)!.created, new AbortController().signal);
   }
 
-  /** Writes the jobs that are due, as {@link Topology.run} describes. `deadLetterTopic` defaults to `NAME.failed`. */
-  override async run(client: Cluster, options: TopologyRunOptions = {}): Promise<void> {
-    checkAreOptions(options, "run(client, { stateDir: 'state' })");
-    await super.run(client, { ...options, deadLetterTopic: options.deadLetterTopic ?? `${this.name}.failed` });
-  }
-
-  #send(sender: JobSender, id: string, job: StoredJob | null): unknown {
+  async #send(sender: JobSender, id: string, job: StoredJob | null): Promise<void> {
     checkTexts({ id: id ?? null }, 'a job');
     if (typeof sender?.send !== 'function')
       throw invalidConfig('the first argument cannot send a job', 'pass client.producer() or a transaction');
-    return sender.send({ topic: this.#requests, key: id, value: job && JSON.stringify(job) });
+    const request = { topic: this.#requests, key: id, value: job && JSON.stringify(job), [BY_KEY]: true };
+    try {
+      await sender.send(request);
+    } catch (cause) {
+      if (!(cause instanceof MoldauError) || cause.error !== 'UNKNOWN_TOPIC_OR_PARTITION') throw cause;
+      throw new MoldauError(cause.error, this.#requests, { hint: "call the scheduler's createTopics(client) first" });
+    }
   }
 }
 

@@ -51,8 +51,8 @@ export function tableJoinOperator(label: string, table: Topic, isLeft: boolean, 
 }
 
 /**
- * The slot `L7` counts the left records of time bucket 7, and `L7.0` holds the first: whether it has matched, and its
- * value. Its timer is due when no record can match it anymore, and so also gives its event time.
+ * The slot `SIDE BUCKET` counts the records of a time bucket, and `SIDE BUCKET.INDEX` holds one: whether it has matched,
+ * and its value. Its timer is due when no record can match it anymore, and so also gives its event time.
  */
 export function streamJoinOperator(label: string, options: StreamJoin, join: Joiner): Operator {
   const { withinMs, graceMs, isLeft, sides } = options;

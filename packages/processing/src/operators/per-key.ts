@@ -94,7 +94,12 @@ export function adder(
   };
 }
 
-export function distinctOperator(label: string, options: { readonly forMs: number }): Operator {
+/** `hasPassed` recognizes a record that this step has kept before, and that a redrive has sent again. */
+export function distinctOperator(
+  label: string,
+  options: { readonly forMs: number },
+  hasPassed: (item: Item) => boolean,
+): Operator {
   checkOptions(options, { forMs: 'number' });
   const { forMs } = options;
   checkIntegers({ forMs }, 1, label);
@@ -102,10 +107,10 @@ export function distinctOperator(label: string, options: { readonly forMs: numbe
     ...PER_KEY,
     shape: { kind: 'distinct' },
     clock: 'event',
-    async handle({ value, streamTime }, state) {
-      if (streamTime < (state.get('')?.timerAt ?? -1)) return;
-      state.set('', '' as Binary, streamTime + forMs);
-      state.emit(value);
+    async handle(item, state) {
+      const isNew = item.streamTime >= (state.get('')?.timerAt ?? -1);
+      if (isNew) state.set('', '' as Binary, item.streamTime + forMs);
+      if (isNew || hasPassed(item)) state.emit(item.value);
     },
   };
 }

@@ -26,6 +26,7 @@ export function windowOperator(label: string, options: Fixed | Session): Operato
 /** A window's slot is its start. */
 function fixedWindows(label: string, options: Fixed, graceMs: number, isFinal: boolean): Operator {
   const { state: codec, sizeMs, advanceMs = sizeMs } = options;
+  if (sizeMs === undefined) throw invalidConfig(`${label} has no length`, 'pass sizeMs, or gapMs for sessions');
   checkIntegers({ sizeMs, advanceMs }, 1, label);
   if (advanceMs > sizeMs || sizeMs > advanceMs * WINDOWS_PER_RECORD_MAX)
     throw invalidConfig(`${label} with advanceMs=${advanceMs}`, 'use at most sizeMs, and at least a thousandth of it');

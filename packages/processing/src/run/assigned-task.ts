@@ -1,4 +1,4 @@
-import { type Consumer, MoldauError, type TopicPartition } from '@moldau/client';
+import { MoldauError, type TopicPartition } from '@moldau/client';
 import { mayPass } from '../retry.ts';
 import type { RestoreProgress, TaskStatus } from '../run-contract.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
@@ -10,7 +10,6 @@ import { type RestoreParts, restoreTask } from './restore-task.ts';
 const PROGRESS_EVERY_MS = 1000;
 
 export interface TaskHost extends RestoreParts {
-  readonly consumer: Consumer;
   readonly directory: StateDirectory;
   /** The fraction of the process's memory between checkpoints that one restore may use. */
   readonly share: () => number;

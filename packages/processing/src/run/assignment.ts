@@ -1,13 +1,14 @@
 import { type Consumer, type ConsumerRecord, MoldauError, type TopicPartition } from '@moldau/client';
-import { getOrCreate, partitionName } from '@moldau/core';
+import { libraryConsumerOf } from '@moldau/client/internal';
+import { getOrCreate, partitionName, within } from '@moldau/core';
 import { mayPass } from '../retry.ts';
 import type { TaskStatus } from '../run-contract.ts';
+import { FETCH_VALID_MS, FETCHING } from '../state/changelog-reader.ts';
 import type { Input } from '../task/input.ts';
 import type { Task } from '../task/task.ts';
 import { AssignedTask, type TaskHost } from './assigned-task.ts';
 
-const POLL_RECORDS = 2000;
-/** A longer time between two polls does not count as idle, because the process may have been paused. */
+/** A longer time between two fetches does not count as idle, because the process may have been paused or throttled. */
 const OBSERVED_GAP_MAX_MS = 1000;
 
 /** The group member of a process. It turns assigned partitions into tasks, and feeds them. */
@@ -18,7 +19,6 @@ export class Assignment {
   readonly #paused = new WeakSet<Input>();
   /** Each gives up the partitions of a revocation that waits for a commit. */
   readonly #revocations: (() => void)[] = [];
-  #polledAt: number;
   #isClosed = false;
 
   constructor(parts: Omit<TaskHost, 'consumer' | 'share'>, instanceId: string | undefined) {
@@ -31,7 +31,7 @@ export class Assignment {
       from: 'end',
       autoOffsetReset: 'none',
       enableAutoCommit: false,
-      maxPollRecords: POLL_RECORDS,
+      ...FETCHING,
       // These run one at a time, so a restore in one would block all revocations.
       onAssigned: (partitions) => this.#setOwned(partitions, true),
       onLost: (partitions) => this.#setOwned(partitions, false),
@@ -41,7 +41,6 @@ export class Assignment {
     this.consumer.on('recovered', (event) => reporter.forward('recovered', event));
     const share = () => 1 / Math.max([...this.#tasks.values()].filter(({ phase }) => phase === 'restoring').length, 1);
     this.#host = { ...parts, consumer: this.consumer, share };
-    this.#polledAt = ports.clock.now();
   }
 
   get running(): Task[] {
@@ -76,21 +75,28 @@ export class Assignment {
   /** Adds the next records to the inputs of the running tasks. */
   async poll(timeoutMs: number): Promise<void> {
     const { consumer } = this;
-    const { ports, ending } = this.#host.environment;
+    const { ending } = this.#host.environment;
     for (const task of this.running) for (const input of task.inputs.values()) this.#throttle(input);
     const records = await consumer.poll({ timeoutMs, signal: ending }).catch((error) => this.#recover(error));
     for (const record of records) this.#tasks.get(record.partition)?.running?.inputs.get(record.topic)?.add(record);
-    const elapsedMs = Math.min(ports.clock.now() - this.#polledAt, OBSERVED_GAP_MAX_MS);
-    this.#polledAt = ports.clock.now();
     const unserved = new Set(consumer.unserved.map(partitionName));
-    for (const task of this.running)
-      for (const input of task.inputs.values()) {
-        const partition = { topic: input.topic, partition: input.partition };
-        const position = consumer.position(partition);
-        if (position === undefined) continue;
-        const end = unserved.has(partitionName(input)) ? undefined : consumer.highWatermark(partition);
-        input.observe({ position, lag: consumer.lag(partition), isAtEnd: position === end }, elapsedMs);
-      }
+    for (const task of this.running) for (const input of task.inputs.values()) this.#observe(input, unserved);
+    // A revocation that outlasts max.poll.interval.ms ends without a callback.
+    const assigned = new Set(consumer.assignment.map(partitionName));
+    const owned = [...this.#tasks].flatMap(([partition, task]) =>
+      [...task.owned].map((topic) => ({ topic, partition })),
+    );
+    const gone = owned.filter((partition) => !assigned.has(partitionName(partition)));
+    if (gone.length > 0) this.#setOwned(gone, false);
+  }
+
+  /** Keeps the membership while the process waits for work that has time limits of its own. */
+  async keepAliveDuring<Result extends object>(work: Promise<Result>): Promise<Result> {
+    const { ports, configuration } = this.#host.environment;
+    const everyMs = Math.min(configuration['max.poll.interval.ms'] / 3, 1000);
+    while (!this.#isClosed && (await within(ports, everyMs, work)) === undefined)
+      libraryConsumerOf(this.consumer).keepAlive();
+    return await work;
   }
 
   /** Stops all tasks, checkpoints their state, and leaves the group. */
@@ -104,6 +110,18 @@ export class Assignment {
     }
     this.reconcile();
     await Promise.all([this.consumer.close({ timeoutMs }), ...tasks.map(({ closed }) => closed)]);
+  }
+
+  #observe(input: Input, unserved: ReadonlySet<string>): void {
+    const { consumer } = this;
+    const partition = { topic: input.topic, partition: input.partition };
+    const position = consumer.position(partition);
+    const fetchedAt = libraryConsumerOf(consumer).fetchedAt(partition);
+    if (position === undefined || !Number.isFinite(fetchedAt)) return;
+    const end = unserved.has(partitionName(input)) ? undefined : consumer.highWatermark(partition);
+    const isCurrent = this.#host.environment.ports.clock.now() - fetchedAt < FETCH_VALID_MS;
+    const elapsedMs = Number.isFinite(input.fetchedAt) ? Math.min(fetchedAt - input.fetchedAt, OBSERVED_GAP_MAX_MS) : 0;
+    input.observe({ position, lag: consumer.lag(partition), end, fetchedAt, isCurrent }, elapsedMs);
   }
 
   #throttle(input: Input): void {

@@ -17,8 +17,8 @@ export type CheckedRunOptions = Omit<TopologyRunOptions, keyof CheckedOptions> &
 
 /** Applies the defaults. Throws INVALID_CONFIG for an invalid option. */
 export function checkProcessingOptions(plan: Plan, options: ProcessingOptions, call: string): CheckedOptions {
-  const { idleMs = 10_000, dropSteps = [] } = options;
-  const deadLetterTopic = isTopic(options.deadLetterTopic) ? options.deadLetterTopic.name : options.deadLetterTopic;
+  const { idleMs = 10_000, dropSteps = [], deadLetterTopic: given = plan.deadLetterTopic } = options;
+  const deadLetterTopic = isTopic(given) ? given.name : given;
   checkTexts({ deadLetterTopic }, call);
   if (plan.sources.some(({ topic }) => topic.name === deadLetterTopic) || plan.isInternal(deadLetterTopic ?? ''))
     throw invalidConfig(`deadLetterTopic '${deadLetterTopic}' is an input or an internal topic`, 'name another topic');

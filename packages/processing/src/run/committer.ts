@@ -1,4 +1,5 @@
 import {
+  type AnyProducerRecord,
   type Consumer,
   type GroupReader,
   MoldauError,
@@ -21,8 +22,8 @@ export interface CommitFailure {
   readonly error: MoldauError;
   /** Whether the transaction may be committed. */
   readonly isUnknown: boolean;
-  /** The topic of the output that has caused the failure, if one has. */
-  readonly topic: string | undefined;
+  /** The records that have failed. */
+  readonly rejected: readonly (readonly [AnyProducerRecord, MoldauError])[];
 }
 
 /** Runs the transactions of one process. */
@@ -40,7 +41,15 @@ export class Committer {
     const { maxRequestSize = RECORD_BYTES_MAX } = own;
     this.#client = client;
     this.#isStatic = instanceId !== undefined;
-    this.#options = { ...durable, ...own, transactionTimeoutMs, batchSize, maxRequestSize, transactionalId };
+    this.#options = {
+      ...durable,
+      maxBlockMs: transactionTimeoutMs,
+      ...own,
+      transactionTimeoutMs,
+      batchSize,
+      maxRequestSize,
+      transactionalId,
+    };
     this.#producer = client.producer(this.#options);
   }
 
@@ -53,23 +62,26 @@ export class Committer {
   async commit(consumer: Consumer, tasks: readonly Task[]): Promise<CommitFailure | undefined> {
     const beganAt = this.#client.ports.clock.wall();
     const lastChanges: [Task, Promise<RecordMetadata>][] = [];
-    const outputs: Promise<RecordMetadata>[] = [];
+    const sent: [AnyProducerRecord, Promise<RecordMetadata>][] = [];
     let isUnknown = false;
     try {
       await this.#transact((tx) => {
         tx.commit(offsetsOf(consumer, tasks, () => (isUnknown = true)));
         for (const task of tasks) {
-          for (const record of task.output.records) outputs.push(tx.send(record));
-          for (const records of task.changelogRecords())
-            if (records.length > 0) lastChanges.push([task, records.map((record) => tx.send(record)).at(-1)!]);
+          for (const record of task.output.records) sent.push([record, tx.send(record)]);
+          for (const records of task.changelogRecords()) {
+            for (const record of records) sent.push([record, tx.send(record)]);
+            if (records.length > 0) lastChanges.push([task, sent.at(-1)![1]]);
+          }
         }
       });
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
-      const index = (await Promise.allSettled(outputs)).findIndex((sent) => 'reason' in sent && sent.reason === error);
-      return { error, isUnknown, topic: tasks.flatMap(({ output }) => output.records)[index]?.topic };
+      const results = await Promise.allSettled(sent.map(([, result]) => result));
+      const rejected = results.flatMap((one, at) => ('reason' in one ? [[sent[at]![0], one.reason] as const] : []));
+      return { error: isUnknown ? error : this.#explained(error, beganAt), isUnknown, rejected };
     }
-    const ends = await Promise.all(lastChanges.map(([, sent]) => sent));
+    const ends = await Promise.all(lastChanges.map(([, last]) => last));
     if (this.#isClosed) return undefined; // The tasks are writing their last checkpoints.
     for (const [index, [{ state }]] of lastChanges.entries()) state.advance(ends[index]!, ends[index]!.offset + 1);
     for (const task of tasks) {
@@ -102,6 +114,14 @@ export class Committer {
     return this.#producer.close({ timeoutMs: 0 });
   }
 
+  /** A broker reports the records of a transaction that has timed out as those of a fenced producer. */
+  #explained(cause: MoldauError, beganAt: number): MoldauError {
+    const tookMs = this.#client.ports.clock.wall() - beganAt;
+    if (cause.error !== 'INVALID_PRODUCER_EPOCH' || tookMs < this.#options.transactionTimeoutMs!) return cause;
+    const hint = 'look for a producer quota or an unavailable partition, or raise producer.transactionTimeoutMs';
+    return new MoldauError('TRANSACTION_ABORTABLE', `a transaction has timed out after ${tookMs} ms`, { cause, hint });
+  }
+
   /** A random transactional id is fenced only by an operator's abort or by its expiry, so a new producer can continue. */
   async #transact(work: (tx: Transaction) => unknown): Promise<void> {
     const producer = this.#producer;
@@ -110,7 +130,10 @@ export class Committer {
     } catch (cause) {
       if (!(cause instanceof MoldauError) || cause.error !== 'PRODUCER_FENCED') throw cause;
       const { what } = cause.parts();
-      if (this.#isStatic) throw new MoldauError(cause.error, what, { hint: 'give each process its own instanceId' });
+      if (this.#isStatic)
+        throw new MoldauError(cause.error, what, {
+          hint: 'another process has the same instanceId, or an operator has aborted the transaction',
+        });
       if (producer === this.#producer && !this.#isClosed) this.#producer = this.#client.producer(this.#options);
       void producer.close({ timeoutMs: 0 });
       throw new MoldauError('TRANSACTION_ABORTABLE', what, { cause });

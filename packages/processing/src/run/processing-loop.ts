@@ -9,12 +9,16 @@ import type { CommitFailure, Committer } from './committer.ts';
 import type { Topics } from './topics.ts';
 
 const COMMIT_BYTES = { min: 16 * 1024, max: 8 * 1024 * 1024 } as const;
+/** A transaction that takes longer makes the next ones smaller, long before they would time out. */
+const SLOW_COMMIT_MS = 2000;
 /** Tasks without input run this often, for their timers and their idleness. */
 const TICK_MS = 100;
 const YIELD_EVERY_MS = 10;
 const ROUND_SIZE_MAX = 500;
 /** A round waits for its slowest async call, so it should have many more calls than run at once. */
 const ROUND_MS = { synchronous: 20, async: 500 } as const;
+/** Limits how long a round delays the commit and the shutdown when its calls become slow. */
+const CALLS_PER_SLOT_MAX = 8;
 /** Wall-clock timers wait during a checkpoint, so a topology that has them writes smaller ones. */
 const WALL_CLOCK_CHECKPOINT_ENTRIES = 10_000;
 /** Every task reports its progress to every other, so with more tasks than this it does so half as often. */
@@ -90,37 +94,43 @@ export class ProcessingLoop {
     const isTick = this.#isDue('tick', TICK_MS) || sendsProgress;
     const tasks = assignment.running.filter((task) => isTick || task.hasWork);
     const sizeMin = Math.ceil(this.#concurrency / Math.max(tasks.filter((task) => task.hasWork).length, 1));
-    const size = Math.max(this.#roundSize, sizeMin);
+    const size = Math.min(Math.max(this.#roundSize, sizeMin), CALLS_PER_SLOT_MAX * sizeMin || ROUND_SIZE_MAX);
     const [beganAt, bytesBefore] = [this.#now, this.#uncommittedBytes];
-    const results = await this.#each(tasks, (task) => task.process({ size, sendsProgress }));
+    const round = this.#each(tasks, (task) => task.process({ size, sendsProgress }));
+    const results = await (this.#concurrency > 0 ? assignment.keepAliveDuring(round) : round);
     const targetMs = this.#concurrency > 0 ? ROUND_MS.async : ROUND_MS.synchronous;
     const load = Math.max((this.#now - beganAt) / targetMs, (this.#uncommittedBytes - bytesBefore) / this.#commitBytes);
     if (load > 1) this.#roundSize = Math.ceil(size / 2);
-    else if (load < 0.5 && results.includes('full'))
-      this.#roundSize = Math.min(2 * size, Math.max(ROUND_SIZE_MAX, 8 * this.#concurrency));
+    else if (load < 0.5 && results.includes('full')) this.#roundSize = 2 * size;
     return results.some((result) => result !== 'empty');
   }
 
   async #commit(): Promise<void> {
-    const { assignment, committer, commitIntervalMs } = this.#parts;
+    const { assignment, committer, topics, commitIntervalMs } = this.#parts;
     const tasks = assignment.running.filter((task) => task.needsCommit);
     if (tasks.length === 0) return;
+    const [beganAt, bytes] = [this.#now, this.#uncommittedBytes];
     const failure = await committer.commit(assignment.consumer, tasks);
+    const isSlow = this.#now - beganAt > SLOW_COMMIT_MS;
+    const next = isSlow
+      ? Math.min(this.#commitBytes, bytes) / 2
+      : Math.max(this.#commitBytes, Math.min(this.#commitBytes, bytes) * 1.1);
+    this.#commitBytes = Math.min(Math.max(next, COMMIT_BYTES.min), COMMIT_BYTES.max);
+    if (isSlow) this.#roundSize = 1;
     if (failure === undefined) {
       [this.#failures, this.#wasRejected] = [0, false];
-      this.#commitBytes = Math.min(2 * this.#commitBytes, COMMIT_BYTES.max);
+      topics.committed();
     } else await this.#recover(tasks, failure);
     this.#due.commit = Math.ceil(this.#now) + commitIntervalMs;
   }
 
   /** Rejects if no later transaction can avoid the error. */
-  async #recover(tasks: readonly Task[], { error, isUnknown, topic }: CommitFailure): Promise<void> {
+  async #recover(tasks: readonly Task[], { error, isUnknown, rejected }: CommitFailure): Promise<void> {
     const { assignment, committer, environment, topics } = this.#parts;
     const { ports, configuration, ending, reporter } = environment;
-    // The transaction may have timed out because of its size.
-    this.#commitBytes = Math.max(Math.min(this.#commitBytes, this.#uncommittedBytes) / 2, COMMIT_BYTES.min);
     await this.#each(tasks, async (task) => (isUnknown ? assignment.of(task).stop() : task.rewind()));
-    const isHandled = isOversizedBatch(error) || (topic !== undefined && topics.rejected(topic, error));
+    const learned = rejected.filter(([record, cause]) => topics.rejected(record, cause));
+    const isHandled = isOversizedBatch(error) || learned.length > 0;
     const isRejection = !isHandled && !mayPass(error);
     // With the topic's current limits, the next attempt finds the record that it rejects.
     if (isRejection && (this.#wasRejected || !isRecordError(error))) throw error;

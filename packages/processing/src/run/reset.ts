@@ -10,9 +10,11 @@ export async function resetTopology(admin: Admin, plan: Plan): Promise<string[]>
   }
   if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
   // A list omits the topics that the client may not describe, and those that its broker does not know yet.
-  const listed = (await admin.metadata()).topics.map(({ name }) => name);
-  const own = [...plan.changelogs, ...plan.sources.map(({ topic }) => topic.name), plan.lateTopic];
-  const others = [...new Set([...own, ...listed])].filter((name) => plan.isInternal(name) && name !== plan.tasksTopic);
+  const listed = (await admin.metadata()).topics.flatMap(({ name }) => (plan.isInternal(name) ? name : []));
+  // A purged input goes too: the rest of a scheduler's requests would repeat some jobs and not others.
+  const purged = plan.sources.flatMap(({ topic, isPurged }) => (isPurged ? topic.name : []));
+  const all = new Set([...plan.changelogs, ...purged, plan.lateTopic, ...listed]);
+  const others = [...all].filter((name) => name !== plan.tasksTopic);
   const deleted: string[] = [];
   // The tasks topic goes last, so that a run detects a reset that was interrupted.
   for (const names of [others, [plan.tasksTopic]]) {

@@ -1,5 +1,6 @@
-import { MoldauError } from '@moldau/client';
+import { type Consumer, MoldauError, type TopicPartition } from '@moldau/client';
 import { isUsageError, type LibraryClient } from '@moldau/client/internal';
+import { partitionName } from '@moldau/core';
 import { retry, unlessAborted } from '../retry.ts';
 import type { RestoreProgress } from '../run-contract.ts';
 import { ChangelogReader, offsetsAt } from '../state/changelog-reader.ts';
@@ -7,6 +8,7 @@ import { entryOf } from '../state/changelog-record.ts';
 import type { LocalState } from '../state/local-state.ts';
 import type { Environment } from '../task/environment.ts';
 import { Task } from '../task/task.ts';
+import { needsReset, readRecord } from '../task/task-records.ts';
 import type { Committer } from './committer.ts';
 import type { Topics } from './topics.ts';
 
@@ -15,6 +17,7 @@ const MISMATCHES_MAX = 3;
 
 export interface RestoreParts {
   readonly client: LibraryClient;
+  readonly consumer: Consumer;
   readonly environment: Environment;
   readonly topics: Topics;
   readonly committer: Committer;
@@ -55,13 +58,38 @@ async function attempt(parts: RestoreParts, { partition, state, signal, share, o
     return { ...log, topicId, deleteRetentionMs, end: ends[index]! };
   });
   await state.follow(changelogs, beganAt);
+  for (const [index, start] of (await offsetsAt(client, logs, 'beginning', signal)).entries()) {
+    if (start <= state.position(logs[index]!)) continue;
+    const what = `${partitionName(logs[index]!)} has no offsets below ${start}, so its state may be incomplete`;
+    // Only Moldau's compaction is known never to move the log start offset.
+    if (!ports.isKafka) throw needsReset(what);
+    ports.warn?.(what);
+  }
   const reader = new ChangelogReader(client, { state, changelogs, entryOf, share, signal });
   await reader.catchUp(onProgress).finally(() => reader.consumer.close());
   state.completeAt(beganAt);
+  await unlessAborted(checkGroupOffsets(parts, state, sources), signal);
   const [starts, highWatermarks] = await Promise.all([
     offsetsAt(client, sources, 'beginning', signal),
     offsetsAt(client, sources, 'end', signal),
   ]);
   const bounds = new Map(sources.map(({ topic }, at) => [topic, { start: starts[at]!, end: highWatermarks[at]! }]));
   return new Task(environment, { partition, state, ids: topics.ids, dropSteps, bounds, lost: signal });
+}
+
+/** A task resumes at its own offsets. Those of the group show whether it has lost them, or an operator expects others. */
+async function checkGroupOffsets(
+  { consumer, environment: { layout, ports } }: RestoreParts,
+  state: LocalState,
+  sources: readonly TopicPartition[],
+): Promise<void> {
+  const { name, tasksTopic } = layout.plan;
+  const progress = new Map(readRecord(state.store(tasksTopic), 'progress'));
+  for (const [index, offset] of (await consumer.committed(sources)).entries()) {
+    const own = progress.get(sources[index]!.topic)?.offset;
+    if (offset === undefined || offset === own) continue;
+    const what = `the group ${name} has offset ${offset} in ${partitionName(sources[index]!)}, but ${tasksTopic} has ${own ?? 'none'}`;
+    if (progress.size === 0) throw needsReset(what, "if the group is another application's, rename the topology; or ");
+    ports.warn?.(`${what}; a topology ignores the offsets of its group`);
+  }
 }

@@ -1,11 +1,18 @@
-import { MoldauError, type NewTopic } from '@moldau/client';
-import { type LibraryClient, usageError } from '@moldau/client/internal';
+import { type AnyProducerRecord, MoldauError, type NewTopic } from '@moldau/client';
+import { isOversizedBatch, type LibraryClient, sizeOf, usageError } from '@moldau/client/internal';
 import { maxOf } from '@moldau/core';
 import { mayPass } from '../retry.ts';
 import type { TopicLimits } from '../task/environment.ts';
 import { Layout } from '../task/layout.ts';
 import { needsReset, type TopicIds } from '../task/task-records.ts';
-import { checkIsCompacted, describeTopics, missingTopics, type TopicFacts } from '../topic-descriptions.ts';
+import {
+  checkIsCompacted,
+  DEFAULT_LIMITS,
+  describeTopics,
+  missingTopics,
+  type TopicFacts,
+  warnOfHiddenSettings,
+} from '../topic-descriptions.ts';
 import type { Plan } from '../topology/plan.ts';
 
 /** Only closed segments are compacted or purged, and by default a segment closes at 1 GiB or after a week. */
@@ -18,8 +25,10 @@ export const PURGED: Readonly<Record<string, string>> = {
   'retention.ms': '-1',
   'retention.bytes': '-1',
 };
-/** For a topic that a record names. The whole process waits meanwhile. */
-const LOOKUP = { graceMs: 200, failureKeptMs: 3000, keptMax: 1000 } as const;
+/** For how long the lookup of a topic that a record names is valid. */
+const LOOKUP_MS = { found: 60_000, failed: 1000 } as const;
+/** Space for the headers and the key that an internal topic adds to a record. */
+const ADDED_BYTES = 1024;
 
 export interface TopicsOptions {
   readonly plan: Plan;
@@ -36,6 +45,8 @@ export class Topics {
   readonly #signal: AbortSignal;
   readonly #facts: Map<string, TopicFacts>;
   readonly #lookups = new Map<string, { readonly result: TopicLimits | MoldauError; readonly until: number }>();
+  /** No lookup expires before a transaction succeeds, or each could forget what the one before has learned. */
+  #isRecovering = false;
 
   private constructor(client: LibraryClient, layout: Layout, facts: Map<string, TopicFacts>, signal: AbortSignal) {
     const { sources, changelogs, tasksTopic } = layout.plan;
@@ -63,13 +74,21 @@ export class Topics {
       throw usageError('INVALID_CONFIG', what, 'use a topology for each count, or openTable() for a table');
     }
     const { replicationFactor = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.replicas)) } = options;
-    const internal = internalTopics(plan).map((topic) => ({ ...topic, partitions: layout.tasks, replicationFactor }));
+    const largest = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.recordBytes));
+    const size = largest > DEFAULT_LIMITS.recordBytes && { 'max.message.bytes': String(largest + ADDED_BYTES) };
+    const internal = internalTopics(plan).map(({ name, configs }) => {
+      return { name, configs: { ...configs, ...size }, partitions: layout.tasks, replicationFactor };
+    });
     for (const [name, found] of await ensureTopics(client, internal, signal)) {
       facts.set(name, found);
       if (name !== plan.lateTopic && found.partitions !== layout.tasks)
         throw needsReset(`${name} has ${found.partitions} partitions, but ${layout.describe(inputs)}`);
       if (plan.changelogs.includes(name)) checkIsCompacted(name, found);
     }
+    warnOfHiddenSettings(
+      client,
+      [...facts].filter(([name]) => plan.isInternal(name) || outputs.includes(name)),
+    );
     return new Topics(client, layout, facts, signal);
   }
 
@@ -89,16 +108,17 @@ export class Topics {
     }
     const missing = [...this.#facts.keys()].filter((name) => !current.has(name));
     if (missing.length > 0) throw missingTopics(missing, `'${application}'`);
-    for (const [name, facts] of current) this.#facts.set(name, facts);
+    for (const [name, facts] of current) if (facts.cleanupPolicy !== undefined) this.#facts.set(name, facts);
     for (const name of this.layout.plan.changelogs) checkIsCompacted(name, this.get(name));
   }
 
   /** Returns the limits of a topic that a record names, or why it cannot be written. Rejects during an outage. */
   async lookUp(name: string): Promise<TopicLimits | MoldauError> {
     const known = this.#lookups.get(name);
-    if (known !== undefined && this.#client.ports.clock.now() < known.until) return known.result;
+    if (known !== undefined && (this.#isRecovering || this.#client.ports.clock.now() < known.until))
+      return known.result;
     try {
-      const found = (await describeTopics(this.#client, [name], this.#signal, LOOKUP.graceMs)).get(name);
+      const found = (await describeTopics(this.#client, [name], this.#signal, 0)).get(name);
       const missing = () => new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `${name} does not exist`, { isLocal: true });
       return this.#remember(name, found ?? missing());
     } catch (error) {
@@ -107,18 +127,32 @@ export class Topics {
     }
   }
 
-  /** Called when a broker has rejected a record. Returns whether the next attempt makes a dead letter of it. */
-  rejected(name: string, error: MoldauError): boolean {
-    if (!this.#lookups.delete(name) || this.#facts.has(name)) return false;
-    if (error.error === 'MESSAGE_TOO_LARGE' || mayPass(error)) return false;
-    this.#remember(name, error);
+  /** Called for a record that has failed. Returns whether the next attempt makes a dead letter of it. */
+  rejected(record: AnyProducerRecord, error: MoldauError): boolean {
+    const { topic: name } = record;
+    const [named, found] = [this.#facts.get(name), this.#lookups.get(name)?.result];
+    if (error.error === 'UNKNOWN_TOPIC_OR_PARTITION') this.#lookups.delete(name);
+    if (mayPass(error) || isOversizedBatch(error) || found instanceof MoldauError) return false;
+    const isTooLarge = error.error === 'MESSAGE_TOO_LARGE';
+    const recordBytes = sizeOf(record) - 1;
+    this.#isRecovering = true;
+    if (found !== undefined)
+      this.#remember(name, isTooLarge ? { ...found, recordBytes: Math.min(found.recordBytes, recordBytes) } : error);
+    else if (isTooLarge && named !== undefined && recordBytes < named.recordBytes)
+      this.#facts.set(name, { ...named, recordBytes });
+    else return false;
     return true;
   }
 
+  committed(): void {
+    this.#isRecovering = false;
+    for (const [name, { until }] of this.#lookups)
+      if (until <= this.#client.ports.clock.now()) this.#lookups.delete(name);
+  }
+
   #remember(name: string, result: TopicLimits | MoldauError): TopicLimits | MoldauError {
-    const keptMs = result instanceof MoldauError ? LOOKUP.failureKeptMs : Number.POSITIVE_INFINITY;
-    if (this.#lookups.size >= LOOKUP.keptMax) this.#lookups.delete(this.#lookups.keys().next().value!);
-    this.#lookups.set(name, { result, until: this.#client.ports.clock.now() + keptMs });
+    const validMs = result instanceof MoldauError ? LOOKUP_MS.failed : LOOKUP_MS.found;
+    this.#lookups.set(name, { result, until: this.#client.ports.clock.now() + validMs });
     return result;
   }
 }

@@ -58,7 +58,7 @@ export class TopologyRun {
     const { client, options, openDirectory } = this.#parts;
     const end = () => this.#end(CLOSE_TIMEOUT_MS);
     options.signal?.addEventListener('abort', end);
-    client.dependents.add(this);
+    client.runs.add(this);
     try {
       if (options.signal?.aborted) return;
       const directory = await openDirectory();
@@ -66,7 +66,7 @@ export class TopologyRun {
     } finally {
       this.#isRunning = false;
       for (const deadline of this.#deadlines) deadline.cancel();
-      client.dependents.delete(this);
+      client.runs.delete(this);
       options.signal?.removeEventListener('abort', end);
     }
     if (this.#failure !== undefined) throw this.#failure.error;

@@ -95,7 +95,7 @@ export class KeyUpdate implements KeyState {
     } catch (error) {
       if (!(error instanceof CodecError)) throw error;
       const what = `${this.#step.label} cannot read its state for the key ${shownKey(toBuffer(this.#key))}`;
-      const hint = 'let the codec accept what earlier versions have stored, or rename the step to start it empty';
+      const hint = `let the codec accept ${part === 'key' ? 'a key without headers' : 'what earlier versions have stored, or rename the step to start it empty'}`;
       throw usageError('INVALID_RECORD', `${what}: ${error.parts().what}`, hint);
     }
   }

@@ -1,4 +1,5 @@
 import type { Environment } from '../task/environment.ts';
+import type { Input } from '../task/input.ts';
 import type { TaskOutput } from '../task/task-output.ts';
 import type { Batch } from '../topology/item.ts';
 
@@ -19,8 +20,7 @@ export interface StageHost {
   readonly lost: AbortSignal;
   /** Also aborts when the run begins to end. A round that rejects with its reason has not failed. */
   readonly interrupted: AbortSignal;
-  /** Whether the task has processed the records that existed when it was restored. */
-  readonly hasReadBacklog: boolean;
+  readonly inputs: ReadonlyMap<string, Input>;
   /** Calls a codec, and repeats the call after a temporary failure. */
   convert<Result>(work: () => Result | PromiseLike<Result>): Promise<Result>;
 }

@@ -1,6 +1,6 @@
 import type { Timestamp } from '@moldau/client';
 import { partitionOfKey, usageError } from '@moldau/client/internal';
-import { partitionName } from '@moldau/core';
+import { minOf, partitionName } from '@moldau/core';
 import { type Binary, toBuffer, toContent } from '../state/binary.ts';
 import type { Entry } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
@@ -13,6 +13,10 @@ import type { Round, StageHost } from './stage.ts';
 
 /** A round fires this many timers for each record that it may take. A join has up to two. */
 const TIMERS_PER_RECORD = 2;
+/** How many more it fires so that the timers of a key precede its record. A repeating timer could need millions. */
+const EXTRA_TIMERS_MAX = 10_000;
+/** A timer of the wall clock waits for the records that were acknowledged at least this long before its time. */
+const UNREAD_MS_MAX = 1000;
 
 /** Runs an operator on the store of one task, and fires its timers between the records. */
 export class StatefulStage {
@@ -51,12 +55,18 @@ export class StatefulStage {
       await this.#handle(item);
     }
     const last = { watermark, order: Number.POSITIVE_INFINITY };
-    // A record of the backlog may cancel a timer that has become due while the task was not running.
-    const now = this.#host.hasReadBacklog ? this.#host.environment.ports.clock.wall() : NO_TIME;
-    if (clock !== undefined) await this.#fireUpTo(clock === 'event' ? watermark : now, last);
+    if (clock !== undefined) await this.#fireUpTo(clock === 'event' ? watermark : this.#wallLimit, last);
     this.progress = { watermark, heldBy, idleUpTo };
     const passed = idleUpTo === undefined ? undefined : this.#heldBack(idleUpTo);
     return { items: this.#items.splice(0), watermark: this.#heldBack(watermark), heldBy, idleUpTo: passed };
+  }
+
+  /** The time up to which timers of the wall clock may fire. A record that is not processed yet may cancel one. */
+  get #wallLimit(): number {
+    const { layout, ports } = this.#host.environment;
+    const inputs = layout.plan.sourcesOf(this.step).flatMap(({ topic }) => this.#host.inputs.get(topic.name) ?? []);
+    const behindMs = ports.clock.now() - minOf(inputs.map(({ processedUpTo }) => processedUpTo));
+    return ports.clock.wall() - Math.max(behindMs - UNREAD_MS_MAX, 0);
   }
 
   /** Returns the watermark to pass on, so that no later output of this step is late. */
@@ -92,25 +102,25 @@ export class StatefulStage {
     await this.#fireUpTo(item.watermark, item);
     const key = item.keyBytes;
     if (!this.hasDueTimers || this.step.operator.hasSlots || key === null) return;
-    for (
-      let entry = this.#store.get(key);
-      (entry?.timerAt ?? Number.NaN) <= item.watermark;
-      entry = this.#store.get(key)
-    )
-      await this.#fire(key, entry!, entry!.timerAt!, item);
+    do {
+      const entry = this.#store.get(key);
+      if (entry?.timerAt === undefined || entry.timerAt > item.watermark) return;
+      await this.#fire(key, entry, item);
+    } while (--this.#timersLeft > -EXTRA_TIMERS_MAX);
   }
 
   async #fireUpTo(time: number, before: Pick<Item, 'watermark' | 'order'>): Promise<void> {
     for (; ; this.#timersLeft--) {
       const timer = this.#store.firstTimer();
       this.hasDueTimers = timer !== undefined && timer.at <= time;
-      if (!this.hasDueTimers || this.#timersLeft === 0) return;
-      await this.#fire(timer!.key, timer!.entry, this.step.operator.clock === 'wall' ? time : timer!.at, before);
+      if (!this.hasDueTimers || this.#timersLeft <= 0) return;
+      await this.#fire(timer!.key, timer!.entry, before);
     }
   }
 
-  async #fire(entryKey: Binary, entry: Entry, time: number, before: Pick<Item, 'watermark' | 'order'>): Promise<void> {
+  async #fire(entryKey: Binary, entry: Entry, before: Pick<Item, 'watermark' | 'order'>): Promise<void> {
     const { operator, changelog, label } = this.step;
+    const time = Math.max(entry.timerAt!, operator.clock === 'wall' ? this.#host.environment.ports.clock.wall() : 0);
     this.#closedTo = Math.max(this.#closedTo, time);
     if (operator.onTimer === undefined) return this.#store.set(entryKey, null);
     const keyEnd = operator.hasSlots ? entryKey.lastIndexOf(SLOT_SEPARATOR) : entryKey.length;

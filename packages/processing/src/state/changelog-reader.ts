@@ -1,5 +1,5 @@
 import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
-import type { LibraryClient } from '@moldau/client/internal';
+import { type LibraryClient, libraryConsumerOf } from '@moldau/client/internal';
 import { sleep } from '@moldau/core';
 import type { RestoreProgress } from '../run-contract.ts';
 import { toBinary } from './binary.ts';
@@ -8,6 +8,10 @@ import type { Entry } from './state-file.ts';
 
 /** A poll does not return for a transaction marker, so the reader checks its positions after a growing wait. */
 const POLL_MS = { first: 10, max: 250 } as const;
+/** Time advances by fetch responses, so the library's consumers do not take these options from the client. */
+export const FETCHING = { maxPollRecords: 2000, fetchMaxWaitMs: 250, fetchMinBytes: 1 } as const;
+/** After this long, a fetch says nothing about the end of its partition. The client may be throttled. */
+export const FETCH_VALID_MS = 1500;
 
 export interface ReaderOptions {
   readonly state: LocalState;
@@ -31,7 +35,15 @@ export class ChangelogReader {
     const assignments = options.changelogs.map(({ topic, partition }) => {
       return { topic, partition, from: { offset: options.state.position({ topic, partition }) } };
     });
-    this.consumer = client.consumer({ assignments, signal: options.signal, maxPollRecords: 2000 });
+    this.consumer = client.consumer({ assignments, signal: options.signal, ...FETCHING });
+  }
+
+  /** Undefined unless every partition has been fetched recently. */
+  get lag(): number | undefined {
+    const [{ fetchedAt }, now] = [libraryConsumerOf(this.consumer), this.#client.ports.clock.now()];
+    return this.#options.changelogs.every((log) => now - fetchedAt(log) < FETCH_VALID_MS)
+      ? this.consumer.lag()
+      : undefined;
   }
 
   /** Reads until each position has reached the end. The last offset need not have a record. */

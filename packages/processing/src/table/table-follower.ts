@@ -9,7 +9,7 @@ import { CHECKPOINT_AT, type Changelog, LocalState } from '../state/local-state.
 import type { Entry, StateDirectory } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
 import { storeValue } from '../state/stored-value.ts';
-import { checkIsCompacted, describeTopics, missingTopics } from '../topic-descriptions.ts';
+import { checkIsCompacted, describeTopics, missingTopics, warnOfHiddenSettings } from '../topic-descriptions.ts';
 
 /** Options for {@link openTable}. */
 export interface TableOptions {
@@ -40,8 +40,7 @@ export class TableFollower {
   }
 
   get lag(): number | undefined {
-    const consumer = this.#reader?.consumer;
-    return consumer?.unserved.length === 0 ? consumer.lag() : undefined;
+    return this.#reader?.lag;
   }
 
   /** Resolves when the table has every record that was committed before this call. */
@@ -49,12 +48,12 @@ export class TableFollower {
     const abort = () => this.#closing.abort(signal!.reason);
     if (signal?.aborted) abort();
     signal?.addEventListener('abort', abort);
-    this.#client.dependents.add(this);
+    this.#client.tables.add(this);
     this.#done = this.#run(directory, (progress) => this.#store ?? onProgress?.(progress))
       .finally(() => directory.close())
       .catch((error) => this.#closing.abort(error))
       .then(() => {
-        this.#client.dependents.delete(this);
+        this.#client.tables.delete(this);
         this.#caughtUp.reject(this.#closing.signal.reason);
       });
     return this.#caughtUp.promise.finally(() => signal?.removeEventListener('abort', abort));
@@ -134,6 +133,7 @@ export class TableFollower {
     const facts = (await describeTopics(this.#client, [topic], this.#closing.signal)).get(topic);
     if (facts === undefined) throw missingTopics([topic], 'the table');
     checkIsCompacted(topic, facts);
+    if (this.#store === undefined) warnOfHiddenSettings(this.#client, [[topic, facts]]);
     const { id: topicId, partitions: length, deleteRetentionMs } = facts;
     return Array.from({ length }, (_, partition) => ({ topic, partition, topicId, deleteRetentionMs }));
   }

@@ -9,6 +9,8 @@ export interface TopicLimits {
   /** The most that `sizeOf` may return. */
   readonly recordBytes: number;
   readonly needsKey: boolean;
+  /** How far a timestamp may be before and after the clock. */
+  readonly timestampMs?: { readonly before: number; readonly after: number } | undefined;
 }
 
 /** What the tasks of one run or test driver share. */

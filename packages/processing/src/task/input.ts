@@ -3,14 +3,19 @@ import { sizeOf } from '@moldau/client/internal';
 
 /** A partition with this much unprocessed input is paused. */
 const BUFFERED_MAX = { records: 2000, bytes: 1024 * 1024 } as const;
+const ENDS_MAX = 100;
 
 /** What the consumer knows about a partition. */
 export interface Observation {
   readonly position: number;
   /** Undefined before the first fetch. */
   readonly lag: number | undefined;
-  /** Whether the leader is responding, and the position is at the high watermark. */
-  readonly isAtEnd: boolean;
+  /** The high watermark, unless the leader is not responding. */
+  readonly end: number | undefined;
+  /** When the fetch that returned it was sent, by the monotonic clock. */
+  readonly fetchedAt: number;
+  /** Whether that was recently. */
+  readonly isCurrent: boolean;
 }
 
 /** The polled records of one partition. It keeps them until they are committed, so a rewind needs no fetch. */
@@ -29,6 +34,8 @@ export class Input implements TopicPartition {
   #records: ConsumerRecord[] = [];
   #bytes = 0;
   #observed: Observation;
+  /** The latest observation of each high watermark, from the last one that is committed. */
+  #ends: Observation[] = [];
   #observedMs = 0;
   #quietMs = 0;
   #uncountedIdleMs = 0;
@@ -39,7 +46,13 @@ export class Input implements TopicPartition {
     this.committedOffset = offset;
     this.backlogEnd = backlogEnd;
     this.#idleMs = idleMs;
-    this.#observed = { position: offset, lag: undefined, isAtEnd: false };
+    this.#observed = {
+      position: offset,
+      lag: undefined,
+      end: undefined,
+      fetchedAt: Number.NEGATIVE_INFINITY,
+      isCurrent: false,
+    };
   }
 
   get next(): ConsumerRecord | undefined {
@@ -63,12 +76,25 @@ export class Input implements TopicPartition {
   }
 
   get isIdle(): boolean {
-    return this.#quietMs >= this.#idleMs;
+    return this.#quietMs >= this.#idleMs && this.#observed.isCurrent;
   }
 
   /** Whether the last record was written recently, and not read from a backlog. */
   get isLive(): boolean {
-    return this.lag === 0 && this.#observedMs >= this.#idleMs;
+    return this.lag === 0 && this.#observedMs >= this.#idleMs && this.#observed.isCurrent;
+  }
+
+  get fetchedAt(): number {
+    return this.#observed.fetchedAt;
+  }
+
+  /** Every record that was acknowledged before this time is processed. */
+  get processedUpTo(): number {
+    return this.#ends[this.#lastEndReached]?.fetchedAt ?? Number.NEGATIVE_INFINITY;
+  }
+
+  get #lastEndReached(): number {
+    return this.#ends.findLastIndex(({ end }) => end! <= this.offset);
   }
 
   add(record: ConsumerRecord): void {
@@ -80,7 +106,11 @@ export class Input implements TopicPartition {
   observe(observed: Observation, elapsedMs: number): void {
     this.#observed = observed;
     this.#observedMs += elapsedMs;
-    if (observed.isAtEnd && this.lag === 0) {
+    if (observed.end !== undefined) {
+      if (this.#ends.at(-1)?.end === observed.end || this.#ends.length === ENDS_MAX) this.#ends.pop();
+      this.#ends.push(observed);
+    }
+    if (observed.position === observed.end && this.lag === 0) {
       this.#quietMs += elapsedMs;
       this.#uncountedIdleMs += Math.max(Math.min(elapsedMs, this.#quietMs - this.#idleMs), 0);
     } else this.#quietMs = this.#uncountedIdleMs = 0;
@@ -99,6 +129,7 @@ export class Input implements TopicPartition {
 
   commit(): void {
     this.committedOffset = this.offset;
+    this.#ends = this.#ends.slice(Math.max(this.#lastEndReached, 0));
     this.#records = this.#records.slice(this.taken);
     this.#bytes -= this.takenBytes;
     this.taken = this.takenBytes = 0;

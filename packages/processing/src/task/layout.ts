@@ -25,7 +25,10 @@ export class Layout {
       const what = `'${plan.name}' would need ${this.tasks} tasks, because ${this.describe(inputs)}`;
       throw usageError('INVALID_CONFIG', what, `an input may have at most ${TASKS_MAX}`);
     }
-    const shapeOf = (step: StatefulStep) => ({ ...step.operator.shape, partitions: this.partitionsAt(step) });
+    const shapeOf = (step: StatefulStep) => {
+      const keyBy = plan.sourcesOf(step).flatMap((source) => (source.kind === 'receive' ? source.name : []));
+      return { ...step.operator.shape, partitions: this.partitionsAt(step), keyBy: `[${keyBy.sort()}]` };
+    };
     const named = plan.stepsOf('stateful', 'receive');
     this.shapes = new Map(
       named.map((step) => [step.name, step.kind === 'receive' ? { kind: 'keyBy' } : shapeOf(step)]),

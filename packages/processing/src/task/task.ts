@@ -12,12 +12,11 @@ import { Input } from './input.ts';
 import { type RoundResult, Stages, type StagesHost } from './stages.ts';
 import { TaskOutput } from './task-output.ts';
 import {
-  checkTopology,
+  continuation,
   needsReset,
-  readRecord,
+  type TaskRecords,
   type TopicIds,
   type TopicProgress,
-  topologyRecord,
   writeRecord,
 } from './task-records.ts';
 
@@ -44,7 +43,7 @@ export class Task implements StagesHost {
   readonly output: TaskOutput;
   readonly lost: AbortSignal;
   readonly interrupted: AbortSignal;
-  readonly #ids: TopicIds;
+  readonly #topology: TaskRecords['topology'];
   readonly #records: Store;
   #stages: Stages;
   /** Kept in memory, so that neither a rewind nor a commit can fail on the state file. */
@@ -54,16 +53,15 @@ export class Task implements StagesHost {
   /** Throws INVALID_CONFIG if the topology or its topics do not fit the state. */
   constructor(environment: Environment, { partition, state, ids, dropSteps, bounds, lost }: TaskOptions) {
     const { layout, idleMs, ending } = environment;
-    checkTopology(layout, state, ids, dropSteps);
+    const { progress: committed, topology } = continuation(layout, state, ids, dropSteps);
     this.environment = environment;
     this.partition = partition;
     this.state = state;
     this.lost = lost;
     this.interrupted = AbortSignal.any([lost, ending]);
     this.output = new TaskOutput(environment, this.interrupted);
-    this.#ids = ids;
+    this.#topology = topology;
     this.#records = state.store(layout.plan.tasksTopic);
-    const committed = new Map(readRecord(this.#records, 'progress'));
     this.#progress = committed;
     const missing = (topic: string, from: number, to: number) =>
       needsReset(`${topic}-${partition} has lost the offsets ${from} to ${to - 1}, which '${layout.plan.name}' needs`);
@@ -79,10 +77,6 @@ export class Task implements StagesHost {
       this.inputs.set(topic.name, new Input({ topic: topic.name, partition }, offset, end, idleMs));
     }
     this.#stages = new Stages(this, committed);
-  }
-
-  get hasReadBacklog(): boolean {
-    return this.inputs.values().every(({ offset, backlogEnd }) => offset >= backlogEnd);
   }
 
   get hasWork(): boolean {
@@ -139,9 +133,8 @@ export class Task implements StagesHost {
   /** Returns the changes of each changelog, including the progress. One transaction writes them with the output (SP1). */
   changelogRecords(): AnyProducerRecord[][] {
     const { partition, state } = this;
-    if (this.#committedAt === Number.NEGATIVE_INFINITY)
-      writeRecord(this.#records, 'topology', topologyRecord(this.environment.layout, this.#ids));
-    writeRecord(this.#records, 'progress', this.#currentProgress());
+    if (this.#committedAt === Number.NEGATIVE_INFINITY) writeRecord(this.#records, 'topology', this.#topology);
+    writeRecord(this.#records, 'progress', [...this.#currentProgress()]);
     return Array.from(state.stores, ([topic, { uncommitted }]) =>
       Array.from(uncommitted, ([key, entry]) => changelogRecord({ topic, partition }, key, entry)),
     );
@@ -154,7 +147,7 @@ export class Task implements StagesHost {
       if (!layout.plan.isInternal(input.topic)) reporter.counts.processed += input.taken;
       input.commit();
     }
-    this.#progress = new Map(this.#currentProgress());
+    this.#progress = this.#currentProgress();
     this.#committedAt = ports.clock.now();
     this.output.committed();
   }
@@ -167,10 +160,12 @@ export class Task implements StagesHost {
     this.#stages = new Stages(this, this.#progress);
   }
 
-  #currentProgress(): [string, TopicProgress][] {
-    return Array.from(this.#stages.timed, ([topic, { times }]) => {
+  #currentProgress(): Map<string, TopicProgress> {
+    const progress = new Map(this.#progress);
+    for (const [topic, { times }] of this.#stages.timed) {
       const offset = this.inputs.get(topic)?.offset ?? this.state.position({ topic, partition: this.partition });
-      return [topic, { offset, times }];
-    });
+      progress.set(topic, { offset, times });
+    }
+    return progress;
   }
 }

@@ -1,4 +1,4 @@
-import type { NewTopic } from '@moldau/client';
+import type { ConsumerRecord, NewTopic } from '@moldau/client';
 import { invalidConfig } from '@moldau/core';
 import type { InputStep, SourceStep, Step } from './step.ts';
 
@@ -15,6 +15,8 @@ export class Plan {
   readonly steps: Step[] = [];
   /** The inputs and outputs that a run creates if they are missing. */
   readonly created: NewTopic[] = [];
+  /** The default of the option. */
+  deadLetterTopic: string | undefined;
   readonly #sources = new Map<Step, readonly SourceStep[]>();
   #isSealed = false;
 
@@ -55,6 +57,16 @@ export class Plan {
       groups = [...groups.filter((group) => !met.includes(group)), [...new Set([...met.flat(), ...sources])]];
     }
     return groups;
+  }
+
+  /** Whether the record was sent back from a dead letter of a step that follows the one with this label. */
+  hasFailedAfter(label: string, { topic, headers }: ConsumerRecord): boolean {
+    const header = (wanted: string) => headers.findLast(([name]) => name === wanted)?.[1]?.toString();
+    if (header('x-original-group') !== this.name || header('x-original-topic') !== topic) return false;
+    const later = new Set<Step>();
+    for (const step of this.steps)
+      if (step.parents.some((one) => one.label === label || later.has(one))) later.add(step);
+    return later.values().some((step) => step.label === header('x-step'));
   }
 
   add<Added extends Step>(step: Added): Added {

@@ -149,7 +149,9 @@ export class Stream<Key, Value> {
 
   /** Keeps the first record of a key, and drops the key's further records for `forMs` of event time. */
   distinct(name: string, options: { readonly forMs: number }): Stream<Key, Value> {
-    const distinct = this.#stateful('distinct', name, (label) => distinctOperator(label, options));
+    const distinct = this.#stateful('distinct', name, (label) =>
+      distinctOperator(label, options, ({ origin }) => this.#parts.plan.hasFailedAfter(label, origin)),
+    );
     return new Stream({ ...distinct.#parts, value: this.#parts.value });
   }
 
