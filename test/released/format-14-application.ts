@@ -14,8 +14,8 @@ export const NODE_SETTINGS = {
 };
 
 const numbers = { key: text, value: json<number>() };
-export const clicks = topic('clicks', numbers);
-export const views = topic('views', numbers);
+export const clicks = topic('clicks' as string, numbers);
+export const views = topic('views' as string, numbers);
 export const names = topic('names', { key: text, value: text });
 export const results = topic('results', { key: text, value: text });
 export const jobs = scheduler('jobs', { partitions: 1 });

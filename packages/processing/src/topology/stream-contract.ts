@@ -6,6 +6,12 @@ export interface Accepts<Value> {
   readonly encode: (value: Value, context: EncodeContext) => unknown;
 }
 
+/** A type in whose context the compiler keeps literals and tuples. */
+export type Literal = '' | 0 | boolean | [] | readonly Literal[] | { readonly [field: string]: Literal };
+
+/** The same as `State`. Its form keeps a returned `{ status: 'paid' }` from being widened before `State` is inferred. */
+export type NewState<State> = NoInfer<State> | ([State] extends [never] ? Literal : never);
+
 /** Options for {@link Topology.stream}. */
 export interface InputOptions<Value> {
   /** Returns a record's event time. Defaults to its timestamp. */
@@ -65,10 +71,10 @@ export interface ProcessOptions<Key, Value, State, Output, TimerOutput = Output>
   readonly handle: (
     value: Value,
     context: ProcessContext<Key, NoInfer<State> | undefined>,
-  ) => ProcessResult<NoInfer<State>, Output> | undefined;
+  ) => ProcessResult<NewState<State>, Output> | undefined;
   /** Handles a due timer. `time` is the timer's own, or the current time with `clock: 'wall'`. */
   readonly onTimer?:
-    | ((context: ProcessContext<Key, NoInfer<State>>) => ProcessResult<NoInfer<State>, TimerOutput> | undefined)
+    | ((context: ProcessContext<Key, NoInfer<State>>) => ProcessResult<NewState<State>, TimerOutput> | undefined)
     | undefined;
   /** Whether timers fire by the watermark, which is the default, or by the clock of the process. */
   readonly clock?: 'event' | 'wall' | undefined;
@@ -79,9 +85,9 @@ export interface AggregateOptions<Key, Value, State> {
   /** The codec of the aggregate. */
   readonly state: Codec<State, never>;
   /** Returns the aggregate of no records. */
-  readonly initial: () => NoInfer<State>;
+  readonly initial: () => NewState<State>;
   /** Returns the aggregate with one more record. */
-  readonly add: (state: NoInfer<State>, value: Value, context: RecordContext<Key>) => NoInfer<State>;
+  readonly add: (state: NoInfer<State>, value: Value, context: RecordContext<Key>) => NewState<State>;
 }
 
 /** The options of all windows. */
@@ -105,7 +111,7 @@ export interface SessionWindowOptions<Key, Value, State> extends WindowOptions<K
   /** Records that are at most this far apart belong to one session. */
   readonly gapMs: number;
   /** Returns the aggregate of two consecutive parts of a session. It is also called for input that is in order. */
-  readonly merge: (earlier: NoInfer<State>, later: NoInfer<State>) => NoInfer<State>;
+  readonly merge: (earlier: NoInfer<State>, later: NoInfer<State>) => NewState<State>;
 }
 
 /** The result of a window. */
