@@ -253,7 +253,8 @@ export class Cluster {
     const { runs, tables } = this.#library;
     if (runs.size > 0) await Promise.all(Array.from(runs, (run) => run.close({ timeoutMs })));
     // Consumers close first, because a handler that is still running may need a producer or a table.
-    const readers = [...this.#open].filter((opened) => !(opened instanceof Producer));
+    const following = new Set<unknown>(Array.from(tables, ({ consumer }) => consumer));
+    const readers = [...this.#open].filter((opened) => !(opened instanceof Producer) && !following.has(opened));
     await Promise.all(readers.map((reader) => reader.close({ timeoutMs })));
     await Promise.all([...tables, ...this.#open].map((opened) => opened.close({ timeoutMs })));
     this.#metadata.close();

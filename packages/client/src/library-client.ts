@@ -17,6 +17,8 @@ export interface LibraryClient {
 }
 
 interface Dependent {
+  /** The consumer that it closes itself. */
+  readonly consumer?: Consumer | undefined;
   /** It never rejects. */
   close(options: { readonly timeoutMs: number }): Promise<void>;
 }

@@ -1,4 +1,4 @@
-import type { MoldauError } from '@moldau/client';
+import { MoldauError } from '@moldau/client';
 import { type LibraryClient, usageError } from '@moldau/client/internal';
 import { HEADER_BYTES } from '@moldau/records';
 import { pause } from './retry.ts';
@@ -69,15 +69,11 @@ export async function describeTopics(
   }
 }
 
-export function warnOfHiddenSettings(
-  { ports }: LibraryClient,
-  topics: readonly (readonly [string, TopicFacts])[],
-): void {
-  const hidden = topics.flatMap(([name, { cleanupPolicy }]) => (cleanupPolicy === undefined ? name : []));
-  if (hidden.length > 0)
-    ports.warn?.(
-      `the client lacks DescribeConfigs on ${hidden.join(', ')}, so it assumes the default limits and cannot check cleanup.policy`,
-    );
+/** Without a topic's limits, a task could not find the record that a broker rejects. */
+export function checkSettingsAreKnown(name: string, { cleanupPolicy }: TopicFacts): void {
+  const hint = `the client needs the permission DESCRIBE_CONFIGS on topic ${name}`;
+  if (cleanupPolicy === undefined)
+    throw new MoldauError('TOPIC_AUTHORIZATION_FAILED', `the settings of ${name}`, { hint });
 }
 
 export function missingTopics(names: readonly string[], user: string): MoldauError {
@@ -86,7 +82,9 @@ export function missingTopics(names: readonly string[], user: string): MoldauErr
 }
 
 /** Throws INVALID_CONFIG if retention may delete the last value of a key. */
-export function checkIsCompacted(name: string, { cleanupPolicy = 'compact' }: TopicFacts): void {
+export function checkIsCompacted(name: string, facts: TopicFacts): void {
+  checkSettingsAreKnown(name, facts);
+  const { cleanupPolicy } = facts;
   if (cleanupPolicy === 'compact') return;
   const what = `${name} has cleanup.policy=${cleanupPolicy}, so retention would delete its values`;
   throw usageError('INVALID_CONFIG', what, "set the topic's cleanup.policy to compact");

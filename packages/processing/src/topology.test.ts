@@ -268,3 +268,16 @@ describe('upgrades and redrives', () => {
     expect(values(driver)).toEqual([4]);
   });
 });
+
+test('repeating timers make up a long gap before the records that follow it', async () => {
+  const driver = drive((input) =>
+    input.process('ticks', {
+      state: json<number>(),
+      handle: (_, { state, time }) =>
+        state === undefined ? { state: 0, timerAt: time + 1000 } : { state: null, output: [state] },
+      onTimer: ({ state, time }) => ({ state: state + 1, timerAt: time + 1000 }),
+    }),
+  );
+  await driver.send(numbers, at(0, 11_000_000));
+  expect(values(driver)).toEqual([11_000]);
+});

@@ -268,3 +268,25 @@ test('a topology does not start over where its group has offsets', async () => {
   await admin.alterGroupOffsets('taken', [{ topic: input, partition: 0, offset: 0 }]);
   await expect(start(define()).done).rejects.toThrow('but taken.tasks has none');
 });
+
+test('a timer of the wall clock after keyBy waits for the input before it', async () => {
+  const { input, output } = await counting('deadline', 1);
+  const app = topology('deadline');
+  app
+    .stream(input)
+    .keyBy('all', () => 'all')
+    .process('sum', {
+      state: codecs.value,
+      clock: 'wall',
+      handle: (value, { state = 0, time, timerAt = time }) => ({ state: state + value, timerAt }),
+      onTimer: ({ state }) => ({ state: null, output: [state] }),
+    })
+    .to(output);
+  await producer.send({ topic: input, key: 'a', value: 1 });
+  await client.producer({ transactionalId: 'holding' }).transaction(async (tx) => {
+    await tx.send({ topic: input, key: 'a', value: 2 });
+    start(app);
+    await expect.poll(() => lines(topic('deadline.sum.changelog')).catch(() => [])).toEqual(['all1']);
+  });
+  await expect.poll(() => lines(output)).toEqual(['all3']);
+});

@@ -23,6 +23,8 @@ import { planOf, Topology } from '../topology.ts';
 import { nextCronTime } from './cron.ts';
 import { recordOf, type StoredJob, storedContents, storedJobs } from './stored-job.ts';
 
+const WRITING = 'writing a job';
+
 /** Options for {@link scheduler}. They apply when its topics are created. */
 export interface SchedulerOptions {
   /** The number of tasks. Defaults to the cluster's `num.partitions`. */
@@ -164,9 +166,11 @@ function addSteps(plan: Plan, requests: string): void {
   streamOf<string, StoredJob | null>(plan, plan.add({ ...input, isPurged: true })).process('waiting', {
     state: storedJobs,
     clock: 'wall',
-    handle(job, { state, timerAt }) {
+    handle(job, { state, timerAt, headers }) {
       if (job === null) return { state: null };
       checkTarget(plan, requests, job.topic);
+      // A redriven letter stands for one write. Its id may have been canceled or scheduled again since.
+      if (headers.some(([name, step]) => name === 'x-step' && String(step) === WRITING)) return { output: [job] };
       if (job.cron === undefined) return { state: job, timerAt: job.at };
       nextCronTime(job.cron, job.timeZone ?? 'UTC', job.at - 1); // Throws if another client has sent an invalid one.
       // Applications register their repeating jobs at each start. That must neither skip nor repeat a time.
@@ -180,5 +184,5 @@ function addSteps(plan: Plan, requests: string): void {
     },
   });
   const toRecord = ({ key, value }: Item) => recordOf(key as string, value as StoredJob);
-  plan.add({ kind: 'sink', label: 'writing a job', parents: plan.steps.slice(-1), topic: undefined, toRecord });
+  plan.add({ kind: 'sink', label: WRITING, parents: plan.steps.slice(-1), topic: undefined, toRecord });
 }

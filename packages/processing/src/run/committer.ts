@@ -53,6 +53,10 @@ export class Committer {
     this.#producer = client.producer(this.#options);
   }
 
+  get timeoutMs(): number {
+    return this.#options.transactionTimeoutMs!;
+  }
+
   /** Ends a transaction that this process or its predecessor has left open. */
   prepare(): Promise<void> {
     return this.#transact(() => {});
@@ -117,7 +121,7 @@ export class Committer {
   /** A broker reports the records of a transaction that has timed out as those of a fenced producer. */
   #explained(cause: MoldauError, beganAt: number): MoldauError {
     const tookMs = this.#client.ports.clock.wall() - beganAt;
-    if (cause.error !== 'INVALID_PRODUCER_EPOCH' || tookMs < this.#options.transactionTimeoutMs!) return cause;
+    if (cause.error !== 'INVALID_PRODUCER_EPOCH' || tookMs < this.timeoutMs) return cause;
     const hint = 'look for a producer quota or an unavailable partition, or raise producer.transactionTimeoutMs';
     return new MoldauError('TRANSACTION_ABORTABLE', `a transaction has timed out after ${tookMs} ms`, { cause, hint });
   }

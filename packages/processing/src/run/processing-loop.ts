@@ -1,24 +1,24 @@
 import { isOversizedBatch } from '@moldau/client/internal';
 import { isRecordError, maxOf, retryDelayMs, sleep } from '@moldau/core';
 import { mayPass, pause, retry } from '../retry.ts';
+import { CALLS_PER_SLOT_MAX } from '../stages/stage.ts';
 import { CHECKPOINT_AT } from '../state/local-state.ts';
 import type { Environment } from '../task/environment.ts';
 import type { Task } from '../task/task.ts';
+import type { AsyncStep } from '../topology/step.ts';
 import type { Assignment } from './assignment.ts';
 import type { CommitFailure, Committer } from './committer.ts';
 import type { Topics } from './topics.ts';
 
 const COMMIT_BYTES = { min: 16 * 1024, max: 8 * 1024 * 1024 } as const;
-/** A transaction that takes longer makes the next ones smaller, long before they would time out. */
-const SLOW_COMMIT_MS = 2000;
+/** A transaction that takes this fraction of its timeout makes the next ones smaller. */
+const SLOW_COMMIT = 0.5;
 /** Tasks without input run this often, for their timers and their idleness. */
 const TICK_MS = 100;
 const YIELD_EVERY_MS = 10;
 const ROUND_SIZE_MAX = 500;
 /** A round waits for its slowest async call, so it should have many more calls than run at once. */
 const ROUND_MS = { synchronous: 20, async: 500 } as const;
-/** Limits how long a round delays the commit and the shutdown when its calls become slow. */
-const CALLS_PER_SLOT_MAX = 8;
 /** Wall-clock timers wait during a checkpoint, so a topology that has them writes smaller ones. */
 const WALL_CLOCK_CHECKPOINT_ENTRIES = 10_000;
 /** Every task reports its progress to every other, so with more tasks than this it does so half as often. */
@@ -49,8 +49,7 @@ export class ProcessingLoop {
     const { plan } = parts.environment.layout;
     this.#parts = parts;
     this.#concurrency = maxOf([0, ...plan.stepsOf('async').map(({ options }) => options.concurrency)]);
-    const hasWallClock = plan.stepsOf('stateful').some(({ operator }) => operator.clock === 'wall');
-    this.#checkpointEntries = hasWallClock ? WALL_CLOCK_CHECKPOINT_ENTRIES : CHECKPOINT_AT.entries;
+    this.#checkpointEntries = plan.hasWallClock ? WALL_CLOCK_CHECKPOINT_ENTRIES : CHECKPOINT_AT.entries;
   }
 
   /** Resolves when the run is ending, after a last commit. */
@@ -93,15 +92,18 @@ export class ProcessingLoop {
     const sendsProgress = this.#isDue('progress', progressMs);
     const isTick = this.#isDue('tick', TICK_MS) || sendsProgress;
     const tasks = assignment.running.filter((task) => isTick || task.hasWork);
-    const sizeMin = Math.ceil(this.#concurrency / Math.max(tasks.filter((task) => task.hasWork).length, 1));
-    const size = Math.min(Math.max(this.#roundSize, sizeMin), CALLS_PER_SLOT_MAX * sizeMin || ROUND_SIZE_MAX);
+    const [size, calls] = [this.#roundSize, new Map<AsyncStep, number>()];
     const [beganAt, bytesBefore] = [this.#now, this.#uncommittedBytes];
-    const round = this.#each(tasks, (task) => task.process({ size, sendsProgress }));
+    const round = this.#each(tasks, (task) => task.process({ size, sendsProgress, calls }));
     const results = await (this.#concurrency > 0 ? assignment.keepAliveDuring(round) : round);
-    const targetMs = this.#concurrency > 0 ? ROUND_MS.async : ROUND_MS.synchronous;
-    const load = Math.max((this.#now - beganAt) / targetMs, (this.#uncommittedBytes - bytesBefore) / this.#commitBytes);
-    if (load > 1) this.#roundSize = Math.ceil(size / 2);
-    else if (load < 0.5 && results.includes('full')) this.#roundSize = 2 * size;
+    const perSlot = maxOf([0, ...Array.from(calls, ([{ options }, count]) => count / options.concurrency)]);
+    const time = (this.#now - beganAt) / (perSlot > 0 ? ROUND_MS.async : ROUND_MS.synchronous);
+    const bytes = (this.#uncommittedBytes - bytesBefore) / this.#commitBytes;
+    // While all calls run at once, fewer would take no less time.
+    const load = Math.max(perSlot > 0 ? Math.min(time, perSlot / 2) : time, bytes, perSlot / CALLS_PER_SLOT_MAX);
+    if (load > 1) this.#roundSize = Math.ceil(size / Math.ceil(load));
+    else if (load <= 0.5 && results.includes('full'))
+      this.#roundSize = Math.min(2 * size, Math.max(ROUND_SIZE_MAX, CALLS_PER_SLOT_MAX * this.#concurrency));
     return results.some((result) => result !== 'empty');
   }
 
@@ -111,7 +113,7 @@ export class ProcessingLoop {
     if (tasks.length === 0) return;
     const [beganAt, bytes] = [this.#now, this.#uncommittedBytes];
     const failure = await committer.commit(assignment.consumer, tasks);
-    const isSlow = this.#now - beganAt > SLOW_COMMIT_MS;
+    const isSlow = this.#now - beganAt > SLOW_COMMIT * committer.timeoutMs;
     const next = isSlow
       ? Math.min(this.#commitBytes, bytes) / 2
       : Math.max(this.#commitBytes, Math.min(this.#commitBytes, bytes) * 1.1);
@@ -129,7 +131,7 @@ export class ProcessingLoop {
     const { assignment, committer, environment, topics } = this.#parts;
     const { ports, configuration, ending, reporter } = environment;
     await this.#each(tasks, async (task) => (isUnknown ? assignment.of(task).stop() : task.rewind()));
-    const learned = rejected.filter(([record, cause]) => topics.rejected(record, cause));
+    const learned = rejected.filter(([{ topic }, cause]) => topics.rejected(topic, cause));
     const isHandled = isOversizedBatch(error) || learned.length > 0;
     const isRejection = !isHandled && !mayPass(error);
     // With the topic's current limits, the next attempt finds the record that it rejects.

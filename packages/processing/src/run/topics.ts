@@ -1,17 +1,17 @@
-import { type AnyProducerRecord, MoldauError, type NewTopic } from '@moldau/client';
-import { isOversizedBatch, type LibraryClient, sizeOf, usageError } from '@moldau/client/internal';
-import { maxOf } from '@moldau/core';
+import { MoldauError, type NewTopic } from '@moldau/client';
+import { type LibraryClient, usageError } from '@moldau/client/internal';
+import { isRecordError, maxOf } from '@moldau/core';
 import { mayPass } from '../retry.ts';
 import type { TopicLimits } from '../task/environment.ts';
 import { Layout } from '../task/layout.ts';
 import { needsReset, type TopicIds } from '../task/task-records.ts';
 import {
   checkIsCompacted,
+  checkSettingsAreKnown,
   DEFAULT_LIMITS,
   describeTopics,
   missingTopics,
   type TopicFacts,
-  warnOfHiddenSettings,
 } from '../topic-descriptions.ts';
 import type { Plan } from '../topology/plan.ts';
 
@@ -27,6 +27,8 @@ export const PURGED: Readonly<Record<string, string>> = {
 };
 /** For how long the lookup of a topic that a record names is valid. */
 const LOOKUP_MS = { found: 60_000, failed: 1000 } as const;
+/** The broker checks a timestamp later than the task, and by another clock. */
+const TIMESTAMP_MARGIN_MS = 10_000;
 /** Space for the headers and the key that an internal topic adds to a record. */
 const ADDED_BYTES = 1024;
 
@@ -45,6 +47,8 @@ export class Topics {
   readonly #signal: AbortSignal;
   readonly #facts: Map<string, TopicFacts>;
   readonly #lookups = new Map<string, { readonly result: TopicLimits | MoldauError; readonly until: number }>();
+  /** The topics that have rejected a timestamp since the last commit. */
+  readonly #needMargin = new Set<string>();
   /** No lookup expires before a transaction succeeds, or each could forget what the one before has learned. */
   #isRecovering = false;
 
@@ -75,7 +79,7 @@ export class Topics {
     }
     const { replicationFactor = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.replicas)) } = options;
     const largest = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.recordBytes));
-    const size = largest > DEFAULT_LIMITS.recordBytes && { 'max.message.bytes': String(largest + ADDED_BYTES) };
+    const size = largest >= DEFAULT_LIMITS.recordBytes && { 'max.message.bytes': String(largest + ADDED_BYTES) };
     const internal = internalTopics(plan).map(({ name, configs }) => {
       return { name, configs: { ...configs, ...size }, partitions: layout.tasks, replicationFactor };
     });
@@ -85,15 +89,21 @@ export class Topics {
         throw needsReset(`${name} has ${found.partitions} partitions, but ${layout.describe(inputs)}`);
       if (plan.changelogs.includes(name)) checkIsCompacted(name, found);
     }
-    warnOfHiddenSettings(
-      client,
-      [...facts].filter(([name]) => plan.isInternal(name) || outputs.includes(name)),
-    );
+    for (const [name, found] of facts)
+      if (plan.isInternal(name) || outputs.includes(name)) checkSettingsAreKnown(name, found);
     return new Topics(client, layout, facts, signal);
   }
 
   get(name: string): TopicFacts {
     return this.#facts.get(name)!;
+  }
+
+  limitsOf(name: string): TopicLimits {
+    const facts = this.get(name);
+    if (!this.#needMargin.has(name) || facts.timestampMs === undefined) return facts;
+    const { before, after } = facts.timestampMs;
+    const narrowed = (ms: number) => Math.max(ms - TIMESTAMP_MARGIN_MS, ms / 2);
+    return { ...facts, timestampMs: { before: narrowed(before), after: narrowed(after) } };
   }
 
   /** Reads the settings again. Throws if a topic is missing, or if one that the tasks read has been replaced or has grown. */
@@ -119,6 +129,7 @@ export class Topics {
       return known.result;
     try {
       const found = (await describeTopics(this.#client, [name], this.#signal, 0)).get(name);
+      if (found !== undefined) checkSettingsAreKnown(name, found);
       const missing = () => new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `${name} does not exist`, { isLocal: true });
       return this.#remember(name, found ?? missing());
     } catch (error) {
@@ -128,24 +139,19 @@ export class Topics {
   }
 
   /** Called for a record that has failed. Returns whether the next attempt makes a dead letter of it. */
-  rejected(record: AnyProducerRecord, error: MoldauError): boolean {
-    const { topic: name } = record;
-    const [named, found] = [this.#facts.get(name), this.#lookups.get(name)?.result];
-    if (error.error === 'UNKNOWN_TOPIC_OR_PARTITION') this.#lookups.delete(name);
-    if (mayPass(error) || isOversizedBatch(error) || found instanceof MoldauError) return false;
-    const isTooLarge = error.error === 'MESSAGE_TOO_LARGE';
-    const recordBytes = sizeOf(record) - 1;
+  rejected(name: string, error: MoldauError): boolean {
+    if (error.error === 'INVALID_TIMESTAMP') this.#needMargin.add(name);
+    if (error.error === 'UNKNOWN_TOPIC_OR_PARTITION' || isRecordError(error)) this.#lookups.delete(name);
+    const found = this.#lookups.get(name)?.result;
+    if (mayPass(error) || found === undefined || found instanceof MoldauError) return false;
+    this.#remember(name, error);
     this.#isRecovering = true;
-    if (found !== undefined)
-      this.#remember(name, isTooLarge ? { ...found, recordBytes: Math.min(found.recordBytes, recordBytes) } : error);
-    else if (isTooLarge && named !== undefined && recordBytes < named.recordBytes)
-      this.#facts.set(name, { ...named, recordBytes });
-    else return false;
     return true;
   }
 
   committed(): void {
     this.#isRecovering = false;
+    this.#needMargin.clear();
     for (const [name, { until }] of this.#lookups)
       if (until <= this.#client.ports.clock.now()) this.#lookups.delete(name);
   }

@@ -107,7 +107,7 @@ export class TopologyRun {
       ending: this.#ending.signal,
       slots: new Map(),
       skipsBackoff: false,
-      limitsOf: (topic) => topics.get(topic),
+      limitsOf: (topic) => topics.limitsOf(topic),
       lookUp: (topic) => retry(environment, environment.ending, () => topics.lookUp(topic)),
     };
     return environment;

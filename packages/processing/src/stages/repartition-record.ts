@@ -13,7 +13,8 @@ export function timeHeader(sender: number, { watermark, time, streamTime }: Item
 }
 
 export function progressRecord(sender: number, progress: Progress): Pick<AnyProducerRecord, 'value' | 'headers'> {
-  return { value: progress.heldBy, headers: [header(sender, progress.watermark, progress.idleUpTo ?? Number.NaN, 0)] };
+  const { heldBy, watermark, idleUpTo = Number.NaN, readUpTo } = progress;
+  return { value: heldBy, headers: [header(sender, watermark, idleUpTo, readUpTo)] };
 }
 
 /** Throws unless one of this many tasks has written the record. */
@@ -22,7 +23,8 @@ export function carriedBy({ key, value, headers }: ConsumerRecord, tasks: number
   if (bytes?.length !== HEADER_BYTES || bytes[0]! >= tasks) throw new TypeError('keyBy() did not write this record');
   const [sender, watermark, time] = [bytes[0]!, bytes.readDoubleBE(1), bytes.readDoubleBE(9)];
   if (key !== null) return { sender, watermark, time, streamTime: bytes.readDoubleBE(17) };
-  return { sender, watermark, heldBy: String(value), idleUpTo: Number.isNaN(time) ? undefined : time };
+  const idleUpTo = Number.isNaN(time) ? undefined : time;
+  return { sender, watermark, heldBy: String(value), idleUpTo, readUpTo: bytes.readDoubleBE(17) };
 }
 
 function header(sender: number, watermark: number, time: number, streamTime: number): readonly [string, Buffer] {

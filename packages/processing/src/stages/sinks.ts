@@ -10,7 +10,8 @@ export function sinkStage(host: StageHost, { label, topic, toRecord }: SinkStep)
   return async ([batch]) => {
     for (const item of batch!.items)
       try {
-        const record = await encode(host, toRecord(item), item);
+        // A job has its own headers.
+        const record = await encode(host, toRecord(item), topic === undefined ? undefined : item.origin);
         const limits = topic === undefined ? await environment.lookUp(record.topic) : environment.limitsOf(topic);
         if (limits instanceof MoldauError) throw limits;
         output.send(record, limits);
@@ -24,7 +25,7 @@ export function sinkStage(host: StageHost, { label, topic, toRecord }: SinkStep)
 /** Writes records and progress to a repartition topic. Its own timestamps are those of the clock. */
 export function sendStage(host: StageHost, { label, select, keepsBytes, ...step }: SendStep): Stage {
   const { output, partition: sender } = host;
-  const { tasks } = host.environment.layout;
+  const { tasks, plan } = host.environment.layout;
   const topic = keepsBytes ? { ...step.topic, value: nullable(bytes) } : step.topic;
   let reported = Number.NaN;
   let idleUpTo: number | undefined;
@@ -33,7 +34,7 @@ export function sendStage(host: StageHost, { label, select, keepsBytes, ...step 
     for (const item of batch!.items)
       try {
         const given = { topic, key: select(item), value: keepsBytes ? item.origin.value : item.value };
-        const { key = null, value, headers = [] } = await encode(host, given, item);
+        const { key = null, value, headers = [] } = await encode(host, given, item.origin);
         if (key === null) throw new TypeError('the new key is null');
         const partition = partitionOfKey(key, tasks);
         output.send({ topic: topic.name, partition, key, value, headers: [...headers, timeHeader(sender, item)] });
@@ -44,7 +45,7 @@ export function sendStage(host: StageHost, { label, select, keepsBytes, ...step 
     // Behind another repartition, a report of idleness comes in only one of the rounds between two of this stage's.
     idleUpTo = batch!.idleUpTo ?? (batch!.items.length === 0 && batch!.watermark >= watermark ? idleUpTo : undefined);
     watermark = batch!.watermark;
-    if (!sendsProgress || (watermark === reported && idleUpTo === undefined)) return batch!;
+    if (!sendsProgress || (watermark === reported && idleUpTo === undefined && !plan.hasWallClock)) return batch!;
     const progress = progressRecord(sender, { ...batch!, idleUpTo });
     for (let partition = 0; partition < tasks; partition++) output.send({ topic: topic.name, partition, ...progress });
     [reported, idleUpTo] = [watermark, undefined];
@@ -53,13 +54,19 @@ export function sendStage(host: StageHost, { label, select, keepsBytes, ...step 
 }
 
 /** Adds the headers of the input record, except those that a codec has set. A codec may reuse its buffer. */
-function encode(host: StageHost, record: OutgoingRecord, { origin }: Item): Promise<AnyProducerRecord> {
+function encode(
+  host: StageHost,
+  record: OutgoingRecord,
+  origin: Item['origin'] | undefined,
+): Promise<AnyProducerRecord> {
   const copy = (content: AnyProducerRecord['value']) =>
-    typeof content === 'string' || content === null || content === origin.value ? content : Buffer.from(content);
+    typeof content === 'string' || content === null || content === origin?.value ? content : Buffer.from(content);
   return host.convert(() =>
     andThen(encodeRecord(record, host.environment.ports.warn), (encoded) => {
       const { key = null, value, headers: own = [] } = encoded;
-      const kept = origin.headers.filter(([name]) => name !== TIME_HEADER && !own.some(([other]) => other === name));
+      const kept = (origin?.headers ?? []).filter(
+        ([name]) => name !== TIME_HEADER && !own.some(([other]) => other === name),
+      );
       return { ...encoded, key: copy(key), value: copy(value), headers: kept.length > 0 ? [...kept, ...own] : own };
     }),
   );

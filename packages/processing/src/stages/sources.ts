@@ -13,8 +13,13 @@ import { Watermarks } from './watermarks.ts';
 /** The next record of an input, decoded as far as is needed to order it. */
 interface Head {
   readonly time: number;
+  /** Advances only the time, and returns true, if the record must wait for the next round. */
+  leap?(): boolean;
   take(order: number): void;
 }
+
+/** A repeating timer can fire millions of times in a longer gap. It does so in slices, before the next record is taken. */
+const LEAP_MS = 600_000;
 
 /** Turns the records of one partition into items. */
 export abstract class Source<Of extends SourceStep = SourceStep> {
@@ -49,6 +54,7 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
         if (first === undefined || source.#head.time < first.#head!.time) first = source;
       }
       if (first === undefined) return order;
+      if (first.#head!.leap?.()) return order + 1;
       first.#head!.take(order);
       first.#head = undefined;
       first.input.take();
@@ -80,6 +86,7 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
 
 export class InputSource extends Source<InputStep> {
   readonly #topic: Topic;
+  readonly #feedsTimers: boolean;
   #streamTime: number;
   /** For how long the partition has been idle since its stream time last advanced. */
   #idleMs: number;
@@ -87,6 +94,9 @@ export class InputSource extends Source<InputStep> {
   constructor(host: StageHost, step: InputStep, input: Input, [streamTime = NO_TIME, idleMs = 0]: readonly number[]) {
     super(host, step, input);
     this.#topic = step.kind === 'table' ? { ...step.topic, value: nullable(step.topic.value) } : step.topic;
+    const { plan } = host.environment.layout;
+    const fed = plan.stepsOf('stateful').filter((each) => plan.sourcesOf(each).includes(step));
+    this.#feedsTimers = fed.some(({ operator }) => operator.clock === 'event' && operator.shape.kind === 'process');
     this.#streamTime = streamTime;
     this.#idleMs = idleMs;
   }
@@ -102,15 +112,22 @@ export class InputSource extends Source<InputStep> {
       if (time > this.#streamTime) [this.#streamTime, this.#idleMs] = [time, 0];
       this.add({ key, value, time, streamTime: this.#streamTime, watermark: this.#watermark, order, origin });
     };
-    return { time, take };
+    const leap = () => {
+      if (!this.#feedsTimers || time - this.#streamTime <= LEAP_MS) return false;
+      [this.#streamTime, this.#idleMs] = [time, 0];
+      return true;
+    };
+    return { time, leap, take };
   }
 
   protected progress(): Progress {
+    const { clock } = this.host.environment.ports;
     const heldBy = partitionName(this.input);
+    const readUpTo = clock.wall() - Math.max(clock.now() - this.input.processedUpTo, 0);
     if (!this.input.isIdle || this.step.kind === 'table')
-      return { watermark: this.#watermark, heldBy, idleUpTo: undefined };
+      return { watermark: this.#watermark, heldBy, readUpTo, idleUpTo: undefined };
     if (this.#streamTime !== NO_TIME) this.#idleMs += this.input.takeIdleMs();
-    return { watermark: this.#streamTime + this.#idleMs, heldBy, idleUpTo: END_OF_TIME };
+    return { watermark: this.#streamTime + this.#idleMs, heldBy, readUpTo, idleUpTo: END_OF_TIME };
   }
 
   get #watermark(): number {

@@ -1,7 +1,10 @@
 import type { Environment } from '../task/environment.ts';
-import type { Input } from '../task/input.ts';
 import type { TaskOutput } from '../task/task-output.ts';
 import type { Batch } from '../topology/item.ts';
+import type { AsyncStep } from '../topology/step.ts';
+
+/** A round should have no more calls than this for each that may run at once, or slow ones delay commits and shutdown. */
+export const CALLS_PER_SLOT_MAX = 8;
 
 /** One pass of a task's input through all its steps. */
 export interface Round {
@@ -9,6 +12,8 @@ export interface Round {
   readonly size: number;
   /** Whether the task reports its progress to the other tasks. */
   readonly sendsProgress: boolean;
+  /** Receives the number of calls of each async step. */
+  readonly calls?: Map<AsyncStep, number>;
 }
 
 /** What a stage needs of its task. */
@@ -20,7 +25,6 @@ export interface StageHost {
   readonly lost: AbortSignal;
   /** Also aborts when the run begins to end. A round that rejects with its reason has not failed. */
   readonly interrupted: AbortSignal;
-  readonly inputs: ReadonlyMap<string, Input>;
   /** Calls a codec, and repeats the call after a temporary failure. */
   convert<Result>(work: () => Result | PromiseLike<Result>): Promise<Result>;
 }

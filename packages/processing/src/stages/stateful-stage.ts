@@ -1,6 +1,6 @@
 import type { Timestamp } from '@moldau/client';
 import { partitionOfKey, usageError } from '@moldau/client/internal';
-import { minOf, partitionName } from '@moldau/core';
+import { partitionName } from '@moldau/core';
 import { type Binary, toBuffer, toContent } from '../state/binary.ts';
 import type { Entry } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
@@ -13,7 +13,7 @@ import type { Round, StageHost } from './stage.ts';
 
 /** A round fires this many timers for each record that it may take. A join has up to two. */
 const TIMERS_PER_RECORD = 2;
-/** How many more it fires so that the timers of a key precede its record. A repeating timer could need millions. */
+/** How many more it fires for one record, so that the timers of its key precede it. */
 const EXTRA_TIMERS_MAX = 10_000;
 /** A timer of the wall clock waits for the records that were acknowledged at least this long before its time. */
 const UNREAD_MS_MAX = 1000;
@@ -47,7 +47,8 @@ export class StatefulStage {
     return [this.#closedTo];
   }
 
-  async run({ items: inputs, watermark, heldBy, idleUpTo }: Batch, round: Round): Promise<Batch> {
+  async run({ items: inputs, ...progress }: Batch, round: Round): Promise<Batch> {
+    const { watermark, idleUpTo } = progress;
     const { clock } = this.step.operator;
     this.#timersLeft = round.size * TIMERS_PER_RECORD;
     for (const item of inputs) {
@@ -55,18 +56,11 @@ export class StatefulStage {
       await this.#handle(item);
     }
     const last = { watermark, order: Number.POSITIVE_INFINITY };
-    if (clock !== undefined) await this.#fireUpTo(clock === 'event' ? watermark : this.#wallLimit, last);
-    this.progress = { watermark, heldBy, idleUpTo };
+    const wall = Math.min(this.#host.environment.ports.clock.wall(), progress.readUpTo + UNREAD_MS_MAX);
+    if (clock !== undefined) await this.#fireUpTo(clock === 'event' ? watermark : wall, last);
+    this.progress = progress;
     const passed = idleUpTo === undefined ? undefined : this.#heldBack(idleUpTo);
-    return { items: this.#items.splice(0), watermark: this.#heldBack(watermark), heldBy, idleUpTo: passed };
-  }
-
-  /** The time up to which timers of the wall clock may fire. A record that is not processed yet may cancel one. */
-  get #wallLimit(): number {
-    const { layout, ports } = this.#host.environment;
-    const inputs = layout.plan.sourcesOf(this.step).flatMap(({ topic }) => this.#host.inputs.get(topic.name) ?? []);
-    const behindMs = ports.clock.now() - minOf(inputs.map(({ processedUpTo }) => processedUpTo));
-    return ports.clock.wall() - Math.max(behindMs - UNREAD_MS_MAX, 0);
+    return { ...progress, items: this.#items.splice(0), watermark: this.#heldBack(watermark), idleUpTo: passed };
   }
 
   /** Returns the watermark to pass on, so that no later output of this step is late. */
@@ -102,11 +96,11 @@ export class StatefulStage {
     await this.#fireUpTo(item.watermark, item);
     const key = item.keyBytes;
     if (!this.hasDueTimers || this.step.operator.hasSlots || key === null) return;
-    do {
+    for (let fired = 0; fired < EXTRA_TIMERS_MAX; fired++) {
       const entry = this.#store.get(key);
       if (entry?.timerAt === undefined || entry.timerAt > item.watermark) return;
       await this.#fire(key, entry, item);
-    } while (--this.#timersLeft > -EXTRA_TIMERS_MAX);
+    }
   }
 
   async #fireUpTo(time: number, before: Pick<Item, 'watermark' | 'order'>): Promise<void> {

@@ -4,7 +4,7 @@ import { getOrCreate, Slots } from '@moldau/core';
 import { contextOf } from '../operators/operator.ts';
 import { type Batch, type Item, NO_TIME } from '../topology/item.ts';
 import type { AsyncStep, TransformStep } from '../topology/step.ts';
-import type { Stage, StageHost } from './stage.ts';
+import { CALLS_PER_SLOT_MAX, type Stage, type StageHost } from './stage.ts';
 import { Watermarks } from './watermarks.ts';
 
 export function transformStage(host: StageHost, { apply, label }: TransformStep): Stage {
@@ -55,11 +55,13 @@ export function asyncStage(host: StageHost, step: AsyncStep): Stage {
   const slots = getOrCreate(environment.slots, step, () => new Slots(step.options.concurrency));
   const retrier = retrierOf(host, step);
   const recheck = () => retrier.recheck();
-  return async ([batch]): Promise<Batch> => {
+  return async ([batch], round): Promise<Batch> => {
     if (batch!.items.length === 0) return batch!;
     const calls = batch!.items.map((item): Call => ({ item }));
-    let endsRound = false;
+    round.calls?.set(step, (round.calls.get(step) ?? 0) + calls.length);
+    let [endsRound, waiting] = [false, calls.length];
     const run = async (call: Call) => {
+      endsRound ||= waiting-- > CALLS_PER_SLOT_MAX * step.options.concurrency && interrupted.aborted;
       if (endsRound || lost.aborted) return 'unfinished';
       const outcome = await retrier.process(call).catch((error: unknown) => ({ error, attempts: 1 }));
       endsRound ||= outcome === 'unfinished' || (outcome !== 'done' && environment.deadLetterTopic === undefined);

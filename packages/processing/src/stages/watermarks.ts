@@ -7,6 +7,7 @@ interface Sender {
   /** Its own watermark, or the higher one that the others had when it last reported being idle. */
   effective: number;
   heldBy: string;
+  readUpTo: number;
   /** Set from its report of being idle until that is passed on. */
   idleUpTo: number | undefined;
 }
@@ -19,7 +20,13 @@ export class Watermarks {
   readonly #senders: readonly Sender[];
 
   constructor(senders: readonly Pick<Progress, 'watermark' | 'heldBy'>[]) {
-    this.#senders = senders.map(({ watermark: own, heldBy }) => ({ own, effective: own, heldBy, idleUpTo: undefined }));
+    this.#senders = senders.map(({ watermark: own, heldBy }) => ({
+      own,
+      effective: own,
+      heldBy,
+      idleUpTo: undefined,
+      readUpTo: 0,
+    }));
   }
 
   get own(): number[] {
@@ -37,11 +44,12 @@ export class Watermarks {
     sender.idleUpTo = undefined;
   }
 
-  report(index: number, { watermark, heldBy, idleUpTo }: Progress): void {
+  report(index: number, { watermark, heldBy, idleUpTo, readUpTo }: Progress): void {
     const sender = this.#senders[index]!;
     if (watermark < sender.own) this.record(index, watermark);
     sender.own = watermark;
     sender.heldBy = heldBy;
+    sender.readUpTo = readUpTo;
     sender.idleUpTo = idleUpTo ?? sender.idleUpTo;
     const lifted =
       idleUpTo === undefined ? sender.effective : Math.min(idleUpTo, maxOf(this.own.filter((at) => at < END_OF_TIME)));
@@ -51,10 +59,11 @@ export class Watermarks {
   /** Returns the combined progress. It is idle once each time that all senders have reported being idle. */
   takeProgress(): Progress {
     const { effective: watermark, heldBy } = this.#slowest;
+    const readUpTo = minOf(this.#senders.map((sender) => sender.readUpTo));
     const limits = this.#senders.map(({ own, idleUpTo }) => (own === END_OF_TIME ? own : idleUpTo));
-    if (limits.includes(undefined)) return { watermark, heldBy, idleUpTo: undefined };
+    if (limits.includes(undefined)) return { watermark, heldBy, readUpTo, idleUpTo: undefined };
     for (const sender of this.#senders) sender.idleUpTo = undefined;
-    return { watermark, heldBy, idleUpTo: minOf(limits as number[]) };
+    return { watermark, heldBy, readUpTo, idleUpTo: minOf(limits as number[]) };
   }
 
   /** On a tie it is the sender to which the others were lifted. */

@@ -1,4 +1,4 @@
-import type { ClientPorts, ConsumerRecord } from '@moldau/client';
+import type { ClientPorts, Consumer, ConsumerRecord } from '@moldau/client';
 import { describeFailure, type LibraryClient, usageError } from '@moldau/client/internal';
 import { retry } from '../retry.ts';
 import type { RestoreProgress } from '../run-contract.ts';
@@ -9,7 +9,7 @@ import { CHECKPOINT_AT, type Changelog, LocalState } from '../state/local-state.
 import type { Entry, StateDirectory } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
 import { storeValue } from '../state/stored-value.ts';
-import { checkIsCompacted, describeTopics, missingTopics, warnOfHiddenSettings } from '../topic-descriptions.ts';
+import { checkIsCompacted, describeTopics, missingTopics } from '../topic-descriptions.ts';
 
 /** Options for {@link openTable}. */
 export interface TableOptions {
@@ -37,6 +37,10 @@ export class TableFollower {
     this.warn = client.ports.warn;
     this.#client = client;
     this.#topic = topic;
+  }
+
+  get consumer(): Consumer | undefined {
+    return this.#reader?.consumer;
   }
 
   get lag(): number | undefined {
@@ -133,7 +137,6 @@ export class TableFollower {
     const facts = (await describeTopics(this.#client, [topic], this.#closing.signal)).get(topic);
     if (facts === undefined) throw missingTopics([topic], 'the table');
     checkIsCompacted(topic, facts);
-    if (this.#store === undefined) warnOfHiddenSettings(this.#client, [[topic, facts]]);
     const { id: topicId, partitions: length, deleteRetentionMs } = facts;
     return Array.from({ length }, (_, partition) => ({ topic, partition, topicId, deleteRetentionMs }));
   }

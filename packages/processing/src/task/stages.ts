@@ -7,13 +7,15 @@ import { asyncStage, mergeStage, transformStage } from '../stages/stateless-stag
 import type { LocalState } from '../state/local-state.ts';
 import { type Batch, END_OF_TIME } from '../topology/item.ts';
 import type { Step } from '../topology/step.ts';
+import type { Input } from './input.ts';
 import type { TopicProgress } from './task-records.ts';
 
 /** The batch of an input that has no partition of the task's number. */
-const ABSENT: Batch = { items: [], watermark: END_OF_TIME, heldBy: '', idleUpTo: undefined };
+const ABSENT: Batch = { items: [], watermark: END_OF_TIME, heldBy: '', idleUpTo: undefined, readUpTo: END_OF_TIME };
 
 export interface StagesHost extends StageHost {
   readonly state: LocalState;
+  readonly inputs: ReadonlyMap<string, Input>;
 }
 
 /** `full`: the round's size was its limit. `partial`: it took some records. */

@@ -10,8 +10,6 @@ import type { Environment, TopicLimits } from './environment.ts';
 
 /** A redrive would send a letter with these headers to its origin, and that of a timer is a changelog. */
 const ORIGIN = /^x-original-(?:topic|partition|offset)$/;
-/** The broker checks a timestamp later than the task, and by another clock. */
-const TIMESTAMP_MARGIN_MS = 10_000;
 
 /** The records that a task has produced since its last commit. Each is checked here, so that no broker rejects it. */
 export class TaskOutput {
@@ -83,7 +81,7 @@ export class TaskOutput {
       return new MoldauError('INVALID_RECORD', `${topic} is compacted, so a record needs a key`, { isLocal: true });
     const side = timestamp < now ? 'before' : 'after';
     const boundMs = limits.timestampMs?.[side] ?? Number.POSITIVE_INFINITY;
-    if (Math.abs(now - timestamp) > boundMs - Math.min(boundMs / 10, TIMESTAMP_MARGIN_MS)) {
+    if (Math.abs(now - timestamp) > boundMs) {
       const what = `the event time ${timestamp} is beyond message.timestamp.${side}.max.ms of ${topic}`;
       return new MoldauError('INVALID_TIMESTAMP', what, { isLocal: true });
     }

@@ -1,7 +1,6 @@
 // The two records that a task keeps in its partition of `APPLICATION.tasks`, as JSON.
 import type { MoldauError } from '@moldau/client';
 import { usageError } from '@moldau/client/internal';
-import { getOrCreate } from '@moldau/core';
 import type { Shape } from '../operators/operator.ts';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import type { LocalState } from '../state/local-state.ts';
@@ -17,6 +16,8 @@ export interface TopicProgress {
   readonly offset: number;
   /** What the stage of this topic knows about event time. */
   readonly times: readonly number[];
+  /** Whether the last version of the topology lacked this input. If its offset is lost by now, it counts as new. */
+  readonly isUnread?: boolean;
 }
 
 /** The ids that show whether a topic was created again. */
@@ -61,14 +62,19 @@ export function continuation(
   for (const { label, changelog } of added)
     if (state.store(changelog).entries().some(Boolean))
       throw needsReset(`${label} is new, but ${changelog} has the state of an earlier step`, 'rename the step, or ');
-  // A mirror gives topics new ids, and keeps their offsets.
-  const topics = new Map(stored?.cluster === ids.cluster ? stored.topics : []);
-  for (const [topic, id] of ids.topics)
-    if (getOrCreate(topics, topic, () => id) !== id)
-      throw needsReset(`${topic} was deleted after '${plan.name}' had used it`);
   const used = [...plan.changelogs, ...plan.sources.map(({ topic }) => topic.name)];
   const isKept = ([topic]: readonly [string, unknown]) => !plan.isInternal(topic) || used.includes(topic);
   const progress = new Map(readRecord(state.store(plan.tasksTopic), 'progress')?.filter(isKept));
+  for (const [topic, known] of progress) if (!used.includes(topic)) progress.set(topic, { ...known, isUnread: true });
+  // A mirror gives topics new ids, and keeps their offsets.
+  const topics = new Map(stored?.cluster === ids.cluster ? stored.topics : []);
+  for (const [topic, id] of ids.topics) {
+    const isReplaced = (topics.get(topic) ?? id) !== id;
+    if (isReplaced && !progress.get(topic)?.isUnread)
+      throw needsReset(`${topic} was deleted after '${plan.name}' had used it`);
+    if (isReplaced) progress.delete(topic);
+    topics.set(topic, id);
+  }
   // A new table join needs all rows, so it reads its topic again.
   for (const { topic } of plan.stepsOf('table')) {
     const joins = plan.stepsOf('stateful').filter(({ operator }) => operator.shape.table === topic.name);

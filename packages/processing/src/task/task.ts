@@ -71,6 +71,13 @@ export class Task implements StagesHost {
     }
     for (const { topic, from } of layout.sourcesOf(partition)) {
       const { start, end } = bounds.get(topic.name)!;
+      const known = committed.get(topic.name);
+      if (known?.isUnread && known.offset < start) {
+        environment.ports.warn?.(
+          `${topic.name}-${partition} has lost records since a version last read it, so it is read from its ${from}`,
+        );
+        committed.delete(topic.name);
+      }
       const offset = committed.get(topic.name)?.offset ?? (from === 'end' ? end : start);
       if (offset < start) throw missing(topic.name, offset, start);
       if (offset > end) throw missing(topic.name, end, offset);

@@ -33,6 +33,8 @@ export interface Progress {
    * to this time, after which a timer may still produce output.
    */
   readonly idleUpTo: number | undefined;
+  /** Every input record that was acknowledged before this time of the wall clock has reached the step. */
+  readonly readUpTo: number;
 }
 
 /** What a step passes on in one round. */

@@ -39,6 +39,10 @@ export class Plan {
     return this.stepsOf('stream', 'table', 'receive');
   }
 
+  get hasWallClock(): boolean {
+    return this.stepsOf('stateful').some(({ operator }) => operator.clock === 'wall');
+  }
+
   /** The compacted topics that hold the state of a task. */
   get changelogs(): string[] {
     return [this.tasksTopic, ...this.stepsOf('stateful').map(({ changelog }) => changelog)];
