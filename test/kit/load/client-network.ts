@@ -1,5 +1,6 @@
 import { Cluster } from '@moldau/client';
 import type { Clock, MessageStream, StreamHandler, Timers, Transport } from '@moldau/core';
+import type { MemberIds } from '../../../packages/client/src/client-ports.ts';
 import { systemClock, systemRandom, systemTimers } from '../../../packages/client/src/io/system-ports.ts';
 import { withKafkaDefaults } from '../../../packages/client/src/kafka-defaults.ts';
 import { socketTransport } from '../../../packages/kafka-transport/src/io/socket-transport.ts';
@@ -18,7 +19,9 @@ export function clientOnNetwork(
 ): Cluster {
   const isKafka = protocol === 'kafka';
   const network = isKafka ? kafkaNetwork(bootstrap) : new NetworkTransport(system);
-  const ports = { ...system, ...(time && { clock: time, timers: time }), isKafka, transport: { open: open(network) } };
+  const { idForTransaction } = network as MemberIds;
+  const transport = { open: open(network), ...(idForTransaction && { idForTransaction }) };
+  const ports = { ...system, ...(time && { clock: time, timers: time }), isKafka, transport };
   const { protocol: _protocol, ...session } = workerOptions;
   return new Cluster(isKafka ? withKafkaDefaults({ bootstrap, ...session }) : { bootstrap }, ports, () =>
     network.close(),
@@ -26,7 +29,7 @@ export function clientOnNetwork(
 }
 
 /** The Kafka transport with streams of encoded messages, so that a test can disturb them like those of gRPC. */
-function kafkaNetwork(bootstrap: string): Transport & { close(): void } {
+function kafkaNetwork(bootstrap: string): Transport & MemberIds & { close(): void } {
   const settings = { bootstrapServers: bootstrap.split(','), requestTimeoutMs: 30_000 };
   const transport = socketTransport(system, { settings, idleMs: 60_000, metadataMaxAgeMs: 30_000 });
   const open = (address: string, path: string): MessageStream => {
@@ -45,5 +48,5 @@ function kafkaNetwork(bootstrap: string): Transport & { close(): void } {
       send: (bytes) => stream.send(method.request.decode(Buffer.from(bytes))),
     };
   };
-  return { open, close: () => transport.close() };
+  return { open, idForTransaction: transport.idForTransaction.bind(transport), close: () => transport.close() };
 }
