@@ -56,6 +56,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('sdk-on-kafka', 'sdk-on-kafka:client'),
     part('queues', `bench queues ${size('--seconds 3', '')}`),
     part('tiering', `bench tiering ${size('--scale 0.05', '')}`),
+    part('processing', `bench processing ${size('--scale 0.01 --runs 1', '--runs 5')}`),
     part('chaos', `chaos ${size('--rounds 2', '')}`),
     ...size([], [`${everyRound} --rounds 40 --seconds 180`, '--only history --seconds 1200']).map((scenarios) =>
       part('chaos', `chaos ${scenarios}`),

@@ -32,15 +32,16 @@ const options = {
   only: {
     type: 'string',
     default: '',
-    describe: 'queues, queues-kafka: only the rows whose name contains this; tiering: latency',
+    describe: 'queues, queues-kafka: only the rows whose name contains this; tiering: latency; processing: scenarios',
   },
   runs: {
     type: 'number',
     default: 3,
-    describe: 'queues-kafka, tiering: runs of each load, of which the median counts',
+    describe: 'queues-kafka, tiering, processing: runs of each load, of which the median counts',
   },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
-  scale: { type: 'number', default: 1, describe: 'tiering: the factor for sizes and outages; 1 writes 2 GiB' },
+  scale: { type: 'number', default: 1, describe: 'tiering, processing: the factor for sizes and outages' },
+  nodes: { type: 'number', default: 3, describe: 'processing: nodes of the cluster' },
 } as const;
 const {
   _: words,
@@ -55,6 +56,7 @@ const {
   only,
   runs,
   scale,
+  nodes,
 } = commandLine('bench', options, [
   'start-cluster',
   'groups',
@@ -72,6 +74,7 @@ const {
   'queues',
   'queues-kafka',
   'tiering',
+  'processing',
 ]);
 
 if (words[0] === 'groups') {
@@ -90,6 +93,10 @@ if (words[0] === 'groups') {
 } else if (words[0] === 'tiering') {
   const { measureTiering } = await import('./measure-tiering.ts'); // its import removes the AWS variables
   process.stdout.write(`${machine()}\n${await measureTiering(scale, { only, runs, seconds })}`);
+} else if (words[0] === 'processing') {
+  const { measureProcessing } = await import('./measure-processing.ts'); // only this benchmark loads esbuild
+  process.stdout.write(`${machine()}\n`);
+  for await (const rows of measureProcessing(only, { scale, runs, nodes })) process.stdout.write(`${rows}\n`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);

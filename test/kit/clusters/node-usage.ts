@@ -63,6 +63,11 @@ export function nodeUsage(pid: number): NodeUsage {
   };
 }
 
+/** The resident memory of a process without its mapped files. */
+export function anonymousBytes(pid: number): number {
+  return bytesIn(readFileSync(`/proc/${pid}/status`, 'utf8'), 'RssAnon');
+}
+
 function cpuSecondsIn(stat: string): number {
   // Skips the program name, which may contain any character. User time is then the 12th field.
   const fields = stat.replace(/^.*\) /s, '').split(' ');

@@ -27,6 +27,10 @@ export class ChildProgram implements AsyncDisposable {
     });
   }
 
+  get pid(): number {
+    return this.#process.pid!;
+  }
+
   get hasEnded(): boolean {
     return this.#process.exitCode !== null || this.#process.signalCode !== null;
   }
