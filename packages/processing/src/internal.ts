@@ -2,4 +2,5 @@
 export { Scheduler } from './jobs/scheduler.ts';
 export { MemoryStateDirectory } from './state/memory-state-directory.ts';
 export type * from './state/state-file.ts';
+export type { TaskRecords } from './task/task-records.ts';
 export { Topology } from './topology.ts';

@@ -1,6 +1,7 @@
 import { CHECKPOINT_TOPIC } from '@moldau/copy';
 import { isInternalTopic } from '@moldau/metadata';
 import { COMPACTED_TOPIC } from '../client/compacted-topic.ts';
+import { CHANGELOGS } from '../client/processing/shop-topology.ts';
 import { SOURCE_TOPICS } from '../source/source-topics.ts';
 
 /** Whether the topic is compacted. Replicas compact independently, so their logs cannot be compared byte for byte. */
@@ -9,6 +10,7 @@ export function isCompacted(topic: string): boolean {
     topic === COMPACTED_TOPIC ||
     topic === SOURCE_TOPICS.compacted ||
     topic === CHECKPOINT_TOPIC ||
+    CHANGELOGS.includes(topic) ||
     isInternalTopic(topic)
   );
 }

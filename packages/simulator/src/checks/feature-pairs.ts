@@ -2,7 +2,7 @@ import type { TopicId } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { isControl, isTransactional } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
-import { type Feature, features } from '../run/features.ts';
+import { type Feature, pairedFeatures } from '../run/features.ts';
 import type { ClusterMonitor } from './cluster-monitor.ts';
 import type { PartitionCheck, Replica } from './partition/partition-check.ts';
 
@@ -10,8 +10,8 @@ import type { PartitionCheck, Replica } from './partition/partition-check.ts';
 export const pairName = (first: Feature, second: Feature): string => `${first} + ${second}`;
 
 /** Every pair of features. The product allows them all, if not always at the same time. */
-export const allPairs = features.flatMap((first, at) =>
-  features.slice(at + 1).map((second) => pairName(first, second)),
+export const allPairs = pairedFeatures.flatMap((first, at) =>
+  pairedFeatures.slice(at + 1).map((second) => pairName(first, second)),
 );
 
 /**
@@ -43,7 +43,7 @@ export class FeaturePairs {
 
   /** A check has just compared all records of the partition with their history. */
   checked(topicId: TopicId, partition: number): void {
-    const acted = features.filter((feature) => this.#acted.get(`${topicId} ${partition}`)?.has(feature));
+    const acted = pairedFeatures.filter((feature) => this.#acted.get(`${topicId} ${partition}`)?.has(feature));
     for (const [at, first] of acted.entries())
       for (const second of acted.slice(at + 1)) this.met.add(pairName(first, second));
   }

@@ -47,6 +47,7 @@ export type Effect =
   | `clone ${'runs' | 'halted' | 'did not start'}`
   | 'replaced directory returned'
   | 'client resumed'
+  | `task ${'restored' | 'found its state file'}`
   | 'copy finished'
   | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'verified' | 'found unequal' | 'command killed'}`
   | `mirror ${'promotion previewed' | 'promoted' | 'failed over' | 'producer moved over' | 'read by a group'}`

@@ -3,7 +3,7 @@ import type { Incarnation } from './incarnation.ts';
 import type { Scheduler } from './scheduler.ts';
 
 /** 2026-01-01, the wall-clock time at the start of a run. */
-const FIRST_DAY = 1_767_225_600_000;
+export const FIRST_DAY = 1_767_225_600_000;
 
 /** The wall clock of a machine. It outlives processes, and may be offset, drift and jump. */
 export class WallClock {

@@ -19,6 +19,7 @@ import { mirrorSyncMutants } from './mirror-sync-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { nodeGoalMutants } from './node-goal-mutants.ts';
 import { nodeProcedureMutants } from './node-procedure-mutants.ts';
+import { processingMutants } from './processing-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { queueWorkerMutants } from './queue-worker-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
@@ -70,4 +71,5 @@ export const mutants: readonly Mutant[] = [
   ...recoveryMutants,
   ...lifeMutants,
   ...kafkaTransportMutants,
+  ...processingMutants,
 ].sort((a, b) => a.id - b.id);

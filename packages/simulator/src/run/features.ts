@@ -12,8 +12,14 @@ export const features = [
   'transactions',
   'transactional run',
   'ACLs',
+  'processing',
 ] as const;
 export type Feature = (typeof features)[number];
+
+/** The features that `swarm`, `calm` and `everything` draw. */
+export const swarmFeatures: readonly Feature[] = features.filter((feature) => feature !== 'processing');
+/** The features of the pair table. A topology has topics of its own, on which most other features never act. */
+export const pairedFeatures: readonly Feature[] = features.filter((feature) => feature !== 'processing');
 
 /** The result of a run's draw. */
 export interface Draw {
@@ -30,7 +36,11 @@ export interface Draw {
 /** The probability of each part of a draw. What is missing is never drawn, and faults always are. */
 type Odds = Partial<Record<Feature | 'static' | 'disaster' | 'calm' | 'Kafka', number>>;
 
-const SWARM: Odds = { ...Object.fromEntries(features.map((feature) => [feature, 0.5])), static: 0.06, Kafka: 1 / 3 };
+const SWARM: Odds = {
+  ...Object.fromEntries(swarmFeatures.map((feature) => [feature, 0.5])),
+  static: 0.06,
+  Kafka: 1 / 3,
+};
 const COMMON: Odds = { compaction: 1, transactions: 1, ACLs: 1 / 3 };
 const STATIC: Odds = { ...COMMON, static: 1 };
 const RESIZING: Odds = { ...COMMON, voters: 1, balancer: 1 };
@@ -38,7 +48,7 @@ const RESIZING: Odds = { ...COMMON, voters: 1, balancer: 1 };
 /** The presets of the draw. The first is the default. */
 const presets = {
   swarm: SWARM,
-  everything: Object.fromEntries(features.map((feature) => [feature, 1])),
+  everything: Object.fromEntries(swarmFeatures.map((feature) => [feature, 1])),
   static: STATIC,
   calm: { ...SWARM, calm: 1 },
   resizing: RESIZING,
@@ -49,6 +59,7 @@ const presets = {
   queue: { ...STATIC, queues: 1, tiering: 0.5 },
   tiered: { ...STATIC, tiering: 1 },
   'kafka-transport': { ...STATIC, Kafka: 1, 'transactional run': 0.5 },
+  processing: { static: 1, processing: 1, Kafka: 1 / 3 },
 } satisfies Record<string, Odds>;
 
 export type Profile = keyof typeof presets;

@@ -4,6 +4,7 @@ import { startMoves } from '../client/directory-moves.ts';
 import { LifeWorkload } from '../client/life/life-workload.ts';
 import { MirrorWorkload } from '../client/mirror/mirror-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
+import { ProcessingWorkload } from '../client/processing/processing-workload.ts';
 import { QueueWorkload } from '../client/queue/queue-workload.ts';
 import { RemoteWorkload } from '../client/remote/remote-workload.ts';
 import { ResizingWorkload } from '../client/resizing-workload.ts';
@@ -28,6 +29,7 @@ export function optionalParties(world: ClusterWorld, random: SeededRandom, optio
     remote,
     options.keyed && new CompactionWorkload(world, options.keyed),
     options.pipeline && new Pipeline(world, random.fork('pipeline'), options.pipeline),
+    options.processing && new ProcessingWorkload(world, random.fork('processing'), options.processing),
     new LifeWorkload(world, random.fork('life'), { features: options.features, tiered: options.remote?.configs }),
     // Its search for open transactions is slow while logs still change.
     transactions,

@@ -1,5 +1,5 @@
 import { allPairs, pairName } from '../checks/feature-pairs.ts';
-import { features } from './features.ts';
+import { pairedFeatures } from './features.ts';
 
 /** In how many clean seeds each pair of features has met. */
 export interface PairCounts {
@@ -39,9 +39,9 @@ export function pairTable(counts: PairCounts): string[] {
   const { seeds, pairs } = counts;
   const row = (name: string, cells: readonly number[]) =>
     (name.padEnd(24) + cells.map((cell) => String(cell).padStart(5)).join('')).trimEnd();
-  const numbers = features.slice(1).map((_, at) => at + 1);
-  const rows = features.map((second, at) => {
-    const cells = features.slice(0, at).map((first) => pairs[pairName(first, second)] ?? 0);
+  const numbers = pairedFeatures.slice(1).map((_, at) => at + 1);
+  const rows = pairedFeatures.map((second, at) => {
+    const cells = pairedFeatures.slice(0, at).map((first) => pairs[pairName(first, second)] ?? 0);
     return row(`${String(at + 1).padStart(2)} ${second}`, cells);
   });
   return [

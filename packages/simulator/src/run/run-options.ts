@@ -3,6 +3,7 @@ import type { BackgroundOptions } from '../client/background-clients.ts';
 import type { KeyedOptions } from '../client/compaction-workload.ts';
 import type { MirrorOptions } from '../client/mirror/mirror-workload.ts';
 import type { PipelineOptions } from '../client/pipeline/pipeline.ts';
+import type { ProcessingOptions } from '../client/processing/processing-workload.ts';
 import type { QueueOptions } from '../client/queue/queue-workload.ts';
 import type { RemoteOptions } from '../client/remote/remote-workload.ts';
 import type { ResizingOptions } from '../client/resizing-workload.ts';
@@ -33,6 +34,8 @@ export interface RunOptions {
   readonly mirror?: MirrorOptions;
   /** Set if a share group reads some of the topics. */
   readonly queue?: QueueOptions;
+  /** Set if hosts run a topology. */
+  readonly processing?: ProcessingOptions;
   /** Set if the cluster has an object store. */
   readonly remote?: RemoteOptions;
   /** Undefined for a run without faults. */
