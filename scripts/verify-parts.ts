@@ -31,6 +31,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('models', `models ${size('--states 200000', '')}`),
     preset('static', 2, 100),
     preset('kafka-transport', 4, 200),
+    preset('processing', 2, 100),
     preset('everything', 2, 50),
     preset('disaster', 2, 50),
     // The swarm has these features too, but each only in half of its seeds.

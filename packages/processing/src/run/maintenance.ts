@@ -1,6 +1,6 @@
 import { MoldauError } from '@moldau/client';
 import { isUsageError, type LibraryClient } from '@moldau/client/internal';
-import { mayPass, pause } from '../retry.ts';
+import { pause, retry } from '../retry.ts';
 import type { StateDirectory } from '../state/state-file.ts';
 import type { Environment } from '../task/environment.ts';
 import type { Input } from '../task/input.ts';
@@ -36,11 +36,10 @@ export class Maintenance {
       await pause(environment.ports, INTERVAL_MS, environment.ending);
       await directory.removeUnused(UNUSED_STATE_KEPT_MS);
       try {
-        await topics.refresh();
+        await retry(environment, environment.ending, () => topics.refresh());
         isSuspect = false;
         await this.#purge();
       } catch (error) {
-        if (mayPass(error)) continue;
         if (isSuspect || !isUsageError(error)) throw error;
         isSuspect = true; // The broker's metadata may be stale.
       }

@@ -110,14 +110,15 @@ export class Topics {
   async refresh(): Promise<void> {
     const { name: application } = this.layout.plan;
     const current = await describeTopics(this.#client, [...this.#facts.keys()], this.#signal);
+    const missing = [...this.#facts.keys()].filter((name) => !current.has(name));
+    // The broker may be cut off from the controller, so a run waits for a topic that it has seen.
+    if (missing.length > 0) throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', missing.join(', '));
     for (const [name, id] of this.ids.topics) {
-      const [before, now] = [this.get(name).partitions, current.get(name)];
-      if (now?.id !== id) throw needsReset(`${name} was deleted after '${application}' had used it`);
+      const [before, now] = [this.get(name).partitions, current.get(name)!];
+      if (now.id !== id) throw needsReset(`${name} was deleted after '${application}' had used it`);
       if (now.partitions > before)
         throw needsReset(`${name} has grown from ${before} to ${now.partitions} partitions, which moves its keys`);
     }
-    const missing = [...this.#facts.keys()].filter((name) => !current.has(name));
-    if (missing.length > 0) throw missingTopics(missing, `'${application}'`);
     for (const [name, facts] of current) if (facts.cleanupPolicy !== undefined) this.#facts.set(name, facts);
     for (const name of this.layout.plan.changelogs) checkIsCompacted(name, this.get(name));
   }

@@ -5,7 +5,6 @@ import type { ClusterWorld } from '../../cluster/cluster-world.ts';
 import type { SeededRandom } from '../../kernel/seeded-random.ts';
 import type { SimulatedMachine } from '../../machine/simulated-machine.ts';
 import { FAULTS_END } from '../../run/party.ts';
-import { OUTLAST_OUTAGES } from '../outlast-outages.ts';
 import type { ProcessingHistory } from './processing-history.ts';
 import { defineShop, RESULTS, SHOP } from './shop-topology.ts';
 
@@ -55,10 +54,7 @@ export class ProcessingHost {
 
   start(): void {
     const world = this.#world;
-    // A static member waits only for `defaultApiTimeoutMs` until its predecessor's session ends, although each new
-    // coordinator renews that session.
-    const waitsForSession = this.#instanceId !== undefined;
-    const options = { bootstrap: world.addresses, ...TIMEOUTS, ...(waitsForSession && OUTLAST_OUTAGES) };
+    const options = { bootstrap: world.addresses, ...TIMEOUTS };
     this.#machine.start((ports) => {
       const client = world.connect(options, ports, 'transactions');
       const app = new Topology(SHOP, async () => this.#directory);
