@@ -20,7 +20,10 @@ import {
 } from './inspect-api.ts';
 
 /** Their constructors take internal objects that no program can obtain, so their parameters are not public. */
-const createdBySdk = ['Admin', 'Consumer', 'Producer'];
+const createdBySdk = ['Admin', 'Consumer', 'Producer', 'Scheduler', 'Stream', 'Table', 'TestDriver', 'Topology'];
+
+/** Each instantiation of these has methods that return new ones, so only the declaration is described by its members. */
+const endless = ['Stream'];
 
 /** The compiler's `CheckFlags.Readonly`, which mapped types such as `Readonly<T>` set. The API does not export it. */
 const CHECK_FLAG_READONLY = 8;
@@ -62,6 +65,10 @@ export class ReportBuilder {
 
   #describe(type: Type): ApiType {
     if (type.isErrorType()) throw new Error('the public API contains a type that the compiler cannot resolve');
+    if (type.isTypeReference() && type.getTarget().id !== type.id && endless.includes(type.getSymbol()?.name ?? '')) {
+      const of = this.#checker.getTypeArguments(type).map((argument) => this.#describe(argument));
+      return { external: type.getSymbol()!.name, of };
+    }
     const name = this.#namesById.get(type.id) ?? this.#register(type);
     return name === undefined ? this.#structure(type) : { named: name };
   }

@@ -36,7 +36,7 @@ export interface RestartOptions extends Pick<ProcessingOptions, 'dropSteps'> {
 }
 
 /** A record for {@link TestDriver.send}. Its timestamp defaults to the virtual clock. */
-export type TestRecord<To extends Topic> = Omit<TypedProducerRecord<To>, 'topic'>;
+export type TestRecord<To extends Topic> = To extends Topic ? Omit<TypedProducerRecord<To>, 'topic'> : never;
 
 /**
  * Runs the real tasks of a topology in memory, on a virtual clock. Create one with {@link testDriver}. Each call resolves
