@@ -14,3 +14,18 @@ test('a partition counts as served while its broker throttles the consumer and l
   machine.handle({ type: 'response', connection: 1, message }, 0 as Instant);
   expect([10_000, 12_000].map((now) => machine.unserved(now as Instant).length)).toEqual([0, 1]);
 });
+
+test('the offset lookup of an earlier assignment does not move the position', () => {
+  const options = { topics: [], partitions: [], shared: ['orders'], from: 'beginning' } as const;
+  const machine = new ConsumerMachine(defaultClientConfiguration(), options, { next: () => 0 });
+  const [now, orders] = [0 as Instant, { topic: 'orders', partition: 0, topicId: Buffer.alloc(0) }];
+  const assign = () => {
+    machine.handle({ type: 'unassign', partitions: [orders] }, now);
+    machine.handle({ type: 'assign', partitions: [{ ...orders, committedEpoch: -1, checksEpoch: false }] }, now);
+    return machine.takeEffects().find((effect) => effect.type === 'locate')!.seek;
+  };
+  const [earlier, current] = [assign(), assign()];
+  machine.handle({ type: 'located', ...orders, seek: current, offset: 3 }, now);
+  machine.handle({ type: 'located', ...orders, seek: earlier, offset: 0 }, now);
+  expect(machine.assignment.get(orders)!.position).toBe(3);
+});

@@ -43,6 +43,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   #view = EMPTY_VIEW;
   #viewedAt = 0 as Instant;
   #correlation = 0;
+  /** Numbers the offset lookups of all readers, because a lookup can outlast the assignment of its partition. */
+  #lookups = 0;
   #effects: ConsumerEffect[] = [];
   #deadline: Instant | undefined;
   #now = 0 as Instant;
@@ -135,7 +137,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       case 'located':
       case 'not-located': {
         const reader = this.assignment.get(input);
-        if (reader === undefined || reader.seeks !== input.seek) return;
+        if (reader === undefined || reader.lookup !== input.seek) return;
         if (input.type === 'not-located') this.#notLocated(reader, input.error);
         else if (this.#isOtherTopic(input)) this.#locateAgain(reader);
         else if (input.offset < 0) reader.seek('end');
@@ -234,7 +236,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     if (reader.isLocating || reader.isStuck) return;
     if (reader.locateAt > this.#now) return this.#wakeAt(reader.locateAt);
     reader.isLocating = true;
-    const { topic, partition, seeks: seek, pendingReset } = reader;
+    reader.lookup = ++this.#lookups;
+    const { topic, partition, lookup: seek, pendingReset } = reader;
     this.#effects.push({ type: 'locate', topic, partition, seek, at: pendingReset! });
   }
 

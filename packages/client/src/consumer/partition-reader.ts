@@ -54,8 +54,8 @@ export class PartitionReader implements TopicPartition {
   isStuck = false;
   /** The position to look up with ListOffsets. Undefined when the position is known. */
   pendingReset: Exclude<StartingPoint, { readonly offset: number }> | undefined;
-  /** Counts seeks, so that the result of a lookup for an earlier one is ignored. */
-  seeks = 0;
+  /** The number of the lookup for the last seek. The result of any other is ignored. */
+  lookup: number | undefined;
   /** A ListOffsets lookup is in flight. */
   isLocating = false;
   /** The end of the backoff after a lookup that reached another topic of the same name. */
@@ -105,7 +105,7 @@ export class PartitionReader implements TopicPartition {
   }
 
   seek(to: StartingPoint): void {
-    this.seeks++;
+    this.lookup = undefined;
     this.isLocating = false;
     this.isStuck = false;
     this.pendingReset = undefined;
