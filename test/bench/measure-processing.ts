@@ -15,7 +15,7 @@ import {
   ProcessingBench,
   type Row,
 } from './processing/processing-bench.ts';
-import { calls } from './processing/time-scenarios.ts';
+import { calls, idle, replay, scaleOut } from './processing/time-scenarios.ts';
 import { table } from './report.ts';
 
 interface Scenario {
@@ -27,7 +27,10 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   kills: { run: kills, start: (nodes) => startMoldau(nodes, 'fsync', SHORT_SESSIONS) },
   'kills-on-kafka': { run: kills, start: startKafka },
   jobs: { run: jobs },
+  replay: { run: replay },
+  idle: { run: idle, start: () => startMoldau(3, 'fsync') },
   calls: { run: calls },
+  'scale-out': { run: scaleOut },
   sum: { run: (bench) => throughput(bench, 'sum') },
   revenue: { run: (bench) => throughput(bench, 'revenue') },
   'many-keys': { run: manyKeys },

@@ -27,7 +27,7 @@ const examples = (run: string) => ({
 });
 
 /** Returns each key's values in order, and checks their total. */
-async function outputByKey({ client }: ProcessingBench, name: string, cents: number) {
+export async function outputByKey({ client }: ProcessingBench, name: string, cents: number) {
   const values = new Map<string, string[]>();
   let total = 0;
   await readThrough(client, `${name}-out`, (record) => {

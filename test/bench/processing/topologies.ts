@@ -11,6 +11,8 @@ export interface Order {
   readonly note?: string;
 }
 
+export const SHORT_WINDOW = { sizeMs: 2000, graceMs: 1000 };
+
 const typed = <Value>(name: string) => topic(name, { key: text, value: json<Value>() });
 const totals = { state: json<number>(), initial: () => 0, add: (sum: number, { cents }: Order) => sum + cents };
 
@@ -18,7 +20,7 @@ const totals = { state: json<number>(), initial: () => 0, add: (sum: number, { c
 export function topologies(client: Cluster, app: Topology, name: string, input: string) {
   const out = typed<unknown>(`${name}-out`);
   const orders = app.stream(typed<Order>(`${input}-orders`), { time: ({ placedAt }) => placedAt });
-  const windows = (keyOf: (order: Order) => string, size: { sizeMs: number; graceMs: number }) =>
+  const windows = (keyOf: (order: Order) => string, size: typeof SHORT_WINDOW) =>
     orders
       .keyBy('grouped', keyOf)
       .window('totals', { ...size, ...totals })
@@ -38,6 +40,8 @@ export function topologies(client: Cluster, app: Topology, name: string, input: 
       const countries = await openTable(client, typed<string>('countries'));
       windows(({ customer }) => countries.get(customer)!, { sizeMs: 60_000, graceMs: 10_000 });
     },
+    history: () => windows(({ customer }) => customer.slice(-1), { sizeMs: 60_000, graceMs: 300_000 }),
+    short: () => windows(() => 'all', SHORT_WINDOW),
     unpaid: () =>
       orders
         .map(({ cents }) => ({ cents }))

@@ -12,6 +12,9 @@ export interface WorkerOptions {
   /** The prefix of the input topics. It defaults to the application's name. */
   readonly input?: string;
   readonly instanceId?: string;
+  /** By default no input becomes idle. */
+  readonly idleMs?: number;
+  readonly replicationFactor?: number;
   readonly maxPollIntervalMs?: number;
 }
 
