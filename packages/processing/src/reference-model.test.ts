@@ -1,6 +1,7 @@
 // Random topologies run on the real tasks, with random interleavings, aborts, checkpoints and restores. Plain functions
 // over arrays give the expected results.
 import { EventEmitter } from 'node:events';
+import { setImmediate } from 'node:timers/promises';
 import { type ClientPorts, json, text, topic } from '@moldau/client';
 import { partitionOfKey } from '@moldau/client/internal';
 import { systemClock, systemRandom, systemTimers } from '@moldau/client/system';
@@ -9,6 +10,7 @@ import { expect, test } from 'vitest';
 import { DrivenTasks } from './driver/driven-tasks.ts';
 import { MemoryTopics } from './driver/memory-topics.ts';
 import { type Stream, type Topology, topology } from './index.ts';
+import type { LocalState } from './state/local-state.ts';
 import { Layout } from './task/layout.ts';
 import { planOf } from './topology.ts';
 
@@ -42,6 +44,7 @@ class Case {
   readonly unsent: Parameters<MemoryTopics['append']>[0][] = [];
   late = 0;
   readonly #random: SeededRandom;
+  readonly #checkpoints = new Map<LocalState, () => void>();
   #names = 0;
 
   constructor(seed: number) {
@@ -161,7 +164,7 @@ class Case {
       const action = this.below(20);
       if (action === 0) task.rewind();
       else if (action === 1) await driven.restore(task.partition);
-      else if (action < 4) await task.state.checkpoint();
+      else if (action < 5) await this.#advanceCheckpoint(task.state);
       else if (action < 14) driven.commit(task);
     }
     await driven.settle(0);
@@ -170,6 +173,19 @@ class Case {
     return this.topics.all('out').map(({ key, value, timestamp }) => {
       return { key: String(key), ids: JSON.parse(String(value)), time: timestamp };
     });
+  }
+
+  /** A checkpoint begins, reaches the file, and ends in three separate steps. */
+  async #advanceCheckpoint(state: LocalState): Promise<void> {
+    const resume = this.#checkpoints.get(state);
+    if (this.#checkpoints.delete(state)) return await setImmediate(resume!());
+    const step = () => new Promise<void>((resolve) => this.#checkpoints.set(state, resolve));
+    const { write } = Object.getPrototypeOf(state.file);
+    state.file.write = (...changes) =>
+      step()
+        .then(() => write.apply(state.file, changes))
+        .then(step);
+    await state.beginCheckpoint();
   }
 
   #onTime(rows: readonly Row[], graceMs: number): Row[] {

@@ -20,13 +20,13 @@ export function mayPass(error: unknown): boolean {
 export async function retry<Result>(
   { ports, configuration, reporter }: Retrying,
   signal: AbortSignal,
-  work: () => Result | PromiseLike<Result>,
+  work: (attempt: number) => Result | PromiseLike<Result>,
 ): Promise<Result> {
   let failingSince: number | undefined;
   let isStalled = false;
   for (let attempts = 1; ; attempts++)
     try {
-      const result = await work();
+      const result = await work(attempts);
       if (isStalled) reporter?.recovered(ports.clock.now() - failingSince!);
       return result;
     } catch (error) {

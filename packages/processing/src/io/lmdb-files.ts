@@ -42,7 +42,6 @@ export function sizeOf(path: string): number {
 
 /** Checks the structure and all keys. A missing or empty file is a new database. */
 export async function isCorrupt(path: string): Promise<boolean> {
-  if (sizeOf(path + STRIKES) >= STRIKES_MAX) return true;
   const length = sizeOf(path);
   if (length === 0) return false;
   const file = await open(path);

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { access, constants, mkdir, readdir, truncate } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { lockOrFindOwner } from '@moldau/core/lmdb';
@@ -54,12 +54,18 @@ class LmdbStateDirectory implements StateDirectory {
   readonly #lock: Database;
   readonly #lockedAt = performance.now();
   readonly #files = new Map<string, LmdbStateFile>();
+  /** The change time of each file that was checked, until it is opened. */
+  readonly #checked = new Map<string, number | undefined>();
   #lastCall: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | undefined;
 
   constructor(path: string, lock: Database) {
     this.#path = path;
     this.#lock = lock;
+    // The check of large files takes seconds, in which a restarted process would only wait for its group.
+    void this.#inTurn(async () => {
+      for (const file of await this.#list()) if (!this.#closing) await this.#removeIfCorrupt(file);
+    });
   }
 
   /** Closes an earlier handle of the file. */
@@ -67,7 +73,9 @@ class LmdbStateDirectory implements StateDirectory {
     return this.#inTurn(async () => {
       const path = join(this.#path, fileName(name) + EXTENSION);
       await this.#files.get(path)?.close();
+      await this.#removeIfCorrupt(path);
       const file = await LmdbStateFile.open(path);
+      this.#checked.delete(path);
       this.#files.set(path, file);
       return file;
     });
@@ -75,10 +83,9 @@ class LmdbStateDirectory implements StateDirectory {
 
   removeUnused(forMs: number): Promise<void> {
     return this.#inTurn(async () => {
-      for (const name of await readdir(this.#path)) {
-        const path = join(this.#path, name);
+      for (const path of await this.#list()) {
         const { closedAt } = this.#files.get(path) ?? { closedAt: this.#lockedAt };
-        if (!name.endsWith(EXTENSION) || closedAt === undefined || performance.now() - closedAt < forMs) continue;
+        if (closedAt === undefined || performance.now() - closedAt < forMs) continue;
         await removeDatabase(path);
         this.#files.delete(path);
       }
@@ -91,6 +98,16 @@ class LmdbStateDirectory implements StateDirectory {
       await this.#lock.close();
     });
     return this.#closing;
+  }
+
+  async #removeIfCorrupt(path: string): Promise<void> {
+    const changedAt = statSync(path, { throwIfNoEntry: false })?.ctimeMs;
+    if (changedAt !== this.#checked.get(path) && (await isCorrupt(path))) await removeDatabase(path);
+    this.#checked.set(path, changedAt);
+  }
+
+  async #list(): Promise<string[]> {
+    return (await readdir(this.#path)).flatMap((name) => (name.endsWith(EXTENSION) ? join(this.#path, name) : []));
   }
 
   /** Runs after all earlier calls, so that no file is deleted or unlocked while it is being opened. */

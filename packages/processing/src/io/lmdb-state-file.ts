@@ -7,7 +7,7 @@ import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import type { Changes, Entry, KeyTimer, StateFile } from '../state/state-file.ts';
 import { corrupt, explained, unusable } from './disk-errors.ts';
-import { type Database, isCorrupt, openDatabase, removeDatabase, STRIKES, STRIKES_MAX, sizeOf } from './lmdb-files.ts';
+import { type Database, openDatabase, removeDatabase, STRIKES, STRIKES_MAX, sizeOf } from './lmdb-files.ts';
 import {
   ENTRY_PREFIX_BYTES,
   encodeRow,
@@ -58,7 +58,7 @@ export class LmdbStateFile implements StateFile {
   static async open(path: string): Promise<LmdbStateFile> {
     const file = new LmdbStateFile(path);
     try {
-      if ((await isCorrupt(path)) || !(await file.#load())) await file.clear();
+      if (sizeOf(path + STRIKES) >= STRIKES_MAX || !(await file.#load())) await file.clear();
       return file;
     } catch (error) {
       await file.close();

@@ -17,11 +17,11 @@ export interface KeyState {
   get(slot: string): Entry | undefined;
   set(slot: string, value: Binary, timerAt: number | undefined): void;
   delete(slot: string): void;
-  encode(codec: Codec, value: unknown): Promise<Binary>;
-  /** Ends the run if the codec rejects the bytes. */
-  decode(codec: Codec, stored: Binary): Promise<unknown>;
+  encode(codec: Codec, value: unknown): Binary | Promise<Binary>;
+  /** Returns the value or a promise of it. Ends the run if the codec rejects the bytes. */
+  decode(codec: Codec, stored: Binary): unknown;
   /** Decodes the result of `storeValue`. */
-  decodeStored(codec: Codec, stored: Binary, topic?: string): Promise<unknown>;
+  decodeStored(codec: Codec, stored: Binary, topic?: string): unknown;
   /** Without a time, the output has the event time and the stream time of the current record. */
   emit(value: unknown, time?: number): void;
   /** Writes the current record to the topic for late records. */

@@ -1,5 +1,5 @@
 // The operators with one entry for each key.
-import { checkCodec, typeName, usageError } from '@moldau/client/internal';
+import { andThen, checkCodec, typeName, usageError } from '@moldau/client/internal';
 import { checkOptions } from '@moldau/core';
 import type { Binary } from '../state/binary.ts';
 import type { Entry } from '../state/state-file.ts';
@@ -80,17 +80,17 @@ export function aggregateOperator(label: string, options: AnyAggregate): Operato
   };
 }
 
-/** Checks the options, and returns a function that adds a record to a stored aggregate. */
+/** Checks the options, and returns a function that adds a record to a stored aggregate. It may return a promise. */
 export function adder(
   label: string,
   { state: codec, initial, add }: AnyAggregate,
-): (stored: Binary | undefined, item: Item, state: KeyState) => Promise<unknown> {
+): (stored: Binary | undefined, item: Item, state: KeyState) => unknown {
   checkCodec(codec, `the \`state\` of ${label}`);
   checkFunction(initial, `\`initial\` of ${label}`);
   checkFunction(add, `\`add\` of ${label}`);
-  return async (stored, item, state) => {
-    const before = stored === undefined ? synchronous(initial(), label) : await state.decode(codec, stored);
-    return synchronous(add(before, item.value, contextOf(item)), label);
+  return (stored, item, state) => {
+    const before = stored === undefined ? synchronous(initial(), label) : state.decode(codec, stored);
+    return andThen(before, (sum) => synchronous(add(sum, item.value, contextOf(item)), label));
   };
 }
 

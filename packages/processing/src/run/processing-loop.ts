@@ -19,8 +19,6 @@ const YIELD_EVERY_MS = 10;
 const ROUND_SIZE_MAX = 500;
 /** A round waits for its slowest async call, so it should have many more calls than run at once. */
 const ROUND_MS = { synchronous: 20, async: 500 } as const;
-/** Wall-clock timers wait during a checkpoint, so a topology that has them writes smaller ones. */
-const WALL_CLOCK_CHECKPOINT_ENTRIES = 10_000;
 /** Every task reports its progress to every other, so with more tasks than this it does so half as often. */
 const PROGRESS = { everyMs: 500, tasksMax: 16 } as const;
 
@@ -32,12 +30,11 @@ export interface LoopParts {
   readonly commitIntervalMs: number;
 }
 
-/** Polls, processes, commits and checkpoints in turn, so that none of these overlaps another. */
+/** Polls, processes and commits in turn. Only the writing of a checkpoint overlaps these. */
 export class ProcessingLoop {
   readonly #parts: LoopParts;
   /** The highest concurrency of an async step, or 0. */
   readonly #concurrency: number;
-  readonly #checkpointEntries: number;
   /** When each periodic action is next due. */
   readonly #due = { tick: 0, progress: 0, commit: 0, checkpoint: 0, yield: 0 };
   #roundSize = 1;
@@ -49,7 +46,6 @@ export class ProcessingLoop {
     const { plan } = parts.environment.layout;
     this.#parts = parts;
     this.#concurrency = maxOf([0, ...plan.stepsOf('async').map(({ options }) => options.concurrency)]);
-    this.#checkpointEntries = plan.hasWallClock ? WALL_CLOCK_CHECKPOINT_ENTRIES : CHECKPOINT_AT.entries;
   }
 
   /** Resolves when the run is ending, after a last commit. */
@@ -145,10 +141,10 @@ export class ProcessingLoop {
 
   async #checkpoint(): Promise<void> {
     const tasks = this.#parts.assignment.running;
-    if (tasks.reduce((sum, { state }) => sum + state.load(this.#checkpointEntries), 0) >= 1) this.#due.checkpoint = 0;
+    if (tasks.reduce((sum, { state }) => sum + state.load(), 0) >= 1) this.#due.checkpoint = 0;
     if (!this.#isDue('checkpoint', CHECKPOINT_AT.ms)) return;
     await this.#commit(); // Uncommitted timers would stay in memory.
-    await this.#each(this.#parts.assignment.running, ({ state }) => state.checkpoint());
+    await this.#each(this.#parts.assignment.running, ({ state }) => state.beginCheckpoint());
   }
 
   /** Waits for all tasks, even if one fails. */

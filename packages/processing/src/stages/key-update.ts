@@ -1,5 +1,5 @@
 import { type Codec, CodecError, type ConsumerRecord, type EncodeContext } from '@moldau/client';
-import { andThen, decodePart, encodePart, usageError } from '@moldau/client/internal';
+import { andThen, decodePart, encodePart, isPromise, usageError } from '@moldau/client/internal';
 import type { KeyState } from '../operators/operator.ts';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import { ENTRY_OVERHEAD_BYTES } from '../state/changelog-record.ts';
@@ -53,7 +53,7 @@ export class KeyUpdate implements KeyState {
     this.isLate = true;
   }
 
-  encode(codec: Codec, value: unknown): Promise<Binary> {
+  encode(codec: Codec, value: unknown): Binary | Promise<Binary> {
     const { changelog: topic, label } = this.#step;
     const context: EncodeContext = { topic, part: 'value', headers: [], warn: this.#host.environment.ports.warn };
     const binaryOf = (encoded: string | Uint8Array | null) => {
@@ -65,15 +65,15 @@ export class KeyUpdate implements KeyState {
     return this.#host.convert(() => andThen(encodePart(codec, value, context), binaryOf));
   }
 
-  decode(codec: Codec, stored: Binary): Promise<unknown> {
+  decode(codec: Codec, stored: Binary): unknown {
     return this.#decode(codec, storedRecord(this.#step.changelog, null, toBuffer(stored)), 'value');
   }
 
-  decodeStored(codec: Codec, stored: Binary, topic: string = this.#step.changelog): Promise<unknown> {
+  decodeStored(codec: Codec, stored: Binary, topic: string = this.#step.changelog): unknown {
     return this.#decode(codec, loadValue(topic, stored), 'value');
   }
 
-  decodeKey(): Promise<unknown> {
+  decodeKey(): unknown {
     const { codec, topic } = this.#step.key;
     return this.#decode(codec, storedRecord(topic, toBuffer(this.#key), null), 'key');
   }
@@ -89,14 +89,14 @@ export class KeyUpdate implements KeyState {
     this.changes.push([key, entry]);
   }
 
-  async #decode(codec: Codec, record: ConsumerRecord, part: 'key' | 'value'): Promise<unknown> {
-    try {
-      return await this.#host.convert(() => decodePart(codec, record, part, this.#host.environment.ports.warn));
-    } catch (error) {
+  #decode(codec: Codec, record: ConsumerRecord, part: 'key' | 'value'): unknown {
+    const decoded = this.#host.convert(() => decodePart(codec, record, part, this.#host.environment.ports.warn));
+    if (!isPromise(decoded)) return decoded;
+    return decoded.then(undefined, (error) => {
       if (!(error instanceof CodecError)) throw error;
       const what = `${this.#step.label} cannot read its state for the key ${shownKey(toBuffer(this.#key))}`;
       const hint = `let the codec accept ${part === 'key' ? 'a key without headers' : 'what earlier versions have stored, or rename the step to start it empty'}`;
       throw usageError('INVALID_RECORD', `${what}: ${error.parts().what}`, hint);
-    }
+    });
   }
 }

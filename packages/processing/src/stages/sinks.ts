@@ -58,16 +58,17 @@ function encode(
   host: StageHost,
   record: OutgoingRecord,
   origin: Item['origin'] | undefined,
-): Promise<AnyProducerRecord> {
+): AnyProducerRecord | Promise<AnyProducerRecord> {
   const copy = (content: AnyProducerRecord['value']) =>
     typeof content === 'string' || content === null || content === origin?.value ? content : Buffer.from(content);
   return host.convert(() =>
     andThen(encodeRecord(record, host.environment.ports.warn), (encoded) => {
-      const { key = null, value, headers: own = [] } = encoded;
+      const { topic, timestamp, key = null, value, headers: own = [] } = encoded;
       const kept = (origin?.headers ?? []).filter(
         ([name]) => name !== TIME_HEADER && !own.some(([other]) => other === name),
       );
-      return { ...encoded, key: copy(key), value: copy(value), headers: kept.length > 0 ? [...kept, ...own] : own };
+      const headers = kept.length > 0 ? [...kept, ...own] : own;
+      return { topic, timestamp, key: copy(key), value: copy(value), headers } as AnyProducerRecord;
     }),
   );
 }

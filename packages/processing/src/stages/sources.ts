@@ -1,4 +1,4 @@
-import { type ConsumerRecord, nullable, type Topic } from '@moldau/client';
+import { type ConsumerRecord, nullable, type Topic, type TypedRecord } from '@moldau/client';
 import { decodeRecord } from '@moldau/client/internal';
 import { isInFuture, mistakenTime, partitionName } from '@moldau/core';
 import { toBinary } from '../state/binary.ts';
@@ -74,7 +74,7 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
   protected abstract read(record: ConsumerRecord): Promise<Head>;
   protected abstract progress(): Progress;
 
-  protected decode(topic: Topic, record: ConsumerRecord): Promise<Pick<Item, 'key' | 'value'>> {
+  protected decode(topic: Topic, record: ConsumerRecord): TypedRecord | Promise<TypedRecord> {
     return this.host.convert(() => decodeRecord(topic, record, this.host.environment.ports.warn));
   }
 

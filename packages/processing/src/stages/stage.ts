@@ -25,8 +25,8 @@ export interface StageHost {
   readonly lost: AbortSignal;
   /** Also aborts when the run begins to end. A round that rejects with its reason has not failed. */
   readonly interrupted: AbortSignal;
-  /** Calls a codec, and repeats the call after a temporary failure. */
-  convert<Result>(work: () => Result | PromiseLike<Result>): Promise<Result>;
+  /** Calls a codec, and repeats the call after a temporary failure. Only an async or failed call costs a promise. */
+  convert<Result>(work: () => Result | Promise<Result>): Result | Promise<Result>;
 }
 
 /** A step in one task. It turns the batches of its parents into its own. */

@@ -67,8 +67,8 @@ export class ChangelogReader {
     for (const record of records)
       if (record.key !== null) state.store(record.topic).restore(toBinary(record.key), entryOf(record));
     for (const changelog of changelogs) state.advance(changelog, this.consumer.position(changelog) ?? 0);
-    if (state.load() >= share()) await state.checkpoint();
-    else if (records.length > 0) await sleep(this.#client.ports, 0);
+    if (state.load() >= share()) await state.beginCheckpoint();
+    if (records.length > 0) await sleep(this.#client.ports, 0);
   }
 }
 

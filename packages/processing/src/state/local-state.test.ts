@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { toBinary } from './binary.ts';
 import { type Changelog, LocalState } from './local-state.ts';
 import { MemoryStateDirectory } from './memory-state-directory.ts';
@@ -43,4 +43,16 @@ test('an unfinished restore does not make its checkpoint younger', async () => {
   unfinished.advance(longer, 7);
   await unfinished.checkpoint();
   expect(contentsOf(await follow(file, longer, 501))).toEqual([0, undefined]);
+});
+
+test('after a failed checkpoint the changes stay readable, and no later checkpoint skips them', async () => {
+  const state = await follow(await new MemoryStateDirectory().open('0'), LOG, 0);
+  state.store(LOG.topic).restore(KEY, ENTRY);
+  state.advance(LOG, LOG.end);
+  vi.spyOn(state.file, 'write').mockRejectedValueOnce(new Error('the disk is full'));
+  await state.beginCheckpoint();
+  await expect(state.beginCheckpoint()).rejects.toThrow('the disk is full');
+  await expect(state.checkpoint()).rejects.toThrow('the disk is full');
+  expect(contentsOf(state)).toEqual([LOG.end, ENTRY]);
+  expect(state.file.checkpoint).toBeUndefined();
 });

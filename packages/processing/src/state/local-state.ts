@@ -18,17 +18,23 @@ interface Checkpoint {
   readonly positions: Record<string, { readonly topicId: string; offset: number }>;
 }
 
-/** How much a process keeps in memory between checkpoints, and for how long. */
-export const CHECKPOINT_AT = { entries: 100_000, bytes: 32 * 1024 * 1024, ms: 10_000 } as const;
-/** In a large file each entry changes another page, and the cost of an LMDB transaction is quadratic in its pages. */
-const LARGE_FILE = { bytes: 64 * 1024 * 1024, entries: 15_000 } as const;
+/**
+ * How much a process keeps in memory between checkpoints, and for how long. In a large file each entry changes another
+ * page, and the cost of an LMDB transaction is quadratic in its pages.
+ */
+export const CHECKPOINT_AT = {
+  entries: 50_000,
+  entriesOfLargeFile: 15_000,
+  bytes: 16 * 1024 * 1024,
+  ms: 10_000,
+} as const;
+const LARGE_FILE_BYTES = 64 * 1024 * 1024;
 
 /** The stores of a task or table, and how far they have followed their changelogs. */
 export class LocalState {
   readonly file: StateFile;
   readonly stores: Map<string, Store> = new Map();
   #checkpoint: Checkpoint;
-  /** A shutdown that has run out of time closes a task during its checkpoint. */
   #writing: Promise<void> | undefined;
 
   constructor(file: StateFile) {
@@ -41,8 +47,8 @@ export class LocalState {
   }
 
   /** The fraction of the limits between checkpoints that this state uses. */
-  load(entriesMax: number = CHECKPOINT_AT.entries): number {
-    const entries = Math.min(entriesMax, this.file.bytes > LARGE_FILE.bytes ? LARGE_FILE.entries : entriesMax);
+  load(): number {
+    const entries = this.file.bytes > LARGE_FILE_BYTES ? CHECKPOINT_AT.entriesOfLargeFile : CHECKPOINT_AT.entries;
     let load = 0;
     for (const store of this.stores.values())
       load += Math.max(store.unflushedCount / entries, store.unflushedBytes / CHECKPOINT_AT.bytes);
@@ -69,6 +75,8 @@ export class LocalState {
   }
 
   async clear(): Promise<void> {
+    await this.#writing?.catch(() => {});
+    this.#writing = undefined;
     this.stores.clear();
     this.#checkpoint = { completeAt: 0, positions: {} };
     await this.file.clear();
@@ -87,15 +95,23 @@ export class LocalState {
     this.#checkpoint.completeAt = wall;
   }
 
-  /** Writes the committed changes to the file (SP2). No change may be committed or restored meanwhile. */
+  /** Writes the committed changes to the file (SP2), after any earlier checkpoint. Commits may continue meanwhile. */
   async checkpoint(): Promise<void> {
+    while (this.#writing !== undefined) await this.#writing;
     const checkpoint = JSON.stringify(this.#checkpoint);
     if (checkpoint === this.file.checkpoint && this.load() === 0) return;
-    const changes = new Map(Array.from(this.stores, ([name, store]) => [name, store.unflushed]));
-    this.#writing ??= this.file.write(changes, checkpoint).finally(() => {
+    const changes = new Map(Array.from(this.stores, ([name, store]) => [name, store.beginFlush()]));
+    // After a failure the stores no longer know what the file lacks, so every later checkpoint fails too.
+    this.#writing = this.file.write(changes, checkpoint).then(() => {
+      for (const store of this.stores.values()) store.flushed();
       this.#writing = undefined;
     });
     await this.#writing;
-    for (const store of this.stores.values()) store.flushed();
+  }
+
+  /** Waits only for the previous checkpoint, and begins the next. The following call rejects if that fails. */
+  async beginCheckpoint(): Promise<void> {
+    await this.#writing;
+    this.checkpoint().catch(() => {});
   }
 }

@@ -4,15 +4,14 @@ import type { Changes, Entry, KeyTimer, StateDirectory, StateFile } from './stat
 
 interface Store {
   readonly entries: Map<Binary, Entry>;
-  readonly timers: SortedTimers;
+  /** Sorted at the first read after a write. Only tests keep timers in memory. */
+  timers?: KeyTimer[] | undefined;
 }
 
 interface Contents {
   checkpoint: string | undefined;
   readonly stores: Map<string, Store>;
 }
-
-const CHUNK_TIMERS = 512;
 
 /** Its files survive `close`, so one instance can serve as the disk of several consecutive runs. */
 export class MemoryStateDirectory implements StateDirectory {
@@ -67,21 +66,23 @@ class MemoryStateFile implements StateFile {
   }
 
   timers(store: string, after: KeyTimer | undefined, limit: number): KeyTimer[] {
-    return this.#stores.get(store)?.timers.following(after, limit) ?? [];
+    const found = this.#stores.get(store) ?? { entries: new Map<Binary, Entry>() };
+    found.timers ??= [...found.entries]
+      .flatMap(([key, { timerAt: at }]) => (at === undefined ? [] : { at, key }))
+      .sort(byTimeAndKey);
+    const { timers } = found;
+    const from = after ? firstIndex(0, timers.length, (index) => byTimeAndKey(timers[index]!, after) > 0) : 0;
+    return timers.slice(from, from + limit);
   }
 
   async write(changes: ReadonlyMap<string, Changes>, checkpoint: string): Promise<void> {
     const stores = this.#stores;
     for (const [name, changed] of changes) {
-      const { entries, timers } = getOrCreate(stores, name, () => ({ entries: new Map(), timers: new SortedTimers() }));
-      for (const [key, entry] of changed) {
-        const oldAt = entries.get(key)?.timerAt;
-        if (entry === null) entries.delete(key);
-        else entries.set(key, entry);
-        if (oldAt === entry?.timerAt) continue;
-        if (oldAt !== undefined) timers.delete({ at: oldAt, key });
-        if (entry?.timerAt !== undefined) timers.add({ at: entry.timerAt, key });
-      }
+      const store = getOrCreate(stores, name, (): Store => ({ entries: new Map() }));
+      store.timers = undefined;
+      for (const [key, entry] of changed)
+        if (entry === null) store.entries.delete(key);
+        else store.entries.set(key, entry);
     }
     this.#contents.checkpoint = checkpoint;
   }
@@ -101,38 +102,6 @@ class MemoryStateFile implements StateFile {
   }
 }
 
-/** Timers by time and key. The list is split into chunks, so that a change moves only a few timers. */
-class SortedTimers {
-  /** Only the first chunk can be empty. */
-  readonly #chunks: KeyTimer[][] = [[]];
-
-  add(timer: KeyTimer): void {
-    const [number, index] = this.#positionAfter(timer);
-    const chunk = this.#chunks[number]!;
-    chunk.splice(index, 0, timer);
-    if (chunk.length > CHUNK_TIMERS) this.#chunks.splice(number + 1, 0, chunk.splice(CHUNK_TIMERS / 2));
-  }
-
-  /** The timer must be in the list. */
-  delete(timer: KeyTimer): void {
-    const [number, index] = this.#positionAfter(timer);
-    const chunk = this.#chunks[number]!;
-    chunk.splice(index - 1, 1);
-    if (chunk.length === 0 && number > 0) this.#chunks.splice(number, 1);
-  }
-
-  following(after: KeyTimer | undefined, limit: number): KeyTimer[] {
-    const found: KeyTimer[] = [];
-    let [number, index] = after === undefined ? [0, 0] : this.#positionAfter(after);
-    for (; number < this.#chunks.length && found.length < limit; number++, index = 0)
-      for (const timer of this.#chunks[number]!.slice(index, index + limit - found.length)) found.push(timer);
-    return found;
-  }
-
-  #positionAfter({ at, key }: KeyTimer): [chunk: number, index: number] {
-    const isLater = (other: KeyTimer) => other.at > at || (other.at === at && other.key > key);
-    const number = firstIndex(1, this.#chunks.length, (index) => isLater(this.#chunks[index]![0]!)) - 1;
-    const chunk = this.#chunks[number]!;
-    return [number, firstIndex(0, chunk.length, (index) => isLater(chunk[index]!))];
-  }
+function byTimeAndKey(a: KeyTimer, b: KeyTimer): number {
+  return a.at - b.at || Number(a.key > b.key) - Number(a.key < b.key);
 }

@@ -28,7 +28,7 @@ export interface StateFile {
   get(store: string, key: Binary): Entry | undefined;
   /** Yields lazily, in no particular order. The iteration may continue across writes, and then may or may not see them. */
   entries(store: string): Iterable<readonly [Binary, Entry]>;
-  /** Returns the first timers by time that follow `after`, which is from an earlier call since the last write. */
+  /** Returns the first timers by time that follow `after`, which is from an earlier call. */
   timers(store: string, after: KeyTimer | undefined, limit: number): KeyTimer[];
   /** Stores the changes of each store and the checkpoint atomically, and flushes them. One write runs at a time. */
   write(changes: ReadonlyMap<string, Changes>, checkpoint: string): Promise<void>;

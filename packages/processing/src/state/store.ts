@@ -1,6 +1,6 @@
 import { TimeHeap } from '@moldau/core';
 import type { Binary } from './binary.ts';
-import type { Entry, KeyTimer, StateFile } from './state-file.ts';
+import type { Changes, Entry, KeyTimer, StateFile } from './state-file.ts';
 
 /** How many timers are read from the file at a time. */
 const TIMER_PAGE = 256;
@@ -8,14 +8,17 @@ const TIMER_PAGE = 256;
 /** The entries of one step in one task: uncommitted changes, over committed ones, over the last checkpoint. */
 export class Store {
   readonly uncommitted: Map<Binary, Entry | null> = new Map();
-  /** The committed changes that the file lacks. */
-  readonly unflushed: Map<Binary, Entry | null> = new Map();
   uncommittedBytes = 0;
   unflushedBytes = 0;
   readonly #name: string;
   readonly #file: StateFile;
   /** The timers of the changes, and those of the file up to `#lastRead`. One that differs from its entry's is stale. */
   readonly #timers = new TimeHeap<KeyTimer>();
+  /** The committed changes since the last checkpoint began, and those that it is still writing. */
+  #unflushed = new Map<Binary, Entry | null>();
+  #flushing: Changes = new Map();
+  /** The timers that the heap had when that checkpoint began. */
+  #flushingTimers = 0;
   #lastRead: KeyTimer | undefined;
   #hasReadAll = false;
 
@@ -26,18 +29,19 @@ export class Store {
 
   /** How many entries or timers a checkpoint would remove from memory. */
   get unflushedCount(): number {
-    return Math.max(this.unflushed.size, this.#timers.size - TIMER_PAGE);
+    return Math.max(this.#unflushed.size, this.#timers.size - this.#flushingTimers - TIMER_PAGE);
   }
 
   get(key: Binary): Entry | undefined {
     let entry = this.uncommitted.get(key);
-    if (entry === undefined) entry = this.unflushed.get(key);
+    if (entry === undefined) entry = this.#unflushed.get(key);
+    if (entry === undefined) entry = this.#flushing.get(key);
     return entry === undefined ? this.#file.get(this.#name, key) : (entry ?? undefined);
   }
 
   set(key: Binary, entry: Entry | null): void {
     const former = this.uncommitted.get(key);
-    this.#index(key, entry, former === undefined ? this.unflushed.get(key) : former);
+    this.#index(key, entry, former === undefined ? this.#unflushed.get(key) : former);
     this.uncommittedBytes += sizeOf(key, entry) - sizeOf(key, former);
     this.uncommitted.set(key, entry);
   }
@@ -50,7 +54,7 @@ export class Store {
 
   /** The committed entries. A key that exists during the whole iteration is yielded once. */
   *entries(): Generator<readonly [Binary, Entry]> {
-    const changed = new Map(this.unflushed);
+    const changed = new Map([...this.#flushing, ...this.#unflushed]);
     for (const [key, entry] of changed) if (entry !== null) yield [key, entry];
     for (const stored of this.#file.entries(this.#name)) if (!changed.has(stored[0])) yield stored;
   }
@@ -88,16 +92,22 @@ export class Store {
     this.#indexAgain();
   }
 
-  /** Called when the file has the committed changes. */
+  /** Returns the committed changes that the file lacks. */
+  beginFlush(): Changes {
+    [this.#flushing, this.#flushingTimers] = [this.#unflushed, this.#timers.size];
+    [this.#unflushed, this.unflushedBytes] = [new Map(), 0];
+    return this.#flushing;
+  }
+
+  /** Called when the file has those changes. */
   flushed(): void {
-    this.unflushed.clear();
-    this.unflushedBytes = 0;
+    [this.#flushing, this.#flushingTimers] = [new Map(), 0];
     this.#indexAgain();
   }
 
   #setCommitted(key: Binary, entry: Entry | null): void {
-    this.unflushedBytes += sizeOf(key, entry) - sizeOf(key, this.unflushed.get(key));
-    this.unflushed.set(key, entry);
+    this.unflushedBytes += sizeOf(key, entry) - sizeOf(key, this.#unflushed.get(key));
+    this.#unflushed.set(key, entry);
   }
 
   #index(key: Binary, entry: Entry | null, former: Entry | null | undefined): void {
@@ -109,7 +119,7 @@ export class Store {
     this.#timers.clear();
     this.#lastRead = undefined;
     this.#hasReadAll = false;
-    for (const changes of [this.unflushed, this.uncommitted])
+    for (const changes of [this.#flushing, this.#unflushed, this.uncommitted])
       for (const [key, entry] of changes) this.#index(key, entry, undefined);
   }
 }

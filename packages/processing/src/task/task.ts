@@ -1,4 +1,5 @@
 import type { AnyProducerRecord } from '@moldau/client';
+import { isPromise } from '@moldau/client/internal';
 import { retry } from '../retry.ts';
 import type { TaskStatus } from '../run-contract.ts';
 import type { Round } from '../stages/stage.ts';
@@ -115,8 +116,15 @@ export class Task implements StagesHost {
     return { lag, watermark: slowest?.watermark === NO_TIME ? undefined : slowest?.watermark, heldBy: slowest?.heldBy };
   }
 
-  convert<Result>(work: () => Result | PromiseLike<Result>): Promise<Result> {
-    return retry(this.environment, this.interrupted, work);
+  convert<Result>(work: () => Result | Promise<Result>): Result | Promise<Result> {
+    let first: Result | Promise<Result>;
+    try {
+      first = work();
+      if (!isPromise(first)) return first;
+    } catch (error) {
+      first = Promise.reject(error);
+    }
+    return retry(this.environment, this.interrupted, (attempt) => (attempt === 1 ? first : work()));
   }
 
   /**

@@ -142,8 +142,8 @@ export const processingMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'processing/src/state/local-state.ts',
-        from: '[name, store.unflushed]',
-        to: '[name, new Map([...store.unflushed].filter(([, entry]) => entry !== null))]',
+        from: '[name, store.beginFlush()]',
+        to: '[name, new Map([...store.beginFlush()].filter(([, entry]) => entry !== null))]',
       },
     ],
     profile: 'processing',
