@@ -152,11 +152,16 @@ export async function jobs(bench: ProcessingBench): Promise<Row[]> {
   assert.equal(written, count, 'a job was written twice');
   // A job that was due in the second before a kill was not yet late.
   const steady = lateness.filter((_, job) => outages.every(([from, to]) => job < from - 1000 || job > to));
-  const times = [0.5, 0.99, 1].map((part) => seconds(percentile(steady, part))).join(', ');
+  // The jobs after a restore wait behind those that became due during it.
+  const caughtUp = lateness.filter((_, job) =>
+    outages.every(([from, to]) => job < from - 1000 || job > to + lateness[to]!),
+  );
+  const times = (all: number[]) => [0.5, 0.99, 1].map((part) => seconds(percentile(all, part))).join(', ');
   return [
     ['jobs that wait at once, in a heap of 128 MB', whole(waiting), '1,000,000'],
     [`${whole(count)} jobs through ${killCount} kills`, 'each once, none early', 'the same'],
-    [`lateness of the ${whole(steady.length)} outside restores: p50, p99, maximum`, times, '≤ 1 s'],
+    [`lateness of the ${whole(steady.length)} outside restores: p50, p99, maximum`, times(steady), '≤ 1 s'],
+    [`of the ${whole(caughtUp.length)} that no backlog of a restore precedes`, times(caughtUp), ''],
     ['the longest restart', seconds(maxOf(outages.map(([from, to]) => to - from))), ''],
   ];
 }

@@ -4,6 +4,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { OffsetResult } from '@moldau/client';
+import { maxOf, minOf } from '@moldau/core';
 import { streamsJars } from '../../kit/clients/kafka-streams/jars.ts';
 import { anonymousBytes, nodeUsage } from '../../kit/clusters/node-usage.ts';
 import { install, pythonPackage } from '../../kit/installation.ts';
@@ -21,8 +22,10 @@ interface Load {
   readonly note?: string;
 }
 
-/** This prime scatters consecutive records over all keys. */
-const STRIDE = 1_000_003;
+/** It has no common factor with a number of keys, and scatters consecutive records over all of them. */
+const STRIDE = 3_090_167;
+/** The input of a throughput scenario is timed in this many parts. */
+const PARTS = 5;
 let applications = 0;
 
 /** One application of one library, with its own topics and the results that it must give. */
@@ -71,8 +74,8 @@ class Application {
     return bench.launch(name, ['java', ...flags, '-cp', `${jars}:${classes}`, 'StreamsPeer', ...args]);
   }
 
-  async write(count: number): Promise<void> {
-    const { kind, keys, ...fields } = this.#load;
+  async write(count: number, changed: Partial<Load> = {}): Promise<void> {
+    const { kind, keys, ...fields } = { ...this.#load, ...changed };
     await this.#bench.write(this.input, count, () => {
       this.#time += 10;
       const [key, placedAt] = [(this.#written++ * STRIDE) % keys, this.#time];
@@ -119,44 +122,37 @@ class Application {
   }
 }
 
-async function drain(bench: ProcessingBench, library: Library, load: Load): Promise<Figures> {
-  const count = bench.scaled(library === 'Quix Streams' ? 200_000 : 5_000_000, 5000);
-  const app = new Application(bench, library, load);
-  const program = await app.begin(Math.ceil(count / 5));
+/** Times a running program on a backlog. */
+async function drain(bench: ProcessingBench, app: Application, program: ChildProgram, count: number): Promise<Figures> {
   await bench.asBacklog(app.input, app.partitions, () => app.write(count));
   const [beganAt, before] = [Date.now(), nodeUsage(program.pid).cpuSeconds];
   let peak = 0;
-  await using sampling = bench.repeat(() => {
+  await using _sampling = bench.repeat(() => {
     peak = Math.max(peak, anonymousBytes(program.pid));
     return sleep(100);
   });
   const ms = (await app.processed()) - beganAt;
   const cpuSeconds = nodeUsage(program.pid).cpuSeconds - before;
-  await sampling[Symbol.asyncDispose]();
-  await app.finish(program);
   return { 'records/s': (1000 * count) / ms, 'records/CPU-s': count / cpuSeconds, 'anonymous MB': peak / 1e6 };
 }
 
 /** Alternates between the libraries that have targets, and returns the medians with the ratio of Moldau's to each. */
 async function compare(
-  bench: ProcessingBench,
+  times: number,
   targets: Partial<Record<Library, Record<string, string>>>,
   measure: (library: Library) => Promise<Figures>,
 ): Promise<Row[]> {
   const libraries = Object.keys({ Moldau: {}, ...targets }) as Library[];
   const runs = libraries.map((): Figures[] => []);
-  for (let run = 0; run < bench.options.runs; run++)
+  for (let run = 0; run < times; run++)
     for (const [at, library] of libraries.entries()) runs[at]!.push(await measure(library));
   return Object.keys(runs[0]![0]!).flatMap((figure) => {
-    const medians = runs.map((all) =>
-      percentile(
-        all.map((run) => run[figure]!),
-        0.5,
-      ),
-    );
+    const values = runs.map((all) => all.map((run) => run[figure]!));
+    const medians = values.map((all) => percentile(all, 0.5));
     return libraries.map((library, at): Row => {
+      const range = times === 1 ? '' : ` [${whole(minOf(values[at]!))} to ${whole(maxOf(values[at]!))}]`;
       const ratio = at === 0 ? '' : ` (Moldau: ${(medians[0]! / medians[at]!).toFixed(2)} ×)`;
-      return [`${figure}, ${library}`, whole(medians[at]!) + ratio, targets[library]?.[figure] ?? ''];
+      return [`${figure}, ${library}`, whole(medians[at]!) + range + ratio, targets[library]?.[figure] ?? ''];
     });
   });
 }
@@ -167,19 +163,36 @@ export async function throughput(bench: ProcessingBench, kind: Load['kind']): Pr
     'Kafka Streams': { 'records/s': '≥ 0.8 ×', 'anonymous MB': '≤ 1 ×' },
     'Quix Streams': { 'records/s': '≥ 4 ×', 'anonymous MB': '≤ 2 ×' },
   };
-  return await compare(bench, targets, (library) => drain(bench, library, { kind, keys: 10_000 }));
+  const running = new Map<Library, [Application, ChildProgram]>();
+  const rows = await compare(PARTS, targets, async (library) => {
+    const count = bench.scaled((library === 'Quix Streams' ? 200_000 : 5_000_000) / PARTS, 1000);
+    if (!running.has(library)) {
+      const app = new Application(bench, library, { kind, keys: 10_000 });
+      running.set(library, [app, await app.begin(Math.ceil(count / 4))]);
+    }
+    return await drain(bench, ...running.get(library)!, count);
+  });
+  for (const [app, program] of running.values()) await app.finish(program);
+  return rows;
 }
 
 export function manyKeys(bench: ProcessingBench): Promise<Row[]> {
   const load: Load = { kind: 'sum', keys: bench.scaled(5_000_000, 5000) };
-  return compare(bench, { 'Kafka Streams': { 'records/s': '≥ 0.5 ×' } }, (library) => drain(bench, library, load));
+  return compare(bench.options.runs, { 'Kafka Streams': { 'records/s': '≥ 0.5 ×' } }, async (library) => {
+    const app = new Application(bench, library, load);
+    const program = await app.begin(Math.ceil(load.keys / 20));
+    const figures = await drain(bench, app, program, load.keys);
+    await app.finish(program);
+    return figures;
+  });
 }
 
 /** Times a killed static member from its start until every task has committed new output. */
 export function restore(bench: ProcessingBench): Promise<Row[]> {
   const [kept, lost] = ['ms to resume with the directory', 'ms to resume without it'];
   const load: Load = { kind: 'sum', keys: bench.scaled(1_000_000, 1000), note: 'x'.repeat(1000) };
-  return compare(bench, { Moldau: { [kept]: '≤ 10,000' }, 'Kafka Streams': { [lost]: '≤ 2 ×' } }, async (library) => {
+  const targets = { Moldau: { [kept]: '≤ 10,000' }, 'Kafka Streams': { [lost]: '≤ 2 ×' } };
+  return compare(bench.options.runs, targets, async (library) => {
     const app = new Application(bench, library, load);
     let program = await app.begin(load.keys);
     const figures: Figures = {};
@@ -191,7 +204,7 @@ export function restore(bench: ProcessingBench): Promise<Row[]> {
       program = await app.start();
       figures[figure] = (await app.processed()) - beganAt;
     }
-    await app.write(load.keys); // shows the restored sum of every key
+    await app.write(load.keys, { note: '' }); // shows the restored sum of every key
     await app.processed();
     await app.finish(program);
     return figures;
