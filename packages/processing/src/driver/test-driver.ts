@@ -9,7 +9,7 @@ import type {
   TypedProducerRecord,
 } from '@moldau/client';
 import { decodeRecord, encodeRecord, isPromise, sizeOf, usageError, validateRecord } from '@moldau/client/internal';
-import { checkOptions, invalidConfig } from '@moldau/core';
+import { checkOptions, invalidConfig, Slots } from '@moldau/core';
 import type { JobSender } from '../jobs/scheduler.ts';
 import { checkProcessingOptions, processingOptions } from '../run/check-options.ts';
 import type { ProcessingOptions } from '../run-contract.ts';
@@ -52,7 +52,7 @@ export class TestDriver {
   #tasks: DrivenTasks;
   #now: number;
   /** Calls run one at a time. */
-  #last: Promise<unknown> = Promise.resolve();
+  readonly #calls = new Slots(1);
   #failure: { readonly error: unknown } | undefined;
 
   /** @internal Applications call {@link testDriver} instead. */
@@ -98,7 +98,7 @@ export class TestDriver {
   /** Advances the clock. Wall-clock timers fire at their times, and after `idleMs` event time advances too. */
   async advanceTime(ms: number): Promise<void> {
     checkIntegers({ ms }, 0, 'advanceTime()');
-    await this.#inTurn(async () => {
+    await this.#calls.run(async () => {
       await this.#settle(0);
       for (const end = this.#now + ms; this.#now < end; )
         await this.#settle(Math.max(Math.min(end, this.#tasks.nextWallTimer) - this.#now, 1));
@@ -110,7 +110,7 @@ export class TestDriver {
     checkOptions(options, { downtimeMs: 'number', topology: true, dropSteps: true });
     const { downtimeMs = 0, topology = this.#topology, dropSteps } = options;
     checkIntegers({ downtimeMs }, 0, 'restart()');
-    await this.#inTurn(() => {
+    await this.#calls.run(() => {
       [this.#tasks, this.#topology, this.#failure] = [this.#tasksOf(topology, dropSteps), topology, undefined];
       this.#now += downtimeMs;
       return this.#settle(0);
@@ -128,7 +128,7 @@ export class TestDriver {
   }
 
   #send(records: readonly OutgoingRecord[]): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#calls.run(async () => {
       const encoded = await Promise.all(records.map(async (record) => encodeRecord(record, this.#ports.warn)));
       const now = this.#now as Timestamp;
       for (const record of encoded) {
@@ -154,11 +154,5 @@ export class TestDriver {
       this.#failure = { error };
       throw error;
     }
-  }
-
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const done = this.#last.then(work);
-    this.#last = done.catch(() => {});
-    return done;
   }
 }

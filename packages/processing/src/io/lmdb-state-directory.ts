@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { access, constants, mkdir, readdir, truncate } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { Slots } from '@moldau/core';
 import { lockOrFindOwner } from '@moldau/core/lmdb';
 import type { OpenStateDirectory, StateDirectory, StateFile } from '../state/state-file.ts';
 import { explained, unusable } from './disk-errors.ts';
@@ -56,16 +57,16 @@ class LmdbStateDirectory implements StateDirectory {
   readonly #files = new Map<string, LmdbStateFile>();
   /** The change time of each file that was checked, until it is opened. */
   readonly #checked = new Map<string, number | undefined>();
-  #lastCall: Promise<unknown> = Promise.resolve();
+  readonly #calls = new Slots(1);
   #closing: Promise<void> | undefined;
 
   constructor(path: string, lock: Database) {
     this.#path = path;
     this.#lock = lock;
     // The check of large files takes seconds, in which a restarted process would only wait for its group.
-    void this.#inTurn(async () => {
+    this.#inTurn(async () => {
       for (const file of await this.#list()) if (!this.#closing) await this.#removeIfCorrupt(file);
-    });
+    }).catch(() => {}); // `open` meets the same error.
   }
 
   /** Closes an earlier handle of the file. */
@@ -113,8 +114,6 @@ class LmdbStateDirectory implements StateDirectory {
   /** Runs after all earlier calls, so that no file is deleted or unlocked while it is being opened. */
   #inTurn<Result>(work: () => Promise<Result>): Promise<Result> {
     if (this.#closing) return Promise.reject(unusable(this.#path, 'the directory is closed', 'open it again'));
-    const done = this.#lastCall.then(work).catch((error) => Promise.reject(explained(error, this.#path)));
-    this.#lastCall = done.catch(() => {});
-    return done;
+    return this.#calls.run(work).catch((error) => Promise.reject(explained(error, this.#path)));
   }
 }

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { appendFile, rm } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
-import { getOrCreate } from '@moldau/core';
+import { getOrCreate, Slots } from '@moldau/core';
 import { commitFailure } from '@moldau/core/lmdb';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
@@ -44,7 +44,7 @@ export class LmdbStateFile implements StateFile {
   #database: Database | undefined;
   #stores = new Map<string, StoreRanges>();
   #corruption: CorruptStateError | undefined;
-  #lastChange: Promise<unknown> = Promise.resolve();
+  readonly #changes = new Slots(1);
   #closing: Promise<void> | undefined;
   /** By `performance.now()`. Undefined while the file is open. */
   closedAt: number | undefined;
@@ -193,12 +193,10 @@ export class LmdbStateFile implements StateFile {
 
   /** Runs after all earlier changes. */
   #change(work: () => Promise<void>): Promise<void> {
-    const done = this.#lastChange.then(async () => {
+    return this.#changes.run(async () => {
       this.#checkOpen();
       await work().catch((error) => Promise.reject(this.#failure(error)));
     });
-    this.#lastChange = done.catch(() => {});
-    return done;
   }
 
   #checkOpen(): void {

@@ -3,19 +3,10 @@ import { mayPass } from '../retry.ts';
 import type { RestoreProgress, TaskStatus } from '../run-contract.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { LocalState } from '../state/local-state.ts';
-import type { StateDirectory } from '../state/state-file.ts';
 import type { Task } from '../task/task.ts';
-import { type RestoreParts, restoreTask } from './restore-task.ts';
+import { restoreTask, type TaskHost } from './restore-task.ts';
 
 const PROGRESS_EVERY_MS = 1000;
-
-export interface TaskHost extends RestoreParts {
-  readonly directory: StateDirectory;
-  /** The fraction of the process's memory between checkpoints that one restore may use. */
-  readonly share: () => number;
-  /** Ends the run. */
-  readonly fail: (error: unknown) => void;
-}
 
 /** From the start of a restore until the state file is closed. */
 interface Incarnation {
@@ -108,9 +99,8 @@ export class AssignedTask {
   }
 
   async #live(current: Incarnation): Promise<void> {
-    const { directory, share } = this.#host;
     const { signal } = current.lost;
-    const file = await directory.open(String(this.#partition));
+    const file = await this.#host.directory.open(String(this.#partition));
     try {
       if (this.#isCorrupt) await file.clear();
       this.#isCorrupt = false;
@@ -118,7 +108,7 @@ export class AssignedTask {
       current.state = state;
       const onProgress = (progress: RestoreProgress) => (current.restore = progress);
       try {
-        const task = await restoreTask(this.#host, { partition: this.#partition, state, signal, share, onProgress });
+        const task = await restoreTask(this.#host, { partition: this.#partition, state, signal, onProgress });
         signal.throwIfAborted();
         this.#resume(task);
         current.task = task;

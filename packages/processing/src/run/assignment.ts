@@ -6,7 +6,9 @@ import type { TaskStatus } from '../run-contract.ts';
 import { FETCH_VALID_MS, FETCHING } from '../state/changelog-reader.ts';
 import type { Input } from '../task/input.ts';
 import type { Task } from '../task/task.ts';
-import { AssignedTask, type TaskHost } from './assigned-task.ts';
+import { AssignedTask } from './assigned-task.ts';
+import type { TaskHost } from './restore-task.ts';
+import type { RunParts } from './run-parts.ts';
 
 /** A longer time between two fetches does not count as idle, because the process may have been paused or throttled. */
 const OBSERVED_GAP_MAX_MS = 1000;
@@ -21,13 +23,13 @@ export class Assignment {
   readonly #revocations: (() => void)[] = [];
   #isClosed = false;
 
-  constructor(parts: Omit<TaskHost, 'consumer' | 'share'>, instanceId: string | undefined) {
+  constructor(parts: RunParts) {
     const { layout, ports, reporter } = parts.environment;
     this.consumer = parts.client.consumer({
       group: layout.plan.name,
       topics: [...layout.plan.sources.map(({ topic }) => topic.name), layout.plan.tasksTopic],
       assignor: ports.isKafka ? 'range' : 'copartitioned',
-      groupInstanceId: instanceId,
+      groupInstanceId: parts.options.instanceId,
       from: 'end',
       autoOffsetReset: 'none',
       enableAutoCommit: false,

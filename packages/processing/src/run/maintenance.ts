@@ -1,32 +1,24 @@
 import { MoldauError } from '@moldau/client';
-import { isUsageError, type LibraryClient } from '@moldau/client/internal';
+import { isUsageError } from '@moldau/client/internal';
 import { pause, retry } from '../retry.ts';
-import type { StateDirectory } from '../state/state-file.ts';
-import type { Environment } from '../task/environment.ts';
 import type { Input } from '../task/input.ts';
 import type { Assignment } from './assignment.ts';
-import type { Topics } from './topics.ts';
+import type { RunParts } from './run-parts.ts';
 
 const INTERVAL_MS = 10_000;
 /** A task that returns within this time still has its state. */
 const UNUSED_STATE_KEPT_MS = 600_000;
 
-export interface MaintenanceParts {
-  readonly client: LibraryClient;
-  readonly environment: Environment;
-  readonly topics: Topics;
-  readonly assignment: Assignment;
-  readonly directory: StateDirectory;
-}
-
 /** The work of a run that no record waits for. */
 export class Maintenance {
-  readonly #parts: MaintenanceParts;
+  readonly #parts: RunParts;
+  readonly #assignment: Assignment;
   readonly #purgedTo = new WeakMap<Input, number>();
   #hasWarned = false;
 
-  constructor(parts: MaintenanceParts) {
+  constructor(parts: RunParts, assignment: Assignment) {
     this.#parts = parts;
+    this.#assignment = assignment;
   }
 
   /** It only ends by rejecting: when the run ends, or must end. */
@@ -48,9 +40,9 @@ export class Maintenance {
 
   /** Deletes the records of repartition topics whose processing is committed. */
   async #purge(): Promise<void> {
-    const { client, environment, assignment } = this.#parts;
+    const { client, environment } = this.#parts;
     const purged = environment.layout.plan.sources.filter(({ isPurged }) => isPurged);
-    const inputs = assignment.running
+    const inputs = this.#assignment.running
       .flatMap((task) => purged.flatMap(({ topic }) => task.inputs.get(topic.name) ?? []))
       .filter((input) => input.committedOffset > (this.#purgedTo.get(input) ?? 0));
     if (inputs.length === 0) return;

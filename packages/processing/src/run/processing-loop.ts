@@ -3,12 +3,11 @@ import { isRecordError, maxOf, retryDelayMs, sleep } from '@moldau/core';
 import { mayPass, pause, retry } from '../retry.ts';
 import { CALLS_PER_SLOT_MAX } from '../stages/stage.ts';
 import { CHECKPOINT_AT } from '../state/local-state.ts';
-import type { Environment } from '../task/environment.ts';
 import type { Task } from '../task/task.ts';
 import type { AsyncStep } from '../topology/step.ts';
 import type { Assignment } from './assignment.ts';
-import type { CommitFailure, Committer } from './committer.ts';
-import type { Topics } from './topics.ts';
+import type { CommitFailure } from './committer.ts';
+import type { RunParts } from './run-parts.ts';
 
 const COMMIT_BYTES = { min: 16 * 1024, max: 8 * 1024 * 1024 } as const;
 /** A transaction that takes this fraction of its timeout makes the next ones smaller. */
@@ -22,13 +21,7 @@ const ROUND_MS = { synchronous: 20, async: 500 } as const;
 /** Every task reports its progress to every other, so with more tasks than this it does so half as often. */
 const PROGRESS = { everyMs: 500, tasksMax: 16 } as const;
 
-export interface LoopParts {
-  readonly environment: Environment;
-  readonly assignment: Assignment;
-  readonly committer: Committer;
-  readonly topics: Topics;
-  readonly commitIntervalMs: number;
-}
+type LoopParts = RunParts & { readonly assignment: Assignment };
 
 /** Polls, processes and commits in turn. Only the writing of a checkpoint overlaps these. */
 export class ProcessingLoop {
@@ -104,7 +97,7 @@ export class ProcessingLoop {
   }
 
   async #commit(): Promise<void> {
-    const { assignment, committer, topics, commitIntervalMs } = this.#parts;
+    const { assignment, committer, topics, options } = this.#parts;
     const tasks = assignment.running.filter((task) => task.needsCommit);
     if (tasks.length === 0) return;
     const [beganAt, bytes] = [this.#now, this.#uncommittedBytes];
@@ -119,7 +112,7 @@ export class ProcessingLoop {
       [this.#failures, this.#wasRejected] = [0, false];
       topics.committed();
     } else await this.#recover(tasks, failure);
-    this.#due.commit = Math.ceil(this.#now) + commitIntervalMs;
+    this.#due.commit = Math.ceil(this.#now) + options.commitIntervalMs;
   }
 
   /** Rejects if no later transaction can avoid the error. */

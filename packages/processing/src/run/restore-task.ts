@@ -1,39 +1,33 @@
 import { type Consumer, MoldauError, type TopicPartition } from '@moldau/client';
-import { isUsageError, type LibraryClient } from '@moldau/client/internal';
+import { isUsageError } from '@moldau/client/internal';
 import { partitionName } from '@moldau/core';
 import { retry, unlessAborted } from '../retry.ts';
 import type { RestoreProgress } from '../run-contract.ts';
 import { ChangelogReader, offsetsAt } from '../state/changelog-reader.ts';
 import { entryOf } from '../state/changelog-record.ts';
 import type { LocalState } from '../state/local-state.ts';
-import type { Environment } from '../task/environment.ts';
 import { Task } from '../task/task.ts';
 import { needsReset, readRecord } from '../task/task-records.ts';
-import type { Committer } from './committer.ts';
-import type { Topics } from './topics.ts';
+import type { RunParts } from './run-parts.ts';
 
 /** A lagging broker, or a task that has already moved on, can show a mismatch that the next attempt does not. */
 const MISMATCHES_MAX = 3;
 
-export interface RestoreParts {
-  readonly client: LibraryClient;
+export interface TaskHost extends RunParts {
   readonly consumer: Consumer;
-  readonly environment: Environment;
-  readonly topics: Topics;
-  readonly committer: Committer;
-  readonly dropSteps: readonly string[];
+  /** The fraction of the process's memory between checkpoints that one restore may use. */
+  readonly share: () => number;
 }
 
 export interface Restore {
   readonly partition: number;
   readonly state: LocalState;
   readonly signal: AbortSignal;
-  readonly share: () => number;
   readonly onProgress: (progress: RestoreProgress) => void;
 }
 
 /** Restores a task whose partitions are all assigned to this process (SP3). It keeps trying during an outage. */
-export function restoreTask(parts: RestoreParts, restore: Restore): Promise<Task> {
+export function restoreTask(parts: TaskHost, restore: Restore): Promise<Task> {
   let mismatches = 0;
   return retry(parts.environment, restore.signal, () =>
     attempt(parts, restore).catch((cause) => {
@@ -43,8 +37,8 @@ export function restoreTask(parts: RestoreParts, restore: Restore): Promise<Task
   );
 }
 
-async function attempt(parts: RestoreParts, { partition, state, signal, share, onProgress }: Restore): Promise<Task> {
-  const { client, environment, topics, committer, dropSteps } = parts;
+async function attempt(parts: TaskHost, { partition, state, signal, onProgress }: Restore): Promise<Task> {
+  const { client, environment, topics, committer, options, share } = parts;
   const { layout, ports } = environment;
   const logs = layout.plan.changelogs.map((topic) => ({ topic, partition }));
   const sources = layout.sourcesOf(partition).map(({ topic }) => ({ topic: topic.name, partition }));
@@ -74,12 +68,19 @@ async function attempt(parts: RestoreParts, { partition, state, signal, share, o
     offsetsAt(client, sources, 'end', signal),
   ]);
   const bounds = new Map(sources.map(({ topic }, at) => [topic, { start: starts[at]!, end: highWatermarks[at]! }]));
-  return new Task(environment, { partition, state, ids: topics.ids, dropSteps, bounds, lost: signal });
+  return new Task(environment, {
+    partition,
+    state,
+    ids: topics.ids,
+    dropSteps: options.dropSteps,
+    bounds,
+    lost: signal,
+  });
 }
 
 /** A task resumes at its own offsets. Those of the group show whether it has lost them, or an operator expects others. */
 async function checkGroupOffsets(
-  { consumer, environment: { layout, ports } }: RestoreParts,
+  { consumer, environment: { layout, ports } }: TaskHost,
   state: LocalState,
   sources: readonly TopicPartition[],
 ): Promise<void> {

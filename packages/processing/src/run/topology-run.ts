@@ -17,7 +17,7 @@ import { Topics } from './topics.ts';
 
 const LEAVE_TIMEOUT_MS = 3000;
 
-export interface RunParts {
+export interface RunCall {
   readonly client: LibraryClient;
   readonly plan: Plan;
   readonly options: CheckedRunOptions;
@@ -28,7 +28,7 @@ export interface RunParts {
 /** One call of `Topology.run`, from the checks of its topics to its shutdown. */
 export class TopologyRun {
   readonly done: Promise<void>;
-  readonly #parts: RunParts;
+  readonly #call: RunCall;
   readonly #reporter: TopologyReporter;
   readonly #ending = new AbortController();
   /** Aborts when the run no longer waits for its last round and commit. */
@@ -38,9 +38,9 @@ export class TopologyRun {
   #failure: { readonly error: unknown } | undefined;
   #isRunning = true;
 
-  constructor(parts: RunParts) {
-    this.#parts = parts;
-    this.#reporter = new TopologyReporter(parts.emitter, parts.client.ports, parts.plan.name);
+  constructor(call: RunCall) {
+    this.#call = call;
+    this.#reporter = new TopologyReporter(call.emitter, call.client.ports, call.plan.name);
     this.done = this.#run();
   }
 
@@ -55,7 +55,7 @@ export class TopologyRun {
   }
 
   async #run(): Promise<void> {
-    const { client, options, openDirectory } = this.#parts;
+    const { client, options, openDirectory } = this.#call;
     const end = () => this.#end(CLOSE_TIMEOUT_MS);
     options.signal?.addEventListener('abort', end);
     client.runs.add(this);
@@ -73,8 +73,8 @@ export class TopologyRun {
   }
 
   async #process(directory: StateDirectory): Promise<void> {
-    const { client, plan, options } = this.#parts;
-    const { deadLetterTopic, replicationFactor, instanceId, dropSteps, commitIntervalMs } = options;
+    const { client, plan, options } = this.#call;
+    const { deadLetterTopic, replicationFactor, instanceId } = options;
     const { signal } = this.#ending;
     const committer = new Committer(client, plan.name, instanceId, options.producer ?? {});
     try {
@@ -83,11 +83,12 @@ export class TopologyRun {
         return await Topics.prepare(client, { plan, deadLetterTopic, replicationFactor, signal });
       });
       const topics = await unlessAborted(starting, signal);
-      const parts = { client, environment: this.#environmentOf(topics), topics, committer, directory };
-      const assignment = new Assignment({ ...parts, dropSteps, fail: this.#fail }, instanceId);
+      const environment = this.#environmentOf(topics);
+      const parts = { client, options, environment, topics, committer, directory, fail: this.#fail };
+      const assignment = new Assignment(parts);
       this.#assignment = assignment;
-      new Maintenance({ ...parts, assignment }).run().catch(this.#fail);
-      await unlessAborted(new ProcessingLoop({ ...parts, assignment, commitIntervalMs }).run(), this.#abandoned.signal);
+      new Maintenance(parts, assignment).run().catch(this.#fail);
+      await unlessAborted(new ProcessingLoop({ ...parts, assignment }).run(), this.#abandoned.signal);
     } catch (error) {
       if (error instanceof MoldauError && error === this.#abandoned.signal.reason) this.#reporter.commitFailed(error);
       else this.#fail(error);
@@ -96,7 +97,7 @@ export class TopologyRun {
   }
 
   #environmentOf(topics: Topics): Environment {
-    const { client, plan, options } = this.#parts;
+    const { client, plan, options } = this.#call;
     const environment: Environment = {
       layout: topics.layout,
       ports: client.ports,
@@ -123,10 +124,10 @@ export class TopologyRun {
     if (!this.#isRunning) return;
     this.#ending.abort();
     const abandon = () => {
-      const what = `'${this.#parts.plan.name}' has ended before its last transaction was confirmed`;
+      const what = `'${this.#call.plan.name}' has ended before its last transaction was confirmed`;
       const hint = 'its output and offsets are committed or aborted together, so the next run continues correctly';
       this.#abandoned.abort(new MoldauError('REQUEST_TIMED_OUT', what, { hint, isLocal: true }));
     };
-    this.#deadlines.push(runAfter(this.#parts.client.ports, timeoutMs, abandon));
+    this.#deadlines.push(runAfter(this.#call.client.ports, timeoutMs, abandon));
   }
 }
