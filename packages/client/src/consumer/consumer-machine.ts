@@ -305,7 +305,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     let hasRecords = false;
     for (const [index, reader] of request.readers.entries()) {
       const response = responses.get(request.keys[index]!);
-      if (!reader.endFetch(correlation)) continue;
+      if (!reader.endFetch(correlation) || this.assignment.get(reader) !== reader) continue;
       // A broker leaves out the partitions of a client that has exceeded its quota. That is no outage.
       if (response === undefined && throttle !== undefined) reader.servedAt = link.throttledUntil;
       if (response === undefined) continue;

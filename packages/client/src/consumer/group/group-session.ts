@@ -426,9 +426,15 @@ export class GroupSession {
     await Promise.race([timeIsUp, this.#finished(partitions).then(() => this.#revoke(partitions))]);
     timer?.cancel();
     streamsReleased();
-    const released = partitions.filter(({ state }) => state === 'releasing');
-    this.input.leaving(released);
-    this.#consumer.handle({ type: 'unassign', partitions: released });
+    this.#unassign(partitions.filter(({ state }) => state === 'releasing'));
+  }
+
+  /** A pending seek ends with an assignment by the group, because another member may commit before the next. */
+  #unassign(partitions: readonly HeldPartition[]): void {
+    if (this.#options.partitions.length === 0)
+      for (const partition of partitions) this.#pendingSeeks.delete(partitionName(partition));
+    this.input.leaving(partitions);
+    this.#consumer.handle({ type: 'unassign', partitions });
   }
 
   /** Resolves when the application has finished the records that it has started in these partitions. */
@@ -449,8 +455,7 @@ export class GroupSession {
     this.#wake();
     if (lost.length === 0) return;
     this.#consumer.reporter.rebalanced('lost', lost);
-    this.input.leaving(lost);
-    this.#consumer.handle({ type: 'unassign', partitions: lost });
+    this.#unassign(lost);
     void this.#hooks.call(
       this.#options.onLost,
       lost.filter(({ isAnnounced }) => isAnnounced),

@@ -44,6 +44,8 @@ export class OffsetCommits {
   readonly #committed: (commit: Commit) => void;
   #next = new Map<string, Commit>();
   #waiting: Waiting[] = [];
+  /** Their partitions were lost during a backoff. A member that has rejoined would overwrite a later owner's offset. */
+  readonly #stale = new WeakSet<Commit>();
   #isSending = false;
   #last: Promise<void> = Promise.resolve();
 
@@ -97,6 +99,13 @@ export class OffsetCommits {
     const deadline = instantAfter(begin, configuration['default.api.timeout.ms']);
     const failed = new Map<string, MoldauError>();
     for (let attempts = 1; ; attempts++) {
+      for (const [name, commit] of commits) {
+        if (!this.#stale.has(commit)) continue;
+        const what = `committing the offset of ${name}`;
+        failed.set(name, new MoldauError('UNKNOWN_MEMBER_ID', what, { hint: REASSIGNED_HINT }));
+        commits.delete(name);
+      }
+      if (commits.size === 0) return failed;
       const errors = await this.#attempt(commits, deadline);
       const now = ports.clock.now();
       const isLate = now >= deadline;
@@ -111,6 +120,8 @@ export class OffsetCommits {
       }
       if (commits.size === 0) return failed;
       await sleep(ports, retryDelayMs(configuration, attempts));
+      for (const commit of [...commits.values(), ...this.#next.values()])
+        if (commit.partition.state === 'gone') this.#stale.add(commit);
     }
   }
 
