@@ -1,4 +1,4 @@
-import { defaultClientConfiguration, type Instant } from '@moldau/core';
+import { defaultClientConfiguration, Errors, type Instant } from '@moldau/core';
 import { messages } from '@moldau/rpc';
 import { expect, test } from 'vitest';
 import { EMPTY_VIEW } from '../cluster/cluster-view.ts';
@@ -28,4 +28,23 @@ test('the offset lookup of an earlier assignment does not move the position', ()
   machine.handle({ type: 'located', ...orders, seek: current, offset: 3 }, now);
   machine.handle({ type: 'located', ...orders, seek: earlier, offset: 0 }, now);
   expect(machine.assignment.get(orders)!.position).toBe(3);
+});
+
+test.each([
+  { is: 'reported', isRevoked: false },
+  { is: 'ignored after a revocation', isRevoked: true },
+])('the error of a fetch is $is', ({ isRevoked }) => {
+  const options = { topics: [], partitions: [], shared: ['web'], from: { offset: 0 } } as const;
+  const machine = new ConsumerMachine(defaultClientConfiguration(), options, { next: () => 0 });
+  const [now, web] = [0 as Instant, { topic: 'web', partition: 0, topicId: Buffer.alloc(16, 1) }];
+  const topics = new Map([['web', { id: web.topicId, partitions: [{ leader: 1, leaderEpoch: 0 }] }]]);
+  machine.handle({ type: 'metadata', view: { ...EMPTY_VIEW, brokers: new Map([[1, 'broker-1:9092']]), topics } }, now);
+  const partitions = [{ ...web, committedEpoch: -1, checksEpoch: false }];
+  machine.handle({ type: 'assign', partitions }, now);
+  machine.handle({ type: 'give', partitions }, now);
+  if (isRevoked) machine.handle({ type: 'unassign', partitions }, now);
+  const failed = [{ ...web, error: Errors.TOPIC_AUTHORIZATION_FAILED }] as never;
+  const message = messages.client.FetchResponse.create({ correlation: 1, partitions: failed });
+  machine.handle({ type: 'response', connection: 1, message }, now);
+  expect(machine.takeEffects().some((effect) => 'error' in effect)).toBe(!isRevoked);
 });

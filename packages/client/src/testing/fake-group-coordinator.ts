@@ -46,6 +46,8 @@ export class FakeGroupCoordinator {
   coordinator = 1;
   /** The number of commit requests received. */
   commits = 0;
+  /** Makes each request for committed offsets fail with a retriable error. */
+  isLoadingOffsets = false;
   #epoch = 0;
 
   constructor(cluster: ClusterState) {
@@ -72,6 +74,7 @@ export class FakeGroupCoordinator {
         Membership.Committed.path,
         serveUnary(Membership.Committed, ({ topics }, _peer, reply) => {
           if (broker !== this.coordinator) return reply({ error: Errors.NOT_COORDINATOR, offsets: [] });
+          if (this.isLoadingOffsets) return reply({ error: Errors.COORDINATOR_LOAD_IN_PROGRESS, offsets: [] });
           const offsets = topics.flatMap(({ topic, partitions }) =>
             partitions.map((partition) => {
               const offset = this.committed.get(`${topic}-${partition}`) ?? -1;

@@ -65,3 +65,34 @@ test('a member may commit below the offset at which it regained a partition afte
   await world.settle(consumer.commit([{ ...web, offset: 3 }]));
   expect(groups.committed.get('web-0')).toBe(3);
 });
+
+test('a commit that waits for its retry does not overwrite the offset of a later owner', async () => {
+  const { world, groups, brokers, join } = await startGroup(1, 10, {
+    retryBackoffMs: 20_000,
+    retryBackoffMaxMs: 20_000,
+  });
+  const consumer = join({ maxPollRecords: 3, enableAutoCommit: false });
+  await world.settle(consumer.poll());
+  const topic = brokers.topics.get('web')!;
+  brokers.topics.delete('web'); // The coordinator's error is retriable.
+  const outcome = consumer.commit().catch(({ error }) => error);
+  await world.until(() => groups.commits === 1);
+  brokers.topics.set('web', topic);
+  groups.remove([...groups.members.keys()][0]!);
+  groups.committed.set('web-0', 6);
+  expect([await world.settle(outcome), groups.committed.get('web-0')]).toEqual(['UNKNOWN_MEMBER_ID', 6]);
+});
+
+test('a seek that waits for the committed offsets ends with its assignment', async () => {
+  const { world, groups, join } = await startGroup(1, 10);
+  groups.isLoadingOffsets = true;
+  const consumer = join({ enableAutoCommit: false });
+  const polled = consumer.poll();
+  await world.sleep(1000);
+  consumer.seek(web, { offset: 9 });
+  groups.remove([...groups.members.keys()][0]!);
+  groups.committed.set('web-0', 6);
+  await world.sleep(5000);
+  groups.isLoadingOffsets = false;
+  expect((await world.settle(polled))[0]!.offset).toBe(6);
+});
