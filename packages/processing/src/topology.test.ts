@@ -269,9 +269,9 @@ describe('upgrades and redrives', () => {
   });
 });
 
-test('repeating timers make up a long gap before the records that follow it', async () => {
+test.each([false, true])('repeating timers make up a long gap before the next record (keyBy: %s)', async (isKeyed) => {
   const driver = drive((input) =>
-    input.process('ticks', {
+    (isKeyed ? input.keyBy('all', () => 'a') : input).process('ticks', {
       state: json<number>(),
       handle: (_, { state, time }) =>
         state === undefined ? { state: 0, timerAt: time + 1000 } : { state: null, output: [state] },

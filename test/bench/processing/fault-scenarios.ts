@@ -112,7 +112,7 @@ async function disturb(bench: ProcessingBench): Promise<{ workers: ChildProgram[
   return { workers, rows };
 }
 
-/** One job is due in each millisecond. A job's lateness ends when a consumer has it. */
+/** The jobs exceed the heap (SP8). One is due in each millisecond. A job's lateness ends when a consumer has it. */
 export async function jobs(bench: ProcessingBench): Promise<Row[]> {
   const [count, killCount] = [bench.scaled(1_000_000, 30_000), bench.scaled(10, 2)];
   const app = scheduler('jobs', { partitions: TASKS });

@@ -176,6 +176,7 @@ export async function throughput(bench: ProcessingBench, kind: Load['kind']): Pr
   return rows;
 }
 
+/** The state and the backlog are each larger than the heap (SP8). */
 export function manyKeys(bench: ProcessingBench): Promise<Row[]> {
   const load: Load = { kind: 'sum', keys: bench.scaled(5_000_000, 5000) };
   return compare(bench.options.runs, { 'Kafka Streams': { 'records/s': '≥ 0.5 ×' } }, async (library) => {

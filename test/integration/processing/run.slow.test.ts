@@ -290,3 +290,16 @@ test('a timer of the wall clock after keyBy waits for the input before it', asyn
   });
   await expect.poll(() => lines(output)).toEqual(['all3']);
 });
+
+test("an output above the producer's maxRequestSize is a dead letter", async () => {
+  const { input, output, send } = await counting('request-size');
+  await admin.createTopic({ name: 'request-size-failed' });
+  const app = topology('request-size');
+  app
+    .stream(input)
+    .map((_, { key }) => '1'.repeat(key === 'c' ? 400_000 : 1))
+    .to(topic(output.name, { key: text, value: text }));
+  start(app, { deadLetterTopic: 'request-size-failed', producer: { maxRequestSize: 300_000 } });
+  await send();
+  await expect.poll(() => app.status()).toMatchObject({ processed: 6, deadLetters: 1 });
+});

@@ -43,6 +43,7 @@ export class DrivenTasks {
       ending: new AbortController().signal,
       slots: new Map(),
       skipsBackoff: true,
+      recordBytes: DEFAULT_LIMITS.recordBytes,
       limitsOf: () => DEFAULT_LIMITS,
       lookUp: async () => DEFAULT_LIMITS,
     };

@@ -136,8 +136,13 @@ export class Assignment {
   /** A partition that has failed needs a seek. The restore does that, and names an offset that is really lost. */
   #recover(error: unknown): ConsumerRecord[] {
     const name = error instanceof MoldauError && error.error;
-    // Each new coordinator renews the session of a dead predecessor. A live one has been fenced, and leaves.
-    if (name === 'UNRELEASED_INSTANCE_ID') return [];
+    // Each new coordinator renews the session of a dead predecessor. A live one leaves at its next commit.
+    if (name === 'UNRELEASED_INSTANCE_ID') {
+      const hint = 'the run waits for that member to leave; give each process its own instanceId';
+      const taken = new MoldauError(name, `the instanceId '${this.#host.options.instanceId}'`, { hint });
+      this.#host.environment.reporter.stalled(taken, []);
+      return [];
+    }
     if (name === 'CORRUPT_MESSAGE' || (name !== 'OFFSET_OUT_OF_RANGE' && !mayPass(error))) throw error;
     for (const task of this.running) this.of(task).stop();
     return [];

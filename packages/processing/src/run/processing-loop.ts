@@ -28,6 +28,7 @@ export class ProcessingLoop {
   readonly #parts: LoopParts;
   /** The highest concurrency of an async step, or 0. */
   readonly #concurrency: number;
+  readonly #roundSizeMax: number;
   /** When each periodic action is next due. */
   readonly #due = { tick: 0, progress: 0, commit: 0, checkpoint: 0, yield: 0 };
   #roundSize = 1;
@@ -39,6 +40,9 @@ export class ProcessingLoop {
     const { plan } = parts.environment.layout;
     this.#parts = parts;
     this.#concurrency = maxOf([0, ...plan.stepsOf('async').map(({ options }) => options.concurrency)]);
+    // After a stretch that a filter has dropped, every record of the next round may need a call.
+    const calls = CALLS_PER_SLOT_MAX * this.#concurrency;
+    this.#roundSizeMax = Math.max(Math.min(2 * calls || ROUND_SIZE_MAX, ROUND_SIZE_MAX), calls);
   }
 
   /** Resolves when the run is ending, after a last commit. */
@@ -91,8 +95,7 @@ export class ProcessingLoop {
     // While all calls run at once, fewer would take no less time.
     const load = Math.max(perSlot > 0 ? Math.min(time, perSlot / 2) : time, bytes, perSlot / CALLS_PER_SLOT_MAX);
     if (load > 1) this.#roundSize = Math.ceil(size / Math.ceil(load));
-    else if (load <= 0.5 && results.includes('full'))
-      this.#roundSize = Math.min(2 * size, Math.max(ROUND_SIZE_MAX, CALLS_PER_SLOT_MAX * this.#concurrency));
+    else if (load <= 0.5 && results.includes('full')) this.#roundSize = Math.min(2 * size, this.#roundSizeMax);
     return results.some((result) => result !== 'empty');
   }
 

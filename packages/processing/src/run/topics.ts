@@ -110,17 +110,17 @@ export class Topics {
   async refresh(): Promise<void> {
     const { name: application } = this.layout.plan;
     const current = await describeTopics(this.#client, [...this.#facts.keys()], this.#signal);
-    const missing = [...this.#facts.keys()].filter((name) => !current.has(name));
-    // The broker may be cut off from the controller, so a run waits for a topic that it has seen.
-    if (missing.length > 0) throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', missing.join(', '));
     for (const [name, id] of this.ids.topics) {
-      const [before, now] = [this.get(name).partitions, current.get(name)!];
+      const [before, now] = [this.get(name).partitions, current.get(name) ?? this.get(name)];
       if (now.id !== id) throw needsReset(`${name} was deleted after '${application}' had used it`);
       if (now.partitions > before)
         throw needsReset(`${name} has grown from ${before} to ${now.partitions} partitions, which moves its keys`);
     }
     for (const [name, facts] of current) if (facts.cleanupPolicy !== undefined) this.#facts.set(name, facts);
     for (const name of this.layout.plan.changelogs) checkIsCompacted(name, this.get(name));
+    const missing = [...this.#facts.keys()].filter((name) => !current.has(name));
+    // The broker may be cut off from the controller, so a run waits for a topic that it has seen.
+    if (missing.length > 0) throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', missing.join(', '));
   }
 
   /** Returns the limits of a topic that a record names, or why it cannot be written. Rejects during an outage. */

@@ -7,6 +7,7 @@ import type { TopologyStatus } from '../run-contract.ts';
 import type { StateDirectory } from '../state/state-file.ts';
 import type { Environment } from '../task/environment.ts';
 import { TopologyReporter } from '../task/topology-reporter.ts';
+import { BATCH_OVERHEAD_BYTES, RECORD_BYTES_MAX } from '../topic-descriptions.ts';
 import type { Plan } from '../topology/plan.ts';
 import { Assignment } from './assignment.ts';
 import type { CheckedRunOptions } from './check-options.ts';
@@ -108,6 +109,7 @@ export class TopologyRun {
       ending: this.#ending.signal,
       slots: new Map(),
       skipsBackoff: false,
+      recordBytes: Number(options.producer?.maxRequestSize ?? RECORD_BYTES_MAX) - BATCH_OVERHEAD_BYTES,
       limitsOf: (topic) => topics.limitsOf(topic),
       lookUp: (topic) => retry(environment, environment.ending, () => topics.lookUp(topic)),
     };

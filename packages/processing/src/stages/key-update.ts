@@ -7,7 +7,6 @@ import type { Entry } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
 import { loadValue, storedRecord } from '../state/stored-value.ts';
 import { shownKey } from '../step-error.ts';
-import { tooLarge } from '../task/task-output.ts';
 import type { StatefulStep } from '../topology/step.ts';
 import type { StageHost } from './stage.ts';
 
@@ -85,7 +84,8 @@ export class KeyUpdate implements KeyState {
   #change(key: Binary, entry: Entry | null): void {
     const { changelog } = this.#step;
     const bytes = key.length + (entry?.value.length ?? 0) + ENTRY_OVERHEAD_BYTES;
-    if (bytes > this.#host.environment.limitsOf(changelog).recordBytes) throw tooLarge(changelog, bytes);
+    const tooLarge = this.#host.output.sizeError(changelog, bytes, this.#host.environment.limitsOf(changelog));
+    if (tooLarge !== undefined) throw tooLarge;
     this.changes.push([key, entry]);
   }
 

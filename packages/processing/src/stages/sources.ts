@@ -13,8 +13,8 @@ import { Watermarks } from './watermarks.ts';
 /** The next record of an input, decoded as far as is needed to order it. */
 interface Head {
   readonly time: number;
-  /** Advances only the time, and returns true, if the record must wait for the next round. */
-  leap?(): boolean;
+  /** Advances the time to this record, and returns the watermark. It precedes `take`, and may be called twice. */
+  advance?(): number;
   take(order: number): void;
 }
 
@@ -26,6 +26,8 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
   protected readonly host: StageHost;
   protected readonly step: Of;
   protected readonly input: Input;
+  readonly #feedsTimers: boolean;
+  #reached = NO_TIME;
   #head: Head | undefined;
   #items: Item[] = [];
 
@@ -33,6 +35,9 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
     this.host = host;
     this.step = step;
     this.input = input;
+    const { plan } = host.environment.layout;
+    const fed = plan.stepsOf('stateful').filter((each) => plan.sourcesOf(each).includes(step));
+    this.#feedsTimers = fed.some(({ operator }) => operator.clock === 'event' && operator.shape.kind === 'process');
   }
 
   /**
@@ -54,7 +59,9 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
         if (first === undefined || source.#head.time < first.#head!.time) first = source;
       }
       if (first === undefined) return order;
-      if (first.#head!.leap?.()) return order + 1;
+      const before = first.#reached;
+      first.#reached = first.#head!.advance?.() ?? before;
+      if (first.#feedsTimers && first.#reached - before > LEAP_MS) return order + 1;
       first.#head!.take(order);
       first.#head = undefined;
       first.input.take();
@@ -86,7 +93,6 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
 
 export class InputSource extends Source<InputStep> {
   readonly #topic: Topic;
-  readonly #feedsTimers: boolean;
   #streamTime: number;
   /** For how long the partition has been idle since its stream time last advanced. */
   #idleMs: number;
@@ -94,9 +100,6 @@ export class InputSource extends Source<InputStep> {
   constructor(host: StageHost, step: InputStep, input: Input, [streamTime = NO_TIME, idleMs = 0]: readonly number[]) {
     super(host, step, input);
     this.#topic = step.kind === 'table' ? { ...step.topic, value: nullable(step.topic.value) } : step.topic;
-    const { plan } = host.environment.layout;
-    const fed = plan.stepsOf('stateful').filter((each) => plan.sourcesOf(each).includes(step));
-    this.#feedsTimers = fed.some(({ operator }) => operator.clock === 'event' && operator.shape.kind === 'process');
     this.#streamTime = streamTime;
     this.#idleMs = idleMs;
   }
@@ -109,15 +112,13 @@ export class InputSource extends Source<InputStep> {
     const { key, value } = await this.decode(this.#topic, origin);
     const time = this.#eventTime(value, origin);
     const take = (order: number) => {
-      if (time > this.#streamTime) [this.#streamTime, this.#idleMs] = [time, 0];
       this.add({ key, value, time, streamTime: this.#streamTime, watermark: this.#watermark, order, origin });
     };
-    const leap = () => {
-      if (!this.#feedsTimers || time - this.#streamTime <= LEAP_MS) return false;
-      [this.#streamTime, this.#idleMs] = [time, 0];
-      return true;
+    const advance = () => {
+      if (time > this.#streamTime) [this.#streamTime, this.#idleMs] = [time, 0];
+      return this.#watermark;
     };
-    return { time, leap, take };
+    return { time, advance, take };
   }
 
   protected progress(): Progress {
@@ -169,10 +170,13 @@ export class RepartitionSource extends Source<ReceiveStep> {
     const { key, value } = await this.decode(this.step.topic, origin);
     const { sender, watermark, time, streamTime } = carried;
     const take = (order: number) => {
-      this.#watermarks.record(sender, watermark);
       this.add({ key, value, time, streamTime, watermark: this.#watermarks.watermark, order, origin });
     };
-    return { time, take };
+    const advance = () => {
+      this.#watermarks.record(sender, watermark);
+      return this.#watermarks.watermark;
+    };
+    return { time, advance, take };
   }
 
   protected progress(): Progress {

@@ -27,6 +27,8 @@ export interface Environment {
   readonly slots: Map<AsyncStep, Slots>;
   /** Whether a call is retried without a delay, as a test needs it. */
   readonly skipsBackoff: boolean;
+  /** The size of the largest record that the producer sends. */
+  readonly recordBytes: number;
   /** The limits of a topic that the topology names. */
   limitsOf(topic: string): TopicLimits;
   /** The limits of a topic that a record names, or why the topic cannot be written. */

@@ -31,6 +31,14 @@ export class TaskOutput {
     if (rejection !== undefined) throw rejection;
   }
 
+  sizeError(topic: string, bytes: number, limits: TopicLimits): MoldauError | undefined {
+    if (bytes <= limits.recordBytes && bytes <= this.#environment.recordBytes) return undefined;
+    const limit = bytes > limits.recordBytes ? `max.message.bytes of ${topic}` : 'producer.maxRequestSize';
+    return new MoldauError('MESSAGE_TOO_LARGE', `a record of ${bytes} bytes does not fit into ${limit}`, {
+      isLocal: true,
+    });
+  }
+
   /** Writes a dead letter (SP7). Throws if there is no topic for it, or if the record is not the cause of the error. */
   fail(label: string, record: ConsumerRecord, error: unknown, attempts = 1): void {
     const isInterruption = this.#interrupted.aborted && error === this.#interrupted.reason;
@@ -74,9 +82,8 @@ export class TaskOutput {
     const now = this.#environment.ports.clock.wall();
     const { topic, key = null, timestamp = now } = record;
     const bytes = sizeOf(record);
-    const invalid = validateRecord(record, bytes, timestamp as Timestamp, now);
+    const invalid = validateRecord(record, bytes, timestamp as Timestamp, now) ?? this.sizeError(topic, bytes, limits);
     if (invalid !== undefined) return invalid;
-    if (bytes > limits.recordBytes) return tooLarge(topic, bytes);
     if (key === null && limits.needsKey)
       return new MoldauError('INVALID_RECORD', `${topic} is compacted, so a record needs a key`, { isLocal: true });
     const side = timestamp < now ? 'before' : 'after';
@@ -89,9 +96,4 @@ export class TaskOutput {
     this.bytes += bytes;
     return undefined;
   }
-}
-
-export function tooLarge(topic: string, bytes: number): MoldauError {
-  const what = `a record of ${bytes} bytes does not fit into max.message.bytes of ${topic}`;
-  return new MoldauError('MESSAGE_TOO_LARGE', what, { isLocal: true });
 }
