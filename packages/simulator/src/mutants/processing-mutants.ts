@@ -1,6 +1,5 @@
 import type { Mutant } from './mutant.ts';
 
-const model = 'processing/src/reference-model.test.ts';
 const localState = 'processing/src/state/local-state.test.ts';
 const restores = 'simulator/src/scenarios/processing/restores.test.ts';
 
@@ -16,7 +15,7 @@ export const processingMutants: readonly Mutant[] = [
         to: 'this.add({ key, value, time, streamTime: Math.max(...this.times), watermark: this.#watermarks',
       },
     ],
-    test: model,
+    profile: 'processing',
   },
   {
     id: 551,
@@ -44,7 +43,7 @@ export const processingMutants: readonly Mutant[] = [
     edits: [
       { file: 'processing/src/state/local-state.ts', from: 'age <= changelog.deleteRetentionMs / 2', to: 'true' },
     ],
-    test: localState,
+    test: restores,
   },
   {
     id: 553,
@@ -80,7 +79,7 @@ export const processingMutants: readonly Mutant[] = [
         to: "const joins = this.#stages.stateful.filter(({ step }) => step.operator.shape.kind === 'joinTable');\nreturn Array.from([...state.stores].filter(([name]) => !joins.some(({ step }) => step.changelog === name)), (",
       },
     ],
-    test: 'processing/src/topology.test.ts',
+    test: restores,
   },
   {
     id: 555,
@@ -92,7 +91,7 @@ export const processingMutants: readonly Mutant[] = [
         to: 'this.#streamTime = NO_TIME;',
       },
     ],
-    test: model,
+    profile: 'processing',
   },
   {
     id: 556,
@@ -104,7 +103,7 @@ export const processingMutants: readonly Mutant[] = [
         to: "if (isLeft && own === 'L' && mark === UNMATCHED) { emit(value, undefined, item, time, state); mark = MATCHED; }\nconst count = countIn(",
       },
     ],
-    test: model,
+    profile: 'processing',
   },
   {
     id: 556,
@@ -116,12 +115,21 @@ export const processingMutants: readonly Mutant[] = [
         to: '{ ...watermarks.takeProgress(), watermark: Math.max(...watermarks.own), items }',
       },
     ],
-    test: model,
+    profile: 'processing',
   },
   {
     id: 557,
     name: 'a repartition topic has the default retention',
     edits: [{ file: 'processing/src/run/topics.ts', from: "'retention.ms': '-1',", to: '' }],
+    test: restores,
+  },
+  {
+    id: 557,
+    name: 'a repartition topic is purged beyond the committed offset',
+    edits: [
+      { file: 'processing/src/run/maintenance.ts', from: 'input.committedOffset >', to: 'input.offset >' },
+      { file: 'processing/src/run/maintenance.ts', from: 'committedOffset: offset', to: 'offset' },
+    ],
     test: restores,
   },
   {

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { SeededRandom } from '../kernel/seeded-random.ts';
-import { drawFeatures, swarmFeatures } from './features.ts';
+import { drawFeatures, features } from './features.ts';
 
 const draws = Array.from({ length: 200 }, (_, seed) => drawFeatures(new SeededRandom(seed), 'swarm'));
 
 test('the swarm draws every pair of features, and each feature without every other', () => {
-  for (const first of swarmFeatures)
-    for (const second of swarmFeatures.filter((feature) => feature !== first)) {
+  for (const first of features)
+    for (const second of features.filter((feature) => feature !== first)) {
       const withFirst = draws.filter((draw) => draw.features.has(first));
       expect(new Set(withFirst.map((draw) => draw.features.has(second))).size).toBe(2);
     }

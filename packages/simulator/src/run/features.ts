@@ -16,8 +16,6 @@ export const features = [
 ] as const;
 export type Feature = (typeof features)[number];
 
-/** The features that `swarm`, `calm` and `everything` draw. */
-export const swarmFeatures: readonly Feature[] = features.filter((feature) => feature !== 'processing');
 /** The features of the pair table. A topology has topics of its own, on which most other features never act. */
 export const pairedFeatures: readonly Feature[] = features.filter((feature) => feature !== 'processing');
 
@@ -37,7 +35,8 @@ export interface Draw {
 type Odds = Partial<Record<Feature | 'static' | 'disaster' | 'calm' | 'Kafka', number>>;
 
 const SWARM: Odds = {
-  ...Object.fromEntries(swarmFeatures.map((feature) => [feature, 0.5])),
+  ...Object.fromEntries(features.map((feature) => [feature, 0.5])),
+  processing: 0.25, // Its many partitions make a seed slow.
   static: 0.06,
   Kafka: 1 / 3,
 };
@@ -48,7 +47,7 @@ const RESIZING: Odds = { ...COMMON, voters: 1, balancer: 1 };
 /** The presets of the draw. The first is the default. */
 const presets = {
   swarm: SWARM,
-  everything: Object.fromEntries(swarmFeatures.map((feature) => [feature, 1])),
+  everything: Object.fromEntries(features.map((feature) => [feature, 1])),
   static: STATIC,
   calm: { ...SWARM, calm: 1 },
   resizing: RESIZING,
