@@ -109,7 +109,10 @@ export class UploadSchedule {
     const covered = Math.max(remoteEnd, this.#overdueEnd);
     if (this.#waiting !== undefined && this.#waiting.endOffset <= covered) this.#waiting = undefined;
     if (highWatermark > covered) this.#waiting ??= { endOffset: highWatermark, since: now };
-    if (this.#waiting !== undefined && now - this.#waiting.since >= intervalMs) this.#overdueEnd = highWatermark;
+    if (this.#waiting === undefined || now - this.#waiting.since < intervalMs) return;
+    // A deferred write belongs to the next upload, or it would follow this one as a tiny segment.
+    const written = this.#context.replica.tiering.segments.at(-1)?.nextOffset ?? highWatermark;
+    this.#overdueEnd = Math.min(highWatermark, written) as Offset;
   }
 
   /** A closed segment is due when it is old enough, or when enough bytes follow it (KIP-1241). */

@@ -253,3 +253,22 @@ test('a topic with the gaps of an earlier compaction is uploaded, moved and read
     await s.swept();
     expect(await s.admin.storage.check({ full: true })).toMatchObject([{ problems: [] }]);
   }));
+
+test('steady small writes make one remote segment in each remote.copy.interval.ms', () =>
+  runScenario({}, async (s) => {
+    const [partitions, intervalMs] = [[0, 1, 2], 2000];
+    const configs = {
+      'remote.storage.enable': 'true',
+      'remote.copy.interval.ms': String(intervalMs),
+      'segment.bytes': '10000000',
+      'segment.ms': '3600000',
+    };
+    await s.admin.createTopic({ name: TOPIC, assignment: partitions.map(() => [1]), configs });
+    await s.atRest();
+    const producer = s.cluster.producer();
+    for (const end = s.world.scheduler.now + 5 * intervalMs; s.world.scheduler.now < end; await s.sleep(50))
+      await producer.sendMany(partitions.map((partition) => ({ topic: TOPIC, partition, value: 'x' })));
+    const segments = new Set(s.keys('.log').map((key) => key.slice(0, key.lastIndexOf('/')))).size / partitions.length;
+    expect(segments).toBeGreaterThan(2);
+    expect(segments).toBeLessThanOrEqual(5);
+  }));
