@@ -126,7 +126,7 @@ export const journalMutants: readonly Mutant[] = [
   {
     id: 521,
     name: 'a segment is rolled before its deferred write',
-    edits: [{ file: writer, from: '      await this.writeDeferred();\n', to: '' }],
+    edits: [{ file: writer, from: ' || this.deferred.segment !== undefined', to: '' }],
     test: deferredTest,
   },
   {

@@ -213,11 +213,14 @@ describe('a full disk that holds up a deferred write', () => {
     await machine.advance(2000);
     machine.freeBytes = Number.POSITIVE_INFINITY;
     await machine.advance(2000);
+    first.cleanup.rollSegment();
+    await machine.run();
     expect(first.segments.map(({ baseOffset }) => baseOffset)).toEqual([0, 4]);
   });
 
-  test('lets retention run, which keeps the active segment', async () => {
+  test('lets retention run even after a roll was requested, and keeps the active segment', async () => {
     const { machine, first, losePower } = await stalled();
+    first.cleanup.rollSegment();
     first.setHighWatermark(at(4));
     first.raiseStartOffset(at(1));
     await machine.advance(2000);
@@ -237,4 +240,15 @@ describe('a full disk that holds up a deferred write', () => {
     await machine.advance(3000);
     expect(await Promise.all(searches)).toEqual([0, 'ENOSPC']);
   });
+});
+
+test('the replay keeps the journal if it has the deferred batches of a replica that becomes stray', async () => {
+  const { machine, write, journalFiles } = await sharedLogs(2);
+  await write(3);
+  const [name] = journalFiles();
+  machine.killProcess();
+  machine.forget();
+  await machine.open();
+  expect(machine.names('/data')).toContain(`${name}-stray`);
+  expect(machine.warnings).toContainEqual(expect.stringContaining('the newest records of an unknown replica'));
 });

@@ -242,12 +242,11 @@ export class LogWriter implements DurabilityWriter {
     this.run(() => (this.#files.exists ? Promise.resolve() : this.#roll(this.#endOffset)));
   }
 
-  /** Rolls the active segment, unless it is empty, so that the cleaner can compact it. */
+  /** Rolls the active segment, unless it is empty or its deferred write waits for space. */
   rollSegment(): void {
     this.run(async () => {
-      await this.writeDeferred();
       const { last } = this.#files;
-      if (last === undefined || last.bytes === 0) return;
+      if (last === undefined || last.bytes === 0 || this.deferred.segment !== undefined) return;
       await this.#roll(last.nextOffset);
       this.durability.request();
     });

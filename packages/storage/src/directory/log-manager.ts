@@ -17,7 +17,6 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { type CleanerSetting, LogCleaner } from '../compaction/log-cleaner.ts';
-import { replayJournal } from '../journal/replay-journal.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import { Log } from '../log/log.ts';
 import { newLogState } from '../log/log-state.ts';
@@ -27,7 +26,7 @@ import { Scrubber } from '../recovery/scrubber.ts';
 import { DirectorySet, type DirectorySetOptions } from './directory-set.ts';
 import { inParallel } from './in-parallel.ts';
 import { LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
-import { clearDirectory, failDirectory, type LostReplica, recoverReplica, reportLost } from './recover-directory.ts';
+import { failDirectory, type LostReplica, prepareDirectory, recoverReplica, reportLost } from './recover-directory.ts';
 import { flushed, type ReplicaCheckpoint } from './replica-checkpoints.ts';
 import { sharedName } from './replica-directories.ts';
 
@@ -346,8 +345,7 @@ export class LogManager {
   async #recover(directory: LogDirectory, all: readonly ReplicaCheckpoint[]): Promise<void> {
     const { settings } = this.#options;
     const checkpoints = all.filter(({ directoryId }) => directoryId === directory.id);
-    await clearDirectory(directory, checkpoints);
-    const replayed = await replayJournal(directory, checkpoints);
+    const replayed = await prepareDirectory(directory, checkpoints);
     if (this.directories === undefined) await this.#options.afterJournalRemoved?.();
     const tagged = await directory.checkpoints.withJournalTags(replayed);
     const keepAll = { 'retention.ms': -1, 'retention.bytes': -1, 'cleanup.policy': [] };

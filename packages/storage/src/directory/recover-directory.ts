@@ -1,4 +1,5 @@
 import type { IoError, TopicId } from '@moldau/core';
+import { replayJournal } from '../journal/replay-journal.ts';
 import type { LogState } from '../log/log-state.ts';
 import { recoverLog } from '../recovery/recover-log.ts';
 import type { LogDirectory } from './log-directory.ts';
@@ -21,24 +22,27 @@ const OCCUPIED = { corruption: 'its directory belongs to a topic with another id
 const REMOVABLE = /-\d+\.[^.]+-(delete|future)$/;
 
 /**
- * Completes deletions, and renames directories without a checkpoint to `-stray`. Those are never removed, because they
- * may be the last copy of their data. The checkpoint also decides between two copies of a replica (O13).
+ * Completes deletions, replays the journal, and renames directories without a checkpoint to `-stray`. Those are never
+ * removed, because they may be the last copy of their data. The checkpoint also decides between two copies of a replica
+ * (O13). Returns the checkpoints for the recovery.
  */
-export async function clearDirectory(
+export async function prepareDirectory(
   directory: LogDirectory,
   checkpoints: readonly ReplicaCheckpoint[],
-): Promise<void> {
+): Promise<readonly ReplicaCheckpoint[]> {
   const { files, path, logger } = directory;
-  const names = (await files.list(path)) ?? [];
-  for (const name of directory.replicas.recognize(checkpoints, names)) {
-    if (REMOVABLE.test(name)) await files.remove(`${path}/${name}`);
-    if (!/^.+-\d+$/.test(name)) continue;
+  const others = [...directory.replicas.recognize(checkpoints, (await files.list(path)) ?? [])];
+  for (const name of others) if (REMOVABLE.test(name)) await files.remove(`${path}/${name}`);
+  const unknown = others.filter((name) => /^.+-\d+$/.test(name));
+  const replayed = await replayJournal(directory, checkpoints, unknown.length > 0);
+  for (const name of unknown) {
     logger.warn("found the directory of an unknown replica; adding '-stray' to its name", {
       path: `${path}/${name}`,
     });
     await files.rename(`${path}/${name}`, directory.retiredPath(`${path}/${name}`, 'stray'));
   }
   await files.syncDirectory(path);
+  return replayed;
 }
 
 /** Recovers a replica, completes its deletion, or sets its files aside if they are corrupt. */

@@ -13,6 +13,7 @@ import { readJournalFile } from './read-journal-file.ts';
 const WINDOW_BYTES = 64 * 1024 * 1024;
 const RETRY_MS = 1000;
 const SNAPSHOT = /\.(snapshot|producers)$/;
+const UNCLAIMED = "journal may have the newest records of an unknown replica; adding '-stray' to its name";
 const CORRUPT =
   "journal is corrupt; adding '-stray' to its name. If the machine lost power, replicas on this node may lack their newest records";
 
@@ -24,6 +25,7 @@ const CORRUPT =
 export async function replayJournal(
   directory: LogDirectory,
   checkpoints: readonly ReplicaCheckpoint[],
+  hasUnknownReplicas: boolean,
 ): Promise<readonly ReplicaCheckpoint[]> {
   const { files, path, logger } = directory;
   const all = (await files.list(path)) ?? [];
@@ -39,7 +41,7 @@ export async function replayJournal(
     pending.clear();
   };
   let [bytes, restoredBytes] = [0, 0];
-  const corrupt = new Set<string>();
+  const [corrupt, unclaimed] = [new Set<string>(), new Set<string>()];
   for (const name of names) {
     const onCorruption = (position: number) => {
       if (!corrupt.has(name)) logger.error(CORRUPT, { path: `${path}/${name}`, position });
@@ -49,6 +51,7 @@ export async function replayJournal(
       for (const entry of entries) {
         bytes += entry.bytes.length;
         const checkpoint = byTag.get(entry.tag);
+        if (checkpoint === undefined && hasUnknownReplicas) unclaimed.add(name);
         if (checkpoint === undefined) continue;
         if (pending.get(checkpoint)?.push(entry) === undefined) pending.set(checkpoint, [entry]);
       }
@@ -60,7 +63,8 @@ export async function replayJournal(
   await restorePending();
   const recoverable = corrupt.size === 0 ? checkpoints : await withoutJournal(directory, checkpoints);
   for (const name of names) {
-    if (corrupt.has(name)) await files.rename(`${path}/${name}`, `${path}/${name}-stray`);
+    if (unclaimed.has(name)) logger.warn(UNCLAIMED, { path: `${path}/${name}` });
+    if (corrupt.has(name) || unclaimed.has(name)) await files.rename(`${path}/${name}`, `${path}/${name}-stray`);
     else await files.remove(`${path}/${name}`);
   }
   // Recovery truncates segments without changing their tags, so no entry may come back.

@@ -35,7 +35,7 @@ export interface LogCleanupHost {
 
 /**
  * The result of `replaceSegments`. `pinned`: a reader needs the old records, so retry later. `stale`: the segments
- * or the cleanup policy changed during compaction, so the copy is useless.
+ * or the cleanup policy changed during compaction, so the copy is useless, or a deferred write needs its space.
  */
 export type Replacement = 'done' | 'pinned' | 'stale';
 
@@ -186,6 +186,7 @@ export class LogCleanup {
     return new Promise((resolve, reject) => {
       this.#writer.run(async () => {
         if (!swap.hasBegun) {
+          if (this.#writer.deferred.segment !== undefined) return resolve('stale');
           await this.#log.leaveJournal();
           await swap.prepare();
           if (this.#log.pinned > 0) return resolve('pinned');

@@ -1,10 +1,11 @@
 import type { TopicId } from '@moldau/core';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { DirectorySetOptions } from '../directory/directory-set.ts';
 import { FakeMachine, type Survival } from '../testing/fake-machine.ts';
 import { idempotent } from '../testing/sample-batches.ts';
 import { severalDirectories } from '../testing/sample-directories.ts';
 import { appendBatches, at, createRiver, inEpoch, RIVER, readAll } from '../testing/sample-log.ts';
+import { resume } from '../testing/shared-logs.ts';
 
 // The tests that repeat a move for each of its steps are slow on a busy machine.
 
@@ -255,4 +256,30 @@ test('a move whose target has filled up while it waited for its turn writes noth
   const { writev } = machine.calls;
   await machine.run();
   expect([machine.calls.writev, copies(machine)]).toEqual([writev, ['/data/river-0']]);
+});
+
+test('a move fails if its source has no space for a deferred write, and does not hold up retention', async () => {
+  const { machine, manager, move } = await open(new FakeMachine());
+  const logs = [0, 1, 2, 3].map((partition) => manager.create({ ...RIVER, partition, settings: machine.settings }));
+  const log = logs[0]!;
+  machine.held.add('fdatasync');
+  for (const each of logs) appendBatches(each, machine, 1);
+  await machine.run();
+  await resume(machine, 'fdatasync');
+  appendBatches(log, machine, 3);
+  await machine.run();
+  expect(log.hasDeferredWrite).toBe(true);
+  log.setHighWatermark(log.endOffset);
+  const write = vi.spyOn(log.segments[0]!.file.handle!, 'writev');
+  write.mockImplementation((_buffers, _position, done) => done({ code: 'ENOSPC', message: 'the disk is full' }));
+  move('/b');
+  await machine.advance(3000);
+  log.raiseStartOffset(at(1));
+  await machine.advance(3000);
+  expect([log.directory.path, log.durableStartOffset]).toEqual(['/data', 1]);
+  expect(machine.warnings).toContainEqual(expect.stringContaining('cannot move'));
+  write.mockRestore();
+  move('/b');
+  await machine.advance(3000);
+  expect([log.directory.path, await readAll(machine, log)]).toEqual(['/b', offsets(1, 4)]);
 });

@@ -1,6 +1,7 @@
 import { errorFields, type IoError, runAfter } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import { sharedName } from '../directory/replica-directories.ts';
+import { isRetriable } from '../log/is-retriable.ts';
 import type { Log } from '../log/log.ts';
 import { type Pace, ReplicaCopy } from './replica-copy.ts';
 
@@ -19,6 +20,10 @@ const CLEANER_WAIT_MS = 1000;
 /** A slow target must not hold the log's writes until its replica drops out of the ISR. */
 const HOLD_MS_MAX = 5000;
 const NO_SPACE: IoError = { code: 'ENOSPC', message: 'the target has too little free space for the replica' };
+const SOURCE_FULL: IoError = {
+  code: 'ENOSPC',
+  message: 'the source has no space for its last write; free a few megabytes there, and move the replica again',
+};
 const TOO_SLOW: IoError = { code: 'ETIMEDOUT', message: `the last part was not copied within ${HOLD_MS_MAX} ms` };
 
 /**
@@ -89,7 +94,13 @@ export class ReplicaMove {
     const result = await log.runExclusive(async (): Promise<boolean | IoError> => {
       if (this.#source === undefined) {
         if (!copy.isCurrent || this.#host.isCleaning(log)) return false;
-        await log.leaveJournal();
+        try {
+          await log.leaveJournal();
+        } catch (error) {
+          // Retries would hold up the jobs that can free the space.
+          if (log.hasDeferredWrite && isRetriable(error as IoError)) return SOURCE_FULL;
+          throw error;
+        }
         await log.flushSegments();
         await log.files.removeUnfinishedSegment();
         await log.files.saved();
