@@ -2,6 +2,7 @@ import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { runSeed, type SeedOptions } from '../run/run-seed.ts';
 import type { SeedResult } from '../run/seed-result.ts';
 import type { TimeShares } from '../run/time-shares.ts';
+import { releasingSignals } from './release-signals.ts';
 import { TimeSampler } from './time-sampler.ts';
 
 /** Runs a seed, possibly in another thread, so the options must be plain data. */
@@ -43,7 +44,7 @@ if (!isMainThread) {
   // Ending a profiler session makes V8 discard its coverage data.
   const sampler = process.env.NODE_V8_COVERAGE === undefined ? new TimeSampler() : undefined;
   parentPort?.on('message', async (task: Task | undefined) => {
-    if (task !== undefined) return parentPort?.postMessage(await runSeed(...task));
+    if (task !== undefined) return parentPort?.postMessage(await releasingSignals(() => runSeed(...task)));
     parentPort?.postMessage(sampler?.stop() ?? {});
     parentPort?.close();
   });
