@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -14,4 +14,7 @@ test('log dump warns while a journal may have records that the segments lack', a
   writeFileSync(join(directory, '00000001700000000000.journal'), '');
   const warned = { code: 0, stderr: expect.stringContaining('only in its journal') };
   expect(await moldau(['log', 'dump', replica])).toMatchObject(warned);
+  renameSync(replica, `${replica}.1-stray`);
+  writeFileSync(join(directory, '1.journal-stray'), '');
+  expect((await moldau(['log', 'dump', `${replica}.1-stray`])).stderr).toContain('only in 1.journal-stray');
 });

@@ -27,7 +27,14 @@ export async function run(args: Arguments<typeof options, { readonly path: strin
       printNotice(`moldau: ${file}: ${(error as Error).message}`);
     }
   }
-  if (files.some((file) => file.endsWith('.log')) && hasJournal(resolve(dirname(files[0]!), '..')))
+  const replica = resolve(dirname(files[0]!));
+  const neighbors = files.some((file) => file.endsWith('.log')) ? namesIn(dirname(replica)) : [];
+  const strays = replica.endsWith('-stray') ? neighbors.filter((name) => name.endsWith('.journal-stray')) : [];
+  if (strays.length > 0)
+    printNotice(
+      `warning: the newest records of this replica may be only in ${strays.join(', ')}, which this command cannot read`,
+    );
+  if (neighbors.some((name) => name.endsWith('.journal')))
     printNotice(
       'warning: the node is running or has crashed, so its newest records may be only in its journal; a clean shutdown writes them to the segments',
     );
@@ -49,10 +56,10 @@ function filesOf(path: string): string[] {
 }
 
 /** A user may be allowed to read a replica, but not to list its log directory. */
-function hasJournal(logDirectory: string): boolean {
+function namesIn(logDirectory: string): string[] {
   try {
-    return readdirSync(logDirectory).some((name) => name.endsWith('.journal'));
+    return readdirSync(logDirectory);
   } catch {
-    return false;
+    return [];
   }
 }
