@@ -12,6 +12,8 @@ import { LmdbStateFile } from './lmdb-state-file.ts';
 /** An empty database, whose only reader owns the directory. */
 const OWNER_FILE = 'owner';
 const EXTENSION = '.mdb';
+/** One file is read from the disk while the pages of another are checked. */
+const CHECKS_MAX = 2;
 
 export const openStateDirectory: OpenStateDirectory = async (path, name) => {
   const directory = resolve(path, fileName(name));
@@ -65,7 +67,10 @@ class LmdbStateDirectory implements StateDirectory {
     this.#lock = lock;
     // The check of large files takes seconds, in which a restarted process would only wait for its group.
     this.#inTurn(async () => {
-      for (const file of await this.#list()) if (!this.#closing) await this.#removeIfCorrupt(file);
+      const slots = new Slots(CHECKS_MAX);
+      const check = (file: string) =>
+        slots.run(async () => this.#closing !== undefined || (await this.#removeIfCorrupt(file)));
+      await Promise.allSettled((await this.#list()).map(check));
     }).catch(() => {}); // `open` meets the same error.
   }
 

@@ -37,7 +37,7 @@ export interface Operator {
   readonly clock: 'event' | 'wall' | undefined;
   /** How far the event time of an output can be behind the watermark. */
   readonly holdBackMs: number;
-  handle(item: Item, state: KeyState): Promise<void>;
+  handle(item: Item, state: KeyState): void | Promise<void>;
   /** It must change or delete the entry. Without this method, a timer deletes its entry. */
   readonly onTimer?: ((timer: Item, slot: string, entry: Entry, state: KeyState) => Promise<void>) | undefined;
 }

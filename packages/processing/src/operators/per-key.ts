@@ -71,12 +71,12 @@ export function aggregateOperator(label: string, options: AnyAggregate): Operato
   return {
     ...PER_KEY,
     shape: { kind: 'aggregate' },
-    async handle(item, state) {
-      const value = await add(state.get('')?.value, item, state);
-      if (value === null) state.delete('');
-      else state.set('', await state.encode(options.state, value), undefined);
-      state.emit(value);
-    },
+    handle: (item, state) =>
+      andThen(add(state.get('')?.value, item, state), (value) => {
+        state.emit(value);
+        if (value === null) return state.delete('');
+        return andThen(state.encode(options.state, value), (stored) => state.set('', stored, undefined));
+      }),
   };
 }
 
@@ -107,7 +107,7 @@ export function distinctOperator(
     ...PER_KEY,
     shape: { kind: 'distinct' },
     clock: 'event',
-    async handle(item, state) {
+    handle(item, state) {
       const isNew = item.streamTime >= (state.get('')?.timerAt ?? -1);
       if (isNew) state.set('', '' as Binary, item.streamTime + forMs);
       if (isNew || hasPassed(item)) state.emit(item.value);

@@ -1,3 +1,4 @@
+import { isPromise } from '@moldau/client/internal';
 import { checkAreOptions, checkOptions, invalidConfig } from '@moldau/core';
 import type { Binary } from '../state/binary.ts';
 import { checkChoice, checkFunction, checkIntegers, synchronous } from '../topology/check-arguments.ts';
@@ -48,8 +49,10 @@ function fixedWindows(label: string, options: Fixed, graceMs: number, isFinal: b
           state.late();
           continue;
         }
-        const value = await add(state.get(slot)?.value, item, state);
-        state.set(slot, await state.encode(codec, value), end + graceMs);
+        const added = add(state.get(slot)?.value, item, state);
+        const value = isPromise(added) ? await added : added;
+        const stored = state.encode(codec, value);
+        state.set(slot, isPromise(stored) ? await stored : stored, end + graceMs);
         if (!isFinal) state.emit({ start, end, value }, item.time);
       }
     },

@@ -16,8 +16,8 @@ export const SLOT_SEPARATOR = '@';
 /** Collects what an operator does for one record or timer. */
 export class KeyUpdate implements KeyState {
   readonly closedTo: number;
-  readonly changes: (readonly [Binary, Entry | null])[] = [];
-  readonly outputs: (readonly [value: unknown, time: number | undefined])[] = [];
+  readonly changes: { readonly key: Binary; readonly entry: Entry | null }[] = [];
+  readonly outputs: { readonly value: unknown; readonly time: number | undefined }[] = [];
   isLate = false;
   readonly #host: StageHost;
   readonly #step: StatefulStep;
@@ -45,7 +45,7 @@ export class KeyUpdate implements KeyState {
   }
 
   emit(value: unknown, time?: number): void {
-    this.outputs.push([value, time]);
+    this.outputs.push({ value, time });
   }
 
   late(): void {
@@ -86,7 +86,7 @@ export class KeyUpdate implements KeyState {
     const bytes = key.length + (entry?.value.length ?? 0) + ENTRY_OVERHEAD_BYTES;
     const tooLarge = this.#host.output.sizeError(changelog, bytes, this.#host.environment.limitsOf(changelog));
     if (tooLarge !== undefined) throw tooLarge;
-    this.changes.push([key, entry]);
+    this.changes.push({ key, entry });
   }
 
   #decode(codec: Codec, record: ConsumerRecord, part: 'key' | 'value'): unknown {

@@ -1,5 +1,5 @@
 import { type AnyProducerRecord, bytes, MoldauError, nullable, type OutgoingRecord } from '@moldau/client';
-import { andThen, encodeRecord, partitionOfKey } from '@moldau/client/internal';
+import { andThen, encodeRecord, isPromise, partitionOfKey } from '@moldau/client/internal';
 import { type Item, NO_TIME } from '../topology/item.ts';
 import type { SendStep, SinkStep } from '../topology/step.ts';
 import { progressRecord, TIME_HEADER, timeHeader } from './repartition-record.ts';
@@ -11,7 +11,8 @@ export function sinkStage(host: StageHost, { label, topic, toRecord }: SinkStep)
     for (const item of batch!.items)
       try {
         // A job has its own headers.
-        const record = await encode(host, toRecord(item), topic === undefined ? undefined : item.origin);
+        const encoded = encode(host, toRecord(item), topic === undefined ? undefined : item.origin);
+        const record = isPromise(encoded) ? await encoded : encoded;
         const limits = topic === undefined ? await environment.lookUp(record.topic) : environment.limitsOf(topic);
         if (limits instanceof MoldauError) throw limits;
         output.send(record, limits);
@@ -34,7 +35,8 @@ export function sendStage(host: StageHost, { label, select, keepsBytes, ...step 
     for (const item of batch!.items)
       try {
         const given = { topic, key: select(item), value: keepsBytes ? item.origin.value : item.value };
-        const { key = null, value, headers = [] } = await encode(host, given, item.origin);
+        const encoded = encode(host, given, item.origin);
+        const { key = null, value, headers = [] } = isPromise(encoded) ? await encoded : encoded;
         if (key === null) throw new TypeError('the new key is null');
         const partition = partitionOfKey(key, tasks);
         output.send({ topic: topic.name, partition, key, value, headers: [...headers, timeHeader(sender, item)] });

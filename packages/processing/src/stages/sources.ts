@@ -1,5 +1,5 @@
 import { type ConsumerRecord, nullable, type Topic, type TypedRecord } from '@moldau/client';
-import { decodeRecord } from '@moldau/client/internal';
+import { andThen, decodeRecord, isPromise } from '@moldau/client/internal';
 import { isInFuture, mistakenTime, partitionName } from '@moldau/core';
 import { toBinary } from '../state/binary.ts';
 import type { Input } from '../task/input.ts';
@@ -52,7 +52,8 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
         if (record === undefined && source.input.lag !== 0) return order;
         if (record === undefined) continue;
         try {
-          source.#head ??= await source.read(record);
+          const head = source.#head ?? source.read(record);
+          source.#head = isPromise(head) ? await head : head;
         } catch (error) {
           source.#head = { time: NO_TIME, take: () => source.host.output.fail(source.step.label, record, error) };
         }
@@ -78,7 +79,7 @@ export abstract class Source<Of extends SourceStep = SourceStep> {
     return { ...this.progress(), items };
   }
 
-  protected abstract read(record: ConsumerRecord): Promise<Head>;
+  protected abstract read(record: ConsumerRecord): Head | Promise<Head>;
   protected abstract progress(): Progress;
 
   protected decode(topic: Topic, record: ConsumerRecord): TypedRecord | Promise<TypedRecord> {
@@ -108,8 +109,11 @@ export class InputSource extends Source<InputStep> {
     return [this.#streamTime, this.#idleMs];
   }
 
-  protected async read(origin: ConsumerRecord): Promise<Head> {
-    const { key, value } = await this.decode(this.#topic, origin);
+  protected read(record: ConsumerRecord): Head | Promise<Head> {
+    return andThen(this.decode(this.#topic, record), (decoded) => this.#headOf(decoded));
+  }
+
+  #headOf({ key, value, raw: origin }: TypedRecord): Head {
     const time = this.#eventTime(value, origin);
     const take = (order: number) => {
       this.add({ key, value, time, streamTime: this.#streamTime, watermark: this.#watermark, order, origin });
@@ -164,19 +168,19 @@ export class RepartitionSource extends Source<ReceiveStep> {
     return this.#watermarks.own;
   }
 
-  protected async read(origin: ConsumerRecord): Promise<Head> {
+  protected read(origin: ConsumerRecord): Head | Promise<Head> {
     const carried = carriedBy(origin, this.host.environment.layout.tasks);
     if ('heldBy' in carried) return { time: NO_TIME, take: () => this.#watermarks.report(carried.sender, carried) };
-    const { key, value } = await this.decode(this.step.topic, origin);
     const { sender, watermark, time, streamTime } = carried;
-    const take = (order: number) => {
-      this.add({ key, value, time, streamTime, watermark: this.#watermarks.watermark, order, origin });
-    };
     const advance = () => {
       this.#watermarks.record(sender, watermark);
       return this.#watermarks.watermark;
     };
-    return { time, advance, take };
+    return andThen(this.decode(this.step.topic, origin), ({ key, value }) => {
+      const take = (order: number) =>
+        this.add({ key, value, time, streamTime, watermark: this.#watermarks.watermark, order, origin });
+      return { time, advance, take };
+    });
   }
 
   protected progress(): Progress {

@@ -53,7 +53,16 @@ export class StatefulStage {
     this.#timersLeft = round.size * TIMERS_PER_RECORD;
     for (const item of inputs) {
       if (clock === 'event' && this.#store.timersFrom <= item.watermark) await this.#fireBefore(item);
-      await this.#handle(item);
+      try {
+        if (item.keyBytes === null) throw new TypeError('the record has no key');
+        if (this.#partitions !== undefined) this.#checkPartition(item, item.keyBytes, this.#partitions);
+        const update = this.#updateOf(item.keyBytes);
+        const handling = this.step.operator.handle(item, update);
+        if (handling !== undefined) await handling;
+        this.#apply(update, item);
+      } catch (error) {
+        this.#host.output.fail(this.step.label, item.origin, error);
+      }
     }
     const last = { watermark, order: Number.POSITIVE_INFINITY };
     const wall = Math.min(this.#host.environment.ports.clock.wall(), progress.readUpTo + UNREAD_MS_MAX);
@@ -68,18 +77,6 @@ export class StatefulStage {
     const { clock, onTimer, holdBackMs } = this.step.operator;
     const reached = clock === 'event' && onTimer ? Math.min(watermark, this.#store.timersFrom - 1) : watermark;
     return reached === END_OF_TIME ? reached : Math.max(reached - holdBackMs, NO_TIME);
-  }
-
-  async #handle(item: Item): Promise<void> {
-    try {
-      if (item.keyBytes === null) throw new TypeError('the record has no key');
-      if (this.#partitions !== undefined) this.#checkPartition(item, item.keyBytes, this.#partitions);
-      const update = this.#updateOf(item.keyBytes);
-      await this.step.operator.handle(item, update);
-      this.#apply(update, item);
-    } catch (error) {
-      this.#host.output.fail(this.step.label, item.origin, error);
-    }
   }
 
   /** Equal partition counts do not prove that two producers hash their keys alike. */
@@ -141,10 +138,11 @@ export class StatefulStage {
 
   #apply({ changes, outputs, isLate }: KeyUpdate, item: Item): void {
     if (isLate) this.#host.output.late(this.step, item);
-    for (const [key, entry] of changes) this.#store.set(key, entry);
+    for (const { key, entry } of changes) this.#store.set(key, entry);
     const { key, keyBytes, order, origin } = item;
-    for (const [value, ownTime] of outputs) {
-      const [time, streamTime] = [ownTime ?? item.time, ownTime ?? item.streamTime];
+    for (const { value, time: ownTime } of outputs) {
+      const time = ownTime ?? item.time;
+      const streamTime = ownTime ?? item.streamTime;
       const watermark = Math.min(this.#heldBack(item.watermark), streamTime);
       this.#items.push({ key, keyBytes, value, time, streamTime, watermark, order, origin });
     }
