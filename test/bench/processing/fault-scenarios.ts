@@ -118,7 +118,8 @@ export async function jobs(bench: ProcessingBench): Promise<Row[]> {
   const app = scheduler('jobs', { partitions: TASKS });
   await app.createTopics(bench.client);
   await bench.createTopics(['due']);
-  const start = () => bench.worker('scheduler', { apps: { jobs: 'jobs' }, instanceId: 'static' }, 128);
+  const heap = ['--max-old-space-size=128', '--max-semi-space-size=16'];
+  const start = () => bench.worker('scheduler', { apps: { jobs: 'jobs' }, instanceId: 'static' }, heap);
   let worker = start();
   await bench.balanced([worker]);
   const firstAt = Date.now() + 10_000 + Math.round(count / 4);

@@ -152,10 +152,12 @@ export class ProcessingBench implements AsyncDisposable {
   }
 
   /** `id` names the worker's state directory and its log. */
-  worker(id: string, options: Omit<WorkerOptions, 'bootstrap' | 'stateDir'>, heapMB = 256): ChildProgram {
+  worker(
+    id: string,
+    options: Omit<WorkerOptions, 'bootstrap' | 'stateDir'>,
+    heap = ['--max-old-space-size=256'],
+  ): ChildProgram {
     const all = { bootstrap: this.brokers.bootstrap, stateDir: join(this.directory, id), ...options };
-    // Unlike Java's -Xmx, the first flag does not limit the young generation, which would grow to 192 MB.
-    const heap = [`--max-old-space-size=${heapMB}`, '--max-semi-space-size=16'];
     const flags = [...heap, ...(process.env.WORKER_FLAGS?.split(' ') ?? [])];
     return this.launch(id, [process.execPath, ...flags, join(this.directory, '../worker.mjs'), JSON.stringify(all)]);
   }
