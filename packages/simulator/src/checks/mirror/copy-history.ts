@@ -35,7 +35,7 @@ export class CopyHistory {
   /** The source's end when its producers had stopped for a promotion. */
   quietEnd: number | undefined;
   /** The ranges of leader epochs in which the partition was promoted. */
-  readonly #promotions: { readonly from: LeaderEpoch; upTo: number }[] = [];
+  readonly #promotions: { readonly from: LeaderEpoch; upTo: number; quietEnd?: number | undefined }[] = [];
 
   constructor(topic: string, partition: number) {
     this.topic = topic;
@@ -55,6 +55,12 @@ export class CopyHistory {
     return this.#promotions.find(({ from, upTo }) => from <= epoch && epoch < upTo)?.from;
   }
 
+  /** The `quietEnd` of the promotion of this epoch. A node with old metadata can lead in one that has ended. */
+  quietEndOf(epoch: LeaderEpoch): number | undefined {
+    const promotion = this.#promotions.find(({ from, upTo }) => from <= epoch && epoch < upTo);
+    return promotion?.upTo === Number.POSITIVE_INFINITY ? this.quietEnd : promotion?.quietEnd;
+  }
+
   /** Adds consecutive batches that a leader has committed. They replace what was known of their offsets. */
   commit(batches: readonly AppendedBatch[]): void {
     if (batches.length === 0) return;
@@ -71,7 +77,7 @@ export class CopyHistory {
     if (wasEpoch === NO_EPOCH && promotedEpoch !== NO_EPOCH)
       this.#promotions.push({ from: promotedEpoch, upTo: Number.POSITIVE_INFINITY });
     if (wasEpoch !== NO_EPOCH && promotedEpoch === NO_EPOCH) {
-      this.#promotions.at(-1)!.upTo = leaderEpoch;
+      Object.assign(this.#promotions.at(-1)!, { upTo: leaderEpoch, quietEnd: this.quietEnd });
       this.quietEnd = undefined;
     }
     const cut = cuts.at(-1);

@@ -47,8 +47,9 @@ export class MirrorLeaders implements PartitionCheck {
   }
 
   #missingRecords({ partition: { log, mirror } }: Replica, epoch: LeaderEpoch): string | undefined {
-    const { committed, quietEnd = 0 } = this.#history;
-    if (this.#history.promotionOf(epoch) !== undefined && log.endOffset < quietEnd)
+    const { committed } = this.#history;
+    const quietEnd = this.#history.quietEndOf(epoch) ?? 0;
+    if (log.endOffset < quietEnd)
       return `its promoted log ends at offset ${log.endOffset}, and the source's at ${quietEnd}`;
     // A replica starts over if it has compacted the log beyond a cut.
     const mayHaveRestarted = log.compaction !== undefined && mirror!.state.cuts.length > 0;
