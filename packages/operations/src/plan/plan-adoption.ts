@@ -172,8 +172,22 @@ async function recordsBelowSource(admin: Admin, { topics }: MirrorPlan): Promise
 /** Deletes the offsets of the topics that `applied` has adopted. Returns a message for each group that keeps some. */
 export async function finishAdoption(admin: Admin, { groups }: AdoptionPlan, applied: MirrorPlan): Promise<string[]> {
   const adopted = adoptedTopics(applied);
+  // The SDK repeats a request whose response is lost, and the repetition finds the topics in the mirror.
+  const planned = new Set([...groups.values()].flatMap(({ all }) => all.map(({ topic }) => topic)));
+  const kept = new Set(
+    applied.topics.flatMap(({ name, action }) => (action === 'keep' && planned.has(name) ? name : [])),
+  );
+  // Another operator may have adopted and promoted such a topic since the plan, and then its offsets are in use.
+  const mirrors = kept.size === 0 ? [] : await admin.describeMirrors().catch(() => []);
+  for (const { name, state } of mirrors.flatMap(({ topics }) => topics))
+    if (state !== 'promoted' && kept.delete(name)) adopted.add(name);
   const failures: string[] = [];
   for (const [group, { isShareGroup, all }] of groups) {
+    const doubtful = [...new Set(all.map(({ topic }) => topic))].filter((topic) => kept.has(topic));
+    if (doubtful.length > 0)
+      failures.push(
+        `group ${group} keeps its offsets for ${doubtful.join(', ')}, which an earlier request has adopted; unless moldau mirror describe shows a promotion since, run ${deletionCommand(group, isShareGroup, doubtful)}`,
+      );
     const partitions = all.filter(({ topic }) => adopted.has(topic));
     if (partitions.length === 0) continue;
     const names = [...new Set(partitions.map(({ topic }) => topic))];
