@@ -177,16 +177,16 @@ export async function finishAdoption(admin: Admin, { groups }: AdoptionPlan, app
   const kept = new Set(
     applied.topics.flatMap(({ name, action }) => (action === 'keep' && planned.has(name) ? name : [])),
   );
-  // Another operator may have adopted and promoted such a topic since the plan, and then its offsets are in use.
+  // Another operator may have paused or promoted such a topic since, and then no deleted offset is copied again.
   const mirrors = kept.size === 0 ? [] : await admin.describeMirrors().catch(() => []);
   for (const { name, state } of mirrors.flatMap(({ topics }) => topics))
-    if (state !== 'promoted' && kept.delete(name)) adopted.add(name);
+    if (state === 'mirroring' && kept.delete(name)) adopted.add(name);
   const failures: string[] = [];
   for (const [group, { isShareGroup, all }] of groups) {
     const doubtful = [...new Set(all.map(({ topic }) => topic))].filter((topic) => kept.has(topic));
     if (doubtful.length > 0)
       failures.push(
-        `group ${group} keeps its offsets for ${doubtful.join(', ')}, which an earlier request has adopted; unless moldau mirror describe shows a promotion since, run ${deletionCommand(group, isShareGroup, doubtful)}`,
+        `group ${group} keeps its offsets for ${doubtful.join(', ')}, which an earlier request has adopted; unless moldau mirror describe shows a pause or a promotion since, run ${deletionCommand(group, isShareGroup, doubtful)}`,
       );
     const partitions = all.filter(({ topic }) => adopted.has(topic));
     if (partitions.length === 0) continue;
