@@ -138,3 +138,16 @@ test('a response without the topic, or without brokers, fails the call', async (
   brokers.script.metadata = () => ({ ...metadataWith([]), brokers: [] });
   await expect(idAt(1)).rejects.toThrow('knows no live broker');
 });
+
+test.each([
+  ['a former id', [1, 'down', 'down']],
+  ['a former id, as do all others', [1, 1, 1]],
+  ['an id that the client has never seen', [9, 'down', 'down']],
+] as const)('a broker that may have restarted is no witness when it reports %s', async (_, reports) => {
+  const { idAt } = start();
+  await idAt(1, 1, 1, 1);
+  await idAt(1, 2, 2, 2);
+  // The first broker has two connections.
+  for (const broker of [1, 1, 2, 3]) await expect(idAt(broker, 'down', 'down', 'down')).rejects.toThrow();
+  expect(await idAt(1, ...reports)).toBe(topicId(2));
+});

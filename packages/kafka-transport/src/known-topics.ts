@@ -12,8 +12,11 @@ interface Incarnation {
   /** ZERO_UUID if the topic does not exist. */
   readonly id: Uuid;
   metadata: TopicMetadata;
-  /** The brokers that have reported it. A broker's metadata only advances, so what they report later is newer. */
-  readonly witnesses: Set<string>;
+  /**
+   * The connections that have reported it. What they report later is newer, because the metadata of a running broker only
+   * advances. A broker that has restarted can report older metadata.
+   */
+  readonly witnesses: WeakSet<KafkaConnection>;
 }
 
 interface KnownTopic {
@@ -56,8 +59,8 @@ export class KnownTopics {
   /** Returns the broker's metadata, with the newest known state of each of these topics. */
   async describe(connection: KafkaConnection, names: readonly string[]): Promise<Metadata> {
     const response = await readMetadata(connection, names);
-    const disputed = response.topics.filter((topic) => isConclusive(topic) && !this.#note(topic, connection.address));
-    if (disputed.length > 0) await this.#confirm(disputed, connection.address, addressesOf(response));
+    const disputed = response.topics.filter((topic) => isConclusive(topic) && !this.#note(topic, connection));
+    if (disputed.length > 0) await this.#confirm(disputed, connection, addressesOf(response));
     const topics = response.topics.map((topic) => {
       const isFinal = topic.errorCode !== Errors.NONE && !errorInfo(topic.errorCode).retriable;
       return isFinal ? topic : (this.#topics.get(topic.name!)?.current.metadata ?? topic);
@@ -66,19 +69,19 @@ export class KnownTopics {
   }
 
   /** Returns false if the broker reports another topic of this name than the known one, or none. */
-  #note(topic: TopicMetadata, address: string): boolean {
+  #note(topic: TopicMetadata, connection: KafkaConnection): boolean {
     const id = idIn(topic);
     const current = this.#topics.get(topic.name!)?.current;
     if (current === undefined) {
       if (id === ZERO_UUID) return true;
-      const first = { id, metadata: topic, witnesses: new Set([address]) };
+      const first = { id, metadata: topic, witnesses: new WeakSet([connection]) };
       this.#topics.set(topic.name!, { current: first, lastId: id, formerIds: new Set() });
       this.#names.set(id, topic.name!);
       return true;
     }
     if (current.id !== id) return false;
     current.metadata = merged(current.metadata, topic);
-    current.witnesses.add(address);
+    current.witnesses.add(connection);
     return true;
   }
 
@@ -86,22 +89,31 @@ export class KnownTopics {
    * Believes a change if every reachable broker reports it. Only lagging brokers may be reachable, so one of them must be
    * a witness of the known state, or else all listed brokers must respond and the id must not be a former one.
    */
-  async #confirm(disputed: readonly TopicMetadata[], reporter: string, listed: readonly string[]): Promise<void> {
-    const before = disputed.map(({ name }) => {
-      const known = this.#topics.get(name!)!;
-      return { name: name!, known, current: known.current, witnesses: new Set(known.current.witnesses) };
+  async #confirm(
+    disputed: readonly TopicMetadata[],
+    reporter: KafkaConnection,
+    listed: readonly string[],
+  ): Promise<void> {
+    const before = disputed.map((topic) => {
+      const known = this.#topics.get(topic.name!)!;
+      const witnessedId = known.current.witnesses.has(reporter) ? idIn(topic) : undefined;
+      return { name: topic.name!, known, current: known.current, witnessedId };
     });
     const names = before.map(({ name }) => name);
-    const responses = await this.#pool.queryAll([reporter, ...listed], (each) => readMetadata(each, names));
+    const responses = await this.#pool.queryAll([reporter.address, ...listed], async (connection) => {
+      const isWitness = before.map(({ current }) => current.witnesses.has(connection));
+      return { ...(await readMetadata(connection, names)), connection, isWitness };
+    });
     const haveAllResponded = [...responses.values()].flatMap(addressesOf).every((address) => responses.has(address));
-    for (const [index, { name, known, current, witnesses }] of before.entries()) {
+    for (const [index, { name, known, current, witnessedId }] of before.entries()) {
       const reports = Array.from(responses.values(), ({ topics }) => topics[index]!);
       const id = reports[0] === undefined ? current.id : idIn(reports[0]);
       const isUnanimous = reports.every((report) => isConclusive(report) && idIn(report) === id);
-      const hasWitness = responses.keys().some((address) => witnesses.has(address));
+      const hasWitness = witnessedId === id || responses.values().some(({ isWitness }) => isWitness[index]);
       const isNewer = hasWitness || (haveAllResponded && !known.formerIds.has(id));
       if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
-      this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses: new Set(responses.keys()) });
+      const witnesses = new WeakSet(responses.values().map(({ connection }) => connection));
+      this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses });
     }
   }
 
