@@ -151,3 +151,10 @@ test.each([
   for (const broker of [1, 1, 2, 3]) await expect(idAt(broker, 'down', 'down', 'down')).rejects.toThrow();
   expect(await idAt(1, ...reports)).toBe(topicId(2));
 });
+
+test('a broker that replays the creation of a former topic does not bring it back', async () => {
+  const { idAt } = start();
+  for (const id of [1, 2, 0]) await idAt(1, id, id, 'down');
+  await idAt(3, 'down', 'down', 0);
+  expect(await idAt(3, 'down', 'down', 1)).toBe(topicId(0));
+});

@@ -110,7 +110,8 @@ export class KnownTopics {
       const id = reports[0] === undefined ? current.id : idIn(reports[0]);
       const isUnanimous = reports.every((report) => isConclusive(report) && idIn(report) === id);
       const hasWitness = witnessedId === id || responses.values().some(({ isWitness }) => isWitness[index]);
-      const isNewer = hasWitness || (haveAllResponded && !known.formerIds.has(id));
+      // A witness of a topic's absence may be from before its creation.
+      const isNewer = known.formerIds.has(id) ? hasWitness && current.id !== ZERO_UUID : hasWitness || haveAllResponded;
       if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
       const witnesses = new WeakSet(responses.values().map(({ connection }) => connection));
       this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses });
