@@ -304,6 +304,25 @@ describe('indexes, snapshots and checkpoints are rebuilt with one warning (S7)',
     expect(machine.warnings).toHaveLength(1);
   });
 
+  test('one bit that moves the last entry of a time index beyond its closed segment', async () => {
+    const machine = new FakeMachine({ 'index.interval.bytes': 0 });
+    const manager = await machine.open();
+    const log = createRiver(manager, machine);
+    for (const later of [0, 1, 9, 0, 5]) appendBatches(log, machine, 1, { timestamp: (START + later) as Timestamp });
+    await machine.run();
+    log.cleanup.rollSegment();
+    appendBatches(log, machine, 1);
+    await machine.run();
+    log.setHighWatermark(log.endOffset);
+    await machine.run(manager.close());
+    const path = file(0, 'timeindex');
+    flip(machine, path, machine.file(path).length - 3);
+    const { cleanup, segments } = river(await machine.open())!;
+    await machine.run(cleanup.loadTimeIndex(segments[0]!));
+    expect(segments[0]!.maxTimestamp).toBe(START + 9);
+    expect(machine.warnings).toHaveLength(1);
+  });
+
   test('one bit of a timestamp in the middle, which would make a search skip its result', async () => {
     const machine = await stopped();
     const path = file(0, 'timeindex');

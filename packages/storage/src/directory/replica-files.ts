@@ -216,7 +216,7 @@ export class ReplicaFiles {
   /** Loads the indexes of a closed segment if they are not in memory. */
   async ensureIndexes(segment: LogSegment, intervalBytes: number): Promise<void> {
     if (segment.indexed || !this.segments.includes(segment)) return;
-    segment.adoptIndexes(await this.#scanIndexes(segment, segment.nextOffset, intervalBytes));
+    segment.adoptIndexes(await this.#scanIndexes(segment, segment.nextOffset, intervalBytes, true));
     if (segment !== this.last) this.#directory.loadedIndexes.add(segment);
   }
 
@@ -280,7 +280,7 @@ export class ReplicaFiles {
     return await this.locate(segment, segment.times.before(timestamp)?.relativeOffset ?? -1, intervalBytes);
   }
 
-  async #scanIndexes(segment: LogSegment, upTo: Offset, intervalBytes: number): Promise<LogSegment> {
+  async #scanIndexes(segment: LogSegment, upTo: Offset, intervalBytes: number, isWhole = false): Promise<LogSegment> {
     const { files, logger, pause } = this.#directory;
     const fileBytes = segment.bytes;
     const path = this.#file(segment.baseOffset, 'index');
@@ -294,7 +294,9 @@ export class ReplicaFiles {
     const entries = times?.count;
     offsets?.truncate(upTo - segment.baseOffset);
     times?.truncate(upTo - segment.baseOffset);
-    const indexes = offsets && times && { offsets, times, isTruncated: times.count !== entries };
+    // An entry beyond the end of a closed segment may be a corrupt one, which had the newest timestamp.
+    const isTruncated = times?.count !== entries && !(isWhole && segment !== this.last);
+    const indexes = offsets && times && { offsets, times, isTruncated };
     const found = await segment.scanIndexes(indexes, { upTo, fileBytes }, intervalBytes, pause);
     if (!found.isValid) logger.warn('segment index is missing, truncated or corrupt; rebuilt from the log', { path });
     segment.indexedBytesSaved = found.isValid ? segment.bytes : -1;
