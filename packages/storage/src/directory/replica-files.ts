@@ -285,10 +285,8 @@ export class ReplicaFiles {
     const fileBytes = segment.bytes;
     const path = this.#file(segment.baseOffset, 'index');
     await this.#saving;
-    const [offsetBytes, timeBytes] = await Promise.all([
-      files.readFile(path),
-      files.readFile(this.#file(segment.baseOffset, 'timeindex')),
-    ]);
+    const read = (kind: 'index' | 'timeindex') => files.readFile(this.#file(segment.baseOffset, kind));
+    const [offsetBytes, timeBytes] = await Promise.all([read('index'), read('timeindex')]);
     const offsets = offsetBytes && OffsetIndex.decode(offsetBytes, fileBytes);
     const times = timeBytes && TimeIndex.decode(timeBytes);
     const entries = times?.count;
