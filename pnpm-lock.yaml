@@ -129,6 +129,12 @@ importers:
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc
+      '@moldau/schema-formats':
+        specifier: workspace:*
+        version: link:../schema-formats
+      '@moldau/schemas':
+        specifier: workspace:*
+        version: link:../schemas
       '@moldau/security':
         specifier: workspace:*
         version: link:../security
@@ -405,6 +411,24 @@ importers:
         specifier: 7.4.3
         version: 7.4.3
 
+  packages/registry:
+    dependencies:
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../client
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/schema-formats':
+        specifier: workspace:*
+        version: link:../schema-formats
+      '@moldau/security':
+        specifier: workspace:*
+        version: link:../security
+
   packages/replication:
     dependencies:
       '@moldau/core':
@@ -434,6 +458,39 @@ importers:
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
+
+  packages/schema-formats:
+    dependencies:
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      ajv:
+        specifier: 8.21.0
+        version: 8.21.0
+      avsc:
+        specifier: 5.7.9
+        version: 5.7.9
+      protobufjs:
+        specifier: 7.6.6
+        version: 7.6.6
+
+  packages/schemas:
+    dependencies:
+      '@bufbuild/protobuf':
+        specifier: 2.17.0
+        version: 2.17.0
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../client
+      '@moldau/core':
+        specifier: workspace:*
+        version: link:../core
+      '@moldau/schema-formats':
+        specifier: workspace:*
+        version: link:../schema-formats
+      avsc:
+        specifier: 5.7.9
+        version: 5.7.9
 
   packages/security:
     dependencies:
@@ -482,12 +539,18 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
+      '@moldau/registry':
+        specifier: workspace:*
+        version: link:../registry
       '@moldau/replication':
         specifier: workspace:*
         version: link:../replication
       '@moldau/rpc':
         specifier: workspace:*
         version: link:../rpc
+      '@moldau/schema-formats':
+        specifier: workspace:*
+        version: link:../schema-formats
       '@moldau/security':
         specifier: workspace:*
         version: link:../security
@@ -600,6 +663,9 @@ importers:
       '@moldau/records':
         specifier: workspace:*
         version: link:../records
+      '@moldau/registry':
+        specifier: workspace:*
+        version: link:../registry
       '@moldau/replication':
         specifier: workspace:*
         version: link:../replication
@@ -687,6 +753,9 @@ importers:
       '@biomejs/biome':
         specifier: 2.6.8
         version: 2.6.8
+      '@bufbuild/protobuf':
+        specifier: 2.17.0
+        version: 2.17.0
       '@opentelemetry/api':
         specifier: 1.10.0
         version: 1.10.0
@@ -714,9 +783,18 @@ importers:
       '@types/yargs':
         specifier: ^17.0.35
         version: 17.0.35
+      '@valibot/to-json-schema':
+        specifier: 1.8.1
+        version: 1.8.1(valibot@1.6.0(typescript@7.0.2))
+      ajv:
+        specifier: 8.21.0
+        version: 8.21.0
       arktype:
         specifier: 3.0.7
         version: 3.0.7
+      avsc:
+        specifier: 5.7.9
+        version: 5.7.9
       axe-core:
         specifier: 4.14.1
         version: 4.14.1
@@ -1037,6 +1115,9 @@ packages:
     engines: {node: '>=14.21.3'}
     cpu: [x64]
     os: [win32]
+
+  '@bufbuild/protobuf@2.17.0':
+    resolution: {integrity: sha512-hcPkSz6D7MiTU/5VBBhK+kxaYDoOdQ6yJRFJ3kS8Nydp+VZXfg1vrpABKPNod8bXMufsVCmiUJVIKFzCzta4uw==}
 
   '@esbuild/aix-ppc64@0.28.2':
     resolution: {integrity: sha512-XExcO+dvLKvVtNTibSTBej1NCAbaGhWn9Ww1ZPx80qsahhPFe/8jgWP0IchNe0F3HwkU7n8ejhH8bjonqht8mQ==}
@@ -1906,6 +1987,11 @@ packages:
     cpu: [x64]
     os: [win32]
 
+  '@valibot/to-json-schema@1.8.1':
+    resolution: {integrity: sha512-7/3ZZ22mE29z7Y+TPg0xW5/KhvZtTEhgRDBwA4PfxUKRaJBXH+01UO5yJci7YdSlN4Pkej4sehQPaZgEnoDq+A==}
+    peerDependencies:
+      valibot: ^1.5.0
+
   '@vitest/mocker@5.1.1':
     resolution: {integrity: sha512-b2OgTB4+3ImWIVafXKazJXwLKwQxUNnix6b3xUvUTMh7RyXlrtzoxfZr8aEz9zkHOMAS4K5lu3TvFWoiVeVTQg==}
     peerDependencies:
@@ -1937,6 +2023,9 @@ packages:
   agent-base@9.0.1:
     resolution: {integrity: sha512-X+DyIGm74CngI4yfZLr3L5Ck5SoH2ItAXirT5iqP92UckAY4pCeTwRDTX+RclaCtO7WkTMP+OcHIHQ4qcDxPeA==}
     engines: {node: '>= 20'}
+
+  ajv@8.21.0:
+    resolution: {integrity: sha512-Eyl0v5TPG03C86vR1zCZ0FWzVkgnLBKhjRcw9UgatB4nKgQtjdyJkfz2ZZtELcr8Mi/8hYgaHs8dDN5vRkwgTA==}
 
   ansi-regex@5.0.1:
     resolution: {integrity: sha512-quJQXlTSUGL2LH9SUXo8VwsY4soanhgo6LNSm84E1LBcE8s3O0wpdiRzyR9z/ZZJMlMWv37qOOb9pdJlMUEKFQ==}
@@ -2276,6 +2365,9 @@ packages:
   fast-copy@4.3.5:
     resolution: {integrity: sha512-4keNYP87PnJfBT+SpiiX+/sYoLxEgzLb4E57vyRW38Stig7vS7RTMllcwHqOeUwJLd/f6m0dTuAHwOhYgqEUew==}
 
+  fast-deep-equal@3.1.5:
+    resolution: {integrity: sha512-FtbypQDYF6ec2oKHa0VSv9i/6OLyorn5YhL0q72e4VVu8Inec6UaCbRBhvEVluXXr6JO3Y/612ajh9VnS1N2wQ==}
+
   fast-fifo@1.3.2:
     resolution: {integrity: sha512-/d9sfos4yxzpwkDkuN7k2SqFKtYNmCTzgfEpz82x34IM9/zc8KGxQoXg1liNC/izpRM/MBdt44Nmx41ZWqk+FQ==}
 
@@ -2284,6 +2376,9 @@ packages:
 
   fast-safe-stringify@2.1.1:
     resolution: {integrity: sha512-W+KJc2dmILlPplD/H4K9l9LcAHAfPtP6BY84uVLXQ6Evcz9Lcg33Y2z1IVblT6xdY54PXYVHEv+0Wpq8Io6zkA==}
+
+  fast-uri@3.1.9:
+    resolution: {integrity: sha512-hS/0Wt3Ya043oKXs0sIxrMpKQITXhMLIrVAKKXi4gozGC9v7YRWVnXIZzjNPTO02M9BdxLCWqK1yRXgNziVyJQ==}
 
   fdir@6.5.0:
     resolution: {integrity: sha512-tIbYtZbucOs0BRGqPJkshJUYdL+SDH7dVM8gjy+ERp3WAUjLEFJE+02kanyHtwjWOnwrKYBiwAmM0p4kLJAnXg==}
@@ -2394,6 +2489,9 @@ packages:
     resolution: {integrity: sha512-P4C6MWP9yIlMiK8nwoZvxN84vb6MsnXcHuy7XzVOvQoCizWX5JFCBsWIIWKXBltpoRZXddUOVQmCTOZt9yDj9g==}
     engines: {node: '>=12.0.0'}
     hasBin: true
+
+  json-schema-traverse@1.1.0:
+    resolution: {integrity: sha512-//F+WGC8uFp9ueYWUKQhHohF6O7Gud7No1BI/o8OsZ/i/m3AshiQbfgyz3tsTrdpATdM9o8/ngzoK2OmGRGeWw==}
 
   kafkajs@2.2.4:
     resolution: {integrity: sha512-j/YeapB1vfPT2iOIUn/vxdyKEuhuY2PxMBvf5JWux6iSaukAccrMtXEY/Lb7OvavDhOWME589bpLrEdnVHjfjA==}
@@ -2738,6 +2836,10 @@ packages:
 
   require-directory@2.1.1:
     resolution: {integrity: sha512-fGxEI7+wsG9xrvdjsrlmL22OMTTiHRwAMroiEeMgq8gzoLC/PQr7RsRDSTLUg/bZAZtF+TVIkHc6/4RIKrui+Q==}
+    engines: {node: '>=0.10.0'}
+
+  require-from-string@2.0.2:
+    resolution: {integrity: sha512-Xf0nWe6RseziFMu+Ap9biiUbmplq6S9/p+7w7YXP/JBHhrUDDUhwa+vANyubuqfZWTveU//DYVGsDG7RKL/vEw==}
     engines: {node: '>=0.10.0'}
 
   require-in-the-middle@8.0.1:
@@ -3393,6 +3495,8 @@ snapshots:
   '@biomejs/cli-win32-x64@2.6.8':
     optional: true
 
+  '@bufbuild/protobuf@2.17.0': {}
+
   '@esbuild/aix-ppc64@0.28.2':
     optional: true
 
@@ -3966,6 +4070,10 @@ snapshots:
   '@typescript/typescript-win32-x64@7.0.2':
     optional: true
 
+  '@valibot/to-json-schema@1.8.1(valibot@1.6.0(typescript@7.0.2))':
+    dependencies:
+      valibot: 1.6.0(typescript@7.0.2)
+
   '@vitest/mocker@5.1.1(vite@8.4.4(@types/node@24.19.5)(esbuild@0.28.2)(yaml@2.9.1))':
     dependencies:
       '@jridgewell/trace-mapping': 0.3.31
@@ -3988,6 +4096,13 @@ snapshots:
   acorn@8.19.2: {}
 
   agent-base@9.0.1: {}
+
+  ajv@8.21.0:
+    dependencies:
+      fast-deep-equal: 3.1.5
+      fast-uri: 3.1.9
+      json-schema-traverse: 1.1.0
+      require-from-string: 2.0.2
 
   ansi-regex@5.0.1: {}
 
@@ -4322,11 +4437,15 @@ snapshots:
 
   fast-copy@4.3.5: {}
 
+  fast-deep-equal@3.1.5: {}
+
   fast-fifo@1.3.2: {}
 
   fast-levenshtein@2.0.6: {}
 
   fast-safe-stringify@2.1.1: {}
+
+  fast-uri@3.1.9: {}
 
   fdir@6.5.0(picomatch@4.0.7):
     optionalDependencies:
@@ -4447,6 +4566,8 @@ snapshots:
       requizzle: 0.2.4
       strip-json-comments: 3.1.1
       underscore: 1.13.8
+
+  json-schema-traverse@1.1.0: {}
 
   kafkajs@2.2.4: {}
 
@@ -4813,6 +4934,8 @@ snapshots:
   real-require@1.0.0: {}
 
   require-directory@2.1.1: {}
+
+  require-from-string@2.0.2: {}
 
   require-in-the-middle@8.0.1(supports-color@7.2.0):
     dependencies:

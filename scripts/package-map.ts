@@ -27,14 +27,17 @@ export const mayImport: Readonly<Record<string, string>> = {
   copy: 'core records kafka-protocol kafka-client',
   client: 'core records rpc security kafka-transport',
   processing: 'core records client',
+  'schema-formats': 'core',
+  schemas: 'core client schema-formats',
+  registry: 'core metadata security client schema-formats',
   placement: '',
   operations: 'core metadata rpc security client placement',
   console: 'core records kafka-protocol metadata security rpc client operations',
   server:
-    'core records kafka-protocol raft metadata storage rpc controller replication broker security operations console kafka-client tiering',
-  cli: 'core client server records metadata rpc security operations console kafka-client copy',
+    'core records kafka-protocol raft metadata storage rpc controller replication broker security operations console kafka-client tiering registry schema-formats',
+  cli: 'core client server records metadata rpc security operations console kafka-client copy schemas schema-formats',
   simulator:
-    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client kafka-transport copy share tiering processing',
+    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client kafka-transport copy share tiering processing registry',
   'test-kit': 'core',
   testing: 'core server client',
 };
