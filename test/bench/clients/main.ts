@@ -3,13 +3,13 @@
 import { rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { CONFLUENT_VERSION } from '../../kit/clients/install-confluent.ts';
 import { java } from '../../kit/clients/java.ts';
 import { platformatic } from '../../kit/clients/platformatic.ts';
 import { commandLine, exitWithUsageError } from '../../kit/command-line.ts';
 import { projectWith } from '../../kit/package/new-project.ts';
 import { root, tarballs } from '../../kit/package/tarballs.ts';
 import { machine, watchSteal } from '../calibration.ts';
-import { CONFLUENT_VERSION } from '../load/install-confluent.ts';
 import { Load } from '../load/load.ts';
 import { prepareBaseline } from '../peers/baseline.ts';
 import { ClusterPool, KAFKAS } from '../peers/cluster-pool.ts';

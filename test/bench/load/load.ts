@@ -3,10 +3,10 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { installConfluent } from '../../kit/clients/install-confluent.ts';
 import { platformaticEntrance } from '../../kit/clients/platformatic.ts';
 import { compile } from '../../kit/compile.ts';
 import { debianPackage } from '../../kit/installation.ts';
-import { installConfluent } from './install-confluent.ts';
 
 /** Describes a stream of numbered records. Record n goes to partition n modulo `partitions`. */
 export interface Stream {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { cachedFolder, debianPackage, install } from '../../kit/installation.ts';
+import { cachedFolder, debianPackage, install } from '../installation.ts';
 
 const PACKAGE = '@confluentinc/kafka-javascript';
 export const CONFLUENT_VERSION = '1.11.1';
