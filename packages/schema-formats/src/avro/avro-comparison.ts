@@ -1,0 +1,94 @@
+import { getOrCreate } from '@moldau/core';
+import { Comparison, closest, under, underField } from '../comparison.ts';
+import { shown } from '../exact-json.ts';
+import type { ComparisonRules, Difference } from '../shapes.ts';
+import { type AvroType, type Field, shortName, typeName } from './avro-parser.ts';
+
+/** The further types that can read each written type. */
+const PROMOTIONS: Partial<Record<AvroType['kind'], readonly string[]>> = {
+  int: ['long', 'float', 'double'],
+  long: ['float', 'double'],
+  float: ['double'],
+  string: ['bytes'],
+  bytes: ['string'],
+};
+
+/** Applies the rules of schema resolution in Avro's specification. */
+export class AvroComparison extends Comparison {
+  readonly #comparesLogicalTypes: boolean;
+  readonly #branchesByKey = new Map<AvroType, Map<string, AvroType[]>>();
+
+  constructor({ direction, policy }: ComparisonRules) {
+    super(direction);
+    this.#comparesLogicalTypes = policy === 'CONSUMERS';
+  }
+
+  compare(writer: AvroType, reader: AvroType): Difference[] {
+    return this.once(`${writer.id} ${reader.id}`, () => {
+      const readers = getOrCreate(this.#branchesByKey, reader, () => indexBranches(reader));
+      return branchesOf(writer).flatMap((written) => {
+        const candidates = readerKeys(written).flatMap((key) => readers.get(key) ?? []);
+        this.budget.spend(1 + candidates.length);
+        const hasUnion = writer.kind === 'union' || reader.kind === 'union';
+        const found = closest(candidates, (read) =>
+          hasUnion ? this.compare(written, read) : this.#contents(written, read),
+        );
+        if (found !== undefined) return found;
+        // A long union would make the sentence unreadable.
+        if (branchesOf(writer).length + branchesOf(reader).length <= 4)
+          return this.changed(typeName(writer), typeName(reader));
+        return this.difference(`no longer allows ${typeName(written)}`, `now also allows ${typeName(written)}`);
+      });
+    });
+  }
+
+  #contents(writer: AvroType, reader: AvroType): Difference[] {
+    if ('element' in writer && 'element' in reader)
+      return under(writer.kind === 'array' ? '[]' : '.*', this.compare(writer.element, reader.element));
+    if (writer.kind === 'record' && reader.kind === 'record')
+      return [...reader.fields].flatMap(([name, field]) => underField(name, this.#field(writer.fields, name, field)));
+    if (writer.kind === 'enum' && reader.kind === 'enum') {
+      if (reader.symbols.has(reader.attributes.default as string)) return [];
+      this.budget.spend(writer.symbols.size);
+      return [...writer.symbols.difference(reader.symbols)].flatMap((symbol) => this.unknownValue(shown(symbol)));
+    }
+    if (writer.kind === 'fixed' && writer.attributes.size !== reader.attributes.size)
+      return this.changed(shown(writer.attributes.size), shown(reader.attributes.size), 'size');
+    const [written, read] = this.#comparesLogicalTypes ? [writer, reader].map(logicalTypeOf) : [];
+    return written && read && written !== read ? this.changed(written, read, 'logical type') : [];
+  }
+
+  #field(written: ReadonlyMap<string, Field>, name: string, field: Field): Difference[] {
+    this.budget.spend(1 + field.aliases.length);
+    const [source, second] = [...new Set([name, ...field.aliases])].filter((each) => written.has(each));
+    if (second !== undefined)
+      return this.difference(`matches both ${shown(source)} and ${shown(second)} by its aliases`);
+    if (source !== undefined) return this.compare(written.get(source)!.type, field.type);
+    if ('default' in field.attributes) return [];
+    return this.difference('is new and has no default', 'was removed and had no default');
+  }
+}
+
+function branchesOf(type: AvroType): readonly AvroType[] {
+  return type.kind === 'union' ? type.branches : [type];
+}
+
+/** A named type matches by its name without the namespace, or by an alias with the writer's full name. */
+function readerKeys(writer: AvroType): string[] {
+  if ('name' in writer) return [`${writer.kind} ${shortName(writer.name)}`, `alias ${writer.kind} ${writer.name}`];
+  return [writer.kind, ...(PROMOTIONS[writer.kind] ?? [])];
+}
+
+function indexBranches(reader: AvroType): Map<string, AvroType[]> {
+  const index = new Map<string, AvroType[]>();
+  for (const branch of branchesOf(reader)) {
+    const aliases = 'name' in branch ? branch.aliases.map((alias) => `alias ${branch.kind} ${alias}`) : [];
+    for (const key of [readerKeys(branch)[0]!, ...aliases]) getOrCreate(index, key, () => []).push(branch);
+  }
+  return index;
+}
+
+function logicalTypeOf({ attributes: { logicalType, scale = 0 } }: AvroType): string | undefined {
+  if (logicalType === undefined) return undefined;
+  return logicalType === 'decimal' ? `"decimal" with scale ${shown(scale)}` : shown(logicalType);
+}
