@@ -1,17 +1,21 @@
 import type { Cluster, ClusterOptions } from '@moldau/client';
-import type { Clock, Configuration, Identity, Logger, Random, Timers } from '@moldau/core';
+import type { Clock, Configuration, Identity, Logger, NodeId, Random, Timers } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Access, AccessSubject } from '@moldau/security';
 import type { SchemaWorker } from './schema-tasks.ts';
 
 /** The registry's view of the node that serves it. */
 export interface RegistryNode {
+  readonly nodeId: NodeId;
   readonly configuration: Configuration;
   readonly image: ClusterImage;
   readonly access: Access;
   readonly worker: SchemaWorker;
   /** Returns a client whose requests reach the brokers over their peer ports. Throws while no broker is known. */
-  connect(identity: Identity, options: Pick<ClusterOptions, 'clientId' | 'defaultApiTimeoutMs'>): Cluster;
+  connect(
+    identity: Identity,
+    options: Pick<ClusterOptions, 'clientId' | 'defaultApiTimeoutMs' | 'requestTimeoutMs'>,
+  ): Cluster;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly random: Random;

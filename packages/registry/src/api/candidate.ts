@@ -1,0 +1,222 @@
+import { hash } from 'node:crypto';
+import { getOrCreate } from '@moldau/core';
+import {
+  type ComparisonRules,
+  describeDifference,
+  SCHEMA_BYTES_MAX,
+  type SchemaForms,
+  type SchemaReference,
+  type SchemaSource,
+} from '@moldau/schema-formats/shapes';
+import { reject } from '../registry-error.ts';
+import type { SchemaTask, SchemaTaskResult } from '../schema-tasks.ts';
+import type { Metadata, SchemaContent, VersionEntry } from '../store/entries.ts';
+import { isLive, type RegistryState } from '../store/registry-state.ts';
+import { type GivenSchema, REFERENCES_MAX } from './read-input.ts';
+import { flag, type RouteContext } from './route.ts';
+
+/**
+ * Thrown by a planner that lacks a result of the worker. The request runs the task outside of any transaction, and then
+ * plans again. So a slow comparison delays no other change, and none is made against an outdated state.
+ */
+export class MissingResult {
+  readonly task: SchemaTask;
+  readonly keep: (result: SchemaTaskResult) => void;
+
+  constructor(task: SchemaTask, keep: (result: SchemaTaskResult) => void) {
+    this.task = task;
+    this.keep = keep;
+  }
+}
+
+/** What one request has learned about its schema, for each meaning that its references have had. */
+export type Findings = Map<string, { parsed?: SchemaTaskResult; readonly problems: Map<string, readonly string[]> }>;
+
+const DEPENDENCY_LENGTH_MAX = 8 * 1024 * 1024;
+/** One task compares this much, so that a long history does not exceed the time limit of a task. */
+const PER_TASK = { versionsMax: 20, lengthMax: 64 * 1024 } as const;
+
+/** The schema of a request, in the registry's current state. */
+export class Candidate {
+  readonly #state: RegistryState;
+  readonly #subject: string;
+  readonly #given: GivenSchema;
+  readonly #references: readonly SchemaReference[];
+  /** Has the ids too, because a permanent deletion lets another schema take a version's number. */
+  readonly #resolved: readonly string[];
+  readonly #normalizes: boolean;
+  readonly #findings: NonNullable<ReturnType<Findings['get']>>;
+
+  constructor({ log: { state }, permissions, subject, query }: RouteContext, given: GivenSchema, findings: Findings) {
+    this.#state = state;
+    this.#subject = subject;
+    this.#given = given;
+    this.#normalizes = flag(query, 'normalize') || state.effectiveConfig(subject).normalize === true;
+    this.#references = given.references.map(({ name, subject, version }) => {
+      permissions.authorizeVersion(state, subject, version);
+      const found = version === 'latest' ? state.versions(subject).findLast(isLive) : state.version(subject, version);
+      return { name, subject, version: found?.version ?? missingReference({ name, subject, version }) };
+    });
+    this.#resolved = this.#references.map((each) => JSON.stringify([each, referenced(state, each).id]));
+    this.#findings = getOrCreate(findings, this.#resolved.join(), () => ({ problems: new Map() }));
+  }
+
+  /** Returns the subject's newest version with this schema. If the request has no metadata, any matches. */
+  find(isWanted: (version: VersionEntry) => boolean): VersionEntry | undefined {
+    const { schema, metadata } = this.#given;
+    const versions = this.#state.versions(this.#subject);
+    const hashesOf = (version: VersionEntry) => this.#state.contentOf(version).hashes;
+    const exact = this.#hash(schema);
+    const twin = versions.findLast((each) => hashesOf(each).exact === exact || hashesOf(each).canonical === exact);
+    const hashes = twin === undefined ? this.content('import').hashes : hashesOf(twin);
+    const newestWith = (kind: keyof typeof hashes) =>
+      versions.findLast(
+        (each) =>
+          hashesOf(each)[kind] === hashes[kind] &&
+          isWanted(each) &&
+          (metadata === undefined || textOf(metadata) === textOf(this.#state.contentOf(each).metadata)),
+      );
+    return newestWith('canonical') ?? (this.#normalizes ? newestWith('normalized') : undefined);
+  }
+
+  /** An import keeps the text as it was given, and skips the rules for new schemas. */
+  content(purpose: 'import' | 'registration'): SchemaContent {
+    const isImport = purpose === 'import';
+    const { schemaType, schema: given } = this.#given;
+    const { canonical, normalized, serialized } = this.#forms(isImport);
+    const normalizes = this.#normalizes && !isImport;
+    const isDescriptor = schemaType === 'PROTOBUF' && !/[;{]/.test(given);
+    const schema = normalizes ? normalized : isImport && !isDescriptor ? given : canonical;
+    if (Buffer.byteLength(schema) > SCHEMA_BYTES_MAX)
+      reject('TOO_LARGE', 'the text of the schema is larger than 1 MiB');
+    const hashes = {
+      exact: this.#hash(normalizes ? normalized : given),
+      canonical: this.#hash(normalizes ? normalized : canonical),
+      normalized: this.#hash(normalized),
+    };
+    const previous = isImport ? undefined : this.#state.versions(this.#subject).findLast(isLive);
+    const own = this.#given.metadata ?? (previous && this.#state.contentOf(previous).metadata);
+    const metadata = textOf(own) === '{}' ? undefined : own;
+    return { schemaType, schema, serialized, references: this.#references, metadata, hashes };
+  }
+
+  /** Explains why the subject's level rejects the schema. `versions` is in ascending order. */
+  incompatibilities(versions: readonly VersionEntry[]): string[] {
+    const { compatibilityLevel: level, compatibilityPolicy: policy } = this.#state.effectiveConfig(this.#subject);
+    const directions = (['backward', 'forward'] as const).filter(
+      (direction) => level.startsWith('FULL') || level.startsWith(direction.toUpperCase()),
+    );
+    const keyOf = ({ id, version }: VersionEntry) => `${directions} ${policy} ${version} ${id}`;
+    const rules = directions.map((direction) => ({ direction, policy }));
+    const compared = level.endsWith('TRANSITIVE') ? versions.toReversed() : level === 'NONE' ? [] : versions.slice(-1);
+    for (const [index, version] of compared.entries()) {
+      const problems = this.#findings.problems.get(keyOf(version));
+      if (problems === undefined)
+        throw this.#comparison(compared.slice(index, index + PER_TASK.versionsMax), rules, keyOf);
+      if (problems.length > 0) return [...problems];
+    }
+    return [];
+  }
+
+  #comparison(
+    versions: readonly VersionEntry[],
+    rules: readonly ComparisonRules[],
+    keyOf: (version: VersionEntry) => string,
+  ): MissingResult {
+    const older: SchemaSource[] = [];
+    for (let length = 0; older.length < versions.length && length < PER_TASK.lengthMax; ) {
+      const source = sourceOf(this.#state, this.#state.contentOf(versions[older.length]!));
+      for (const { schema } of [this.#given, source, ...source.dependencies]) length += schema.length;
+      older.push(source);
+    }
+    return new MissingResult({ source: this.#source, comparison: { older, rules } }, (result) => {
+      for (const [index, found] of versions.slice(0, older.length).entries())
+        this.#findings.problems.set(keyOf(found), describeProblems(result, index, found.version, rules));
+    });
+  }
+
+  get #source(): SchemaSource {
+    return sourceOf(this.#state, { ...this.#given, references: this.#references });
+  }
+
+  #forms(isImport: boolean): SchemaForms {
+    const findings = this.#findings;
+    if (findings.parsed === undefined)
+      throw new MissingResult({ source: this.#source }, (result) => {
+        findings.parsed = result;
+      });
+    const parsed = findings.parsed as Exclude<SchemaTaskResult, { differences: unknown }>;
+    const invalid = (cause: string) => reject('INVALID_SCHEMA', `invalid ${this.#given.schemaType} schema: ${cause}`);
+    if ('failure' in parsed) return invalid(parsed.failure);
+    if (isImport) return parsed.forms;
+    for (const reference of this.#references)
+      if (!isLive(referenced(this.#state, reference))) missingReference(reference);
+    return parsed.violation === undefined ? parsed.forms : invalid(parsed.violation);
+  }
+
+  #hash(text: string): string {
+    return hash('sha256', `${this.#given.schemaType}\n${this.#resolved.toSorted()}\n${text}`, 'base64url');
+  }
+}
+
+export function identityOf({ hashes, metadata }: SchemaContent): string {
+  return hash('sha256', hashes.canonical + textOf(metadata), 'base64url');
+}
+
+function textOf(metadata: Metadata | undefined): string {
+  return JSON.stringify(metadata ?? {});
+}
+
+/** A comparison that cannot decide counts as a problem (SR8). */
+function describeProblems(
+  result: SchemaTaskResult,
+  index: number,
+  version: number,
+  rules: readonly ComparisonRules[],
+): string[] {
+  if (!('differences' in result))
+    return [`it cannot be compared with version ${version}: ${'failure' in result && result.failure}`];
+  return rules.flatMap(({ direction }, rule) => {
+    const effect =
+      direction === 'backward'
+        ? `it cannot read records of version ${version}`
+        : `consumers of version ${version} would fail`;
+    return result.differences[index]![rule]!.map((difference) => `${effect}: ${describeDifference(difference)}`);
+  });
+}
+
+function referenced(state: RegistryState, reference: SchemaReference): VersionEntry {
+  return state.version(reference.subject, reference.version) ?? missingReference(reference);
+}
+
+function missingReference({ name, subject, version }: GivenSchema['references'][number]): never {
+  reject(
+    'INVALID_SCHEMA',
+    `the reference '${name}' needs version ${version} of subject '${subject}', which is missing or deleted`,
+  );
+}
+
+/** If references at several depths have one name, the schema's own takes precedence, and then the first. */
+function sourceOf(
+  state: RegistryState,
+  { schemaType, schema, references }: Pick<SchemaContent, 'schemaType' | 'schema' | 'references'>,
+): SchemaSource {
+  const own = new Map(references.map((reference) => [reference.name, reference]));
+  const names = new Set<string>();
+  const dependencies: SchemaSource['dependencies'][number][] = [];
+  let length = 0;
+  const add = (reference: SchemaReference): void => {
+    const { name } = reference;
+    if (names.has(name)) return;
+    const content = state.contentOf(referenced(state, own.get(name) ?? reference));
+    length += content.schema.length;
+    if (names.add(name).size > REFERENCES_MAX || length > DEPENDENCY_LENGTH_MAX)
+      reject('TOO_LARGE', `the schema uses more than ${REFERENCES_MAX} others, or more than 8 MiB of them`);
+    if (content.schemaType !== schemaType)
+      reject('INVALID_SCHEMA', `the reference '${name}' is of type ${content.schemaType}, not ${schemaType}`);
+    for (const next of content.references) add(next);
+    dependencies.push({ name, schema: content.schema });
+  };
+  for (const reference of references) add(reference);
+  return { schemaType, schema, dependencies };
+}

@@ -1,0 +1,181 @@
+import type { Producer } from '@moldau/client';
+import { exponentialBackoffMs, pushAll, SCHEMAS_TOPIC, SCHEMAS_TRANSACTIONAL_ID, sleep, within } from '@moldau/core';
+import { SCHEMAS_RECORD_BYTES_MAX } from '@moldau/metadata';
+import { reject } from '../registry-error.ts';
+import type { RegistryNode } from '../registry-node.ts';
+import { type Entry, keyOf } from './entries.ts';
+import type { SchemaLog } from './schema-log.ts';
+
+/** What a request does in one state of the registry. */
+export interface Plan {
+  readonly response: unknown;
+  readonly entries?: readonly Entry[];
+  /** Describes the entries for the audit log. */
+  readonly what?: string;
+}
+
+/** Derives a plan from the log's current state, without changing anything. It throws to reject the request. */
+export type Planner = () => Plan;
+
+type Outcome = { readonly plan: Plan } | { readonly error: unknown };
+
+interface Change {
+  readonly planner: Planner;
+  readonly settle: (outcome: Outcome) => void;
+}
+
+/** The changes of one transaction. Their outcomes hold only if it commits, because each may depend on earlier ones. */
+interface Batch {
+  readonly transaction: string;
+  readonly outcomes: ReadonlyMap<Change, Outcome>;
+  readonly records: readonly { readonly topic: string; readonly key: string; readonly value: Buffer }[];
+}
+
+/** The open transaction of a dead node keeps all others from catching up for this long. */
+const TRANSACTION_MS = 5000;
+const BACKOFF_MS = { initial: 100, max: 1500 } as const;
+/** A batch is planned in one event-loop iteration. */
+const BATCH = { changesMax: 100, bytesMax: 1024 * 1024 } as const;
+const STATE_BYTES_MAX = 128 * 1024 * 1024;
+/** The space for a record's key and its batch header. */
+const OVERHEAD_BYTES = 4096;
+
+/**
+ * Commits the changes that reach this node. All nodes use one transactional id, so a commit succeeds only if no other
+ * node has written since this one read the end of the log (SR3).
+ */
+export class SchemaWriter {
+  readonly #node: RegistryNode;
+  readonly #log: SchemaLog;
+  readonly #waiting = new Set<Change>();
+  #producer: Producer | undefined;
+  /** A batch whose transaction has not been read back. */
+  #inDoubt: Batch | undefined;
+  #isRunning = false;
+  #failure: string | undefined;
+
+  constructor(node: RegistryNode, log: SchemaLog) {
+    this.#node = node;
+    this.#log = log;
+  }
+
+  /** Resolves to the plan that was committed and read back. Throws what the planner throws, or TIMED_OUT. */
+  async commit(planner: Planner, timeoutMs: number): Promise<Plan> {
+    const { promise, resolve } = Promise.withResolvers<Outcome>();
+    const change = { planner, settle: resolve };
+    this.#waiting.add(change);
+    if (!this.#isRunning) void this.#run();
+    const outcome = await within(this.#node, timeoutMs, promise);
+    this.#waiting.delete(change);
+    if (outcome === undefined)
+      reject('TIMED_OUT', `the change may or may not have been committed: ${this.#failure ?? 'it took too long'}`);
+    if ('error' in outcome) throw outcome.error;
+    return outcome.plan;
+  }
+
+  async #run(): Promise<void> {
+    const node = this.#node;
+    this.#isRunning = true;
+    for (let failures = 0; this.#waiting.size > 0 && !node.closing.aborted; ) {
+      try {
+        await this.#transact();
+        [failures, this.#failure] = [0, undefined];
+      } catch (error) {
+        this.#failure = (error as Error).message;
+        void this.#producer?.close({ timeoutMs: 0 }).catch(() => {});
+        this.#producer = undefined;
+        // The first failure is usually that another node has written in the meantime.
+        if (failures++ > 0)
+          await sleep(node, node.random.next() * exponentialBackoffMs(BACKOFF_MS.initial, BACKOFF_MS.max, failures));
+      }
+    }
+    for (const { settle } of this.#waiting) settle({ error: node.closing.reason });
+    this.#isRunning = false;
+  }
+
+  async #transact(): Promise<void> {
+    const log = this.#log;
+    await log.createTopic();
+    this.#producer ??= log.client.producer({
+      transactionalId: SCHEMAS_TRANSACTIONAL_ID,
+      transactionTimeoutMs: TRANSACTION_MS,
+      deliveryTimeoutMs: TRANSACTION_MS,
+      maxRequestSize: SCHEMAS_RECORD_BYTES_MAX,
+    });
+    const producer = this.#producer;
+    await producer.transaction(async (transaction) => {
+      await log.catchUp(TRANSACTION_MS);
+      if (producer !== this.#producer) return; // The transaction has timed out.
+      // After a failure the producer is new. Its initialization has ended the last transaction, one way or the other.
+      this.#settleIfCommitted();
+      const batch = this.#planBatch();
+      this.#inDoubt = batch.records.length === 0 ? this.#settle(batch) : batch;
+      await Promise.all(batch.records.map((record) => transaction.send(record)));
+    });
+    if (this.#inDoubt === undefined) return;
+    await log.catchUp(TRANSACTION_MS);
+    this.#settleIfCommitted();
+    if (this.#inDoubt !== undefined) throw new Error('its transaction is not in the log');
+  }
+
+  #settleIfCommitted(): void {
+    const batch = this.#inDoubt;
+    if (batch !== undefined && this.#log.state.get('writer', this.#node.nodeId)?.transaction === batch.transaction)
+      this.#inDoubt = this.#settle(batch);
+  }
+
+  #settle({ outcomes }: Batch): undefined {
+    for (const [change, outcome] of outcomes) {
+      this.#waiting.delete(change);
+      change.settle(outcome);
+    }
+  }
+
+  /** Each change is planned on top of those before it. No request sees that, because the state is reverted in the same step. */
+  #planBatch(): Batch {
+    const { state } = this.#log;
+    const transaction = this.#node.random.uuid();
+    const outcomes = new Map<Change, Outcome>();
+    const records = new Map<string, Batch['records'][number]>();
+    const reverts: (() => void)[] = [];
+    const revertTo = (length: number) => {
+      while (reverts.length > length) reverts.pop()!();
+    };
+    const bytesMax = state.bytes + BATCH.bytesMax;
+    for (const change of this.#waiting) {
+      if (outcomes.size === BATCH.changesMax || state.bytes > bytesMax) break;
+      const applied = reverts.length;
+      try {
+        const plan = change.planner();
+        const entries = plan.entries ?? [];
+        const own = entries.map(recordOf);
+        const undo = entries.map((entry, index) => state.apply({ entry, bytes: own[index]!.value.length }));
+        pushAll(reverts, undo);
+        if (state.bytes > STATE_BYTES_MAX && entries.some(isAddition))
+          reject('TOO_LARGE', 'the registry would exceed 128 MiB; delete unused subjects permanently');
+        for (const record of own) records.set(record.key, record);
+        outcomes.set(change, { plan });
+      } catch (error) {
+        revertTo(applied);
+        outcomes.set(change, { error });
+      }
+    }
+    revertTo(0);
+    const last = recordOf({ kind: 'writer', node: this.#node.nodeId, transaction });
+    return { transaction, outcomes, records: records.size === 0 ? [] : [...records.values(), last] };
+  }
+}
+
+function recordOf(entry: Entry): Batch['records'][number] {
+  const value = Buffer.from(JSON.stringify(entry));
+  if (value.length > SCHEMAS_RECORD_BYTES_MAX - OVERHEAD_BYTES)
+    reject('TOO_LARGE', 'the stored form of the schema would exceed 4 MiB');
+  return { topic: SCHEMAS_TOPIC, key: keyOf(entry), value };
+}
+
+/** A full registry still accepts deletions, and the changes of mode that they may need. */
+function isAddition(entry: Entry): boolean {
+  return (
+    (entry.kind === 'version' && entry.state === 'live') || (entry.kind === 'config' && entry.config !== undefined)
+  );
+}
