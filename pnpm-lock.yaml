@@ -461,6 +461,9 @@ importers:
 
   packages/schema-formats:
     dependencies:
+      '@bufbuild/protobuf':
+        specifier: 2.17.0
+        version: 2.17.0
       '@moldau/core':
         specifier: workspace:*
         version: link:../core
@@ -470,9 +473,6 @@ importers:
       avsc:
         specifier: 5.7.9
         version: 5.7.9
-      protobufjs:
-        specifier: 7.6.6
-        version: 7.6.6
 
   packages/schemas:
     dependencies:

@@ -352,7 +352,7 @@ function topicHandlers(
   const quotas = new MutationQuotas(image, options.configuration);
   return {
     createTopics: (request, at, requester) =>
-      topics.createTopics(request, quotas.budget('createTopics', requester, at)),
+      topics.createTopics(request, quotas.budget('createTopics', requester, at), requester?.identity),
     deleteTopics: (request, at, requester) =>
       topics.deleteTopics(request, quotas.budget('deleteTopics', requester, at)),
     createPartitions: (request, at, requester) =>

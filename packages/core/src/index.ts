@@ -32,6 +32,7 @@ export * from './ports.ts';
 export * from './regions.ts';
 export * from './replica-map.ts';
 export * from './replicated-machine.ts';
+export * from './schemas-topic.ts';
 export { Secret } from './secret.ts';
 export { noMetrics, silentLogger } from './silent-ports.ts';
 export { Slots } from './slots.ts';

@@ -47,6 +47,7 @@ export { groupSetting, groupSettingError } from './group-setting.ts';
 export { imageContents } from './image-contents.ts';
 export { type Changed, ImageDelta } from './image-delta.ts';
 export { imageDifference } from './image-difference.ts';
+export { internalReplication } from './internal-replication.ts';
 export { internedNodes } from './interned-nodes.ts';
 export { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';
 export { type ImageListener, MetadataLoader } from './metadata-loader.ts';
@@ -115,6 +116,7 @@ export {
   remoteTopicRecord,
   removeRemoteTopicRecord,
 } from './remote-image.ts';
+export * from './schemas-topic-configs.ts';
 export {
   groupSettingOrigins,
   nodeSettingOrigins,

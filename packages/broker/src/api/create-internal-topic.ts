@@ -1,14 +1,10 @@
-import { Errors, errorInfo, isChosen } from '@moldau/core';
-import { hasOperations, mayReceiveReplicas } from '@moldau/metadata';
+import { Errors, errorInfo } from '@moldau/core';
+import { internalReplication } from '@moldau/metadata';
 import type { RequestContext } from '../requests/api-handler.ts';
 import type { ApiBroker } from './api-broker.ts';
 import { forwardToController } from './forward-to-controller.ts';
 
 export type InternalTopic = '__consumer_offsets' | '__transaction_state';
-
-type ReplicationSetting =
-  | `${'offsets.topic' | 'transaction.state.log'}.replication.factor`
-  | 'transaction.state.log.min.isr';
 
 interface TopicSpec {
   readonly usedBy: string;
@@ -69,25 +65,20 @@ export function hasTooFewBrokersFor({ configuration, image, nodeId }: ApiBroker,
 }
 
 function specOf(name: InternalTopic, { configuration, image }: Pick<ApiBroker, 'configuration' | 'image'>): TopicSpec {
-  // Without a voter list the settings imply one replica, as for a lone node. A cluster that has grown gets three.
-  const usable = [...image.brokers.values()].filter(({ id, fenced }) => !fenced && mayReceiveReplicas(image, id));
-  const hasGrown = hasOperations(image) && usable.length >= 3;
-  const atLeast = (grown: number, setting: ReplicationSetting) =>
-    hasGrown && !isChosen(configuration, setting) ? Math.max(grown, configuration[setting]) : configuration[setting];
   if (name === '__consumer_offsets')
     return {
       usedBy: 'consumer groups',
       partitions: configuration['offsets.topic.num.partitions'],
-      replicas: atLeast(3, 'offsets.topic.replication.factor'),
+      replicas: internalReplication({ configuration, image }, 'offsets.topic.replication.factor'),
       replicasSetting: 'offsets.topic.replication.factor',
       segmentBytes: configuration['offsets.topic.segment.bytes'],
     };
   return {
     usedBy: 'transactions',
     partitions: configuration['transaction.state.log.num.partitions'],
-    replicas: atLeast(3, 'transaction.state.log.replication.factor'),
+    replicas: internalReplication({ configuration, image }, 'transaction.state.log.replication.factor'),
     replicasSetting: 'transaction.state.log.replication.factor',
     segmentBytes: configuration['transaction.state.log.segment.bytes'],
-    minInsyncReplicas: atLeast(2, 'transaction.state.log.min.isr'),
+    minInsyncReplicas: internalReplication({ configuration, image }, 'transaction.state.log.min.isr'),
   };
 }

@@ -1,4 +1,4 @@
-import type { Configuration, Instant, Metrics } from '@moldau/core';
+import { type Configuration, type Instant, isSchemaRegistry, type Metrics } from '@moldau/core';
 import { type ApiName, apis, isIn, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import { type AccountUse, payerOf, type QuotaAccount, QuotaAccounts, type QuotaKey } from '@moldau/security';
@@ -70,6 +70,7 @@ export class ClientQuotas {
     const { name, requester, queue } = metered;
     // ApiVersions is exempt, because clients send it before they authenticate.
     if (this.#options.image.quotas.size === 0 || name === 'apiVersions') return undefined;
+    if (isSchemaRegistry(requester.identity)) return undefined;
     const now = this.#options.now();
     const produced = name === 'produce' ? (metered.request as RequestOf<'produce'>) : undefined;
     const key = produced ? 'producer_byte_rate' : 'consumer_byte_rate';

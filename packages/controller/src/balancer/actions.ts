@@ -36,7 +36,7 @@ export function carryOut(
     if (!isUnchanged || seen.has(partition)) return NO_OUTCOME;
     seen.add(partition);
     if (action.kind === 'reassign') return reassign(partition, image, control, now);
-    if (action.kind === 'raise-min-isr') return raiseMinIsr(image);
+    if (action.kind === 'raise-min-isr') return raiseMinIsr(image, partition.topic);
     if (action.kind === 'recreate') return control.recreate(state, action.on, now);
     if (action.kind === 'give-up') return control.knowsLogEnds(state) ? control.forceLeader(state) : NO_OUTCOME;
     const elected = control.moveLeader(state, action.to, now);

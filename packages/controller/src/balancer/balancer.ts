@@ -180,7 +180,7 @@ export class Balancer implements PeriodicTask {
     const { waits, blockedPartitions } = plan.waits;
     const counts = { changes: actions.length, bytesLeft, blockedPartitions, pinnedPartitions: plan.pinnedPartitions };
     this.#summary = { isPlanned: true, plannedOffset, moves, waits, ...counts };
-    return outgrown === undefined ? actions : [{ kind: 'raise-min-isr', partition: outgrown }];
+    return outgrown.length === 0 ? actions : outgrown.map((partition) => ({ kind: 'raise-min-isr', partition }));
   }
 
   #endRound({ startedAt }: Round, now: Instant): void {

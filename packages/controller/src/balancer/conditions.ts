@@ -1,4 +1,4 @@
-import { type Configuration, type Instant, isChosen, MINUTE, type NodeId } from '@moldau/core';
+import { type Configuration, type Instant, isChosen, MINUTE, type NodeId, SCHEMAS_TOPIC } from '@moldau/core';
 import {
   type ClusterImage,
   hasDroppedBrokerRole,
@@ -22,6 +22,7 @@ const INTERNAL_REPLICAS = 3;
 const internalTopicSettings = new Map<string, `${'offsets.topic' | 'transaction.state.log'}.replication.factor`>([
   ['__consumer_offsets', 'offsets.topic.replication.factor'],
   ['__transaction_state', 'transaction.state.log.replication.factor'],
+  [SCHEMAS_TOPIC, 'transaction.state.log.replication.factor'],
 ]);
 
 export interface BrokerCondition {

@@ -12,6 +12,7 @@ import {
   parseSetting,
   pushAll,
   reasonUnsafeToIgnore,
+  SCHEMAS_TOPIC,
   type Setting,
   topicSettings,
   unknownSetting,
@@ -27,7 +28,9 @@ import {
   groupSettingError,
   isMirroredConfig,
   isShareGroupConfig,
+  isTunableSchemasConfig,
   OPERATIONS_VERSION,
+  OWNED_BY_REGISTRY,
   ResourceType,
   readOnlyReason,
   SHARE_STATE_VERSION,
@@ -120,6 +123,7 @@ export class ConfigurationControl {
           ? changes
           : (this.#validateChanges(resource, changes) ??
             this.#validateMirrored(resource, changes) ??
+            this.#validateSchemasTopic(resource, changes) ??
             (topic && this.#tiered.validate(resourceName, changes)) ??
             lags.apply(resource, changes));
       if (failure !== undefined)
@@ -225,6 +229,12 @@ export class ConfigurationControl {
     if (reason === undefined) return undefined;
     const [name] = this.#effectiveChanges(resource, changes).find(([each]) => isMirroredConfig(each)) ?? [];
     return name === undefined ? undefined : apiError(Errors.POLICY_VIOLATION, `${name}: ${reason}`);
+  }
+
+  #validateSchemasTopic(resource: ConfigResource, changes: Changes): ApiError | undefined {
+    if (resource.type !== ResourceType.TOPIC || resource.name !== SCHEMAS_TOPIC) return undefined;
+    const [name] = this.#effectiveChanges(resource, changes).find(([each]) => !isTunableSchemasConfig(each)) ?? [];
+    return name === undefined ? undefined : apiError(Errors.POLICY_VIOLATION, `${name}: ${OWNED_BY_REGISTRY}`);
   }
 
   #applyOperation(

@@ -1,4 +1,4 @@
-import { Errors, pushAll, type TopicId, type Uuid, uuidFromBytes, ZERO_UUID } from '@moldau/core';
+import { Errors, pushAll, SCHEMAS_TOPIC, type TopicId, type Uuid, uuidFromBytes, ZERO_UUID } from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
@@ -72,7 +72,7 @@ function planTopic(
   const topic = image.topicNamed(name);
   if (topic === undefined) {
     const { replicationFactor } = mirror;
-    const start = source.isDiscovered ? MirrorStart.EARLIEST : mirror.start;
+    const start = source.isDiscovered || sourceName === SCHEMAS_TOPIC ? MirrorStart.EARLIEST : mirror.start;
     const created = planner.create({ name, numPartitions: partitions, replicationFactor, assignments: [], configs });
     if ('error' in created) return created;
     return [...mirrored(created.records, { ...NEW_MIRROR_PARTITION, start }), join(created.topicId)];

@@ -2,9 +2,12 @@ import {
   type Configuration,
   distinctBy,
   Errors,
+  type Identity,
+  isSchemaRegistry,
   type NodeId,
   pushAll,
   type Random,
+  SCHEMAS_TOPIC,
   type TopicId,
   ZERO_UUID,
 } from '@moldau/core';
@@ -13,8 +16,10 @@ import {
   type ClusterImage,
   hasOperations,
   metricName,
+  OWNED_BY_REGISTRY,
   ResourceType,
   readOnlyReason,
+  schemasTopicSpec,
   type TopicImage,
   topicNameError,
 } from '@moldau/metadata';
@@ -80,7 +85,11 @@ export class TopicControl {
     this.#available = available;
   }
 
-  createTopics(request: RequestOf<'createTopics'>, budget: MutationBudget): Decision<ResponseInputOf<'createTopics'>> {
+  createTopics(
+    request: RequestOf<'createTopics'>,
+    budget: MutationBudget,
+    identity?: Identity,
+  ): Decision<ResponseInputOf<'createTopics'>> {
     const records: MetadataRecord[] = [];
     const placement = placementFor(this.#image, this.#available);
     const created = new Map<string, string>();
@@ -89,7 +98,8 @@ export class TopicControl {
     const topics = distinct(request.topics).map((topic): CreatedTopic => {
       const collidingName = this.#image.topicWithMetricName(topic.name)?.name ?? created.get(metricName(topic.name));
       const failure = duplicateNames.has(topic.name) ? DUPLICATE_ERROR : this.#validateNewTopic(topic, collidingName);
-      const planned = failure ?? this.#plan(topic, placement, describe);
+      const isReserved = topic.name === SCHEMAS_TOPIC && !isSchemaRegistry(identity);
+      const planned = failure ?? (isReserved ? REGISTRY_ERROR : this.#plan(topic, placement, describe));
       if ('error' in planned) return { name: topic.name, errorCode: planned.error, errorMessage: planned.message };
       const throttled = request.validateOnly ? undefined : budget.take(planned.created.numPartitions!);
       if (throttled !== undefined)
@@ -98,7 +108,11 @@ export class TopicControl {
       if (!request.validateOnly) pushAll(records, planned.records);
       return planned.created;
     });
-    return respond({ throttleTimeMs: budget.throttleTimeMs, topics }, { records, reports: [] }, { everywhere: true });
+    const response = { throttleTimeMs: budget.throttleTimeMs, topics };
+    // The registry validates its topic to learn that it does not exist. A deposed controller cannot commit this record (SR4).
+    if (request.validateOnly && isSchemaRegistry(identity))
+      return respond(response, { records: [metadataRecord('NoOpRecord', {})], reports: [] });
+    return respond(response, { records, reports: [] }, { everywhere: true });
   }
 
   deleteTopics(request: RequestOf<'deleteTopics'>, budget: MutationBudget): Decision<ResponseInputOf<'deleteTopics'>> {
@@ -136,7 +150,7 @@ export class TopicControl {
     const results = distinct(request.topics).map(({ name, count, assignments }): CreatePartitionsResult => {
       const topic = this.#image.topicNamed(name);
       const assigned = assignments?.map(({ brokerIds }) => brokerIds);
-      const readOnly = topic && readOnlyReason(this.#image, topic.id);
+      const readOnly = name === SCHEMAS_TOPIC ? OWNED_BY_REGISTRY : topic && readOnlyReason(this.#image, topic.id);
       if (readOnly !== undefined) return { name, errorCode: Errors.POLICY_VIOLATION, errorMessage: readOnly };
       const planned = duplicateNames.has(name)
         ? DUPLICATE_ERROR
@@ -153,12 +167,26 @@ export class TopicControl {
   planner(): TopicPlanner {
     const placement = placementFor(this.#image, this.#available);
     return {
-      create: (topic) => {
+      create: (given) => {
+        const topic = given.name === SCHEMAS_TOPIC ? this.#asStandby(given) : given;
         const failure = this.#validateNewTopic(topic, this.#image.topicWithMetricName(topic.name)?.name);
         const planned = failure ?? this.#plan(topic, placement, () => []);
         return 'error' in planned ? planned : { topicId: planned.created.topicId as TopicId, records: planned.records };
       },
       grow: (topic, count) => this.#addPartitions(topic, count, undefined, placement),
+    };
+  }
+
+  /** A mirror of the registry's topic is as durable as one that this cluster's registry would create. */
+  #asStandby(topic: NewTopic): NewTopic {
+    const own = schemasTopicSpec({ configuration: this.#configuration, image: this.#image });
+    const missing = Object.entries(own.configs).filter(
+      ([name]) => !topic.configs.some((config) => config.name === name),
+    );
+    return {
+      ...topic,
+      replicationFactor: Math.max(topic.replicationFactor, own.replicationFactor),
+      configs: [...topic.configs, ...missing.map(([name, value]) => ({ name, value }))],
     };
   }
 
@@ -257,6 +285,8 @@ export class TopicControl {
       return apiError(Errors.INVALID_REQUEST, 'specify either the name or the id of a topic');
     if (!this.#configuration['delete.topic.enable'])
       return apiError(Errors.TOPIC_DELETION_DISABLED, 'topics cannot be deleted, because delete.topic.enable is false');
+    // A standby's copy may be deleted, which is the remedy for several faults of a mirror.
+    if (topic?.name === SCHEMAS_TOPIC && readOnlyReason(this.#image, topic.id) === undefined) return REGISTRY_ERROR;
     if (topic !== undefined) return undefined;
     return name === null
       ? apiError(Errors.UNKNOWN_TOPIC_ID, 'cannot delete the topic: no topic has this id')
@@ -303,6 +333,7 @@ export class TopicControl {
   }
 }
 
+const REGISTRY_ERROR = apiError(Errors.POLICY_VIOLATION, OWNED_BY_REGISTRY);
 const DUPLICATE_ERROR = apiError(Errors.INVALID_REQUEST, 'the request lists this topic twice');
 
 /** Keeps one entry per topic name, because the response has one result per name. */

@@ -7,6 +7,7 @@ import {
   mapConcurrently,
   NameFilter,
   PatternSyntaxError,
+  SCHEMAS_TOPIC,
   type Secret,
   sleep,
   type Uuid,
@@ -217,6 +218,16 @@ async function withSourceStarts(client: KafkaClient, planned: readonly PlannedTo
   );
 }
 
+/** Records with schema ids are unreadable here without the source's registry. */
+async function probeRegistry(client: KafkaClient, mirror: Mirror, planned: readonly PlannedTopic[]): Promise<string[]> {
+  if (planned.some(({ name }) => name === SCHEMAS_TOPIC) || mirror.excludedTopics.includes(SCHEMAS_TOPIC)) return [];
+  if (!(await client.metadata(null)).topics.has(SCHEMAS_TOPIC)) return [];
+  const remedy = mirror.prefix === '' ? `add the topic ${SCHEMAS_TOPIC}` : `mirror ${SCHEMAS_TOPIC} without a prefix`;
+  return [
+    `the source has a schema registry, which this mirror does not make available here; ${remedy}, or use moldau schemas copy`,
+  ];
+}
+
 /** Looks for what would keep records or group offsets from being copied. */
 async function surveySource(
   host: MirrorHost,
@@ -230,7 +241,11 @@ async function surveySource(
     all: async () => [...(await client.metadata(null)).topics.keys()],
   });
   const added = planned.filter(({ action }) => action === 'create' || action === 'adopt').slice(0, PROBES_MAX);
-  const warnings = [...ofTopics, ...(await probeTopics(client, mirror, added))];
+  const warnings = [
+    ...ofTopics,
+    ...(await probeRegistry(client, mirror, planned)),
+    ...(await probeTopics(client, mirror, added)),
+  ];
   try {
     const listed = await matchingGroups(client, mirror);
     const groups = listed.map(({ groupId }) => groupId);

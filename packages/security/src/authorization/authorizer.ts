@@ -1,4 +1,4 @@
-import type { Identity } from '@moldau/core';
+import { type Identity, isSchemaRegistry } from '@moldau/core';
 import { type AclEntry, AclResource, EVERY_PRINCIPAL, Operation, Pattern, Permission, WILDCARD } from './acl.ts';
 import type { AclSource } from './acl-index.ts';
 import { clientHost, coversHost } from './client-host.ts';
@@ -157,7 +157,7 @@ class AclPermissions implements Permissions {
     this.host = host;
     this.#authorizer = authorizer;
     this.#identity = identity;
-    this.#isSuperUser = authorizer.options.superUsers.includes(identity.principal);
+    this.#isSuperUser = authorizer.options.superUsers.includes(identity.principal) || isSchemaRegistry(identity);
   }
 
   may(operation: number, type: number, name: string): boolean {

@@ -1,6 +1,14 @@
-import { type ErrorCode, Errors, errorInfo, type TopicId, ZERO_UUID } from '@moldau/core';
+import {
+  type ErrorCode,
+  Errors,
+  errorInfo,
+  isSchemaRegistry,
+  SCHEMAS_TOPIC,
+  type TopicId,
+  ZERO_UUID,
+} from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import { isInternalTopic } from '@moldau/metadata';
+import { isInternalTopic, OWNED_BY_REGISTRY } from '@moldau/metadata';
 import type { Acks, LeaderAppend, ReplicaManager } from '@moldau/replication';
 import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
@@ -28,6 +36,7 @@ const INTERNAL_TOPIC = {
   error: Errors.INVALID_TOPIC_EXCEPTION,
   reason: 'clients cannot produce to an internal topic',
 };
+const REGISTRY_TOPIC = { error: Errors.INVALID_TOPIC_EXCEPTION, reason: OWNED_BY_REGISTRY };
 
 /** The first version whose errors include the current leader (KIP-951). */
 const LEADER_HINT_SINCE = 10;
@@ -42,7 +51,7 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
       context.frame?.release(); // Safe: the logs keep their own references to the request's pooled memory.
     };
     if (acks !== 0 && acks !== 1 && acks !== -1) return respond(invalidAcksResponse(topics));
-    const produced = batchesOf(broker, topics, context.apiVersion, request.transactionalId !== null);
+    const produced = batchesOf(broker, topics, context, request.transactionalId !== null);
     const onAppended = context.guard((appends: readonly LeaderAppend[]) =>
       respond(responseOf(broker, context, topics, produced, appends)),
     );
@@ -54,7 +63,7 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
 function batchesOf(
   { image }: ApiBroker,
   topics: readonly Topic[],
-  apiVersion: number,
+  { apiVersion, requester }: RequestContext,
   hasTransactionalId: boolean,
 ): Produced {
   const partitions: (Produced['partitions'][number] & ProducedBatch)[] = [];
@@ -62,11 +71,13 @@ function batchesOf(
   for (const topic of topics) {
     const known = resolveTopicId(image, topic);
     const topicId = known === ZERO_UUID ? topic.topicId : known;
-    const isInternal = isInternalTopic(image.topics.get(topicId)?.name ?? '');
+    const name = image.topics.get(topicId)?.name ?? '';
+    const isForRegistry = name === SCHEMAS_TOPIC && !isSchemaRegistry(requester.identity);
+    const reserved = isForRegistry ? REGISTRY_TOPIC : isInternalTopic(name) ? INTERNAL_TOPIC : undefined;
     for (const { index, records } of topic.partitionData) {
       const batches = records ?? NO_BYTES;
       partitions.push({ topicId, topicName: topic.name, partition: index, batches, inspection: undefined });
-      faults.push(isInternal ? INTERNAL_TOPIC : validateProducedRecords(batches, apiVersion, hasTransactionalId));
+      faults.push(reserved ?? validateProducedRecords(batches, apiVersion, hasTransactionalId));
     }
   }
   return { partitions, faults };

@@ -1,5 +1,5 @@
 import { checkTransactionalId, type TransactionCallName, type TransactionCalls } from '@moldau/coordinator';
-import { type ErrorCode, Errors } from '@moldau/core';
+import { type ErrorCode, Errors, isSchemaRegistry, SCHEMAS_TRANSACTIONAL_ID } from '@moldau/core';
 import type { RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
@@ -14,8 +14,11 @@ export function submitToTransaction<Name extends Exclude<TransactionCallName, 'l
   context: RequestContext,
   done: (result: TransactionCalls[Name]['response'] | ErrorCode) => void,
 ): void {
+  const isReserved = request.transactionalId === SCHEMAS_TRANSACTIONAL_ID && type !== 'describeTransaction';
   if (request.transactionalId === '' || checkTransactionalId(request.transactionalId) !== undefined)
     done(Errors.INVALID_REQUEST);
+  else if (isReserved && !isSchemaRegistry(context.requester.identity))
+    done(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
   else transactions.coordinator.submit(type, request, context.guard(done));
 }
 
