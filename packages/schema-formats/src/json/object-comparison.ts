@@ -47,7 +47,8 @@ export class ObjectComparison {
       this.#policy !== 'STRICT' &&
       nodes.some((node) => node.properties) &&
       nodes.every(({ otherProperties = ANY }) => otherProperties === ANY || otherProperties === NEVER) &&
-      !rules.some(({ keyword, value }) => keyword === 'unevaluatedProperties' && value !== false)
+      // A subschema such as `then` may declare further properties.
+      !rules.some(({ keyword, value, consequences }) => consequences || (keyword === 'unevaluatedProperties' && value))
     );
   }
 
@@ -59,17 +60,18 @@ export class ObjectComparison {
   }
 
   #value(writer: Variant, reader: Variant, name: string): Difference[] {
-    const [isWritten, isRead] = [writer.declared.has(name), reader.declared.has(name)];
-    if (this.#policy === 'LENIENT' && isWritten !== isRead) return [];
     const [written, read] = [this.written(writer, name), this.#variants.property(reader, name)];
+    const isUnknown = !reader.declared.has(name) && read.includes(NEVER);
+    const isUntyped = !writer.declared.has(name) && written.length === 0;
+    if (this.#policy === 'LENIENT' && (isUnknown || isUntyped)) return [];
     const found = this.#compare(written, read);
     if (found.length === 0) return found;
-    if (!isRead && read.includes(NEVER))
+    if (isUnknown)
       return this.#comparison.difference(
         'was removed, and the newer schema rejects unknown properties',
         'is new, and the older schema rejects unknown properties',
       );
-    if (isWritten || written.length > 0) return found;
+    if (!isUntyped) return found;
     return this.#comparison.difference(
       'is new, and the older schema allows any value under that name',
       'was removed, and the newer schema allows any value under that name',

@@ -12,7 +12,7 @@ import {
   sortedText,
 } from '../exact-json.ts';
 import { FIRST_DRAFT } from './drafts.ts';
-import { type SchemaDocuments, subschemasOf } from './schema-documents.ts';
+import { mapSubschemas, type SchemaDocuments } from './schema-documents.ts';
 import { ANY, enumOf, KINDS, type Kind, NEVER, type Rule, type SchemaNode } from './schema-node.ts';
 
 const REFS = ['$ref', '$recursiveRef', '$dynamicRef'];
@@ -124,7 +124,11 @@ export class SchemaCompiler {
         const stronger = kind === 'object' ? 'additionalProperties' : isOldTuple ? 'additionalItems' : 'items';
         if (stronger in siblings || rest === ANY) return {};
         if (EVALUATORS.some((each) => each in siblings))
-          return { rules: [{ keyword, kind, value, context: (budget) => this.#textWithTargets(schema, budget) }] };
+          return {
+            rules: [
+              { keyword, kind, value: value !== false, context: (budget) => this.#textWithTargets(schema, budget) },
+            ],
+          };
         return kind === 'object' ? { otherProperties: rest } : { otherItems: rest };
       }
       default:
@@ -149,23 +153,24 @@ export class SchemaCompiler {
     });
   }
 
-  /** Returns the text of a subschema and of everything that it refers to. */
+  /** Returns the validating keywords of a subschema and of everything that it uses, with numbers for subschemas. */
   #textWithTargets(schema: JsonObject, budget: WorkBudget): string {
-    const reached = new Set<Json>([schema]);
-    const texts = [sortedText(schema)];
-    budget.spend(texts[0]!.length >> 4);
-    for (const each of reached) {
-      if (!isObject(each) || !this.#nodes.has(each)) continue;
-      texts.push(String(this.#documents.draftAt(each)));
-      for (const child of subschemasOf(each)) reached.add(child);
-      for (const keyword of REFS.filter((ref) => ref in each)) {
-        const target = this.#documents.resolve(each[keyword]!, each);
-        reached.add(target);
-        texts.push(sortedText(target));
-        budget.spend(texts.at(-1)!.length >> 4);
-      }
-    }
-    return texts.join();
+    const reached = new Map<JsonObject, number>([[schema, 0]]);
+    const numbered = (json: Json): Json => (isObject(json) ? getOrCreate(reached, json, () => reached.size) : json);
+    const texts = reached.keys().map((each) => {
+      const keywords = Object.keys(each)
+        .filter((keyword) => FIRST_DRAFT.has(keyword))
+        .sort();
+      const values = keywords.map((keyword) =>
+        REFS.includes(keyword)
+          ? numbered(this.#documents.resolve(each[keyword]!, each))
+          : mapSubschemas(keyword, each[keyword]!, numbered),
+      );
+      const text = sortedText([this.#documents.draftAt(each), keywords, values]);
+      budget.spend(text.length >> 3);
+      return text;
+    });
+    return [...texts].join();
   }
 }
 

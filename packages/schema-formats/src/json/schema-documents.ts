@@ -69,8 +69,8 @@ export class SchemaDocuments {
     return this.#resourceOf.get(json as JsonObject) ?? resource;
   }
 
-  #index(json: Json, parent: Resource): void {
-    if (!isObject(json) || this.#resourceOf.has(json)) return;
+  #index(json: Json, parent: Resource): Json {
+    if (!isObject(json) || this.#resourceOf.has(json)) return json;
     // Jackson writes the `id` of draft 4 without naming a draft.
     const hasOldId = parent.draft === 4 || (typeof json.id === 'string' && json.id.startsWith('urn:jsonschema:'));
     const id = json.$id ?? (hasOldId ? json.id : undefined);
@@ -83,15 +83,19 @@ export class SchemaDocuments {
     this.#resourceOf.set(json, resource);
     for (const anchor of [fragment, json.$anchor, json.$dynamicAnchor])
       if (typeof anchor === 'string') resource.anchors.set(anchor, json);
-    for (const child of subschemasOf(json)) this.#index(child, resource);
+    for (const [keyword, value] of Object.entries(json))
+      mapSubschemas(keyword, value, (child) => this.#index(child, resource));
+    return json;
   }
 }
 
-export function subschemasOf(schema: JsonObject): Json[] {
-  return Object.entries(schema).flatMap(([keyword, value]) => {
-    if (HOLDS_SCHEMAS.test(keyword)) return value;
-    return isObject(value) && HOLDS_NAMED_SCHEMAS.test(keyword) ? Object.values(value) : [];
-  });
+/** Returns a keyword's value with each subschema in it replaced. Named subschemas become sorted entries. */
+export function mapSubschemas(keyword: string, value: Json, replace: (schema: Json) => Json): Json {
+  if (HOLDS_SCHEMAS.test(keyword)) return Array.isArray(value) ? value.map(replace) : replace(value);
+  if (!isObject(value) || !HOLDS_NAMED_SCHEMAS.test(keyword)) return value;
+  return Object.keys(value)
+    .sort()
+    .map((name) => [name, replace(value[name]!)]);
 }
 
 function absolute(address: string, base: string): string {

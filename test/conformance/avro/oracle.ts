@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { ParsedSchema } from '@moldau/schema-formats';
+import { mavenJars } from '../../kit/installation.ts';
+import { runProgram } from '../../kit/run-program.ts';
+import type { ConformanceTest } from '../conformance-test.ts';
+import { randomPair } from './random-pair.ts';
+
+const VERSION = '1.12.1';
+const PAIRS = 10_000;
+
+const jars = (): Promise<string> => mavenJars(`avro-${VERSION}`, join(import.meta.dirname, 'pom.xml'));
+
+/** The registry's comparison of Avro schemas must reach the verdicts of Apache Avro's SchemaCompatibility. */
+export const avroOracle: ConformanceTest = {
+  name: 'avro-oracle',
+  install: () => jars().then(() => VERSION),
+  begin: async () => ({ steps: [{ scenario: 'random pairs', apis: [], run: compareVerdicts }], end: async () => {} }),
+};
+
+async function compareVerdicts(): Promise<string> {
+  const pairs = Array.from({ length: PAIRS }, (_, seed) => randomPair(seed));
+  const input = Buffer.from(pairs.map((pair) => pair.join('\t')).join('\n'));
+  const options = ['-Xmx200m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', join(await jars(), '*')];
+  const output = await runProgram('java', [...options, join(import.meta.dirname, 'Verdicts.java')], {
+    input,
+    timeoutMs: 600_000,
+  });
+  const expected = String(output).split('\n');
+  let compatible = 0;
+  for (const [seed, pair] of pairs.entries()) {
+    const [older, newer] = [validated(pair[0]), validated(pair[1])];
+    const verdicts = (['backward', 'forward'] as const).map(
+      (direction) => newer.differencesFrom(older, { direction, policy: 'STRICT' }).length === 0,
+    );
+    assert.equal(
+      verdicts.join(' '),
+      expected[seed],
+      `seed ${seed}: Apache Avro says ${expected[seed]} for ${pair.join(' and ')}`,
+    );
+    compatible += verdicts.filter(Boolean).length;
+  }
+  const note = `${PAIRS} pairs in both directions: ${compatible} compatible, ${2 * PAIRS - compatible} incompatible`;
+  assert(Math.abs(compatible - PAIRS) < PAIRS / 2, `one verdict is too rare in ${note}`);
+  return note;
+}
+
+function validated(schema: string): ParsedSchema {
+  const parsed = new ParsedSchema({ schemaType: 'AVRO', schema, dependencies: [] });
+  parsed.validate();
+  return parsed;
+}
