@@ -1,0 +1,72 @@
+import { toBinary } from '@bufbuild/protobuf';
+import { isReflectList, isReflectMessage, reflect } from '@bufbuild/protobuf/reflect';
+import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
+import {
+  InvalidSchemaError,
+  SCHEMA_BYTES_MAX,
+  type SchemaFormat,
+  type SchemaForms,
+  type SchemaSource,
+} from '../shapes.ts';
+import { Comparison } from './comparison.ts';
+import { reject } from './descriptors.ts';
+import { isText, type LinkedFile, Linker } from './linker.ts';
+import { TextPrinter } from './text-printer.ts';
+import { checkFieldNumbers, validate } from './validation.ts';
+
+/** The field in which `buf build` notes where a file came from. */
+const BUF_IMAGE_FIELD = 8042;
+
+export const protobufFormat: SchemaFormat<LinkedFile> = {
+  parse: (source) => rejecting(() => parse(source)),
+  validate,
+  formsOf: (parsed) => rejecting(() => formsOf(parsed)),
+  compare: (older, newer, rules) => new Comparison(rules).between(older.file, newer.file),
+};
+
+/** The Protobuf library reports an invalid descriptor or literal with a plain Error. */
+function rejecting<Result>(action: () => Result): Result {
+  try {
+    return action();
+  } catch (cause) {
+    throw cause instanceof InvalidSchemaError ? cause : new InvalidSchemaError((cause as Error).message, { cause });
+  }
+}
+
+function parse({ schema, dependencies }: SchemaSource): LinkedFile {
+  checkSize('the schema', schema);
+  const given = new Linker(dependencies).link(schema);
+  checkFieldNumbers(given);
+  if (isText(schema)) return given;
+  // A descriptor can say more than text, and the registry serves both.
+  const printed = new Linker(dependencies).link(new TextPrinter(given).print().canonical);
+  const [before, after] = [given, printed].map(({ file }) => reflect(FileDescriptorProtoSchema, file.proto));
+  checkSame('file', before, after);
+  return printed;
+}
+
+function formsOf(parsed: LinkedFile): SchemaForms {
+  const texts = new TextPrinter(parsed).print();
+  checkSize('the schema with full type names', texts.canonical);
+  return {
+    ...texts,
+    serialized: Buffer.from(toBinary(FileDescriptorProtoSchema, parsed.file.proto)).toString('base64'),
+  };
+}
+
+function checkSize(what: string, text: string): void {
+  if (Buffer.byteLength(text) > SCHEMA_BYTES_MAX) reject(`${what} is larger than ${SCHEMA_BYTES_MAX} bytes`);
+}
+
+/** Skips options, because the printer rejects those that it cannot print. */
+function checkSame(path: string, given: unknown, printed: unknown): void {
+  if (given === printed) return;
+  if (isReflectList(given) && isReflectList(printed) && given.size === printed.size) {
+    for (const [index, item] of given.entries()) checkSame(`${path}[${index}]`, item, printed.get(index));
+  } else if (isReflectMessage(given) && isReflectMessage(printed)) {
+    const unknown = given.getUnknown()?.find(({ no }) => no !== BUF_IMAGE_FIELD);
+    if (unknown) reject(`${path} of the descriptor has the unknown field ${unknown.no}`);
+    for (const field of given.fields)
+      if (field.name !== 'options') checkSame(`${path}.${field.name}`, given.get(field), printed.get(field));
+  } else reject(`${path} of the descriptor has a value that no .proto file can express`);
+}
