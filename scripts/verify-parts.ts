@@ -32,6 +32,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     preset('static', 2, 100),
     preset('kafka-transport', 4, 200),
     preset('processing', 2, 100),
+    preset('registry', 2, 100),
     preset('everything', 2, 50),
     preset('disaster', 2, 50),
     // The swarm has these features too, but each only in half of its seeds.
@@ -58,6 +59,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('queues', `bench queues ${size('--seconds 3', '')}`),
     part('tiering', `bench tiering ${size('--scale 0.05', '')}`),
     part('processing', `bench processing ${size('--scale 0.01 --runs 1', '--runs 5')}`),
+    part('schemas', 'bench schemas'),
     part('chaos', `chaos ${size('--rounds 2', '')}`),
     ...size([], [`${everyRound} --rounds 40 --seconds 180`, '--only history --seconds 1200']).map((scenarios) =>
       part('chaos', `chaos ${scenarios}`),

@@ -56,7 +56,7 @@ export class RegistryApi {
       return { status: 200, body: bodyOf((await this.#carryOut(planner, request)).response) };
     } catch (error) {
       if (error instanceof RegistryError) return error.response;
-      if (closing.aborted) return errorResponse(503, `node ${nodeId} is shutting down`);
+      if (closing.aborted) return errorResponse(50301, `node ${nodeId} is shutting down`);
       if (!request.signal.aborted)
         logger.error('the schema registry failed to handle a request', { path, ...errorFields(error) });
       return errorResponse(500, `the registry failed to handle the request; see the log of node ${nodeId}`);

@@ -1,4 +1,5 @@
 import { CHECKPOINT_TOPIC } from '@moldau/copy';
+import { SCHEMAS_TOPIC } from '@moldau/core';
 import { isInternalTopic } from '@moldau/metadata';
 import { COMPACTED_TOPIC } from '../client/compacted-topic.ts';
 import { CHANGELOGS } from '../client/processing/shop-topology.ts';
@@ -10,6 +11,7 @@ export function isCompacted(topic: string): boolean {
     topic === COMPACTED_TOPIC ||
     topic === SOURCE_TOPICS.compacted ||
     topic === CHECKPOINT_TOPIC ||
+    topic === SCHEMAS_TOPIC ||
     CHANGELOGS.includes(topic) ||
     isInternalTopic(topic)
   );

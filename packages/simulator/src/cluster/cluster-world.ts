@@ -57,6 +57,8 @@ export class ClusterWorld implements FaultContext {
     this.scheduler.trace.note(this.scheduler.now, this.scheduler.world, `${topic}-${partition}`, state),
   );
   readonly pairs = new FeaturePairs(this.monitor);
+  /** Runs in the process of each node that has started. */
+  besideNode: ((node: MoldauNode, ports: Ports) => void) | undefined;
   readonly #random: SeededRandom;
   /** One entry for each reason why a machine must not start. */
   readonly #keptDown = new Set<{ readonly machine: SimulatedMachine }>();
@@ -356,6 +358,7 @@ export class ClusterWorld implements FaultContext {
     member.running = { node, incarnation };
     member.directoryId = node.identity.directoryId;
     this.monitor.started(member, member.running);
+    this.besideNode?.(node, ports);
   }
 }
 

@@ -24,6 +24,8 @@ export class ScriptedNodes {
   readonly network: SimulatedNetwork;
   /** The machines whose nodes may halt. The halt of any other node fails the test. */
   readonly mayHalt = new Set<string>();
+  /** Runs in the process of each node that has started. */
+  besideNode: ((node: MoldauNode, ports: Ports) => void) | undefined;
   readonly #random: SeededRandom;
   readonly #machines = new Map<string, SimulatedMachine>();
   readonly #nodes = new Map<string, MoldauNode>();
@@ -74,6 +76,7 @@ export class ScriptedNodes {
         const services = clientServices(node, `${name}:${CLIENT_PORT}`, new RegionTraffic());
         this.network.listen(incarnation, CLIENT_PORT, services);
         this.#nodes.set(name, node);
+        this.besideNode?.(node, ports);
       };
       const fail = (error: Error) => {
         log(error.message);

@@ -24,6 +24,7 @@ import { producerMutants } from './producer-mutants.ts';
 import { queueWorkerMutants } from './queue-worker-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
 import { recoveryMutants } from './recovery-mutants.ts';
+import { registryMutants } from './registry-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
 import { shareMutants } from './share-mutants.ts';
 import { storageMutants } from './storage-mutants.ts';
@@ -72,4 +73,5 @@ export const mutants: readonly Mutant[] = [
   ...lifeMutants,
   ...kafkaTransportMutants,
   ...processingMutants,
+  ...registryMutants,
 ].sort((a, b) => a.id - b.id);

@@ -13,11 +13,14 @@ export const features = [
   'transactional run',
   'ACLs',
   'processing',
+  'registry',
 ] as const;
 export type Feature = (typeof features)[number];
 
-/** The features of the pair table. A topology has topics of its own, on which most other features never act. */
-export const pairedFeatures: readonly Feature[] = features.filter((feature) => feature !== 'processing');
+/** The features of the pair table. A topology and the registry have topics of their own, on which most other features never act. */
+export const pairedFeatures: readonly Feature[] = features.filter(
+  (feature) => feature !== 'processing' && feature !== 'registry',
+);
 
 /** The result of a run's draw. */
 export interface Draw {
@@ -37,6 +40,7 @@ type Odds = Partial<Record<Feature | 'static' | 'disaster' | 'calm' | 'Kafka', n
 const SWARM: Odds = {
   ...Object.fromEntries(features.map((feature) => [feature, 0.5])),
   processing: 0.25, // Its many partitions make a seed slow.
+  registry: 0.25,
   static: 0.06,
   Kafka: 1 / 3,
 };
@@ -59,6 +63,7 @@ const presets = {
   tiered: { ...STATIC, tiering: 1 },
   'kafka-transport': { ...STATIC, Kafka: 1, 'transactional run': 0.5 },
   processing: { static: 1, processing: 1, Kafka: 1 / 3 },
+  registry: { static: 0.5, registry: 1, ACLs: 1 / 3 },
 } satisfies Record<string, Odds>;
 
 export type Profile = keyof typeof presets;

@@ -6,6 +6,7 @@ import { MirrorWorkload } from '../client/mirror/mirror-workload.ts';
 import { Pipeline } from '../client/pipeline/pipeline.ts';
 import { ProcessingWorkload } from '../client/processing/processing-workload.ts';
 import { QueueWorkload } from '../client/queue/queue-workload.ts';
+import { RegistryWorkload } from '../client/registry-workload.ts';
 import { RemoteWorkload } from '../client/remote/remote-workload.ts';
 import { ResizingWorkload } from '../client/resizing-workload.ts';
 import { TransactionWorkload } from '../client/transaction/transaction-workload.ts';
@@ -30,6 +31,7 @@ export function optionalParties(world: ClusterWorld, random: SeededRandom, optio
     options.keyed && new CompactionWorkload(world, options.keyed),
     options.pipeline && new Pipeline(world, random.fork('pipeline'), options.pipeline),
     options.processing && new ProcessingWorkload(world, random.fork('processing'), options.processing),
+    options.features.includes('registry') ? new RegistryWorkload(world) : undefined,
     new LifeWorkload(world, random.fork('life'), { features: options.features, tiered: options.remote?.configs }),
     // Its search for open transactions is slow while logs still change.
     transactions,
