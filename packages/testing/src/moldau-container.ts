@@ -15,6 +15,7 @@ const NETWORK_PORT = 9092;
 /** The listener for the test. It advertises the mapped port on the host. */
 const HOST_PORT = 9093;
 const HTTP_PORT = 9094;
+const SCHEMA_REGISTRY_PORT = 8081;
 const STARTUP_MS = 60_000;
 const POLL_MS = 20;
 
@@ -50,6 +51,13 @@ export class MoldauContainer extends GenericContainer {
       .withStartupTimeout(STARTUP_MS);
   }
 
+  /** Makes the node serve the schema registry. Other containers of its network reach it on port 8081. */
+  withSchemaRegistry(): this {
+    return this.withExposedPorts(SCHEMA_REGISTRY_PORT).withEnvironment({
+      MOLDAU_SCHEMA_REGISTRY_LISTENER: `:${SCHEMA_REGISTRY_PORT}`,
+    });
+  }
+
   /** Starts the container, and resolves when the node is ready for requests. */
   override async start(): Promise<StartedMoldauContainer> {
     return new StartedMoldauContainer(await super.start(), this.networkAliases[0]);
@@ -77,6 +85,18 @@ export class StartedMoldauContainer extends AbstractStartedContainer {
   /** Returns the `host:port` for the SDK and for Kafka clients in the test. It changes after a `restart`. */
   getBootstrapServers(): string {
     return `${this.getHost()}:${this.getMappedPort(HOST_PORT)}`;
+  }
+
+  /**
+   * Returns the URL of the schema registry for the test. It changes after a `restart`.
+   * @throws An error if the container was defined without {@link MoldauContainer.withSchemaRegistry}.
+   */
+  getSchemaRegistryUrl(): string {
+    try {
+      return `http://${this.getHost()}:${this.getMappedPort(SCHEMA_REGISTRY_PORT)}`;
+    } catch (cause) {
+      throw new Error('this container has no schema registry; call withSchemaRegistry() before start()', { cause });
+    }
   }
 
   /** Restarts the node with its data. The node is killed, unless `timeout` allows time for a graceful shutdown. */

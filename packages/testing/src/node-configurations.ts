@@ -20,8 +20,8 @@ export type GivenSettings = Readonly<Record<string, string | number | boolean>>;
 const PORTS_PER_NODE = 3;
 
 /** Returns the number of ports that a cluster of this size needs. */
-export function portsFor(brokers: number): number {
-  return brokers * PORTS_PER_NODE;
+export function portsFor(brokers: number, hasSchemaRegistry = false): number {
+  return brokers * (PORTS_PER_NODE + (hasSchemaRegistry ? 1 : 0));
 }
 
 /**
@@ -43,6 +43,7 @@ function advertisesProxy(brokers: number, settings: GivenSettings): boolean {
 
 /**
  * Returns the configurations of nodes 1 to `brokers`. Each node gets three of the ports and a subdirectory of `directory`.
+ * Any further ports are those of the schema registry.
  * Calls `warn` for each given setting that has no effect, and throws if one is invalid.
  */
 export function nodeConfigurations(
@@ -61,6 +62,7 @@ export function nodeConfigurations(
   const listener = listenerOf(settings);
   const assigned = ids.map((id) => {
     const [client, peer, http] = portsOf(id);
+    const registry = ports[portsFor(brokers) + id - 1];
     return sets({
       'node.id': id,
       'process.roles': voters.includes(id) ? 'broker,controller' : 'broker',
@@ -73,6 +75,8 @@ export function nodeConfigurations(
       'peer.listener': `127.0.0.1:${peer}`,
       ...(given.has('advertised.peer.listener') && { 'advertised.peer.listener': '' }),
       'http.listener': `127.0.0.1:${http}`,
+      ...(given.has('schema.registry.listener') && { 'schema.registry.listener': '' }),
+      ...registryListener(registry),
       'log.dirs': join(directory, String(id)),
     });
   });
@@ -104,7 +108,7 @@ export function nodeConfigurations(
 /** Returns the configuration of the node that joins these, with both roles. Throws if their cluster cannot grow. */
 export function joiningConfiguration(
   others: readonly Configuration[],
-  [client, peer, http]: readonly number[],
+  [client, peer, http, registry]: readonly number[],
   directory: string,
 ): Configuration {
   const first = others[0]!;
@@ -119,8 +123,13 @@ export function joiningConfiguration(
     ...(first['advertised.listeners'] && { 'advertised.listeners': first['advertised.listeners'].map(withPort) }),
     'peer.listener': `127.0.0.1:${peer}`,
     'http.listener': `127.0.0.1:${http}`,
+    ...registryListener(registry),
     'log.dirs': [join(directory, String(id))],
   });
+}
+
+function registryListener(port: number | undefined): { readonly 'schema.registry.listener'?: string } {
+  return port === undefined ? {} : { 'schema.registry.listener': `127.0.0.1:${port}` };
 }
 
 function listenerOf(settings: GivenSettings): ClientListenerChoice {

@@ -22,6 +22,11 @@ export interface TestClusterOptions {
   /** Settings for every node. They override the test cluster's defaults, but not its ids, roles, directories and ports. */
   readonly settings?: GivenSettings | undefined;
   /**
+   * Whether each node serves the schema registry, at {@link TestCluster.schemaRegistryUrls}. Defaults to false, unless
+   * `settings` has a `schema.registry.listener`.
+   */
+  readonly schemaRegistry?: boolean | undefined;
+  /**
    * Receives what the nodes log, as `(message, fields)`. A pino logger is detected and receives `(fields, message)`. By default the
    * log is discarded, and a setting that has no effect causes a process warning.
    */
@@ -52,7 +57,9 @@ export async function startCluster(options: TestClusterOptions = {}): Promise<Te
   }
 }
 
-async function tryToStart({ brokers = 3, settings = {}, logger: given }: TestClusterOptions): Promise<TestCluster> {
+async function tryToStart(options: TestClusterOptions): Promise<TestCluster> {
+  const { brokers = 3, settings = {}, logger: given } = options;
+  const hasSchemaRegistry = options.schemaRegistry ?? Boolean(settings['schema.registry.listener']);
   const logger = given === undefined ? silentLogger : nodeLogger(given);
   const directory = await temporaryDirectory();
   const nodes: TestNode[] = [];
@@ -60,7 +67,7 @@ async function tryToStart({ brokers = 3, settings = {}, logger: given }: TestClu
     const advertised = await advertisedAddressOf(brokers, settings);
     const warn = (text: string) =>
       logger === silentLogger ? process.emitWarning(text, 'MoldauWarning') : logger.warn(text);
-    const ports = await freePorts(portsFor(brokers));
+    const ports = await freePorts(portsFor(brokers, hasSchemaRegistry));
     const configurations = nodeConfigurations(brokers, ports, directory, settings, advertised, warn);
     const inProcess: InProcessRegistry = new Map();
     pushAll(
@@ -102,8 +109,9 @@ async function joinNode(
   inProcess: InProcessRegistry,
 ): Promise<TestNode> {
   const configurations = others.map(({ configuration }) => configuration);
+  const portCount = portsFor(1, others[0]!.schemaRegistryUrl !== undefined);
   for (let attempt = 1; ; attempt++) {
-    const configuration = joiningConfiguration(configurations, await freePorts(portsFor(1)), directory);
+    const configuration = joiningConfiguration(configurations, await freePorts(portCount), directory);
     const node = new TestNode(configuration, logger, inProcess);
     try {
       await node.start();

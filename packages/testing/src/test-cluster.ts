@@ -13,6 +13,7 @@ import { readTopic } from './read-topic.ts';
 
 /** The methods of `TestNode`. Importing that class would pull the server's types into the published declarations. */
 interface ClusterNode {
+  readonly schemaRegistryUrl?: string | undefined;
   start(): Promise<void>;
   ready(): Promise<void>;
   end(how: 'stop' | 'kill'): Promise<void>;
@@ -51,6 +52,22 @@ export class TestCluster implements AsyncDisposable {
     this.#join = join;
   }
 
+  /** The URL of the schema registry on each node, in the order of their ids. It is empty without the option `schemaRegistry`. */
+  get schemaRegistryUrls(): readonly string[] {
+    return this.#nodes.flatMap(({ schemaRegistryUrl }) => schemaRegistryUrl ?? []);
+  }
+
+  /**
+   * The URL of the schema registry on node 1.
+   * @throws An error if the cluster was started without the option `schemaRegistry`.
+   */
+  get schemaRegistryUrl(): string {
+    const [url] = this.schemaRegistryUrls;
+    if (url === undefined)
+      throw new Error('this cluster has no schema registry; start it with startCluster({ schemaRegistry: true })');
+    return url;
+  }
+
   /** Connects a new SDK client, which {@link TestCluster.stop} closes. Its `protocol` defaults to `MOLDAU_PROTOCOL`. */
   async client(options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<Cluster> {
     const client = await this.#connect(options);
@@ -72,7 +89,7 @@ export class TestCluster implements AsyncDisposable {
   }
 
   /**
-   * Adds a node with the broker and controller roles, and extends `bootstrap` and `http`. Resolves to the node's id when
+   * Adds a node with the broker and controller roles, and extends the lists of addresses. Resolves to the node's id when
    * it is ready for requests. The cluster then makes it a voter if it needs one, and moves replicas to it.
    * @throws An error if the cluster has the setting `'operations.version.enable': false`.
    */

@@ -1,4 +1,4 @@
-import type { Configuration, Logger } from '@moldau/core';
+import { type Configuration, hasTls, type Logger, listenerProtocol } from '@moldau/core';
 import { type InProcessRegistry, Server } from '@moldau/server/io';
 
 const READY_TIMEOUT_MS = 30_000;
@@ -27,6 +27,12 @@ export class TestNode {
 
   get http(): string {
     return this.configuration['http.listener']!;
+  }
+
+  get schemaRegistryUrl(): string | undefined {
+    const address = this.configuration['schema.registry.listener'];
+    const scheme = hasTls(listenerProtocol(this.configuration, 'HTTP')) ? 'https' : 'http';
+    return address ? `${scheme}://${address}` : undefined;
   }
 
   /** Starts the node. Throws a StartRefused if another process has taken one of the node's ports. */

@@ -15,8 +15,9 @@ import { until, within } from '../until.ts';
 export type Settings = Readonly<Record<string, string | number | boolean | undefined>>;
 
 const NODES_MAX = 6;
+const PORTS_PER_NODE = 4;
 
-/** Nodes in this process that communicate over sockets. Each has a directory and three ports, and starts with its own settings. */
+/** Nodes in this process that communicate over sockets. Each has a directory and four ports, and starts with its own settings. */
 export class NodeCluster implements AsyncDisposable {
   readonly directory = mkdtempSync(join(tmpdir(), 'moldau-nodes-'));
   /** The log lines of all nodes, as `ID: MESSAGE FIELDS`. Debug lines begin with `debug`. */
@@ -39,12 +40,12 @@ export class NodeCluster implements AsyncDisposable {
 
   /** Starts no node. With `voters` the quorum is static, and the other nodes are only brokers. */
   static async create(settings: Settings = {}, voters: readonly number[] = []): Promise<NodeCluster> {
-    return new NodeCluster(await freePorts(3 * NODES_MAX), settings, voters);
+    return new NodeCluster(await freePorts(PORTS_PER_NODE * NODES_MAX), settings, voters);
   }
 
-  portsOf(id: number): Readonly<Record<'client' | 'peer' | 'http', number>> {
-    const [client, peer, http] = this.#ports.slice(3 * (id - 1)) as [number, number, number];
-    return { client, peer, http };
+  portsOf(id: number): Readonly<Record<'client' | 'peer' | 'http' | 'registry', number>> {
+    const [client, peer, http, registry] = this.#ports.slice(PORTS_PER_NODE * (id - 1));
+    return { client: client!, peer: peer!, http: http!, registry: registry! };
   }
 
   /** The address of the client listener, whose name is CLIENTS. */
@@ -54,6 +55,15 @@ export class NodeCluster implements AsyncDisposable {
 
   peerAddress(id: number): string {
     return `127.0.0.1:${this.portsOf(id).peer}`;
+  }
+
+  /** The setting with which this node serves the schema registry. */
+  schemaRegistry(id: number): Settings {
+    return { 'schema.registry.listener': `127.0.0.1:${this.portsOf(id).registry}` };
+  }
+
+  schemaRegistryUrl(id: number, scheme: 'http' | 'https' = 'http'): string {
+    return `${scheme}://127.0.0.1:${this.portsOf(id).registry}`;
   }
 
   /** The setting that lists these nodes as static voters. */
@@ -158,7 +168,7 @@ export class NodeCluster implements AsyncDisposable {
 
   /** Gives a stopped node other ports. */
   async move(id: number): Promise<void> {
-    this.#ports.splice(3 * (id - 1), 3, ...(await freePorts(3)));
+    this.#ports.splice(PORTS_PER_NODE * (id - 1), PORTS_PER_NODE, ...(await freePorts(PORTS_PER_NODE)));
   }
 
   /** The node loses its peers and keeps its clients. */

@@ -71,6 +71,11 @@ export class NodeProcess {
     return Number(this.client.split(':')[1]);
   }
 
+  /** The `host:port` of the schema registry, if this node serves it. */
+  get schemaRegistry(): string | undefined {
+    return this.#record.schemaRegistry;
+  }
+
   /** Null while the node is not running. For a node of `moldau up`, this is what `cluster.json` had when it was read. */
   get pid(): number | null {
     if (this.child === undefined) return this.#record.pid;

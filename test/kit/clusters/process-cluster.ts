@@ -13,6 +13,8 @@ import { type LaunchOptions, moldau, NodeProcess, type NodeSettings, nodeEnviron
 export interface ClusterOptions {
   /** The options of `moldau up`. */
   readonly options?: readonly string[];
+  /** Whether the brokers of `up`, `add` and `voters` serve the schema registry. */
+  readonly schemaRegistry?: boolean;
   /** The first port of `moldau up`. By default it selects free ports. */
   readonly port?: number;
   /** Additional environment variables for `moldau up` and `command`, and so for the nodes that they start. */
@@ -25,7 +27,7 @@ export interface ClusterOptions {
 
 export interface Placement extends LaunchOptions {
   readonly host?: string;
-  /** The ports for clients, peers and HTTP. */
+  /** The ports for clients, peers and HTTP, and optionally for the schema registry. */
   readonly ports: readonly number[];
   readonly roles?: readonly string[];
   /** The name of the log directory. The default is `node-ID`. */
@@ -65,8 +67,9 @@ export class ProcessCluster implements AsyncDisposable {
 
   /** Runs `moldau up`, and resolves when all nodes are ready. `program` may be the command of another version. */
   async up(program: string = moldau): Promise<void> {
-    const { port = 0, options = [], quiet = false } = this.#options;
-    const { child, errors } = this.#spawn(program, ['up', '--port', String(port), ...options]);
+    const { port = 0, options = [], quiet = false, schemaRegistry } = this.#options;
+    const registry = schemaRegistry ? ['--schema-registry'] : [];
+    const { child, errors } = this.#spawn(program, ['up', '--port', String(port), ...registry, ...options]);
     this.#supervisor = child;
     if (!quiet) child.stderr.on('data', (chunk) => process.stderr.write(chunk));
     const ready = async () => {
@@ -102,9 +105,23 @@ export class ProcessCluster implements AsyncDisposable {
   /** Adds a node whose only setting is its log directory. The placement has the defaults for each `launch`. */
   place(id: number, placement: Placement): NodeProcess {
     const { host = '127.0.0.1', ports, roles = ['broker', 'controller'], name = `node-${id}`, ...defaults } = placement;
-    const [client, peer, http] = ports.map((port) => `${host}:${port}`) as [string, string, string];
+    const [client, peer, http, schemaRegistry] = ports.map((port) => `${host}:${port}`) as [
+      string,
+      string,
+      string,
+      string?,
+    ];
     const node = new NodeProcess(
-      { id, roles, client, peer, http, dir: join(this.directory, name), pid: null },
+      {
+        id,
+        roles,
+        client,
+        peer,
+        http,
+        ...(schemaRegistry && { schemaRegistry }),
+        dir: join(this.directory, name),
+        pid: null,
+      },
       defaults,
     );
     this.#added.push(node);
@@ -113,20 +130,21 @@ export class ProcessCluster implements AsyncDisposable {
 
   /** Adds a node with its id and listeners, on free ports by default. An earlier node may have the same id. */
   async add(id: number, settings: NodeSettings = {}, placement: Partial<Placement> = {}): Promise<NodeProcess> {
-    const ports = placement.ports ?? (await freePorts(3));
+    const ports = placement.ports ?? (await freePorts(this.#portsPerNode));
     const node = this.place(id, { name: `node-${id}-${this.#added.length}`, ...placement, ports });
     const listeners = {
       listeners: `PLAINTEXT://${node.client}`,
       'peer.listener': node.peer,
       'http.listener': node.http,
+      ...(node.schemaRegistry && { 'schema.registry.listener': node.schemaRegistry }),
     };
     return node.configure({ 'node.id': id, ...listeners, ...settings });
   }
 
   /** Adds three nodes that list each other as voters. */
   async voters(settings: NodeSettings = {}): Promise<[NodeProcess, NodeProcess, NodeProcess]> {
-    const ports = await freePorts(9);
-    const add = (id: number) => this.add(id, settings, { ports: ports.splice(0, 3) });
+    const ports = await freePorts(3 * this.#portsPerNode);
+    const add = (id: number) => this.add(id, settings, { ports: ports.splice(0, this.#portsPerNode) });
     const nodes = await Promise.all([add(1), add(2), add(3)]);
     for (const node of nodes) node.configure(votersSetting(nodes));
     return nodes;
@@ -147,6 +165,11 @@ export class ProcessCluster implements AsyncDisposable {
 
   get bootstrap(): string {
     return this.brokers.map(({ client }) => client).join();
+  }
+
+  /** The URLs of the schema registry, in a cluster without TLS. */
+  get schemaRegistryUrls(): string[] {
+    return this.nodes.flatMap(({ schemaRegistry }) => (schemaRegistry ? `http://${schemaRegistry}` : []));
   }
 
   get pids(): number[] {
@@ -212,6 +235,10 @@ export class ProcessCluster implements AsyncDisposable {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  get #portsPerNode(): number {
+    return this.#options.schemaRegistry ? 4 : 3;
   }
 
   /** No node may outlive this process, even if an error skips `close`. */

@@ -21,6 +21,8 @@ export interface ClusterNode {
   readonly client: string;
   readonly peer: string;
   readonly http: string;
+  /** Set if the node serves the schema registry. */
+  readonly schemaRegistry?: string;
   /** The absolute path of the node's log directory. */
   readonly dir: string;
   /** Set by `moldau node stop` or `kill` until the next start, so that the exit is not taken for a crash. */

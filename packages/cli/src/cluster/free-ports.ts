@@ -5,13 +5,15 @@ import { CommandFailure } from '../command-failure.ts';
 /** Ports are chosen below the ephemeral range, so that an outgoing connection cannot occupy one later. */
 const FIRST = 20_000;
 const LAST = 32_000;
-const NODE_STEP = 100;
-const PORT_MAX = 65_535;
+export const DEFAULT_PORT = 9092;
+export const NODE_STEP = 100;
+export const PORT_MAX = 65_535;
 
 export interface NodeAddresses {
   readonly client: string;
   readonly peer: string;
   readonly http: string;
+  readonly schemaRegistry?: string;
 }
 
 /** Returns the client, peer and HTTP address of each node, starting at a base port. */
@@ -35,7 +37,9 @@ export async function freeAddresses(host: string, nodes: number): Promise<NodeAd
 }
 
 export async function takenAddresses(addresses: readonly NodeAddresses[]): Promise<string[]> {
-  const all = addresses.flatMap(({ client, peer, http }) => [client, peer, http]);
+  const all = addresses.flatMap(({ client, peer, http, schemaRegistry = [] }) =>
+    [client, peer, http, schemaRegistry].flat(),
+  );
   const taken = await Promise.all(all.map(isTaken));
   return all.filter((_, index) => taken[index]);
 }

@@ -49,8 +49,10 @@ export function assignedSets(cluster: Cluster, node: ClusterNode, { file, plan }
   const listener = plan?.listenerSets(node.client) ?? [`listeners=PLAINTEXT://${node.client}`];
   const mirrorKeys = plan?.hasMirrorSecretFile ? [] : [`mirror.secret.file=${mirrorSecretFile(dirname(file))}`];
   const store = plan?.hasObjectStore ? [] : [`remote.log.storage.url=file://${storeDirectory(dirname(file))}`];
+  const assignsRegistry = node.schemaRegistry !== undefined || plan?.hasSchemaRegistryListener;
   return [
     ...listener,
+    ...(assignsRegistry ? [`schema.registry.listener=${node.schemaRegistry ?? ''}`] : []),
     ...mirrorKeys,
     ...store,
     ...settingsOf(cluster, node),

@@ -4,7 +4,9 @@ import {
   chooseClientListener,
   type GivenSetting,
   givenSettings,
+  hasTls,
   isPeerPortSecured,
+  listenerProtocol,
   overriddenSettings,
   resolveConfiguration,
   settingLabel,
@@ -39,6 +41,8 @@ export interface SettingsPlan {
   readonly supportsOperations: boolean;
   readonly hasMirrorSecretFile: boolean;
   readonly hasObjectStore: boolean;
+  readonly hasSchemaRegistryListener: boolean;
+  readonly hasHttpTls: boolean;
   /** The environment variables that are settings. `moldau node start` needs them too. */
   readonly environment: Readonly<Record<string, string>>;
   /** The listener settings, as `name=value`, of the node with this client address. */
@@ -57,6 +61,8 @@ const reasons: Readonly<Record<string, string>> = {
   'peer.listener': ADDRESSES,
   'advertised.peer.listener': ADDRESSES,
   'http.listener': ADDRESSES,
+  'schema.registry.listener':
+    'moldau up assigns the addresses of the schema registry; choose them with --host and --schema-registry-port',
   'controller.quorum.voters': VOTERS,
   'controller.quorum.bootstrap.servers': VOTERS,
 };
@@ -86,6 +92,8 @@ export async function planSettings(directory: string, user: UserSettings, layout
     supportsOperations: supportsOperations(configuration),
     hasMirrorSecretFile: given.has('mirror.secret.file'),
     hasObjectStore: given.has('remote.log.storage.url'),
+    hasSchemaRegistryListener: Boolean(configuration['schema.registry.listener']),
+    hasHttpTls: hasTls(listenerProtocol(configuration, 'HTTP')),
     environment: settingVariables(user.environment),
     listenerSets: (client) => [
       `listeners=${listener.name}://${client}`,

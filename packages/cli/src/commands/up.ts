@@ -5,11 +5,18 @@ import { type Cluster, type ClusterNode, findCluster, readCluster, type Voters }
 import { clusterIdOf } from '../cluster/cluster-id.ts';
 import { type Replication, writeCommonSettings } from '../cluster/common-settings.ts';
 import { checkDirectoryName, directoryOption } from '../cluster/directory-option.ts';
-import { addressesFrom, freeAddresses, takenAddresses } from '../cluster/free-ports.ts';
+import {
+  addressesFrom,
+  DEFAULT_PORT,
+  freeAddresses,
+  type NodeAddresses,
+  takenAddresses,
+} from '../cluster/free-ports.ts';
 import { NodeOutput } from '../cluster/node-output.ts';
 import { assignedSets, type CommonSettings, isRunning, logFileOf } from '../cluster/node-process.ts';
 import { NodeRestarter } from '../cluster/node-restarter.ts';
 import { foundersOf, type NodeRoles, nodeRoles } from '../cluster/node-roles.ts';
+import { withSchemaRegistry } from '../cluster/schema-registry-addresses.ts';
 import { requiresAuthentication, securityFiles, securityStage } from '../cluster/security-files.ts';
 import { NodeFailedToStart, startCluster } from '../cluster/start-cluster.ts';
 import { stopNodes } from '../cluster/stop-nodes.ts';
@@ -23,7 +30,7 @@ import { printNotice } from '../terminal/print.ts';
 
 export const options = {
   ...directoryOption,
-  port: { type: 'number', default: 9092, describe: 'The client port of the first node; 0 selects free ports' },
+  port: { type: 'number', default: DEFAULT_PORT, describe: 'The client port of the first node; 0 selects free ports' },
   host: { type: 'string', default: '127.0.0.1', describe: 'The address that the nodes listen on' },
   nodes: {
     type: 'number',
@@ -53,15 +60,29 @@ export const options = {
     type: 'number',
     describe: 'The number of controller-only nodes; use with --brokers instead of --nodes',
   },
+  'schema-registry': {
+    type: 'boolean',
+    describe: 'Serve the schema registry on every broker; the directory keeps it on until --no-schema-registry',
+  },
+  'schema-registry-port': {
+    type: 'number',
+    describe: 'The port of the schema registry on the first broker; implies --schema-registry',
+    defaultDescription: '8081, or the client port plus 4 with another --port',
+  },
   config: { type: 'string', describe: 'A Kafka .properties file with settings for all nodes' },
   set: { ...repeatable, describe: 'A setting for all nodes, as name=value; it overrides the file' },
-  json: { type: 'boolean', default: false, describe: 'Print JSON: { readyMs, bootstrap, console, nodes }' },
+  json: {
+    type: 'boolean',
+    default: false,
+    describe: 'Print JSON: { readyMs, bootstrap, console, schemaRegistry, nodes }',
+  },
 } as const;
 
 export const help: Help = {
   positionals: { file: 'A Kafka .properties file with settings for all nodes; the same as --config' },
   examples: [
     ['Start three nodes in ./data', 'moldau up'],
+    ['Also serve a schema registry at http://127.0.0.1:8081', 'moldau up --schema-registry'],
     ['Start four brokers, three of them voters, on free ports', 'moldau up --nodes 4 --voters 3 --port 0'],
   ],
 };
@@ -71,6 +92,8 @@ const ATTEMPTS = 5;
 const SLOW_START_MS = 5000;
 
 type Up = Arguments<typeof options, { readonly file?: string }>;
+
+type PortOptions = Pick<Up, 'host' | 'port' | 'schemaRegistry' | 'schemaRegistryPort'>;
 
 interface Planned {
   readonly directory: string;
@@ -93,7 +116,8 @@ export async function run(args: Up): Promise<number> {
   const voters = wanted ?? existing?.voters;
   const clusterId = await clusterIdOf(args.clusterId, existing, voters);
   const founders = foundersOf(existing, roles);
-  await checkAddresses(args, roles, voters);
+  const schemaRegistry = wantsSchemaRegistry(args, existing);
+  await checkAddresses({ ...args, schemaRegistry }, roles, voters);
   const machine = {
     brokers: typeof voters === 'object' ? Infinity : roles.filter((node) => node.roles.includes('broker')).length,
     rack: voters === undefined ? undefined : args.host,
@@ -104,7 +128,7 @@ export async function run(args: Up): Promise<number> {
   for (const warning of common.warnings) printNotice(`warning: ${warning}`);
   becomeSupervisor(directory);
   const { cluster, outputs } = await startOnPorts(
-    args,
+    { ...args, schemaRegistry: schemaRegistry ?? common.plan?.hasSchemaRegistryListener },
     { directory, roles, clusterId, voters, founders },
     common,
     stop,
@@ -115,7 +139,8 @@ export async function run(args: Up): Promise<number> {
     for (const warning of overridden) printNotice(`warning: ${warning}`);
     const shown = new Set<string>();
     for (const node of cluster.nodes) showWarnings(node, outputs.get(node.id), shown);
-    announce(cluster, common, port.url, args.json);
+    const scheme = requiresAuthentication(directory) || common.plan?.hasHttpTls ? 'https' : 'http';
+    announce(cluster, common, port.url, scheme, args.json);
     if (requiresAuthentication(directory))
       printNotice(`secured: moldau secure --dir ${shellWord(directory)} prints how to connect`);
   }
@@ -126,6 +151,18 @@ export async function run(args: Up): Promise<number> {
   const stuck = await stopNodes(directory, readCluster(directory).nodes);
   for (const { id } of stuck) printNotice(`node ${id} did not stop in time and was killed`);
   return stuck.length === 0 ? 0 : Exit.failed;
+}
+
+/**
+ * A directory keeps its registry, because its records cannot be decoded without it. Returns undefined if the settings
+ * decide.
+ */
+function wantsSchemaRegistry(args: PortOptions, existing: Cluster | undefined): boolean | undefined {
+  const hasPort = args.schemaRegistryPort !== undefined;
+  if (hasPort && args.schemaRegistry === false)
+    throw new CommandFailure('usage', '--schema-registry-port cannot be combined with --no-schema-registry');
+  const hadRegistry = existing?.nodes.some((node) => node.schemaRegistry !== undefined);
+  return args.schemaRegistry ?? (hasPort || hadRegistry ? true : undefined);
 }
 
 /** Like `moldau server`, uses the file on the command line, else `MOLDAU_PROPERTIES` if that file exists. */
@@ -169,11 +206,11 @@ function checkNoForeignData(directory: string, firstId: number): void {
 
 /** Throws, before anything is written, if the nodes could not listen or other machines could not reach them. */
 async function checkAddresses(
-  { host, port }: Pick<Up, 'host' | 'port'>,
+  args: PortOptions,
   roles: readonly NodeRoles[],
   voters: Voters | undefined,
 ): Promise<void> {
-  const nodes = roles.length;
+  const { host, port } = args;
   if (typeof voters === 'object') {
     if (port === 0)
       throw new CommandFailure(
@@ -181,29 +218,37 @@ async function checkAddresses(
         '--port 0 cannot be combined with a list of --voters, because other machines need fixed ports',
       );
     checkVoterAddresses(
-      addressesFrom(host, port, nodes).map(({ peer }, index) => ({ id: roles[index]!.id, peer })),
+      addressesFrom(host, port, roles.length).map(({ peer }, index) => ({ id: roles[index]!.id, peer })),
       voters,
     );
   }
-  if (port === 0) await freeAddresses(host, nodes);
-  const taken = port === 0 ? [] : await takenAddresses(addressesFrom(host, port, nodes));
+  const addresses = await addressesOf(args, roles);
+  const isOfRegistry = (address: string) => addresses.some(({ schemaRegistry }) => schemaRegistry === address);
+  const isFixed = (address: string) => port !== 0 || (args.schemaRegistryPort !== undefined && isOfRegistry(address));
+  const taken = (await takenAddresses(addresses)).filter(isFixed);
   if (taken.length === 0) return;
+  const remedy = taken.every(isOfRegistry)
+    ? 'choose other ports for the schema registry with --schema-registry-port'
+    : 'choose other ports with --port, or use --port 0 for free ones';
   const others = taken.length > 1 ? ` and ${taken.length - 1} more ports are` : ' is';
-  throw new CommandFailure(
-    'rejected',
-    `${taken[0]}${others} in use; choose other ports with --port, or use --port 0 for free ones`,
-  );
+  throw new CommandFailure('rejected', `${taken[0]}${others} in use; ${remedy}`);
+}
+
+async function addressesOf(args: PortOptions, roles: readonly NodeRoles[]): Promise<NodeAddresses[]> {
+  const { host, port } = args;
+  const addresses = port === 0 ? await freeAddresses(host, roles.length) : addressesFrom(host, port, roles.length);
+  return args.schemaRegistry ? withSchemaRegistry(addresses, roles, args.schemaRegistryPort) : addresses;
 }
 
 /** With `--port 0`, retries on other ports if another process takes a port before the node binds it. */
 async function startOnPorts(
-  { host, port }: Pick<Up, 'host' | 'port'>,
+  args: PortOptions,
   { directory, roles, clusterId, voters, founders }: Planned,
   common: CommonSettings,
   stop: AbortSignal,
 ) {
   for (let attempt = 1; ; attempt++) {
-    const addresses = port === 0 ? await freeAddresses(host, roles.length) : addressesFrom(host, port, roles.length);
+    const addresses = await addressesOf(args, roles);
     const nodes = roles.map(({ id, roles }, index) => ({
       id,
       pid: null,
@@ -219,7 +264,7 @@ async function startOnPorts(
       return { cluster: await startCluster(directory, stopped, common, outputs, stop), outputs };
     } catch (error) {
       const isPortTaken = error instanceof NodeFailedToStart && (await takenAddresses([error.node])).length > 0;
-      if (port !== 0 || !isPortTaken || attempt === ATTEMPTS) throw error;
+      if (args.port !== 0 || !isPortTaken || attempt === ATTEMPTS) throw error;
     } finally {
       clearInterval(reportTimer);
     }
@@ -260,11 +305,19 @@ function reportSlowStart(
   }, SLOW_START_MS);
 }
 
-function announce({ clusterId, nodes }: Cluster, settings: Replication, url: string, json: boolean): void {
+function announce(
+  { clusterId, nodes }: Cluster,
+  settings: Replication,
+  url: string,
+  scheme: 'http' | 'https',
+  json: boolean,
+): void {
   const readyMs = Math.round(performance.now());
   const bootstrap = nodes.flatMap(({ roles, client }) => (roles.includes('broker') ? client : [])).join(',');
+  const registries = nodes.flatMap((node) => (node.schemaRegistry ? `${scheme}://${node.schemaRegistry}` : []));
+  const schemaRegistry = registries.join(',') || undefined;
   if (json) {
-    process.stdout.write(`${JSON.stringify({ readyMs, bootstrap, console: url, nodes })}\n`);
+    process.stdout.write(`${JSON.stringify({ readyMs, bootstrap, console: url, schemaRegistry, nodes })}\n`);
     return;
   }
   const rows = nodes.map(({ id, roles, client, peer, http, pid }) => [
@@ -279,6 +332,7 @@ function announce({ clusterId, nodes }: Cluster, settings: Replication, url: str
 ${formatTable([['node', 'roles', 'client', 'peers', 'http', 'pid'], ...rows])}\
 default.replication.factor=${settings.replicas} min.insync.replicas=${settings.minInSync}
 console ${url}
+${schemaRegistry === undefined ? '' : `schema registry ${schemaRegistry}\n`}\
 ready in ${readyMs} ms
 `);
 }
