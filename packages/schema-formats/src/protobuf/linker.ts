@@ -45,7 +45,7 @@ const isExtension = (proto: unknown) => isField(proto) && proto.extendee !== '';
 const metaName = (name: string) => (name.startsWith('confluent.') ? name : '');
 
 export function isText(schema: string): boolean {
-  return /[;{"]|^\s*\/[/*]/.test(schema);
+  return [';', '{', '"'].some((sign) => schema.includes(sign)) || schema.trimStart().startsWith('/');
 }
 
 /** Loads one schema with its imports, and resolves the names in them. */

@@ -47,7 +47,7 @@ export function protobufFormat<Value>(
       if (writer === undefined) return read(payload);
       if (afterId.every((byte, index) => payload[index] === byte)) return read(payload.subarray(afterId.length));
       const { indexes, data } = readIndexes(payload);
-      // Only the writer's schema tells another message from this one at another position.
+      // Only the writer's schema distinguishes another message from this one at another position.
       return andThen(writer(), (source) => {
         const name = messageNameAt(outline(source), indexes);
         if (name === type.typeName) return read(data);

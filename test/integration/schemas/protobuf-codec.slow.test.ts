@@ -1,0 +1,105 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, expectTypeOf, test } from 'vitest';
+import type { Codec } from '../../../packages/client/src/index.ts';
+import { ParsedSchema } from '../../../packages/schema-formats/src/index.ts';
+import {
+  create,
+  loadDescriptors,
+  TimestampSchema,
+} from '../../../packages/schema-formats/src/testing/protobuf-descriptors.ts';
+import { schemaRegistry } from '../../../packages/schemas/src/index.ts';
+import { startCluster } from '../../../packages/testing/src/index.ts';
+
+const cluster = await startCluster({ schemaRegistry: true });
+afterAll(() => cluster.stop());
+const url = cluster.schemaRegistryUrl!;
+const schemas = () => schemaRegistry({ url });
+const MONEY = 'shop/money.proto';
+const textOf = (path: string) => readFileSync(join(import.meta.dirname, 'protobuf-files', path), 'utf8');
+
+function typeOf(name: string, text: string) {
+  const dependencies = [{ name: MONEY, schema: textOf(MONEY) }];
+  const serialized = (schema: string) =>
+    new ParsedSchema({ schemaType: 'PROTOBUF', schema, dependencies }).forms().serialized!;
+  return loadDescriptors(
+    new Map([
+      [MONEY, serialized(textOf(MONEY))],
+      ['main.proto', serialized(text)],
+    ]),
+  ).getMessage(name)!;
+}
+
+async function write(codec: Codec<unknown>, topic: string, value: unknown) {
+  const headers: [string, Buffer][] = [];
+  return { headers, data: Buffer.from(await codec.encode(value, { topic, part: 'value', headers })) };
+}
+
+async function read(codec: Codec<unknown>, data: Buffer, headers: [string, Buffer][] = []) {
+  return await codec.decode(data, { topic: 'any', part: 'value', headers });
+}
+
+const SHOP = `syntax = "proto3"; package a.b; import "${MONEY}";`;
+const ORDER = 'message Order { shop.Money total = 1; map<bool, bool> flags = 2; message Item { string sku = 1; } }';
+const Order = typeOf('a.b.Order', SHOP + ORDER);
+const order = create(Order, { total: { cents: -5n } });
+
+test('registers imports as references, under the id that the text has', async () => {
+  const { data } = await write(schemas().protobuf(Order), 'orders', order);
+  expect([...data.subarray(5)]).toEqual([0, 10, 2, 8, 9]);
+  const references = [{ name: MONEY, subject: MONEY, version: 1 }];
+  const body = JSON.stringify({ schemaType: 'PROTOBUF', schema: SHOP + ORDER, references });
+  const response = await fetch(`${url}/subjects/orders-value`, {
+    method: 'POST',
+    body,
+    headers: { 'content-type': 'application/json' },
+  });
+  expect(await response.json()).toMatchObject({ id: data.readInt32BE(1), references });
+});
+
+test('decodes without the registry if the indexes match, or if there is no prefix', async () => {
+  const unknownId = Buffer.of(0, 1, 2, 3, 4, 0, 10, 2, 8, 9);
+  for (const data of [unknownId, unknownId.subarray(6)])
+    expect(await read(schemas().protobuf(Order), data)).toEqual(order);
+});
+
+test.each(['prefix', 'header'] as const)(
+  'distinguishes a moved message from another one, with the id in the %s',
+  async (id) => {
+    const text = SHOP + Array.from({ length: 70 }, (_, index) => `message M${index} {}`).join('') + ORDER;
+    const [Moved, Other] = [typeOf('a.b.Order', text), typeOf('a.b.M1', text)];
+    const moved = await write(schemas().protobuf(Moved, { id }), id, order);
+    const other = await write(schemas().protobuf(Other, { id }), id, create(Other));
+    const reader = schemas().protobuf(Order);
+    expect(await read(reader, moved.data, moved.headers)).toEqual(order);
+    await expect(read(reader, other.data, other.headers)).rejects.toThrow('holds a.b.M1, not a.b.Order');
+  },
+);
+
+test('reads indexes that count the entry type of a map', async () => {
+  const Item = Order.nestedMessages[0]!;
+  const { data } = await write(schemas().protobuf(Item), 'items', create(Item, { sku: 'a' }));
+  expect([...data.subarray(5, 8)]).toEqual([4, 0, 0]);
+  data[7] = 2;
+  expect(await read(schemas().protobuf(Item), data)).toMatchObject({ sku: 'a' });
+});
+
+test.each(['Legacy.Row', 'Legacy.Between', 'Legacy.Left', 'Last'])('finds %s among groups', async (name) => {
+  const type = typeOf(name, textOf('legacy.proto'));
+  const { data } = await write(schemas().protobuf(type), 'legacy', create(type, { a: 1 }));
+  await expect(read(schemas().protobuf(Order), data)).rejects.toThrow(`holds ${name}, not`);
+});
+
+test('rejects broken indexes, values of another type, and schemas of anything but a message', async () => {
+  const codec = schemas().protobuf(Order);
+  for (const indexes of [[], [1], [4, 0], [2, 0x80], [0xfe, 0xff, 0x7f]])
+    await expect(read(codec, Buffer.from([0, 0, 0, 0, 1, ...indexes]))).rejects.toThrow('truncated or invalid');
+  await expect(write(codec, 'orders', create(TimestampSchema))).rejects.toThrow('not a message a.b.Order');
+  expect(() => schemas().protobuf(Order.file as never)).toThrow('needs the schema of a message');
+});
+
+test('takes its type from generated code', async () => {
+  const [codec, value] = [schemas().protobuf(TimestampSchema), create(TimestampSchema, { seconds: 7n })];
+  expectTypeOf(codec).toEqualTypeOf<Codec<typeof value>>();
+  expect(await read(codec, (await write(codec, 'times', value)).data)).toEqual(value);
+});
