@@ -1,6 +1,8 @@
 import { type ErrorName, MoldauError } from '@moldau/core';
 
-const usageErrors = new WeakSet<object>();
+// A codec may come from another copy of the SDK than the consumer.
+const USAGE_ERROR = Symbol.for('moldau.error.usage');
+const REGISTRY_OUTAGE = Symbol.for('moldau.error.registry-outage');
 /** How many levels of `cause` are searched. The chain may be circular. */
 const CAUSES_MAX = 10;
 
@@ -10,15 +12,29 @@ const CAUSES_MAX = 10;
  */
 export function usageError(name: ErrorName, what: string, hint?: string): MoldauError {
   const error = new MoldauError(name, what, { isLocal: true, ...(hint !== undefined && { hint }) });
-  usageErrors.add(error);
-  return error;
+  return Object.defineProperty(error, USAGE_ERROR, {});
 }
 
 /** Whether the error, or one of its causes, is a usage error. */
 export function isUsageError(error: unknown): boolean {
+  return hasMark(USAGE_ERROR, error);
+}
+
+/** Creates a retriable error that is no record's fault. After its last retry, a run ends and writes no dead letter. */
+export function registryOutage(what: string, cause?: unknown): MoldauError {
+  const error = new MoldauError('NETWORK_EXCEPTION', what, { isLocal: true, cause });
+  return Object.defineProperty(error, REGISTRY_OUTAGE, {});
+}
+
+/** Whether the error, or one of its causes, is the outage of a schema registry. */
+export function isRegistryOutage(error: unknown): boolean {
+  return hasMark(REGISTRY_OUTAGE, error);
+}
+
+function hasMark(mark: symbol, error: unknown): boolean {
   try {
     for (let depth = 0, cause = error; depth < CAUSES_MAX && cause instanceof Error; depth++, cause = cause.cause)
-      if (usageErrors.has(cause)) return true;
+      if (mark in cause) return true;
   } catch {
     // The application threw an object whose getters throw.
   }

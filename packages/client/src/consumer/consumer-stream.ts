@@ -4,6 +4,7 @@ import { checkSignal } from '../check-signal.ts';
 import type { ClientPorts } from '../client-ports.ts';
 import type { ConsumerRecord } from '../record.ts';
 import { CodecError } from '../topic/codec-error.ts';
+import { isUsageError } from '../usage-error.ts';
 
 const HIGH_WATER_MARK = 16;
 const DRAIN_CHECK_MS = 20;
@@ -106,7 +107,7 @@ export function consumerStream<Received>(
 }
 
 function isUndecodable(error: unknown): error is CodecError & { readonly raw: ConsumerRecord } {
-  return error instanceof CodecError && error.raw !== undefined && !error.retriable;
+  return error instanceof CodecError && error.raw !== undefined && !error.retriable && !isUsageError(error);
 }
 
 /** It has no `record`, because an application that seeks past that one would skip the unfinished records too. */

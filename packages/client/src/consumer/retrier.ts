@@ -5,7 +5,8 @@ import { identityOf, processChannel, traceWrapped } from '../diagnostics.ts';
 import { NonRetriableError } from '../non-retriable-error.ts';
 import type { ConsumerRecord } from '../record.ts';
 import { CodecError } from '../topic/codec-error.ts';
-import { isUsageError } from '../usage-error.ts';
+import { registryTimedOut } from '../topic/registry-codecs.ts';
+import { isRegistryOutage, isUsageError } from '../usage-error.ts';
 import { Attempt } from './attempt.ts';
 import type { ConsumerReporter, RecordFailure } from './consumer-reporter.ts';
 import { isDeadLetter } from './dead-letters.ts';
@@ -138,7 +139,7 @@ export class Retrier<Work> {
         reject(timedOut);
       };
       const expire = () => {
-        timedOut = handlerTimedOut(timeoutMs);
+        timedOut = registryTimedOut(this.#kind.recordsOf(work), timeoutMs) ?? handlerTimedOut(timeoutMs);
         this.#timeouts.set(attempt, runAfter(this.#host.ports, Math.min(timeoutMs, TIMEOUT_GRACE_MAX_MS), abandon));
         Attempt.abort(attempt, timedOut);
       };
@@ -165,7 +166,7 @@ export class Retrier<Work> {
     if (!hasRetries && deadLetterTopic === undefined) throw error;
     // The shutdown may have caused the failure, and the next owner of a lost partition handles the record itself.
     if (this.#interruption !== undefined || this.#kind.isEnding() || this.#kind.isLost(work)) return 'unfinished';
-    if (isUsageError(error)) throw error;
+    if (isUsageError(error) || (!hasRetries && isRegistryOutage(error))) throw error;
     if (isBatch) return failure;
     if (hasRetries) return (await this.#backOff(work, failure)) ? 'retry' : 'unfinished';
     // The record is itself a dead letter from that topic. Writing it there again would create an endless loop.

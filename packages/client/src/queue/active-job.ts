@@ -8,6 +8,7 @@ import type { Backoff } from '../consumer/run-options.ts';
 import { andThen } from '../maybe-promise.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
+import { isRegistryOutage, isUsageError } from '../usage-error.ts';
 import { AckType, type Decision } from './acknowledgement.ts';
 import type { Confirm, QueueInput } from './queue-effects.ts';
 import type { Lock } from './queue-partition.ts';
@@ -102,6 +103,11 @@ export class ActiveJob {
     } finally {
       this.#host.countJob('started');
     }
+  }
+
+  /** A misuse of the SDK would recur for every record, and an outage must not use up the job's last attempt. */
+  endsWorker(error: unknown): boolean {
+    return isUsageError(error) || (this.isLastAttempt && isRegistryOutage(error));
   }
 
   get hasStarted(): boolean {

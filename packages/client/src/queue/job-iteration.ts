@@ -1,5 +1,6 @@
 import { checkOptions } from '@moldau/core';
 import { describeFailure } from '../consumer/describe-failure.ts';
+import { registryTimedOut } from '../topic/registry-codecs.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import { usageError } from '../usage-error.ts';
 import { AckType, type Decision } from './acknowledgement.ts';
@@ -41,7 +42,7 @@ export class JobIteration implements QueueLoop {
       if (!job.isSettled) this.#undecodable(job, error);
     };
     job.after(this.#timeoutMs, () => {
-      const timedOut = jobTimedOut(this.#timeoutMs);
+      const timedOut = registryTimedOut([job.record], this.#timeoutMs) ?? jobTimedOut(this.#timeoutMs);
       job.abort(timedOut);
       if (!job.hasStarted) skip(timedOut);
       else if (job.isLost) job.settle(undefined);
@@ -68,7 +69,7 @@ export class JobIteration implements QueueLoop {
 
   /** The application never sees such a record, so it must not vanish without a dead letter. */
   #undecodable(job: ActiveJob, error: unknown): void {
-    if (this.#host.settings().deadLetterTopic === '') this.end({ error });
+    if (this.#host.settings().deadLetterTopic === '' || job.endsWorker(error)) this.end({ error });
     if (this.#isEnding) return job.settle({ type: AckType.return });
     job.fail(error);
     this.#host.handle({ type: 'want', count: 1 });

@@ -2,8 +2,8 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { MoldauError } from '@moldau/core';
 import { type ProcessMessage, processChannel, traceWrapped } from '../diagnostics.ts';
 import { andThen } from '../maybe-promise.ts';
+import { registryTimedOut } from '../topic/registry-codecs.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
-import { isUsageError } from '../usage-error.ts';
 import { AckType } from './acknowledgement.ts';
 import { type ActiveJob, type JobHost, jobTimedOut } from './active-job.ts';
 import type { JobContext, QueueRunOptions } from './queue-contract.ts';
@@ -75,7 +75,7 @@ export class QueueRun implements QueueLoop {
     return new Promise((resolve, reject) => {
       let timedOut: MoldauError | undefined;
       job.after(timeoutMs, () => {
-        timedOut = jobTimedOut(timeoutMs);
+        timedOut = registryTimedOut([job.record], timeoutMs) ?? jobTimedOut(timeoutMs);
         job.after(Math.min(timeoutMs, TIMEOUT_GRACE_MAX_MS), () => {
           this.#host.reporter.handlerAbandoned(job.record);
           reject(timedOut);
@@ -92,8 +92,7 @@ export class QueueRun implements QueueLoop {
 
   #finish(job: ActiveJob, failure: Failure | undefined, result?: unknown): void {
     if (!this.#running.delete(job)) return;
-    // A misuse of the SDK would recur for every record.
-    if (failure !== undefined && isUsageError(failure.error)) this.end(failure);
+    if (failure !== undefined && job.endsWorker(failure.error)) this.end(failure);
     // Finished work is worth an attempt even after its lock was lost: the broker accepts it unless another worker has it.
     if (failure === undefined && !job.wasInterrupted) job.complete(result);
     else if (job.isLost) job.settle(undefined);

@@ -1,5 +1,6 @@
 import { MoldauError } from '@moldau/core';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import { isUsageError } from '../usage-error.ts';
 import type { SchemaIssue } from './standard-schema.ts';
 
 /** The message lists at most this many issues. */
@@ -24,7 +25,7 @@ export class CodecError extends MoldauError {
   readonly issues: readonly CodecIssue[];
   /** Whether the codec reported a temporary failure, by throwing an error with `retriable: true`. */
   override readonly retriable: boolean;
-  /** The position of the record that could not be decoded. A poll omits it if `retriable`, as the record may be valid. */
+  /** The position of the record that could not be decoded. A poll omits it if the record may be valid: if `retriable`, or if a schema registry denies access. */
   declare readonly record?: TopicPartition & { readonly offset: number };
   readonly #raw: ConsumerRecord | undefined;
 
@@ -43,7 +44,7 @@ export class CodecError extends MoldauError {
     this.retriable = Object(cause).retriable === true;
     if (typeof source === 'string') return;
     this.#raw = source;
-    if (!this.retriable && source.offset >= 0)
+    if (!this.retriable && !isUsageError(cause) && source.offset >= 0)
       this.record = { topic: source.topic, partition: source.partition, offset: source.offset };
   }
 

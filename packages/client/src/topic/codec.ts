@@ -7,6 +7,7 @@ import { warnOnce } from '../warn-once.ts';
 import { pathOf } from './codec-error.ts';
 import { isRounded, JsonIntegers, mayHaveLargeIntegers, type Path, pathTo } from './large-integers.ts';
 import { parseJson } from './parse-json.ts';
+import { CODEC_SCHEMA } from './registry-codecs.ts';
 import { keysOf, type SchemaIssue, type SchemaResult, type StandardSchema } from './standard-schema.ts';
 import { stringifyJson } from './stringify-json.ts';
 import { type ExactResult, validateExactly } from './validate-exactly.ts';
@@ -158,6 +159,7 @@ export function nullable<Value, Input>(codec: Codec<Value, Input>): Codec<Value 
     encode: (value, context) => codec.encode(value as Input, context),
     decode: (content, context) => codec.decode(content, context),
     isNullable: true,
+    ...(CODEC_SCHEMA in codec && { [CODEC_SCHEMA]: codec[CODEC_SCHEMA] }),
   };
 }
 

@@ -5,6 +5,7 @@ import { typeName } from '../producer/validate-record.ts';
 import type { AnyProducerRecord, ConsumerRecord } from '../record.ts';
 import type { Codec, DecodeContext, EncodeContext } from './codec.ts';
 import { CodecError } from './codec-error.ts';
+import { awaitRegistry, CODEC_SCHEMA } from './registry-codecs.ts';
 import { isTopic, type OutgoingRecord, type RecordHeaders, type Topic, type TypedRecord } from './topic.ts';
 
 type Part = 'key' | 'value';
@@ -66,12 +67,14 @@ export function decodeRecord(
 
 /** Decodes a record's key or value. Throws or rejects with a CodecError. */
 export function decodePart(codec: Codec, raw: ConsumerRecord, part: Part, warn: DecodeContext['warn']): unknown {
-  return convert(raw, part, () => {
+  const decoded = convert(raw, part, () => {
     const content = raw[part];
     if (content !== null) return codec.decode(content, { topic: raw.topic, part, headers: raw.headers, warn });
     if (codec.isNullable) return null;
     throw new TypeError(`the ${part} is null, which only a nullable() codec allows`);
   });
+  if (isPromise(decoded) && CODEC_SCHEMA in codec) awaitRegistry(raw, decoded);
+  return decoded;
 }
 
 function convert<Result>(

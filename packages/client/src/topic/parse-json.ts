@@ -7,7 +7,7 @@ const FORMATS: readonly (readonly [start: RegExp, cause: string])[] = [
   [/^(?:fffe|feff|(?:00[2-7].){2}|(?:[2-7].00){2})/, 'the text is in UTF-16; write it in UTF-8'],
   [
     /^00.{8}/,
-    "the bytes begin with a zero, as the five-byte prefix of a schema registry does; use a codec with the registry's deserializer",
+    'the bytes begin with a zero, as the five-byte prefix of a schema registry does; use a codec of moldau/schemas, such as schemas.json()',
   ],
   [
     /^030[05].{32}/,

@@ -1,5 +1,5 @@
 import { type Codec, CodecError, type ConsumerRecord, type EncodeContext } from '@moldau/client';
-import { andThen, decodePart, encodePart, isPromise, usageError } from '@moldau/client/internal';
+import { andThen, decodePart, encodePart, isPromise, isUsageError, usageError } from '@moldau/client/internal';
 import type { KeyState } from '../operators/operator.ts';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import { ENTRY_OVERHEAD_BYTES } from '../state/changelog-record.ts';
@@ -93,7 +93,7 @@ export class KeyUpdate implements KeyState {
     const decoded = this.#host.convert(() => decodePart(codec, record, part, this.#host.environment.ports.warn));
     if (!isPromise(decoded)) return decoded;
     return decoded.then(undefined, (error) => {
-      if (!(error instanceof CodecError)) throw error;
+      if (!(error instanceof CodecError) || isUsageError(error)) throw error;
       const what = `${this.#step.label} cannot read its state for the key ${shownKey(toBuffer(this.#key))}`;
       const hint = `let the codec accept ${part === 'key' ? 'a key without headers' : 'what earlier versions have stored, or rename the step to start it empty'}`;
       throw usageError('INVALID_RECORD', `${what}: ${error.parts().what}`, hint);

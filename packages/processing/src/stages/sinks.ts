@@ -1,5 +1,5 @@
 import { type AnyProducerRecord, bytes, MoldauError, nullable, type OutgoingRecord } from '@moldau/client';
-import { andThen, encodeRecord, isPromise, partitionOfKey } from '@moldau/client/internal';
+import { andThen, encodeRecord, isPromise, partitionOfKey, SCHEMA_ID_HEADERS } from '@moldau/client/internal';
 import { type Item, NO_TIME } from '../topology/item.ts';
 import type { SendStep, SinkStep } from '../topology/step.ts';
 import { progressRecord, TIME_HEADER, timeHeader } from './repartition-record.ts';
@@ -55,6 +55,12 @@ export function sendStage(host: StageHost, { label, select, keepsBytes, ...step 
   };
 }
 
+/** A header that names the schema of the input's bytes would make consumers misread any other bytes. */
+function isStaleSchemaId(header: string, origin: Item['origin'], output: AnyProducerRecord): boolean {
+  const part = header === SCHEMA_ID_HEADERS.key ? 'key' : 'value';
+  return header === SCHEMA_ID_HEADERS[part] && !origin[part]?.equals(Buffer.from(output[part] ?? ''));
+}
+
 /** Adds the headers of the input record, except those that a codec has set. A codec may reuse its buffer. */
 function encode(
   host: StageHost,
@@ -67,7 +73,8 @@ function encode(
     andThen(encodeRecord(record, host.environment.ports.warn), (encoded) => {
       const { topic, timestamp, key = null, value, headers: own = [] } = encoded;
       const kept = (origin?.headers ?? []).filter(
-        ([name]) => name !== TIME_HEADER && !own.some(([other]) => other === name),
+        ([name]) =>
+          name !== TIME_HEADER && !isStaleSchemaId(name, origin!, encoded) && !own.some(([other]) => other === name),
       );
       const headers = kept.length > 0 ? [...kept, ...own] : own;
       return { topic, timestamp, key: copy(key), value: copy(value), headers } as AnyProducerRecord;
