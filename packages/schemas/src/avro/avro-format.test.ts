@@ -1,0 +1,104 @@
+import avsc from 'avsc';
+import { expect, test } from 'vitest';
+import { localSource } from '../registry-calls.ts';
+import { avroFormat } from './avro-format.ts';
+
+type Schema = object | string;
+const context = { topic: 'orders', part: 'value' as const, headers: [] };
+const formatOf = (schema: Schema) => avroFormat(avsc, schema, []);
+const encode = (schema: Schema, value: unknown) => formatOf(schema).encode(value, context) as Buffer;
+const decode = (writer: Schema, reader: Schema, data: Buffer) =>
+  formatOf(reader).decode(data, context, () => localSource(formatOf(writer)));
+const record = (name: string, ...fields: object[]) => ({ type: 'record', name, fields });
+const array = (items: Schema) => ({ type: 'array', items });
+const color = (...symbols: string[]) => ({ type: 'enum', name: 'Color', symbols });
+const count = { name: 'count', type: 'int' };
+const LONG_MAX = 2n ** 63n - 1n;
+
+test.each<[string, Schema, Schema, unknown, unknown]>([
+  ['another namespace', record('a.R', count), record('b.R', count), { count: 1 }, { count: 1 }],
+  [
+    'aliases',
+    record('R', count),
+    { ...record('S', { name: 'n', type: 'long', aliases: ['count'] }), aliases: ['R'] },
+    { count: 1 },
+    { n: 1n },
+  ],
+  [
+    'a removed field',
+    record('R', { name: 'x', type: array('string') }, count),
+    record('R', count),
+    { x: ['a'], count: 1 },
+    { count: 1 },
+  ],
+  [
+    'an alias beside a full name',
+    { ...color('RED'), name: 'a.Old' },
+    { ...color('RED'), name: 'a.New', aliases: ['Old'] },
+    'RED',
+    'RED',
+  ],
+  ['a long as a double', 'long', ['null', 'double'], 2n ** 60n, 2 ** 60],
+  ['the exact branch before a promotion', 'int', ['double', 'int'], 1, { int: 1 }],
+  ['bytes as a string', 'bytes', 'string', Buffer.from('é'), 'é'],
+  ["an enum's default", color('RED', 'BLUE'), { ...color('RED'), default: 'RED' }, 'BLUE', 'RED'],
+  [
+    'the second branch of the same name',
+    record('R', count),
+    [record('a.R', { ...count, type: 'string' }), record('b.R', count)],
+    { count: 1 },
+    { 'b.R': { count: 1 } },
+  ],
+])('a reader resolves %s', (_, writer, reader, value, expected) => {
+  expect(decode(writer, reader, encode(writer, value))).toStrictEqual(expected);
+});
+
+test.each<[Schema, unknown, unknown]>([
+  [['null', 'string'], 'none', 'none'],
+  [['int', 'long'], 2 ** 40, 2n ** 40n],
+  [[{ type: 'fixed', name: 'Pair', size: 2 }, 'string'], 'a', 'a'],
+  ['long', LONG_MAX, LONG_MAX],
+  ['bytes', 'ÿ', Buffer.of(255)],
+  [array(record('Inner', { ...count, default: 3 })), [{}], [{ count: 3 }]],
+])('writers and readers apply a default of %j', (type, json, x) => {
+  const schema = record('R', { name: 'x', type, default: json });
+  expect(decode(record('R'), schema, Buffer.alloc(0))).toEqual({ x });
+  expect(decode(schema, schema, encode(schema, {}))).toEqual({ x });
+});
+
+test.each<[Schema, unknown]>([
+  [{ type: 'long', logicalType: 'timestamp-millis' }, -LONG_MAX - 1n],
+  [record('List', { name: 'next', type: ['null', { type: 'List' }] }), { next: { next: null } }],
+  [array(['null', 'string', color('RED')]), [null, { string: '' }, { Color: 'RED' }]],
+  [{ type: 'map', values: record('R', { ...count, name: '__proto__' }) }, JSON.parse('{"__proto__":{"__proto__":1}}')],
+])('a value of %j arrives unchanged', (schema, value) => {
+  expect(decode(schema, schema, encode(schema, value))).toStrictEqual(value);
+});
+
+test.each<[Schema, unknown, string]>([
+  ['int', undefined, 'the field is missing, and has no default'],
+  ['int', 2 ** 31, 'the value is not a valid int'],
+  ['long', 2 ** 60, 'expected a bigint, but got number'],
+  ['long', LONG_MAX + 1n, 'the value is not a valid long'],
+  [['null', 'long'], new Date(0), 'expected null or long, but got date'],
+  [['int', 'double'], 1, "expected { 'int': … } or { 'double': … }, but got number"],
+])('a field of %j rejects %s with its path', (type, x, message) => {
+  expect(() => encode(array(record('R', { name: 'x', type })), [{ x }])).toThrow(
+    expect.objectContaining({ issues: [{ path: [0, 'x'], message }] }),
+  );
+});
+
+test.each<[Schema, string, string]>([
+  [array('null'), 'feffffff0f', 'more items'],
+  [array('string'), '0a0261', 'truncated'],
+  [array('string'), '0201', 'corrupt'],
+  ['long', '80', 'truncated'],
+  [['null', 'int'], '04', 'no branch'],
+  ['int', '0202', 'longer'],
+])('corrupt data of %j is rejected: %s', (schema, hex, message) => {
+  expect(() => decode(schema, schema, Buffer.from(hex, 'hex'))).toThrow(message);
+});
+
+test('a block may state its size', () => {
+  expect(decode(array('int'), array('int'), Buffer.from('03040204020600', 'hex'))).toEqual([1, 2, 3]);
+});

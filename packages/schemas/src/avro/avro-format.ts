@@ -1,0 +1,54 @@
+import { andThen, usageError } from '@moldau/client/internal';
+import { getOrCreate } from '@moldau/core';
+import type { SchemaSource } from '@moldau/schema-formats/shapes';
+import type { AvroReference } from '../codec-options.ts';
+import { localReferences } from '../local-references.ts';
+import { localSource } from '../registry-calls.ts';
+import type { CodecFormat } from '../registry-codec.ts';
+import type { LocalSchema } from '../registry-contract.ts';
+import { AvroReader } from './avro-reader.ts';
+import { type AvroType, type Avsc, parseAvro } from './avro-type.ts';
+import { writable } from './avro-values.ts';
+
+export function avroFormat<Value, Input>(
+  avsc: Avsc,
+  schema: object | string,
+  references: AvroReference['references'],
+): CodecFormat<Value, Input> {
+  const parse = (source: SchemaSource, whose: string): AvroType => {
+    try {
+      return parseAvro(avsc, source);
+    } catch (error) {
+      throw usageError('INVALID_CONFIG', `schemas.avro() cannot parse ${whose} schema: ${(error as Error).message}`);
+    }
+  };
+  const local = localSchema({ schema, references });
+  const own = parse(localSource(local), 'its');
+  const readers = new WeakMap<SchemaSource, (payload: Buffer) => unknown>();
+  // Confluent's serializers write a value whose whole schema is `bytes` without its length.
+  const readerOf = (source: SchemaSource) => {
+    if (source.schemaType !== 'AVRO') throw new TypeError(`the writer's schema is ${source.schemaType}, not AVRO`);
+    const writer = parse(source, "the writer's");
+    const reader = new AvroReader(avsc, writer, own);
+    return (payload: Buffer) => reader.read(writer.typeName === 'bytes' ? writer.toBuffer(payload) : payload);
+  };
+  return {
+    ...local,
+    encode: (value) =>
+      own.typeName === 'bytes' ? Buffer.from(writable(own, value) as Buffer) : own.toBuffer(writable(own, value)),
+    decode(payload, _context, writer) {
+      if (writer === undefined) throw new TypeError('neither a prefix nor a header names the schema of this Avro data');
+      return andThen(writer(), (source) => getOrCreate(readers, source, () => readerOf(source))(payload) as Value);
+    },
+  };
+}
+
+/** A string is either JSON or the name of a type. An object may have a bigint as the default of a long. */
+function localSchema({ schema, references }: Pick<AvroReference, 'schema' | 'references'>): LocalSchema {
+  const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
+  const text =
+    typeof schema === 'string' && /^\s*["[{]/.test(schema)
+      ? schema.trim()
+      : JSON.stringify(schema, (_key, value) => (typeof value === 'bigint' ? rawJSON(String(value)) : value));
+  return { schemaType: 'AVRO', schema: text, references: localReferences(references, {}, localSchema) };
+}

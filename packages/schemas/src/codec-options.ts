@@ -1,0 +1,64 @@
+import type { StandardSchema } from '@moldau/client';
+import type { ClientOptions } from '@moldau/core';
+
+/** Options for {@link schemaRegistry}. Those that begin with `ssl` mean what they mean for `connect`. */
+export interface SchemaRegistryOptions extends Pick<ClientOptions, Extract<keyof ClientOptions, `ssl${string}`>> {
+  /** One or more URLs of the same registry, as a list or separated by commas. A URL may contain a user and a password. */
+  readonly url: string | readonly string[];
+  /** The user for Basic authentication. */
+  readonly username?: string | undefined;
+  /** That user's password. */
+  readonly password?: string | undefined;
+  /** The token for Bearer authentication, or a function that returns one. The function is called for each request. */
+  readonly token?: string | (() => string | Promise<string>) | undefined;
+  /** How long one URL may take to respond before the client tries the next. Defaults to 10 seconds. */
+  readonly requestTimeoutMs?: number | undefined;
+  /** How long the client repeats a request during an outage. It tries each URL at least once. Defaults to 20 seconds. */
+  readonly retryTimeoutMs?: number | undefined;
+  /** The default of each codec's `register`. */
+  readonly register?: boolean | undefined;
+}
+
+/** The options that all codecs of a schema registry have. */
+export interface SchemaCodecOptions {
+  /** The subject, or a function that returns it. Defaults to `TOPIC-key` or `TOPIC-value`. */
+  readonly subject?: string | ((topic: string, part: 'key' | 'value') => string) | undefined;
+  /** Whether a send registers a schema that its subject lacks. Otherwise that send fails. Defaults to true. */
+  readonly register?: boolean | undefined;
+  /** Where a record names its schema: in five bytes before the data, which is the default, or in a header. */
+  readonly id?: 'prefix' | 'header' | undefined;
+}
+
+/** Options for `schemas.json`. */
+export interface JsonCodecOptions extends SchemaCodecOptions {
+  /** The JSON Schema to register, for a schema that its library cannot convert. It takes no part in validation. */
+  readonly jsonSchema?: object | undefined;
+  /** The parts of the schema that have subjects of their own. */
+  readonly references?: readonly JsonReference[] | undefined;
+}
+
+/** A part of a JSON schema that has its own subject. A `$ref` replaces it in the schema that contains it. */
+export interface JsonReference extends Pick<JsonCodecOptions, 'jsonSchema' | 'references'> {
+  /** The URL in the `$ref`, such as `money.json`. */
+  readonly name: string;
+  /** Defaults to the name. */
+  readonly subject?: string | undefined;
+  /** The part. It is not needed beside `jsonSchema`. */
+  readonly schema?: StandardSchema | undefined;
+}
+
+/** Options for `schemas.avro`. */
+export interface AvroCodecOptions extends SchemaCodecOptions {
+  /** The types that the schema names without defining them. */
+  readonly references?: readonly AvroReference[] | undefined;
+}
+
+/** A named Avro type that has its own subject. */
+export interface AvroReference extends Pick<AvroCodecOptions, 'references'> {
+  /** The type's full name, such as `shop.Money`. */
+  readonly name: string;
+  /** Defaults to the name. */
+  readonly subject?: string | undefined;
+  /** The type's definition, as an object or as text. */
+  readonly schema: object | string;
+}

@@ -1,0 +1,6 @@
+// What the CLI shares with the codecs. It is not a published entry point.
+export * from '../registry-calls.ts';
+export { schemaOf } from '../registry-codec.ts';
+export type * from '../registry-contract.ts';
+export { RegistryError } from '../registry-error.ts';
+export { RegistryClient } from './registry-client.ts';

@@ -1,0 +1,85 @@
+import { isDeepStrictEqual } from 'node:util';
+import { json, type StandardSchema } from '@moldau/client';
+import { invalidConfig } from '@moldau/core';
+import type { JsonCodecOptions, JsonReference } from './codec-options.ts';
+import { localReferences } from './local-references.ts';
+import type { CodecFormat } from './registry-codec.ts';
+import type { LocalSchema } from './registry-contract.ts';
+
+type Given = Pick<JsonReference, 'schema' | 'jsonSchema' | 'references'>;
+
+/** The part of Standard JSON Schema that this file uses. */
+interface Convertible {
+  readonly vendor?: string;
+  readonly jsonSchema?: { input(options: { target: string; libraryOptions: object | undefined }): object };
+}
+
+const DATA_KEYWORDS = ['const', 'default', 'enum', 'examples'];
+const MAP_KEYWORDS = ['properties', 'patternProperties', 'definitions', '$defs', 'dependencies', 'dependentSchemas'];
+
+/** zod rejects a bigint, which `json()` writes as an integer, and a Date that is coerced from any input. */
+const ZOD_OPTIONS = {
+  unrepresentable: 'any',
+  override(node: { zodSchema: { _zod: { def: { type: string; coerce?: boolean } } }; jsonSchema: { type?: string } }) {
+    const { type, coerce } = node.zodSchema._zod.def;
+    if (coerce) return;
+    if (type === 'bigint') node.jsonSchema.type = 'integer';
+    if (['date', 'map', 'set', 'symbol', 'nan'].includes(type)) throw new Error(`z.${type}() accepts no JSON value`);
+  },
+};
+
+export function jsonFormat<Value, Input>(
+  schema: StandardSchema<Input, Value>,
+  options: JsonCodecOptions,
+): CodecFormat<Value, Input> {
+  return { ...json(schema), ...localSchema({ ...options, schema }) };
+}
+
+function localSchema(given: Given): LocalSchema {
+  const parts = new Map<string, object>();
+  const references = localReferences(given.references, { jsonSchema: true }, (reference) => {
+    const { $schema, ...part } = jsonSchemaOf(reference);
+    parts.set(reference.name, part);
+    return localSchema(reference);
+  });
+  const schema = JSON.stringify(withReferences(jsonSchemaOf(given), [...parts]));
+  const unused = references.find(({ name }) => !schema.includes(`"$ref":${JSON.stringify(name)}`));
+  if (unused !== undefined && given.jsonSchema === undefined)
+    throw invalidConfig(
+      `the schema does not contain its reference '${unused.name}'`,
+      'use that part unchanged, or pass a `jsonSchema` with the $ref',
+    );
+  return { schemaType: 'JSON', schema, references };
+}
+
+/** Every registry understands draft 7. */
+function jsonSchemaOf({ schema, jsonSchema }: Given): Record<string, unknown> {
+  const { vendor, jsonSchema: converter } = (schema?.['~standard'] ?? {}) as Convertible;
+  if (typeof (jsonSchema ?? converter) !== 'object')
+    throw invalidConfig(
+      'schemas.json() has no JSON Schema to register',
+      vendor === 'valibot'
+        ? 'wrap the schema in toStandardJsonSchema() of @valibot/to-json-schema'
+        : 'pass a schema of zod 4.2 or newer or of ArkType, or an object as the option `jsonSchema`',
+    );
+  try {
+    const libraryOptions = vendor === 'zod' ? ZOD_OPTIONS : undefined;
+    return JSON.parse(JSON.stringify(jsonSchema ?? converter!.input({ target: 'draft-07', libraryOptions })));
+  } catch (error) {
+    throw invalidConfig(
+      `schemas.json() cannot convert the schema (${(error as Error).message})`,
+      'change that part, or pass the option `jsonSchema`',
+    );
+  }
+}
+
+/** The libraries write a shared part in place, so it is recognized by its content. The keys of a map are not keywords. */
+function withReferences(node: unknown, parts: readonly [name: string, part: object][], isMap = false): unknown {
+  if (typeof node !== 'object' || node === null) return node;
+  if (Array.isArray(node)) return node.map((each) => withReferences(each, parts));
+  const found = !isMap && parts.find(([, part]) => isDeepStrictEqual(part, node));
+  if (found) return { $ref: found[0] };
+  const convert = (key: string, value: unknown) =>
+    !isMap && DATA_KEYWORDS.includes(key) ? value : withReferences(value, parts, !isMap && MAP_KEYWORDS.includes(key));
+  return Object.fromEntries(Object.entries(node).map(([key, value]) => [key, convert(key, value)]));
+}

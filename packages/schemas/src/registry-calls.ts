@@ -1,0 +1,90 @@
+// The sequences of requests that the codecs and the CLI share.
+import type { SchemaReference, SchemaSource } from '@moldau/schema-formats/shapes';
+import type { LocalSchema, RegistryRequests, ServedSchema } from './registry-contract.ts';
+import { RegistryError } from './registry-error.ts';
+
+export interface Registration {
+  readonly id: number;
+  /** Older registries have none. */
+  readonly guid?: string;
+  readonly version: number;
+  /** Whether the subject lacked the schema before. */
+  readonly isNew: boolean;
+}
+
+export function subjectPath(subject: string): string {
+  return `/subjects/${encodeURIComponent(subject)}`;
+}
+
+/** Whether the registry itself has responded that a subject, a version or a schema is missing. */
+export function isNotFound(error: unknown): boolean {
+  return error instanceof RegistryError && [40401, 40402, 40403].includes(error.errorCode!);
+}
+
+/**
+ * Finds a schema and its references in their subjects, and with `register` adds the missing ones. The lookup comes
+ * first, because it needs no permission to write.
+ */
+export function registrationOf(
+  registry: RegistryRequests,
+  subject: string,
+  local: LocalSchema,
+  register: boolean,
+): Promise<Registration> {
+  const versions = new Map<string, number>();
+  const find = async (
+    subject: string,
+    { schemaType, schema, references: used }: LocalSchema,
+  ): Promise<Registration> => {
+    const references: SchemaReference[] = [];
+    for (const reference of used) {
+      const key = `${reference.subject}\n${reference.schema}`;
+      if (!versions.has(key)) versions.set(key, (await find(reference.subject, reference)).version);
+      references.push({ name: reference.name, subject: reference.subject, version: versions.get(key)! });
+    }
+    const post = (suffix: string) =>
+      registry.request<Registration>('POST', subjectPath(subject) + suffix, { schemaType, schema, references });
+    try {
+      return { ...(await post('')), isNew: false };
+    } catch (error) {
+      if (!register || !isNotFound(error)) throw error;
+    }
+    const added = await post('/versions');
+    // Older registries respond with the id alone.
+    return { ...(added.version > 0 ? added : await post('')), isNew: true };
+  };
+  return find(subject, local);
+}
+
+/** Fetches the direct and indirect references of a schema, including soft-deleted ones. */
+export async function fetchSource(registry: RegistryRequests, served: ServedSchema): Promise<SchemaSource> {
+  const dependencies: { name: string; schema: string }[] = [];
+  const seen = new Set<string>();
+  const visit = async ({ references }: ServedSchema) => {
+    for (const { name, subject, version } of references ?? []) {
+      if (seen.has(name)) continue;
+      seen.add(name);
+      const used = await registry.request<ServedSchema>(
+        'GET',
+        `${subjectPath(subject)}/versions/${version}?deleted=true`,
+      );
+      await visit(used);
+      dependencies.push({ name, schema: used.schema });
+    }
+  };
+  await visit(served);
+  return { schemaType: served.schemaType ?? 'AVRO', schema: served.schema, dependencies };
+}
+
+export function localSource(local: LocalSchema): SchemaSource {
+  const dependencies = new Map<string, { name: string; schema: string }>();
+  const visit = ({ references }: LocalSchema) => {
+    for (const used of references) {
+      if (dependencies.has(used.name)) continue;
+      visit(used);
+      dependencies.set(used.name, { name: used.name, schema: used.schema });
+    }
+  };
+  visit(local);
+  return { schemaType: local.schemaType, schema: local.schema, dependencies: [...dependencies.values()] };
+}

@@ -1,0 +1,41 @@
+import type { SchemaReference, SchemaType } from '@moldau/schema-formats/shapes';
+import type { SchemaRegistryOptions } from './codec-options.ts';
+
+export type { SchemaRegistryOptions };
+
+/** A client of Confluent's REST API. */
+export interface RegistryRequests {
+  /** They contain no credentials. */
+  readonly urls: readonly string[];
+  /** `path` begins with a slash. Resolves to the parsed response, and rejects with a RegistryError. */
+  request<Response>(method: string, path: string, body?: unknown): Promise<Response>;
+}
+
+/** A schema as a registry serves it. */
+export interface ServedSchema {
+  /** The default is AVRO. */
+  readonly schemaType?: SchemaType;
+  readonly schema: string;
+  readonly references?: readonly SchemaReference[];
+}
+
+/** A schema of the application, with the schemas that it uses directly. */
+export interface LocalSchema {
+  readonly schemaType: SchemaType;
+  readonly schema: string;
+  readonly references: readonly LocalReference[];
+}
+
+export interface LocalReference extends LocalSchema {
+  readonly name: string;
+  readonly subject: string;
+}
+
+/** What a codec tells the CLI. The two may be of different releases, so fields can only be added. */
+export interface CodecSchema extends LocalSchema {
+  subject(topic: string, part: 'key' | 'value'): string;
+  readonly id: 'prefix' | 'header';
+  readonly register: boolean;
+  /** Returns the argument of `schemaRegistry`. It is a function so that a logged codec shows no secret. */
+  registryOptions(): SchemaRegistryOptions;
+}
