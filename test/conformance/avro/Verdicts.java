@@ -16,13 +16,7 @@ public class Verdicts {
   }
 
   private static boolean reads(Schema reader, Schema writer) {
-    try {
-      return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getType()
-          == SchemaCompatibility.SchemaCompatibilityType.COMPATIBLE;
-    } catch (RuntimeException error) {
-      // Avro throws if a field's aliases match several of the writer's fields.
-      if (String.valueOf(error.getMessage()).contains("matches multiple fields")) return false;
-      throw error;
-    }
+    return SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getType()
+        == SchemaCompatibility.SchemaCompatibilityType.COMPATIBLE;
   }
 }

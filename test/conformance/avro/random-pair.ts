@@ -26,7 +26,9 @@ function randomType(choices: RelatedChoices, path: string, records: readonly str
   const count = choices.pick(`${path} branches`, [1, 1, 1, 2, 3]);
   const branches = Array.from({ length: count }, (_, index) => randomBranch(choices, `${path}${index}`, records));
   if (count === 1) return branches[0]!;
-  const record = choices.pick(`${path} recursion`, [undefined, undefined, ...records]);
+  // Inside a namespace, Apache Avro cannot refer to an enclosing record that has none.
+  const visible = records.filter((name) => name.includes('.') === records.at(-1)!.includes('.'));
+  const record = choices.pick(`${path} recursion`, [undefined, undefined, ...visible]);
   if (record !== undefined) branches.push({ schema: record, key: record });
   const kept = distinctBy(branches, ({ key }) => key);
   return { schema: kept.map(({ schema }) => schema), key: 'union', value: choices.pick(`${path} value`, kept).value };
@@ -65,12 +67,14 @@ function randomBranch(choices: RelatedChoices, path: string, records: readonly s
   }
   const fields = [...pick('fields', ['a', 'ab', 'ba', 'ac', 'abc'])].map((field) => {
     const { schema, value } = randomType(choices, `${path}${field}`, [...records, key]);
+    const names = [field, `${field}2`];
+    const name = pick(`${field} name`, names);
+    const aliases = pick(`${field} aliases`, [[], names]);
     return {
-      name: pick(`${field} name`, [field, `${field}2`]),
+      name,
       type: schema,
-      aliases: choices.oneIn(`${path}${field} clash`, 40)
-        ? ['a', 'b']
-        : pick(`${field} aliases`, [[], [field, `${field}2`]]),
+      // Apache Avro throws instead of giving a verdict if a field matches twice, even as its own alias.
+      aliases: aliases.filter((alias) => alias !== name),
       default: pick(`${field} default`, [undefined, value]),
     };
   });

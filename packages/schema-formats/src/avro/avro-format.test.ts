@@ -101,3 +101,9 @@ test('a verdict that assumed a recursive type to be compatible is withdrawn', ()
   };
   expect(differences(version('long'), version('int'))[0]).toBe('second.a.n changed from long to int');
 });
+
+test('a field whose aliases match two written fields is ambiguous', () => {
+  const older = record('Item', { name: 'sku', type: 'int' }, { name: 'id', type: 'int' });
+  const newer = holding('int', { aliases: ['sku', 'id'] });
+  expect(differences(parse(older), parse(newer))[0]).toBe('sku matches both "sku" and "id" by its aliases');
+});

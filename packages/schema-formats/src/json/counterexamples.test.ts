@@ -110,6 +110,18 @@ function withoutUndeclared(_key: string, schema: SchemaObject | null): unknown {
   return { ...schema, additionalProperties: false };
 }
 
+/** The code that ajv generates can throw while it records evaluated properties. Such a value has no verdict. */
+function tolerant(validate: (value: unknown) => unknown): (value: unknown) => unknown {
+  return (value) => {
+    try {
+      return validate(value);
+    } catch (error) {
+      if (String(error).includes('Cannot set properties of undefined')) return undefined;
+      throw error;
+    }
+  };
+}
+
 /** Returns the number of the writer's values that the reader has accepted. */
 function searchCounterexample(seed: number, writer: string, reader: string, isDeclaredOnly: boolean): number {
   const options = {
@@ -121,11 +133,11 @@ function searchCounterexample(seed: number, writer: string, reader: string, isDe
     code: { optimize: false },
   };
   const schemas = [JSON.parse(writer), JSON.parse(reader), !isDeclaredOnly || JSON.parse(writer, withoutUndeclared)];
-  const [writes, reads, declares] = schemas.map((schema) => new Ajv2020(options).compile(schema));
+  const [writes, reads, declares] = schemas.map((schema) => tolerant(new Ajv2020(options).compile(schema)));
   const random = new SeededRandom(seed);
   const values = Array.from({ length: 150 }, (_, index) => randomValue(random, schemas[index % 3 === 0 ? 1 : 0]));
   const written = values.filter((value) => writes!(value) && declares!(value));
-  const rejected = written.find((value) => !reads!(value));
+  const rejected = written.find((value) => reads!(value) === false);
   if (rejected === undefined) return written.length;
   throw seedFailure(seed, 'counterexamples', new Error(`${reader} rejects ${JSON.stringify(rejected)} of ${writer}`));
 }

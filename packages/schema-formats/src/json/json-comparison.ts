@@ -1,4 +1,4 @@
-import { getOrCreate } from '@moldau/core';
+import { getOrCreate, pushAll } from '@moldau/core';
 import { type Comparison, closest, under, underField } from '../comparison.ts';
 import { type Json, keyOf, shown } from '../exact-json.ts';
 import type { ComparisonRules, Difference } from '../shapes.ts';
@@ -54,7 +54,7 @@ export class JsonComparison {
     return changedType.concat(found);
   }
 
-  /** If a property tells the objects of a union apart, returns a function that compares a slice with its own branch. */
+  /** If the objects of a union have a discriminator, returns a function that compares a slice with its own branch. */
   #discriminated(...sides: (readonly Variant[])[]): ((slice: Slice) => Difference[]) | undefined {
     const [writers = [], readers = []] = sides.map((side) => side.filter(({ kinds }) => kinds.includes('object')));
     if (writers.length <= 1 && readers.length <= 1) return undefined;
@@ -115,9 +115,9 @@ export class JsonComparison {
     for (const bound of reader.bounds) {
       if (!appliesTo(bound, kind) || staysWithin(slice, bound)) continue;
       const own = writer.bounds.find(({ keyword }) => keyword === bound.keyword);
-      found.push(...this.#comparison.changed(describeBound(own), describeBound(bound), bound.keyword));
+      pushAll(found, this.#comparison.changed(describeBound(own), describeBound(bound), bound.keyword));
     }
-    for (const rule of reader.rules) if (appliesTo(rule, kind)) found.push(...this.#rule(slice, rule, reader));
+    for (const rule of reader.rules) if (appliesTo(rule, kind)) pushAll(found, this.#rule(slice, rule, reader));
     if (found.length > 0) return found;
     const match = reader.excluded.find(
       (node) => !this.#isDisjoint(slice, [node], 0) && !writer.excluded.some((own) => this.#includes(own, node)),
@@ -133,7 +133,7 @@ export class JsonComparison {
     const found: Difference[] = [];
     for (let index = 0; index <= length && !staysWithin(slice, inclusive(-1, index)); index++) {
       const differences = this.compare(this.#variants.item(slice.variant, index), this.#variants.item(reader, index));
-      found.push(...under(index < length ? `[${index}]` : '[]', differences));
+      pushAll(found, under(index < length ? `[${index}]` : '[]', differences));
     }
     return found;
   }

@@ -77,7 +77,7 @@ test.each([
   ],
   ['a keyword that draft 4 ignored', { ...DRAFT_4, const: 1 }, { const: 1 }, ''],
   ['a keyword that was beside a $ref', { $ref: '#/x', x: STRING, maxLength: 1 }, { maxLength: 1 }, ''],
-])('each policy judges %s', (_change, older, newer, accepting) => {
+])('each policy checks %s', (_change, older, newer, accepting) => {
   expect(rejection(older) ?? rejection(newer)).toBeUndefined();
   const policies = ['STRICT', 'LENIENT', 'CONSUMERS'] as const;
   expect(policies.filter((policy) => differences(parse(older), parse(newer), policy)[0] === '').join(' ')).toBe(
@@ -102,7 +102,7 @@ test.each(['money.json#/$defs/a~1b%20c', './money.json#amount', 'https://shop.in
 
 test.each([
   ['too many combinations', exponential, { ...exponential, minProperties: 1 }],
-  ['references nest more than 300 types', ...[STRING, NUMBER].map((last) => chain(2000, (a) => object({ a }), last))],
+  ['references nest more than 300 types', chain(2000, (a) => object({ a }), STRING), object({ a: { $ref: '#' } })],
   ['is not a regular expression of JavaScript', { const: 'a' }, { pattern: '\\p{Lower}\\z' }],
   ['may lead to several documents', STRING, { ...DRAFT_2020, items: { $id: 'a', items: { $dynamicRef: '#' } } }],
 ])('an undecided comparison gives its reason: %s', (reason, older, newer) => {

@@ -1,3 +1,4 @@
+import { pushAll } from '@moldau/core';
 import { type Comparison, closest, under, underField } from '../comparison.ts';
 import type { ComparisonRules, Difference } from '../shapes.ts';
 import { ANY, enumOf, NEVER, type SchemaNode } from './schema-node.ts';
@@ -24,11 +25,11 @@ export class ObjectComparison {
   compare(writer: Variant, reader: Variant): Difference[] {
     const found: Difference[] = [];
     for (const name of reader.declared.union(writer.declared))
-      found.push(...underField(name, [...this.#presence(writer, reader, name), ...this.#value(writer, reader, name)]));
+      pushAll(found, underField(name, [...this.#presence(writer, reader, name), ...this.#value(writer, reader, name)]));
     for (const node of reader.nodes) {
-      for (const [pattern, read] of node.patterns ?? []) found.push(...this.#undeclared(writer, node, read, pattern));
-      if (node.otherProperties) found.push(...this.#undeclared(writer, node, node.otherProperties));
-      if (node.propertyNames) found.push(...under('.<key>', this.#names(writer, node.propertyNames)));
+      for (const [pattern, read] of node.patterns ?? []) pushAll(found, this.#undeclared(writer, node, read, pattern));
+      if (node.otherProperties) pushAll(found, this.#undeclared(writer, node, node.otherProperties));
+      if (node.propertyNames) pushAll(found, under('.<key>', this.#names(writer, node.propertyNames)));
     }
     return found;
   }
@@ -89,8 +90,7 @@ export class ObjectComparison {
     let lists = writer.nodes.map((node) => {
       const same = pattern === undefined ? undefined : node.patterns?.get(pattern);
       if (same !== undefined) return [same];
-      if (this.#policy !== 'LENIENT') return [...byPatterns(node), node.otherProperties ?? ANY];
-      return [pattern === undefined ? (node.otherProperties ?? ANY) : ANY];
+      return [...(this.#policy === 'LENIENT' ? [] : byPatterns(node)), node.otherProperties ?? ANY];
     });
     if (this.#writesOnlyDeclared(writer)) lists.unshift(writer.nodes.flatMap(byPatterns));
     const typed = lists.filter((list) => !list.includes(ANY));

@@ -50,7 +50,7 @@ export class SchemaDocuments {
     let target = anchor ? resource.anchors.get(anchor) : resource.json;
     for (const escaped of pointer) {
       const key = escaped.replaceAll('~1', '/').replaceAll('~0', '~');
-      target = Object.hasOwn(target ?? {}, key) ? (target as JsonObject)[key] : undefined;
+      target = Object.hasOwn(Object(target), key) ? (target as JsonObject)[key] : undefined;
       resource = this.#resourceOf.get(target as JsonObject) ?? resource;
     }
     if (!isObject(target) && typeof target !== 'boolean') invalid(`the $ref ${shown(ref)} points to no schema`);
