@@ -4,6 +4,7 @@ import {
   type NameFilter,
   type NameKind,
   reservedTopicWarnings,
+  SCHEMAS_TOPIC,
   suggestPattern,
   wildcardWarnings,
 } from '@moldau/core';
@@ -24,8 +25,11 @@ const noMatch: Readonly<Record<NameKind, string>> = {
   group: 'selects no group of the source so far; the source hides those for which it denies Describe',
 };
 
+const SCHEMAS_LEFT_OUT = `topic '${SCHEMAS_TOPIC}' is not copied, because only a schema registry may write it; use moldau schemas copy`;
+
 /** Compares the patterns with the names on the source. Throws a CopyError if they select no topic. */
 export async function checkPatterns({ source, topics, groups, untilEnd }: CopyOptions): Promise<PatternFindings> {
+  if (topics.included.includes(SCHEMAS_TOPIC)) throw new CopyError('rejected', SCHEMAS_LEFT_OUT);
   const all = [...(await source.metadata(null)).topics.values()];
   const names = all.map(({ name }) => name);
   const selected = all.filter((topic) => isSelected(topic, topics)).map(({ name }) => name);
@@ -40,6 +44,7 @@ export async function checkPatterns({ source, topics, groups, untilEnd }: CopyOp
   }
   const missing = found.flatMap(({ faults }) => faults);
   const warnings = [...found.flatMap((each) => each.warnings), ...reservedTopicWarnings(selected, topics.included)];
+  if (names.includes(SCHEMAS_TOPIC) && topics.accepts(SCHEMAS_TOPIC)) warnings.push(SCHEMAS_LEFT_OUT);
   return untilEnd === undefined ? { faults: [], warnings: [...missing, ...warnings] } : { faults: missing, warnings };
 }
 

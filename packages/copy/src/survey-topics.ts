@@ -1,5 +1,5 @@
 // Decides, without changing anything, where the copy of each partition begins or continues.
-import { Errors, type NameFilter, partitionName, type TopicPartition, ZERO_UUID } from '@moldau/core';
+import { Errors, type NameFilter, partitionName, SCHEMAS_TOPIC, type TopicPartition, ZERO_UUID } from '@moldau/core';
 import {
   brokerError,
   EARLIEST,
@@ -46,7 +46,7 @@ export async function selectedTopics({ source, topics: filter }: CopyOptions): P
 }
 
 export function isSelected({ name, isInternal }: TopicMetadata, filter: NameFilter): boolean {
-  return !isInternal && name !== CHECKPOINT_TOPIC && filter.accepts(name);
+  return !isInternal && name !== CHECKPOINT_TOPIC && name !== SCHEMAS_TOPIC && filter.accepts(name);
 }
 
 function targetTopicOf({ promoted, prefix }: SurveyOptions, topic: string): string {

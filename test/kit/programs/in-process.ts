@@ -47,7 +47,11 @@ const needsProcess = /^--help$|(?:^|=)(?:-|\/dev\/stdin)$/;
 export function canRunInProcess(words: readonly string[]): boolean {
   if (process.env.CLI_PROCESSES !== undefined) return false;
   const isOfStore = words[0] === 'storage' && !['format', 'mark-restored'].includes(words[1] ?? 'format');
-  return (isOfStore || inProcessCommands.has(words[0])) && !words.some((word) => needsProcess.test(word));
+  // The other two import the user's modules.
+  const isOfRegistry = words[0] === 'schemas' && !['check', 'push'].includes(words[1] ?? 'check');
+  return (
+    (isOfStore || isOfRegistry || inProcessCommands.has(words[0])) && !words.some((word) => needsProcess.test(word))
+  );
 }
 
 /** Runs a command with its own standard streams and environment. */

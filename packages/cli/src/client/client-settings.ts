@@ -52,20 +52,25 @@ export function connectionSettings(args: SettingsSource): ClientOptions {
 function settingsOf(args: SettingsSource, sets: readonly string[]): ClientOptions {
   const known = read.get(args);
   if (known !== undefined) return known;
-  const { configuration, given, notes, errors } = resolveClientConfiguration({ properties: propertiesOf(args), sets });
+  const options = parseClientSettings({ properties: propertiesOf(args), sets });
+  read.set(args, options);
+  return options;
+}
+
+/** Converts settings to SDK options. Throws a CommandFailure if one is invalid. */
+export function parseClientSettings(sources: Parameters<typeof resolveClientConfiguration>[0]): ClientOptions {
+  const { configuration, given, notes, errors } = resolveClientConfiguration(sources);
   if (errors.length > 0) throw new CommandFailure(blameCommandLine(errors) ? 'usage' : 'rejected', errors.join('; '));
   for (const note of notes) printNotice(note);
   const values = configuration as Readonly<Record<string, SettingValue>>;
-  const options = Object.fromEntries([...given].map((name) => [optionName(name), values[name]]));
-  read.set(args, options);
-  return options;
+  return Object.fromEntries([...given].map((name) => [optionName(name), values[name]]));
 }
 
 /**
  * Reads the file given by an option, else the `admin.properties` of `--dir`. Without `--dir`, `MOLDAU_CONFIG` is the
  * fallback.
  */
-function propertiesOf({ config, commandConfig, dir }: SettingsSource): string {
+export function propertiesOf({ config, commandConfig, dir }: SettingsSource): string {
   const files = [commandConfig ?? [], typeof config === 'string' ? config : (config?.filter(isFileName) ?? [])].flat();
   if (files.length > 1)
     throw new CommandFailure('usage', `only one client settings file is allowed, but got ${files.join(' and ')}`);

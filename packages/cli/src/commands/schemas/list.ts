@@ -1,0 +1,39 @@
+import { mapConcurrently } from '@moldau/core';
+import type { Arguments, Help } from '../../command.ts';
+import { endAs, openRegistry, registryOptions } from '../../schemas/open-registry.ts';
+import { REQUESTS_IN_FLIGHT, readSubjects, readVersion, versionNumbers } from '../../schemas/read-registry.ts';
+import { printJson, printTable } from '../../terminal/print.ts';
+
+export const options = {
+  ...registryOptions,
+  deleted: { type: 'boolean', default: false, describe: 'Include soft-deleted subjects and versions' },
+  json: { type: 'boolean', default: false, describe: 'Print JSON: { subjects }' },
+} as const;
+
+export const help: Help = {
+  positionals: { prefix: 'List only the subjects that begin with this text' },
+  examples: [['List the subjects of a topic', 'moldau schemas list orders-']],
+};
+
+export async function run(args: Arguments<typeof options, { readonly prefix?: string }>): Promise<void> {
+  const registry = await openRegistry(args);
+  const describe = async (subject: string) => {
+    const versions = subject.startsWith(args.prefix ?? '') ? await versionNumbers(registry, subject, args.deleted) : [];
+    if (versions.length === 0) return [];
+    const { schemaType = 'AVRO', id } = await readVersion(registry, subject, versions.at(-1)!);
+    return [{ subject, schemaType, versions, id }];
+  };
+  const names = await readSubjects(registry, args.deleted).catch(endAs('failed'));
+  const subjects = (await mapConcurrently(names, REQUESTS_IN_FLIGHT, describe).catch(endAs('failed'))).flat();
+  if (args.json) return printJson({ subjects });
+  printTable([
+    ['subject', 'type', 'versions', 'latest', 'id'],
+    ...subjects.map(({ subject, schemaType, versions, id }) => [
+      subject,
+      schemaType,
+      versions.length,
+      versions.at(-1)!,
+      id,
+    ]),
+  ]);
+}

@@ -1,0 +1,99 @@
+import { mapConcurrently } from '@moldau/core';
+import { type Difference, describeDifference, InvalidSchemaError, ParsedSchema } from '@moldau/schema-formats';
+import {
+  fetchSource,
+  type LocalSchema,
+  localSource,
+  type RegistryRequests,
+  registrationOf,
+  subjectPath,
+} from '@moldau/schemas/internal';
+import { ignoreMissing, REQUESTS_IN_FLIGHT, readVersion, versionNumbers } from './read-registry.ts';
+
+/** A schema of the application, and the place where it is registered. */
+export interface SchemaUse {
+  readonly registry: RegistryRequests;
+  readonly subject: string;
+  readonly role: 'key' | 'value' | 'reference';
+  readonly local: LocalSchema;
+}
+
+export interface Break {
+  /** The registry would reject a schema with a break of the kind `registry`, even with `push --force`. */
+  readonly kind: 'forward' | 'backward' | 'key' | 'registry';
+  readonly version: number | null;
+  readonly path: string;
+  readonly message: string;
+}
+
+export interface CheckedSchema extends SchemaUse {
+  readonly status: 'new' | 'changed' | 'registered';
+  readonly id: number | null;
+  readonly version: number | null;
+  readonly comparedVersions: readonly number[];
+  readonly breaks: readonly Break[];
+}
+
+/** Compares a schema with the live versions from `since`, and always with the latest. It writes nothing. */
+export async function checkSchema(use: SchemaUse, since: number): Promise<CheckedSchema> {
+  const { registry, subject, local, role } = use;
+  const parsed = new ParsedSchema(localSource(local));
+  const live = await versionNumbers(registry, subject);
+  const found = await registrationOf(registry, subject, local, false).catch(ignoreMissing);
+  if (found === undefined) parsed.validate();
+  const status = found ? 'registered' : live.length === 0 ? 'new' : 'changed';
+  // A reference is compared as a part of each schema that uses it.
+  const comparedVersions = role === 'reference' ? [] : live.filter((each) => each >= since || each === live.at(-1));
+  const compare = (version: number) => breaksOf(use, parsed, version, found?.id);
+  const breaks = (await mapConcurrently(comparedVersions, REQUESTS_IN_FLIGHT, compare)).flat();
+  if (status === 'changed') for (const rejection of await rejectionOf(use)) breaks.push(rejection);
+  return { ...use, status, id: found?.id ?? null, version: found?.version ?? null, comparedVersions, breaks };
+}
+
+async function breaksOf(use: SchemaUse, parsed: ParsedSchema, version: number, id?: number): Promise<Break[]> {
+  const served = await readVersion(use.registry, use.subject, version);
+  if (served.id === id) return [];
+  if (use.role === 'key') {
+    const message = `the key schema differs from version ${version}, so equal keys could go to different partitions`;
+    return [{ kind: 'key', version, path: '', message }];
+  }
+  const source = await fetchSource(use.registry, served);
+  const differences = (direction: 'forward' | 'backward'): Difference[] => {
+    try {
+      return parsed.differencesFrom(new ParsedSchema(source), { direction, policy: 'CONSUMERS' });
+    } catch (error) {
+      if (!(error instanceof InvalidSchemaError)) throw error;
+      return [{ path: '', change: `cannot be compared: ${error.message}` }];
+    }
+  };
+  const effects = [
+    ['forward', `consumers of version ${version} would fail`],
+    ['backward', `records of version ${version} would be unreadable`],
+  ] as const;
+  return effects.flatMap(([kind, effect]) =>
+    differences(kind).map((each) => ({
+      kind,
+      version,
+      path: each.path,
+      message: `${effect}: ${describeDifference(each)}`,
+    })),
+  );
+}
+
+/** A subject's own level and policy may reject a harmless change. The registry needs the references to decide. */
+async function rejectionOf({ registry, subject, local }: SchemaUse): Promise<Break[]> {
+  const references = await mapConcurrently(local.references, 1, async (used) => {
+    const found = await registrationOf(registry, used.subject, used, false).catch(ignoreMissing);
+    return { name: used.name, subject: used.subject, version: found?.version };
+  });
+  if (references.some(({ version }) => version === undefined)) return [];
+  const test = (suffix: string) =>
+    registry.request<{ is_compatible: boolean; messages?: string[] }>(
+      'POST',
+      `/compatibility${subjectPath(subject)}/versions${suffix}?verbose=true`,
+      { schemaType: local.schemaType, schema: local.schema, references },
+    );
+  const verdict = (await test('').catch(ignoreMissing)) ?? (await test('/latest'));
+  const message = `the registry would reject the schema: ${verdict.messages?.join('; ') || 'it is incompatible'}`;
+  return verdict.is_compatible ? [] : [{ kind: 'registry', version: null, path: '', message }];
+}

@@ -1,0 +1,206 @@
+import { isDeepStrictEqual } from 'node:util';
+import { counted, mapConcurrently } from '@moldau/core';
+import { type RegistryRequests, subjectPath } from '@moldau/schemas/internal';
+import { CommandFailure } from '../command-failure.ts';
+import { type CopyPlan, inReferenceOrder, lacksOnlyPolicy, pendingChanges, planCopy, type Side } from './plan-copy.ts';
+import {
+  ignoreMissing,
+  ignoreUnsupported,
+  REQUESTS_IN_FLIGHT,
+  readMode,
+  readRegistry,
+  scopePath,
+  type Version,
+  versionName,
+} from './read-registry.ts';
+import { listedIds, NEXT_ID_PATH, readMaxId, reserveIds, SKIPPED_IDS, unlistedIds } from './schema-ids.ts';
+
+export interface RegistryCopyOptions {
+  readonly source: RegistryRequests;
+  readonly target: RegistryRequests;
+  readonly finish: boolean;
+  readonly force: boolean;
+  readonly acceptUnlistedIds: boolean;
+  readonly acceptNewGuids: boolean;
+  onProgress(fraction: number, text: string): void;
+  notify(message: string): void;
+}
+
+/** Copies one registry to another. It stores no progress: each pass compares the two, and writes the difference. */
+export class RegistryCopy {
+  readonly report = { versions: 0, imported: 0, deleted: 0, configs: 0, mode: '' };
+  /** Whether the target may have been changed. */
+  hasBegun = false;
+  readonly #options: RegistryCopyOptions;
+  #isBuiltIn = false;
+  /** The source as the last complete pass has read it. */
+  #copied: Side | undefined;
+
+  constructor(options: RegistryCopyOptions) {
+    this.#options = options;
+  }
+
+  async pass(): Promise<void> {
+    const { finish, force, target: registry } = this.#options;
+    const source = await this.#readSource();
+    this.report.versions = source.versions.size;
+    this.report.mode = (await readMode(registry)) ?? 'READWRITE';
+    if (isDeepStrictEqual(source, this.#copied)) return;
+    if (finish) this.#require(writableScopes(source));
+    const target = await this.#read('target');
+    this.report.mode = target.mode ?? 'READWRITE';
+    // A copy that follows must not take back a target that was finished meanwhile.
+    if (this.#copied && target.mode !== 'IMPORT') return;
+    this.#isBuiltIn = (await registry.request('GET', NEXT_ID_PATH).catch(ignoreUnsupported)) !== undefined;
+    const plan = await planCopy(source, target, this.#isBuiltIn);
+    this.#require(plan.obstacles);
+    if (target.mode !== 'IMPORT' && target.versions.size > 0 && !force) {
+      if (pendingChanges(plan).length === 0 && (!finish || (await this.#isFinished(source, target)))) return;
+      this.#require([
+        'the target is in use; --force replaces its configs and puts it into IMPORT mode, where its clients cannot register schemas until --finish',
+      ]);
+    }
+    await this.#beginImport(source, target);
+    await this.#apply(plan, target);
+    if (finish) await this.#finish();
+    this.#copied = source;
+  }
+
+  #require(obstacles: readonly string[]): void {
+    if (obstacles.length === 0) return;
+    const outcome = this.hasBegun ? 'the target stays in IMPORT mode' : 'nothing was copied';
+    throw new CommandFailure(this.hasBegun ? 'failed' : 'rejected', [`${outcome}:`, ...obstacles]);
+  }
+
+  async #read(side: 'source' | 'target'): Promise<Side> {
+    const { [side]: registry, onProgress } = this.#options;
+    return { registry, ...(await readRegistry(registry, (fraction) => onProgress(fraction, `reading the ${side}`))) };
+  }
+
+  async #readSource(): Promise<Side> {
+    let source = await this.#read('source');
+    const suspects = this.#options.acceptUnlistedIds ? [] : await unlistedIds(source.registry, source);
+    // A schema that was registered during the first reading is listed in the second.
+    if (suspects.length > 0 || inReferenceOrder(source).unresolved.length > 0) source = await this.#read('source');
+    const [hidden] = new Set(suspects).difference(new Set(listedIds(source)));
+    const contexts = await source.registry.request<string[]>('GET', '/contexts').catch(ignoreUnsupported);
+    const others = contexts?.filter((name) => name !== '.') ?? [];
+    this.#require(others.map((name) => `the source has the context ${name}, which cannot be copied`));
+    if (hidden !== undefined)
+      this.#require([
+        `the source lists no subject for its id ${hidden}; use credentials that may read all subjects, or --accept-unlisted-ids for a partial copy`,
+      ]);
+    if (source.versions.size === 0) this.#require(['the source lists no schema; check --from and its credentials']);
+    return source;
+  }
+
+  async #beginImport(source: Side, { registry, mode, subjects }: Side): Promise<void> {
+    // Without `force`, Confluent rejects a registry with live versions, and erases the soft-deleted ones of any other.
+    if (mode !== 'IMPORT') await registry.request('PUT', '/mode?force=true', { mode: 'IMPORT' });
+    this.hasBegun = true;
+    this.report.mode = 'IMPORT';
+    // A subject's own mode would override IMPORT. Later passes leave those alone that a concurrent --finish has set.
+    for (const [subject, own] of this.#copied ? [] : subjects)
+      if (own.mode !== undefined && source.subjects.has(subject))
+        await registry.request('DELETE', scopePath('mode', subject)).catch(ignoreMissing);
+  }
+
+  async #apply({ imports, deletions, configs }: CopyPlan, target: Side): Promise<void> {
+    const { registry } = target;
+    const total = imports.flat().length + deletions.flat().length + configs.length;
+    let done = 0;
+    const each = <Item>(
+      items: readonly Item[],
+      count: 'imported' | 'deleted' | 'configs',
+      write: (item: Item) => unknown,
+    ) =>
+      mapConcurrently(items, REQUESTS_IN_FLIGHT, async (item) => {
+        await write(item);
+        this.report[count]++;
+        this.#options.onProgress(++done / total, `${done} of ${counted(total, 'change')}`);
+      });
+    const importVersion = ({ subject, version, id, guid, schemaType, schema, references, metadata }: Version) => {
+      const body = { version, id, schemaType, schema, references, metadata, ...(this.#isBuiltIn && { guid }) };
+      return registry.request('POST', `${subjectPath(subject)}/versions`, body);
+    };
+    const deleteVersion = ({ subject, version }: Version) =>
+      registry.request('DELETE', `${subjectPath(subject)}/versions/${version}`).catch(ignoreMissing);
+    for (const round of imports) await each(round, 'imported', importVersion);
+    for (const round of deletions) await each(round, 'deleted', deleteVersion);
+    // Configs come last, because the deletion of a subject's last version removes its config.
+    await each(configs, 'configs', async ({ subject, config }) => {
+      const path = scopePath('config', subject);
+      const { compatibilityLevel: compatibility, ...rest }: Record<string, unknown> = config;
+      const old = (subject === undefined ? target : target.subjects.get(subject))?.config ?? {};
+      if (!subject && !old.compatibilityPolicy && rest.compatibilityPolicy === 'STRICT')
+        delete rest.compatibilityPolicy;
+      // A change keeps the fields that it does not name.
+      if (Object.keys(old).some((field) => !(field in config)))
+        await registry.request('DELETE', path).catch(ignoreMissing);
+      if (Object.keys(config).length > 0) await registry.request('PUT', path, { compatibility, ...rest });
+    });
+  }
+
+  /** Reads both registries again, and enables writes as its last step. */
+  async #finish(): Promise<void> {
+    const [source, target] = [await this.#readSource(), await this.#read('target')];
+    const plan = await planCopy(source, target, this.#isBuiltIn);
+    const configs = plan.configs.filter((each) => !lacksOnlyPolicy(target, each));
+    if (configs.length < plan.configs.length)
+      this.#options.notify('the target has no compatibilityPolicy, so it may reject new properties in JSON schemas');
+    this.#require([
+      ...writableScopes(source),
+      ...plan.obstacles,
+      ...pendingChanges({ ...plan, configs }),
+      ...this.#surplus(source, target),
+    ]);
+    const above = await lastUsedId(source);
+    if (this.#isBuiltIn) await target.registry.request('POST', NEXT_ID_PATH, { above });
+    else await reserveIds(target.registry, above, listedIds(source)[0]!);
+    // Some registries report a global READONLY_OVERRIDE as the mode of each subject.
+    for (const [subject, { mode }] of source.subjects)
+      if (mode !== undefined && !(mode === 'READONLY_OVERRIDE' && source.mode === mode))
+        await target.registry.request('PUT', `${scopePath('mode', subject)}?force=true`, { mode });
+    await target.registry.request('PUT', '/mode', { mode: 'READWRITE' });
+    this.report.mode = 'READWRITE';
+  }
+
+  async #isFinished(source: Side, target: Side): Promise<boolean> {
+    const maxId = (await readMaxId(target.registry, listedIds(source)[0]!)) ?? 0;
+    return target.mode === 'READWRITE' && maxId >= (await lastUsedId(source));
+  }
+
+  /** Describes the versions and guids that only the target has, and that would mislead the source's clients. */
+  #surplus(source: Side, target: Side): string[] {
+    const { acceptNewGuids, notify } = this.#options;
+    const own = [...target.subjects.keys()].filter((subject) => !source.subjects.has(subject));
+    if (own.length > 0)
+      notify(`the target keeps ${counted(own.length, 'subject')} that the source lacks, such as ${own[0]}`);
+    const found = [...target.versions]
+      .filter(([name, { subject, deleted }]) => !deleted && source.subjects.has(subject) && !source.versions.has(name))
+      .map(([name]) => `only the target has ${name}; delete it there`);
+    const changed = source.versions
+      .values()
+      .find((each) => each.guid && each.guid !== target.versions.get(versionName(each))?.guid);
+    if (changed && !acceptNewGuids)
+      found.push(
+        `the target has not kept the guid of ${versionName(changed)}; add --accept-new-guids if no record names its schema in a header`,
+      );
+    return found;
+  }
+}
+
+/** Permanently deleted schemas may have had higher ids than the listed ones. */
+async function lastUsedId(source: Side): Promise<number> {
+  const highest = listedIds(source).at(-1)!;
+  return Math.max(highest, (await readMaxId(source.registry, highest)) ?? highest + SKIPPED_IDS);
+}
+
+function writableScopes({ mode: global = 'READWRITE', subjects }: Side): string[] {
+  if (global === 'READONLY_OVERRIDE') return [];
+  const remedy = 'so send {"mode":"READONLY_OVERRIDE"} to its PUT /mode';
+  if (global !== 'READONLY') return [`--finish needs a read-only source, ${remedy}`];
+  return [...subjects]
+    .filter(([, { mode = global }]) => !mode.startsWith('READONLY'))
+    .map(([subject]) => `the source still accepts changes to ${subject}, ${remedy}`);
+}
