@@ -3,6 +3,7 @@ import { MoldauContainer } from '@moldau/testing/testcontainers';
 import { Kafka, logLevel } from 'kafkajs';
 import { Network } from 'testcontainers';
 import { expect, test } from 'vitest';
+import { listSubjects, registerSubject } from '../kit/schema-registry.ts';
 
 test('a container serves the host and other containers on its network', async () => {
   await using network = await new Network().start();
@@ -30,6 +31,7 @@ test('a container serves the host and other containers on its network', async ()
 
 test('a container keeps its data across a restart, which maps another port', async () => {
   await using moldau = await new MoldauContainer().start();
+  expect(() => moldau.getSchemaRegistryUrl()).toThrow('withSchemaRegistry()');
   const send = async (value: string) => {
     await using client = await connect({ bootstrap: moldau.getBootstrapServers() });
     if (value === 'first') await client.admin.createTopic({ name: 'river' });
@@ -38,4 +40,11 @@ test('a container keeps its data across a restart, which maps another port', asy
   expect(await send('first')).toBe(0);
   await moldau.restart();
   expect(await send('second')).toBe(1);
+});
+
+test('a container serves the schema registry, and keeps its schemas across a restart', async () => {
+  await using moldau = await new MoldauContainer().withSchemaRegistry().start();
+  await registerSubject(moldau.getSchemaRegistryUrl(), 'orders-value');
+  await moldau.restart();
+  expect(await listSubjects(moldau.getSchemaRegistryUrl())).toEqual(['orders-value']);
 });

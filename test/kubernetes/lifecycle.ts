@@ -1,5 +1,6 @@
 // The life of a release on a real API server, kubelet and containerd. main.ts runs it, with the path of Helm.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, connect } from '@moldau/client';
 import { makeAuthority } from '../kit/certificates.ts';
@@ -7,6 +8,7 @@ import { AcceptanceLoad } from '../kit/load/acceptance-load.ts';
 import { Ledger } from '../kit/load/ledger.ts';
 import { NumberedLoad } from '../kit/load/numbered-load.ts';
 import { verify } from '../kit/load/verify.ts';
+import { listSubjects, registerSubject } from '../kit/schema-registry.ts';
 import { until } from '../kit/until.ts';
 import { InstalledRelease } from './kit/installed-release.ts';
 import { kubectl, NODE_ADDRESS, startKubernetes } from './kit/kubernetes.ts';
@@ -142,6 +144,7 @@ async function installSecured(): Promise<void> {
     tls,
     sasl: { enabled: true, existingSecret: 'admin' },
     external: { enabled: true, type: 'NodePort', host: '{hostIP}', port: 30_000 },
+    schemaRegistry: { enabled: true },
     safeStopSeconds: 5,
   });
   await release.apply({});
@@ -155,6 +158,9 @@ async function installSecured(): Promise<void> {
   await using client = await connect({ ...options, password: 'tea-for-two' });
   await assert.rejects(connect({ ...options, password: 'coffee' }), /authentication/i);
   const ledger = await fill(client, 'orders');
+  const registry = `https://${release.host}:8081`;
+  const login = { ca: readFileSync(authority.file), auth: 'admin:tea-for-two' };
+  await registerSubject(registry, 'orders-value', login);
   await release.uninstall();
   const twoVolumes = { persistence: { volumes: 2 } };
   await release.apply(twoVolumes);
@@ -162,6 +168,7 @@ async function installSecured(): Promise<void> {
   await release.apply(twoVolumes); // an upgrade runs the Job, which needs the Secrets too
   assert.match(await kubectl(`logs job/${release.name}-resize`), /ready for replicas=3/);
   await verify(client, ledger);
+  assert.deepEqual(await listSubjects(registry, login), ['orders-value']);
   await release.moldau('doctor');
 }
 

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { connect } from '@moldau/client';
 import { afterAll, describe, expect, test } from 'vitest';
 import { makeAuthority } from '../kit/certificates.ts';
+import { listSubjects, registerSubject } from '../kit/schema-registry.ts';
 import { helm, render } from './kit/chart.ts';
 import { LocalPods } from './kit/local-pods.ts';
 
@@ -56,6 +57,22 @@ describe.skipIf(helm === undefined || !isWanted)('the settings of the Helm chart
     await using client = await connect({ ...options, ...right });
     await client.admin.createTopic({ name: 'payments', partitions: 1, replicationFactor: 2 });
     await expect(connect({ ...options, ...wrong })).rejects.toThrow(/authentication|certificate/i);
+  });
+
+  test.each([
+    ['a password', { tls, sasl }],
+    ['a certificate', { tls: { ...tls, clientAuth: 'required' } }],
+  ])('serve the schema registry on every pod, only to clients with %s', async (_, values) => {
+    await using pods = await LocalPods.create(secrets);
+    await pods.start(await render({ replicas: 2, schemaRegistry: { enabled: true }, ...values }), 0, 1);
+    const url = (id: number) => `https://127.0.0.1:${pods.port(id, 8081)}`;
+    const ca = secrets['tls/ca.crt'];
+    const alice = tlsSecret(authority, 'alice');
+    const login =
+      'sasl' in values ? { auth: `admin:${password}` } : { cert: alice['tls/tls.crt'], key: alice['tls/tls.key'] };
+    await registerSubject(url(0), 'orders-value', { ca, ...login });
+    expect(await listSubjects(url(1), { ca, ...login })).toEqual(['orders-value']);
+    await expect(listSubjects(url(1), { ca })).rejects.toThrow(/^401/);
   });
 
   test('grow a cluster, and the Job empties a pod before its removal and admits it again', async () => {

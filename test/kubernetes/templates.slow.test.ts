@@ -194,6 +194,17 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
     });
   });
 
+  test('routes a port of the bootstrap Service to the schema registry, only if that is enabled', async () => {
+    const release = await render({ schemaRegistry: { enabled: true } });
+    const { targetPort } = release.get('Service').spec.ports.find(({ port }: Manifest) => port === 8081);
+    const { containerPort } = release.pod.spec.containers[0].ports.find(({ name }: Manifest) => name === targetPort);
+    expect(configurationOf(release)['schema.registry.listener']).toBe(`:${containerPort}`);
+    // After `helm upgrade --reuse-values` from an older chart, the value is missing.
+    for (const values of [{}, { schemaRegistry: null }])
+      expect(await renderText(values)).not.toMatch(/schema.registry/);
+    await expect(render({ config: { 'schema.registry.listener': ':8081' } })).rejects.toThrow('schemaRegistry.enabled');
+  });
+
   test('has the alerts of deploy/monitoring, and scrapes the jobs that they select', async () => {
     const release = await render(everyFeature);
     expect(release.get('PrometheusRule').spec).toEqual(parse(readFile('../../monitoring/alerts.yaml')));

@@ -48,6 +48,10 @@ sasl:
   existingSecret: ""
   mechanisms: [SCRAM-SHA-512]
 
+# Every pod serves the schema registry on port 8081, with the cluster's TLS, users and ACLs. See docs/schemas/registry.md.
+schemaRegistry:
+  enabled: false
+
 # The object store of topics with remote.storage.enable=true. See docs/operations/tiered-storage.md.
 tieredStorage:
   # s3://BUCKET/PREFIX, or file:///PATH on a volume that all pods share. Empty: the cluster has no store.

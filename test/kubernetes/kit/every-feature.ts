@@ -2,6 +2,7 @@
 export const everyFeature = {
   tls: { enabled: true, existingSecret: 'certificate', clientAuth: 'requested' },
   sasl: { enabled: true, existingSecret: 'admin' },
+  schemaRegistry: { enabled: true },
   external: {
     enabled: true,
     host: 'kafka-{id}.example.com',

@@ -8,7 +8,7 @@ import { until } from '../../kit/until.ts';
 import type { Manifest, Release } from './chart.ts';
 
 const PODS_MAX = 5;
-const PORTS = [9092, 9093, 9094, 9095];
+const PORTS = [9092, 9093, 9094, 8081, 9095];
 
 /** Runs the pods of a release as processes. Only paths, host names and ports differ from those in a container. */
 export class LocalPods implements AsyncDisposable {
@@ -93,7 +93,7 @@ export class LocalPods implements AsyncDisposable {
   #prepare(release: Release, name: string, id: number, changedSecrets = {}): string {
     const root = join(this.#cluster.directory, name);
     const secrets = { ...this.#secrets, ...changedSecrets };
-    const address = /(?:\w+-(\d)\.[\w.-]+|(?<=[=/])):(909\d)/g;
+    const address = /(?:\w+-(\d)\.[\w.-]+|(?<=[=/])):(909\d|8081)/g;
     const local = (_: string, other = `${id}`, port: string) => `127.0.0.1:${this.port(Number(other), Number(port))}`;
     for (const [file, text] of Object.entries(
       release.writeSettings(root, { POD_NAME: `moldau-${id}`, HOST_IP: '127.0.0.1' }, secrets),

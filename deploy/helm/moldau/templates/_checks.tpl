@@ -49,6 +49,7 @@ security.inter.broker.protocol: *listeners
 peer.listener: *listeners
 advertised.peer.listener: *listeners
 http.listener: *listeners
+schema.registry.listener: use the value schemaRegistry.enabled
 log.dirs: &volume use the value persistence
 log.dir: *volume
 metadata.log.dir: *volume

@@ -36,6 +36,9 @@ controller.quorum.founding: all
 listeners: {{ join "," $listeners | quote }}
 peer.listener: ":9093"
 http.listener: ":9094"
+{{- if (.Values.schemaRegistry).enabled }}
+schema.registry.listener: ":8081"
+{{- end }}
 listener.security.protocol.map: {{ join "," $protocols | quote }}
 log.dirs: {{ join "," $directories }}
 controlled.shutdown.safe.wait.ms: {{ mul .Values.safeStopSeconds 1000 }}

@@ -11,6 +11,9 @@ spec:
   ports:
     - { name: client, port: 9092, targetPort: client }
     - { name: http, port: 9094, targetPort: http }
+    {{- if (.Values.schemaRegistry).enabled }}
+    - { name: schema-registry, port: 8081, targetPort: schema-registry }
+    {{- end }}
 ---
 # Gives each pod its host name. Nodes and clients need it while the pod catches up, and while it waits to stop.
 apiVersion: v1

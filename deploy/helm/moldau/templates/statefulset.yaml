@@ -56,6 +56,9 @@ spec:
             - { name: client, containerPort: 9092 }
             - { name: peer, containerPort: 9093 }
             - { name: http, containerPort: 9094 }
+            {{- if (.Values.schemaRegistry).enabled }}
+            - { name: schema-registry, containerPort: 8081 }
+            {{- end }}
             {{- if .Values.external.enabled }}
             - { name: external, containerPort: 9095 }
             {{- end }}
