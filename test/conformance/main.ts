@@ -11,6 +11,7 @@ import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { commandLine, exitWithUsageError } from '../kit/command-line.ts';
 import { aclTools } from './acl-tools.ts';
 import { authentication } from './authentication.ts';
+import { avroOracle } from './avro/oracle.ts';
 import { clientTest } from './client-test.ts';
 import { compaction } from './compaction.ts';
 import { debezium } from './connect/debezium.ts';
@@ -31,6 +32,7 @@ import { requestTable } from './request-table.ts';
 import { type Row, report, summary } from './rows.ts';
 import { runTest } from './run-test.ts';
 import { sarama } from './sarama/sarama.ts';
+import { schemaRegistry } from './schema-registry/schema-registry.ts';
 import { secure } from './secure.ts';
 import { SECURED } from './secured.ts';
 import { shareConsumers } from './share/share-consumers.ts';
@@ -76,7 +78,7 @@ const {
 const faults = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
 const quotas = quotaTools(quotaSeconds);
 /** These take minutes and need large downloads, so CI neither runs nor installs them. */
-const ecosystem = [streamsOracle(cases), debezium, sarama];
+const ecosystem = [streamsOracle(cases), avroOracle, debezium, sarama, schemaRegistry];
 const all = [
   ...clients.map(clientTest),
   kafkaTools,
@@ -135,7 +137,10 @@ const SETTINGS = [
   'group.consumer.heartbeat.interval.ms=1000',
 ];
 
-const cluster = await ProcessCluster.up(SETTINGS.flatMap((setting) => ['--set', setting]));
+const cluster = await ProcessCluster.up(
+  SETTINGS.flatMap((setting) => ['--set', setting]),
+  { schemaRegistry: chosen.includes(schemaRegistry) },
+);
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void cluster.close().then(() => process.exit(1)));
 let hasPassed = false;

@@ -53,12 +53,12 @@ async function fillOnce(folder: string, fill: (folder: string) => Promise<unknow
   return folder;
 }
 
-/** Installs one Python package, `name==version`, into its own virtual environment, and returns that folder. */
-export async function pythonPackage(requirement: string): Promise<string> {
+/** Installs Python packages, each `name==version`, into their own virtual environment, and returns that folder. */
+export async function pythonPackage(...requirements: string[]): Promise<string> {
   await debianPackage('python3-venv', 'python3', '-c', 'import ensurepip, venv');
-  return await cachedFolder(requirement.replaceAll(/[^\w.]+/g, '-'), async (fresh) => {
+  return await cachedFolder(requirements.join().replaceAll(/[^\w.]+/g, '-'), async (fresh) => {
     await install('python3', ['-m', 'venv', fresh]);
-    await install(join(fresh, 'bin/python3'), ['-m', 'pip', 'install', '--quiet', requirement]);
+    await install(join(fresh, 'bin/python3'), ['-m', 'pip', 'install', '--quiet', ...requirements]);
   });
 }
 

@@ -1,25 +1,15 @@
-// The example codec with Confluent's serializers. The library brings the SDKs of three clouds, so it is installed into the
-// user's cache and not with the other tools.
+// The example codec with Confluent's serializers.
 import { once } from 'node:events';
-import { copyFileSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
 import { text, topic } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { registryCodec } from '../../../docs/sdk/examples/schema-registry/registry-codec.ts';
-import { cachedFolder, install } from '../../kit/installation.ts';
+import { installConfluentRegistry } from '../../kit/clients/install-confluent.ts';
 
-const LIBRARY = '@confluentinc/schemaregistry';
-const manifest = new URL('../../../docs/sdk/examples/schema-registry/package.json', import.meta.url);
-const version = JSON.parse(readFileSync(manifest, 'utf8')).devDependencies[LIBRARY];
-const folder = await cachedFolder(`schemaregistry-${version}`, (fresh) => {
-  copyFileSync(manifest, join(fresh, 'package.json'));
-  return install('npm', ['install', '--prefix', fresh, '--include=dev', '--ignore-scripts', '--no-audit', '--no-fund']);
-});
-const confluent = createRequire(join(folder, 'package.json'))(LIBRARY);
+const confluent = createRequire(import.meta.url)(await installConfluentRegistry());
 const { AvroDeserializer, AvroSerializer, SchemaRegistryClient, SerdeType } = confluent;
 
 const fields = [{ name: 'cents', type: 'int' }];

@@ -49,10 +49,10 @@ export class AdapterSession implements Session {
 
   /** Runs one of Apache Kafka's tools. Only the Java adapter supports this. */
   tool(main: string, options: readonly string[], input = ''): Promise<{ exit: number; output: string }> {
-    return this.#call('tool', main, options, input);
+    return this.call('tool', main, options, input);
   }
 
-  #call<Result>(name: string, ...input: readonly unknown[]): Promise<Result> {
+  call<Result>(name: string, ...input: readonly unknown[]): Promise<Result> {
     return new Promise<Result>((resolve, reject) => {
       const timer = setTimeout(() => {
         this.#fail(new Error(`no response to ${name} within ${CALL_TIMEOUT_MS} ms: ${this.#stderr}`));
@@ -64,29 +64,29 @@ export class AdapterSession implements Session {
   }
 
   createTopic = (topic: string, partitions: number, configs: Record<string, string>) =>
-    this.#call('createTopic', topic, partitions, configs);
-  deleteTopic = (topic: string) => this.#call('deleteTopic', topic);
-  addPartitions = (topic: string, total: number) => this.#call('addPartitions', topic, total);
-  alterConfig = (topic: string, name: string, value: string) => this.#call('alterConfig', topic, name, value);
-  describeConfig = (topic: string, name: string) => this.#call<string>('describeConfig', topic, name);
-  topics = () => this.#call<string[]>('topics');
-  leaders = (topic: string) => this.#call<number[]>('leaders', topic);
+    this.call('createTopic', topic, partitions, configs);
+  deleteTopic = (topic: string) => this.call('deleteTopic', topic);
+  addPartitions = (topic: string, total: number) => this.call('addPartitions', topic, total);
+  alterConfig = (topic: string, name: string, value: string) => this.call('alterConfig', topic, name, value);
+  describeConfig = (topic: string, name: string) => this.call<string>('describeConfig', topic, name);
+  topics = () => this.call<string[]>('topics');
+  leaders = (topic: string) => this.call<number[]>('leaders', topic);
   offsetAt = (topic: string, partition: number, timestamp: number) =>
-    this.#call<number>('offsetAt', topic, partition, timestamp);
+    this.call<number>('offsetAt', topic, partition, timestamp);
 
   pour = (topic: string, first: number, count: number, { deliveryMs = 0 }: PourOptions = {}) =>
-    this.#call<number[]>('pour', topic, first, count, deliveryMs);
-  endPour = () => this.#call<ProducerStats>('endPour');
+    this.call<number[]>('pour', topic, first, count, deliveryMs);
+  endPour = () => this.call<ProducerStats>('endPour');
 
   produce(topic: string, codec: string, records: readonly SentRecord[]) {
-    return this.#call('produce', topic, codec, records.map(toJson));
+    return this.call('produce', topic, codec, records.map(toJson));
   }
 
   readInGroup = (topic: string, group: string, count: number) =>
-    this.#call<RecordPosition[]>('readInGroup', topic, group, count);
+    this.call<RecordPosition[]>('readInGroup', topic, group, count);
 
   async consume(topic: string, partition: number, count: number) {
-    return (await this.#call<JsonRecord[]>('consume', topic, partition, count)).map(fromJson);
+    return (await this.call<JsonRecord[]>('consume', topic, partition, count)).map(fromJson);
   }
 
   async close() {
