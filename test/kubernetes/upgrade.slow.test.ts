@@ -26,7 +26,7 @@ afterAll(() => rmSync(scratch, { recursive: true }));
 const FORMER = join(scratch, 'deploy/helm/moldau');
 const install = async (values: object) => parseRelease(await renderChart(FORMER, values));
 const { url, endpoint, existingSecret } = everyFeature.tieredStorage;
-const formerFeatures = { ...everyFeature, tieredStorage: { url, endpoint, existingSecret } };
+const formerFeatures = { ...everyFeature, schemaRegistry: undefined, tieredStorage: { url, endpoint, existingSecret } };
 const global = { storageClass: 'fast' };
 
 /** The fields that Kubernetes does not let an upgrade change. */
