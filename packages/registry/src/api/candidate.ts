@@ -91,7 +91,8 @@ export class Candidate {
       reject('TOO_LARGE', 'the text of the schema is larger than 1 MiB');
     const hashes = {
       exact: this.#hash(normalizes ? normalized : given),
-      canonical: this.#hash(normalizes ? normalized : canonical),
+      // Other registries reprint an Avro schema, so the text that is copied from them is not the one that clients send.
+      canonical: this.#hash(normalizes || schemaType === 'AVRO' ? normalized : canonical),
       normalized: this.#hash(normalized),
     };
     const previous = isImport ? undefined : this.#state.versions(this.#subject).findLast(isLive);

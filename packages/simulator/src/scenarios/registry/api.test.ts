@@ -16,7 +16,7 @@ test('a schema has one id in every subject and spelling, and the first write cre
   const { type, ...rest } = JSON.parse(first.schema);
   const [indented, reordered] = [JSON.stringify({ type, ...rest }, null, 2), JSON.stringify({ ...rest, type })];
   expect(await call('POST /subjects/b/versions', { schema: indented })).toMatchObject({ id: 1 });
-  expect(await call('POST /subjects/b?normalize=true', { schema: reordered })).toMatchObject({ id: 1, version: 1 });
+  expect(await call('POST /subjects/b', { schema: reordered })).toMatchObject({ id: 1, version: 1 });
   expect(await call('POST /subjects/b', avro('R'))).toBe(40403);
   expect(await call('POST /subjects/c', avro('R'))).toBe(40401);
   expect(await call(`GET /schemas/guids/${first.guid}`)).toEqual(avro('R', 'x'));
@@ -24,6 +24,10 @@ test('a schema has one id in every subject and spelling, and the first write cre
   expect(await call('GET /schemas?offset=1&limit=5')).toEqual([first]);
   expect(await call('GET /contexts/./subjects?subjectPrefix=shop')).toEqual(['shop/a']);
   expect(await call('GET /subjects/b/versions/2')).toBe(40402);
+  await call('POST /subjects/j/versions', { schemaType: 'JSON', schema: '{"type":"string","title":"a"}' });
+  const swapped = { schemaType: 'JSON', schema: '{"title":"a","type":"string"}' };
+  expect(await call('POST /subjects/j', swapped)).toBe(40403);
+  expect(await call('POST /subjects/j?normalize=true', swapped)).toMatchObject({ id: 2 });
 });
 
 test('metadata is part of the identity, and a new version inherits it', async () => {
