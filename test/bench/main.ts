@@ -15,6 +15,7 @@ import { measureHalfOpenConnections } from './measure-half-open-connections.ts';
 import { measureMetrics } from './measure-metrics.ts';
 import { measureMirroring } from './measure-mirroring.ts';
 import { measureQueues } from './measure-queues.ts';
+import { measureSchemas } from './measure-schemas.ts';
 import { measureTls } from './measure-tls.ts';
 import { measureTransactions } from './measure-transactions.ts';
 import { calibrationLine } from './report.ts';
@@ -37,10 +38,10 @@ const options = {
   runs: {
     type: 'number',
     default: 3,
-    describe: 'queues-kafka, tiering, processing: runs of each load, of which the median counts',
+    describe: 'queues-kafka, tiering, processing, schemas: runs of each load, of which the median counts',
   },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
-  scale: { type: 'number', default: 1, describe: 'tiering, processing: the factor for sizes and outages' },
+  scale: { type: 'number', default: 1, describe: 'tiering, processing, schemas: the factor for sizes and outages' },
   nodes: { type: 'number', default: 3, describe: 'processing: nodes of the cluster' },
 } as const;
 const {
@@ -75,6 +76,7 @@ const {
   'queues-kafka',
   'tiering',
   'processing',
+  'schemas',
 ]);
 
 if (words[0] === 'groups') {
@@ -97,6 +99,8 @@ if (words[0] === 'groups') {
   const { measureProcessing } = await import('./measure-processing.ts'); // only this benchmark loads esbuild
   process.stdout.write(`${machine()}\n`);
   for await (const rows of measureProcessing(only, { scale, runs, nodes })) process.stdout.write(`${rows}\n`);
+} else if (words[0] === 'schemas') {
+  process.stdout.write(`${machine()}\n${await measureSchemas({ scale, seconds, runs })}`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
   if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);
