@@ -8,12 +8,18 @@ importers:
 
   .:
     dependencies:
+      '@bufbuild/protobuf':
+        specifier: '>=1'
+        version: 2.17.0
       '@node-rs/crc32':
         specifier: 1.10.8
         version: 1.10.8
       '@opentelemetry/api':
         specifier: ^1.7.0
         version: 1.10.0
+      avsc:
+        specifier: '>=5'
+        version: 5.7.9
       lz4-napi:
         specifier: 2.10.0
         version: 2.10.0

@@ -11,6 +11,7 @@ const pages: Readonly<Record<string, number>> = {
   'docs/processing/tables.md': 2,
   'docs/processing/topologies.md': 4,
   'docs/processing/tutorial.md': 5,
+  'docs/schemas/codecs.md': 3,
   'docs/sdk/admin.md': 5,
   'docs/sdk/apache-kafka.md': 1,
   'docs/sdk/connecting.md': 2,
@@ -26,7 +27,7 @@ const pages: Readonly<Record<string, number>> = {
 };
 
 /** The code blocks of such a page form one program. */
-const CONTINUOUS = /docs\/processing\/[^/]+$/;
+const CONTINUOUS = /docs\/(?:processing|schemas)\/[^/]+$/;
 
 const sdk = "import('@moldau/client')";
 

@@ -14,7 +14,7 @@ const INDEX = 'sdk-api.md';
 
 const INTRODUCTION = `# SDK API
 
-These pages list the exports of \`moldau\`, \`moldau/processing\`, \`moldau/testing\`, \`moldau/testcontainers\` and \`moldau/otel\`. The package \`@moldau/client\` has the same
+These pages list the exports of \`moldau\`, \`moldau/processing\`, \`moldau/schemas\`, \`moldau/testing\`, \`moldau/testcontainers\` and \`moldau/otel\`. The package \`@moldau/client\` has the same
 exports as \`moldau\`, and \`@moldau/client/otel\`. For an introduction, start with [Connecting](../sdk/connecting.md). A name that ends in \`?\` is optional.
 An error name such as \`INVALID_CONFIG\` means a {@link MoldauError} with that \`error\`.`;
 

@@ -7,8 +7,8 @@ import { shareSdk } from './share-sdk.ts';
 
 const root = join(import.meta.dirname, '../..');
 
-/** This module resolves packages by name, so it needs only the location of its bundle, which may be a user's. */
-const NATIVE_LOADER = 'packages/records/src/native-module.ts';
+/** These modules resolve packages by name, so they need only the location of their bundle, which may be a user's. */
+const LOADERS = ['packages/records/src/native-module.ts', 'packages/schemas/src/io/load-peer.ts'];
 /** `import.meta` is empty where a user's bundler has turned our modules into CommonJS. */
 const OWN_LOCATION = '(import.meta.url ?? __filename)';
 /** CommonJS packages that are bundled into an ES module need a `require`. */
@@ -36,9 +36,9 @@ export async function buildLibrary(
   const check = versionCheck(contents);
   const plugins = [withoutProtoLoader, ...('testing' in libraries ? [shareSdk(lib)] : [])];
   const inModule: ModuleUrl = (path) =>
-    path === NATIVE_LOADER ? OWN_LOCATION : `new URL(${JSON.stringify(`../${path}`)}, import.meta.url).href`;
+    LOADERS.includes(path) ? OWN_LOCATION : `new URL(${JSON.stringify(`../${path}`)}, import.meta.url).href`;
   const inCommonJs: ModuleUrl = (path) =>
-    path === NATIVE_LOADER ? '__filename' : `new URL(${JSON.stringify(path)}, packageOfMoldau).href`;
+    LOADERS.includes(path) ? '__filename' : `new URL(${JSON.stringify(path)}, packageOfMoldau).href`;
   const common = {
     bundle: true,
     platform: 'node',

@@ -49,7 +49,8 @@ export function compileDeclarations(): Map<string, string> {
 function declareAll(folder: string): void {
   const config = join(folder, 'tsconfig.json');
   const packages = join(root, 'packages');
-  const files = globSync('{core,records,rpc,security,metadata,storage,server,client,processing,testing}/src/**/*.ts', {
+  const folders = 'core,records,rpc,security,metadata,storage,server,client,processing,schemas,testing';
+  const files = globSync(`{${folders}}/src/**/*.ts`, {
     cwd: packages,
     exclude: (path) => path.endsWith('.test.ts'),
   });

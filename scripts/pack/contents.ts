@@ -32,6 +32,7 @@ export const packages: readonly Contents[] = [
       testcontainers: 'packages/testing/src/moldau-container.ts',
       otel,
       processing: 'packages/processing/src/index.ts',
+      schemas: 'packages/schemas/src/index.ts',
     },
     programs: { cli: 'packages/cli/src/bin.ts', server: 'packages/server/src/main.ts' },
   },

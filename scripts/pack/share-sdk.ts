@@ -12,13 +12,14 @@ const CORE_ERRORS =
 const sharedModules: Readonly<Record<string, string>> = {
   '@moldau/client': `export const { ${Object.keys(sdk)} } = first().sdk;`,
   '@moldau/client/internal': `export const { ${Object.keys(internal)} } = first().internal;`,
+  '@moldau/client/tls-options': 'export const { tlsOptions } = first();',
   '@moldau/core': `export * from '@moldau/core'; export const { ${CORE_ERRORS} } = first().core;`,
 };
 
 /**
  * Several bundles in `lib` contain the SDK. This plugin makes them all export the copy that the process loaded first, so an
- * error from a test cluster's client is an instance of the MoldauError that the test imports. `moldau/processing` has no copy.
- * It loads the package's root, and takes the SDK's internals from that first copy too.
+ * error from a test cluster's client is an instance of the MoldauError that the test imports. `moldau/processing` and
+ * `moldau/schemas` have no copy. They load the package's root, and take the SDK's internals from that first copy too.
  */
 export function shareSdk(lib: string): Plugin {
   return {
@@ -29,13 +30,14 @@ export function shareSdk(lib: string): Plugin {
         if (suffix === '?own') return undefined;
         const contents = `import * as sdk from './index.ts?own';
           import * as internal from './internal.ts';
+          import { tlsOptions } from './io/tls-options.ts';
           import * as core from '@moldau/core';
           import first from '${FIRST}';
-          export const { ${Object.keys(sdk)} } = first({ sdk, internal, core: { ${CORE_ERRORS.replaceAll(/\w+/g, '$&: core.$&')} } }).sdk;`;
+          export const { ${Object.keys(sdk)} } = first({ sdk, internal, tlsOptions, core: { ${CORE_ERRORS.replaceAll(/\w+/g, '$&: core.$&')} } }).sdk;`;
         return { contents };
       });
       onResolve({ filter: /^@moldau\// }, ({ importer, path }) =>
-        importer.includes('/packages/processing/src/') && path in sharedModules
+        /\/packages\/(?:processing|schemas)\/src\//.test(importer) && path in sharedModules
           ? { path, namespace: 'shared' }
           : undefined,
       );

@@ -25,6 +25,11 @@ const PEERS: Readonly<Record<string, readonly [name: string, versions: string]>>
   testcontainers: ['testcontainers', '>=11'],
   otel: ['@opentelemetry/api', '^1.7.0'],
 };
+/**
+ * `moldau/schemas` requires these at run time, while the broker and the CLI contain their own copies. The ranges are wide,
+ * because npm rejects a project with another version even if it uses no such codec.
+ */
+const SCHEMA_PEERS = Object.entries({ avsc: '>=5', '@bufbuild/protobuf': '>=1' });
 /** lmdb is native too, but has an install script. So its JavaScript is bundled, and only its binaries are dependencies. */
 const LMDB = 'lmdb';
 const root = join(import.meta.dirname, '../..');
@@ -37,6 +42,7 @@ export async function writePackage(output: string, contents: Contents): Promise<
   mkdirSync(folder, { recursive: true });
   const peers = Object.keys(libraries).flatMap((library) => (library in PEERS ? [PEERS[library]!] : []));
   const metafiles = await buildLibrary(folder, contents, [...CODECS, ...peers.map(([peer]) => peer)]);
+  if ('schemas' in libraries) peers.push(...SCHEMA_PEERS);
   if ('server' in programs) metafiles.push(await buildConsole(join(folder, CONSOLE_FILES)));
   if ('server' in programs) metafiles.push(await buildLate(join(folder, 'lib'), folder, name));
   if (!writeChecksum(folder))

@@ -29,5 +29,6 @@ function asInstalled(text: string, name: string): string {
   return text
     .replaceAll(/ *\/\/ in this checkout: .*/g, '')
     .replaceAll('@moldau/client', 'moldau')
+    .replaceAll('@moldau/schemas', 'moldau/schemas')
     .replaceAll('@moldau/testing', 'moldau/testing');
 }

@@ -1,5 +1,6 @@
 // The installed packages against Apache Kafka 4.4.
 import { connect } from '@moldau/client';
+import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type ApacheKafka, KAFKA_USER, startKafka } from '../kit/clusters/apache-kafka.ts';
 import { copyExample, serveTwoOrders } from './example-service.ts';
@@ -17,8 +18,9 @@ describe.runIf(isFullRun)('on Apache Kafka', () => {
 
   test('the example service runs unchanged, and invoices each order once over a restart', async () => {
     const example = copyExample().project;
-    await serveTwoOrders(example, kafka.bootstrap);
-    await serveTwoOrders(example, kafka.bootstrap);
+    await using registry = await startCluster({ brokers: 1, schemaRegistry: true });
+    await serveTwoOrders(example, kafka.bootstrap, registry.schemaRegistryUrl);
+    await serveTwoOrders(example, kafka.bootstrap, registry.schemaRegistryUrl);
     await using client = await connect({ bootstrap: kafka.bootstrap });
     expect(client.protocol).toBe('kafka');
     expect(await client.admin.groupOffsets('invoicing')).toMatchObject([{ offset: 4 }]);
@@ -26,7 +28,8 @@ describe.runIf(isFullRun)('on Apache Kafka', () => {
       const consumer = client.consumer({ topics: [topic], from: 'beginning' });
       const cents: number[] = [];
       while (consumer.lag() !== 0)
-        for (const { value } of await consumer.poll({ timeoutMs: 100 })) cents.push(JSON.parse(String(value)).cents);
+        for (const { value } of await consumer.poll({ timeoutMs: 100 }))
+          cents.push(JSON.parse(value!.toString('utf8', 5)).cents);
       return cents;
     };
     expect(await centsIn('invoices')).toEqual([500_000, 500, 500_000, 500]);

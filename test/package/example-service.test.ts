@@ -7,9 +7,10 @@ import { copyExample, serveTwoOrders } from './example-service.ts';
 import { isFullRun } from './full-run.ts';
 
 const VALIBOT_SCHEMAS = `import * as v from 'valibot';
+import { toStandardJsonSchema } from '@valibot/to-json-schema';
 const integer = v.pipe(v.number(), v.integer());
-export const Order = v.object({ id: v.string(), customer: v.string(), cents: v.pipe(integer, v.minValue(1)) });
-export const Invoice = v.object({ order: v.string(), cents: integer, taxCents: integer });`;
+export const Order = toStandardJsonSchema(v.object({ id: v.string(), customer: v.string(), cents: v.pipe(integer, v.minValue(1)) }));
+export const Invoice = toStandardJsonSchema(v.object({ order: v.string(), cents: integer, taxCents: integer }));`;
 
 test.each(['zod', 'valibot'])(
   'with %s it compiles and passes its test, and a wrong field does not compile',
@@ -26,8 +27,8 @@ test.each(['zod', 'valibot'])(
 
 test('it logs through pino, and on SIGTERM commits its offsets and exits with 0', async () => {
   const { project } = copyExample();
-  await using cluster = await startCluster({ brokers: 1 });
-  await serveTwoOrders(project, cluster.bootstrap);
+  await using cluster = await startCluster({ brokers: 1, schemaRegistry: true });
+  await serveTwoOrders(project, cluster.bootstrap, cluster.schemaRegistryUrl);
   const { admin } = await cluster.client();
   const last = (await cluster.records('invoices')).at(-1)!;
   expect(await admin.groupOffsets('invoicing')).toMatchObject([{ offset: 2 }]);

@@ -22,8 +22,8 @@ export function copyExample() {
 }
 
 /** Starts the service, posts an order that is declined and one that is charged, and stops it with SIGTERM. */
-export async function serveTwoOrders(project: string, bootstrap: string): Promise<void> {
-  const settings = JSON.stringify({ BOOTSTRAP: bootstrap, PORT: '0' });
+export async function serveTwoOrders(project: string, bootstrap: string, registryUrl: string): Promise<void> {
+  const settings = JSON.stringify({ BOOTSTRAP: bootstrap, SCHEMA_REGISTRY_URL: registryUrl, PORT: '0' });
   writeFileSync(join(project, 'start.js'), `Object.assign(process.env, ${settings}); await import('./main.ts');`);
   await using service = new ChildProgram(pathToFileURL(join(project, 'start.js')));
   const logged = (message: string) => service.lines.map((line) => JSON.parse(line)).find(({ msg }) => msg === message);

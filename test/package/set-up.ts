@@ -17,7 +17,7 @@ export default async function setUp({ provide }: TestProject): Promise<() => voi
   pack();
   const example = new URL('../../docs/sdk/examples/order-service/package.json', import.meta.url);
   const needed = Object.entries(JSON.parse(readFileSync(example, 'utf8')).dependencies).map((each) => each.join('@'));
-  const installation = newProject('vitest@5', 'testcontainers@12', 'valibot@1', ...needed);
+  const installation = newProject('vitest@5', 'testcontainers@12', 'valibot@1', '@valibot/to-json-schema@1', ...needed);
   provide('sharedInstallation', installation);
   return () => rmSync(installation, { recursive: true, force: true });
 }

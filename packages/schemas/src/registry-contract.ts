@@ -31,7 +31,7 @@ export interface LocalReference extends LocalSchema {
   readonly subject: string;
 }
 
-/** What a codec tells the CLI. The two may be of different releases, so fields can only be added. */
+/** What the CLI reads from a codec. The two may be of different releases, so fields can only be added. */
 export interface CodecSchema extends LocalSchema {
   subject(topic: string, part: 'key' | 'value'): string;
   readonly id: 'prefix' | 'header';

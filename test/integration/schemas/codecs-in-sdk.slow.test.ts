@@ -128,7 +128,7 @@ test('a user who may only describe a topic finds its schema, and others are deni
   await expect.poll(() => codecOf('reader').encode(1, context)).toEqual(data);
   expect(await codecOf('reader').decode(data, context)).toBe(1);
   await expect(codecOf('app').decode(data, context)).rejects.toThrow('TOPIC_AUTHORIZATION_FAILED');
-  await expect(codecOf('nobody').decode(data, context)).rejects.toThrow('SASL_AUTHENTICATION_FAILED');
+  await expect(codecOf('unknown').decode(data, context)).rejects.toThrow('SASL_AUTHENTICATION_FAILED');
 });
 
 describe('moldau/processing', () => {

@@ -2,14 +2,16 @@ import { NonRetriableError } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { InMemorySpanExporter } from '@opentelemetry/sdk-trace';
 import { afterAll, expect, test } from 'vitest';
-import { startService } from './service.ts';
 import { startTelemetry } from './telemetry.ts';
-import { FAILED_INVOICES, FAILED_ORDERS, invoices } from './topics.ts';
 
 const WAIT = { timeout: 30_000 };
 const spans = new InMemorySpanExporter();
 const telemetry = startTelemetry(spans);
-const cluster = await startCluster({ brokers: 1 });
+const cluster = await startCluster({ brokers: 1, schemaRegistry: true });
+// The topics read this variable when they are imported.
+process.env.SCHEMA_REGISTRY_URL = cluster.schemaRegistryUrl;
+const { startService } = await import('./service.ts');
+const { FAILED_INVOICES, FAILED_ORDERS, invoices } = await import('./topics.ts');
 const client = await cluster.client();
 const shutdown = new AbortController();
 const charged: string[] = [];

@@ -3,7 +3,15 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json as readJson } from 'node:stream/consumers';
-import { type Client, CodecError, type InputOf, type OutputOf, type Producer, SendAbortedError } from '@moldau/client';
+import {
+  type Client,
+  CodecError,
+  type InputOf,
+  MoldauError,
+  type OutputOf,
+  type Producer,
+  SendAbortedError,
+} from '@moldau/client';
 import { FAILED_INVOICES, FAILED_ORDERS, invoices, orders } from './topics.ts';
 
 export interface ServiceOptions {
@@ -65,7 +73,9 @@ async function takeOrder(producer: Producer, request: IncomingMessage): Promise<
     return [202, { id: order.id }];
   } catch (error) {
     if (error instanceof SyntaxError) return [400, { error: 'the body is not JSON' }];
-    if (error instanceof CodecError) return [400, { error: 'the order is invalid', issues: error.issues }];
+    // A MoldauError as the cause is a failure of the schema registry, not of the order.
+    if (error instanceof CodecError && !(error.cause instanceof MoldauError))
+      return [400, { error: 'the order is invalid', issues: error.issues }];
     if (error instanceof SendAbortedError) return [503, { error: 'try again', mayBeTaken: error.mayBeWritten }];
     return [500, { error: 'the order could not be stored' }];
   }
