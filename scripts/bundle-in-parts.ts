@@ -1,4 +1,4 @@
-// Builds a program as many small CommonJS files, so that a node can load one per event-loop iteration.
+// Builds programs as many small CommonJS files, so that a node can load one per event-loop iteration.
 import { basename, resolve } from 'node:path';
 import type { BuildOptions, Metafile, Plugin } from 'esbuild';
 
@@ -6,10 +6,10 @@ import type { BuildOptions, Metafile, Plugin } from 'esbuild';
 const PART_BYTES = 10_000;
 
 export interface Parts {
-  /** By name. The program's own file is the last, and requires the others. */
+  /** By name. A program's own file requires its parts. Programs share the parts that they have in common. */
   readonly files: ReadonlyMap<string, string>;
-  /** Modules of Node and parts, as `require` takes them. Each needs only those before it. */
-  readonly order: readonly string[];
+  /** For each program's name: modules of Node and parts, as `require` takes them. Each needs only those before it. */
+  readonly orders: ReadonlyMap<string, readonly string[]>;
   readonly metafile: Metafile;
 }
 
@@ -17,44 +17,57 @@ export interface Parts {
  * esbuild puts the modules that the same entry points reach into one file. So the modules are listed in the order in which they run,
  * and each part gets an entry point that imports that list up to the part's end.
  */
-export async function buildInParts(program: string, options: BuildOptions & { absWorkingDir: string }): Promise<Parts> {
+export async function buildInParts(
+  programs: readonly string[],
+  options: BuildOptions & { absWorkingDir: string },
+): Promise<Parts> {
   const { build, transform } = await import('esbuild');
-  const name = basename(program, '.ts');
+  const own = programs.map((program) => ({ in: program, out: basename(program, '.ts') }));
   const plugins = [withoutLateImports, ...(options.plugins ?? [])];
   const common = { ...options, plugins, format: 'esm', metafile: true, write: false } as const;
-  const { metafile } = await build({ ...common, entryPoints: [program] });
-  const { inputs, imports } = Object.values(metafile.outputs)[0]!;
-  const late = imports.find(({ kind }) => kind === 'dynamic-import');
-  if (late !== undefined) throw new Error(`${program} would import ${late.path} late: import it at the top`);
-  const modules = inRunningOrder(program, metafile);
-  const ends = endsOfParts(modules.map((path) => inputs[path]?.bytesInOutput ?? 0));
+  const { metafile } = await build({ ...common, entryPoints: own });
+  const wholes = Object.values(metafile.outputs);
+  const late = wholes.flatMap(({ imports }) => imports).find(({ kind }) => kind === 'dynamic-import');
+  if (late !== undefined)
+    throw new Error(`${programs.join(' or ')} would import ${late.path} late: import it at the top`);
+  const modules = [...new Set(programs.flatMap((program) => inRunningOrder(program, metafile.inputs)))];
+  const sizeOf = (path: string) => Math.max(...wholes.map(({ inputs }) => inputs[path]?.bytesInOutput ?? 0));
+  const ends = endsOfParts(modules.map(sizeOf));
   const split = await build({
     ...common,
-    entryPoints: [{ in: program, out: name }, ...ends.map((end) => ({ in: `first:${end}`, out: `first-${end}` }))],
+    entryPoints: [...own, ...ends.map((end) => ({ in: `first:${end}`, out: `first-${end}` }))],
     splitting: true,
-    chunkNames: `${name}-[hash]`,
+    chunkNames: 'serve-part-[hash]',
     plugins: [firstModules(modules, options.absWorkingDir), ...plugins],
   });
-  const lastModuleOf = ({ inputs }: Metafile['outputs'][string]) =>
-    Math.max(-1, ...Object.keys(inputs).map((path) => modules.indexOf(path)));
-  const outputs = Object.entries(split.metafile.outputs)
-    .filter(([path]) => basename(path).startsWith(name))
-    .sort(([, one], [, other]) => lastModuleOf(one) - lastModuleOf(other));
+  const { outputs } = split.metafile;
+  const lastModuleOf = (part: string) =>
+    Math.max(-1, ...Object.keys(outputs[part]!.inputs).map((path) => modules.indexOf(path)));
   const files = new Map<string, string>();
-  for (const [path] of outputs) {
-    const { text } = split.outputFiles.find((file) => basename(file.path) === basename(path))!;
-    files.set(basename(path), (await transform(text, { format: 'cjs', target: options.target! })).code);
+  const orders = new Map<string, string[]>();
+  for (const program of own) {
+    const entry = Object.keys(outputs).find((path) => outputs[path]!.entryPoint === program.in)!;
+    const parts = inRunningOrder(entry, outputs)
+      .slice(0, -1)
+      .sort((one, other) => lastModuleOf(one) - lastModuleOf(other));
+    const names = [...parts, entry].map((path) => basename(path));
+    for (const name of names.filter((each) => !files.has(each))) {
+      const { text } = split.outputFiles.find((file) => basename(file.path) === name)!;
+      files.set(name, (await transform(text, { format: 'cjs', target: options.target! })).code);
+    }
+    const { imports } = wholes.find(({ entryPoint }) => entryPoint === program.in)!;
+    const ofNode = new Set(imports.map(({ path }) => path).filter((path) => path.startsWith('node:')));
+    orders.set(program.out, [...ofNode, ...names.map((name) => `./${name}`)]);
   }
-  const ofNode = new Set(imports.map(({ path }) => path).filter((path) => path.startsWith('node:')));
-  return { files, order: [...ofNode, ...files.keys().map((file) => `./${file}`)], metafile };
+  return { files, orders, metafile };
 }
 
 /** Each module comes after those that it imports. */
-function inRunningOrder(path: string, metafile: Metafile, seen = new Set<string>()): string[] {
+function inRunningOrder(path: string, files: Metafile['inputs' | 'outputs'], seen = new Set<string>()): string[] {
   if (seen.has(path)) return [];
   seen.add(path);
-  const imported = metafile.inputs[path]!.imports.filter(({ external }) => !external);
-  return [...imported.flatMap((each) => inRunningOrder(each.path, metafile, seen)), path];
+  const imported = files[path]!.imports.filter(({ external }) => !external);
+  return [...imported.flatMap((each) => inRunningOrder(each.path, files, seen)), path];
 }
 
 /** The index of the first module of each part, except the first part. */

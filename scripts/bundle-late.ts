@@ -1,4 +1,4 @@
-// Bundles the code that a node loads only when its console or S3 is used, so that it costs no startup time or memory.
+// Bundles the code that a node loads only when its console, schema registry or S3 is used, so that it costs no startup time or memory.
 import { mkdirSync, readdirSync, renameSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -8,11 +8,14 @@ import { buildInParts } from './bundle-in-parts.ts';
 import { rewriteModuleUrls } from './pack/rewrite-module-urls.ts';
 
 const root = dirname(import.meta.dirname);
-const SOURCES = 'packages/server/src/io/console';
-/** They run beside the node's event loop, so each is one file. */
-const WHOLE = ['console-worker', 'worker-thread'];
-const S3_STORE = 'packages/server/src/io/object-store/s3-store.ts';
-const FILES = ['serve-console.cjs', 'serve-console.json', 's3-store.cjs', ...WHOLE.map((name) => `${name}.cjs`)];
+const sourceOf = (program: string) => `packages/server/src/io/${program}.ts`;
+const IN_PARTS = ['console/serve-console', 'registry/serve-registry'];
+/** Each is one file. All but the last run beside the node's event loop. */
+const WHOLE = ['console/console-worker', 'registry/registry-worker', 'worker/worker-thread', 'object-store/s3-store'];
+const FILES = [
+  ...IN_PARTS.map((program) => `${basename(program)}.json`),
+  ...[...IN_PARTS, ...WHOLE].map((program) => `${basename(program)}.cjs`),
+];
 
 /** For the checkout, unless they are newer than their sources. Returns whether there was anything to do. */
 export async function bundleLate(): Promise<boolean> {
@@ -41,10 +44,10 @@ export async function buildLate(folder: string, home: string, owner: string): Pr
     absWorkingDir: root,
   } satisfies BuildOptions;
   const [served, worker] = await Promise.all([
-    buildInParts(`${SOURCES}/serve-console.ts`, options),
+    buildInParts(IN_PARTS.map(sourceOf), options),
     build({
       ...options,
-      entryPoints: [...WHOLE.map((name) => `${SOURCES}/${name}.ts`), S3_STORE],
+      entryPoints: WHOLE.map(sourceOf),
       entryNames: '[name]',
       format: 'cjs',
       metafile: true,
@@ -59,10 +62,10 @@ export async function buildLate(folder: string, home: string, owner: string): Pr
     renameSync(fresh, join(folder, name));
   };
   for (const [name, code] of served.files) write(name, prelude + code);
-  write('serve-console.json', JSON.stringify(served.order));
+  for (const [name, order] of served.orders) write(`${name}.json`, JSON.stringify(order));
   for (const { path, text } of worker.outputFiles) write(basename(path), prelude + text);
   for (const name of readdirSync(folder))
-    if (/^serve-console-\w+\.cjs$/.test(name) && !served.files.has(name)) rmSync(join(folder, name), { force: true });
+    if (/^serve-\w+-\w+\.cjs$/.test(name) && !served.files.has(name)) rmSync(join(folder, name), { force: true });
   const both = [served.metafile, worker.metafile];
   return {
     inputs: Object.assign({}, ...both.map(({ inputs }) => inputs)),

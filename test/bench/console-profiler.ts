@@ -22,7 +22,7 @@ interface Iteration {
 const ITERATION_MS_MAX = 5;
 const TIMEOUT_MS = 30_000;
 /** Functions in the node's own bundle that load the console. Reading and compiling it counts as console time. */
-const LOADING = /^(?:loadConsole|builtConsole)$/;
+const LOADING = /^(?:loadLate|findBundle)$/;
 
 /**
  * Measures how long the console blocks a node's event loop. V8's profiler identifies the code, and the thread's CPU
@@ -118,7 +118,7 @@ function functionsOfConsole({ nodes }: Profiler.Profile): Map<number, string> {
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const functions = new Map<number, string>();
   const walk = ({ id, callFrame: { url, functionName }, children = [] }: Profiler.ProfileNode, outer?: string) => {
-    const isConsole = url.includes('serve-console') || LOADING.test(functionName);
+    const isConsole = /serve-(?:console|part)/.test(url) || LOADING.test(functionName);
     const name = isConsole ? functionName || outer || 'a function without a name' : outer;
     if (name !== undefined) functions.set(id, name);
     for (const child of children) walk(byId.get(child)!, name);

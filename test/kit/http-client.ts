@@ -43,7 +43,7 @@ export class HttpClient {
     const response = await this.#open(line, body);
     const bytes = Buffer.concat(await response.toArray());
     const isJson =
-      response.headers['content-type'] === 'application/json' &&
+      /^application\/(?:.+\+)?json$/.test(response.headers['content-type'] ?? '') &&
       bytes.length > 0 &&
       !response.headers['content-encoding'];
     const text = bytes.length < 2 ** 25 ? bytes.toString() : '';

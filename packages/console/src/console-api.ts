@@ -6,6 +6,7 @@ import { JSON_TYPE } from './api/long-json.ts';
 import { longText, optional, readBody } from './api/read-json.ts';
 import type { RequestContext, Route } from './api/route.ts';
 import { routes } from './api/routes.ts';
+import { hasRegistry } from './api/schemas.ts';
 import { StreamedBody } from './api/streamed-body.ts';
 import type { ConsoleNode } from './console-node.ts';
 import { ConsoleUser } from './console-user.ts';
@@ -97,7 +98,7 @@ export class ConsoleApi {
       authorizer: access.isOn,
       allowed: user.allowed('cluster'),
       allowedOnSome: { topic: user.allowed('topic'), group: user.allowed('group') },
-      schemaRegistry: Boolean(configuration['schema.registry.url']),
+      schemaRegistry: hasRegistry(this.#node),
       nodeOperations: supportsOperations(configuration),
       ...(this.#node.image.mirrors.all.size > 0 && user.may('describe', 'cluster') && { hasMirrors: true }),
     };

@@ -28,7 +28,7 @@ export interface Logins {
   logIn(
     shown: { authorization?: string; user?: string; password?: Secret; certificate?: Identity },
     from: { readonly address: string; readonly isEncrypted: boolean },
-  ): Promise<{ readonly login: Login } | { readonly rejected: string }>;
+  ): Promise<{ readonly login: Login } | { readonly rejected: string; readonly isRetriable?: true }>;
   /** Calls `ended` when the login's credential is changed or removed, or its token expires. */
   watch(login: Login, ended: () => void): { cancel(): void };
 }

@@ -1,9 +1,10 @@
-import { Cluster } from '@moldau/client';
+import { Cluster, type ClusterOptions } from '@moldau/client';
 import { MoldauError, type NodeId, type Transport } from '@moldau/core';
 import { apis, decodeResponse, encodeRequest, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
 import { peerAddress } from '@moldau/metadata';
 import { HttpError } from '@moldau/operations';
 import { call, MemoryTransport, type Method, messages, methods, type Sendable } from '@moldau/rpc';
+import type { AccessSubject } from '@moldau/security';
 import type { ConsoleNode } from './console-node.ts';
 import type { ConsoleUser } from './console-user.ts';
 import { perNode } from './per-node.ts';
@@ -15,12 +16,19 @@ import { slicerOf, whenAborted } from './time-slicer.ts';
 export const REQUEST_TIMEOUT_MS = 10_000;
 
 const HERE = 'here';
+const CONSOLE_CLIENT = { clientId: 'moldau-console', defaultApiTimeoutMs: REQUEST_TIMEOUT_MS };
+
+/** What a client inside a node needs. Pass the same object each time, because its transport is cached. */
+export type ConnectingNode = Pick<
+  ConsoleNode,
+  'nodeId' | 'image' | 'voters' | 'peerServices' | 'transport' | 'clock' | 'timers' | 'random' | 'offload' | 'closing'
+>;
 
 /**
  * The transport for calls to any node. Calls to this node stay in memory. Remote calls use the connection for bulk
  * data, so that they cannot delay the quorum's votes and heartbeats, which use another one.
  */
-export const peersOf = perNode((node: ConsoleNode): Transport => {
+export const peersOf = perNode((node: ConnectingNode): Transport => {
   const memory = new MemoryTransport(new Map(), node);
   memory.serve(HERE, node.peerServices);
   whenAborted(node.closing, () => memory.close());
@@ -34,12 +42,12 @@ export const peersOf = perNode((node: ConsoleNode): Transport => {
 });
 
 /** Returns the peer address of a broker or voter. */
-export function addressOf({ image, voters }: ConsoleNode, id: number): string | undefined {
+export function addressOf({ image, voters }: ConnectingNode, id: number): string | undefined {
   return peerAddress(image.brokers.get(id as NodeId)) ?? voters().find((voter) => voter.id === id)?.address;
 }
 
 /** Returns a transport that wraps each SDK stream in `Broker.Forward`, so that the broker authorizes it as the user. */
-export function forwardingAs(node: ConsoleNode, { identity, remoteAddress }: ConsoleUser): Transport {
+export function forwardingAs(node: ConnectingNode, { identity, remoteAddress }: AccessSubject): Transport {
   const { principal, roles } = identity;
   return {
     open(address, method, traffic) {
@@ -51,7 +59,11 @@ export function forwardingAs(node: ConsoleNode, { identity, remoteAddress }: Con
 }
 
 /** Returns an SDK client that acts as the user. Throws an HttpError while this node knows no broker. */
-export function connectAs(node: ConsoleNode, user: ConsoleUser): Cluster {
+export function connectAs(
+  node: ConnectingNode,
+  user: AccessSubject,
+  client: Pick<ClusterOptions, 'clientId' | 'defaultApiTimeoutMs' | 'requestTimeoutMs'> = CONSOLE_CLIENT,
+): Cluster {
   const { image, nodeId, clock, timers, random, offload } = node;
   const rank = ({ id, fenced }: { id: number; fenced: boolean }) => (fenced ? 2 : id === nodeId ? 0 : 1);
   const brokers = [...image.brokers.values()].sort((one, other) => rank(one) - rank(other));
@@ -60,18 +72,18 @@ export function connectAs(node: ConsoleNode, user: ConsoleUser): Cluster {
     throw new HttpError(
       503,
       'BROKER_NOT_AVAILABLE',
-      `node ${nodeId} knows no broker to send the console's request to`,
+      `node ${nodeId} knows no broker to send the request to`,
       '',
       'start one, or wait for it',
     );
-  const options = { bootstrap, clientId: 'moldau-console', defaultApiTimeoutMs: REQUEST_TIMEOUT_MS };
+  const options = { ...client, bootstrap };
   return new Cluster(options, { transport: forwardingAs(node, user), clock, timers, random, offload });
 }
 
 /**
  * Creates and closes an SDK client to compile its code, which would otherwise block the event loop during a request.
  */
-export async function warmUpSdk(node: ConsoleNode): Promise<void> {
+export async function warmUpSdk(node: ConnectingNode): Promise<void> {
   const { clock, timers, random, offload } = node;
   const ports = { transport: peersOf(node), clock, timers, random, offload };
   void new Cluster({ bootstrap: `${HERE}:1`, defaultApiTimeoutMs: REQUEST_TIMEOUT_MS }, ports).close({ timeoutMs: 0 });

@@ -34,23 +34,19 @@ export function checkRequest(
   hosts: readonly string[],
   bytesMax = BODY_BYTES_MAX,
 ): HttpError | undefined {
-  const { name } = parseHost(request);
-  if (name !== 'localhost' && !IP_ADDRESS.test(name) && !hosts.some((host) => host.toLowerCase() === name)) {
-    const what = `the console does not accept the host name '${name}'`;
+  if (!hasKnownHost(request, hosts)) {
+    const what = `the console does not accept the host name '${parseHost(request).name}'`;
     const remedy = 'use the IP address, or add the name to console.hosts';
     return new HttpError(421, 'UNKNOWN_HOST', what, 'unknown names are rejected to prevent DNS rebinding', remedy);
   }
-  const site = headerOf(request, 'sec-fetch-site');
-  const isForeign = request.url.startsWith('/api/') && (site === 'cross-site' || site === 'same-site');
-  const isSafe = request.method === 'GET' || request.method === 'HEAD';
-  if (isForeign || (!isSafe && hasForeignOrigin(request))) {
+  if (isCrossSite(request, request.url.startsWith('/api/'))) {
     const remedy = 'use the console itself; a proxy has to keep Host, or to set X-Forwarded-Host';
     return new HttpError(403, 'FOREIGN_ORIGIN', 'the request comes from another site', '', remedy);
   }
   const bytes = Number(headerOf(request, 'content-length') ?? 0);
   const type = headerOf(request, 'content-type');
   const hasBody = bytes > 0 || headerOf(request, 'transfer-encoding') !== undefined || type !== undefined;
-  if (!isSafe && hasBody && !JSON_TYPES.test(type ?? '')) {
+  if (!isSafe(request) && hasBody && !JSON_TYPES.test(type ?? '')) {
     const remedy = 'send Content-Type: application/json, or application/x-ndjson';
     return new HttpError(
       403,
@@ -61,6 +57,22 @@ export function checkRequest(
     );
   }
   return bytes > bytesMax ? tooLarge(bytesMax) : undefined;
+}
+
+/** Whether the Host header has localhost, an IP address, or one of `hosts`. */
+export function hasKnownHost(request: RequestHead, hosts: readonly string[]): boolean {
+  const { name } = parseHost(request);
+  return name === 'localhost' || IP_ADDRESS.test(name) || hosts.some((host) => host.toLowerCase() === name);
+}
+
+/** Whether a page of another site sent the request. Such a page may link to anything but an API. */
+export function isCrossSite(request: RequestHead, isApi: boolean): boolean {
+  const site = headerOf(request, 'sec-fetch-site');
+  return (isApi && (site === 'cross-site' || site === 'same-site')) || (!isSafe(request) && hasForeignOrigin(request));
+}
+
+function isSafe({ method }: RequestHead): boolean {
+  return method === 'GET' || method === 'HEAD';
 }
 
 export function tooLarge(bytesMax: number): HttpError {

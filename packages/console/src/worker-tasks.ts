@@ -1,9 +1,15 @@
-import type { ClusterLayout, PlanRequest } from '@moldau/operations';
+import type { ClusterLayout, PlanRequest, TopicSchemas } from '@moldau/operations';
+import type { AccessSubject } from '@moldau/security';
 import type { ScanResult, ScanTask } from './records/sift.ts';
 
 /** Work whose duration depends on user input or record contents. It never runs on a node's event loop. */
 export interface Tasks {
   readonly sift: { readonly input: ScanTask; readonly output: readonly ScanResult[] };
+  readonly schemas: {
+    /** `key` and `value` are versions. The default is the latest. */
+    readonly input: { readonly topic: string; readonly key: number | undefined; readonly value: number | undefined };
+    readonly output: TopicSchemas;
+  };
   readonly plan: {
     /**
      * `partitions` is the comma-separated JSON of each partition. Text is faster to transfer than thousands of objects.
@@ -22,7 +28,14 @@ export interface Tasks {
 export type TaskName = keyof Tasks;
 
 /** The time after which each kind of task is aborted. A `sift` task scans about one megabyte of records. */
-export const TASK_MS: Readonly<Record<TaskName, number>> = { sift: 3000, plan: 30_000 };
+export const TASK_MS: Readonly<Record<TaskName, number>> = { sift: 3000, schemas: 3000, plan: 30_000 };
+
+/** The user as whom a task reads the built-in schema registry. */
+export interface SchemaReader {
+  readonly client: AccessSubject;
+  /** Changes with anything that decides which schemas the user sees. The worker caches schemas per scope. */
+  readonly scope: string;
+}
 
 export interface ConsoleWorker {
   /** Runs tasks one at a time. Rejects with an HttpError. The signal cancels a task that has not started. */
@@ -30,5 +43,6 @@ export interface ConsoleWorker {
     name: Name,
     input: Tasks[Name]['input'],
     signal: AbortSignal,
+    reader?: SchemaReader,
   ): Promise<Tasks[Name]['output']>;
 }

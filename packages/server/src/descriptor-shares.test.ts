@@ -25,3 +25,8 @@ test("a setting is honored at the cost of the clients' share, or the node fails 
   expect(withHttp(500)).toMatchObject({ httpConnections: 500, clientConnections: 140 });
   expect(() => withHttp(640)).toThrow('http.max.connections=640 leave no file descriptors');
 });
+
+test("the schema registry's port gets as many descriptors as the HTTP port", () => {
+  const shares = descriptorShares(1024, defaultConfiguration({ 'schema.registry.listener': ':8081' }));
+  expect(shares).toMatchObject({ httpConnections: 64, clientConnections: 512 });
+});

@@ -5,6 +5,7 @@ export interface DescriptorShares {
   /** For all client listeners together. */
   readonly clientConnections: number;
   readonly peerConnections: number;
+  /** For the HTTP port, and as many again for the schema registry's. */
   readonly httpConnections: number;
   /**
    * The number of segment files that may stay open while unused. They count toward the descriptors reserved for logs.
@@ -32,10 +33,11 @@ export function descriptorShares(limit: number, configuration: Configuration): D
   const reserve = share(4, RESERVE_MAX);
   const peerConnections = configuration['peer.max.connections'] ?? share(8, PEER_CONNECTIONS);
   const httpConnections = configuration['http.max.connections'] ?? share(16, HTTP_CONNECTIONS);
-  const clientConnections = limit - reserve - peerConnections - httpConnections;
+  const httpPorts = configuration['schema.registry.listener'] ? 2 : 1;
+  const clientConnections = limit - reserve - peerConnections - httpPorts * httpConnections;
   if (clientConnections < 1)
     throw new StartRefused(
-      `peer.max.connections=${peerConnections} and http.max.connections=${httpConnections} leave no file descriptors for clients: the process may open ${limit}, and ${reserve} are reserved for the logs`,
+      `peer.max.connections=${peerConnections} and http.max.connections=${httpConnections}${httpPorts > 1 ? ', which also applies to schema.registry.listener,' : ''} leave no file descriptors for clients: the process may open ${limit}, and ${reserve} are reserved for the logs`,
       'lower these settings, or raise ulimit -n',
     );
   return {

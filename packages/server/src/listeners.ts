@@ -36,7 +36,9 @@ export interface Listeners {
   readonly advertisedPeer: HostAndPort;
   readonly peerSecurity: PeerSecurity;
   readonly http: HostAndPort;
+  /** Also applies to `schemaRegistry`. */
   readonly httpProtocol: SecurityProtocol;
+  readonly schemaRegistry?: HostAndPort | undefined;
 }
 
 /** The security protocol between nodes, and the listener whose settings provide the keys and credentials. */
@@ -72,7 +74,9 @@ export function nodeListeners(configuration: Configuration): Listeners {
     peer: addressOf(configuration, 'peer.listener') ?? controller,
     http: addressOf(configuration, 'http.listener'),
   };
-  const beside = [...all, given.peer, given.http].filter((address) => address !== undefined);
+  const registry = configuration['schema.registry.listener'];
+  const schemaRegistry = registry ? parseAddress('schema.registry.listener', registry) : undefined;
+  const beside = [...all, given.peer, given.http, schemaRegistry].filter((address) => address !== undefined);
   const taken = new Set(beside.filter(({ host }) => overlap(host, first.host)).map(({ port }) => port));
   for (const port of localControllerPorts(configuration)) taken.add(port);
   /** The default of a port that is not configured: the first listener's port plus `ports`, or the next free one. */
@@ -94,6 +98,7 @@ export function nodeListeners(configuration: Configuration): Listeners {
     peerSecurity: peerSecurity(configuration),
     http: given.http ?? after(2),
     httpProtocol: listenerProtocol(configuration, 'HTTP'),
+    schemaRegistry,
   };
 }
 

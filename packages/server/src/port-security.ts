@@ -1,5 +1,5 @@
-import { isLoopback } from '@moldau/core';
-import type { Listeners } from './listeners.ts';
+import { type Configuration, hasTls, isLoopback } from '@moldau/core';
+import { httpRequiresAuthentication, type Listeners } from './listeners.ts';
 
 /** Whether any port uses TLS or SASL. If so, the peer port serves only authenticated nodes (W13). */
 export function isSecured({ clients, peerSecurity, httpProtocol }: Listeners): boolean {
@@ -11,6 +11,15 @@ export function openPortsWarning({ clients, peer }: Listeners): string | undefin
   if ([...clients, peer].every(({ host }) => isLoopback(host))) return undefined;
   const also = isLoopback(peer.host) ? '' : ', and can act as a node on its peer port';
   return `this node has no TLS and no authentication: any client that reaches it is served${also}; docs/security/README.md explains how to secure it`;
+}
+
+/** Returns the warning for a schema registry that other machines reach without authentication, or cannot log in to. */
+export function registryPortWarning(configuration: Configuration, listeners: Listeners): string | undefined {
+  if (listeners.schemaRegistry === undefined || isLoopback(listeners.schemaRegistry.host)) return undefined;
+  if (!httpRequiresAuthentication(configuration, listeners))
+    return 'schema.registry.listener requires no authentication: any client that reaches it is served; docs/security/README.md explains how to secure it';
+  if (hasTls(listeners.httpProtocol)) return undefined;
+  return 'schema.registry.listener has no TLS, so clients on other machines cannot authenticate; add HTTP:SSL to listener.security.protocol.map';
 }
 
 /**

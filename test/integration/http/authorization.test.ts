@@ -88,6 +88,7 @@ test('a user with Read on one topic gets 403 from every other route', async () =
     '200 GET topics/:topic',
     '200 GET topics/:topic/replicas',
     '200 GET topics/:topic/offsets',
+    '200 GET topics/:topic/schemas',
     '200 GET topics/:topic/records',
     '200 POST topics/:topic/search',
     '200 GET topics/:topic/records/:partition/:offset',

@@ -31,7 +31,12 @@ const packedOrder = Buffer.from('81a26964' + 'cf7fffffffffffffff', 'hex');
 const framed = (id: number, ...rest: Buffer[]) => Buffer.concat([Buffer.from([0, 0, 0, 0, id]), ...rest]);
 
 const registry = createServer(({ url, headers }, response) => {
-  const schemas = { '/schemas/ids/1': { schema: AVRO }, '/schemas/ids/2': { schema: PROTO, schemaType: 'PROTOBUF' } };
+  const schemas = {
+    '/schemas/ids/1': { schema: AVRO },
+    '/schemas/ids/2': { schema: PROTO, schemaType: 'PROTOBUF' },
+    '/subjects/web-value/versions': [3],
+    '/subjects/web-value/versions/3': { id: 1, schema: AVRO },
+  };
   const found = headers.authorization === `Basic ${btoa('me:p@ss')}` ? schemas[url as keyof typeof schemas] : undefined;
   response.writeHead(found === undefined ? 404 : 200).end(JSON.stringify(found ?? {}));
 });
@@ -312,4 +317,17 @@ test('records are deleted up to an offset, on whichever broker leads', async () 
   ]);
   expect((await api.search('web', { from: 'offset:0', partition: 1, limit: 1 })).records[0]!.offset).toBe(5);
   expect((await api.send('GET topics/web/records/1/2')).status).toBe(404);
+});
+
+test("a topic's schemas come from schema.registry.url", async () => {
+  const value = {
+    subject: 'web-value',
+    versions: [3],
+    version: 3,
+    id: 1,
+    schemaType: 'AVRO',
+    schema: AVRO,
+    references: [],
+  };
+  expect(await api.json('GET topics/web/schemas')).toEqual({ key: null, value });
 });

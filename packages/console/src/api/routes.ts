@@ -8,6 +8,7 @@ import { queueRoutes } from './queues.ts';
 import { reassignmentRoutes } from './reassignments.ts';
 import { recordRoutes } from './records.ts';
 import type { Route } from './route.ts';
+import { schemasRoute } from './schemas.ts';
 import { securityRoutes } from './security.ts';
 import { topicRoutes } from './topics.ts';
 
@@ -15,6 +16,7 @@ import { topicRoutes } from './topics.ts';
 export const routes: readonly Route[] = [
   ...clusterRoutes,
   ...topicRoutes,
+  schemasRoute,
   ...configRoutes,
   ...recordRoutes,
   ...produceRoutes,

@@ -43,8 +43,8 @@ export function decodeInteger(key: Buffer, format: IntegerFormat): bigint {
 export function keyMatcher(
   typed: string,
   format: KeyFormat,
-  decode: (key: Buffer) => unknown,
-): (key: Buffer) => boolean {
+  decode: (key: Buffer, header?: Buffer) => unknown,
+): (key: Buffer, header?: Buffer) => boolean {
   const bytes = keyBytes(typed, format);
   if (bytes !== undefined) return (key) => key.equals(bytes);
   const wanted = [JSON.stringify(typed)];
@@ -53,5 +53,5 @@ export function keyMatcher(
   } catch {
     // The typed key is not JSON, so it can match only an Avro string.
   }
-  return (key) => wanted.includes(canonicalJson(decodedJson(decode(key))));
+  return (key, header) => wanted.includes(canonicalJson(decodedJson(decode(key, header))));
 }

@@ -16,7 +16,7 @@ import {
 } from '@moldau/records';
 import { decodedJson } from './decoded-json.ts';
 import { keyMatcher } from './key-search.ts';
-import { framedJson, isFramed } from './registry-prefix.ts';
+import { framedJson, isFramed, schemaHeader } from './registry-prefix.ts';
 import { type Decoding, type Extent, shownLine } from './shown-line.ts';
 
 /** The criteria that select records, and the formats of their keys and values. */
@@ -75,13 +75,13 @@ export interface ScanResult {
 /** The variables of a filter expression. Integers are bigints. */
 export type Filtered = Readonly<Record<'key' | 'value' | 'headers' | 'timestamp' | 'partition' | 'offset', unknown>>;
 
-/** The filter and decoders, which the server provides because they need libraries. */
+/** The filter and decoders, which the server provides because they need libraries. `header` is a `schemaHeader`. */
 export interface Readers {
   readonly filter: ((record: Filtered) => unknown) | undefined;
   /** Returns undefined if the value is not in a binary format. Throws an Error if it cannot be decoded. */
-  readonly decode: (value: Buffer) => unknown;
-  /** Returns undefined for a text or hex key. Throws an Error if the key cannot be decoded. */
-  readonly decodeKey: (key: Buffer) => unknown;
+  readonly decode: (value: Buffer, header?: Buffer) => unknown;
+  /** Returns undefined for a hex key, or a text key without a schema. Throws an Error if the key cannot be decoded. */
+  readonly decodeKey: (key: Buffer, header?: Buffer) => unknown;
 }
 
 /** Limits on what one task scans and returns, however well the batches were compressed. */
@@ -100,7 +100,7 @@ class RangeScanner {
   readonly #sifting: ScanTask;
   readonly #readers: Readers;
   readonly #stretch: FetchedRange;
-  readonly #isKey: ((key: Buffer) => boolean) | undefined;
+  readonly #isKey: ((key: Buffer, header?: Buffer) => boolean) | undefined;
   readonly #kept: ConsumerRecord[] = [];
   #keptBytes = 0;
   #dropped = 0;
@@ -114,7 +114,8 @@ class RangeScanner {
     this.#readers = readers;
     this.#stretch = stretch;
     const { key, keyAs } = sifting.sieve;
-    this.#isKey = key === undefined ? undefined : keyMatcher(key, keyAs, (bytes) => this.#decodeKey(bytes));
+    this.#isKey =
+      key === undefined ? undefined : keyMatcher(key, keyAs, (bytes, header) => this.#decodeKey(bytes, header));
   }
 
   sift(budget: { records: number; bytes: number }): ScanResult {
@@ -176,13 +177,14 @@ class RangeScanner {
   #matches(record: ConsumerRecord): boolean {
     const { filter } = this.#readers;
     try {
-      if (this.#isKey !== undefined && (record.key === null || !this.#isKey(record.key))) return false;
+      if (this.#isKey !== undefined && (record.key === null || !this.#isKey(record.key, schemaHeader(record, 'key'))))
+        return false;
       if (filter === undefined) return true;
       const result = filter(
         filtered(
           record,
-          (key) => this.#keyOf(key),
-          (value) => this.#dataOf(value),
+          (key) => this.#keyOf(key, schemaHeader(record, 'key')),
+          (value) => this.#dataOf(value, schemaHeader(record, 'value')),
         ),
       );
       if (typeof result === 'boolean') return result;
@@ -194,20 +196,20 @@ class RangeScanner {
     }
   }
 
-  #keyOf(key: Buffer): unknown {
+  #keyOf(key: Buffer, header: Buffer | undefined): unknown {
     const { keyAs } = this.#sifting.sieve;
-    return keyAs === 'text' ? textOrBytes(key) : keyAs === 'hex' ? key : this.#decodeKey(key);
+    return keyAs === 'text' ? textOrBytes(key) : keyAs === 'hex' ? key : this.#decodeKey(key, header);
   }
 
-  #decodeKey(key: Buffer): unknown {
+  #decodeKey(key: Buffer, header: Buffer | undefined): unknown {
     if (key.length > DECODED_BYTES_MAX && this.#sifting.sieve.keyAs === 'avro')
       throw new Error('a key of more than 16 MiB is not decoded');
-    return this.#readers.decodeKey(key);
+    return this.#readers.decodeKey(key, header);
   }
 
-  #dataOf(value: Buffer): unknown {
+  #dataOf(value: Buffer, header: Buffer | undefined): unknown {
     const { as } = this.#sifting.sieve;
-    const decoded = this.#decode(value);
+    const decoded = this.#decode(value, header);
     if (decoded !== undefined) return decoded;
     if (as === 'hex' || as === 'text') return as === 'hex' ? value : value.toString();
     try {
@@ -218,9 +220,9 @@ class RangeScanner {
     }
   }
 
-  #decode(value: Buffer): unknown {
+  #decode(value: Buffer, header: Buffer | undefined): unknown {
     if (value.length > DECODED_BYTES_MAX) throw new Error('a value of more than 16 MiB is not decoded');
-    return this.#readers.decode(value);
+    return this.#readers.decode(value, header);
   }
 
   #result(next: number): ScanResult {
@@ -233,16 +235,16 @@ class RangeScanner {
     const { extent } = this.#sifting;
     const { offset, timestamp, key, value } = record;
     if (extent === 'key' || extent === 'value') return { offset, timestamp, line: '', bytes: record[extent] };
-    const ofValue = decoding(value, (bytes) => this.#valueJson(bytes));
-    const ofKey = decoding(key, (bytes) => jsonOf(this.#decodeKey(bytes)));
+    const ofValue = decoding(value, (bytes) => this.#valueJson(bytes, schemaHeader(record, 'value')));
+    const ofKey = decoding(key, (bytes) => jsonOf(this.#decodeKey(bytes, schemaHeader(record, 'key'))));
     return { offset, timestamp, line: shownLine(record, extent, ofValue, ofKey) };
   }
 
-  #valueJson(value: Buffer): string | undefined {
+  #valueJson(value: Buffer, header: Buffer | undefined): string | undefined {
     const { as } = this.#sifting.sieve;
     const isText = as === 'auto' || as === 'json';
-    if (as === 'text' || as === 'hex' || (isText && !isFramed(value))) return undefined;
-    return jsonOf(this.#decode(value)) ?? framedJson(value, as === 'json');
+    if (as === 'text' || as === 'hex' || (isText && header === undefined && !isFramed(value))) return undefined;
+    return jsonOf(this.#decode(value, header)) ?? framedJson(value, as === 'json');
   }
 }
 

@@ -3,6 +3,7 @@ import type { TopicImage } from '@moldau/metadata';
 import { HttpError } from '@moldau/operations';
 import { type messages, methods } from '@moldau/rpc';
 import type { RequestContext } from '../api/route.ts';
+import { schemaReaderOf } from '../api/schemas.ts';
 import { noTopic, topicNamed } from '../cache/visible-cluster.ts';
 import { callNode, forwardingAs, REQUEST_TIMEOUT_MS } from '../forwarding.ts';
 import { pause, slicerOf } from '../time-slicer.ts';
@@ -62,6 +63,7 @@ export class TopicReader {
       'sift',
       { sieve: this.#sieve, stretches: [], take: 1, keep: 'first', extent: 'list' },
       signal,
+      schemaReaderOf(this.#context),
     );
   }
 
@@ -117,7 +119,12 @@ export class TopicReader {
         });
     }
     if (stretches.length === 0) return read;
-    const sifted = await node.worker.run('sift', { sieve: this.#sieve, stretches, ...options }, signal);
+    const sifted = await node.worker.run(
+      'sift',
+      { sieve: this.#sieve, stretches, ...options },
+      signal,
+      schemaReaderOf(this.#context),
+    );
     for (const [index, { partition, batches, end }] of stretches.entries()) {
       this.bytes += batches.length;
       this.failed += sifted[index]!.failed;

@@ -9,6 +9,7 @@ export type * from './partition-replica-state.ts';
 export type * from './queues.ts';
 export type * from './reassignments.ts';
 export type * from './records.ts';
+export type * from './schemas.ts';
 export type * from './security.ts';
 export type * from './session.ts';
 export type * from './topics.ts';

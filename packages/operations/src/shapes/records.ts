@@ -4,8 +4,8 @@ import type { Failure, TopicPartition } from './failure.ts';
 export type JsonBytes = string | { readonly base64: string } | null;
 
 /**
- * `auto` decodes JSON, with or without a schema registry prefix. With `schema.registry.url` it also decodes values that
- * start with a schema id.
+ * `auto` decodes JSON, with or without a schema registry prefix. With a schema registry it also decodes values that
+ * have a schema id.
  */
 export type Format = 'auto' | 'json' | 'text' | 'hex' | 'msgpack' | 'avro' | 'protobuf';
 
@@ -70,7 +70,7 @@ export interface RecordLine extends TopicPartition {
   readonly decoded?: string;
   /** Why the value does not have the format of `as`. */
   readonly undecoded?: string;
-  /** The key as JSON text, where `keyAs` is `int32`, `int64` or `avro`. */
+  /** The key as JSON text, where `keyAs` is `int32`, `int64` or `avro`, or a `text` key has a known schema id. */
   readonly decodedKey?: string;
   /** Why the key does not have the format of `keyAs`. */
   readonly undecodedKey?: string;

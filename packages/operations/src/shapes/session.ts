@@ -31,7 +31,7 @@ export interface Session {
   readonly allowed: readonly Operation[];
   /** The operations allowed on at least one topic or group name, whether or not it exists. */
   readonly allowedOnSome: { readonly topic: readonly Operation[]; readonly group: readonly Operation[] };
-  /** `schema.registry.url` is set. */
+  /** `schema.registry.url` is set, or the cluster has the built-in schema registry. */
   readonly schemaRegistry: boolean;
   /** Whether the node serves `GET nodes` and `GET balance`. */
   readonly nodeOperations?: boolean;

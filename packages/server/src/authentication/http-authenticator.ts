@@ -37,12 +37,16 @@ export class HttpAuthenticator {
   logIn(
     credentials: Credentials,
     from: ClientOrigin,
-  ): Promise<{ readonly login: Authentication } | { readonly rejected: string }> {
+  ): Promise<{ readonly login: Authentication } | { readonly rejected: string; readonly isRetriable?: true }> {
     const presented = this.challenges.length > 0 ? presentedCredentials(credentials) : undefined;
     if (presented !== undefined)
       return new Promise((resolve) =>
         this.#logins.check(presented, from, (result) =>
-          resolve(result.kind === 'accepted' ? { login: result.authentication } : { rejected: result.message }),
+          resolve(
+            result.kind === 'accepted'
+              ? { login: result.authentication }
+              : { rejected: result.message, ...(result.isRetriable && { isRetriable: true }) },
+          ),
         ),
       );
     const identity = credentials.certificate ?? (this.isRequired ? undefined : ANONYMOUS);

@@ -35,6 +35,7 @@ import { networkFileSystemOf } from './disk/network-disk.ts';
 import { nodeDirectories } from './disk/node-directories.ts';
 import { LmdbStateStore } from './disk/state-store.ts';
 import { HttpPages, type HttpPagesOptions, type Running } from './http/http-pages.ts';
+import type { HttpPort } from './http/serve-http.ts';
 import { probePlatform } from './native/probe-platform.ts';
 import { CappedPort } from './net/capped-port.ts';
 import { detectProtocol } from './net/detect-protocol.ts';
@@ -197,10 +198,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const bind = binder(configuration, undo);
   const shares = descriptorShares(descriptorLimit(), configuration);
   let running: Running | undefined;
-  const http = await bind(listeners.http, 'http.listener');
   const forPages = { configuration, listeners, metrics, logger, running: () => running };
-  const pages = servePages(http, security, shares, forPages);
-  undo.push(() => pages.close());
+  const { http, registry } = await servePages(security, shares, forPages, undo);
   const peers = await bind(listeners.peer, 'peer.listener');
   const clients: Port[] = [];
   for (const listener of listeners.clients) clients.push(await bind(listener, 'listeners'));
@@ -209,7 +208,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
   const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
-  const files = await useNativeCalls(options, directory, security, [http, peers, ...clients]);
+  const bound = [http, registry ?? [], peers, clients].flat();
+  const files = await useNativeCalls(options, directory, security, bound);
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
   const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, inProcess);
@@ -237,10 +237,11 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   followLogLevel(logger, node.loader, configuration);
   if (security.hasCertificates) followSettings(security, node);
   warnAfterStart(options, listeners);
-  logger.info('listening', { clients: clients.map(({ port }) => port), peers: peers.port, http: http.port });
+  const httpPorts = { http: http.port, ...(registry && { schemaRegistry: registry.port }) };
+  logger.info('listening', { clients: clients.map(({ port }) => port), peers: peers.port, ...httpPorts });
   const disconnect = () => {
     transport.close();
-    for (const port of [http, peers, ...clients]) port.destroy();
+    for (const port of bound) port.destroy();
   };
   return { node, disconnect, security };
 }
@@ -293,15 +294,25 @@ async function useNativeCalls(
   return systemFilesWith(pageCache);
 }
 
-function servePages(
-  port: Port,
+/** Binds and serves the HTTP port and the schema registry's. */
+async function servePages(
   security: PortSecurity,
   { httpConnections: connectionsMax }: DescriptorShares,
-  options: HttpPagesOptions,
-): HttpPages {
-  const { logger } = options;
-  const capped = new CappedPort(port, { connectionsMax, setting: 'http.max.connections', evictsUsed: true, logger });
-  return new HttpPages(security.listener('HTTP', capped), { ...options, use: capped.use });
+  options: HttpPagesOptions & { readonly listeners: Listeners },
+  undo: (() => unknown)[],
+): Promise<{ readonly http: Port; readonly registry: Port | undefined }> {
+  const { configuration, listeners, logger } = options;
+  const bind = binder(configuration, undo);
+  const http = await bind(listeners.http, 'http.listener');
+  const registry = listeners.schemaRegistry && (await bind(listeners.schemaRegistry, 'schema.registry.listener'));
+  const httpPort = (port: Port): HttpPort => {
+    const capped = new CappedPort(port, { connectionsMax, setting: 'http.max.connections', evictsUsed: true, logger });
+    const secured = security.listener('HTTP', capped);
+    return { serve: (accept) => secured.serve(accept), use: capped.use };
+  };
+  const pages = new HttpPages(httpPort(http), { ...options, registryPort: registry && httpPort(registry) });
+  undo.push(() => pages.close());
+  return { http, registry };
 }
 
 function peerPort(

@@ -19,7 +19,7 @@ const formats: readonly Option[] = [
   ['protobuf', 'Protobuf'],
 ];
 
-const keyFormats: readonly Option[] = ['text', 'int32', 'int64', 'hex', ['avro', 'Avro']];
+const keyFormats: readonly Option[] = ['text', 'int32', 'int64', 'hex'];
 
 type Form = ReturnType<typeof formOf>;
 
@@ -62,6 +62,7 @@ export function SearchForm({ topic, onSearch }: { topic: DescribedTopic; onSearc
       if (!lacksPlace && !lacksSchema(next)) apply(next);
     },
   });
+  const withSchema: Option = ['avro', session.value?.schemaRegistry ? 'Avro or registry' : 'Avro'];
   const atLabel = `offset, or time in ${zone()}`;
   const typeAt = (at: string) => setForm({ ...form, at, start: startFor(at) });
   const submit = (event: Event) => {
@@ -75,7 +76,7 @@ export function SearchForm({ topic, onSearch }: { topic: DescribedTopic; onSearc
         <Field label={atLabel} size={21} value={form.at} onChange={typeAt} placeholder="14:03" isMono />
         <Choice label="partition" options={partitionsOf(topic, form)} {...chosen('partition')} />
         <Field label="key" size={14} isMono {...typed('key')} />
-        <Choice label="key format" options={keyFormats} {...chosen('keyAs')} />
+        <Choice label="key format" options={[...keyFormats, withSchema]} {...chosen('keyAs')} />
         <Field label="where" placeholder="value.status >= 500" isWide isMono {...typed('where')} />
         <Choice label="as" options={formats} {...chosen('as')} />
         <button type="submit" class="primary">

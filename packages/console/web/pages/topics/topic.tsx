@@ -10,7 +10,7 @@ import { Loaded } from '../../parts/problem.tsx';
 import { Silent } from '../../parts/silent.tsx';
 import { Tabs } from '../../parts/tabs.tsx';
 import { address, go, href } from '../../route.ts';
-import { may, mayListGroups } from '../../session.ts';
+import { may, mayListGroups, session } from '../../session.ts';
 import { POLL_MS, useApi } from '../../use-query.ts';
 import { GroupTable } from '../groups/group-table.tsx';
 import { Produce } from '../records/produce.tsx';
@@ -18,10 +18,11 @@ import { Records } from '../records/records.tsx';
 import { Settings } from '../settings.tsx';
 import { BalanceValue, balanceWords, useActiveBrokers } from './balance.tsx';
 import { Partitions } from './partitions.tsx';
+import { Schemas } from './schemas.tsx';
 import { AddPartitions, DeleteTopics } from './topic-changes.tsx';
 
 export function TopicPage({ name, tab: given = '' }: { name: string; tab: string | undefined }) {
-  const tab = ['records', 'groups', 'settings'].includes(given) ? given : '';
+  const tab = ['records', 'schemas', 'groups', 'settings'].includes(given) ? given : '';
   const described = useApi<DescribedTopics>(`topics/${named(name)}`, POLL_MS);
   const topic = described.value?.topics[0];
   const stats = useApi<TopicStats[]>(address(['topics', 'figures'], { names: name }), POLL_MS).value?.[0];
@@ -36,6 +37,7 @@ export function TopicPage({ name, tab: given = '' }: { name: string; tab: string
   const tabs = topic && [
     tabOf('Partitions', ''),
     allows('read') && tabOf('Records', 'records'),
+    session.value?.schemaRegistry === true && tabOf('Schemas', 'schemas'),
     mayListGroups() && tabOf('Groups', 'groups'),
     allows('describeConfigs') && tabOf('Settings', 'settings', Object.keys(topic.configs).length),
   ];
@@ -51,6 +53,7 @@ export function TopicPage({ name, tab: given = '' }: { name: string; tab: string
               {tab === '' && <TopicFacts topic={topic} stats={stats} />}
               {tab === '' && <Partitions topic={topic} mayDelete={allows('delete')} mayRead={allows('read')} />}
               {tab === 'records' && <Records topic={topic} />}
+              {tab === 'schemas' && <Schemas topic={name} />}
               {tab === 'groups' && <Readers name={name} />}
               {tab === 'settings' && <Settings kind="topic" name={name} mayChange={allows('alterConfigs')} />}
             </>

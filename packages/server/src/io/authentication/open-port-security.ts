@@ -1,6 +1,6 @@
 import type { Configuration, Logger, Metrics } from '@moldau/core';
 import type { Listeners } from '../../listeners.ts';
-import { isSecured, OPEN_PEER_PORT_WARNING, openPortsWarning } from '../../port-security.ts';
+import { isSecured, OPEN_PEER_PORT_WARNING, openPortsWarning, registryPortWarning } from '../../port-security.ts';
 import type { SecuredPorts } from './secured-ports.ts';
 import type { SecurityTimeouts } from './security-timeouts.ts';
 
@@ -48,6 +48,8 @@ function isOnlyNode(configuration: Configuration): boolean {
 
 /** Call this only after the node has started, so that a failed start prints nothing but its cause. */
 export function warnIfOpen({ configuration, logger }: PortSecurityOptions, listeners: Listeners): void {
+  const ofRegistry = registryPortWarning(configuration, listeners);
+  if (ofRegistry !== undefined) logger.warn(ofRegistry);
   if (isSecured(listeners)) return;
   const warning = openPortsWarning(listeners);
   if (warning !== undefined) logger.warn(warning);

@@ -43,7 +43,9 @@ function typeOf(schemas: readonly string[], logicalTypes: boolean): avro.Type {
       );
     },
   };
-  return schemas.map((schema) => avro.Type.forSchema(JSON.parse(schema), options as never)).at(-1)!;
+  // Decoding needs no defaults, and avsc rejects some valid ones.
+  const withoutDefaults = (name: string, value: unknown) => (name === 'default' ? undefined : value);
+  return schemas.map((schema) => avro.Type.forSchema(JSON.parse(schema, withoutDefaults), options as never)).at(-1)!;
 }
 
 /** Converts data for a filter: integers become bigints, and records become plain objects. Logical types are kept. */

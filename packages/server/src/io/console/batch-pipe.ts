@@ -13,9 +13,6 @@ export type Announced = Omit<Sifting, 'stretches'> & {
   readonly stretches: readonly (Omit<Sifting['stretches'][number], 'batches'> & { readonly batches: number })[];
 };
 
-/** The file descriptor of the pipe in the worker. */
-export const BATCHES_FD = 4;
-
 const PIECE_BYTES = 2 ** 20;
 
 /**

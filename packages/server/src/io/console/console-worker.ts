@@ -1,11 +1,13 @@
 // The console's worker process. Only this process loads filters, schemas and their libraries, and decompresses batches.
 import { Socket } from 'node:net';
-import { runInThisContext } from 'node:vm';
 import { HttpError, planTask, sift, TASK_MS, type TaskName, type Tasks, toHttpError } from '@moldau/console/worker';
-import { type Announced, BATCHES_FD, receiveBatches } from './batch-pipe.ts';
+import { runWithin, send, serveNode, TIMED_OUT } from '../worker/in-worker.ts';
+import { BYTES_FD } from '../worker/worker-messages.ts';
+import { type Announced, receiveBatches } from './batch-pipe.ts';
+import type { LookupResponse, TaskMessage, TaskResult } from './console-tasks.ts';
 import { readersOf } from './record-readers.ts';
+import { onLookupResponse, topicSchemas } from './registry-lookups.ts';
 import { SchemaRegistry } from './schema-registry.ts';
-import type { FromWorker, ToWorker } from './worker-messages.ts';
 
 /**
  * The timeout of a scan that runs no filter or schema of the user. It may have to decompress one very large batch on a
@@ -13,36 +15,35 @@ import type { FromWorker, ToWorker } from './worker-messages.ts';
  */
 const PLAIN_SCAN_MS = 12_000;
 
-const batches = new Socket({ fd: BATCHES_FD, writable: false });
-let registry: SchemaRegistry | undefined;
+const batches = new Socket({ fd: BYTES_FD, writable: false });
+const schemas = new SchemaRegistry();
 
-process.on('disconnect', () => process.exit());
-process.on('message', (message: ToWorker) => {
-  if ('name' in message) return void runTask(message.name, message.input);
-  registry = message.registryUrl === undefined ? undefined : new SchemaRegistry(message.registryUrl);
-  send({ kind: 'alive' });
-});
+serveNode((message: TaskMessage | LookupResponse) =>
+  'name' in message ? runTask(message) : onLookupResponse(message),
+);
 
-function send(message: FromWorker): void {
-  process.send?.(message);
-}
-
-async function runTask(name: TaskName, input: unknown): Promise<void> {
+async function runTask(task: TaskMessage): Promise<void> {
+  const done = (output: TaskResult) => send({ kind: 'done', output });
   try {
-    const output =
-      name === 'plan'
-        ? withTimeout(name, () => planTask(input as Tasks['plan']['input']))
-        : await siftTask(await receiveBatches(batches, input as Announced));
-    send({ kind: 'done', output });
+    done({ output: await outputOf(task) });
   } catch (error) {
     const httpError = toHttpError(error);
     if (httpError === undefined) send({ kind: 'failed', stack: (error as Error).stack ?? String(error) });
-    else send({ kind: 'rejected', status: httpError.status, failure: httpError.failure });
+    else done({ status: httpError.status, failure: httpError.failure });
   }
 }
 
+async function outputOf({ name, input, registry }: TaskMessage): Promise<unknown> {
+  if (name === 'plan') return withTimeout(name, () => planTask(input as Tasks['plan']['input']));
+  if (name === 'schemas') return await topicSchemas(registry!, input as Tasks['schemas']['input']);
+  return await siftTask(await receiveBatches(batches, input as Announced), registry && schemas.use(registry));
+}
+
 /** The schema ids are known only after the records have been read, so records with new ids are read twice. */
-async function siftTask(sifting: Tasks['sift']['input']): Promise<Tasks['sift']['output']> {
+async function siftTask(
+  sifting: Tasks['sift']['input'],
+  registry: SchemaRegistry | undefined,
+): Promise<Tasks['sift']['output']> {
   const { where, schema, keySchema } = sifting.sieve;
   const timeout = (where ?? schema ?? keySchema) === undefined ? PLAIN_SCAN_MS : TASK_MS.sift;
   const once = () => withTimeout('sift', () => sift(sifting, readersOf(sifting.sieve, registry)), timeout);
@@ -52,28 +53,18 @@ async function siftTask(sifting: Tasks['sift']['input']): Promise<Tasks['sift'][
   return once();
 }
 
-/**
- * Runs `work` under V8's timeout, which interrupts even a regular expression. The worker enforces the limit itself, so
- * it cannot run forever after the node that started it has died.
- */
 function withTimeout<Result>(name: TaskName, work: () => Result, timeout = TASK_MS[name]): Result {
-  try {
-    Reflect.set(globalThis, 'workOfConsole', work);
-    return runInThisContext('workOfConsole()', { timeout, displayErrors: false }) as Result;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
-    const why = `it was aborted after ${timeout / 1000} s`;
-    if (name === 'plan')
-      throw new HttpError(
-        422,
-        'TOO_SLOW',
-        'computing the reassignment plan takes too long',
-        why,
-        'use moldau reassign, which has no time limit',
-      );
-    const remedy = 'make it simpler: a pattern with a repetition within a repetition may never end';
-    throw new HttpError(422, 'TOO_SLOW', 'the filter or the schema takes too long', why, remedy);
-  } finally {
-    Reflect.deleteProperty(globalThis, 'workOfConsole');
-  }
+  const result = runWithin(timeout, work);
+  if (result !== TIMED_OUT) return result;
+  const why = `it was aborted after ${timeout / 1000} s`;
+  if (name === 'plan')
+    throw new HttpError(
+      422,
+      'TOO_SLOW',
+      'computing the reassignment plan takes too long',
+      why,
+      'use moldau reassign, which has no time limit',
+    );
+  const remedy = 'make it simpler: a pattern with a repetition within a repetition may never end';
+  throw new HttpError(422, 'TOO_SLOW', 'the filter or the schema takes too long', why, remedy);
 }

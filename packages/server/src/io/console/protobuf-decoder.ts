@@ -1,4 +1,5 @@
 import protobuf from 'protobufjs';
+import { addBuiltInImports } from './protobuf-imports.ts';
 
 type Reader = protobuf.Reader;
 
@@ -47,14 +48,13 @@ export function protobufDecoder(
 ): (value: Buffer, hasIndexes: boolean) => unknown {
   const root = new protobuf.Root();
   let own: protobuf.Type[] = [];
-  for (const file of files) {
+  const imports = files.flatMap((file) => {
     const before = new Set(messagesIn(root, true));
-    for (const name of protobuf.parse(file, root, { keepCase: true }).imports ?? []) {
-      const known = protobuf.common.get(name);
-      if (known?.nested !== undefined) root.addJSON(known.nested);
-    }
-    own = messagesIn(root, true).filter((type) => !before.has(type) && !type.fullName.startsWith('.google.protobuf.'));
-  }
+    const parsed = protobuf.parse(file, root, { keepCase: true });
+    own = messagesIn(root, true).filter((type) => !before.has(type));
+    return parsed.imports ?? [];
+  });
+  addBuiltInImports(root, imports);
   root.resolveAll();
   const named = message === undefined ? undefined : root.lookupType(message);
   if (named === undefined && own.length === 0) throw new Error('the .proto file defines no message type');

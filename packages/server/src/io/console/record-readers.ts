@@ -1,9 +1,11 @@
 import {
   decodeInteger,
   FRAME_BYTES,
+  framedJson,
   HttpError,
   invalidRequest,
   isFramed,
+  jsonText,
   type Readers,
   type Sieve,
 } from '@moldau/console/worker';
@@ -24,7 +26,7 @@ const cache = new Map<string, Readers>();
  */
 export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers {
   const { where, as, schema, message, keyAs, keySchema, logicalTypes } = sieve;
-  const key = JSON.stringify([where, as, schema, message, keyAs, keySchema, logicalTypes]);
+  const key = JSON.stringify([where, as, schema, message, keyAs, keySchema, logicalTypes, registry !== undefined]);
   const readers = cache.get(key) ?? {
     filter: where === undefined ? undefined : filterOf(where),
     decode: decoderOf(sieve, registry),
@@ -38,14 +40,23 @@ export function readersOf(sieve: Sieve, registry: SchemaRegistry | undefined): R
 function decoderOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers['decode'] {
   const { as, schema, logicalTypes } = sieve;
   if (as === 'msgpack') return (value) => plainData(decodeMessagePack(value, { useBigInt64: true }));
-  if (as === 'auto') return (value) => (isFramed(value) ? registry?.decode(value, logicalTypes) : undefined);
+  if (as === 'auto') return autoDecoder(registry, logicalTypes);
   if (as !== 'avro' && as !== 'protobuf') return () => undefined;
   if (schema !== undefined) return pastedDecoder(sieve, schema, 'schema');
   if (registry === undefined)
     throw invalidRequest(`decoding values as ${as} needs a schema`, 'give it, or set schema.registry.url on the nodes');
-  return (value) => {
-    if (!isFramed(value)) throw new Error('the value does not begin with the id of a schema');
-    return registry.decode(value, logicalTypes);
+  return (value, header) => registry.decode(value, header, logicalTypes);
+}
+
+/** JSON needs no schema, so it stays readable if its id belongs to another registry. */
+function autoDecoder(registry: SchemaRegistry | undefined, logicalTypes: boolean): Readers['decode'] {
+  return (value, header) => {
+    try {
+      return header !== undefined || isFramed(value) ? registry?.decode(value, header, logicalTypes) : undefined;
+    } catch (error) {
+      if ((header === undefined ? framedJson(value, false) : jsonText(value, false)) === undefined) throw error;
+      return undefined;
+    }
   };
 }
 
@@ -54,22 +65,20 @@ function keyDecoderOf(
   registry: SchemaRegistry | undefined,
 ): Readers['decodeKey'] {
   if (keyAs === 'int32' || keyAs === 'int64') return (key) => decodeInteger(key, keyAs);
+  if (keyAs === 'text') return (key, header) => registry?.tryDecode(key, header, logicalTypes);
   if (keyAs !== 'avro') return () => undefined;
   if (keySchema !== undefined)
     return pastedDecoder({ as: 'avro', message: undefined, logicalTypes }, keySchema, 'key schema');
   if (registry === undefined)
     throw invalidRequest('an Avro key needs a schema', 'give keySchema, or set schema.registry.url on the nodes');
-  return (key) => {
-    if (!isFramed(key)) throw new Error('the key does not begin with the id of a schema');
-    return registry.decode(key, logicalTypes);
-  };
+  return (key, header) => registry.decode(key, header, logicalTypes);
 }
 
 /** Keys share their decoders with values, so this replaces "the value" with "the key" in error messages. */
 function namingKey(decode: Readers['decodeKey']): Readers['decodeKey'] {
-  return (key) => {
+  return (key, header) => {
     try {
-      return decode(key);
+      return decode(key, header);
     } catch (cause) {
       throw new Error((cause as Error).message.replace(/^the value /, 'the key '), { cause });
     }

@@ -1,89 +1,100 @@
-import { exactNumber, FRAME_BYTES } from '@moldau/console/worker';
+import { exactNumber, FRAME_BYTES, isFramed } from '@moldau/console/worker';
 import { pushAll } from '@moldau/core';
 import { avroDecoder } from './avro-decoder.ts';
+import type { RegistrySource } from './console-tasks.ts';
 import { protobufDecoder } from './protobuf-decoder.ts';
-
-interface Registered {
-  readonly schema: string;
-  /** The default is AVRO. */
-  readonly schemaType?: string;
-  readonly references?: readonly { readonly subject: string; readonly version: number }[];
-}
+import { deadlineOf, fetchFailure, getJson, type Registered } from './registry-lookups.ts';
 
 /** Decodes the bytes after the magic byte and schema id. `logicalTypes` applies to Avro. */
 type Decoder = (rest: Buffer, logicalTypes: boolean) => unknown;
 
-const FETCH_MS = 3000;
-const RESPONSE_BYTES_MAX = 1024 * 1024;
+/** A byte with the value 1, and a guid. */
+const GUID_FRAME_BYTES = 17;
 /** Limits the lookups per task, because any binary value may look as if it had a schema id. */
 const IDS_PER_TASK = 20;
+/** Confluent's serializers write a value of this schema without its length. */
+const AVRO_BYTES = /^\s*(?:"bytes"|\{\s*"type"\s*:\s*"bytes"\s*\})\s*$/;
 const KNOWN_MAX = 1000;
 const REFERENCES_MAX = 50;
 const FAILURE_KEPT_MS = 10_000;
 
 /**
- * A client of Confluent's API at `schema.registry.url`. Only the numeric schema id of a record goes into a URL, so
- * records cannot steer requests.
+ * Decodes records with the schemas of a registry. Only the digits of a record's schema id go into a URL, so records
+ * cannot steer requests.
  */
 export class SchemaRegistry {
-  readonly #url: URL | null;
-  readonly #headers: Record<string, string> = { accept: 'application/vnd.schemaregistry.v1+json, application/json' };
-  readonly #known = new Map<number, { readonly decode: Decoder; readonly until: number }>();
-  readonly #missing = new Set<number>();
+  /** Keyed by id and scope, so that no user gets a schema that was fetched with the permissions of another. */
+  readonly #known = new Map<string, { readonly decode: Decoder; readonly until: number }>();
+  readonly #missing = new Set<number | string>();
+  #source!: RegistrySource;
+  #scope = '';
 
-  /** The URL may contain a user name and a password. */
-  constructor(url: string) {
-    const parsed = URL.parse(url.replace(/\/*$/, '/'));
-    this.#url = parsed !== null && /^https?:$/.test(parsed.protocol) ? parsed : null;
-    if (this.#url === null || this.#url.username === '') return;
-    const login = new URLSearchParams(
-      `login=${`${this.#url.username}:${this.#url.password}`.replace(/[&+]/g, encodeURIComponent)}`,
-    );
-    this.#headers.authorization = `Basic ${Buffer.from(login.get('login')!).toString('base64')}`;
-    [this.#url.username, this.#url.password] = ['', ''];
+  /** Begins a task. */
+  use(source: RegistrySource): this {
+    this.#source = source;
+    this.#scope = 'scope' in source ? source.scope : '';
+    this.#missing.clear();
+    if (this.#known.size > KNOWN_MAX) this.#known.clear();
+    return this;
   }
 
   /**
-   * Decodes a value with a schema id. Throws if it does not match the schema, or if `fetchMissing` has not fetched that
-   * yet.
+   * Decodes a value whose schema id is in its prefix, or in `header`, which then holds that prefix. Throws if it does
+   * not match the schema, or if `fetchMissing` has not fetched that yet.
    */
-  decode(value: Buffer, logicalTypes: boolean): unknown {
-    const id = value.readUInt32BE(1);
-    const known = this.#known.get(id);
-    if ((known === undefined || known.until < performance.now()) && this.#missing.size < IDS_PER_TASK)
-      this.#missing.add(id);
+  decode(bytes: Buffer, header: Buffer | undefined, logicalTypes: boolean, idsMax = IDS_PER_TASK): unknown {
+    const hasGuid = header?.[0] === 1 && header.length >= GUID_FRAME_BYTES;
+    if (!hasGuid && !isFramed(header ?? bytes))
+      throw new Error(`the value ${header ? 'has a header without' : 'does not begin with'} the id of a schema`);
+    const value = header === undefined ? bytes : Buffer.concat([header, bytes]);
+    const id = hasGuid
+      ? value.toString('hex', 1, GUID_FRAME_BYTES).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
+      : value.readUInt32BE(1);
+    const known = this.#known.get(`${id} ${this.#scope}`);
+    if ((known === undefined || known.until < performance.now()) && this.#missing.size < idsMax) this.#missing.add(id);
     if (known === undefined)
       throw new Error(`schema ${id} was not fetched, because these records reference too many schemas`);
-    return known.decode(value.subarray(FRAME_BYTES), logicalTypes);
+    return known.decode(value.subarray(hasGuid ? GUID_FRAME_BYTES : FRAME_BYTES), logicalTypes);
+  }
+
+  /** Returns undefined for bytes that only look as if they had a schema id. They get a small share of the lookups. */
+  tryDecode(bytes: Buffer, header: Buffer | undefined, logicalTypes: boolean): unknown {
+    if (header === undefined && !isFramed(bytes)) return undefined;
+    try {
+      return this.decode(bytes, header, logicalTypes, IDS_PER_TASK / 2);
+    } catch {
+      return undefined;
+    }
   }
 
   /** Returns false if no schema was missing. */
   async fetchMissing(): Promise<boolean> {
     const ids = [...this.#missing];
     this.#missing.clear();
-    if (this.#known.size > KNOWN_MAX) this.#known.clear();
     await Promise.all(ids.map((id) => this.#fetchSchema(id)));
     return ids.length > 0;
   }
 
-  async #fetchSchema(id: number): Promise<void> {
+  async #fetchSchema(id: number | string): Promise<void> {
+    const key = `${id} ${this.#scope}`;
     try {
-      this.#known.set(id, { decode: await this.#decoderOf(id), until: Number.POSITIVE_INFINITY });
+      this.#known.set(key, { decode: await this.#decoderOf(id), until: Number.POSITIVE_INFINITY });
     } catch (error) {
-      const { message, cause } = error as Error & { cause?: { code?: string } };
-      const failure = new Error(`schema ${id} cannot be fetched from schema.registry.url: ${cause?.code ?? message}`);
+      const failure = new Error(`schema ${id} ${fetchFailure(this.#source, error)}`);
       const decode = () => {
         throw failure;
       };
-      this.#known.set(id, { decode, until: performance.now() + FAILURE_KEPT_MS });
+      this.#known.set(key, { decode, until: performance.now() + FAILURE_KEPT_MS });
     }
   }
 
-  async #decoderOf(id: number): Promise<Decoder> {
-    const signal = AbortSignal.timeout(FETCH_MS);
-    const registered = await this.#get(`schemas/ids/${id}`, signal);
+  async #decoderOf(id: number | string): Promise<Decoder> {
+    const signal = deadlineOf(this.#source);
+    const path = `schemas/${typeof id === 'number' ? 'ids' : 'guids'}/${id}`;
+    const registered = await getJson<Registered>(this.#source, path, signal);
     const texts = await this.#withReferences(registered, new Set(), signal);
     if (registered.schemaType === 'JSON') return (rest) => JSON.parse(rest.toString(), exactNumber);
+    if (AVRO_BYTES.test(registered.schema)) return (rest) => rest;
     if (registered.schemaType !== 'PROTOBUF') return avroDecoder(texts);
     const decode = protobufDecoder(texts);
     return (rest) => decode(rest, true);
@@ -97,26 +108,13 @@ export class SchemaRegistry {
   ): Promise<string[]> {
     const texts: string[] = [];
     for (const { subject, version } of references) {
-      const path = `subjects/${encodeURIComponent(subject)}/versions/${Number(version)}`;
+      const query = 'scope' in this.#source ? '?deleted=true' : '';
+      const path = `subjects/${encodeURIComponent(subject)}/versions/${Number(version)}${query}`;
       if (seen.has(path)) continue;
       if (seen.add(path).size > REFERENCES_MAX)
         throw new Error(`the schema has more than ${REFERENCES_MAX} references`);
-      pushAll(texts, await this.#withReferences(await this.#get(path, signal), seen, signal));
+      pushAll(texts, await this.#withReferences(await getJson(this.#source, path, signal), seen, signal));
     }
     return [...texts, schema];
-  }
-
-  async #get(path: string, signal: AbortSignal): Promise<Registered> {
-    if (this.#url === null) throw new Error('the URL does not begin with http:// or https://');
-    const response = await fetch(new URL(path, this.#url), { headers: this.#headers, redirect: 'error', signal });
-    const chunks: Uint8Array[] = [];
-    let bytes = 0;
-    for await (const chunk of response.body ?? []) {
-      bytes += chunk.length;
-      if (bytes > RESPONSE_BYTES_MAX) throw new Error('the response of the schema registry is larger than 1 MiB');
-      chunks.push(chunk);
-    }
-    if (!response.ok) throw new Error(`the schema registry responds with status ${response.status}`);
-    return JSON.parse(Buffer.concat(chunks).toString()) as Registered;
   }
 }

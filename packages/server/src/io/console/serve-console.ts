@@ -14,15 +14,20 @@ import {
   warmUpSdk,
 } from '@moldau/console/node';
 import { type Identity, Secret } from '@moldau/core';
+import type { RegistryApi } from '@moldau/registry';
 import { serveConsoleFile } from '../console-files.ts';
 import { ownToken } from '../http/console-token.ts';
+import { originOf, readBody } from '../http/http-requests.ts';
 import { nextIteration } from '../process/next-iteration.ts';
-import { WorkerProcess, type WorkerPrograms } from './worker-process.ts';
+import { WorkerProcess, type WorkerPrograms } from '../worker/worker-process.ts';
+import { consoleWorker } from './console-tasks.ts';
 
 export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token' | 'clusterDirectory'> {
   /** The directory in which the node keeps its console token. */
   readonly directory: string;
   readonly workerPrograms: WorkerPrograms;
+  /** Loads the built-in schema registry. */
+  readonly registry: () => Promise<RegistryApi>;
 }
 
 /** Responds to any request. */
@@ -42,8 +47,8 @@ const NO_PAGE: HttpResponse = {
 
 export async function openConsole(options: ConsoleOptions): Promise<ServeConsole> {
   const { configuration, directory, closing } = options;
-  const worker = new WorkerProcess(options.workerPrograms, configuration['schema.registry.url']?.reveal() || undefined);
-  closing.addEventListener('abort', () => worker.close());
+  const registryUrl = configuration['schema.registry.url']?.reveal();
+  const worker = consoleWorker(new WorkerProcess(options.workerPrograms, closing), registryUrl, options.registry);
   const token = async () => new Secret(configuration['console.token']?.reveal() || (await ownToken(directory)));
   const parent = resolve(directory, '..');
   const clusterDirectory = existsSync(join(parent, 'cluster.json')) ? parent : undefined;
@@ -59,39 +64,23 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
     response.once('close', () => over.abort());
     const { method = '', url = '', headers, socket } = request;
     const remoteHost = socket.remoteAddress ?? '';
+    const { address: remoteAddress, isEncrypted } = originOf(socket);
     const reply = await api.handle({
       method,
       url,
       headers,
       remoteHost,
       certificate,
-      remoteAddress: `${remoteHost.replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]')}:${socket.remotePort}`,
-      isEncrypted: 'encrypted' in socket,
+      remoteAddress,
+      isEncrypted,
       signal: over.signal,
-      body: (bytesMax) => readBody(request, bytesMax),
+      body: (bytesMax) => readBody(request, bytesMax).then((body) => body ?? Promise.reject(tooLarge(bytesMax))),
     });
     if (!hasResponded) await nextIteration(); // the first request runs cold code, which is much slower
     hasResponded = true;
     if (reply === undefined && (await serveConsoleFile(request, response, SECURITY_HEADERS))) return;
     await write(reply ?? NO_PAGE, request, response, over.signal);
   };
-}
-
-/** Bytes beyond the limit are read and discarded, so that the client receives the error response. */
-function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
-  return new Promise((resolve, reject) => {
-    const chunks: Buffer[] = [];
-    let bytes = 0;
-    if (request.destroyed)
-      return reject(new Error('the console cannot read the request body: the client has disconnected'));
-    request.on('data', (chunk: Buffer) => {
-      bytes += chunk.length;
-      if (bytes <= bytesMax) chunks.push(chunk);
-      else if (bytes - chunk.length <= bytesMax) reject(tooLarge(bytesMax));
-    });
-    request.once('end', () => resolve(Buffer.concat(chunks)));
-    request.once('error', reject);
-  });
 }
 
 /** Compression runs in the thread pool. A response that fails midway is aborted, so that it does not look complete. */

@@ -1,27 +1,19 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Logins } from '@moldau/console/node';
-import type { Configuration, Logger, Ports } from '@moldau/core';
+import { type Configuration, isLoopback, type Logger, type Ports } from '@moldau/core';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import { httpRequiresAuthentication, type Listeners } from '../../listeners.ts';
 import type { MoldauNode } from '../../node.ts';
 import type { NodeOptions } from '../../node-options.ts';
 import type { ServeConsole } from '../console/serve-console.ts';
-import { loadConsole } from '../load-console.ts';
-import type { CappedPort } from '../net/capped-port.ts';
-import type { Port } from '../net/port.ts';
+import { loadLate } from '../load-late.ts';
 import { identityOf } from '../net/socket-identity.ts';
 import type { ProcessMetrics } from '../process/process-metrics.ts';
+import type { ServedRegistry } from '../registry/serve-registry.ts';
+import { originOf } from './http-requests.ts';
 import { MetricsPages } from './metrics-pages.ts';
-
-// `import` would evaluate all lazy exports of node:http, including an HTTP client that takes 50 ms to load.
-const { createServer } = process.getBuiltinModule('node:http');
-
-/** Timeouts for the request headers, the whole request, and an idle connection. Exceeding one closes the connection. */
-const DEADLINES = { headMs: 10_000, requestMs: 300_000, idleMs: 60_000 };
-/** The limit on pending requests of one connection. */
-const PIPELINED_MAX = 128;
-/** The same limit with authentication, where each request may cost a password check. */
-const PIPELINED_AUTHENTICATED_MAX = 8;
+import { serveRegistryListener } from './registry-listener.ts';
+import { type HttpOptions, type HttpPort, serveHttp } from './serve-http.ts';
 
 /** A started node, and what the HTTP pages need from it. */
 export interface Running extends Pick<NodeOptions, 'directory'> {
@@ -32,14 +24,14 @@ export interface Running extends Pick<NodeOptions, 'directory'> {
 
 export interface HttpPagesOptions {
   readonly configuration: Configuration;
-  readonly listeners: Pick<Listeners, 'clients'>;
+  readonly listeners: Pick<Listeners, 'clients' | 'schemaRegistry'>;
   readonly metrics: ProcessMetrics;
   readonly logger: Logger;
   /** Returns undefined while the node starts. */
   readonly running: () => Running | undefined;
-  /** Called for each request; the function it returns is called when the response has ended. */
-  readonly use?: CappedPort['use'];
-  readonly deadlines?: typeof DEADLINES;
+  /** The port of `schema.registry.listener`. */
+  readonly registryPort?: HttpPort | undefined;
+  readonly deadlines?: HttpOptions['deadlines'];
 }
 
 /** A plain-text response. */
@@ -49,28 +41,28 @@ const STARTING: Page = [503, 'the node is starting\n'];
 
 /**
  * Serves the health checks, the metrics and the console on the HTTP port. Any response shows that the node is alive.
+ * It also owns the schema registry, which the console shares with the registry's listener.
  */
 export class HttpPages {
   readonly #options: HttpPagesOptions;
   readonly #metrics: MetricsPages;
   readonly #requiresAuthentication: boolean;
   readonly #closing = new AbortController();
-  readonly #pending = new WeakMap<object, number>();
+  #registry: Promise<ServedRegistry> | undefined;
   #console: Promise<ServeConsole> | undefined;
   #wasReady = false;
 
-  constructor(port: Pick<Port, 'serve'>, options: HttpPagesOptions) {
+  constructor(port: HttpPort, options: HttpPagesOptions) {
     this.#options = options;
     this.#metrics = new MetricsPages(options.metrics, () => options.running()?.node);
     this.#requiresAuthentication = httpRequiresAuthentication(options.configuration, options.listeners);
-    const { headMs, requestMs, idleMs } = options.deadlines ?? DEADLINES;
-    const timeouts = { headersTimeout: headMs, requestTimeout: requestMs, connectionsCheckingInterval: headMs / 20 };
-    const server = createServer(timeouts, (request, response) => void this.#serve(request, response));
-    server.timeout = idleMs;
-    // Node enforces the timeouts from this event until the server closes. The server itself never listens; `port` does.
-    server.emit('listening');
-    this.#closing.signal.addEventListener('abort', () => server.close());
-    port.serve((socket) => server.emit('connection', socket));
+    const http = { ...options, requiresAuthentication: this.#requiresAuthentication, closing: this.#closing.signal };
+    serveHttp(port, http, (request, response) => this.#serve(request, response));
+    const registry = () => {
+      const running = options.running();
+      return running && this.#hasCaughtUp(running.node) ? this.#loadRegistry(running) : undefined;
+    };
+    if (options.registryPort) serveRegistryListener(options.registryPort, { ...http, registry });
   }
 
   close(): void {
@@ -78,9 +70,6 @@ export class HttpPages {
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    if (!this.#admit(request, response)) return void request.socket.destroy();
-    const release = this.#options.use?.(request.socket);
-    if (release !== undefined) response.once('close', release);
     const path = (request.url ?? '').replace(/[?#].*/s, '');
     const page = await this.#route(path, request, response).catch((error: Error): Page => {
       this.#options.logger.error('the HTTP listener failed to handle a request', { url: path, reason: error.stack });
@@ -93,13 +82,6 @@ export class HttpPages {
       response
         .writeHead(status, { 'content-type': 'text/plain', 'x-content-type-options': 'nosniff', ...headers })
         .end(text);
-  }
-
-  #admit({ socket }: IncomingMessage, response: ServerResponse): boolean {
-    const count = (by: number) => this.#pending.set(socket, (this.#pending.get(socket) ?? 0) + by);
-    count(1);
-    response.once('close', () => count(-1));
-    return this.#pending.get(socket)! <= (this.#requiresAuthentication ? PIPELINED_AUTHENTICATED_MAX : PIPELINED_MAX);
   }
 
   /** Returns undefined if the response has already been written. */
@@ -157,8 +139,7 @@ export class HttpPages {
     if (!needsAuthorization || configuration['http.open.pages'].includes('/metrics')) return undefined;
     if (running === undefined || !this.#hasCaughtUp(running.node)) return STARTING;
     const certificate = identityOf(socket);
-    const host = (socket.remoteAddress ?? '').replace(/^::ffff:/, '').replace(/.*:.*/, '[$&]');
-    const from = { address: `${host}:${socket.remotePort}`, isEncrypted: 'encrypted' in socket };
+    const from = originOf(socket);
     const result = await running.logins.logIn(
       { ...(authorization && { authorization }), ...(certificate && { certificate }) },
       from,
@@ -178,12 +159,27 @@ export class HttpPages {
     return this.#wasReady;
   }
 
-  #loadConsole({ node, ports, directory, logins }: Running): Promise<ServeConsole> {
+  async #loadConsole(running: Running): Promise<ServeConsole> {
+    const { program, workerPrograms } = await loadLate('console');
+    const registry = async () => (await this.#loadRegistry(running)).api;
+    return await program.openConsole({ ...this.#viewOf(running), workerPrograms, registry });
+  }
+
+  #loadRegistry(running: Running): Promise<ServedRegistry> {
+    this.#registry ??= loadLate('registry').then(({ program, workerPrograms }) => {
+      const checksHost = isLoopback(this.#options.listeners.schemaRegistry?.host ?? '');
+      return program.openRegistry({ ...this.#viewOf(running), workerPrograms, checksHost });
+    });
+    return this.#registry;
+  }
+
+  /** What the console and the schema registry use of the node. */
+  #viewOf({ node, ports, directory, logins }: Running) {
     const { version } = this.#options.metrics;
     const { clock, timers, random, offload, logger } = ports;
     const { identity, configuration, access, stats, metadataLog } = node;
     const { transport, local: peerServices } = node.peers;
-    return loadConsole({
+    return {
       nodeId: identity.nodeId,
       clusterId: identity.clusterId,
       version,
@@ -205,6 +201,6 @@ export class HttpPages {
       leader: () => node.quorum.status().leader,
       wasReady: () => this.#hasCaughtUp(node),
       closing: this.#closing.signal,
-    });
+    };
   }
 }

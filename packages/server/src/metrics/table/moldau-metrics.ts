@@ -5,6 +5,8 @@ import { counter, gauge, histogram } from './definition.ts';
 export const requestMetrics = {
   moldau_requests_total: counter('Client requests. The version is "grpc" for the SDK.', ['api', 'version']),
   moldau_request_seconds: histogram('Request latency. The protocol is "kafka" or "grpc".', ['api', 'protocol']),
+  moldau_schema_registry_requests_total: counter('Requests to schema.registry.listener.', ['method', 'status']),
+  moldau_schema_registry_request_seconds: histogram('Latency of requests to schema.registry.listener.', ['method']),
   moldau_bytes_in_total: counter('Bytes received from producers.'),
   moldau_bytes_out_total: counter('Bytes sent to consumers.'),
   moldau_records_in_total: counter('Records received from producers.'),

@@ -1,0 +1,104 @@
+// The requests of the console's worker to a schema registry.
+import { HttpError, type Tasks } from '@moldau/console/worker';
+import type { SubjectSchema, TopicSchemas } from '@moldau/operations';
+import { send } from '../worker/in-worker.ts';
+import type { Lookup, LookupResponse, RegistrySource } from './console-tasks.ts';
+
+/** A registry omits the type AVRO, and an empty list of references. */
+export type Registered = Pick<SubjectSchema, 'schema' | 'id'> & Partial<SubjectSchema>;
+
+const FETCH_MS = 3000;
+/** The built-in registry may have to load first. */
+const BUILT_IN_MS = 12_000;
+const RESPONSE_BYTES_MAX = 1024 * 1024;
+
+const pending = new Map<number, (response: LookupResponse) => void>();
+let lookups = 0;
+
+/** Returns the deadline for one schema and its references. */
+export function deadlineOf(source: RegistrySource): AbortSignal {
+  return AbortSignal.timeout('url' in source ? FETCH_MS : BUILT_IN_MS);
+}
+
+/** Throws unless the registry responds with success, or with 404 and there is an `ifMissing`. */
+export async function getJson<Body>(
+  source: RegistrySource,
+  path: string,
+  signal: AbortSignal,
+  ifMissing?: Body,
+): Promise<Body> {
+  const { status, text } = await ('url' in source ? getExternal(source.url, path, signal) : getBuiltIn(path, signal));
+  if (status < 300) return JSON.parse(text) as Body;
+  if (status === 404 && ifMissing !== undefined) return ifMissing;
+  throw new Error('url' in source ? `the schema registry responds with status ${status}` : JSON.parse(text).message);
+}
+
+export function fetchFailure(source: RegistrySource, error: unknown): string {
+  const { message, cause } = error as Error & { cause?: { code?: string } };
+  const name = 'url' in source ? 'schema.registry.url' : 'the built-in schema registry';
+  return `cannot be fetched from ${name}: ${cause?.code ?? message}`;
+}
+
+export function onLookupResponse(response: LookupResponse): void {
+  pending.get(response.id)?.(response);
+}
+
+export async function topicSchemas(source: RegistrySource, wanted: Tasks['schemas']['input']): Promise<TopicSchemas> {
+  const signal = deadlineOf(source);
+  const schemaOf = async (part: 'key' | 'value'): Promise<SubjectSchema | null> => {
+    const subject = `${wanted.topic}-${part}`;
+    const get = <Body>(rest: string, ifMissing?: Body) =>
+      getJson(source, `subjects/${encodeURIComponent(subject)}/versions${rest}`, signal, ifMissing).catch((error) => {
+        throw new HttpError(
+          503,
+          'REGISTRY_NOT_AVAILABLE',
+          `${subject} ${fetchFailure(source, error)}`,
+          '',
+          'try again',
+        );
+      });
+    const versions = await get<number[]>('', []);
+    const version = wanted[part] ?? versions.at(-1);
+    if (version === undefined) return null;
+    if (!versions.includes(version))
+      throw new HttpError(404, 'UNKNOWN_VERSION', `${subject} has no version ${version}`, '', 'omit the version');
+    const { id, schema, schemaType = 'AVRO', references = [] } = await get<Registered>(`/${Number(version)}`);
+    return { subject, versions, version, id, schemaType, schema, references };
+  };
+  return { key: await schemaOf('key'), value: await schemaOf('value') };
+}
+
+/** The node makes the request as the user of the running task. */
+function getBuiltIn(path: string, signal: AbortSignal): Promise<LookupResponse> {
+  const id = lookups++;
+  return new Promise<LookupResponse>((resolve, reject) => {
+    signal.throwIfAborted();
+    signal.addEventListener('abort', () => reject(signal.reason));
+    pending.set(id, resolve);
+    send({ kind: 'request', request: { id, path } satisfies Lookup });
+  }).finally(() => pending.delete(id));
+}
+
+/** The URL may contain a user name and a password. */
+async function getExternal(base: string, path: string, signal: AbortSignal): Promise<Omit<LookupResponse, 'id'>> {
+  const url = URL.parse(path, base.replace(/\/*$/, '/'));
+  if (url === null || !/^https?:$/.test(url.protocol))
+    throw new Error('the URL does not begin with http:// or https://');
+  const headers: Record<string, string> = { accept: 'application/vnd.schemaregistry.v1+json, application/json' };
+  if (url.username !== '') {
+    const login = new URLSearchParams(
+      `login=${`${url.username}:${url.password}`.replace(/[&+]/g, encodeURIComponent)}`,
+    );
+    headers.authorization = `Basic ${Buffer.from(login.get('login')!).toString('base64')}`;
+  }
+  [url.username, url.password] = ['', ''];
+  const response = await fetch(url, { headers, redirect: 'error', signal });
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of response.body ?? []) {
+    bytes += chunk.length;
+    if (bytes > RESPONSE_BYTES_MAX) throw new Error('the response of the schema registry is larger than 1 MiB');
+    chunks.push(chunk);
+  }
+  return { status: response.status, text: Buffer.concat(chunks).toString() };
+}
