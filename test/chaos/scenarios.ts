@@ -26,6 +26,7 @@ import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
 import { quorumMigrated, quorumMigratedKraft1 } from './scenarios/quorum-migrated.ts';
 import { restartedAtOnce } from './scenarios/restarted-at-once.ts';
 import { rounds, roundsAcksOne, roundsUnflushed } from './scenarios/rounds.ts';
+import { schemasRegistered } from './scenarios/schemas-registered.ts';
 import { topicDeleted } from './scenarios/topic-deleted.ts';
 import { lastBrokerRejects, lastBrokerServes } from './scenarios/two-brokers-killed.ts';
 import { damagedUnderSendfile, deletedUnderSendfile, truncatedUnderSendfile } from './scenarios/under-sendfile.ts';
@@ -75,6 +76,7 @@ export const scenarios: readonly Scenario[] = [
   logDirFailed,
   nodeCutOff,
   peerPortBlocked,
+  schemasRegistered,
   leftAlone,
   rounds,
   roundsAcksOne,
