@@ -34,6 +34,8 @@ interface Batch {
 /** The open transaction of a dead node keeps all others from catching up for this long. */
 const TRANSACTION_MS = 5000;
 const BACKOFF_MS = { initial: 100, max: 1500 } as const;
+/** Under a stream of changes, this pause lets more of them share the next transaction. */
+const LINGER_MS = 30;
 /** A batch is planned in one event-loop iteration. */
 const BATCH = { changesMax: 100, bytesMax: 1024 * 1024 } as const;
 const STATE_BYTES_MAX = 128 * 1024 * 1024;
@@ -80,6 +82,7 @@ export class SchemaWriter {
       try {
         await this.#transact();
         [failures, this.#failure] = [0, undefined];
+        if (this.#waiting.size > 0) await sleep(node, LINGER_MS);
       } catch (error) {
         this.#failure = (error as Error).message;
         void this.#producer?.close({ timeoutMs: 0 }).catch(() => {});
