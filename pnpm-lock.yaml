@@ -476,9 +476,6 @@ importers:
       ajv:
         specifier: 8.21.0
         version: 8.21.0
-      avsc:
-        specifier: 5.7.9
-        version: 5.7.9
 
   packages/schemas:
     dependencies:
@@ -494,9 +491,6 @@ importers:
       '@moldau/schema-formats':
         specifier: workspace:*
         version: link:../schema-formats
-      avsc:
-        specifier: 5.7.9
-        version: 5.7.9
 
   packages/security:
     dependencies:

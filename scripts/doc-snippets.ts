@@ -12,6 +12,7 @@ const pages: Readonly<Record<string, number>> = {
   'docs/processing/topologies.md': 4,
   'docs/processing/tutorial.md': 5,
   'docs/schemas/codecs.md': 3,
+  'docs/schemas/protobuf.md': 1,
   'docs/sdk/admin.md': 5,
   'docs/sdk/apache-kafka.md': 1,
   'docs/sdk/connecting.md': 2,
@@ -44,10 +45,15 @@ const surroundings: Readonly<Record<string, string>> = {
   save: `(partitions: readonly ${sdk}.TopicPartition[], counts: ReadonlyMap<number, number>) => Promise<void>`,
 };
 
+/** Stands for the file that `protoc-gen-es` generates for docs/schemas/protobuf.md. */
+const ORDER_PB = `type Order = import('@bufbuild/protobuf').Message<'shop.Order'> & { id: string };
+export declare const OrderSchema: import('@bufbuild/protobuf/codegenv2').GenMessage<Order>;`;
+
 /** Returns the folder of the project. It lies in node_modules, where imports resolve and no other check looks. */
 export function writeSnippetProject(root: string): string {
   const folder = join(root, 'node_modules/.cache/snippets');
-  mkdirSync(folder, { recursive: true });
+  mkdirSync(join(folder, 'gen/shop'), { recursive: true });
+  writeFileSync(join(folder, 'gen/shop/order_pb.ts'), ORDER_PB);
   const files = Object.entries(pages).flatMap(([page, least]) =>
     snippetsOf(join(root, page), least).map((snippet, index) => {
       const name = `${basename(page, '.md')}-${index}.ts`;

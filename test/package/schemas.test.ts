@@ -10,14 +10,14 @@ const project = sharedProject();
 const peers = join(root, 'packages/schemas/node_modules');
 
 test.each([
-  ['import', 'import', 'Ann', peers],
-  ['require', 'require', 'Ann', peers],
-  ['import', 'require', 'run `npm install avsc`', ''],
+  ['import', 'import', 'Bob', peers],
+  ['require', 'require', 'Bob', peers],
+  ['import', 'require', 'run `npm install @bufbuild/protobuf`', ''],
 ])(
-  'with %s of the SDK and %s of the library, JSON works, and Avro gives: %s',
-  async (sdk, library, avro, NODE_PATH) => {
+  'with %s of the SDK and %s of the library, JSON and Avro work, and Protobuf gives: %s',
+  async (sdk, library, protobuf, NODE_PATH) => {
     const options = { cwd: project, env: { ...process.env, NODE_PATH } };
     const { stdout } = await promisify(execFile)(process.execPath, ['schemas.mjs', sdk, library], options);
-    expect(stdout).toBe(`Ann\n${avro}\n`);
+    expect(stdout).toBe(`Ann\nAnn\n${protobuf}\n`);
   },
 );

@@ -1,5 +1,4 @@
-import { invalid } from './exact-json.ts';
-import { SCHEMA_DEPTH_MAX } from './shapes.ts';
+import { invalid, SCHEMA_DEPTH_MAX } from './shapes.ts';
 
 /** Rejects cycles and long chains among the links that a reader follows without consuming input. */
 export function checkCycles<Type>(

@@ -1,4 +1,4 @@
-import { InvalidSchemaError, SCHEMA_BYTES_MAX, SCHEMA_DEPTH_MAX } from './shapes.ts';
+import { checkSize, invalid, SCHEMA_DEPTH_MAX } from './shapes.ts';
 
 /** A number whose digits a double would change, such as the largest `long`. */
 export class ExactNumber {
@@ -35,16 +35,12 @@ export function isStrings(json: unknown): json is string[] {
   return Array.isArray(json) && json.every((item) => typeof item === 'string');
 }
 
-export function invalid(message: string): never {
-  throw new InvalidSchemaError(message);
-}
-
 const TOKENS = /"[^"\\]*(?:\\.[^"\\]*)*"|\d[\d.eE+-]*|[[\]{}]|\s+/g;
 
 /** Parses a schema, or the reference of the given name, within the limits on size and depth. */
 export function parseDocument(text: string, reference?: string): JsonDocument {
   const what = reference === undefined ? 'the schema' : `the reference ${shown(reference)}`;
-  if (Buffer.byteLength(text) > SCHEMA_BYTES_MAX) invalid(`${what} is larger than ${SCHEMA_BYTES_MAX} bytes`);
+  checkSize(what, text);
   let json: Json;
   try {
     json = JSON.parse(text);

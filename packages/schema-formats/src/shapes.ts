@@ -59,6 +59,14 @@ export function describeDifference({ path, change }: Difference): string {
 /** The message names the cause, and is meant for the schema's author. */
 export class InvalidSchemaError extends Error {}
 
+export function invalid(message: string): never {
+  throw new InvalidSchemaError(message);
+}
+
+export function checkSize(what: string, text: string): void {
+  if (Buffer.byteLength(text) > SCHEMA_BYTES_MAX) invalid(`${what} is larger than ${SCHEMA_BYTES_MAX} bytes`);
+}
+
 /** The parser and the compatibility rules of one schema type. Each method may throw an InvalidSchemaError. */
 export interface SchemaFormat<Parsed> {
   /** Accepts whatever can be understood, because an imported schema may break rules that its registry never checked. */

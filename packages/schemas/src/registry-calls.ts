@@ -1,5 +1,7 @@
 // The sequences of requests that the codecs and the CLI share.
+
 import type { SchemaReference, SchemaSource } from '@moldau/schema-formats/shapes';
+import { withDependencies } from '@moldau/schema-formats/writer-schema';
 import type { LocalSchema, RegistryRequests, ServedSchema } from './registry-contract.ts';
 import { RegistryError } from './registry-error.ts';
 
@@ -57,23 +59,10 @@ export function registrationOf(
 }
 
 /** Fetches the direct and indirect references of a schema, including soft-deleted ones. */
-export async function fetchSource(registry: RegistryRequests, served: ServedSchema): Promise<SchemaSource> {
-  const dependencies: { name: string; schema: string }[] = [];
-  const seen = new Set<string>();
-  const visit = async ({ references }: ServedSchema) => {
-    for (const { name, subject, version } of references ?? []) {
-      if (seen.has(name)) continue;
-      seen.add(name);
-      const used = await registry.request<ServedSchema>(
-        'GET',
-        `${subjectPath(subject)}/versions/${version}?deleted=true`,
-      );
-      await visit(used);
-      dependencies.push({ name, schema: used.schema });
-    }
-  };
-  await visit(served);
-  return { schemaType: served.schemaType ?? 'AVRO', schema: served.schema, dependencies };
+export function fetchSource(registry: RegistryRequests, served: ServedSchema): Promise<SchemaSource> {
+  return withDependencies(served, ({ subject, version }) =>
+    registry.request('GET', `${subjectPath(subject)}/versions/${version}?deleted=true`),
+  );
 }
 
 export function localSource(local: LocalSchema): SchemaSource {

@@ -2,6 +2,7 @@ import type { Codec, DecodeContext, EncodeContext } from '@moldau/client';
 import { andThen, CODEC_SCHEMA, registryOutage, SCHEMA_ID_HEADERS, usageError } from '@moldau/client/internal';
 import { type Clock, checkOptions, INT32_MAX, invalidConfig } from '@moldau/core';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
+import { readSchemaId, type SchemaId, writeSchemaId } from '@moldau/schema-formats/writer-schema';
 import type { SchemaCodecOptions } from './codec-options.ts';
 import { LookupCache } from './lookup-cache.ts';
 import { fetchSource, isNotFound, localSource, registrationOf } from './registry-calls.ts';
@@ -37,11 +38,8 @@ export interface CodecHost {
   readonly options: SchemaRegistryOptions;
   readonly clock: Pick<Clock, 'now'>;
   /** The schemas by id or guid. */
-  readonly writers: LookupCache<number | string, SchemaSource>;
+  readonly writers: LookupCache<SchemaId, SchemaSource>;
 }
-
-/** The first byte of a prefix or header says whether an id or a guid follows. The lengths include that byte. */
-const [ID, ID_BYTES, GUID, GUID_BYTES] = [0, 5, 1, 17];
 
 export const CODEC_OPTIONS = { subject: true, register: true, id: true } as const;
 
@@ -117,34 +115,22 @@ async function fetchPrefix(
   if (!Number.isInteger(id)) throw usageError('INVALID_CONFIG', `${registry.urls} responded without a schema id`);
   if (local.id === 'header' && !guid)
     throw usageError('INVALID_CONFIG', "id: 'header' needs a schema registry that assigns guids", "use id: 'prefix'");
-  const [kind, key, hex] =
-    local.id === 'header' ? [GUID, guid!, guid!.replaceAll('-', '')] : [ID, id, id.toString(16).padStart(8, '0')];
+  const key = local.id === 'header' ? guid! : id;
   writers.set(key, localSource(local));
-  return Buffer.concat([Buffer.of(kind), Buffer.from(hex, 'hex'), afterId]);
+  return Buffer.concat([writeSchemaId(key), afterId]);
 }
 
-/** A header has precedence, because data without a prefix may begin with a zero too. */
-function splitId(content: Buffer, context: DecodeContext | undefined): { id?: number | string; payload: Buffer } {
+function splitId(content: Buffer, context: DecodeContext | undefined): { id?: SchemaId; payload: Buffer } {
   const name = SCHEMA_ID_HEADERS[context?.part ?? 'value'];
   const header = context?.headers.findLast(([each]) => each === name)?.[1];
-  if (!header && content[0] !== ID) return { payload: content };
-  const source = header ?? content;
-  const length = source[0] === ID ? ID_BYTES : GUID_BYTES;
-  if (source.length < length || source[0]! > GUID)
-    throw new TypeError(
-      header
-        ? `the header ${name} is not a schema id`
-        : `the schema id prefix is truncated: it has ${content.length} of ${ID_BYTES} bytes`,
-    );
-  const id =
-    source[0] === ID
-      ? source.readUInt32BE(1)
-      : source.toString('hex', 1, length).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
-  const rest = source.subarray(length);
-  return { id, payload: !header ? rest : rest.length === 0 ? content : Buffer.concat([rest, content]) };
+  const found = readSchemaId(content, header);
+  if (found !== undefined) return found;
+  if (header) throw new TypeError(`the header ${name} is not a schema id`);
+  if (content[0] === 0) throw new TypeError(`the schema id prefix is truncated: it has ${content.length} of 5 bytes`);
+  return { payload: content };
 }
 
-async function fetchWriter(registry: RegistryRequests, id: number | string): Promise<SchemaSource> {
+async function fetchWriter(registry: RegistryRequests, id: SchemaId): Promise<SchemaSource> {
   const kind = typeof id === 'number' ? 'id' : 'guid';
   const unknown = new Error(`the schema registry has no schema with the ${kind} ${id}`);
   if (typeof id === 'number' && (id === 0 || id > INT32_MAX)) throw unknown;

@@ -1,6 +1,7 @@
-import type { SchemaReference, SchemaType } from '@moldau/schema-formats/shapes';
+import type { SchemaType } from '@moldau/schema-formats/shapes';
 import type { SchemaRegistryOptions } from './codec-options.ts';
 
+export type { ServedSchema } from '@moldau/schema-formats/writer-schema';
 export type { SchemaRegistryOptions };
 
 /** A client of Confluent's REST API. */
@@ -9,14 +10,6 @@ export interface RegistryRequests {
   readonly urls: readonly string[];
   /** `path` begins with a slash. Resolves to the parsed response, and rejects with a RegistryError. */
   request<Response>(method: string, path: string, body?: unknown): Promise<Response>;
-}
-
-/** A schema as a registry serves it. */
-export interface ServedSchema {
-  /** The default is AVRO. */
-  readonly schemaType?: SchemaType;
-  readonly schema: string;
-  readonly references?: readonly SchemaReference[];
 }
 
 /** A schema of the application, with the schemas that it uses directly. */

@@ -173,7 +173,7 @@ test.each<[string, () => unknown]>([
   ['no effect', () => schemaRegistry({ url, sslKeyPassword: 'hunter' })],
   ['requestTimeoutMs=0', () => schemaRegistry({ url, requestTimeoutMs: 0 })],
   ['did you mean subject', () => schemas.avro('int', { subjects: 'a' } as never)],
-  ['undefined type name: Money', () => schemas.avro('Money')],
+  ['the unknown type "Money"', () => schemas.avro('Money')],
   ['toStandardJsonSchema', () => schemas.json(valibotMoney)],
   ['z.date() accepts no JSON', () => schemas.json(z.object({ at: z.date() }))],
   ['does not contain', () => schemas.json(z.string(), { references: [{ name: 'money', schema: zodMoney }] })],

@@ -19,15 +19,15 @@ assert.throws(() => schemaRegistry({ url, misspelled: true }), MoldauError);
 const secure = schemaRegistry({ url: url.replace('http:', 'https:'), sslTruststoreLocation: 'missing.pem' });
 await assert.rejects(send(secure.json(z.string())), /missing\.pem/);
 
-// The broker parses Avro with its own copy of avsc.
-const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"schema":"\\"int\\""}' };
-assert.equal((await fetch(`${url}/subjects/ints/versions`, request)).status, 200);
+for (const create of [() => schemas.json(z.string()), () => schemas.avro('string', { subject: 'avro' })]) {
+  await send(create());
+  process.stdout.write(`${await create().decode((await cluster.records('names')).at(-1).value)}\n`);
+}
 
-for (const create of [() => schemas.json(z.string()), () => schemas.avro('string', { subject: 'avro' })])
-  try {
-    await send(create());
-    process.stdout.write(`${await create().decode((await cluster.records('names')).at(-1).value)}\n`);
-  } catch (error) {
-    assert(error instanceof MoldauError, error);
-    process.stdout.write(`${error.hint ?? error.message}\n`);
-  }
+try {
+  const { StringValueSchema } = process.env.NODE_PATH ? loaders.require('@bufbuild/protobuf/wkt') : {};
+  process.stdout.write(`${schemas.protobuf(StringValueSchema).decode(Buffer.from('\n\x03Bob')).value}\n`);
+} catch (error) {
+  assert(error instanceof MoldauError, error);
+  process.stdout.write(`${error.hint ?? error.message}\n`);
+}

@@ -2,21 +2,13 @@ import { getOrCreate } from '@moldau/core';
 import { Comparison, closest, under, underField } from '../comparison.ts';
 import { shown } from '../exact-json.ts';
 import type { ComparisonRules, Difference } from '../shapes.ts';
-import { type AvroType, type Field, shortName, typeName } from './avro-parser.ts';
-
-/** The further types that can read each written type. */
-const PROMOTIONS: Partial<Record<AvroType['kind'], readonly string[]>> = {
-  int: ['long', 'float', 'double'],
-  long: ['float', 'double'],
-  float: ['double'],
-  string: ['bytes'],
-  bytes: ['string'],
-};
+import { type AvroType, type Field, typeName } from './avro-parser.ts';
+import { branchesOf, readerIndex } from './resolution.ts';
 
 /** Applies the rules of schema resolution in Avro's specification. */
 export class AvroComparison extends Comparison {
   readonly #comparesLogicalTypes: boolean;
-  readonly #branchesByKey = new Map<AvroType, Map<string, AvroType[]>>();
+  readonly #indexes = new Map<AvroType, ReturnType<typeof readerIndex>>();
 
   constructor({ direction, policy }: ComparisonRules) {
     super(direction);
@@ -25,9 +17,9 @@ export class AvroComparison extends Comparison {
 
   compare(writer: AvroType, reader: AvroType): Difference[] {
     return this.once(`${writer.id} ${reader.id}`, () => {
-      const readers = getOrCreate(this.#branchesByKey, reader, () => indexBranches(reader));
+      const readersOf = getOrCreate(this.#indexes, reader, () => readerIndex(reader));
       return branchesOf(writer).flatMap((written) => {
-        const candidates = readerKeys(written).flatMap((key) => readers.get(key) ?? []);
+        const candidates = readersOf(written);
         this.budget.spend(1 + candidates.length);
         const hasUnion = writer.kind === 'union' || reader.kind === 'union';
         const found = closest(candidates, (read) =>
@@ -50,7 +42,8 @@ export class AvroComparison extends Comparison {
     if (writer.kind === 'enum' && reader.kind === 'enum') {
       if (reader.symbols.has(reader.attributes.default as string)) return [];
       this.budget.spend(writer.symbols.size);
-      return [...writer.symbols.difference(reader.symbols)].flatMap((symbol) => this.unknownValue(shown(symbol)));
+      const unknown = [...writer.symbols.keys()].filter((symbol) => !reader.symbols.has(symbol));
+      return unknown.flatMap((symbol) => this.unknownValue(shown(symbol)));
     }
     if (writer.kind === 'fixed' && writer.attributes.size !== reader.attributes.size)
       return this.changed(shown(writer.attributes.size), shown(reader.attributes.size), 'size');
@@ -67,25 +60,6 @@ export class AvroComparison extends Comparison {
     if ('default' in field.attributes) return [];
     return this.difference('is new and has no default', 'was removed and had no default');
   }
-}
-
-function branchesOf(type: AvroType): readonly AvroType[] {
-  return type.kind === 'union' ? type.branches : [type];
-}
-
-/** A named type matches by its name without the namespace, or by an alias with the writer's full name. */
-function readerKeys(writer: AvroType): string[] {
-  if ('name' in writer) return [`${writer.kind} ${shortName(writer.name)}`, `alias ${writer.kind} ${writer.name}`];
-  return [writer.kind, ...(PROMOTIONS[writer.kind] ?? [])];
-}
-
-function indexBranches(reader: AvroType): Map<string, AvroType[]> {
-  const index = new Map<string, AvroType[]>();
-  for (const branch of branchesOf(reader)) {
-    const aliases = 'name' in branch ? branch.aliases.map((alias) => `alias ${branch.kind} ${alias}`) : [];
-    for (const key of [readerKeys(branch)[0]!, ...aliases]) getOrCreate(index, key, () => []).push(branch);
-  }
-  return index;
 }
 
 function logicalTypeOf({ attributes: { logicalType, scale = 0 } }: AvroType): string | undefined {

@@ -1,22 +1,11 @@
-import { type JsonDocument, parseDocument, rejectProtoKeys, sortedText } from '../exact-json.ts';
+import { rejectProtoKeys, sortedText } from '../exact-json.ts';
 import type { SchemaFormat } from '../shapes.ts';
 import { AvroComparison } from './avro-comparison.ts';
-import { AvroParser, type AvroType, type NamedType, shortestSpelling } from './avro-parser.ts';
+import { type AvroSchema, parseAvro, shortestSpelling } from './avro-parser.ts';
 import { validateAvro } from './validate-avro.ts';
 
-interface AvroSchema extends JsonDocument {
-  readonly root: AvroType;
-  /** The named types, without those of the references. */
-  readonly defined: readonly NamedType[];
-}
-
 export const avroFormat: SchemaFormat<AvroSchema> = {
-  parse({ schema, dependencies }) {
-    const document = parseDocument(schema);
-    const parser = new AvroParser();
-    for (const dependency of dependencies) parser.parse(parseDocument(dependency.schema, dependency.name).json);
-    return { ...document, ...parser.parse(document.json) };
-  },
+  parse: parseAvro,
   validate(schema) {
     rejectProtoKeys(schema);
     validateAvro(schema.defined);

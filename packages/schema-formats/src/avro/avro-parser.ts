@@ -1,5 +1,15 @@
 import { INT32_MAX } from '@moldau/core';
-import { invalid, isObject, isStrings, type Json, type JsonObject, shown, sortedText } from '../exact-json.ts';
+import {
+  isObject,
+  isStrings,
+  type Json,
+  type JsonDocument,
+  type JsonObject,
+  parseDocument,
+  shown,
+  sortedText,
+} from '../exact-json.ts';
+import { invalid, type SchemaSource } from '../shapes.ts';
 
 const PRIMITIVES = ['null', 'boolean', 'int', 'long', 'float', 'double', 'bytes', 'string'] as const;
 const NAMED_KINDS: readonly unknown[] = ['record', 'error', 'enum', 'fixed'];
@@ -11,7 +21,7 @@ interface Definition {
 
 export type NamedType = Definition & { readonly name: string; readonly aliases: readonly string[] } & (
     | { readonly kind: 'record'; readonly fields: Map<string, Field> }
-    | { readonly kind: 'enum'; readonly symbols: ReadonlySet<string> }
+    | { readonly kind: 'enum'; readonly symbols: ReadonlyMap<string, number> }
     | { readonly kind: 'fixed' }
   );
 
@@ -27,8 +37,21 @@ export interface Field {
   readonly attributes: JsonObject;
 }
 
+export interface AvroSchema extends JsonDocument {
+  readonly root: AvroType;
+  /** The named types, without those of the references. */
+  readonly defined: readonly NamedType[];
+}
+
+export function parseAvro({ schema, dependencies }: SchemaSource): AvroSchema {
+  const document = parseDocument(schema);
+  const parser = new AvroParser();
+  for (const dependency of dependencies) parser.parse(parseDocument(dependency.schema, dependency.name).json);
+  return { ...document, ...parser.parse(document.json) };
+}
+
 /** Parses the documents of one schema. A document may use the named types of the earlier ones. */
-export class AvroParser {
+class AvroParser {
   readonly #named = new Map<string, NamedType>();
   #defined = new Map<string, NamedType>();
   #nextId = 0;
@@ -43,10 +66,7 @@ export class AvroParser {
     if (Array.isArray(json)) {
       const branches = json.map((branch) => this.#type(branch, namespace, place));
       if (branches.some(({ kind }) => kind === 'union')) invalid(`${place} has a union directly inside a union`);
-      distinct(
-        branches.map((branch) => ('name' in branch ? branch.name : branch.kind)),
-        `the union in ${place}`,
-      );
+      distinct(branches.map(branchName), `the union in ${place}`);
       return { id, attributes, kind: 'union', branches };
     }
     const kind = isObject(json) ? json.type : json;
@@ -105,7 +125,11 @@ export class AvroParser {
 
 function layoutOf(type: NamedType): string {
   if (type.kind === 'record') return sortedText([...type.fields].map(([name, field]) => [name, typeName(field.type)]));
-  return sortedText(type.kind === 'enum' ? [...type.symbols] : type.attributes.size!);
+  return sortedText(type.kind === 'enum' ? [...type.symbols.keys()] : type.attributes.size!);
+}
+
+export function branchName(type: AvroType): string {
+  return 'name' in type ? type.name : type.kind;
 }
 
 export function typeName(type: AvroType): string {
@@ -157,8 +181,10 @@ function aliasesOf({ aliases = [] }: JsonObject, what: string): string[] {
   return isStrings(aliases) ? [...new Set(aliases)] : invalid(`the "aliases" of ${what} must be an array of strings`);
 }
 
-function distinct(names: readonly string[], what: string): Set<string> {
-  const seen = new Set<string>();
-  for (const name of names) seen.add(seen.has(name) ? invalid(`${what} contains ${shown(name)} twice`) : name);
+/** Returns the index of each name. */
+function distinct(names: readonly string[], what: string): Map<string, number> {
+  const seen = new Map<string, number>();
+  for (const name of names)
+    seen.set(name, seen.has(name) ? invalid(`${what} contains ${shown(name)} twice`) : seen.size);
   return seen;
 }

@@ -3,7 +3,6 @@ import { WorkBudget } from '../comparison.ts';
 import {
   compareNumbers,
   ExactNumber,
-  invalid,
   isInteger,
   isNumber,
   isObject,
@@ -11,6 +10,7 @@ import {
   PROTO_MESSAGE,
   shown,
 } from '../exact-json.ts';
+import { invalid } from '../shapes.ts';
 import { type AvroType, type NamedType, typeName } from './avro-parser.ts';
 
 /** An integer is at least the first number, and less than the second. */
@@ -26,7 +26,7 @@ export function validateAvro(types: readonly NamedType[]): void {
     const what = `the ${type.kind} ${shown(type.name)}`;
     for (const part of type.name.split('.')) checkName(part, what);
     if (type.kind === 'enum') {
-      for (const symbol of type.symbols) checkName(symbol, what);
+      for (const symbol of type.symbols.keys()) checkName(symbol, what);
       checkDefault(type.attributes.default ?? undefined, type, what, budget);
     }
     for (const [name, field] of type.kind === 'record' ? type.fields : []) {

@@ -2,7 +2,8 @@ import { getOrCreate } from '@moldau/core';
 import { Ajv, type SchemaObject, type ValidateFunction } from 'ajv';
 import { Ajv2019 } from 'ajv/dist/2019.js';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import { invalid, isObject, type Json, type JsonDocument, shown } from '../exact-json.ts';
+import { isObject, type Json, type JsonDocument, shown } from '../exact-json.ts';
+import { invalid } from '../shapes.ts';
 
 export type Draft = 4 | 6 | 7 | 2019 | 2020;
 

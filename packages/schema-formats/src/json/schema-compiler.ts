@@ -1,16 +1,8 @@
 import { getOrCreate } from '@moldau/core';
 import { checkCycles } from '../check-cycles.ts';
 import type { WorkBudget } from '../comparison.ts';
-import {
-  invalid,
-  isNumber,
-  isObject,
-  isStrings,
-  type Json,
-  type JsonObject,
-  shown,
-  sortedText,
-} from '../exact-json.ts';
+import { isNumber, isObject, isStrings, type Json, type JsonObject, shown, sortedText } from '../exact-json.ts';
+import { invalid } from '../shapes.ts';
 import { FIRST_DRAFT } from './drafts.ts';
 import { mapSubschemas, type SchemaDocuments } from './schema-documents.ts';
 import { ANY, enumOf, KINDS, type Kind, NEVER, type Rule, type SchemaNode } from './schema-node.ts';

@@ -1,4 +1,5 @@
-import { invalid, isObject, type Json, type JsonObject, shown } from '../exact-json.ts';
+import { isObject, type Json, type JsonObject, shown } from '../exact-json.ts';
+import { invalid } from '../shapes.ts';
 import { type Draft, draftOf } from './drafts.ts';
 
 /** A document, or a part of one with its own `$id`. */

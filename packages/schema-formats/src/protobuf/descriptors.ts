@@ -1,6 +1,6 @@
 import { type DescMessage, isFieldSet, type Message } from '@bufbuild/protobuf';
 import * as wkt from '@bufbuild/protobuf/wkt';
-import { InvalidSchemaError, SCHEMA_DEPTH_MAX } from '../shapes.ts';
+import { InvalidSchemaError, invalid, SCHEMA_DEPTH_MAX } from '../shapes.ts';
 
 export { FieldDescriptorProto_Label as Label, FieldDescriptorProto_Type as Type } from '@bufbuild/protobuf/wkt';
 
@@ -22,10 +22,6 @@ export interface Element {
   readonly name: string;
 }
 
-export function reject(message: string): never {
-  throw new InvalidSchemaError(message);
-}
-
 /** Says where an error arose, including those of the Protobuf library, which has no class for invalid input. */
 export function explained<Result>(context: string, action: () => Result): Result {
   try {
@@ -42,7 +38,7 @@ export function has(field: wkt.FieldDescriptorProto, name: keyof typeof wkt.Fiel
 export function qualified(scope: string, name: string): string {
   const full = scope === '' ? name : `${scope}.${name}`;
   if (full.length <= NAME_LENGTH_MAX) return full;
-  return reject(`the name ${full.slice(0, 50)}… is longer than ${NAME_LENGTH_MAX} characters`);
+  return invalid(`the name ${full.slice(0, 50)}… is longer than ${NAME_LENGTH_MAX} characters`);
 }
 
 export function jsonNameOf(name: string): string {
@@ -71,7 +67,7 @@ export function elementsOf(file: wkt.FileDescriptorProto): Element[] {
       elements.push({ proto, scope, name: proto.name === undefined ? scope : qualified(scope, proto.name) });
   };
   const addMessage = (scope: string, message: wkt.DescriptorProto, depth: number) => {
-    if (depth > SCHEMA_DEPTH_MAX) reject(TOO_DEEP);
+    if (depth > SCHEMA_DEPTH_MAX) invalid(TOO_DEEP);
     const { field, oneofDecl, extension, extensionRange, enumType, nestedType } = message;
     const name = qualified(scope, message.name);
     add(name, [field, oneofDecl, extension, extensionRange, nestedType, enumType, ...enumType.map((e) => e.value)]);

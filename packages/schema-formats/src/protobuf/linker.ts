@@ -9,19 +9,9 @@ import {
 } from '@bufbuild/protobuf';
 import * as wkt from '@bufbuild/protobuf/wkt';
 import { getOrCreate } from '@moldau/core';
-import { SCHEMA_DEPTH_MAX, type SchemaSource } from '../shapes.ts';
+import { invalid, SCHEMA_DEPTH_MAX, type SchemaSource } from '../shapes.ts';
 import { BUILT_IN_FILES, CONFLUENT_META, WELL_KNOWN_FILES } from './built-in-files.ts';
-import {
-  type Element,
-  elementsOf,
-  explained,
-  has,
-  jsonNameOf,
-  NO_EDITIONS,
-  qualified,
-  reject,
-  Type,
-} from './descriptors.ts';
+import { type Element, elementsOf, explained, has, jsonNameOf, NO_EDITIONS, qualified, Type } from './descriptors.ts';
 import { defaultLiteralOf, defaultValueOf } from './literals.ts';
 import { interpretOptions, optionNameOf } from './options.ts';
 import { TextParser } from './text-parser.ts';
@@ -84,12 +74,12 @@ export class Linker {
 
   #import(path: string, importers: readonly string[]): void {
     if (this.#files.has(path)) return;
-    if (importers.includes(path)) reject(`the imports of ${path} are cyclic`);
-    if (importers.length > SCHEMA_DEPTH_MAX) reject(`the imports are more than ${SCHEMA_DEPTH_MAX} levels deep`);
+    if (importers.includes(path)) invalid(`the imports of ${path} are cyclic`);
+    if (importers.length > SCHEMA_DEPTH_MAX) invalid(`the imports are more than ${SCHEMA_DEPTH_MAX} levels deep`);
     const known = WELL_KNOWN_FILES.get(path);
     if (known) return void this.#declare(known, importers);
     const schema = this.#references.get(path) ?? BUILT_IN_FILES.get(path);
-    if (schema === undefined) reject(`the import "${path}" is missing: add a reference with that name`);
+    if (schema === undefined) invalid(`the import "${path}" is missing: add a reference with that name`);
     this.#load(path, schema, importers);
   }
 
@@ -109,9 +99,10 @@ export class Linker {
     this.#files.set(file.name, file);
     const define = (scope: string, name: string, proto?: Element['proto']) => {
       const full = qualified(scope, name);
-      if (!/^[a-z_]\w*$/i.test(name) || name === '__proto__') reject(`the name ${JSON.stringify(name)} is not allowed`);
+      if (!/^[a-z_]\w*$/i.test(name) || name === '__proto__')
+        invalid(`the name ${JSON.stringify(name)} is not allowed`);
       const symbol = getOrCreate(this.#symbols, full, () => ({ proto, paths: new Set<string>() }));
-      if (symbol.proto !== proto) reject(`${full} is defined twice`);
+      if (symbol.proto !== proto) invalid(`${full} is defined twice`);
       symbol.paths.add(file.name);
       return full;
     };
@@ -125,7 +116,7 @@ export class Linker {
     const paths = new Set([file.name, ...file.dependency]);
     for (const path of paths) {
       const { dependency, publicDependency } = this.#files.get(path)!;
-      for (const index of publicDependency) paths.add(dependency[index] ?? reject('a public import has no path'));
+      for (const index of publicDependency) paths.add(dependency[index] ?? invalid('a public import has no path'));
     }
     return paths;
   }
@@ -155,7 +146,7 @@ export class Linker {
       if (found !== undefined) return `.${found}`;
       if (visible.has(FILE_NAME)) this.#mistakes.push(`${name} uses ${type} without importing its file`);
       const indirect = this.#find(type, scope, fits, new Set(this.#files.keys()));
-      return `.${indirect ?? reject(`${name} has the unknown type ${type.slice(0, 200)}`)}`;
+      return `.${indirect ?? invalid(`${name} has the unknown type ${type.slice(0, 200)}`)}`;
     };
     interpretOptions(element);
     if (isMessageType(proto)) addSyntheticOneofs(proto);
@@ -167,7 +158,7 @@ export class Linker {
       proto.typeName = resolve(proto.typeName, isType);
       if (isEnum(this.#symbols.get(proto.typeName.slice(1))!.proto)) proto.type = Type.ENUM;
       else if (proto.type !== Type.GROUP) proto.type = Type.MESSAGE;
-    } else if (!has(proto, 'type')) reject(`${name} has no type`);
+    } else if (!has(proto, 'type')) invalid(`${name} has no type`);
     if (!has(proto, 'jsonName')) proto.jsonName = jsonNameOf(proto.name);
     if (!has(proto, 'defaultValue')) return;
     const literal = wasText ? proto.defaultValue : defaultLiteralOf(proto);
@@ -177,9 +168,9 @@ export class Linker {
 
 function decode(schema: string): wkt.FileDescriptorProto {
   const base64 = schema.replace(/\s/g, '').replace(/==?$/, '');
-  if (base64 === '') reject('the schema is empty');
+  if (base64 === '') invalid('the schema is empty');
   if (/[^\w+/-]/.test(base64) || base64.length % 4 === 1)
-    reject('the schema is neither a .proto file nor valid base64');
+    invalid('the schema is neither a .proto file nor valid base64');
   const file = explained('the schema is neither a .proto file nor a FileDescriptorProto in base64', () =>
     fromBinary(wkt.FileDescriptorProtoSchema, Buffer.from(base64, 'base64'), { recursionLimit: 2 * SCHEMA_DEPTH_MAX }),
   );
@@ -188,9 +179,9 @@ function decode(schema: string): wkt.FileDescriptorProto {
 }
 
 function withKnownSyntax(file: wkt.FileDescriptorProto): wkt.FileDescriptorProto {
-  if (file.syntax === 'editions') reject(NO_EDITIONS);
+  if (file.syntax === 'editions') invalid(NO_EDITIONS);
   if (file.syntax === 'proto2') clearField(file, wkt.FileDescriptorProtoSchema.field.syntax);
-  return ['', 'proto3'].includes(file.syntax) ? file : reject(`the syntax "${file.syntax.slice(0, 50)}" is unknown`);
+  return ['', 'proto3'].includes(file.syntax) ? file : invalid(`the syntax "${file.syntax.slice(0, 50)}" is unknown`);
 }
 
 /** A descriptor gives each `optional` field of proto3 a oneof of its own, after the declared ones. */

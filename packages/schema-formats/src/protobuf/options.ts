@@ -1,17 +1,11 @@
 // Converts options between a `.proto` file's spelling and a descriptor, by way of Protobuf's text format.
+
 import { clone, type DescExtension, type DescField, type DescMessage, type Registry } from '@bufbuild/protobuf';
 import { mergeFromText, toText } from '@bufbuild/protobuf/txtpb';
 import type { UninterpretedOption } from '@bufbuild/protobuf/wkt';
 import { getOrCreate } from '@moldau/core';
-import {
-  type Element,
-  explained,
-  NO_EDITIONS,
-  type Options,
-  optionsTypeOf,
-  reject,
-  type WithOptions,
-} from './descriptors.ts';
+import { invalid } from '../shapes.ts';
+import { type Element, explained, NO_EDITIONS, type Options, optionsTypeOf, type WithOptions } from './descriptors.ts';
 
 interface Extensions {
   readonly registry: Registry;
@@ -46,7 +40,7 @@ export function interpretOptions({ proto, name }: Element, extensions?: Extensio
 }
 
 function add(option: UninterpretedOption, root: MessageText, type: DescMessage, extensions?: Extensions): boolean {
-  if (/^features\b/.test(optionNameOf(option))) reject(NO_EDITIONS);
+  if (/^features\b/.test(optionNameOf(option))) invalid(NO_EDITIONS);
   const path: (DescField | DescExtension)[] = [];
   for (const { namePart, isExtension } of option.name) {
     const fields = (path.length === 0 ? type : path.at(-1)!.message)?.fields;
@@ -82,7 +76,7 @@ function entriesOf(lines: Iterator<string>, type: DescMessage | undefined, regis
   for (;;) {
     const [, name, value = ''] = /^ *(\S+?):? (.*)$/s.exec(lines.next().value ?? '') ?? [];
     if (name === undefined) break;
-    if (/^\d/.test(name)) reject(`an option uses field ${name} of ${type?.typeName}, which no import defines`);
+    if (/^\d/.test(name)) invalid(`an option uses field ${name} of ${type?.typeName}, which no import defines`);
     const field = fieldOf(name);
     const inner = field?.fieldKind === 'map' ? registry.getMessage(field.proto.typeName.slice(1)) : field?.message;
     const entries = value === '{' && entriesOf(lines, inner, registry).map((entry) => entry.join(': '));

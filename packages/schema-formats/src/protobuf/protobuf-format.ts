@@ -2,14 +2,14 @@ import { toBinary } from '@bufbuild/protobuf';
 import { isReflectList, isReflectMessage, reflect } from '@bufbuild/protobuf/reflect';
 import { FileDescriptorProtoSchema } from '@bufbuild/protobuf/wkt';
 import {
+  checkSize,
   InvalidSchemaError,
-  SCHEMA_BYTES_MAX,
+  invalid,
   type SchemaFormat,
   type SchemaForms,
   type SchemaSource,
 } from '../shapes.ts';
 import { Comparison } from './comparison.ts';
-import { reject } from './descriptors.ts';
 import { isText, type LinkedFile, Linker } from './linker.ts';
 import { TextPrinter } from './text-printer.ts';
 import { checkFieldNumbers, validate } from './validation.ts';
@@ -54,10 +54,6 @@ function formsOf(parsed: LinkedFile): SchemaForms {
   };
 }
 
-function checkSize(what: string, text: string): void {
-  if (Buffer.byteLength(text) > SCHEMA_BYTES_MAX) reject(`${what} is larger than ${SCHEMA_BYTES_MAX} bytes`);
-}
-
 /** Skips options, because the printer rejects those that it cannot print. */
 function checkSame(path: string, given: unknown, printed: unknown): void {
   if (given === printed) return;
@@ -65,8 +61,8 @@ function checkSame(path: string, given: unknown, printed: unknown): void {
     for (const [index, item] of given.entries()) checkSame(`${path}[${index}]`, item, printed.get(index));
   } else if (isReflectMessage(given) && isReflectMessage(printed)) {
     const unknown = given.getUnknown()?.find(({ no }) => no !== BUF_IMAGE_FIELD);
-    if (unknown) reject(`${path} of the descriptor has the unknown field ${unknown.no}`);
+    if (unknown) invalid(`${path} of the descriptor has the unknown field ${unknown.no}`);
     for (const field of given.fields)
       if (field.name !== 'options') checkSame(`${path}.${field.name}`, given.get(field), printed.get(field));
-  } else reject(`${path} of the descriptor has a value that no .proto file can express`);
+  } else invalid(`${path} of the descriptor has a value that no .proto file can express`);
 }

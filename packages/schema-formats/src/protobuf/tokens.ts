@@ -1,6 +1,6 @@
 import { INT32_MAX } from '@moldau/core';
-import { SCHEMA_DEPTH_MAX } from '../shapes.ts';
-import { reject, TOO_DEEP } from './descriptors.ts';
+import { invalid, SCHEMA_DEPTH_MAX } from '../shapes.ts';
+import { TOO_DEEP } from './descriptors.ts';
 import { unquoted } from './literals.ts';
 
 /** Reads the tokens of a `.proto` file, and skips its comments. */
@@ -26,7 +26,7 @@ export class Tokens {
   }
 
   fail(message: string): never {
-    return reject(`line ${this.#text.slice(0, this.#pattern.lastIndex).split('\n').length}: ${message}`);
+    return invalid(`line ${this.#text.slice(0, this.#pattern.lastIndex).split('\n').length}: ${message}`);
   }
 
   unexpected(expected: string): never {

@@ -1,6 +1,7 @@
 import type { DescEnum, DescExtension, DescField, DescMessage } from '@bufbuild/protobuf';
 import { nestedTypes } from '@bufbuild/protobuf/reflect';
-import { FIELD_NUMBER_MAX, has, Label, reject, Type } from './descriptors.ts';
+import { invalid } from '../shapes.ts';
+import { FIELD_NUMBER_MAX, has, Label, Type } from './descriptors.ts';
 import type { LinkedFile } from './linker.ts';
 
 type Span = readonly [first: number, last: number, owner: string];
@@ -12,16 +13,16 @@ export function checkFieldNumbers({ file }: LinkedFile): void {
     checkDistinct(type.typeName, 'number', type.fields, (field) => field.number);
     for (const field of type.fields)
       if (field.number < 1 || field.number > FIELD_NUMBER_MAX)
-        reject(`the number of ${field} must be from 1 to ${FIELD_NUMBER_MAX}`);
+        invalid(`the number of ${field} must be from 1 to ${FIELD_NUMBER_MAX}`);
   }
 }
 
 /** Applies a compiler's rules, because clients fail to load a file that breaks them. */
 export function validate({ file, registry, mistakes }: LinkedFile): void {
-  if (mistakes.length > 0) reject(mistakes[0]!);
+  if (mistakes.length > 0) invalid(mistakes[0]!);
   const imported = new Set<string>();
   for (const path of file.proto.dependency)
-    imported.add(imported.has(path) ? reject(`${path} is imported twice`) : path);
+    imported.add(imported.has(path) ? invalid(`${path} is imported twice`) : path);
   const isProto3 = file.proto.syntax === 'proto3';
   for (const type of nestedTypes(file)) {
     if (type.kind === 'message') checkMessage(type, isProto3);
@@ -31,7 +32,7 @@ export function validate({ file, registry, mistakes }: LinkedFile): void {
     const { extendee, number } = type;
     const isOffered = extendee.proto.extensionRange.some(({ start, end }) => start <= number && number < end);
     if (!isOffered || registry.getExtensionFor(extendee, number) !== type)
-      reject(`${extendee} has no free extension number ${number} for ${type.typeName}`);
+      invalid(`${extendee} has no free extension number ${number} for ${type.typeName}`);
   }
 }
 
@@ -39,11 +40,11 @@ function checkMessage(type: DescMessage, isProto3: boolean): void {
   const { reservedRange, extensionRange, oneofDecl } = type.proto;
   for (const field of type.fields) checkField(field, isProto3);
   if (isProto3) checkDistinct(type.typeName, 'JSON name', type.fields, (field) => field.jsonName);
-  if (isProto3 && extensionRange.length > 0) reject(`${type} has an extension range, which proto3 does not allow`);
+  if (isProto3 && extensionRange.length > 0) invalid(`${type} has an extension range, which proto3 does not allow`);
   const used = new Set(type.proto.field.filter((field) => has(field, 'oneofIndex')).map((field) => field.oneofIndex));
-  if (used.size < oneofDecl.length) reject(`${type} has an empty oneof`);
+  if (used.size < oneofDecl.length) invalid(`${type} has an empty oneof`);
   if ([...reservedRange, ...extensionRange].some(({ start, end }) => start < 1 || end > FIELD_NUMBER_MAX + 1))
-    reject(`the ranges of ${type} must lie within 1 to ${FIELD_NUMBER_MAX}`);
+    invalid(`the ranges of ${type} must lie within 1 to ${FIELD_NUMBER_MAX}`);
   checkReservations(type, [
     ...reservedRange.map(({ start, end }): Span => [start, end - 1, 'a reserved range']),
     ...extensionRange.map(({ start, end }): Span => [start, end - 1, 'an extension range']),
@@ -52,17 +53,19 @@ function checkMessage(type: DescMessage, isProto3: boolean): void {
 
 function checkField(field: DescField | DescExtension, isProto3: boolean): void {
   const { proto, number } = field;
-  if (number >= 19_000 && number < 20_000) reject(`${field} has a number from 19000 to 19999, which Protobuf reserves`);
+  if (number >= 19_000 && number < 20_000)
+    invalid(`${field} has a number from 19000 to 19999, which Protobuf reserves`);
   if (proto.options?.packed && !(proto.label === Label.REPEATED && isPackable(proto.type)))
-    reject(`${field} cannot be packed`);
-  if (proto.jsonName === '__proto__') reject(`${field} cannot have the JSON name __proto__`);
-  if (isProto3 && proto.label === Label.REQUIRED) reject(`${field} is required, which proto3 does not allow`);
-  if (isProto3 && proto.type === Type.GROUP) reject(`${field} is a group, which proto3 does not allow`);
-  if (isProto3 && field.kind === 'field' && field.enum?.open === false) reject(`${field} cannot use an enum of proto2`);
+    invalid(`${field} cannot be packed`);
+  if (proto.jsonName === '__proto__') invalid(`${field} cannot have the JSON name __proto__`);
+  if (isProto3 && proto.label === Label.REQUIRED) invalid(`${field} is required, which proto3 does not allow`);
+  if (isProto3 && proto.type === Type.GROUP) invalid(`${field} is a group, which proto3 does not allow`);
+  if (isProto3 && field.kind === 'field' && field.enum?.open === false)
+    invalid(`${field} cannot use an enum of proto2`);
   if (!has(proto, 'defaultValue')) return;
-  if (isProto3 || field.message || proto.label === Label.REPEATED) reject(`${field} cannot have a default`);
+  if (isProto3 || field.message || proto.label === Label.REPEATED) invalid(`${field} cannot have a default`);
   if (field.enum?.values.every(({ name }) => name !== proto.defaultValue))
-    reject(`the default of ${field} is not a value of ${field.enum}`);
+    invalid(`the default of ${field} is not a value of ${field.enum}`);
 }
 
 export function isPackable(type: Type): boolean {
@@ -70,8 +73,8 @@ export function isPackable(type: Type): boolean {
 }
 
 function checkEnum(type: DescEnum): void {
-  if (type.values.length === 0) reject(`${type} has no values`);
-  if (type.open && type.values[0]!.number !== 0) reject(`the first value of ${type} must be 0 in proto3`);
+  if (type.values.length === 0) invalid(`${type} has no values`);
+  if (type.open && type.values[0]!.number !== 0) invalid(`the first value of ${type} must be 0 in proto3`);
   if (!type.proto.options?.allowAlias) checkDistinct(type.typeName, 'number', type.values, (value) => value.number);
   const ranges = type.proto.reservedRange.map(({ start, end }): Span => [start, end, 'a reserved range']);
   checkReservations(type, ranges);
@@ -80,14 +83,14 @@ function checkEnum(type: DescEnum): void {
 function checkReservations(type: DescMessage | DescEnum, ranges: readonly Span[]): void {
   const members = type.kind === 'enum' ? type.values : type.fields;
   const reserved = new Set(type.proto.reservedName);
-  for (const { name } of members) if (reserved.has(name)) reject(`${type} uses the reserved name ${name}`);
+  for (const { name } of members) if (reserved.has(name)) invalid(`${type} uses the reserved name ${name}`);
   const numbers = new Map(members.map(({ number, name }): [number, Span] => [number, [number, number, name]]));
   const spans = [...ranges, ...numbers.values()].sort(([a], [b]) => a - b);
   for (const [index, [first, last, owner]] of spans.entries()) {
     const before = spans[index - 1];
-    if (last < first) reject(`in ${type.typeName}, ${owner} ends before it starts`);
+    if (last < first) invalid(`in ${type.typeName}, ${owner} ends before it starts`);
     if (before && before[1] >= first)
-      reject(`in ${type.typeName}, ${before[2]} and ${owner} share the number ${first}`);
+      invalid(`in ${type.typeName}, ${before[2]} and ${owner} share the number ${first}`);
   }
 }
 
@@ -98,5 +101,5 @@ function checkDistinct<Item extends { name: string }>(
   keyOf: (item: Item) => unknown,
 ): void {
   for (const [key, [first, second]] of Map.groupBy(items, keyOf))
-    if (second) reject(`in ${scope}, ${first!.name} and ${second.name} share the ${what} ${key}`);
+    if (second) invalid(`in ${scope}, ${first!.name} and ${second.name} share the ${what} ${key}`);
 }

@@ -1,11 +1,10 @@
-import avsc from 'avsc';
 import { expect, test } from 'vitest';
 import { localSource } from '../registry-calls.ts';
 import { avroFormat } from './avro-format.ts';
 
 type Schema = object | string;
 const context = { topic: 'orders', part: 'value' as const, headers: [] };
-const formatOf = (schema: Schema) => avroFormat(avsc, schema, []);
+const formatOf = (schema: Schema) => avroFormat(schema, []);
 const encode = (schema: Schema, value: unknown) => formatOf(schema).encode(value, context) as Buffer;
 const decode = (writer: Schema, reader: Schema, data: Buffer) =>
   formatOf(reader).decode(data, context, () => localSource(formatOf(writer)));
@@ -94,9 +93,27 @@ test.each<[Schema, string, string]>([
   [array('string'), '0201', 'corrupt'],
   ['long', '80', 'truncated'],
   [['null', 'int'], '04', 'no branch'],
+  ['long', 'ffffffffffffffffff7f', 'corrupt'],
+  ['int', '8080808010', 'corrupt'],
+  [color('RED'), '02', 'no symbol'],
   ['int', '0202', 'longer'],
 ])('corrupt data of %j is rejected: %s', (schema, hex, message) => {
   expect(() => decode(schema, schema, Buffer.from(hex, 'hex'))).toThrow(message);
+});
+
+test.each<[Schema, unknown, string]>([
+  [array('boolean'), [true, false], '04010000'],
+  [array('int'), [-1, 64, -(2 ** 31)], '06018001ffffffff0f00'],
+  ['long', LONG_MAX, 'feffffffffffffffff01'],
+  ['float', 1.5, '0000c03f'],
+  ['double', -2, '00000000000000c0'],
+  ['string', 'é'.repeat(100), `9003${'c3a9'.repeat(100)}`],
+  [{ type: 'map', values: 'bytes' }, { a: Buffer.of(255) }, '02026102ff00'],
+  [{ type: 'fixed', name: 'Pair', size: 2 }, Buffer.of(1, 2), '0102'],
+  [['null', color('ROT', 'GRÜN')], 'GRÜN', '0202'],
+])('%j has the encoding of the specification', (schema, value, hex) => {
+  expect(encode(schema, value).toString('hex')).toBe(hex);
+  expect(decode(schema, schema, Buffer.from(hex, 'hex'))).toStrictEqual(value);
 });
 
 test('a block may state its size', () => {

@@ -1,5 +1,6 @@
 import { andThen, usageError } from '@moldau/client/internal';
 import { getOrCreate } from '@moldau/core';
+import { type AvroType, parseAvro } from '@moldau/schema-formats/avro';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import type { AvroReference } from '../codec-options.ts';
 import { localReferences } from '../local-references.ts';
@@ -7,17 +8,16 @@ import { localSource } from '../registry-calls.ts';
 import type { CodecFormat } from '../registry-codec.ts';
 import type { LocalSchema } from '../registry-contract.ts';
 import { AvroReader } from './avro-reader.ts';
-import { type AvroType, type Avsc, parseAvro } from './avro-type.ts';
-import { writable } from './avro-values.ts';
+import { checked } from './avro-values.ts';
+import { writeAvro } from './write-avro.ts';
 
 export function avroFormat<Value, Input>(
-  avsc: Avsc,
   schema: object | string,
   references: AvroReference['references'],
 ): CodecFormat<Value, Input> {
   const parse = (source: SchemaSource, whose: string): AvroType => {
     try {
-      return parseAvro(avsc, source);
+      return parseAvro(source).root;
     } catch (error) {
       throw usageError('INVALID_CONFIG', `schemas.avro() cannot parse ${whose} schema: ${(error as Error).message}`);
     }
@@ -29,13 +29,12 @@ export function avroFormat<Value, Input>(
   const readerOf = (source: SchemaSource) => {
     if (source.schemaType !== 'AVRO') throw new TypeError(`the writer's schema is ${source.schemaType}, not AVRO`);
     const writer = parse(source, "the writer's");
-    const reader = new AvroReader(avsc, writer, own);
-    return (payload: Buffer) => reader.read(writer.typeName === 'bytes' ? writer.toBuffer(payload) : payload);
+    const reader = new AvroReader(writer, own);
+    return (payload: Buffer) => reader.read(writer.kind === 'bytes' ? writeAvro(writer, payload) : payload);
   };
   return {
     ...local,
-    encode: (value) =>
-      own.typeName === 'bytes' ? Buffer.from(writable(own, value) as Buffer) : own.toBuffer(writable(own, value)),
+    encode: (value) => (own.kind === 'bytes' ? Buffer.from(checked(own, value) as Uint8Array) : writeAvro(own, value)),
     decode(payload, _context, writer) {
       if (writer === undefined) throw new TypeError('neither a prefix nor a header names the schema of this Avro data');
       return andThen(writer(), (source) => getOrCreate(readers, source, () => readerOf(source))(payload) as Value);

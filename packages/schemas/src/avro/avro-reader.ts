@@ -1,6 +1,6 @@
 import { getOrCreate } from '@moldau/core';
-import { type AvroType, type Avsc, kindOf } from './avro-type.ts';
-import { at, defaultOf, inUnion, Mismatch } from './avro-values.ts';
+import { type AvroType, branchName, type Field, readerIndex, typeName } from '@moldau/schema-formats/avro';
+import { at, defaultOf, inUnion, Mismatch, type Union } from './avro-values.ts';
 
 type Read = () => unknown;
 
@@ -9,34 +9,26 @@ const EMPTY_ITEMS_MAX = 1_000_000;
 /** A second attempt at a union counts as this many items, which limits the attempts in nested unions. */
 const ATTEMPT_COST = 10;
 
-/** The conversions that the specification allows, by the kinds of the writer and the reader. */
-const PROMOTIONS: Readonly<Record<string, (value: never) => unknown>> = {
-  'int long': BigInt,
-  'int float': Math.fround,
-  'int double': Number,
-  'long float': (value) => Math.fround(Number(value)),
-  'long double': Number,
-  'float double': Number,
-  'string bytes': (value: string) => Buffer.from(value),
-  'bytes string': String,
+const CORRUPT = 'the data is truncated or corrupt';
+
+/** Converts a promoted value, by the reader's kind. */
+const CONVERSIONS: Readonly<Record<string, (value: never) => unknown>> = {
+  long: BigInt,
+  float: (value) => Math.fround(Number(value)),
+  double: Number,
+  bytes: (value: string) => Buffer.from(value),
+  string: String,
 };
 
-/**
- * Reads the data of one writer by the specification's rules of schema resolution. avsc reads only the scalars: its
- * resolver rejects pairs that Apache Avro accepts, and a corrupt array length makes it exhaust the memory.
- */
+/** Reads the data of one writer by the rules of schema resolution, which it shares with the registry. */
 export class AvroReader {
   readonly #reads = new Map<AvroType, Map<AvroType, Read>>();
-  readonly #int: Pick<AvroType, 'decode'>;
-  readonly #string: Pick<AvroType, 'decode'>;
   readonly #root: Read;
   #bytes: Buffer | undefined;
   #offset = 0;
   #itemsLeft = 0;
 
-  constructor({ Type }: Avsc, writer: AvroType, reader: AvroType) {
-    this.#int = Type.forSchema('int');
-    this.#string = Type.forSchema('string');
+  constructor(writer: AvroType, reader: AvroType) {
     this.#root = this.#resolve(writer, reader);
   }
 
@@ -62,37 +54,39 @@ export class AvroReader {
   }
 
   #compile(writer: AvroType, reader: AvroType): Read {
-    const kind = kindOf(writer);
-    if (kind === 'union') {
-      const branches = writer.types.map((branch) => this.#resolve(branch, reader));
-      return () => (branches[this.#scalar<number>(this.#int)] ?? reject('the data names no branch of the union'))();
+    if (writer.kind === 'union') {
+      const branches = writer.branches.map((branch) => this.#resolve(branch, reader));
+      return () => (branches[this.#int()] ?? reject('the data names no branch of the union'))();
     }
-    if (kindOf(reader) === 'union') return this.#intoUnion(writer, reader);
-    if (closeness(writer, reader) === 0)
-      reject(`the writer's ${writer.branchName} cannot be read as ${reader.branchName}`);
-    if (kind === 'record') return this.#record(writer, reader);
-    if (kind === 'array') {
-      const item = this.#resolve(writer.itemsType, reader.itemsType);
-      return () => this.#blocks((index) => at(index, item));
+    const matches = readerIndex(reader)(writer).filter(
+      ({ kind, attributes }) => kind !== 'fixed' || attributes.size === writer.attributes.size,
+    );
+    if (matches.length === 0) reject(`the writer's ${branchName(writer)} cannot be read as ${typeName(reader)}`);
+    if (reader.kind === 'union') return this.#intoUnion(writer, reader, matches);
+    if (writer.kind === 'record' && reader.kind === 'record') return this.#record(writer.fields, reader.fields);
+    if ('element' in writer && 'element' in reader) {
+      const item = this.#resolve(writer.element, reader.element);
+      if (writer.kind === 'array') return () => this.#blocks((index) => at(index, item));
+      return () => Object.fromEntries(this.#blocks(() => [this.#string(), item()]));
     }
-    if (kind === 'map') {
-      const item = this.#resolve(writer.valuesType, reader.valuesType);
-      return () => Object.fromEntries(this.#blocks(() => [this.#scalar(this.#string), item()]));
+    if (writer.kind === 'enum' && reader.kind === 'enum') {
+      const symbols = [...writer.symbols.keys()];
+      return () => {
+        const symbol = symbols[this.#int()] ?? reject('the data names no symbol of the enum');
+        if (reader.symbols.has(symbol)) return symbol;
+        return reader.attributes.default ?? reject(`${reader.name} has no symbol ${symbol}, and no default`);
+      };
     }
-    const symbolOf = (symbol: string) =>
-      reader.isValid(symbol)
-        ? symbol
-        : (reader.default ?? reject(`${reader.name} has no symbol ${symbol}, and no default`));
-    const convert = kind === 'enum' ? symbolOf : PROMOTIONS[`${kind} ${kindOf(reader)}`];
-    return convert === undefined ? () => this.#scalar(writer) : () => convert(this.#scalar<never>(writer));
+    const read = () => this.#scalar(writer);
+    return writer.kind === reader.kind ? read : () => CONVERSIONS[reader.kind]!(read() as never);
   }
 
   /** Several branches may have the writer's name or alias, and Apache Avro requires only that one of them fits. */
-  #intoUnion(writer: AvroType, union: AvroType): Read {
-    const branches = union.types.filter((branch) => closeness(writer, branch) > 0);
-    branches.sort((one, other) => closeness(writer, other) - closeness(writer, one));
+  #intoUnion(writer: AvroType, union: Union, matches: readonly AvroType[]): Read {
+    const rank = (branch: AvroType) =>
+      branchName(branch) === branchName(writer) ? -1 : union.branches.indexOf(branch);
+    const branches = matches.toSorted((one, other) => rank(one) - rank(other));
     const reads = branches.map((branch) => this.#resolve(writer, branch));
-    if (reads.length === 0) reject(`the union has no branch for the writer's ${writer.branchName}`);
     return () => {
       for (let index = 0, start = this.#offset; ; index++, this.#offset = start)
         try {
@@ -104,20 +98,17 @@ export class AvroReader {
     };
   }
 
-  #record(writer: AvroType, reader: AvroType): Read {
-    const byName = new Map(writer.fields.map((field) => [field.name, field]));
-    const targets = Map.groupBy(reader.fields, ({ name, aliases }) =>
-      [name, ...aliases].map((each) => byName.get(each)).find(Boolean),
-    );
-    const steps = writer.fields.map((field) =>
-      (targets.get(field) ?? [field]).map(({ name, type }) => ({
+  #record(writer: ReadonlyMap<string, Field>, reader: ReadonlyMap<string, Field>): Read {
+    const targets = Map.groupBy(reader, ([name, { aliases }]) => [name, ...aliases].find((each) => writer.has(each)));
+    const steps = [...writer].map(([source, field]) =>
+      (targets.get(source) ?? [[source, field] as const]).map(([name, { type }]) => ({
         name,
         read: this.#resolve(field.type, type),
-        isKept: targets.has(field),
+        isKept: targets.has(source),
       })),
     );
     // Its own properties give the reader's order, and make `__proto__` an ordinary field.
-    const blank: Record<string, unknown> = Object.fromEntries(reader.fields.map(({ name }) => [name, null]));
+    const blank: Record<string, unknown> = Object.fromEntries(reader.keys().map((name) => [name, null]));
     return () => {
       const record = { ...blank };
       for (const uses of steps) {
@@ -128,15 +119,15 @@ export class AvroReader {
           if (isKept) record[name] = value;
         }
       }
-      for (const field of targets.get(undefined) ?? []) record[field.name] = at(field.name, () => defaultOf(field));
+      for (const [name, field] of targets.get(undefined) ?? []) record[name] = at(name, () => defaultOf(field));
       return record;
     };
   }
 
   #blocks<Item>(read: (index: number) => Item): Item[] {
     const items: Item[] = [];
-    for (let count = this.#scalar<number>(this.#int); count !== 0; count = this.#scalar(this.#int)) {
-      if (count < 0) this.#scalar(this.#int); // The block's size in bytes follows a negative count.
+    for (let count = this.#int(); count !== 0; count = this.#int()) {
+      if (count < 0) this.#int(); // The block's size in bytes follows a negative count.
       this.#itemsLeft -= Math.abs(count);
       if (!(this.#itemsLeft >= 0)) reject('the data announces more items than it can contain');
       for (let left = Math.abs(count); left > 0; left--) items.push(read(items.length));
@@ -144,24 +135,44 @@ export class AvroReader {
     return items;
   }
 
-  #scalar<Value>(type: Pick<AvroType, 'decode'>): Value {
-    const { value, offset } = type.decode(this.#bytes!, this.#offset);
-    // A negative length moves avsc backward.
-    if (!(offset > this.#offset) && !(offset === this.#offset && value !== ''))
-      reject('the data is truncated or corrupt');
-    this.#offset = offset;
-    return value;
+  #scalar({ kind, attributes }: AvroType): unknown {
+    const bytes = this.#bytes!;
+    if (kind === 'null') return null;
+    if (kind === 'int') return this.#int();
+    if (kind === 'long') return this.#long();
+    if (kind === 'string') return this.#string();
+    if (kind === 'boolean') return bytes[this.#skip(1)] !== 0;
+    if (kind === 'float') return bytes.readFloatLE(this.#skip(4));
+    if (kind === 'double') return bytes.readDoubleLE(this.#skip(8));
+    const start = this.#skip(kind === 'fixed' ? (attributes.size as number) : this.#int());
+    return Buffer.from(bytes.subarray(start, this.#offset));
   }
-}
 
-/** Ranks a reader's type: 3 for the same name, 2 for an alias or another namespace, 1 for a promotion, and else 0. */
-function closeness(writer: AvroType, reader: AvroType): number {
-  if (kindOf(writer) !== kindOf(reader)) return `${kindOf(writer)} ${kindOf(reader)}` in PROMOTIONS ? 1 : 0;
-  if (writer.size !== reader.size) return 0;
-  if (writer.name === reader.name) return 3;
-  return writer.name?.split('.').pop() === reader.name?.split('.').pop() || reader.aliases?.includes(writer.name!)
-    ? 2
-    : 0;
+  #string(): string {
+    const start = this.#skip(this.#int());
+    return this.#bytes!.toString('utf8', start, this.#offset);
+  }
+
+  #int(): number {
+    const value = Number(this.#long());
+    return (value | 0) === value ? value : reject(CORRUPT);
+  }
+
+  /** Reads a zigzag varint. */
+  #long(): bigint {
+    for (let value = 0n, shift = 0n; shift < 64n; shift += 7n) {
+      const byte = this.#bytes![this.#skip(1)]!;
+      value |= BigInt(byte & 0x7f) << shift;
+      if (byte < 0x80 && value >> 64n === 0n) return (value >> 1n) ^ -(value & 1n);
+    }
+    return reject(CORRUPT);
+  }
+
+  /** Returns the offset of the skipped bytes. */
+  #skip(length: number): number {
+    this.#offset += length;
+    return length >= 0 && this.#offset <= this.#bytes!.length ? this.#offset - length : reject(CORRUPT);
+  }
 }
 
 function reject(message: string): never {

@@ -1,7 +1,9 @@
 // How Avro's types appear in JavaScript.
 import { types } from 'node:util';
 import { getOrCreate } from '@moldau/core';
-import { type AvroField, type AvroType, fieldDefaults, kindOf } from './avro-type.ts';
+import { type AvroType, branchName, type Field, isNumber, isObject, type Json } from '@moldau/schema-formats/avro';
+
+export type Union = Extract<AvroType, { kind: 'union' }>;
 
 /** A CodecError takes its issues from this error. They never quote the data. */
 export class Mismatch extends Error {
@@ -31,7 +33,7 @@ const FORMS: Readonly<Record<string, string>> = {
 const ambiguous = new WeakMap<AvroType, boolean>();
 
 function formOfType(type: AvroType): string {
-  return FORMS[kindOf(type)] ?? kindOf(type);
+  return FORMS[type.kind] ?? type.kind;
 }
 
 function formOfValue(value: unknown): string {
@@ -39,84 +41,73 @@ function formOfValue(value: unknown): string {
   return types.isUint8Array(value) ? 'bytes' : Object.prototype.toString.call(value).slice(8, -1).toLowerCase();
 }
 
-function isAmbiguous(union: AvroType): boolean {
-  return getOrCreate(ambiguous, union, () => new Set(union.types.map(formOfType)).size < union.types.length);
+function isAmbiguous(union: Union): boolean {
+  return getOrCreate(ambiguous, union, () => new Set(union.branches.map(formOfType)).size < union.branches.length);
 }
 
 /** A value names its branch only if two branches of the union look alike in JavaScript. */
-export function inUnion(union: AvroType, branch: AvroType, value: unknown): unknown {
-  return value !== null && isAmbiguous(union) ? { [branch.branchName]: value } : value;
+export function inUnion(union: Union, branch: AvroType, value: unknown): unknown {
+  return value !== null && isAmbiguous(union) ? { [branchName(branch)]: value } : value;
 }
 
-/** Checks a value, and returns it as avsc writes it: with its defaults, and with the branch of each union. */
-export function writable(type: AvroType, given: unknown): unknown {
-  const kind = kindOf(type);
-  if (kind === 'union') return writableBranch(type, given);
-  const value = kind === 'long' && Number.isSafeInteger(given) ? BigInt(given as number) : given;
-  const form = formOfValue(value);
-  if (form !== formOfType(type))
-    throw new Mismatch(`expected ${kind === 'long' ? 'a bigint' : type.branchName}, but got ${form}`);
-  if (kind === 'array')
-    return Array.from(value as unknown[], (item, index) => at(index, () => writable(type.itemsType, item)));
-  if (kind === 'map') return mapValues(value, (item) => writable(type.valuesType, item));
-  if (kind === 'record')
-    return mapFields(type, value, (field, item) => writable(field.type, item === undefined ? defaultOf(field) : item));
-  const scalar = form === 'bytes' && !Buffer.isBuffer(value) ? Buffer.from(value as Uint8Array) : value;
-  if (!type.isValid(scalar)) throw new Mismatch(`the value is not a valid ${type.branchName}`);
-  return scalar;
-}
-
-function writableBranch(union: AvroType, given: unknown): unknown {
+/** The reverse of `inUnion`. */
+export function outOfUnion(union: Union, given: unknown): [branch: AvroType, value: unknown] {
+  const { branches } = union;
   const form = formOfValue(given);
   const isNamed = given !== null && isAmbiguous(union);
   const names = isNamed && form === 'object' ? Object.keys(given as object) : [];
   const branch = isNamed
-    ? union.types.find(({ branchName }) => names.length === 1 && branchName === names[0])
-    : (union.types.find((each) => formOfType(each) === form) ??
-      union.types.find((each) => form === 'number' && kindOf(each) === 'long'));
-  if (branch !== undefined)
-    return { [branch.branchName]: writable(branch, isNamed ? Object(given)[branch.branchName] : given) };
-  const expected = union.types.map(({ branchName: name }) => (isNamed && name !== 'null' ? `{ '${name}': … }` : name));
+    ? branches.find((each) => names.length === 1 && branchName(each) === names[0])
+    : (branches.find((each) => formOfType(each) === form) ??
+      branches.find(({ kind }) => form === 'number' && kind === 'long'));
+  if (branch !== undefined) return [branch, isNamed ? Object(given)[names[0]!] : given];
+  const expected = branches.map(branchName).map((name) => (isNamed && name !== 'null' ? `{ '${name}': … }` : name));
   throw new Mismatch(`expected ${expected.join(' or ')}, but got ${form}`);
 }
 
-/** Returns a new copy of the field's default. */
-export function defaultOf(field: AvroField): unknown {
-  const json = fieldDefaults.get(field);
+/** Checks a value, but not its items or fields. Returns a long as a bigint. */
+export function checked(type: AvroType, given: unknown): unknown {
+  const value = type.kind === 'long' && Number.isSafeInteger(given) ? BigInt(given as number) : given;
+  const form = formOfValue(value);
+  if (form !== formOfType(type))
+    throw new Mismatch(`expected ${type.kind === 'long' ? 'a bigint' : branchName(type)}, but got ${form}`);
+  if (
+    (type.kind === 'int' && ((value as number) | 0) !== value) ||
+    (type.kind === 'long' && BigInt.asIntN(64, value as bigint) !== value) ||
+    (type.kind === 'enum' && !type.symbols.has(value as string)) ||
+    (type.kind === 'fixed' && (value as Uint8Array).length !== type.attributes.size)
+  )
+    throw new Mismatch(`the value is not a valid ${branchName(type)}`);
+  return value;
+}
+
+/** Returns a new copy of the field's default, or of the value that an enclosing default gives the field. */
+export function defaultOf({ type, attributes }: Field, json: Json | undefined = attributes.default): unknown {
   if (json === undefined) throw new Mismatch('the field is missing, and has no default');
-  return fromJson(field.type, json);
+  return fromJson(type, json);
 }
 
 /** The default of a union belongs to the first branch that accepts it. */
-function fromJson(type: AvroType, json: unknown): unknown {
-  const [kind, form] = [kindOf(type), formOfValue(json)];
-  for (const branch of kind === 'union' ? type.types : [])
-    try {
-      return inUnion(type, branch, fromJson(branch, json));
-    } catch (error) {
-      if (!(error instanceof Mismatch) || branch === type.types.at(-1)) throw error;
-    }
-  if (kind === 'array' && Array.isArray(json)) return json.map((item) => fromJson(type.itemsType, item));
-  if (kind === 'map' && form === 'object') return mapValues(json, (item) => fromJson(type.valuesType, item));
-  if (kind === 'record' && form === 'object')
-    return mapFields(type, json, (field, item) => (item === undefined ? defaultOf(field) : fromJson(field.type, item)));
-  if (formOfType(type) === 'bytes' && typeof json === 'string') return writable(type, Buffer.from(json, 'latin1'));
-  const isNumber = form === 'bigint' || ['NaN', 'Infinity', '-Infinity'].includes(json as string);
-  return writable(type, isNumber && formOfType(type) === 'number' ? Number(json) : json);
+function fromJson(type: AvroType, json: Json): unknown {
+  if (type.kind === 'union')
+    for (const branch of type.branches)
+      try {
+        return inUnion(type, branch, fromJson(branch, json));
+      } catch (error) {
+        if (!(error instanceof Mismatch) || branch === type.branches.at(-1)) throw error;
+      }
+  if (type.kind === 'array' && Array.isArray(json)) return json.map((item) => fromJson(type.element, item));
+  if (type.kind === 'map' && isObject(json))
+    return Object.fromEntries(Object.entries(json).map(([key, item]) => [key, fromJson(type.element, item)]));
+  if (type.kind === 'record' && isObject(json))
+    return Object.fromEntries([...type.fields].map(([name, field]) => [name, defaultOf(field, fieldOf(json, name))]));
+  if (formOfType(type) === 'bytes' && typeof json === 'string') return checked(type, Buffer.from(json, 'latin1'));
+  if (type.kind === 'long' && isNumber(json) && /^-?\d+$/.test(`${json}`)) return checked(type, BigInt(`${json}`));
+  const isSpecial = formOfType(type) === 'number' && ['NaN', 'Infinity', '-Infinity'].includes(json as string);
+  return checked(type, isNumber(json) || isSpecial ? Number(json) : json);
 }
 
-function mapValues(map: unknown, convert: (item: unknown) => unknown): object {
-  return Object.fromEntries(Object.entries(map as object).map(([key, item]) => [key, at(key, () => convert(item))]));
-}
-
-function mapFields(
-  { fields }: AvroType,
-  record: unknown,
-  convert: (field: AvroField, item: unknown) => unknown,
-): object {
-  const itemOf = (name: string) =>
-    name in Object.prototype && !Object.hasOwn(record as object, name) ? undefined : Object(record)[name];
-  return Object.fromEntries(
-    fields.map((field) => [field.name, at(field.name, () => convert(field, itemOf(field.name)))]),
-  );
+/** A class may provide a field by a getter, but what every object inherits is no field. */
+export function fieldOf<Item>(record: Readonly<Record<string, Item>>, name: string): Item | undefined {
+  return name in Object.prototype && !Object.hasOwn(record, name) ? undefined : record[name];
 }

@@ -1,6 +1,7 @@
+import { createRequire } from 'node:module';
 import type { Codec, StandardSchema } from '@moldau/client';
 import { systemClock } from '@moldau/client/system';
-import { checkOptions } from '@moldau/core';
+import { checkOptions, MoldauError } from '@moldau/core';
 import { avroFormat } from '../avro/avro-format.ts';
 import type {
   AvroCodecOptions,
@@ -13,7 +14,6 @@ import { LookupCache } from '../lookup-cache.ts';
 import { protobufFormat } from '../protobuf/protobuf-format.ts';
 import type { ProtobufSchema } from '../protobuf/protobuf-schema.ts';
 import { CODEC_OPTIONS, type CodecHost, registryCodec } from '../registry-codec.ts';
-import { loadPeer } from './load-peer.ts';
 import { RegistryClient } from './registry-client.ts';
 
 /** Creates codecs whose schemas are in one registry. */
@@ -30,7 +30,7 @@ export interface SchemaRegistry {
    * Returns a codec for Avro. Its consumers fetch each writer's schema, and resolve it to this one.
    *
    * @param schema An Avro schema, as an object or as the text of an `.avsc` file.
-   * @throws INVALID_CONFIG for an invalid option or schema, or if the package `avsc` is not installed.
+   * @throws INVALID_CONFIG for an invalid option or schema.
    */
   avro<Value = unknown, Input = Value>(schema: object | string, options?: AvroCodecOptions): Codec<Value, Input>;
   /**
@@ -65,11 +65,18 @@ export function schemaRegistry(options: SchemaRegistryOptions): SchemaRegistry {
     avro(schema, given = {}) {
       checkOptions(given, { ...CODEC_OPTIONS, references: true });
       const { references, ...common } = given;
-      return registryCodec(host, avroFormat(loadPeer('avsc', 'schemas.avro()'), schema, references), common);
+      return registryCodec(host, avroFormat(schema, references), common);
     },
-    protobuf(schema, given) {
-      const load = (module: string) => loadPeer(module, 'schemas.protobuf()');
-      return registryCodec(host, protobufFormat(load, schema), given);
-    },
+    protobuf: (schema, given) => registryCodec(host, protobufFormat(loadPeer, schema), given),
   };
+}
+
+/** Loads a module of the optional peer dependency. */
+function loadPeer(module: string): unknown {
+  try {
+    return createRequire(import.meta.url)(module);
+  } catch (cause) {
+    const hint = 'run `npm install @bufbuild/protobuf`';
+    throw new MoldauError('INVALID_CONFIG', `schemas.protobuf() cannot load ${module}`, { hint, cause, isLocal: true });
+  }
 }

@@ -1,10 +1,12 @@
 import protobuf from 'protobufjs';
-import { addBuiltInImports } from './protobuf-imports.ts';
+import { type Field, isMessage, type Message, type ProtoFiles, parseMessages } from './protobuf-types.ts';
 
 type Reader = protobuf.Reader;
 
 const DEPTH_MAX = 100;
-const [VARINT, FIXED_64, DELIMITED, FIXED_32] = [0, 1, 2, 5];
+const [VARINT, FIXED_64, DELIMITED, GROUP, GROUP_END, FIXED_32] = [0, 1, 2, 3, 4, 5];
+/** A group has a closing tag instead of a length. */
+const UNTIL_GROUP_END = Number.POSITIVE_INFINITY;
 
 const unsigned = (reader: Reader) => {
   let value = 0n;
@@ -38,25 +40,11 @@ const scalars = new Map<string, readonly [wire: number, read: (reader: Reader) =
 ]);
 
 /**
- * The last file defines the message, and the earlier ones are its imports. protobufjs only parses them: its decoders
- * are generated as code from the names in a schema, which is untrusted here. With `hasIndexes` a value begins with the
- * message indexes of the schema registry's wire format. Throws for an invalid schema.
+ * The decoders of protobufjs are generated as code from the names in a schema, which is untrusted here. With
+ * `hasIndexes` a value begins with the message indexes of the schema registry's wire format. Throws for an invalid schema.
  */
-export function protobufDecoder(
-  files: readonly string[],
-  message?: string,
-): (value: Buffer, hasIndexes: boolean) => unknown {
-  const root = new protobuf.Root();
-  let own: protobuf.Type[] = [];
-  const imports = files.flatMap((file) => {
-    const before = new Set(messagesIn(root, true));
-    const parsed = protobuf.parse(file, root, { keepCase: true });
-    own = messagesIn(root, true).filter((type) => !before.has(type));
-    return parsed.imports ?? [];
-  });
-  addBuiltInImports(root, imports);
-  root.resolveAll();
-  const named = message === undefined ? undefined : root.lookupType(message);
+export function protobufDecoder(files: ProtoFiles, message?: string): (value: Buffer, hasIndexes: boolean) => unknown {
+  const { own, named } = parseMessages(files, message);
   if (named === undefined && own.length === 0) throw new Error('the .proto file defines no message type');
   return (value, hasIndexes) => {
     const reader = new protobuf.Reader(value);
@@ -69,37 +57,29 @@ export function protobufDecoder(
   };
 }
 
-/** With `inPackages` the result includes the messages of nested packages. */
-function messagesIn(space: protobuf.NamespaceBase, inPackages = false): protobuf.Type[] {
-  return space.nestedArray.flatMap((thing) => {
-    if (thing instanceof protobuf.Type) return thing;
-    return inPackages && thing instanceof protobuf.Namespace ? messagesIn(thing, true) : [];
-  });
-}
-
-function typeAt(reader: Reader, top: readonly protobuf.Type[]): protobuf.Type {
+function typeAt(reader: Reader, top: readonly Message[]): Message {
   let type = top[0];
   for (let [left, among] = [reader.sint32(), top]; left > 0; left--) {
     type = among[reader.sint32()];
     if (type === undefined) throw new Error('its message index names a message type that the schema lacks');
-    among = messagesIn(type);
+    among = type.nestedArray.filter(isMessage);
   }
   return type!;
 }
 
 /** Skips unknown fields. A missing field without presence tracking gets its default value. */
-function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: number): unknown {
+function readMessage(reader: Reader, type: Message, end: number, depth: number): unknown {
   if (depth > DEPTH_MAX) throw new Error('its protobuf messages are nested too deeply');
   const fields = new Map<string, unknown>();
   for (const field of type.fieldsArray) {
     if (field.repeated || field.map) fields.set(field.name, field.map ? Object.create(null) : []);
-    else if (!field.hasPresence && !(field.resolvedType instanceof protobuf.Type))
-      fields.set(field.name, zeroOf(field));
+    else if (!field.hasPresence && !isMessage(field.resolvedType)) fields.set(field.name, zeroOf(field));
   }
   while (reader.pos < end) {
     const tag = reader.uint32();
     const [field, wire] = [type.fieldsById[tag >>> 3], tag & 7];
     if (tag < 8) throw new Error('it has the invalid field number 0 in a protobuf tag');
+    if (wire === GROUP_END && end === UNTIL_GROUP_END) break;
     if (field === undefined) reader.skipType(wire);
     else if (field.map) readEntry(reader, field, fields.get(field.name) as Record<string, unknown>, depth);
     else if (!field.repeated) fields.set(field.name, readValue(reader, field, wire, depth));
@@ -115,8 +95,8 @@ function readMessage(reader: Reader, type: protobuf.Type, end: number, depth: nu
   return Object.fromEntries(fields);
 }
 
-function readEntry(reader: Reader, field: protobuf.Field, into: Record<string, unknown>, depth: number): void {
-  const [, readKey, noKey] = scalars.get((field as unknown as protobuf.MapField).keyType)!;
+function readEntry(reader: Reader, field: Field, into: Record<string, unknown>, depth: number): void {
+  const [, readKey, noKey] = scalars.get(field.keyType!)!;
   let [key, value] = [noKey, zeroOf(field)];
   for (const end = endOf(reader); reader.pos < end; ) {
     const tag = reader.uint32();
@@ -127,21 +107,24 @@ function readEntry(reader: Reader, field: protobuf.Field, into: Record<string, u
   into[String(key)] = value;
 }
 
-function readValue(reader: Reader, field: protobuf.Field, wire: number, depth: number): unknown {
+function readValue(reader: Reader, field: Field, wire: number, depth: number): unknown {
   const { name, type, resolvedType } = field;
   if (wire !== wireOf(field)) throw new Error(`its field ${name} is not of type ${type}`);
-  if (resolvedType instanceof protobuf.Type) return readMessage(reader, resolvedType, endOf(reader), depth + 1);
-  if (!(resolvedType instanceof protobuf.Enum)) return scalars.get(type)![1](reader);
+  if (isMessage(resolvedType))
+    return readMessage(reader, resolvedType, wire === GROUP ? UNTIL_GROUP_END : endOf(reader), depth + 1);
+  if (!resolvedType) return scalars.get(type)![1](reader);
   const number = reader.int32();
   return resolvedType.valuesById[number] ?? BigInt(number);
 }
 
-function wireOf({ type, resolvedType }: protobuf.Field): number {
-  return resolvedType instanceof protobuf.Enum ? VARINT : (scalars.get(type)?.[0] ?? DELIMITED);
+function wireOf({ type, resolvedType, delimited, map }: Field): number {
+  if (isMessage(resolvedType)) return delimited && !map ? GROUP : DELIMITED;
+  return resolvedType ? VARINT : scalars.get(type)![0];
 }
 
-function zeroOf({ type, resolvedType }: protobuf.Field): unknown {
-  return resolvedType instanceof protobuf.Enum ? (resolvedType.valuesById[0] ?? 0n) : (scalars.get(type)?.[2] ?? null);
+function zeroOf({ type, resolvedType }: Field): unknown {
+  if (isMessage(resolvedType)) return null;
+  return resolvedType ? (resolvedType.valuesById[0] ?? 0n) : scalars.get(type)![2];
 }
 
 function endOf(reader: Reader): number {

@@ -93,7 +93,7 @@ function pastedDecoder(
 ): Readers['decode'] {
   try {
     if (as === 'protobuf') {
-      const decode = protobufDecoder([schema], message);
+      const decode = protobufDecoder({ schema, dependencies: [] }, message);
       return (value) => (isFramed(value) ? decode(value.subarray(FRAME_BYTES), true) : decode(value, false));
     }
     const decode = avroDecoder([schema]);

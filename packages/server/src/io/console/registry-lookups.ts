@@ -5,7 +5,7 @@ import { send } from '../worker/in-worker.ts';
 import type { Lookup, LookupResponse, RegistrySource } from './console-tasks.ts';
 
 /** A registry omits the type AVRO, and an empty list of references. */
-export type Registered = Pick<SubjectSchema, 'schema' | 'id'> & Partial<SubjectSchema>;
+type Registered = Pick<SubjectSchema, 'schema' | 'id'> & Partial<SubjectSchema>;
 
 const FETCH_MS = 3000;
 /** The built-in registry may have to load first. */

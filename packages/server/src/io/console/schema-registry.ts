@@ -1,15 +1,13 @@
-import { exactNumber, FRAME_BYTES, isFramed } from '@moldau/console/worker';
-import { pushAll } from '@moldau/core';
+import { exactNumber, isFramed } from '@moldau/console/worker';
+import { readSchemaId, type SchemaId, type ServedSchema, withDependencies } from '@moldau/schema-formats/writer-schema';
 import { avroDecoder } from './avro-decoder.ts';
 import type { RegistrySource } from './console-tasks.ts';
 import { protobufDecoder } from './protobuf-decoder.ts';
-import { deadlineOf, fetchFailure, getJson, type Registered } from './registry-lookups.ts';
+import { deadlineOf, fetchFailure, getJson } from './registry-lookups.ts';
 
 /** Decodes the bytes after the magic byte and schema id. `logicalTypes` applies to Avro. */
 type Decoder = (rest: Buffer, logicalTypes: boolean) => unknown;
 
-/** A byte with the value 1, and a guid. */
-const GUID_FRAME_BYTES = 17;
 /** Limits the lookups per task, because any binary value may look as if it had a schema id. */
 const IDS_PER_TASK = 20;
 /** Confluent's serializers write a value of this schema without its length. */
@@ -25,7 +23,7 @@ const FAILURE_KEPT_MS = 10_000;
 export class SchemaRegistry {
   /** Keyed by id and scope, so that no user gets a schema that was fetched with the permissions of another. */
   readonly #known = new Map<string, { readonly decode: Decoder; readonly until: number }>();
-  readonly #missing = new Set<number | string>();
+  readonly #missing = new Set<SchemaId>();
   #source!: RegistrySource;
   #scope = '';
 
@@ -43,18 +41,15 @@ export class SchemaRegistry {
    * not match the schema, or if `fetchMissing` has not fetched that yet.
    */
   decode(bytes: Buffer, header: Buffer | undefined, logicalTypes: boolean, idsMax = IDS_PER_TASK): unknown {
-    const hasGuid = header?.[0] === 1 && header.length >= GUID_FRAME_BYTES;
-    if (!hasGuid && !isFramed(header ?? bytes))
+    const found = readSchemaId(bytes, header);
+    if (found === undefined)
       throw new Error(`the value ${header ? 'has a header without' : 'does not begin with'} the id of a schema`);
-    const value = header === undefined ? bytes : Buffer.concat([header, bytes]);
-    const id = hasGuid
-      ? value.toString('hex', 1, GUID_FRAME_BYTES).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
-      : value.readUInt32BE(1);
+    const { id, payload } = found;
     const known = this.#known.get(`${id} ${this.#scope}`);
     if ((known === undefined || known.until < performance.now()) && this.#missing.size < idsMax) this.#missing.add(id);
     if (known === undefined)
       throw new Error(`schema ${id} was not fetched, because these records reference too many schemas`);
-    return known.decode(value.subarray(hasGuid ? GUID_FRAME_BYTES : FRAME_BYTES), logicalTypes);
+    return known.decode(payload, logicalTypes);
   }
 
   /** Returns undefined for bytes that only look as if they had a schema id. They get a small share of the lookups. */
@@ -75,7 +70,7 @@ export class SchemaRegistry {
     return ids.length > 0;
   }
 
-  async #fetchSchema(id: number | string): Promise<void> {
+  async #fetchSchema(id: SchemaId): Promise<void> {
     const key = `${id} ${this.#scope}`;
     try {
       this.#known.set(key, { decode: await this.#decoderOf(id), until: Number.POSITIVE_INFINITY });
@@ -88,33 +83,21 @@ export class SchemaRegistry {
     }
   }
 
-  async #decoderOf(id: number | string): Promise<Decoder> {
+  async #decoderOf(id: SchemaId): Promise<Decoder> {
     const signal = deadlineOf(this.#source);
-    const path = `schemas/${typeof id === 'number' ? 'ids' : 'guids'}/${id}`;
-    const registered = await getJson<Registered>(this.#source, path, signal);
-    const texts = await this.#withReferences(registered, new Set(), signal);
-    if (registered.schemaType === 'JSON') return (rest) => JSON.parse(rest.toString(), exactNumber);
-    if (AVRO_BYTES.test(registered.schema)) return (rest) => rest;
-    if (registered.schemaType !== 'PROTOBUF') return avroDecoder(texts);
-    const decode = protobufDecoder(texts);
-    return (rest) => decode(rest, true);
-  }
-
-  /** Returns the schema texts, each after the ones that it references. */
-  async #withReferences(
-    { schema, references = [] }: Registered,
-    seen: Set<string>,
-    signal: AbortSignal,
-  ): Promise<string[]> {
-    const texts: string[] = [];
-    for (const { subject, version } of references) {
+    const get = (path: string) => getJson<ServedSchema>(this.#source, path, signal);
+    const served = await get(`schemas/${typeof id === 'number' ? 'ids' : 'guids'}/${id}`);
+    if (served.schemaType === 'JSON') return (rest) => JSON.parse(rest.toString(), exactNumber);
+    if (AVRO_BYTES.test(served.schema)) return (rest) => rest;
+    let references = 0;
+    const { schemaType, schema, dependencies } = await withDependencies(served, ({ subject, version }) => {
+      if (++references > REFERENCES_MAX) throw new Error(`the schema has more than ${REFERENCES_MAX} references`);
       const query = 'scope' in this.#source ? '?deleted=true' : '';
-      const path = `subjects/${encodeURIComponent(subject)}/versions/${Number(version)}${query}`;
-      if (seen.has(path)) continue;
-      if (seen.add(path).size > REFERENCES_MAX)
-        throw new Error(`the schema has more than ${REFERENCES_MAX} references`);
-      pushAll(texts, await this.#withReferences(await getJson(this.#source, path, signal), seen, signal));
-    }
-    return [...texts, schema];
+      return get(`subjects/${encodeURIComponent(subject)}/versions/${Number(version)}${query}`);
+    });
+    // References of several names may lead to one version.
+    if (schemaType !== 'PROTOBUF') return avroDecoder([...new Set(dependencies.map((each) => each.schema)), schema]);
+    const decode = protobufDecoder({ schema, dependencies });
+    return (rest) => decode(rest, true);
   }
 }
