@@ -17,6 +17,6 @@ export { BY_KEY, partitionOfKey } from './producer/record-partitioner.ts';
 export { typeName, validateRecord } from './producer/validate-record.ts';
 export { checkCodec } from './topic/codec.ts';
 export { decodePart, decodeRecord, encodePart, encodeRecord } from './topic/convert-record.ts';
-export { CODEC_SCHEMA, SCHEMA_ID_HEADERS } from './topic/registry-codecs.ts';
+export { CODEC_SCHEMA, KEY_LOOKUP, SCHEMA_ID_HEADERS } from './topic/registry-codecs.ts';
 export { isTopic } from './topic/topic.ts';
 export { isUsageError, registryOutage, usageError } from './usage-error.ts';

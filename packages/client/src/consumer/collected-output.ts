@@ -5,6 +5,7 @@ import { andThen, isPromise } from '../maybe-promise.ts';
 import { warnOfOptions } from '../producer/ignored-options.ts';
 import type { AnyProducerRecord } from '../record.ts';
 import { encodeRecord, headerPairs } from '../topic/convert-record.ts';
+import { awaitRegistry, CODEC_SCHEMA } from '../topic/registry-codecs.ts';
 import { isTopic, type OutgoingRecord } from '../topic/topic.ts';
 import { usageError } from '../usage-error.ts';
 import type { RunTransaction } from './run-options.ts';
@@ -23,9 +24,13 @@ export interface Output {
 export class CollectedOutput {
   readonly #outputs: (Output | Promise<Output>)[] = [];
   readonly #warn: ClientPorts['warn'];
+  readonly #input: object;
   #isOpen = true;
+  #usesRegistry = false;
 
-  constructor(warn: ClientPorts['warn']) {
+  /** `input` is the first record that the handler receives. */
+  constructor(warn: ClientPorts['warn'], input: object) {
+    this.#input = input;
     this.#warn = warn;
   }
 
@@ -39,7 +44,10 @@ export class CollectedOutput {
     } finally {
       this.#isOpen = false;
     }
-    return this.#outputs.some(isPromise) ? await Promise.all(this.#outputs) : (this.#outputs as Output[]);
+    if (!this.#outputs.some(isPromise)) return this.#outputs as Output[];
+    const encoded = Promise.all(this.#outputs);
+    if (this.#usesRegistry) awaitRegistry(this.#input, encoded);
+    return await encoded;
   }
 
   #add(given: OutgoingRecord, unexpected: unknown): void {
@@ -52,6 +60,8 @@ export class CollectedOutput {
       return { record: isTyped ? copyOf(record) : record, inContext }; // A codec may reuse its buffer too.
     });
     if (isPromise(output)) output.then(undefined, () => {}); // `collect` reports it, unless the handler fails too.
+    if (isPromise(output) && isTopic(given.topic))
+      this.#usesRegistry ||= CODEC_SCHEMA in given.topic.key || CODEC_SCHEMA in given.topic.value;
     this.#outputs.push(output);
   }
 }

@@ -1,7 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { MoldauError, partitionName } from '@moldau/core';
 import { withinShutdown } from '../deadlines.ts';
-import { andThen } from '../maybe-promise.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import { checkDeadLetterTopic } from './check-dead-letter-topic.ts';
@@ -34,7 +33,7 @@ export class ConsumerRun implements Run {
       call: ({ record }, context) =>
         decoder === undefined
           ? handle(record, context)
-          : andThen(decoder.decode(record), (typed) => handle(typed, context)),
+          : this.#retrier.afterDecoding(context, decoder.decode(record), (typed) => handle(typed, context)),
       recordsOf: ({ record }) => [record],
       isHeld: (tracked) => !this.#work.isEnding && (session?.running.has(tracked) ?? true),
       isLost: (tracked) => session?.running.isLost(tracked) ?? false,

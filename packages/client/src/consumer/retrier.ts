@@ -2,20 +2,22 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { backoffDelay, MoldauError, runAfter, type Timer } from '@moldau/core';
 import type { ClientParts } from '../client-parts.ts';
 import { identityOf, processChannel, traceWrapped } from '../diagnostics.ts';
+import { isPromise } from '../maybe-promise.ts';
 import { NonRetriableError } from '../non-retriable-error.ts';
 import type { ConsumerRecord } from '../record.ts';
 import { CodecError } from '../topic/codec-error.ts';
-import { registryTimedOut } from '../topic/registry-codecs.ts';
+import { awaitsRegistry, registryTimedOut } from '../topic/registry-codecs.ts';
 import { isRegistryOutage, isUsageError } from '../usage-error.ts';
 import { Attempt } from './attempt.ts';
 import type { ConsumerReporter, RecordFailure } from './consumer-reporter.ts';
 import { isDeadLetter } from './dead-letters.ts';
 import type { GroupSession } from './group/group-session.ts';
-import type { FailureOptions, HandlerContext } from './run-options.ts';
+import type { FailureOptions } from './run-options.ts';
 
 /** The longest wait for a handler to end after its timeout. */
 const TIMEOUT_GRACE_MAX_MS = 5000;
 const BACKOFF_MAX_MS = 60_000;
+const NOT_STARTED = new Error('the run no longer waits for the codec, so the record is delivered again');
 
 /** The parts of the consumer that `Retrier` uses. */
 export interface RetrierHost extends Pick<ClientParts, 'configuration' | 'ports'> {
@@ -26,7 +28,7 @@ export interface RetrierHost extends Pick<ClientParts, 'configuration' | 'ports'
 /** How a kind of run handles its unit of work, which is one record or a batch. */
 export interface WorkKind<Work> {
   /** Decodes the records, and calls the application's handler. */
-  call(work: Work, context: HandlerContext): unknown;
+  call(work: Work, attempt: Attempt<Work>): unknown;
   recordsOf(work: Work): readonly ConsumerRecord[];
   /** Whether a retry is still wanted. It is not once a partition is being revoked, is lost, or was moved by a seek. */
   isHeld(work: Work): boolean;
@@ -57,6 +59,8 @@ export class Retrier<Work> {
   readonly #waiting = new Map<Work, () => void>();
   /** The timers of `timeoutMs`, which must not keep the process alive after `close`. */
   readonly #timeouts = new Map<Attempt<Work>, Timer>();
+  /** The attempts that wait for an async codec, each with the function that ends it before its handler starts. */
+  readonly #decoding = new Map<Attempt<Work>, (reason: Error) => void>();
   #interruption: Error | undefined;
 
   constructor(host: RetrierHost, options: FailureOptions, kind: WorkKind<Work>) {
@@ -82,9 +86,28 @@ export class Retrier<Work> {
       // A handler may return early because of its signal, so that is no proof that it has finished.
       if (signal?.aborted && (this.#interruption !== undefined || this.#kind.isLost(work))) return 'unfinished';
       if (failure === undefined) return 'done';
+      if (failure.error === NOT_STARTED) return 'unfinished';
       const outcome = await this.#afterFailure(work, failure.error, attempts);
       if (outcome !== 'retry') return outcome;
     }
+  }
+
+  /** Calls the handler with the decoded work, unless the attempt has ended while an async codec was decoding it. */
+  afterDecoding<Decoded>(
+    attempt: Attempt<Work>,
+    decoded: Decoded | Promise<Decoded>,
+    handle: (decoded: Decoded) => unknown,
+  ): unknown {
+    if (!isPromise(decoded)) return handle(decoded);
+    return new Promise((resolve, reject) => {
+      this.#decoding.set(attempt, reject);
+      decoded.then((value) => this.#decoding.delete(attempt) && resolve(handle(value))).catch(reject);
+    }).finally(() => this.#decoding.delete(attempt));
+  }
+
+  #endDecoding(attempt: Attempt<Work>, reason: Error): void {
+    this.#decoding.get(attempt)?.(reason);
+    this.#decoding.delete(attempt);
   }
 
   watch(attempt: Attempt<Work>): void {
@@ -96,6 +119,13 @@ export class Retrier<Work> {
   recheck(): void {
     for (const attempt of this.#watched) this.#abortIfOver(attempt);
     for (const [work, wake] of this.#waiting) if (!this.#mayRetry(work)) wake();
+    for (const attempt of this.#decoding.keys()) {
+      const work = Attempt.workOf(attempt);
+      // A schema registry's outage must hold up neither a shutdown nor a rebalance.
+      const isUnwanted = !this.#mayRetry(work) && this.#kind.recordsOf(work).some(awaitsRegistry);
+      if (isUnwanted || this.#interruption !== undefined || this.#kind.isLost(work))
+        this.#endDecoding(attempt, NOT_STARTED);
+    }
   }
 
   /** Aborts the signals of all handlers, because the run no longer waits for them. */
@@ -142,6 +172,7 @@ export class Retrier<Work> {
         timedOut = registryTimedOut(this.#kind.recordsOf(work), timeoutMs) ?? handlerTimedOut(timeoutMs);
         this.#timeouts.set(attempt, runAfter(this.#host.ports, Math.min(timeoutMs, TIMEOUT_GRACE_MAX_MS), abandon));
         Attempt.abort(attempt, timedOut);
+        this.#endDecoding(attempt, timedOut);
       };
       this.#timeouts.set(attempt, runAfter(this.#host.ports, timeoutMs, expire));
       const handled = async () => this.#kind.call(work, attempt);

@@ -1,10 +1,11 @@
 import { MoldauError, retryDelayMs, runAfter } from '@moldau/core';
 import { withinShutdown } from '../deadlines.ts';
-import { andThen, isPromise } from '../maybe-promise.ts';
+import { isPromise } from '../maybe-promise.ts';
 import { isTooLarge } from '../producer/produce-errors.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
+import type { Attempt } from './attempt.ts';
 import { checkDeadLetterTopic } from './check-dead-letter-topic.ts';
 import { CollectedOutput, type Output } from './collected-output.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
@@ -238,12 +239,12 @@ export class TransactionalRun implements Run {
     return (await this.#commit(results)) && stack.length === 0;
   }
 
-  async #call(work: Work, context: HandlerContext): Promise<void> {
+  async #call(work: Work, context: Attempt<Work>): Promise<void> {
     const { handle, handleBatch } = this.#options;
-    const output = new CollectedOutput(this.#host.ports.warn);
+    const output = new CollectedOutput(this.#host.ports.warn, work.records[0]!);
     work.current = context;
     const outputs = await output.collect(() =>
-      andThen(this.#decode(work.records), (records) =>
+      this.#retrier.afterDecoding(context, this.#decode(work.records), (records) =>
         handleBatch
           ? handleBatch(records, output.tx, context)
           : handle!(records[0]!, withTransaction(context, output.tx)),

@@ -2,7 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { MoldauError } from '@moldau/core';
 import { type ProcessMessage, processChannel, traceWrapped } from '../diagnostics.ts';
 import { andThen } from '../maybe-promise.ts';
-import { registryTimedOut } from '../topic/registry-codecs.ts';
+import { awaitsRegistry, registryTimedOut } from '../topic/registry-codecs.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import { AckType } from './acknowledgement.ts';
 import { type ActiveJob, type JobHost, jobTimedOut } from './active-job.ts';
@@ -49,8 +49,12 @@ export class QueueRun implements QueueLoop {
 
   end(failure?: Failure): void {
     this.failure ??= failure;
-    if (!this.#isEnding) this.#host.handle({ type: 'end' });
+    const wasEnding = this.#isEnding;
+    if (!wasEnding) this.#host.handle({ type: 'end' });
     this.#isEnding = true;
+    // A schema registry's outage must not hold up a shutdown.
+    for (const job of wasEnding ? [] : this.#running)
+      if (awaitsRegistry(job.record)) this.#finish(job, { error: undefined });
     if (this.#running.size === 0) this.#finished.resolve();
   }
 
@@ -82,7 +86,8 @@ export class QueueRun implements QueueLoop {
         });
         job.abort(timedOut);
       });
-      const handled = async () => andThen(job.decode(), (record) => job.start(() => handle(record, new Context(job))));
+      const handled = async () =>
+        andThen(job.decode(), (record) => timedOut ?? job.start(() => handle(record, new Context(job))));
       handled().then(
         (result) => (timedOut === undefined ? resolve(result) : reject(timedOut)),
         (error) => reject(timedOut ?? error),

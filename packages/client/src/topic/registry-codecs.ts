@@ -8,17 +8,24 @@ export const CODEC_SCHEMA = Symbol.for('moldau.codec.schema');
 /** The headers in which Confluent's serializers name the schema of a key or value that has no prefix. */
 export const SCHEMA_ID_HEADERS = { key: '__key_schema_id', value: '__value_schema_id' } as const;
 
-const decodings = new WeakMap<object, PromiseLike<unknown>>();
+/** Marks the context of a key that is encoded only to find a row, so that its codec registers nothing. */
+export const KEY_LOOKUP = Symbol.for('moldau.codec.key-lookup');
 
-/** Notes that the record waits for a schema registry until `decoding` settles. */
-export function awaitRegistry(record: object, decoding: PromiseLike<unknown>): void {
-  const end = () => decodings.get(record) === decoding && decodings.delete(record);
-  decodings.set(record, decoding);
-  decoding.then(end, end);
+const waits = new WeakMap<object, PromiseLike<unknown>>();
+
+/** Notes that the record waits for a schema registry until `conversion` settles. */
+export function awaitRegistry(record: object, conversion: PromiseLike<unknown>): void {
+  const end = () => waits.get(record) === conversion && waits.delete(record);
+  waits.set(record, conversion);
+  conversion.then(end, end);
 }
 
-/** Returns the error for a timeout that a schema registry has caused before the handler began, or else undefined. */
+export function awaitsRegistry(record: object): boolean {
+  return waits.has(record);
+}
+
+/** Returns the error for a timeout that a schema registry has caused outside of the handler, or else undefined. */
 export function registryTimedOut(records: readonly object[], timeoutMs: number): MoldauError | undefined {
-  if (!records.some((record) => decodings.has(record))) return undefined;
+  if (!records.some(awaitsRegistry)) return undefined;
   return registryOutage(`the schema registry did not provide a record's schema within timeoutMs=${timeoutMs}`);
 }

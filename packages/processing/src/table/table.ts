@@ -1,5 +1,13 @@
 import type { InputOf, OutputOf, Topic } from '@moldau/client';
-import { andThen, decodePart, decodeRecord, encodePart, isPromise, usageError } from '@moldau/client/internal';
+import {
+  andThen,
+  decodePart,
+  decodeRecord,
+  encodePart,
+  isPromise,
+  KEY_LOOKUP,
+  usageError,
+} from '@moldau/client/internal';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import type { Entry } from '../state/state-file.ts';
 import { loadValue } from '../state/stored-value.ts';
@@ -65,7 +73,8 @@ export class Table<From extends Topic = Topic> {
   #get(key: unknown): unknown {
     const { name: topic, key: keys, value: values } = this.#topic;
     const { warn } = this.#follower;
-    return andThen(encodePart(keys, key, { topic, part: 'key', headers: [], warn }), (bytes) => {
+    const context = { topic, part: 'key' as const, headers: [], warn, [KEY_LOOKUP]: true };
+    return andThen(encodePart(keys, key, context), (bytes) => {
       const entry = bytes === null ? undefined : this.#follower.get(toBinary(bytes));
       return entry && decodePart(values, loadValue(topic, entry.value), 'value', warn);
     });

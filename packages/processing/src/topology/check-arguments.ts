@@ -1,4 +1,4 @@
-import { isPromise, isTopic, typeName, usageError } from '@moldau/client/internal';
+import { CODEC_SCHEMA, isPromise, isTopic, typeName, usageError } from '@moldau/client/internal';
 import { invalidConfig } from '@moldau/core';
 
 /** The latest time of a Date. Sums of a time and a few durations stay safe integers. */
@@ -39,4 +39,17 @@ export function timeOf(given: unknown, what: string): number {
   if (typeof time === 'number' && time >= 0 && time <= TIME_MAX) return time;
   const shown = typeof time === 'number' ? time : typeName(time);
   throw new RangeError(`${what} is ${shown}, but must be a Date or a number of milliseconds since 1970`);
+}
+
+/** A join compares the bytes of keys, including the schema id in their prefix. */
+export function checkKeySchemas(left: object, right: object, call: string): void {
+  const [one, other] = [left, right].map((codec) => {
+    const { id, schema, references } = Object(codec)[CODEC_SCHEMA] ?? {};
+    return id === 'prefix' ? JSON.stringify([schema, references]) : id;
+  });
+  if (one !== undefined && other !== undefined && one !== other)
+    throw invalidConfig(
+      `the inputs of ${call} have different key schemas, so no keys would match`,
+      "use keyBy() with the other input's key codec",
+    );
 }

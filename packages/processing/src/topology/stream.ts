@@ -5,7 +5,14 @@ import { type Joiner, type JoinSide, RightValue, streamJoinOperator, tableJoinOp
 import { contextOf, type Operator } from '../operators/operator.ts';
 import { aggregateOperator, distinctOperator, processOperator } from '../operators/per-key.ts';
 import { windowOperator } from '../operators/windows.ts';
-import { checkChoice, checkFunction, checkIntegers, checkTopic, synchronous } from './check-arguments.ts';
+import {
+  checkChoice,
+  checkFunction,
+  checkIntegers,
+  checkKeySchemas,
+  checkTopic,
+  synchronous,
+} from './check-arguments.ts';
 import { inputStep } from './input-step.ts';
 import type { Item } from './item.ts';
 import type { Plan } from './plan.ts';
@@ -179,6 +186,7 @@ export class Stream<Key, Value> {
     const { plan } = this.#parts;
     const operator = (label: string) => {
       checkTopic(table, label);
+      checkKeySchemas(this.#parts.key.codec, table.key, label);
       checkFunction(join, `the function of ${label}`);
       checkChoice('left', left, [true, false], label);
       return tableJoinOperator(label, table, left, join as Joiner);
@@ -201,6 +209,7 @@ export class Stream<Key, Value> {
       checkFunction(join, `the function of ${label}`);
       const L = sideOf(this.#parts, options.value, `\`value\` of ${label}`);
       const R = sideOf(this.#partsOf(other, label), options.otherValue, `\`otherValue\` of ${label}`);
+      checkKeySchemas(this.#parts.key.codec, other.#parts.key.codec, label);
       return streamJoinOperator(label, { withinMs, graceMs, isLeft: left, sides: { L, R } }, join as Joiner);
     };
     return this.#stateful('join', name, operator, () => other.#parts.step);
