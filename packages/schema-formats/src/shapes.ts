@@ -42,6 +42,8 @@ export interface ComparisonRules {
    * would make the reader reject such a record is a difference.
    */
   readonly policy: 'STRICT' | 'LENIENT' | 'CONSUMERS';
+  /** The full names of the Protobuf messages that the newer schema's records hold, if they are known. */
+  readonly messages?: readonly string[];
 }
 
 /** A reason why the reader may fail. Path and change form a sentence: `items[].sku is no longer required`. */

@@ -5,6 +5,7 @@ import type { JsonCodecOptions, JsonReference } from './codec-options.ts';
 import { localReferences } from './local-references.ts';
 import type { CodecFormat } from './registry-codec.ts';
 import type { LocalSchema } from './registry-contract.ts';
+import { ZOD_OPTIONS } from './zod-options.ts';
 
 type Given = Pick<JsonReference, 'schema' | 'jsonSchema' | 'references'>;
 
@@ -16,17 +17,6 @@ interface Convertible {
 
 const DATA_KEYWORDS = ['const', 'default', 'enum', 'examples'];
 const MAP_KEYWORDS = ['properties', 'patternProperties', 'definitions', '$defs', 'dependencies', 'dependentSchemas'];
-
-/** zod rejects a bigint, which `json()` writes as an integer, and a Date that is coerced from any input. */
-const ZOD_OPTIONS = {
-  unrepresentable: 'any',
-  override(node: { zodSchema: { _zod: { def: { type: string; coerce?: boolean } } }; jsonSchema: { type?: string } }) {
-    const { type, coerce } = node.zodSchema._zod.def;
-    if (coerce) return;
-    if (type === 'bigint') node.jsonSchema.type = 'integer';
-    if (['date', 'map', 'set', 'symbol', 'nan'].includes(type)) throw new Error(`z.${type}() accepts no JSON value`);
-  },
-};
 
 export function jsonFormat<Value, Input>(
   schema: StandardSchema<Input, Value>,
@@ -42,7 +32,12 @@ function localSchema(given: Given): LocalSchema {
     parts.set(reference.name, part);
     return localSchema(reference);
   });
-  const schema = JSON.stringify(withReferences(jsonSchemaOf(given), [...parts]));
+  // The libraries write a shared part in place, so it is recognized by its content.
+  const asReference = (node: object) => {
+    const $ref = parts.keys().find((name) => isDeepStrictEqual(parts.get(name), node));
+    return $ref === undefined ? node : { $ref };
+  };
+  const schema = JSON.stringify(mapSchemas(jsonSchemaOf(given), asReference));
   const unused = references.find(({ name }) => !schema.includes(`"$ref":${JSON.stringify(name)}`));
   if (unused !== undefined && given.jsonSchema === undefined)
     throw invalidConfig(
@@ -64,7 +59,10 @@ function jsonSchemaOf({ schema, jsonSchema }: Given): Record<string, unknown> {
     );
   try {
     const libraryOptions = vendor === 'zod' ? ZOD_OPTIONS : undefined;
-    return JSON.parse(JSON.stringify(jsonSchema ?? converter!.input({ target: 'draft-07', libraryOptions })));
+    // A default may be computed, as from the time, which would give each process a schema of its own.
+    const convert = () =>
+      mapSchemas(converter!.input({ target: 'draft-07', libraryOptions }), ({ default: _, ...rest }) => rest);
+    return JSON.parse(JSON.stringify(jsonSchema ?? convert()));
   } catch (error) {
     throw invalidConfig(
       `schemas.json() cannot convert the schema (${(error as Error).message})`,
@@ -73,13 +71,13 @@ function jsonSchemaOf({ schema, jsonSchema }: Given): Record<string, unknown> {
   }
 }
 
-/** The libraries write a shared part in place, so it is recognized by its content. The keys of a map are not keywords. */
-function withReferences(node: unknown, parts: readonly [name: string, part: object][], isMap = false): unknown {
+/** Replaces each subschema, parents first. The keys of a map are not keywords. */
+function mapSchemas(node: unknown, replace: (schema: { default?: unknown }) => object, isMap = false): unknown {
   if (typeof node !== 'object' || node === null) return node;
-  if (Array.isArray(node)) return node.map((each) => withReferences(each, parts));
-  const found = !isMap && parts.find(([, part]) => isDeepStrictEqual(part, node));
-  if (found) return { $ref: found[0] };
+  if (Array.isArray(node)) return node.map((each) => mapSchemas(each, replace));
   const convert = (key: string, value: unknown) =>
-    !isMap && DATA_KEYWORDS.includes(key) ? value : withReferences(value, parts, !isMap && MAP_KEYWORDS.includes(key));
-  return Object.fromEntries(Object.entries(node).map(([key, value]) => [key, convert(key, value)]));
+    !isMap && DATA_KEYWORDS.includes(key) ? value : mapSchemas(value, replace, !isMap && MAP_KEYWORDS.includes(key));
+  return Object.fromEntries(
+    Object.entries(isMap ? node : replace(node)).map(([key, value]) => [key, convert(key, value)]),
+  );
 }

@@ -1,5 +1,13 @@
 import type { Codec, DecodeContext, EncodeContext } from '@moldau/client';
-import { andThen, CODEC_SCHEMA, registryOutage, SCHEMA_ID_HEADERS, usageError } from '@moldau/client/internal';
+import {
+  andThen,
+  CODEC_SCHEMA,
+  isPromise,
+  KEY_LOOKUP,
+  registryOutage,
+  SCHEMA_ID_HEADERS,
+  usageError,
+} from '@moldau/client/internal';
 import { type Clock, checkOptions, INT32_MAX, invalidConfig } from '@moldau/core';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import { readSchemaId, type SchemaId, writeSchemaId } from '@moldau/schema-formats/writer-schema';
@@ -70,9 +78,24 @@ export function registryCodec<Value, Input>(
       },
     );
   };
+  const lookups = new LookupCache<string, Buffer>(host.clock);
+  const frameForLookup = (data: string | Uint8Array, { topic, part }: EncodeContext) => {
+    if (described.id === 'header') return data;
+    const subject = described.subject(topic, part);
+    const hint = 'a table finds keys by their bytes, so use the key schema of its producers';
+    const prefix = lookups.get(subject, () =>
+      fetchPrefix(host, subject, { ...described, register: false }, format.afterId, hint),
+    );
+    const framed = andThen(prefix, (bytes) => Buffer.concat([bytes, Buffer.from(data)]));
+    // Without the subject, no producer has written a key with a prefix yet.
+    return isPromise(framed)
+      ? framed.catch((error) => (error.cause?.errorCode === 40401 ? data : Promise.reject(error)))
+      : framed;
+  };
   const codec: Codec<Value, Input> = {
     // The data is encoded first, because the caller may change the value while the registry responds.
-    encode: (value, context) => andThen(format.encode(value, context), (data) => frame(data, context)),
+    encode: (value, context) =>
+      andThen(format.encode(value, context), (data) => (KEY_LOOKUP in context ? frameForLookup : frame)(data, context)),
     decode(content, context) {
       const { id, payload } = splitId(content, context);
       const writer = id === undefined ? undefined : () => host.writers.get(id, () => fetchWriter(host.registry, id));
@@ -84,7 +107,7 @@ export function registryCodec<Value, Input>(
 
 function describe(
   host: CodecHost,
-  { schemaType, schema, references }: LocalSchema,
+  { schemaType, schema, references, message }: LocalSchema,
   options: SchemaCodecOptions,
 ): CodecSchema {
   checkOptions(options, CODEC_OPTIONS);
@@ -100,7 +123,7 @@ function describe(
     if (typeof name === 'string' && name !== '') return name;
     throw usageError('INVALID_CONFIG', `the \`subject\` of the codec for ${topic} is empty or not a string`);
   };
-  return { schemaType, schema, references, subject, id, register, registryOptions: () => host.options };
+  return { schemaType, schema, references, message, subject, id, register, registryOptions: () => host.options };
 }
 
 async function fetchPrefix(
@@ -108,9 +131,10 @@ async function fetchPrefix(
   subject: string,
   local: CodecSchema,
   afterId: Uint8Array = Buffer.alloc(0),
+  hintIfMissing = 'register the schema with `moldau schemas push`',
 ): Promise<Buffer> {
   const { id, guid } = await registrationOf(registry, subject, local, local.register).catch((error) =>
-    fail(error, isNotFound(error) ? 'register the schema with `moldau schemas push`' : undefined),
+    fail(error, isNotFound(error) ? hintIfMissing : undefined),
   );
   if (!Number.isInteger(id)) throw usageError('INVALID_CONFIG', `${registry.urls} responded without a schema id`);
   if (local.id === 'header' && !guid)

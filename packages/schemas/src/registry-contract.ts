@@ -17,6 +17,8 @@ export interface LocalSchema {
   readonly schemaType: SchemaType;
   readonly schema: string;
   readonly references: readonly LocalReference[];
+  /** Only for Protobuf: the full name of the message that records hold. */
+  readonly message?: string | undefined;
 }
 
 export interface LocalReference extends LocalSchema {

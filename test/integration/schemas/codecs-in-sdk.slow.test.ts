@@ -1,12 +1,14 @@
 // The codecs of `moldau/schemas` in each part of the SDK that uses codecs.
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { type Topic, text, topic } from '@moldau/client';
 import { openTable, scheduler, testDriver, topology } from '@moldau/processing';
 import { schemaRegistry } from '@moldau/schemas';
 import { startCluster } from '@moldau/testing';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { PASSWORD, SECURED, userOf } from '../../kit/plain-users.ts';
 import { startProxy } from './codec-proxy.ts';
@@ -97,6 +99,56 @@ test.each(Object.keys(readers))(
   },
 );
 
+test.each(['run', 'transactions'])('%s: no handler starts after its timeout', async (name) => {
+  const decoding = Promise.withResolvers<string>();
+  const late = topic(`late-${name}`, { value: { encode: String, decode: () => decoding.promise } });
+  await create(late.name);
+  await producer.send({ topic: late, value: 'a' });
+  const handle = vi.fn();
+  const reading = readers[name]!(late, new AbortController().signal, { handle, timeoutMs: 20 } as never);
+  await expect(reading).rejects.toThrow('within 20 ms');
+  decoding.resolve('a');
+  await setImmediate();
+  expect(handle).not.toHaveBeenCalled();
+});
+
+test.each(['run', 'transactions', 'queue'])('%s: a shutdown does not wait for the registry', async (kind) => {
+  const [name, deadLetterTopic] = [`closed-${kind}`, `dlq.closed-${kind}`];
+  await create(name, ...(kind === 'queue' ? [] : [deadLetterTopic]));
+  await producer.send({ topic: ints(name), key: 'a', value: 7 });
+  const proxy = await startProxy(url);
+  proxy.fault = 'silence';
+  const handle = vi.fn();
+  for (const at of [proxy.url, url]) {
+    const stop = new AbortController();
+    const value = schemaRegistry({ url: at, requestTimeoutMs: 3_600_000, retryTimeoutMs: 0 }).avro('int');
+    const reading = readers[kind]!(topic(name, { value }), stop.signal, {
+      handle,
+      deadLetterTopic,
+      timeoutMs: 200_000,
+    });
+    await expect.poll(() => (at === url ? handle.mock.calls : proxy.requests)).toHaveLength(1);
+    stop.abort();
+    await reading;
+  }
+});
+
+test('a transactional run writes no dead letter while its output waits for the registry', async () => {
+  await create('waits', 'dlq.waits');
+  await producer.send({ topic: 'waits', value: 'a' });
+  const proxy = await startProxy(url);
+  proxy.fault = 'silence';
+  await using consumer = client.consumer({ group: 'waits', topics: ['waits'], from: 'beginning' });
+  const running = consumer.run({
+    transactionalId: 'waits',
+    deadLetterTopic: 'dlq.waits',
+    timeoutMs: 20,
+    handle: (_, { tx }) => tx.send({ topic: ints('waits', proxy.url), key: 'a', value: 1 }),
+  });
+  await expect(running).rejects.toThrow("did not provide a record's schema");
+  expect(await cluster.records('dlq.waits')).toEqual([]);
+});
+
 test('a transactional run registers its output, and its dead letters decode like its input', async () => {
   await create('in', 'out', 'failed');
   const [input, output] = [ints('in', url, 'header'), ints('out')];
@@ -182,6 +234,30 @@ describe('moldau/processing', () => {
     expect(table.get('all')).toBe(3);
     stop.abort();
     await running;
+  });
+
+  const keyed = (name: string, description: string, id: 'prefix' | 'header' = 'prefix') =>
+    topic(name, { key: schemas.json(z.string().describe(description), { id }), value: text });
+
+  test('a lookup in a table registers no key schema', async () => {
+    await client.admin.createTopic({ name: 'rows', partitions: 1, configs: { 'cleanup.policy': 'compact' } });
+    await using early = await openTable(client, keyed('rows', 'same'));
+    expect(await early.getAsync('a')).toBeUndefined();
+    await producer.send({ topic: keyed('rows', 'same'), key: 'a', value: 'row' });
+    await expect.poll(() => early.getAsync('a')).toBe('row');
+    await using other = await openTable(client, keyed('rows', 'other'));
+    await expect(other.getAsync('a')).rejects.toThrow('the key schema of its producers');
+    expect(await (await fetch(`${url}/subjects/rows-key/versions`)).json()).toEqual([1]);
+  });
+
+  test('a join rejects keys that different schema ids would keep apart', () => {
+    const join = (left: Topic, right: Topic) => () =>
+      topology('joins')
+        .stream(left)
+        .joinTable('rows', right, () => 1);
+    expect(join(keyed('a', 'same'), keyed('b', 'other'))).toThrow('different key schemas');
+    expect(join(keyed('a', 'same'), keyed('b', 'same'))).not.toThrow();
+    expect(join(keyed('a', 'same', 'header'), keyed('b', 'other', 'header'))).not.toThrow();
   });
 
   test('a scheduled job keeps its prefix and its header', async () => {

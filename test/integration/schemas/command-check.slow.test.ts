@@ -1,5 +1,6 @@
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ParsedSchema } from '@moldau/schema-formats';
 import { afterAll, expect, test, vi } from 'vitest';
 import { moldau } from '../../kit/programs/moldau.ts';
 import { asOtherVendor, intercept, scratchDirectory, startRegistry } from './command-registries.ts';
@@ -23,6 +24,7 @@ function runOn(code: string, ...words: string[]) {
     join(directory, 'topics.ts'),
     `import { json, nullable, topic } from '@moldau/client';
     import { schemaRegistry } from '@moldau/schemas';
+    import { fileDesc, messageDesc } from '@bufbuild/protobuf/codegenv2';
     import { z } from 'zod';
     import { url } from './url.js';
     const schemas = schemaRegistry({ url });
@@ -96,6 +98,21 @@ test('check names the field of each break, and push then registers nothing', asy
   expect(code).toBe(1);
   expect(await runOn(topics(true), 'push', '--force')).toMatchObject({ code: 1 });
   expect(await registry.all()).toEqual(before);
+});
+
+test('check rejects a switch to a new Protobuf message, and names what it cannot see', async () => {
+  const topics = (schema: string, index: number) => {
+    const { serialized } = new ParsedSchema({ schemaType: 'PROTOBUF', schema, dependencies: [] }).forms();
+    return `topic('switch', { value: schemas.protobuf(messageDesc(fileDesc('${serialized}'), ${index})) }),
+      of('untyped', { extra: z.array(z.any()), id: z.string() })`;
+  };
+  const first = await runOn(topics('message A {}', 0), 'push');
+  expect(first.code).toBe(0);
+  for (const what of ['a switch to another', 'tombstones in untyped', 'extra of untyped-value'])
+    expect(first.stderr).toContain(`not checked: ${what}`);
+  const { code, stdout } = await runOn(topics('message A {} message B {}', 1), 'check');
+  expect(stdout).toContain("consumers of version 1 would fail: B is the topic's new message");
+  expect(code).toBe(1);
 });
 
 test('an old version counts until --since skips it or it is deleted', async () => {

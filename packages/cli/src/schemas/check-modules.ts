@@ -46,7 +46,12 @@ export async function checkModules(args: CheckArguments): Promise<CheckReport> {
     if (name !== '' && !ofTopics.some(({ subject }) => subject === name))
       throw new CommandFailure('usage', `--since: no exported topic has the subject '${name}'`);
   if (uses.some(({ local }) => local.schemaType === 'JSON'))
-    unchecked.push('custom refinements and transforms, which JSON Schema cannot express');
+    unchecked.push('custom refinements, transforms and the flags of patterns, which JSON Schema cannot express');
+  if (uses.some(({ messages }) => messages.length > 0))
+    unchecked.push('a switch to another Protobuf message that its file had already');
+  for (const { local, subject } of uses)
+    for (const name of local.schemaType === 'JSON' ? new Set(untypedIn(JSON.parse(local.schema), 'the whole')) : [])
+      unchecked.push(`${name} of ${subject}, whose JSON Schema allows any value`);
   const schemas = await mapConcurrently(uses, SUBJECTS_AT_ONCE, (use) =>
     checkSchema(use, since.get(use.subject) ?? since.get('') ?? 1).catch((error) => {
       if (!(error instanceof InvalidSchemaError)) return endAs('rejected')(error);
@@ -54,6 +59,17 @@ export async function checkModules(args: CheckArguments): Promise<CheckReport> {
     }),
   );
   return { schemas, unchecked };
+}
+
+/** Names the properties without a type. A library also writes them so if it cannot convert their type. */
+function untypedIn(schema: unknown, name: string): string[] {
+  if (typeof schema !== 'object' || schema === null) return [];
+  if (Object.keys(schema).every((keyword) => ['$schema', 'title', 'description'].includes(keyword))) return [name];
+  const { properties, definitions, $defs, items, anyOf, oneOf } = Object(schema);
+  return [
+    ...Object.entries({ ...definitions, ...$defs, ...properties }).flatMap(([key, part]) => untypedIn(part, key)),
+    ...[items, anyOf, oneOf].flat().flatMap((part) => untypedIn(part, name)),
+  ];
 }
 
 function parseSince(text: string): [subject: string, version: number] {
@@ -66,13 +82,14 @@ async function findSchemas(args: CheckArguments): Promise<{ uses: SchemaUse[]; u
   const open = await registryOpener(args);
   const registries = new Map<object, RegistryRequests>();
   const [uses, unchecked] = [new Map<string, SchemaUse>(), new Set<string>()];
-  const add = (use: SchemaUse) => {
+  const add = (use: Omit<SchemaUse, 'messages'>) => {
     const key = JSON.stringify([use.registry.urls, use.subject, localSource(use.local)]);
     const known = uses.get(key);
     if (!known)
       for (const local of use.local.references) add({ ...use, subject: local.subject, role: 'reference', local });
+    const messages = [...new Set([known?.messages ?? [], use.local.message ?? []].flat())];
     // A schema with several roles gets the strictest check.
-    if (!known || known.role === 'reference' || use.role === 'key') uses.set(key, use);
+    uses.set(key, { ...(!known || known.role === 'reference' || use.role === 'key' ? use : known), messages });
   };
   for (const file of args.files) {
     const topics = await importTopics(file);
@@ -84,6 +101,10 @@ async function findSchemas(args: CheckArguments): Promise<{ uses: SchemaUse[]; u
           unchecked.add(`the ${role} of ${topic.name}, whose codec uses no registry`);
           continue;
         }
+        if (topic[role].isNullable)
+          unchecked.add(
+            `${role === 'key' ? 'null keys' : 'tombstones'} in ${topic.name}, which only a nullable() codec reads`,
+          );
         const registry = getOrCreate(registries, local.registryOptions(), () => open(local.registryOptions()));
         add({ registry, subject: local.subject(topic.name, role), role, local });
       }
@@ -93,7 +114,10 @@ async function findSchemas(args: CheckArguments): Promise<{ uses: SchemaUse[]; u
 
 export function printCheck({ schemas, unchecked }: CheckReport, asJson: boolean): void {
   if (asJson) {
-    const shown = schemas.map(({ registry, local: _local, ...rest }) => ({ ...rest, url: registry.urls.join() }));
+    const shown = schemas.map(({ registry, local: _local, messages: _messages, ...rest }) => ({
+      ...rest,
+      url: registry.urls.join(),
+    }));
     printJson({ schemas: shown, unchecked });
     return;
   }

@@ -16,6 +16,8 @@ export interface SchemaUse {
   readonly subject: string;
   readonly role: 'key' | 'value' | 'reference';
   readonly local: LocalSchema;
+  /** The Protobuf messages of the topics that share this subject. */
+  readonly messages: readonly string[];
 }
 
 export interface Break {
@@ -60,7 +62,11 @@ async function breaksOf(use: SchemaUse, parsed: ParsedSchema, version: number, i
   const source = await fetchSource(use.registry, served);
   const differences = (direction: 'forward' | 'backward'): Difference[] => {
     try {
-      return parsed.differencesFrom(new ParsedSchema(source), { direction, policy: 'CONSUMERS' });
+      return parsed.differencesFrom(new ParsedSchema(source), {
+        direction,
+        policy: 'CONSUMERS',
+        messages: use.messages,
+      });
     } catch (error) {
       if (!(error instanceof InvalidSchemaError)) throw error;
       return [{ path: '', change: `cannot be compared: ${error.message}` }];

@@ -7,12 +7,12 @@ import { branchesOf, readerIndex } from './resolution.ts';
 
 /** Applies the rules of schema resolution in Avro's specification. */
 export class AvroComparison extends Comparison {
-  readonly #comparesLogicalTypes: boolean;
+  readonly #protectsConsumers: boolean;
   readonly #indexes = new Map<AvroType, ReturnType<typeof readerIndex>>();
 
   constructor({ direction, policy }: ComparisonRules) {
     super(direction);
-    this.#comparesLogicalTypes = policy === 'CONSUMERS';
+    this.#protectsConsumers = policy === 'CONSUMERS';
   }
 
   compare(writer: AvroType, reader: AvroType): Difference[] {
@@ -47,7 +47,9 @@ export class AvroComparison extends Comparison {
     }
     if (writer.kind === 'fixed' && writer.attributes.size !== reader.attributes.size)
       return this.changed(shown(writer.attributes.size), shown(reader.attributes.size), 'size');
-    const [written, read] = this.#comparesLogicalTypes ? [writer, reader].map(logicalTypeOf) : [];
+    if (this.#protectsConsumers && writer.kind === 'bytes' && reader.kind === 'string')
+      return this.changed('bytes', 'string');
+    const [written, read] = this.#protectsConsumers ? [writer, reader].map(logicalTypeOf) : [];
     return written && read && written !== read ? this.changed(written, read, 'logical type') : [];
   }
 
@@ -57,8 +59,16 @@ export class AvroComparison extends Comparison {
     if (second !== undefined)
       return this.difference(`matches both ${shown(source)} and ${shown(second)} by its aliases`);
     if (source !== undefined) return this.compare(written.get(source)!.type, field.type);
-    if ('default' in field.attributes) return [];
-    return this.difference('is new and has no default', 'was removed and had no default');
+    if (!('default' in field.attributes))
+      return this.difference('is new and has no default', 'was removed and had no default');
+    // Only a reader's aliases apply.
+    const renamed = this.#protectsConsumers && written.keys().find((each) => written.get(each)!.aliases.includes(name));
+    return renamed
+      ? this.difference(
+          `was renamed from ${shown(renamed)} without an alias`,
+          `was renamed to ${shown(renamed)}, so its default would be read`,
+        )
+      : [];
   }
 }
 

@@ -92,7 +92,9 @@ export class ObjectComparison {
       if (same !== undefined) return [same];
       return [...(this.#policy === 'LENIENT' ? [] : byPatterns(node)), node.otherProperties ?? ANY];
     });
-    if (this.#writesOnlyDeclared(writer)) lists.unshift(writer.nodes.flatMap(byPatterns));
+    // An explicit `additionalProperties`, as of `z.looseObject`, says that the writer passes unknown properties on.
+    const isLoose = read === NEVER && writer.nodes.some((node) => node.otherProperties === ANY);
+    if (this.#writesOnlyDeclared(writer) && !isLoose) lists.unshift(writer.nodes.flatMap(byPatterns));
     const typed = lists.filter((list) => !list.includes(ANY));
     if (typed.length > 0 || this.#policy === 'LENIENT') lists = typed;
     const found = closest(lists, (list) => list.flatMap((node) => this.#compare([node], [read]))) ?? [];

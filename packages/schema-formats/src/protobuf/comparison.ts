@@ -31,11 +31,13 @@ const byNumber = (message: DescMessage) => new Map(message.fields.map((field) =>
 export class Comparison {
   readonly #isBackward: boolean;
   readonly #protectsConsumers: boolean;
+  readonly #messages: readonly string[];
   readonly #differences: Difference[] = [];
   /** Grows while it is compared, and holds each pair once, so that recursive types end. */
   readonly #pairs = new Map<string, () => void>();
 
-  constructor({ direction, policy }: ComparisonRules) {
+  constructor({ direction, policy, messages = [] }: ComparisonRules) {
+    this.#messages = messages;
     this.#isBackward = direction === 'backward';
     this.#protectsConsumers = policy === 'CONSUMERS';
   }
@@ -43,6 +45,8 @@ export class Comparison {
   between(older: DescFile, newer: DescFile): Difference[] {
     const [from, to] = [older, newer].map(({ proto }) => proto.package || '(none)');
     if (from !== to) return [{ path: '', change: `changed its package from ${from} to ${to}` }];
+    const known = new Set([...nestedTypes(older)].map(({ typeName }) => typeName));
+    for (const name of this.#messages) if (!known.has(name)) this.#report(name, "is the topic's new message");
     const [writer, reader] = this.#isBackward ? [older, newer] : [newer, older];
     const fields = [...nestedTypes(writer)].flatMap((type) => (type.kind === 'message' ? type.fields : []));
     this.#declarations(writer.messages, reader.messages, new Set(fields.map((field) => field.message)));

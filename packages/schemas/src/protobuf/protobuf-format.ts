@@ -38,6 +38,7 @@ export function protobufFormat<Value>(
   const read = (data: Buffer) => fromBinary(type, data) as Value;
   return {
     ...localSchemaOf(type.file, ({ proto }) => toBinary(FileDescriptorProtoSchema, proto)),
+    message: type.typeName,
     afterId,
     encode(value) {
       if (isMessage(value, type)) return toBinary(type, value);
