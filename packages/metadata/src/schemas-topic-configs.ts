@@ -1,5 +1,6 @@
 import { SCHEMAS_TOPIC } from '@moldau/core';
 import { internalReplication } from './internal-replication.ts';
+import type { Mirror } from './mirror-image.ts';
 
 export const SCHEMAS_RECORD_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -12,6 +13,7 @@ const FIXED_CONFIGS: Readonly<Record<string, string>> = {
   'log.durability': 'fsync',
   'max.message.bytes': String(SCHEMAS_RECORD_BYTES_MAX),
   'message.timestamp.type': 'LogAppendTime',
+  'segment.bytes': String(4 * SCHEMAS_RECORD_BYTES_MAX),
   'unclean.leader.election.enable': 'false',
 };
 
@@ -31,7 +33,13 @@ export function schemasTopicSpec(node: Parameters<typeof internalReplication>[0]
   };
 }
 
+/** A pattern such as `.*` does not count, because it does not show that the source has such a topic. */
+export function namesSchemasTopic({ prefix, topics, excludedTopics }: Mirror): 'included' | 'excluded' | undefined {
+  if (prefix !== '' || excludedTopics.includes(SCHEMAS_TOPIC)) return 'excluded';
+  return topics.includes(SCHEMAS_TOPIC) ? 'included' : undefined;
+}
+
 /** Whether an operator may change this config of the registry's topic. */
 export function isTunableSchemasConfig(name: string): boolean {
-  return /^(?:min\.insync\.replicas|segment\..+|min\.cleanable\.dirty\.ratio|.+\.throttled\.replicas)$/.test(name);
+  return /^(?:min\.insync\.replicas|segment\.ms|min\.cleanable\.dirty\.ratio|.+\.throttled\.replicas)$/.test(name);
 }

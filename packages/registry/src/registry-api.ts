@@ -9,7 +9,7 @@ import type { Route, RouteContext } from './api/route.ts';
 import { settingRoutes } from './api/setting-routes.ts';
 import { errorResponse, RegistryError, reject } from './registry-error.ts';
 import type { RegistryNode, RegistryRequest, RegistryResponse } from './registry-node.ts';
-import { GLOBAL } from './store/entries.ts';
+import { type Entry, GLOBAL } from './store/entries.ts';
 import { SchemaLog } from './store/schema-log.ts';
 import { type Plan, type Planner, SchemaWriter } from './store/schema-writer.ts';
 
@@ -28,10 +28,11 @@ export class RegistryApi {
   readonly #node: RegistryNode;
   readonly #log: SchemaLog;
   readonly #writer: SchemaWriter;
+  #completedLineage: string | undefined;
 
   constructor(node: RegistryNode) {
     this.#node = node;
-    this.#log = new SchemaLog(node);
+    this.#log = new SchemaLog(node, () => void this.#completePromotion());
     this.#writer = new SchemaWriter(node, this.#log);
   }
 
@@ -84,6 +85,23 @@ export class RegistryApi {
         if (!(error instanceof MissingResult)) throw error;
         error.keep(await worker.run(error.task, request.signal));
       }
+    }
+  }
+
+  /** The skip does not wait for the next schema. A mirror that missed only that one would otherwise skip to its id (SR1). */
+  async #completePromotion(): Promise<void> {
+    if (this.#completedLineage === this.#log.lineage) return;
+    this.#completedLineage = this.#log.lineage;
+    const planner = () => {
+      const { state, owesSkip, isStandby, nextId, lineage } = this.#log;
+      const entries: Entry[] = state.versionsWithoutSchema().map((each) => ({ ...each, state: 'permanently-deleted' }));
+      if (owesSkip) entries.push({ kind: 'next-id', nextId, lineage });
+      return { response: nextId, entries: isStandby ? [] : entries };
+    };
+    try {
+      if (planner().entries.length > 0) await this.#writer.commit(planner, COMMIT_MS);
+    } catch {
+      this.#completedLineage = undefined; // The log calls again.
     }
   }
 

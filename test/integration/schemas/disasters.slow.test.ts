@@ -105,7 +105,7 @@ async function failBack(first: Site, second: Site): Promise<void> {
   await first.mirror.ok('delete back');
 }
 
-test.concurrent('a mirror of the registry is a whole, read-only standby, and a mirror without it warns', async () => {
+test('a mirror of the registry is a whole, read-only standby, and a mirror without it warns', async () => {
   await using first = await startSite();
   await using second = await startSite();
   const create = `create old --source ${first.bootstrap}`;
@@ -142,7 +142,7 @@ test.concurrent('a mirror of the registry is a whole, read-only standby, and a m
   expect(await second.registry.json('GET /schemas')).toEqual(await first.registry.json('GET /schemas'));
 });
 
-test.concurrent('no id is reused after the failover of a lagging mirror, or after failing back', async () => {
+test('no id is reused after the failover of a lagging mirror, or after failing back', async () => {
   await using first = await startSite();
   await using second = await startSite();
   const lostId = await failOverWithLag(first, second);
@@ -155,8 +155,27 @@ test.concurrent('no id is reused after the failover of a lagging mirror, or afte
   expect(await first.read()).toEqual(['copied', NOT_FOUND, 'second', 'newest']);
 });
 
-// The first cluster then has its own topic id, and only entries that it wrote itself.
-test.concurrent('no id is reused after failing back from a cluster that registered nothing, and a restart', async () => {
+test('no id is reused if a mirror misses the first schema of a promoted source, or loses its copy', async () => {
+  await using first = await startSite();
+  await using second = await startSite();
+  await using third = await startSite();
+  await failOverWithLag(first, second);
+  await third.mirror.ok(`create old --source ${second.bootstrap} --topics .* --wait`);
+  const deleteCopy = () => moldau(['topics', 'delete', SCHEMAS_TOPIC, '--yes'], '', third.bootstrap);
+  expect((await deleteCopy()).stderr).toContain(`--add-topics ${SCHEMAS_TOPIC}`);
+  await third.mirror.ok(`alter old --add-topics ${SCHEMAS_TOPIC}`);
+  expect(await deleteCopy()).toMatchObject({ code: 0 });
+  await expect(third.send('newest')).rejects.toThrow('read-only standby');
+
+  await third.mirror.ok('alter old');
+  await expect.poll(() => third.registry.json('GET /moldau/next-id')).toEqual({ nextId: 200_002 });
+  await third.mirror.ok(`pause old ${SCHEMAS_TOPIC}`);
+  const lostId = await second.send('second');
+  await third.mirror.ok('failover old --all');
+  expect(await third.send('newest')).toBeGreaterThan(lostId);
+});
+
+test('no id is reused after failing back from a cluster that registered nothing, and a restart', async () => {
   await using first = await startSite();
   await using second = await startSite();
   const lostId = await failOverWithLag(first, second);
@@ -166,7 +185,7 @@ test.concurrent('no id is reused after failing back from a cluster that register
   expect(await first.read()).toEqual(['copied', NOT_FOUND, 'newest']);
 });
 
-test.concurrent('no id is reused after a restore from a backup and `moldau schemas skip-ids`', async () => {
+test('no id is reused after a restore from a backup and `moldau schemas skip-ids`', async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'moldau-backup-'));
   const settings = Object.entries(SMALL).flatMap((setting) => ['--set', setting.join('=')]);
   await using cluster = await ProcessCluster.up(['--nodes', '1', '--schema-registry', ...settings]);

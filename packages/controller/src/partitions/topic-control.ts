@@ -16,6 +16,7 @@ import {
   type ClusterImage,
   hasOperations,
   metricName,
+  namesSchemasTopic,
   OWNED_BY_REGISTRY,
   ResourceType,
   readOnlyReason,
@@ -285,12 +286,23 @@ export class TopicControl {
       return apiError(Errors.INVALID_REQUEST, 'specify either the name or the id of a topic');
     if (!this.#configuration['delete.topic.enable'])
       return apiError(Errors.TOPIC_DELETION_DISABLED, 'topics cannot be deleted, because delete.topic.enable is false');
-    // A standby's copy may be deleted, which is the remedy for several faults of a mirror.
-    if (topic?.name === SCHEMAS_TOPIC && readOnlyReason(this.#image, topic.id) === undefined) return REGISTRY_ERROR;
+    if (topic?.name === SCHEMAS_TOPIC) return this.#validateStandbyDeletion(topic);
     if (topic !== undefined) return undefined;
     return name === null
       ? apiError(Errors.UNKNOWN_TOPIC_ID, 'cannot delete the topic: no topic has this id')
       : apiError(Errors.UNKNOWN_TOPIC_OR_PARTITION, `there is no topic '${name}'`);
+  }
+
+  /** Deleting a copy is the remedy for several faults of a mirror. The registry must know whether it will return. */
+  #validateStandbyDeletion({ id }: TopicImage): ApiError | undefined {
+    const { mirrors } = this.#image;
+    if (readOnlyReason(this.#image, id) === undefined) return REGISTRY_ERROR;
+    const mirror = mirrors.all.get(mirrors.topic(id)!.mirror)!;
+    if (namesSchemasTopic(mirror) !== undefined) return undefined;
+    return apiError(
+      Errors.POLICY_VIOLATION,
+      `the schema registry would become writable, and reuse the source's ids; first run moldau mirror alter ${mirror.name} with --add-topics ${SCHEMAS_TOPIC} to copy it again, or with --add-exclude to give it up`,
+    );
   }
 
   #addPartitions(

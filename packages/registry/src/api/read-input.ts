@@ -24,10 +24,14 @@ export interface GivenSchema {
 export const REFERENCES_MAX = 1000;
 const SUBJECT_LENGTH_MAX = 1000;
 const METADATA_LENGTH_MAX = 64 * 1024;
+const VALUES_MAX = 10_000;
+const [QUOTE, BACKSLASH, COMMA, BRACKET, BRACE] = Buffer.from('"\\,[{');
 const GUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 
 export function readFields(body: Buffer): Fields {
   if (!isUtf8(body)) reject('BAD_REQUEST', 'the request body is not valid UTF-8');
+  if (hasTooManyValues(body))
+    reject('TOO_LARGE', `the request body has more than ${VALUES_MAX} JSON values; a schema must be one string`);
   let parsed: unknown;
   try {
     parsed = JSON.parse(body.toString().replace(/^\uFEFF/, ''));
@@ -35,6 +39,18 @@ export function readFields(body: Buffer): Fields {
     reject('BAD_REQUEST', `the request body is not valid JSON: ${(error as Error).message}`);
   }
   return fieldsOf(parsed, 'BAD_REQUEST', 'the request body');
+}
+
+/** A long string is cheap to parse, but a body of that size with small values would block the event loop for seconds. */
+function hasTooManyValues(body: Buffer): boolean {
+  for (let at = 0, values = 0, isInString = false; at < body.length; at++) {
+    const byte = body[at];
+    if (byte === QUOTE) isInString = !isInString;
+    else if (byte === BACKSLASH) at++;
+    else if (!isInString && (byte === COMMA || byte === BRACKET || byte === BRACE) && ++values > VALUES_MAX)
+      return true;
+  }
+  return false;
 }
 
 /** `:.:` is the default context. */

@@ -67,7 +67,10 @@ export function findVersion(
 
 export function checkNotStandby({ log }: RouteContext): void {
   if (log.isStandby)
-    reject('NOT_PERMITTED', `this registry is a read-only standby until the mirror topic ${SCHEMAS_TOPIC} is promoted`);
+    reject(
+      'NOT_PERMITTED',
+      `this registry is a read-only standby until the mirror topic ${SCHEMAS_TOPIC} is promoted; if it was never copied, exclude it from the mirror by name, and run moldau schemas skip-ids`,
+    );
 }
 
 export function checkWritable(context: RouteContext): void {
@@ -98,7 +101,7 @@ export function showSchema({ content }: SchemaEntry, query: URLSearchParams): { 
 export function showVersion(
   { log, query }: RouteContext,
   found: VersionEntry,
-  schema: SchemaEntry = log.state.get('id', found.id)!,
+  schema: SchemaEntry = { ...log.state.get('id', found.id)!, content: log.state.contentOf(found) },
 ): { readonly schema: string } {
   const fields = { subject: found.subject, version: found.version, id: found.id, guid: schema.guid };
   return { ...fields, ...showSchema(schema, query), ...(!isLive(found) && { deleted: true }) };

@@ -1,4 +1,5 @@
 import { firstIndex, getOrCreate } from '@moldau/core';
+import { reject } from '../registry-error.ts';
 import {
   type Config,
   type Entry,
@@ -20,6 +21,8 @@ export class RegistryState {
   bytes = 0;
   /** The highest id that has an entry. */
   highestId = 0;
+  /** The node that committed the last transaction. */
+  lastWriter: number | undefined;
   readonly #entries = new Map<string, SizedEntry>();
   /** In ascending order. */
   readonly #versions = new Map<string, VersionEntry[]>();
@@ -33,6 +36,7 @@ export class RegistryState {
     const [before, { highestId }] = [this.#entries.get(key), this];
     this.#replace(key, before, sized);
     if (sized.entry.kind === 'id') this.highestId = Math.max(highestId, sized.entry.id);
+    if (sized.entry.kind === 'writer') this.lastWriter = sized.entry.node;
     return () => {
       this.#replace(key, sized, before);
       this.highestId = highestId;
@@ -43,9 +47,16 @@ export class RegistryState {
     return this.#entries.get(name === undefined ? kind : `${kind}/${name}`)?.entry as never;
   }
 
-  /** The schema of a version. It is there as long as the version is. */
-  contentOf({ id }: VersionEntry): SchemaContent {
-    return this.get('id', id)!.content!;
+  contentOf({ id }: Pick<VersionEntry, 'id'>): SchemaContent {
+    return (
+      this.get('id', id)?.content ??
+      reject('STORE_ERROR', `the mirror has copied only a part of the changes to schema ${id}`)
+    );
+  }
+
+  /** A mirror that lags behind compaction can have the permanent deletion of a schema, but not that of its versions. */
+  versionsWithoutSchema(): VersionEntry[] {
+    return [...this.#versionsById].flatMap(([id, versions]) => (this.get('id', id)?.content ? [] : [...versions]));
   }
 
   subjects(): Iterable<string> {

@@ -1,6 +1,6 @@
 import type { Cluster, Consumer } from '@moldau/client';
 import { SCHEMA_REGISTRY, SCHEMAS_TOPIC, sleep, within } from '@moldau/core';
-import { isReadOnly, type MirrorPartition, schemasTopicSpec } from '@moldau/metadata';
+import { isReadOnly, type MirrorPartition, namesSchemasTopic, schemasTopicSpec } from '@moldau/metadata';
 import { reject } from '../registry-error.ts';
 import type { RegistryNode } from '../registry-node.ts';
 import { decodeEntry, type SizedEntry } from './entries.ts';
@@ -20,6 +20,7 @@ export class SchemaLog {
   /** It never shows a part of a transaction. A reload replaces it when the new state is complete. */
   state = new RegistryState();
   readonly #node: RegistryNode;
+  readonly #onPromoted: () => void;
   #client: Cluster | undefined;
   /** The offset up to which `state` is complete, in the log that `#generation` described. Undefined during a load. */
   #read: { readonly generation: string; readonly offset: number } | undefined;
@@ -31,8 +32,10 @@ export class SchemaLog {
   #lookup: Promise<unknown> = Promise.resolve();
   #nextLookup: Promise<number> | undefined;
 
-  constructor(node: RegistryNode) {
+  /** `onPromoted` is called about every second while the log is a promoted mirror. */
+  constructor(node: RegistryNode, onPromoted: () => void) {
     this.#node = node;
+    this.#onPromoted = onPromoted;
     node.closing.addEventListener('abort', () => {
       this.#wake.abort();
       void this.#client?.close({ timeoutMs: 0 });
@@ -47,9 +50,16 @@ export class SchemaLog {
     return this.#client;
   }
 
-  /** Whether the topic is a mirror that has not been promoted. */
+  /** Whether the topic is a mirror that has not been promoted, or a mirror has yet to create it. */
   get isStandby(): boolean {
-    return isReadOnly(this.#mirror);
+    if (this.#generation !== undefined) return isReadOnly(this.#mirror);
+    return this.#node.image.mirrors.all.values().some((mirror) => namesSchemasTopic(mirror) === 'included');
+  }
+
+  /** Whether the log continues another one, and has not recorded the skipped ids. */
+  get owesSkip(): boolean {
+    const stored = this.state.get('next-id');
+    return stored === undefined ? this.#mirror !== undefined : stored.lineage !== this.lineage;
   }
 
   /** Changes with every promotion, because a cluster that fails back keeps its topic id. */
@@ -58,9 +68,7 @@ export class SchemaLog {
   }
 
   get nextId(): number {
-    const stored = this.state.get('next-id');
-    const isInherited = stored === undefined ? this.#mirror !== undefined : stored.lineage !== this.lineage;
-    return this.#firstUnusedId + (isInherited ? SKIPPED_IDS : 0);
+    return this.#firstUnusedId + (this.owesSkip ? SKIPPED_IDS : 0);
   }
 
   async createTopic(): Promise<void> {
@@ -68,7 +76,10 @@ export class SchemaLog {
     const [created] = await this.client.admin.createTopics([
       { name: SCHEMAS_TOPIC, partitions: 1, ...schemasTopicSpec(this.#node) },
     ]);
-    if (created!.error !== undefined && created!.error.error !== 'TOPIC_ALREADY_EXISTS') throw created!.error;
+    const { error } = created!;
+    if (error?.error === 'INVALID_REPLICATION_FACTOR')
+      throw new Error(`${error.message}; start more brokers, or lower transaction.state.log.replication.factor`);
+    if (error !== undefined && error.error !== 'TOPIC_ALREADY_EXISTS') throw error;
   }
 
   /** Resolves when the state has every change that was committed before this call (SR4). Throws STORE_ERROR. */
@@ -193,6 +204,7 @@ export class SchemaLog {
         this.#progress.resolve();
         this.#progress = Promise.withResolvers();
       } else if (records.length > 0) await sleep(this.#node, 0);
+      if (isShown && this.#mirror !== undefined && !this.isStandby) this.#onPromoted();
     }
   }
 

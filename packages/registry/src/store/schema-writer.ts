@@ -1,5 +1,13 @@
 import type { Producer } from '@moldau/client';
-import { exponentialBackoffMs, pushAll, SCHEMAS_TOPIC, SCHEMAS_TRANSACTIONAL_ID, sleep, within } from '@moldau/core';
+import {
+  exponentialBackoffMs,
+  type MoldauError,
+  pushAll,
+  SCHEMAS_TOPIC,
+  SCHEMAS_TRANSACTIONAL_ID,
+  sleep,
+  within,
+} from '@moldau/core';
 import { SCHEMAS_RECORD_BYTES_MAX } from '@moldau/metadata';
 import { reject } from '../registry-error.ts';
 import type { RegistryNode } from '../registry-node.ts';
@@ -33,6 +41,8 @@ interface Batch {
 
 /** The open transaction of a dead node keeps all others from catching up for this long. */
 const TRANSACTION_MS = 5000;
+/** A new producer waits in such steps for the abort of its predecessor's transaction. */
+const RETRY_MS = 20;
 const BACKOFF_MS = { initial: 100, max: 1500 } as const;
 /** Under a stream of changes, this pause lets more of them share the next transaction. */
 const LINGER_MS = 30;
@@ -53,6 +63,8 @@ export class SchemaWriter {
   #producer: Producer | undefined;
   /** A batch whose transaction has not been read back. */
   #inDoubt: Batch | undefined;
+  /** The duration of the last transaction with a new producer. */
+  #takeoverMs: number = BACKOFF_MS.initial;
   #isRunning = false;
   #failure: string | undefined;
 
@@ -79,21 +91,30 @@ export class SchemaWriter {
     const node = this.#node;
     this.#isRunning = true;
     for (let failures = 0; this.#waiting.size > 0 && !node.closing.aborted; ) {
+      if (this.#log.state.lastWriter !== node.nodeId) this.#dropProducer(); // It is known to be fenced.
+      const [began, isTakeover] = [node.clock.now(), this.#producer === undefined];
       try {
         await this.#transact();
+        if (isTakeover) this.#takeoverMs = node.clock.now() - began;
         [failures, this.#failure] = [0, undefined];
         if (this.#waiting.size > 0) await sleep(node, LINGER_MS);
       } catch (error) {
-        this.#failure = (error as Error).message;
-        void this.#producer?.close({ timeoutMs: 0 }).catch(() => {});
-        this.#producer = undefined;
-        // The first failure is usually that another node has written in the meantime.
-        if (failures++ > 0)
-          await sleep(node, node.random.next() * exponentialBackoffMs(BACKOFF_MS.initial, BACKOFF_MS.max, failures));
+        const isFenced = (error as MoldauError).error === 'PRODUCER_FENCED';
+        this.#failure = isFenced ? 'other nodes are writing at the same time' : (error as Error).message;
+        this.#dropProducer();
+        // The node that fenced this one needs about as long as this one last did. The last writer lets the others go first.
+        const tookMs = Math.min(Math.max(this.#takeoverMs, node.clock.now() - began), BACKOFF_MS.max);
+        if (isFenced) await sleep(node, ((isTakeover ? 1 : 3) + 2 * node.random.next()) * tookMs);
+        else await sleep(node, exponentialBackoffMs(BACKOFF_MS.initial, BACKOFF_MS.max, ++failures));
       }
     }
     for (const { settle } of this.#waiting) settle({ error: node.closing.reason });
     this.#isRunning = false;
+  }
+
+  #dropProducer(): void {
+    void this.#producer?.close({ timeoutMs: 0 }).catch(() => {});
+    this.#producer = undefined;
   }
 
   async #transact(): Promise<void> {
@@ -101,8 +122,9 @@ export class SchemaWriter {
     await log.createTopic();
     this.#producer ??= log.client.producer({
       transactionalId: SCHEMAS_TRANSACTIONAL_ID,
-      transactionTimeoutMs: TRANSACTION_MS,
+      transactionTimeoutMs: Math.min(TRANSACTION_MS, this.#node.configuration['transaction.max.timeout.ms']),
       deliveryTimeoutMs: TRANSACTION_MS,
+      retryBackoffMs: RETRY_MS,
       maxRequestSize: SCHEMAS_RECORD_BYTES_MAX,
     });
     const producer = this.#producer;

@@ -21,15 +21,21 @@ export class ScriptedRegistry {
 
   /** Runs `work` to its end in the process of a node. */
   async on<Result>(id: number, work: (call: CallRegistry) => Promise<Result>): Promise<Result> {
+    return (await this.onEach([id], work))[0]!;
+  }
+
+  /** Runs `work` on several nodes at once. The results are in the order in which they end. */
+  async onEach<Result>(ids: readonly number[], work: (call: CallRegistry) => Promise<Result>): Promise<Result[]> {
     const { nodes } = this;
-    let ended: Promise<Result> | undefined;
-    nodes.scheduler.after(0, nodes.machine(`n${id}`).incarnation!, 'registry request', async () => {
-      const result = work(this.#registries.get(id)!);
-      await Promise.allSettled([result]);
-      ended = result;
-    });
-    await nodes.until(`the registry of node ${id} has responded`, () => ended !== undefined);
-    return await ended!;
+    const ended: Promise<Result>[] = [];
+    for (const id of ids)
+      nodes.scheduler.after(0, nodes.machine(`n${id}`).incarnation!, 'registry request', async () => {
+        const result = work(this.#registries.get(id)!);
+        await Promise.allSettled([result]);
+        ended.push(result);
+      });
+    await nodes.until(`the registries of nodes ${ids} have responded`, () => ended.length === ids.length);
+    return await Promise.all(ended);
   }
 
   /** Returns a function that resolves to the JSON of a successful response, or else to its error code. */

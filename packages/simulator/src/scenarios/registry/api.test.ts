@@ -127,12 +127,22 @@ test('an import keeps ids and text, and the read-only modes still return known s
   expect(await call('POST /moldau/next-id', { skip: 100 })).toEqual({ nextId: 172 });
 });
 
+test("the cluster's limits on segments and transactions do not stop a change", async () => {
+  const registry = await ScriptedRegistry.start(1, {
+    'log.segment.bytes': 2 ** 20,
+    'transaction.max.timeout.ms': 3000,
+  });
+  const schema = JSON.stringify({ type: 'int', doc: '",'.repeat(250_000) });
+  expect(await registry.client()('POST /subjects/a/versions', { schema })).toMatchObject({ id: 1 });
+});
+
 test('bad input is rejected with its cause, and changes nothing', async () => {
   const registry = await ScriptedRegistry.start();
   const json = (schema: string) => ({ schemaType: 'JSON', schema });
   const register = 'POST /subjects/a/versions';
   const cases: [line: string, body: unknown, code: number, cause: RegExp][] = [
     [register, Buffer.from('{'), 400, /JSON/],
+    [register, Buffer.from('['.repeat(20_000)), 42209, /JSON values/],
     [register, Buffer.of(0xff), 400, /UTF-8/],
     [register, { schema: { type: 'int' } }, 42201, /JSON string/],
     [register, { schemaType: 'PROTOBUF', schema: 'AAA=A' }, 42201, /base64/],
