@@ -71,6 +71,8 @@ test('keys and values are decoded by the id in their prefix or header', async ()
     { key: hex('0000000000000007'), value: hex('00 0000ffff 7b7d') },
     { value: hex('00 0000ffff 02') },
     { value: hex('02'), headers: [['__value_schema_id', hex('01')]] },
+    { value: hex('0000000000000007') },
+    { value: hex('0000018bcfe56800') },
   );
   expect(await decoded(root, 'orders')).toEqual([
     '{"id":1}',
@@ -78,6 +80,8 @@ test('keys and values are decoded by the id in their prefix or header', async ()
     '{}',
     expect.stringContaining('schema 65535 cannot be fetched from the built-in schema registry'),
     'the value has a header without the id of a schema',
+    undefined,
+    undefined,
   ]);
   const { records } = await root.search('orders', { from: 'beginning', limit: 3 });
   expect(records.map((each) => each.decodedKey ?? each.undecodedKey)).toEqual(['"a"', '"b"', undefined]);

@@ -149,6 +149,24 @@ test('--follow copies changes until --finish, and the copy can return', async ()
   expect(await source.all()).toEqual(await target.all());
 });
 
+test('--follow fails if its target is replaced by an empty one, and a registry is not copied into itself', async () => {
+  await using source = await startSource();
+  await using target = await startRegistry();
+  await using empty = await startRegistry();
+  let isReplaced = false;
+  const url = await intercept(target, ({ method, path, forward }) =>
+    isReplaced && method === 'GET' ? empty.get(path) : forward(),
+  );
+  const following = copy(source.url, url, '--follow', '--interval', '100ms');
+  await expect.poll(() => target.get('/config/bill')).toBeDefined();
+  isReplaced = true;
+  expect(await following).toMatchObject(ended(1, 'the target lacks bill version 3'));
+
+  const alias = await intercept(source, ({ forward }) => forward());
+  expect(await copy(source.url, alias, '--force', '--finish')).toMatchObject(ended(2, 'the same registry'));
+  for (const path of ['/mode', '/mode/bill']) expect(await source.get(path)).toEqual({ mode: 'READONLY' });
+});
+
 test('a source with short pages, and without deletion marks, a policy or its highest id, is copied whole', async () => {
   await using source = await startSource();
   await using target = await startRegistry();

@@ -38,7 +38,9 @@ export async function planCopy(source: Side, target: Side, isBuiltIn: boolean): 
     const holder = copy ?? byId.get(version.id);
     if (!isEmpty(version.ruleSet)) obstacles.push(`${name} has rules, which cannot be copied`);
     else if (copy && copy.id !== version.id)
-      obstacles.push(`${name} has the id ${version.id} on the source, but ${copy.id} on the target`);
+      obstacles.push(
+        `${name} has the id ${version.id} on the source, but ${copy.id} on the target; delete it there permanently if no record has that id`,
+      );
     else if (holder && !(await isSameSchema(source.registry, version, holder)))
       obstacles.push(`the id ${version.id} of ${name} names another schema on the target, in ${versionName(holder)}`);
     else if (copy?.deleted && !version.deleted)

@@ -45,15 +45,15 @@ export class RegistryCopy {
     const source = await this.#readSource();
     this.report.versions = source.versions.size;
     this.report.mode = (await readMode(registry)) ?? 'READWRITE';
-    if (isDeepStrictEqual(source, this.#copied)) return;
+    if (this.report.mode === 'IMPORT' && isDeepStrictEqual(source, this.#copied)) return;
     if (finish) this.#require(writableScopes(source));
     const target = await this.#read('target');
     this.report.mode = target.mode ?? 'READWRITE';
-    // A copy that follows must not take back a target that was finished meanwhile.
-    if (this.#copied && target.mode !== 'IMPORT') return;
     this.#isBuiltIn = (await registry.request('GET', NEXT_ID_PATH).catch(ignoreUnsupported)) !== undefined;
     const plan = await planCopy(source, target, this.#isBuiltIn);
     this.#require(plan.obstacles);
+    // A copy that follows must not take back a target that was finished meanwhile, and whose configs are now its own.
+    if (this.#copied && target.mode !== 'IMPORT') return this.#require(pendingChanges({ ...plan, configs: [] }));
     if (target.mode !== 'IMPORT' && target.versions.size > 0 && !force) {
       if (pendingChanges(plan).length === 0 && (!finish || (await this.#isFinished(source, target)))) return;
       this.#require([
@@ -68,7 +68,7 @@ export class RegistryCopy {
 
   #require(obstacles: readonly string[]): void {
     if (obstacles.length === 0) return;
-    const outcome = this.hasBegun ? 'the target stays in IMPORT mode' : 'nothing was copied';
+    const outcome = this.hasBegun ? `the target stays in ${this.report.mode} mode` : 'nothing was copied';
     throw new CommandFailure(this.hasBegun ? 'failed' : 'rejected', [`${outcome}:`, ...obstacles]);
   }
 
@@ -97,6 +97,11 @@ export class RegistryCopy {
   async #beginImport(source: Side, { registry, mode, subjects }: Side): Promise<void> {
     // Without `force`, Confluent rejects a registry with live versions, and erases the soft-deleted ones of any other.
     if (mode !== 'IMPORT') await registry.request('PUT', '/mode?force=true', { mode: 'IMPORT' });
+    // Two URLs may lead to one registry, as those of two brokers do.
+    if (mode !== 'IMPORT' && source.mode !== 'IMPORT' && (await readMode(source.registry)) === 'IMPORT') {
+      await registry.request('PUT', '/mode', { mode: mode ?? 'READWRITE' });
+      this.#require(['--from and --to name the same registry']);
+    }
     this.hasBegun = true;
     this.report.mode = 'IMPORT';
     // A subject's own mode would override IMPORT. Later passes leave those alone that a concurrent --finish has set.

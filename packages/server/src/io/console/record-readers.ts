@@ -54,6 +54,8 @@ function autoDecoder(registry: SchemaRegistry | undefined, logicalTypes: boolean
     try {
       return header !== undefined || isFramed(value) ? registry?.decode(value, header, logicalTypes) : undefined;
     } catch (error) {
+      // A plain int64, or other data with leading zeros, only looks as if it had a schema id.
+      if (header === undefined && (value.length === 8 || value.readUInt32BE(1) === 0)) return undefined;
       if ((header === undefined ? framedJson(value, false) : jsonText(value, false)) === undefined) throw error;
       return undefined;
     }
