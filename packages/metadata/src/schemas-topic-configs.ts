@@ -33,6 +33,11 @@ export function schemasTopicSpec(node: Parameters<typeof internalReplication>[0]
   };
 }
 
+/** False for a topic of that name that a client has created under an earlier version. */
+export function hasSchemasConfigs(configs: ReadonlyMap<string, string>): boolean {
+  return ['cleanup.policy', 'delete.retention.ms'].every((name) => configs.get(name) === FIXED_CONFIGS[name]);
+}
+
 /** A pattern such as `.*` does not count, because it does not show that the source has such a topic. */
 export function namesSchemasTopic({ prefix, topics, excludedTopics }: Mirror): 'included' | 'excluded' | undefined {
   if (prefix !== '' || excludedTopics.includes(SCHEMAS_TOPIC)) return 'excluded';

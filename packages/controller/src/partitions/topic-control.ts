@@ -15,6 +15,7 @@ import { type MetadataRecord, metadataRecord, type RequestOf, type ResponseInput
 import {
   type ClusterImage,
   hasOperations,
+  hasSchemasConfigs,
   metricName,
   namesSchemasTopic,
   OWNED_BY_REGISTRY,
@@ -286,7 +287,8 @@ export class TopicControl {
       return apiError(Errors.INVALID_REQUEST, 'specify either the name or the id of a topic');
     if (!this.#configuration['delete.topic.enable'])
       return apiError(Errors.TOPIC_DELETION_DISABLED, 'topics cannot be deleted, because delete.topic.enable is false');
-    if (topic?.name === SCHEMAS_TOPIC) return this.#validateStandbyDeletion(topic);
+    if (topic?.name === SCHEMAS_TOPIC && hasSchemasConfigs(this.#image.configs.of(ResourceType.TOPIC, SCHEMAS_TOPIC)))
+      return this.#validateStandbyDeletion(topic);
     if (topic !== undefined) return undefined;
     return name === null
       ? apiError(Errors.UNKNOWN_TOPIC_ID, 'cannot delete the topic: no topic has this id')

@@ -160,6 +160,7 @@ test('a restore continues the leader epochs, and takes over no prefix that is in
   const other = { name: 'other', remoteId: id(3) };
   expect(cluster.restore({ ...other, inheritedIds: [id(2)] }).message).toContain("topic 'web' uses prefix");
   expect(cluster.restore({ ...other, borrowedIds: ['../stores'] }).error).toBe(Errors.INVALID_REQUEST);
+  expect(cluster.restore({ ...other, name: '_moldau-schemas' }).message).toContain('only the schema registry');
   cluster.set(OFF);
   expect([...cluster.image.remote.deletions]).toEqual([id(1)]);
   expect(cluster.restore({ ...other, borrowedIds: [id(1)] }).message).toContain('is being emptied');

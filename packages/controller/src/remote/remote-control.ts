@@ -5,6 +5,7 @@ import {
   maxOf,
   type NodeId,
   type Random,
+  SCHEMAS_TOPIC,
   type TopicId,
   type Uuid,
   ZERO_UUID,
@@ -13,6 +14,7 @@ import type { MetadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
   drawRemoteId,
+  OWNED_BY_REGISTRY,
   ownedIds,
   partitionFromRecord,
   partitionToRecord,
@@ -78,7 +80,7 @@ export function restoreRemoteTopic(
   if (!isId(remoteId) || !borrowedIds.every(isId) || !inheritedIds.every(isId) || !pointers.every(isInTopic))
     return apiError(Errors.INVALID_REQUEST, 'a remote id or a partition of the restore is invalid');
   if (image.remote.ownerOf(remoteId) !== undefined) return []; // The response was lost.
-  const conflict = prefixConflict(image, request);
+  const conflict = name === SCHEMAS_TOPIC ? OWNED_BY_REGISTRY : prefixConflict(image, request);
   if (conflict !== undefined) return apiError(Errors.POLICY_VIOLATION, conflict);
   const planned = planner.create({
     name,

@@ -47,7 +47,7 @@ const BACKOFF_MS = { initial: 100, max: 1500 } as const;
 /** Under a stream of changes, this pause lets more of them share the next transaction. */
 const LINGER_MS = 30;
 /** A batch is planned in one event-loop iteration. */
-const BATCH = { changesMax: 100, bytesMax: 1024 * 1024 } as const;
+const BATCH = { changesMax: 100, bytesMax: 1024 * 1024, msMax: 20 } as const;
 const STATE_BYTES_MAX = 128 * 1024 * 1024;
 /** The space for a record's key and its batch header. */
 const OVERHEAD_BYTES = 4096;
@@ -167,8 +167,8 @@ export class SchemaWriter {
       while (reverts.length > length) reverts.pop()!();
     };
     const bytesMax = state.bytes + BATCH.bytesMax;
+    const until = this.#node.clock.now() + BATCH.msMax;
     for (const change of this.#waiting) {
-      if (outcomes.size === BATCH.changesMax || state.bytes > bytesMax) break;
       const applied = reverts.length;
       try {
         const plan = change.planner();
@@ -184,6 +184,7 @@ export class SchemaWriter {
         revertTo(applied);
         outcomes.set(change, { error });
       }
+      if (outcomes.size === BATCH.changesMax || state.bytes > bytesMax || this.#node.clock.now() > until) break;
     }
     revertTo(0);
     const last = recordOf({ kind: 'writer', node: this.#node.nodeId, transaction });
