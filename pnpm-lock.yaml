@@ -17,9 +17,6 @@ importers:
       '@opentelemetry/api':
         specifier: ^1.7.0
         version: 1.10.0
-      avsc:
-        specifier: '>=5'
-        version: 5.7.9
       lz4-napi:
         specifier: 2.10.0
         version: 2.10.0

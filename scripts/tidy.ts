@@ -31,7 +31,16 @@ const longFiles: Readonly<Record<string, string>> = {
 const shells = ['cli', 'testing'];
 
 /** Subpath exports that do no I/O. Every other subpath of a package is assumed to do some. */
-const subpathsWithoutIo = ['/testing', '/shapes', '/text', '/internal', '/forwarding', '/worker'];
+const subpathsWithoutIo = [
+  '/testing',
+  '/shapes',
+  '/text',
+  '/internal',
+  '/forwarding',
+  '/worker',
+  '/avro',
+  '/writer-schema',
+];
 
 /** The simulator waits here for the real event loop to run all pending promise callbacks. */
 const besidesIo = ['packages/simulator/src/kernel/async-tasks.ts'];

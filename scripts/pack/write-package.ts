@@ -26,10 +26,10 @@ const PEERS: Readonly<Record<string, readonly [name: string, versions: string]>>
   otel: ['@opentelemetry/api', '^1.7.0'],
 };
 /**
- * `moldau/schemas` requires these at run time, while the broker and the CLI contain their own copies. The ranges are wide,
+ * `moldau/schemas` requires this at run time, while the broker and the CLI contain their own copies. The range is wide,
  * because npm rejects a project with another version even if it uses no such codec.
  */
-const SCHEMA_PEERS = Object.entries({ avsc: '>=5', '@bufbuild/protobuf': '>=1' });
+const SCHEMA_PEERS = Object.entries({ '@bufbuild/protobuf': '>=1' });
 /** lmdb is native too, but has an install script. So its JavaScript is bundled, and only its binaries are dependencies. */
 const LMDB = 'lmdb';
 const root = join(import.meta.dirname, '../..');

@@ -13,6 +13,7 @@ test('a usage error names the mistake and suggests a correction', async () => {
   await running('topics creat web --partitions 3').rejects.toThrow("unknown command 'creat'; did you mean create?");
   await running('topics create').rejects.toThrow('an argument is missing; usage: moldau topics create <name>');
   await running('topics create web 3').rejects.toThrow("unexpected argument '3'");
+  await running('schemas copy http://app:se@cret@old:8081').rejects.toThrow("argument 'http://…@old:8081'");
   for (const number of ['many', '1.5', '-3', ''])
     await running(`topics create web --partitions ${number}`).rejects.toThrow(
       '--partitions: expected a non-negative integer',

@@ -54,8 +54,9 @@ export async function explainUsage(
   const ofFormat = reached.form.includes(' format ') ? explainFormat(words) : [];
   if (ofFormat.length > 0) return ofFormat.join('. ');
   if (words.includes(unknown)) {
-    if (commands.length === 0) return `unexpected argument '${unknown}'; usage: ${reached.form}`;
-    return `unknown command '${unknown}'${await suggestion(unknown, commands, '')}`;
+    const shown = unknown.replace(/:\/\/.*@/s, '://…@'); // A URL may contain a password.
+    if (commands.length === 0) return `unexpected argument '${shown}'; usage: ${reached.form}`;
+    return `unknown command '${shown}'${await suggestion(unknown, commands, '')}`;
   }
   const reason = replaced[unknown];
   if (reason !== undefined) return `--${unknown}: ${reason}`;

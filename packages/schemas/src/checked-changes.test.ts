@@ -33,3 +33,11 @@ test('a computed default does not change the schema', () => {
   expect(zod(schema).schema).toBe(zod(schema).schema);
   expect(zod(schema).schema).toContain('"default":{"type":"number"}');
 });
+
+test('a part with an id can be a reference', () => {
+  const schema = z.object({ currency: z.string().meta({ id: 'Currency' }) }).meta({ id: 'Money' });
+  const referring = jsonFormat(z.object({ x: schema }), { references: [{ name: 'money.json', schema }] });
+  expect(JSON.parse(referring.schema).definitions.Money).toEqual({ $ref: 'money.json' });
+  for (const direction of ['forward', 'backward'] as const)
+    expect(parsed(referring).differencesFrom(parsed(zod(schema)), { direction, policy: 'STRICT' })).toEqual([]);
+});

@@ -28,8 +28,9 @@ export function jsonFormat<Value, Input>(
 function localSchema(given: Given): LocalSchema {
   const parts = new Map<string, object>();
   const references = localReferences(given.references, { jsonSchema: true }, (reference) => {
-    const { $schema, ...part } = jsonSchemaOf(reference);
-    parts.set(reference.name, part);
+    const { $schema, definitions, ...part } = jsonSchemaOf(reference);
+    // zod moves a part that has an id to the definitions, even if it is the whole schema.
+    parts.set(reference.name, Object(definitions)[String(part.$ref).replace('#/definitions/', '')] ?? part);
     return localSchema(reference);
   });
   // The libraries write a shared part in place, so it is recognized by its content.

@@ -104,7 +104,7 @@ test('check rejects a switch to a new Protobuf message, and names what it cannot
   const topics = (schema: string, index: number) => {
     const { serialized } = new ParsedSchema({ schemaType: 'PROTOBUF', schema, dependencies: [] }).forms();
     return `topic('switch', { value: schemas.protobuf(messageDesc(fileDesc('${serialized}'), ${index})) }),
-      of('untyped', { extra: z.array(z.any()), id: z.string() })`;
+      class { static all = new Map([[1, of('untyped', { extra: z.array(z.any()), id: z.string() })]]) }`;
   };
   const first = await runOn(topics('message A {}', 0), 'push');
   expect(first.code).toBe(0);

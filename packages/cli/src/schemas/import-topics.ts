@@ -6,16 +6,24 @@ import { isTopic } from '@moldau/client/internal';
 import { CommandFailure, Exit } from '../command-failure.ts';
 import { printNotice } from '../terminal/print.ts';
 
-/** Runs a module, and returns the typed topics that it exports, also within plain objects and arrays. */
+/** Runs a module, and returns the typed topics that it exports, also within plain objects, collections and static fields. */
 export async function importTopics(file: string): Promise<Topic[]> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile())
     throw new CommandFailure('rejected', `${file} is not a file; name the modules that export your topics`);
   const values = new Set<unknown>(Object.values(await importModule(file)));
-  for (const value of values) {
-    const isContainer = value && [null, Object.prototype, Array.prototype].includes(Object.getPrototypeOf(value));
-    if (isContainer && !isTopic(value)) for (const inner of Object.values(value)) values.add(inner);
-  }
+  for (const value of values) for (const inner of contentsOf(value)) values.add(inner);
   return [...values].filter(isTopic);
+}
+
+/** An instance of a class, such as a client, is not searched. */
+function contentsOf(value: unknown): Iterable<unknown> {
+  if (value instanceof Map || value instanceof Set) return value.values();
+  if (!value || isTopic(value)) return [];
+  const isPlain = [null, Object.prototype, Array.prototype].includes(Object.getPrototypeOf(value));
+  if (isPlain) return Object.values(value);
+  return typeof value === 'function'
+    ? Object.values(Object.getOwnPropertyDescriptors(value)).map((field) => field.enumerable && field.value)
+    : [];
 }
 
 async function importModule(file: string): Promise<object> {

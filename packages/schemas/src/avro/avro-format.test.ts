@@ -37,6 +37,14 @@ test.each<[string, Schema, Schema, unknown, unknown]>([
     'RED',
     'RED',
   ],
+  [
+    'names that only an import may have',
+    record('db-server.R', { ...count, name: 'größe' }),
+    record('R'),
+    { größe: 1 },
+    {},
+  ],
+  ['half an emoji as valid UTF-8', 'string', 'bytes', '😀'.slice(0, 1), Buffer.from('\uFFFD')],
   ['a long as a double', 'long', ['null', 'double'], 2n ** 60n, 2 ** 60],
   ['the exact branch before a promotion', 'int', ['double', 'int'], 1, { int: 1 }],
   ['bytes as a string', 'bytes', 'string', Buffer.from('é'), 'é'],
@@ -77,6 +85,7 @@ test.each<[Schema, unknown]>([
 test.each<[Schema, unknown, string]>([
   ['int', undefined, 'the field is missing, and has no default'],
   ['int', 2 ** 31, 'the value is not a valid int'],
+  ['float', 1e40, 'the value is not a valid float'],
   ['long', 2 ** 60, 'expected a bigint, but got number'],
   ['long', LONG_MAX + 1n, 'the value is not a valid long'],
   [['null', 'long'], new Date(0), 'expected null or long, but got date'],

@@ -74,6 +74,7 @@ export function checked(type: AvroType, given: unknown): unknown {
   if (
     (type.kind === 'int' && ((value as number) | 0) !== value) ||
     (type.kind === 'long' && BigInt.asIntN(64, value as bigint) !== value) ||
+    (type.kind === 'float' && Number.isFinite(value) && !Number.isFinite(Math.fround(value as number))) ||
     (type.kind === 'enum' && !type.symbols.has(value as string)) ||
     (type.kind === 'fixed' && (value as Uint8Array).length !== type.attributes.size)
   )
