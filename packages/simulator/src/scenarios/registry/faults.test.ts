@@ -56,3 +56,16 @@ test('a change is made once, whenever its node is cut off', async () => {
     await nodes.pass(6000);
   }
 });
+
+test('writers on all nodes take turns, even if a transaction is slow', async () => {
+  const registry = await ScriptedRegistry.start(3);
+  const skip = ['POST /moldau/next-id', { skip: 1 }] as const;
+  await registry.client()(...skip);
+  registry.nodes.network.intercept(() => 40);
+  const statuses = await registry.onEach(IDS, async (call) => {
+    const own: number[] = [];
+    while (own.length < 8) own.push((await call(...skip)).status);
+    return own;
+  });
+  expect(statuses.flat()).toEqual(Array(24).fill(200));
+});
