@@ -6,10 +6,14 @@ const FAILURE_KEPT_MS = 1000;
 
 /** Remembers the results of requests. Concurrent callers share a request, and later ones get its result synchronously. */
 export class LookupCache<Key, Value> {
+  /** The number of requests in flight. */
+  pending = 0;
+  readonly #failureKeptMs: number;
   readonly #clock: Pick<Clock, 'now'>;
   readonly #entries = new Map<Key, { result: Value | Promise<Value>; expiresAt?: number }>();
 
-  constructor(clock: Pick<Clock, 'now'>) {
+  constructor(clock: Pick<Clock, 'now'>, failureKeptMs: number = FAILURE_KEPT_MS) {
+    this.#failureKeptMs = failureKeptMs;
     this.#clock = clock;
   }
 
@@ -19,10 +23,13 @@ export class LookupCache<Key, Value> {
       return known.result;
     const result = load();
     const entry = this.set(key, result);
-    result.then(
-      (value) => Object.assign(entry, { result: value }),
-      (error) => Object.assign(entry, { expiresAt: this.#clock.now() + (error.retriable ? 0 : FAILURE_KEPT_MS) }),
-    );
+    this.pending++;
+    result
+      .then(
+        (value) => Object.assign(entry, { result: value }),
+        (error) => Object.assign(entry, { expiresAt: this.#clock.now() + (error.retriable ? 0 : this.#failureKeptMs) }),
+      )
+      .then(() => this.pending--);
     return result;
   }
 

@@ -78,7 +78,8 @@ export function registryCodec<Value, Input>(
       },
     );
   };
-  const lookups = new LookupCache<string, Buffer>(host.clock);
+  // A remembered failure would hide the rows of a subject that was registered since.
+  const lookups = new LookupCache<string, Buffer>(host.clock, 0);
   const frameForLookup = (data: string | Uint8Array, { topic, part }: EncodeContext) => {
     if (described.id === 'header') return data;
     const subject = described.subject(topic, part);
@@ -102,7 +103,8 @@ export function registryCodec<Value, Input>(
       return format.decode(payload, context, writer);
     },
   };
-  return Object.assign(codec, { [CODEC_SCHEMA]: described });
+  const isWaiting = () => prefixes.pending + host.writers.pending > 0;
+  return Object.assign(codec, { [CODEC_SCHEMA]: { ...described, isWaiting } });
 }
 
 function describe(

@@ -149,6 +149,39 @@ test('a transactional run writes no dead letter while its output waits for the r
   expect(await cluster.records('dlq.waits')).toEqual([]);
 });
 
+test('a shutdown does not wait for the schema of an output, and its input is delivered again', async () => {
+  await create('unsent');
+  await producer.send({ topic: 'unsent', value: 'a' });
+  const proxy = await startProxy(url);
+  proxy.fault = 'silence';
+  const stop = new AbortController();
+  await using consumer = client.consumer({
+    group: 'unsent',
+    topics: ['unsent'],
+    from: 'beginning',
+    signal: stop.signal,
+  });
+  const running = consumer.run({
+    transactionalId: 'unsent',
+    handle: (_, { tx }) => tx.send({ topic: ints('unsent', proxy.url), key: 'a', value: 1 }),
+  });
+  await expect.poll(() => proxy.requests).toHaveLength(1);
+  stop.abort();
+  await running;
+  expect((await consumer.committed([{ topic: 'unsent', partition: 0 }]))[0] ?? 0).toBe(0);
+});
+
+test('a slow refinement is not an outage of the registry', async () => {
+  await create('refined', 'dlq.refined');
+  await producer.send({ topic: 'refined', value: '1' });
+  const slow = topic('refined', { value: schemas.json(z.number().refine(() => new Promise(() => {}))) });
+  const stop = new AbortController();
+  const running = readers.run!(slow, stop.signal, { handle() {}, deadLetterTopic: 'dlq.refined', timeoutMs: 20 });
+  await Promise.race([running, expect.poll(() => cluster.records('dlq.refined')).toHaveLength(1)]);
+  stop.abort();
+  await running;
+});
+
 test('a transactional run registers its output, and its dead letters decode like its input', async () => {
   await create('in', 'out', 'failed');
   const [input, output] = [ints('in', url, 'header'), ints('out')];

@@ -161,7 +161,7 @@ test('no id is reused if a mirror misses the first schema of a promoted source, 
   await using third = await startSite();
   await failOverWithLag(first, second);
   await third.mirror.ok(`create old --source ${second.bootstrap} --topics .* --wait`);
-  const deleteCopy = () => moldau(['topics', 'delete', SCHEMAS_TOPIC, '--yes'], '', third.bootstrap);
+  const deleteCopy = () => moldau(['topics', 'delete', SCHEMAS_TOPIC], '', third.bootstrap);
   expect((await deleteCopy()).stderr).toContain(`--add-topics ${SCHEMAS_TOPIC}`);
   await third.mirror.ok(`alter old --add-topics ${SCHEMAS_TOPIC}`);
   expect(await deleteCopy()).toMatchObject({ code: 0 });

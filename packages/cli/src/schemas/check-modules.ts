@@ -46,7 +46,9 @@ export async function checkModules(args: CheckArguments): Promise<CheckReport> {
     if (name !== '' && !ofTopics.some(({ subject }) => subject === name))
       throw new CommandFailure('usage', `--since: no exported topic has the subject '${name}'`);
   if (uses.some(({ local }) => local.schemaType === 'JSON'))
-    unchecked.push('custom refinements, transforms and the flags of patterns, which JSON Schema cannot express');
+    unchecked.push(
+      'custom refinements, transforms, coercions and the flags of patterns, which JSON Schema cannot express',
+    );
   if (uses.some(({ messages }) => messages.length > 0))
     unchecked.push('a switch to another Protobuf message that its file had already');
   for (const { local, subject } of uses)
@@ -65,10 +67,10 @@ export async function checkModules(args: CheckArguments): Promise<CheckReport> {
 function untypedIn(schema: unknown, name: string): string[] {
   if (typeof schema !== 'object' || schema === null) return [];
   if (Object.keys(schema).every((keyword) => ['$schema', 'title', 'description'].includes(keyword))) return [name];
-  const { properties, definitions, $defs, items, anyOf, oneOf } = Object(schema);
+  const { properties, definitions, $defs, items, anyOf, oneOf, propertyNames, additionalProperties } = Object(schema);
   return [
     ...Object.entries({ ...definitions, ...$defs, ...properties }).flatMap(([key, part]) => untypedIn(part, key)),
-    ...[items, anyOf, oneOf].flat().flatMap((part) => untypedIn(part, name)),
+    ...[items, anyOf, oneOf, propertyNames && additionalProperties].flat().flatMap((part) => untypedIn(part, name)),
   ];
 }
 

@@ -26,7 +26,7 @@ export class CollectedOutput {
   readonly #warn: ClientPorts['warn'];
   readonly #input: object;
   #isOpen = true;
-  #usesRegistry = false;
+  #registryCodecs: Set<object> | undefined;
 
   /** `input` is the first record that the handler receives. */
   constructor(warn: ClientPorts['warn'], input: object) {
@@ -37,8 +37,11 @@ export class CollectedOutput {
   /** What the handler receives. */
   readonly tx: RunTransaction = { send: (record, unexpected?: unknown) => this.#add(record, unexpected) };
 
-  /** Calls the handler, and resolves to what it has sent. Rejects if it or a codec has failed. */
-  async collect(handle: () => unknown): Promise<readonly Output[]> {
+  /**
+   * Calls the handler, and resolves to what it has sent. Rejects if it or a codec has failed. `unlessEnded` cuts the wait
+   * for a schema registry short.
+   */
+  async collect(handle: () => unknown, unlessEnded: (wait: Promise<unknown>) => unknown): Promise<readonly Output[]> {
     try {
       await handle();
     } finally {
@@ -46,7 +49,10 @@ export class CollectedOutput {
     }
     if (!this.#outputs.some(isPromise)) return this.#outputs as Output[];
     const encoded = Promise.all(this.#outputs);
-    if (this.#usesRegistry) awaitRegistry(this.#input, encoded);
+    if (this.#registryCodecs !== undefined) {
+      awaitRegistry(this.#input, encoded, this.#registryCodecs);
+      await unlessEnded(encoded);
+    }
     return await encoded;
   }
 
@@ -61,7 +67,8 @@ export class CollectedOutput {
     });
     if (isPromise(output)) output.then(undefined, () => {}); // `collect` reports it, unless the handler fails too.
     if (isPromise(output) && isTopic(given.topic))
-      this.#usesRegistry ||= CODEC_SCHEMA in given.topic.key || CODEC_SCHEMA in given.topic.value;
+      for (const codec of [given.topic.key, given.topic.value])
+        if (CODEC_SCHEMA in codec) this.#registryCodecs = (this.#registryCodecs ?? new Set<object>()).add(codec);
     this.#outputs.push(output);
   }
 }

@@ -243,12 +243,14 @@ export class TransactionalRun implements Run {
     const { handle, handleBatch } = this.#options;
     const output = new CollectedOutput(this.#host.ports.warn, work.records[0]!);
     work.current = context;
-    const outputs = await output.collect(() =>
-      this.#retrier.afterDecoding(context, this.#decode(work.records), (records) =>
-        handleBatch
-          ? handleBatch(records, output.tx, context)
-          : handle!(records[0]!, withTransaction(context, output.tx)),
-      ),
+    const outputs = await output.collect(
+      () =>
+        this.#retrier.afterDecoding(context, this.#decode(work.records), (records) =>
+          handleBatch
+            ? handleBatch(records, output.tx, context)
+            : handle!(records[0]!, withTransaction(context, output.tx)),
+        ),
+      (wait) => this.#retrier.afterDecoding(context, wait, () => {}),
     );
     // An attempt that has timed out may end during or after its successor.
     if (work.current === context) work.outputs = outputs;

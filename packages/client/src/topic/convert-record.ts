@@ -73,7 +73,7 @@ export function decodePart(codec: Codec, raw: ConsumerRecord, part: Part, warn: 
     if (codec.isNullable) return null;
     throw new TypeError(`the ${part} is null, which only a nullable() codec allows`);
   });
-  if (isPromise(decoded) && CODEC_SCHEMA in codec) awaitRegistry(raw, decoded);
+  if (isPromise(decoded) && CODEC_SCHEMA in codec) awaitRegistry(raw, decoded, [codec]);
   return decoded;
 }
 

@@ -11,17 +11,18 @@ export const SCHEMA_ID_HEADERS = { key: '__key_schema_id', value: '__value_schem
 /** Marks the context of a key that is encoded only to find a row, so that its codec registers nothing. */
 export const KEY_LOOKUP = Symbol.for('moldau.codec.key-lookup');
 
-const waits = new WeakMap<object, PromiseLike<unknown>>();
+const waits = new WeakMap<object, Iterable<object>>();
 
-/** Notes that the record waits for a schema registry until `conversion` settles. */
-export function awaitRegistry(record: object, conversion: PromiseLike<unknown>): void {
-  const end = () => waits.get(record) === conversion && waits.delete(record);
-  waits.set(record, conversion);
+/** Notes that the record waits for these codecs of a schema registry until `conversion` settles. */
+export function awaitRegistry(record: object, conversion: PromiseLike<unknown>, codecs: Iterable<object>): void {
+  const end = () => waits.get(record) === codecs && waits.delete(record);
+  waits.set(record, codecs);
   conversion.then(end, end);
 }
 
+/** A codec without a request in flight is running the application's own validation. */
 export function awaitsRegistry(record: object): boolean {
-  return waits.has(record);
+  return [...(waits.get(record) ?? [])].some((codec) => Object(codec)[CODEC_SCHEMA].isWaiting());
 }
 
 /** Returns the error for a timeout that a schema registry has caused outside of the handler, or else undefined. */

@@ -44,8 +44,11 @@ export function timeOf(given: unknown, what: string): number {
 /** A join compares the bytes of keys, including the schema id in their prefix. */
 export function checkKeySchemas(left: object, right: object, call: string): void {
   const [one, other] = [left, right].map((codec) => {
-    const { id, schema, references } = Object(codec)[CODEC_SCHEMA] ?? {};
-    return id === 'prefix' ? JSON.stringify([schema, references]) : id;
+    const { id, schemaType, schema, references } = Object(codec)[CODEC_SCHEMA] ?? {};
+    if (id !== 'prefix') return schemaType;
+    return JSON.stringify({ schema, references }, (key, part) =>
+      key === 'schema' && schemaType === 'AVRO' ? JSON.stringify(JSON.parse(part)) : part,
+    );
   });
   if (one !== undefined && other !== undefined && one !== other)
     throw invalidConfig(
