@@ -1,4 +1,5 @@
 import { SCHEMAS_TOPIC } from '@moldau/core';
+import type { ClusterImage } from './cluster-image.ts';
 import { internalReplication } from './internal-replication.ts';
 import type { Mirror } from './mirror-image.ts';
 
@@ -42,6 +43,12 @@ export function hasSchemasConfigs(configs: ReadonlyMap<string, string>): boolean
 export function namesSchemasTopic({ prefix, topics, excludedTopics }: Mirror): 'included' | 'excluded' | undefined {
   if (prefix !== '' || excludedTopics.includes(SCHEMAS_TOPIC)) return 'excluded';
   return topics.includes(SCHEMAS_TOPIC) ? 'included' : undefined;
+}
+
+/** Explains why the registry is read-only, if this mirror names its topic and has not created it. */
+export function missingSchemasProblem(image: ClusterImage, mirror: Mirror): string | undefined {
+  if (namesSchemasTopic(mirror) !== 'included' || image.topicNamed(SCHEMAS_TOPIC) !== undefined) return undefined;
+  return `mirror '${mirror.name}' has not copied ${SCHEMAS_TOPIC}, so the schema registry here is read-only; to give the source's schemas up, delete the mirror or exclude that topic, and run moldau schemas skip-ids before producers start`;
 }
 
 /** Whether an operator may change this config of the registry's topic. */

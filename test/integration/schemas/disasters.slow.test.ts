@@ -185,6 +185,20 @@ test('no id is reused after failing back from a cluster that registered nothing,
   expect(await first.read()).toEqual(['copied', NOT_FOUND, 'newest']);
 });
 
+test('a mirror that never got the registry keeps it read-only, and its failover and deletion say what to do', async () => {
+  await using first = await startSite();
+  await using second = await startSite();
+  await createOrders(first);
+  await second.mirror.ok(`create old --source ${first.bootstrap} ${BOTH} --wait`);
+  await first.kill();
+  const warned = { code: 0, stderr: expect.stringContaining('moldau schemas skip-ids') };
+  expect(await second.mirror.run('failover old --all')).toMatchObject(warned);
+  await expect(second.send('newest')).rejects.toThrow('read-only standby');
+  expect(await second.mirror.run('delete old')).toMatchObject(warned);
+  await second.registry.json('POST /moldau/next-id', { skip: 100 });
+  expect(await second.send('newest')).toBe(101);
+});
+
 test('no id is reused after a restore from a backup and `moldau schemas skip-ids`', async () => {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'moldau-backup-'));
   const settings = Object.entries(SMALL).flatMap((setting) => ['--set', setting.join('=')]);

@@ -303,7 +303,7 @@ export class TopicControl {
     if (namesSchemasTopic(mirror) !== undefined) return undefined;
     return apiError(
       Errors.POLICY_VIOLATION,
-      `the schema registry would become writable, and reuse the source's ids; first run moldau mirror alter ${mirror.name} with --add-topics ${SCHEMAS_TOPIC} to copy it again, or with --add-exclude to give it up`,
+      `the schema registry would become writable, and reuse the source's ids; first run moldau mirror alter ${mirror.name} with --add-topics ${SCHEMAS_TOPIC} to copy it again, or with --add-exclude to give it up, which needs moldau schemas skip-ids afterward`,
     );
   }
 

@@ -1,4 +1,4 @@
-import type { Mirror } from '@moldau/metadata';
+import { type Mirror, missingSchemasProblem } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import { type MirrorHost, topicsOf } from '../mirror-host.ts';
 import { securityProtocolOf } from '../source/stored-security.ts';
@@ -34,7 +34,9 @@ export async function describeMirror(
     options: optionsOf(mirror),
     securityProtocol: securityProtocolOf(mirror),
     groups: [...groups.keys()].sort().map((key) => groups.get(key)!),
-    problems: [...new Set(reports.flatMap(({ problems }) => problems))],
+    problems: [...new Set(reports.flatMap(({ problems }) => problems))].concat(
+      missingSchemasProblem(host.image, mirror) ?? [],
+    ),
     notes: unselectedTopics(host.image, mirror),
   };
 }

@@ -69,7 +69,7 @@ export function checkNotStandby({ log }: RouteContext): void {
   if (log.isStandby)
     reject(
       'NOT_PERMITTED',
-      `this registry is a read-only standby until the mirror topic ${SCHEMAS_TOPIC} is promoted; if it was never copied, exclude it from the mirror by name, and run moldau schemas skip-ids`,
+      `this registry is a read-only standby until the mirror topic ${SCHEMAS_TOPIC} is promoted; if it was never copied, delete the mirror or exclude that topic, and run moldau schemas skip-ids`,
     );
 }
 

@@ -1,6 +1,7 @@
+import { SCHEMAS_TOPIC } from '@moldau/core';
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { printLine } from '../../terminal/print.ts';
+import { printLine, printNotice } from '../../terminal/print.ts';
 
 export const options = connectOptions;
 
@@ -11,6 +12,11 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   await using cluster = await connectMoldau('moldau mirror', args);
+  const [before] = await cluster.admin.describeMirrors({ names: [args.name] }).catch(() => []);
   await cluster.admin.deleteMirror(args.name);
   printLine(`deleted mirror ${args.name}`);
+  if (before?.problems.some((problem) => problem.includes(`has not copied ${SCHEMAS_TOPIC}`)))
+    printNotice(
+      "warning: the schema registry is now writable without the source's schemas; run moldau schemas skip-ids before producers start",
+    );
 }
