@@ -142,3 +142,8 @@ test('the error of a coordinator applies to a whole commit, also beside a missin
   const offsets = [0, 1].map((partition) => ({ topic: 'orders', partition, offset: 7, leaderEpoch: -1, metadata: '' }));
   expect((await kafka.call(Groups.CommitOffsets, { group: 'billing', offsets })).error).toBe(Errors.NOT_COORDINATOR);
 });
+
+test('a broker that reports no features yet is unavailable, and not too old for transactions', async () => {
+  const init = new ScriptedTransport().call(Data.InitProducerId, { transactionalId: 'billing' });
+  await expect(init).rejects.toMatchObject({ kind: 'unreachable', message: expect.stringContaining('features') });
+});

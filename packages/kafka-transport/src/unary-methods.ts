@@ -84,7 +84,14 @@ async function initProducerId(request: messages.client.InitProducerIdRequest, br
   if (request.transactionalId !== '' && !request.fencesOnly) {
     const { features } = await translated(translation.describeFeatures)({}, broker);
     const level = features.find(({ name }) => name === 'transaction.version')?.level ?? 0;
-    if (level < 2 || (broker.connection.versionOf('endTxn') ?? 0) < 5)
+    const isRecent = (broker.connection.versionOf('endTxn') ?? 0) >= 5;
+    // Every cluster with that version has some finalized feature.
+    if (isRecent && features.length === 0)
+      throw new StreamFailure({
+        kind: 'unreachable',
+        message: `${broker.connection.address} has not loaded its cluster's features`,
+      });
+    if (level < 2 || !isRecent)
       throw new StreamFailure({
         kind: 'unimplemented',
         message: `transactions need the feature transaction.version=2, which the cluster of ${broker.connection.address} lacks`,
