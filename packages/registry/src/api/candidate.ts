@@ -76,7 +76,9 @@ export class Candidate {
           isWanted(each) &&
           (metadata === undefined || textOf(metadata) === textOf(this.#state.contentOf(each).metadata)),
       );
-    return newestWith('canonical') ?? (this.#normalizes ? newestWith('normalized') : undefined);
+    // Other registries reprint an Avro schema, so the text that is copied from them is not the one that clients send.
+    const ignoresOrder = this.#normalizes || this.#given.schemaType === 'AVRO';
+    return newestWith('canonical') ?? (ignoresOrder ? newestWith('normalized') : undefined);
   }
 
   /** An import keeps the text as it was given, and skips the rules for new schemas. */
@@ -91,8 +93,7 @@ export class Candidate {
       reject('TOO_LARGE', 'the text of the schema is larger than 1 MiB');
     const hashes = {
       exact: this.#hash(normalizes ? normalized : given),
-      // Other registries reprint an Avro schema, so the text that is copied from them is not the one that clients send.
-      canonical: this.#hash(normalizes || schemaType === 'AVRO' ? normalized : canonical),
+      canonical: this.#hash(normalizes ? normalized : canonical),
       normalized: this.#hash(normalized),
     };
     const previous = isImport ? undefined : this.#state.versions(this.#subject).findLast(isLive);
