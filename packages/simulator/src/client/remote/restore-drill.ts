@@ -1,7 +1,7 @@
 import { Cluster, type StorageAdmin } from '@moldau/client';
 import { type Ports, sleep, type Uuid } from '@moldau/core';
 import { planFullRestore, planTopicRestore, type RestoreOutcome, runRestore } from '@moldau/operations';
-import { baseOffset, decodeControlRecord, isControl, leaderEpochOf, nextOffset } from '@moldau/records';
+import { baseOffset, decodeControlRecord, isControl, leaderEpochOf, nextOffset, producerIdOf } from '@moldau/records';
 import { parseKey } from '@moldau/tiering';
 import { failIncomplete, failUnshown } from '../../checks/procedure-checks.ts';
 import { RemoteChecks } from '../../checks/remote/remote-checks.ts';
@@ -211,13 +211,13 @@ export class RestoreDrill {
       const committed = batches.filter((batch) => nextOffset(batch) <= endOffset);
       if (committed.length === 0) continue;
       const read = await client.read({ topic, partition }, startOffset, nextOffset(committed.at(-1)!));
-      // The standby aborts the transactions that were open, and may have uploaded those markers by now.
+      // The standby ends the transactions that were open, and may have uploaded those markers by now.
       const { restoredEpoch } = image.remote.topics.get(id)!;
       const isOwnMarker = (batch: Buffer) =>
         isControl(batch) &&
-        decodeControlRecord(batch)?.type === 'abort' &&
         leaderEpochOf(batch) >= restoredEpoch &&
-        nextOffset(batch) > uploadedTo;
+        nextOffset(batch) > uploadedTo &&
+        (decodeControlRecord(batch)?.type === 'abort' || wasCommitted(batch, read, batches));
       const markers = read.length - 1 - read.findLastIndex((batch) => !isOwnMarker(batch));
       const restoredTo = markers > 0 ? baseOffset(read.at(-markers)!) : endOffset;
       const restored = (all: readonly Buffer[]) =>
@@ -227,6 +227,15 @@ export class RestoreDrill {
       this.#batches += read.length;
     }
   }
+}
+
+/** Whether the lost cluster committed the transaction that this marker of the standby ends. */
+function wasCommitted(marker: Buffer, restored: readonly Buffer[], lost: readonly Buffer[]): boolean {
+  const isOfProducer = (batch: Buffer) => producerIdOf(batch) === producerIdOf(marker);
+  const last = restored.findLast((batch) => isOfProducer(batch) && !isControl(batch));
+  const from = last === undefined ? 0 : nextOffset(last);
+  const original = lost.find((batch) => isOfProducer(batch) && isControl(batch) && baseOffset(batch) >= from);
+  return original !== undefined && decodeControlRecord(original)?.type === 'commit';
 }
 
 function drawCircumstances(random: SeededRandom, topics: readonly LostTopic[]): Circumstances {
