@@ -43,6 +43,8 @@ const RESIZING = [
 ];
 /** These need a second cluster. Their tests are in test/integration/mirroring and test/integration/tiering. */
 const TWO_CLUSTERS = /^(?:copy$|mirror |storage (?:restore|purge)$)/;
+/** These name registries on other hosts or on a fixed port. Their tests are in test/integration/schemas. */
+const REGISTRY = /^schemas /;
 
 const cwd = mkdtempSync(join(tmpdir(), 'moldau-examples-'));
 const data = join(cwd, 'data');
@@ -65,10 +67,10 @@ afterAll(() => {
   rmSync(cwd, { recursive: true, force: true, maxRetries: 5 });
 });
 
-test('only the commands that resize a cluster, need two, or stay in the foreground are not in the list', () => {
+test('only the commands that resize a cluster, need two or a registry, or stay in the foreground are not in the list', () => {
   expect(
     [...examples.keys()].filter(
-      (name) => !ORDER.includes(name) && !RESIZING.includes(name) && !TWO_CLUSTERS.test(name),
+      (name) => !ORDER.includes(name) && !RESIZING.includes(name) && !TWO_CLUSTERS.test(name) && !REGISTRY.test(name),
     ),
   ).toEqual(['up', 'server']);
 });
