@@ -40,7 +40,11 @@ export function hasSchemasConfigs(configs: ReadonlyMap<string, string>): boolean
 }
 
 /** A pattern such as `.*` does not count, because it does not show that the source has such a topic. */
-export function namesSchemasTopic({ prefix, topics, excludedTopics }: Mirror): 'included' | 'excluded' | undefined {
+export function namesSchemasTopic({
+  prefix,
+  topics,
+  excludedTopics,
+}: Pick<Mirror, 'prefix' | 'topics' | 'excludedTopics'>): 'included' | 'excluded' | undefined {
   if (prefix !== '' || excludedTopics.includes(SCHEMAS_TOPIC)) return 'excluded';
   return topics.includes(SCHEMAS_TOPIC) ? 'included' : undefined;
 }

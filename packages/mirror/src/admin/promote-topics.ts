@@ -1,6 +1,6 @@
 // The conditions of a planned promotion (MI4). The client waits for them, and compares the records in between.
 import { missingNames } from '@moldau/core';
-import type { Mirror, PartitionRegistration } from '@moldau/metadata';
+import { type Mirror, missingSchemasProblem, type PartitionRegistration } from '@moldau/metadata';
 import { type messages, methods } from '@moldau/rpc';
 import { expected } from '../mirror-error.ts';
 import { callController, findMirror, findTopic, type LocalTopic, type MirrorHost, topicsOf } from '../mirror-host.ts';
@@ -61,6 +61,8 @@ async function checkPromotion(
   const selected = planned.map(({ sourceName }) => sourceName);
   for (const name of request.topics.length === 0 ? missingNames(mirror.topics, selected) : [])
     result.warnings.push(`the mirror names the topic '${name}', but it is excluded or the source does not list it`);
+  const withoutSchemas = missingSchemasProblem(host.image, mirror);
+  if (withoutSchemas !== undefined) result.warnings.push(withoutSchemas);
   const topics = unpromotedTopics(host, mirror.name, request.topics);
   const names = new Set(topics.map(({ name }) => name));
   for (const topic of stale)

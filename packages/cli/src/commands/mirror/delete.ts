@@ -1,7 +1,11 @@
+import type { Admin } from '@moldau/client';
 import { SCHEMAS_TOPIC } from '@moldau/core';
+import { namesSchemasTopic } from '@moldau/metadata';
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { printLine, printNotice } from '../../terminal/print.ts';
+
+const SKIP_IDS = 'run moldau schemas skip-ids before producers start';
 
 export const options = connectOptions;
 
@@ -12,11 +16,18 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   await using cluster = await connectMoldau('moldau mirror', args);
-  const [before] = await cluster.admin.describeMirrors({ names: [args.name] }).catch(() => []);
+  const warning = await schemasWarning(cluster.admin, args.name).catch(
+    ({ message }: Error) =>
+      `cannot tell whether the mirror has copied ${SCHEMAS_TOPIC} (${message}); if it should have and has not, ${SKIP_IDS}`,
+  );
   await cluster.admin.deleteMirror(args.name);
   printLine(`deleted mirror ${args.name}`);
-  if (before?.problems.some((problem) => problem.includes(`has not copied ${SCHEMAS_TOPIC}`)))
-    printNotice(
-      "warning: the schema registry is now writable without the source's schemas; run moldau schemas skip-ids before producers start",
-    );
+  if (warning !== undefined) printNotice(`warning: ${warning}`);
+}
+
+async function schemasWarning(admin: Admin, name: string): Promise<string | undefined> {
+  const { options, topics } = (await admin.describeMirrors({ names: [name] }))[0]!;
+  const isNamed = namesSchemasTopic({ ...options, excludedTopics: options.exclude }) === 'included';
+  if (!isNamed || topics.some((topic) => topic.name === SCHEMAS_TOPIC)) return undefined;
+  return `the schema registry is now writable without the source's schemas; ${SKIP_IDS}`;
 }
