@@ -29,6 +29,7 @@ export class RegistryApi {
   readonly #log: SchemaLog;
   readonly #writer: SchemaWriter;
   #completedLineage: string | undefined;
+  #promotionFailure: string | undefined;
 
   constructor(node: RegistryNode) {
     this.#node = node;
@@ -100,8 +101,12 @@ export class RegistryApi {
     };
     try {
       if (planner().entries.length > 0) await this.#writer.commit(planner, COMMIT_MS);
-    } catch {
+    } catch (error) {
       this.#completedLineage = undefined; // The log calls again.
+      const { message } = error as Error;
+      if (message !== this.#promotionFailure && !this.#node.closing.aborted)
+        this.#node.logger.warn(`the schema registry cannot complete its promotion yet, and retries: ${message}`);
+      this.#promotionFailure = message;
     }
   }
 
