@@ -109,9 +109,10 @@ export function cutMirrorPartitions(
     if (!isReadOnly(mirror)) return apiError(Errors.POLICY_VIOLATION, `${label} is promoted, and cannot be cut`);
     if (partition.leaderEpoch !== cut.leaderEpoch)
       return apiError(Errors.FENCED_LEADER_EPOCH, `${label} has changed since the cut was planned; run resync again`);
-    records.push(
-      inNewEpoch(partition, withCut(partition, mirror, { offset: cut.offset as Offset, isReset: false, time })),
-    );
+    const after = withCut(partition, mirror, { offset: cut.offset as Offset, isReset: false, time });
+    // The source check needs an entry for the last record, and the leaders may have dropped it (MI3).
+    const sourceEpochs = after.sourceEpochs.concat((cut.lastKept as SourceEpoch | undefined) ?? []);
+    records.push(inNewEpoch(partition, { ...after, sourceEpochs }));
     reports.push({ type: 'report', level: 'warn', message: 'a resync discards the end of a mirror partition', fields });
   }
   return { records, reports };

@@ -55,7 +55,9 @@ class Mirrors extends ControllerHarness {
   }
 
   cut(offset: number, leaderEpoch: number = this.partition().leaderEpoch) {
-    const cuts = [{ topicId: uuidToBytes(this.partition().topicId), partition: 0, leaderEpoch, offset }];
+    const cuts = [
+      { topicId: uuidToBytes(this.partition().topicId), partition: 0, leaderEpoch, offset, lastKept: undefined },
+    ];
     return this.call('cutMirrorPartitions', { mirror: 'old', cuts });
   }
 }

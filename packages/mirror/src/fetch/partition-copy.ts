@@ -155,7 +155,7 @@ export class PartitionCopy {
     return role.kind === 'leader' && role.isr.maximalIsr.every((id) => role.position(id) >= highWatermark);
   }
 
-  /** False for an adopted log until the mirror appends to it. */
+  /** False for an adopted log until the mirror appends to it, or a resync finds its last batch on the source. */
   get hasCopied(): boolean {
     return this.#sourceEpochs.length > 0;
   }

@@ -1,6 +1,12 @@
-import { Errors } from '@moldau/core';
+import { Errors, type LeaderEpoch } from '@moldau/core';
 import { MirrorError } from '../mirror-error.ts';
 import { type ComparedLogs, LogComparison } from './log-comparison.ts';
+
+export interface CommonPrefix {
+  readonly end: number;
+  /** The leader epoch of its last batch on the source. */
+  readonly sourceEpoch: LeaderEpoch;
+}
 
 /**
  * Returns the end of the last batch before which a range of both logs is equal, or undefined if they have none in
@@ -12,30 +18,33 @@ export async function findCommonPrefix(
   from: number,
   to: number,
   window: number,
-): Promise<number | undefined> {
+): Promise<CommonPrefix | undefined> {
   for (let limit = to; ; ) {
-    const end = await bisect(logs, from, limit);
-    if (end === undefined) return undefined;
-    const confirmation = new LogComparison(logs, Math.max(from, end - window), end);
+    const prefix = await bisect(logs, from, limit);
+    if (prefix === undefined) return undefined;
+    const confirmation = new LogComparison(logs, Math.max(from, prefix.end - window), prefix.end);
     await confirmation.run();
     throwIfSourceCorrupt(confirmation);
-    if (confirmation.difference === undefined) return end;
+    if (confirmation.difference === undefined) return prefix;
     limit = Math.min(limit - 1, confirmation.difference.offset);
   }
 }
 
-async function bisect(logs: ComparedLogs, from: number, to: number): Promise<number | undefined> {
-  let equalEnd: number | undefined;
+async function bisect(logs: ComparedLogs, from: number, to: number): Promise<CommonPrefix | undefined> {
+  let prefix: CommonPrefix | undefined;
   for (let [low, high] = [from, to]; low < high; ) {
     const middle = Math.floor((low + high) / 2);
     const probe = new LogComparison(logs, middle, high);
     await probe.run(() => probe.matchedEnd >= 0);
     throwIfSourceCorrupt(probe);
-    if (probe.matchedEnd >= 0) low = equalEnd = probe.matchedEnd;
+    if (probe.matchedEnd >= 0) {
+      low = probe.matchedEnd;
+      prefix = { end: low, sourceEpoch: probe.matchedSourceEpoch };
+    }
     if (probe.matchedEnd < 0) high = middle;
     else if (probe.difference !== undefined) high = Math.min(high, probe.difference.offset);
   }
-  return equalEnd;
+  return prefix;
 }
 
 /** A cut at such a batch would discard what may be the only intact copy of its records. */

@@ -1,4 +1,4 @@
-import { Errors, type Offset, runAfter, type Timer, uuidToBytes } from '@moldau/core';
+import { Errors, NO_EPOCH, type Offset, runAfter, type Timer, uuidToBytes } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
 import { MirrorError } from '../mirror-error.ts';
 import { callController, type MirrorHost } from '../mirror-host.ts';
@@ -18,6 +18,7 @@ const IDLE_MS = 60_000;
 const SESSIONS_MAX = 64;
 const PROBE_BYTES = 16 * 1024;
 const CONFIRMED_BYTES = 256 * 1024;
+const NOTHING_COMMON = { end: 0, sourceEpoch: NO_EPOCH };
 
 /** Compares the partitions that this broker leads with their source, for `verify` and `resync`. */
 export class LeaderChecks {
@@ -51,14 +52,19 @@ export class LeaderChecks {
     if (bounds.end < endOffset) throw notLeader(topic.name, partition);
     const [from, to] = [Math.max(bounds.start, bounds.sourceStart), Math.min(bounds.end, bounds.sourceEnd)];
     const commonBelow = async (limit: number) =>
-      (await findCommonPrefix(pair.logs(PROBE_BYTES), from, limit, pair.offsetsIn(CONFIRMED_BYTES))) ?? 0;
-    const equalEnd = await commonBelow(to);
+      (await findCommonPrefix(pair.logs(PROBE_BYTES), from, limit, pair.offsetsIn(CONFIRMED_BYTES))) ?? NOTHING_COMMON;
+    const equal = await commonBelow(to);
     // Groups have skipped the records of a transaction whose abort marker is discarded, but the source may commit it.
-    const skippedFrom = await pair.startOfAbortedAcross(equalEnd as Offset);
-    const common = skippedFrom < equalEnd ? await commonBelow(skippedFrom) : equalEnd;
+    const skippedFrom = await pair.startOfAbortedAcross(equal.end as Offset);
+    const common = skippedFrom < equal.end ? await commonBelow(skippedFrom) : equal;
     // Compaction may have removed records of the common prefix in favor of discarded ones, so such a log starts over.
-    const offset = common < replica.log.cleaned.gapsBelow ? 0 : common;
-    const cuts = [{ topicId: uuidToBytes(topic.topicId), partition, leaderEpoch, offset }];
+    const offset = common.end < replica.log.cleaned.gapsBelow ? 0 : common.end;
+    const startOffset = (offset - 1) as Offset;
+    const lastKept =
+      startOffset < replica.log.startOffset
+        ? undefined
+        : { leaderEpoch: replica.log.epochAt(startOffset), startOffset, sourceEpoch: common.sourceEpoch };
+    const cuts = [{ topicId: uuidToBytes(topic.topicId), partition, leaderEpoch, offset, lastKept }];
     if (!validateOnly) await callController(this.#host, methods.Controller.CutMirrorPartitions, { mirror, cuts });
     return { cutOffset: Math.max(offset, bounds.start), endOffset, startsOver: offset === 0 };
   }

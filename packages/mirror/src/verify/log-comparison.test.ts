@@ -109,21 +109,21 @@ describe('the common prefix', () => {
   test.for([false, true])('is exact for every point of divergence (compacted: %s)', async (isCompacted) => {
     for (let equal = 0; equal <= 20; equal++) {
       const source = history(20, (index) => (index < equal ? 'v' : 'w'));
-      const end = await findCommonPrefix(logsOf(history(20), source, isCompacted), 0, 40, 4);
-      expect(end).toBe(equal === 0 ? undefined : 2 * equal);
+      const prefix = await findCommonPrefix(logsOf(history(20), source, isCompacted), 0, 40, 4);
+      expect(prefix?.end).toBe(equal === 0 ? undefined : 2 * equal);
     }
   });
 
   test('a batch that a producer wrote into both histories does not hide an earlier difference', async () => {
     for (let retried = 8; retried < 12; retried++) {
       const source = history(20, (index) => (index < 7 || index === retried ? 'v' : 'w'));
-      expect(await findCommonPrefix(logsOf(history(20), source), 0, 40, 10)).toBe(14);
+      expect(await findCommonPrefix(logsOf(history(20), source), 0, 40, 10)).toMatchObject({ end: 14 });
     }
   });
 
   test('ends before a gap that proves nothing', async () => {
     const source = history(20, (index) => (index < 12 ? 'v' : 'w')).toSpliced(9, 6);
-    expect(await findCommonPrefix(logsOf(history(20), source, true), 0, 40, 4)).toBe(18);
+    expect(await findCommonPrefix(logsOf(history(20), source, true), 0, 40, 4)).toMatchObject({ end: 18 });
   });
 
   test('is unknown if a batch of the source has a damaged length', async () => {
@@ -137,7 +137,7 @@ describe('the common prefix', () => {
       history(2000),
       history(2000, (index) => (index < 1234 ? 'v' : 'w')),
     );
-    expect(await findCommonPrefix(logs, 0, 4000, 8)).toBe(2468);
+    expect(await findCommonPrefix(logs, 0, 4000, 8)).toMatchObject({ end: 2468 });
     expect(logs.reads).toBeLessThan(40);
   });
 });

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { MoldauError } from '@moldau/core';
-import { baseOffset, crcOf, decodeBatch, isControl, lastOffset, scanKeys } from '@moldau/records';
+import { type LeaderEpoch, MoldauError, NO_EPOCH } from '@moldau/core';
+import { baseOffset, crcOf, decodeBatch, isControl, lastOffset, leaderEpochOf, scanKeys } from '@moldau/records';
 import { BatchCursor, InvalidBatchError, type ReadBatches } from './batch-cursor.ts';
 import type { Side, UnmatchedKeys } from './unmatched-keys.ts';
 
@@ -23,6 +23,8 @@ export class LogComparison {
   isSourceCorrupt = false;
   /** The end of the last batch in which both sides have equal records, or -1. */
   matchedEnd = -1;
+  /** The leader epoch that the source has for that batch. */
+  matchedSourceEpoch: LeaderEpoch = NO_EPOCH;
   readonly #local: BatchCursor;
   readonly #source: BatchCursor;
   readonly #isCompacted: boolean;
@@ -77,6 +79,7 @@ export class LogComparison {
     else if (isSameRange && this.#isCompacted) this.#compareRecords(ours, theirs);
     else this.difference = { offset, message: `the batch at offset ${offset} has other contents on the source` };
     if (this.difference !== undefined) return;
+    if (this.matchedEnd > offset) this.matchedSourceEpoch = leaderEpochOf(theirs);
     this.#local.advance();
     this.#source.advance();
   }

@@ -809,29 +809,6 @@ export const AlterMirrorTopicsRequest = message<AlterMirrorTopicsRequest>('Alter
   [4, 'force', 'bool'],
 ]);
 
-export interface MirrorCut {
-  topicId: Buffer;
-  partition: number;
-  /** in which the leader planned the cut */
-  leaderEpoch: number;
-  offset: number;
-}
-export const MirrorCut = message<MirrorCut>('MirrorCut', [
-  [1, 'topicId', 'bytes'],
-  [2, 'partition', 'int32'],
-  [3, 'leaderEpoch', 'int32'],
-  [4, 'offset', 'int64'],
-]);
-
-export interface CutMirrorPartitionsRequest {
-  mirror: string;
-  cuts: MirrorCut[];
-}
-export const CutMirrorPartitionsRequest = message<CutMirrorPartitionsRequest>('CutMirrorPartitionsRequest', [
-  [1, 'mirror', 'string'],
-  [2, 'cuts', MirrorCut, 'repeated'],
-]);
-
 export interface SourceEpochStart {
   leaderEpoch: number;
   startOffset: number;
@@ -841,6 +818,32 @@ export const SourceEpochStart = message<SourceEpochStart>('SourceEpochStart', [
   [1, 'leaderEpoch', 'int32'],
   [2, 'startOffset', 'int64'],
   [3, 'sourceEpoch', 'int32'],
+]);
+
+export interface MirrorCut {
+  topicId: Buffer;
+  partition: number;
+  /** in which the leader planned the cut */
+  leaderEpoch: number;
+  offset: number;
+  /** for the record before the offset, if the log keeps one */
+  lastKept?: SourceEpochStart | undefined;
+}
+export const MirrorCut = message<MirrorCut>('MirrorCut', [
+  [1, 'topicId', 'bytes'],
+  [2, 'partition', 'int32'],
+  [3, 'leaderEpoch', 'int32'],
+  [4, 'offset', 'int64'],
+  [5, 'lastKept', SourceEpochStart],
+]);
+
+export interface CutMirrorPartitionsRequest {
+  mirror: string;
+  cuts: MirrorCut[];
+}
+export const CutMirrorPartitionsRequest = message<CutMirrorPartitionsRequest>('CutMirrorPartitionsRequest', [
+  [1, 'mirror', 'string'],
+  [2, 'cuts', MirrorCut, 'repeated'],
 ]);
 
 export interface MirrorPartitionFault {

@@ -312,6 +312,46 @@ test('an adopted log diverges if the source has compacted away the offsets of it
     expect(await s.read(COMPACTED)).toEqual(['0:1', '2:2']);
   }));
 
+/** Cuts the copy back to its first two records, whose source epoch later announcements have dropped. */
+async function resyncBelowKnownEpochs(s: MirrorScenario): Promise<SourceLog> {
+  const log = s.createSource(COMPACTED, KEEPS_TOMBSTONES);
+  s.write(log, ['a=1', 'b=1']);
+  await s.createMirror();
+  for (const record of ['c=1', 'd=1']) {
+    await s.caughtUp(COMPACTED);
+    log.elect(1, log.batches.length);
+    s.write(log, [record]);
+  }
+  await s.caughtUp(COMPACTED);
+  log.elect(1, 2);
+  s.source.changed();
+  await s.faultOf(COMPACTED);
+  expect(await s.admin.resyncMirror(MIRROR, COMPACTED)).toMatchObject([{ cutOffset: 2 }]);
+  return log;
+}
+
+test('copying continues if the source compacts the last batch that a resync has kept', () =>
+  runScenario('epochs', async (s) => {
+    const log = await resyncBelowKnownEpochs(s);
+    await s.whilePaused(() => {
+      s.write(log, ['b=2']);
+      compact(s, log);
+    });
+    await s.caughtUp(COMPACTED);
+    expect(await s.read(COMPACTED)).toEqual(['0:1', '1:1', '2:2']);
+  }));
+
+test('compaction does not hide that the source has lost the last batch that a resync has kept', () =>
+  runScenario('epochs', async (s) => {
+    const log = await resyncBelowKnownEpochs(s);
+    await s.whilePaused(() => {
+      log.elect(1, 1);
+      s.write(log, ['e=1', 'e=2']);
+      compact(s, log);
+    });
+    expect((await s.faultOf(COMPACTED)).reason).toBe('diverged');
+  }));
+
 test('a comparison names the records before the start and the lag, and only a fault makes the copy incomplete', () =>
   runScenario('ids', async (s) => {
     const log = s.createSource(PLAIN);
