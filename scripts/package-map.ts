@@ -27,6 +27,7 @@ export const mayImport: Readonly<Record<string, string>> = {
   copy: 'core records kafka-protocol kafka-client',
   client: 'core records rpc security kafka-transport',
   processing: 'core records client',
+  connectors: 'core client processing',
   'schema-formats': 'core',
   schemas: 'core client schema-formats',
   registry: 'core metadata security client schema-formats',
@@ -37,7 +38,7 @@ export const mayImport: Readonly<Record<string, string>> = {
     'core records kafka-protocol raft metadata storage rpc controller replication broker security operations console kafka-client tiering registry schema-formats',
   cli: 'core client server records metadata rpc security operations console kafka-client copy schemas schema-formats',
   simulator:
-    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client kafka-transport copy share tiering processing registry',
+    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client kafka-transport copy share tiering processing connectors registry',
   'test-kit': 'core',
   testing: 'core server client',
 };

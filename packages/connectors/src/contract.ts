@@ -1,0 +1,120 @@
+import type { EventEmitter } from 'node:events';
+import type {
+  AnyProducerRecord,
+  ConsumerEvents,
+  OutgoingRecord,
+  ProducerOptions,
+  Topic,
+  TopicPartition,
+} from '@moldau/client';
+
+/** What a runner tells a source or a sink. */
+export interface ConnectorContext {
+  /** The connector's name, which is the id of its consumer group. */
+  readonly name: string;
+  /** Aborts when the runner no longer needs the result. */
+  readonly signal: AbortSignal;
+}
+
+/** The argument of {@link Source.read}. */
+export interface SourceContext<Position> extends ConnectorContext {
+  /** The partition of the source that this process owns. */
+  readonly partition: number;
+  /** The last committed position, or undefined before the first commit. */
+  readonly position: Position | undefined;
+  /** The topic for input that must not stop the source. */
+  readonly deadLetterTopic: string;
+  /**
+   * Encodes a record, and fails with an {@link InvalidDataError} if its codecs or its topic would reject it. A source
+   * calls it to name or replace such a record, and yields the result. Any other invalid record ends the run.
+   */
+  encode(record: OutgoingRecord): AnyProducerRecord | Promise<AnyProducerRecord>;
+  /** Reports a problem that does not stop the source. */
+  warn(message: string): void;
+}
+
+/** Records that are committed together with their position. A transaction may contain several batches. */
+export interface SourceBatch<Position> {
+  /** It may be empty. */
+  readonly records: readonly OutgoingRecord[];
+  /** A JSON value. Reading resumes after it. */
+  readonly position: Position;
+  /** Called after the commit, unless the process ends or `read` is abandoned first. */
+  committed?(): void;
+}
+
+/** Reads from another system. */
+export interface Source<Position> {
+  /** The number of parts that can be read independently. Defaults to 1. */
+  readonly partitions?: number | undefined;
+  /** Topics that must exist before the runner creates anything. */
+  readonly topics?: readonly (string | Topic)[] | undefined;
+  /** Whether the source writes dead letters. The runner then creates the default topic for them. */
+  readonly hasDeadLetters?: boolean | undefined;
+  /** Checks the other system before the runner creates anything. */
+  check?(context: ConnectorContext): Promise<void>;
+  /** Reads one partition. After a failed commit or a temporary error, it is called again with the committed position. */
+  read(context: SourceContext<Position>): AsyncIterable<SourceBatch<Position>>;
+}
+
+/** A partition that a sink stores. */
+export interface SinkPartition extends TopicPartition {
+  /** The connector's name. */
+  readonly name: string;
+  /** The id of the topic, which changes if the topic is created again. */
+  readonly topicId: string;
+  /** In `open`, the group's offset, or else the log start offset. In `write`, the offset that the sink has reached. */
+  readonly from: number;
+}
+
+/** The records between two offsets, without dead letters. */
+export interface SinkBatch<Received> extends SinkPartition {
+  /** It may be empty. */
+  readonly records: readonly Received[];
+  /** The offset to store. */
+  readonly next: number;
+}
+
+/** Writes to another system. */
+export interface Sink<Received> {
+  /**
+   * Returns the stored offset, or undefined to begin at `from`. It is called on assignment and after each failed write.
+   * Without it, delivery is at least once.
+   */
+  open?(partition: SinkPartition, signal: AbortSignal): Promise<number | undefined>;
+  /** Stores the records and `next` atomically if the stored offset is `from`, and otherwise throws a {@link RetriableError}. */
+  write(batch: SinkBatch<Received>, signal: AbortSignal): Promise<void>;
+}
+
+/** The events of a connector. */
+export type ConnectorEvents = Pick<ConsumerEvents, 'stalled' | 'recovered' | 'deadLetter' | 'commitFailed'>;
+
+/** The options that both runners have. */
+export interface ConnectorOptions {
+  /** Receives the {@link ConnectorEvents}. The client's logger receives them too. */
+  readonly events?: EventEmitter | undefined;
+  /** Makes the process a static member of the group. Each process needs its own. */
+  readonly instanceId?: string | undefined;
+  /** Ends the run. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Options for {@link runSource}. */
+export interface SourceOptions extends ConnectorOptions {
+  /** It must exist. Defaults to `NAME.failed`, which the runner creates. */
+  readonly deadLetterTopic?: string | Topic | undefined;
+  /** The replication factor of the topics that the runner creates. Defaults to the highest of the source's topics. */
+  readonly replicationFactor?: number | undefined;
+  /** Further options of the run's producer, such as `compressionType`. */
+  readonly producer?: Omit<ProducerOptions, 'transactionalId' | 'partitioner'> | undefined;
+}
+
+/** Options for {@link runSink}. */
+export interface SinkOptions extends ConnectorOptions {
+  /** Receives the records that a codec or the sink rejects. It must exist. Without it, such a record ends the run. */
+  readonly deadLetterTopic?: string | Topic | undefined;
+  /** The most records in one write. Defaults to 2,000. */
+  readonly maxRecords?: number | undefined;
+  /** How long a record waits for its batch to fill. Defaults to 0. */
+  readonly lingerMs?: number | undefined;
+}
