@@ -10,12 +10,18 @@ export function isInstalled(program: string): boolean {
   return spawnSync(program, ['--help']).error === undefined;
 }
 
-/** Installs statically linked programs from conda-forge, each as `name=version`, and returns their folder. */
-export async function condaPrograms(...packages: string[]): Promise<string> {
-  const folder = await cachedFolder(packages.join('-').replaceAll('=', '-'), async (fresh) => {
+/** Installs programs from conda-forge, each as `name=version`, and returns their folder. */
+export function condaPrograms(...packages: string[]): Promise<string> {
+  return condaProgramsIn('.', packages);
+}
+
+/** Like {@link condaPrograms}, below a folder that is absolute or relative to the user's cache. */
+export async function condaProgramsIn(parent: string, packages: readonly string[]): Promise<string> {
+  const folder = await cachedFolder(join(parent, packages.join('-').replaceAll('=', '-')), async (fresh, final) => {
     if (!isInstalled('micromamba')) throw new Skipped(`micromamba is missing, which installs ${packages.join(', ')}`);
     rmSync(fresh, { recursive: true }); // micromamba rejects a folder that it has not created
-    await install('micromamba', ['create', '--yes', '--quiet', '--prefix', fresh, '-c', 'conda-forge', ...packages]);
+    const prefix = ['--prefix', fresh, '--relocate-prefix', final]; // programs contain the paths of their data files
+    await install('micromamba', ['create', '--yes', '--quiet', ...prefix, '-c', 'conda-forge', ...packages]);
   });
   return join(folder, 'bin');
 }

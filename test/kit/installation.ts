@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { runProgram } from './run-program.ts';
 
 /** CI installs at the lowest priority while the tests use every core. */
@@ -30,21 +30,21 @@ export function debianPackage(names: string, program: string, ...options: string
 
 /**
  * Returns a folder in the user's cache. If it is missing, `fill` fills it first, atomically. The name must identify
- * the contents completely, including versions.
+ * the contents completely, including versions. An absolute path places the folder outside the cache.
  */
-export function cachedFolder(name: string, fill: (folder: string) => Promise<unknown>): Promise<string> {
-  const folder = join(cache, name);
+export function cachedFolder(name: string, fill: (fresh: string, final: string) => Promise<unknown>): Promise<string> {
+  const folder = resolve(cache, name);
   const filled = folders.get(folder) ?? fillOnce(folder, fill);
   folders.set(folder, filled);
   return filled;
 }
 
-async function fillOnce(folder: string, fill: (folder: string) => Promise<unknown>): Promise<string> {
+async function fillOnce(folder: string, fill: (fresh: string, final: string) => Promise<unknown>): Promise<string> {
   if (existsSync(folder)) return folder;
   mkdirSync(dirname(folder), { recursive: true });
   const fresh = mkdtempSync(`${folder}.`);
   try {
-    await fill(fresh);
+    await fill(fresh, folder);
     renameSync(fresh, folder);
   } catch (error) {
     rmSync(fresh, { recursive: true, force: true });

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { mavenJars } from '../../kit/installation.ts';
-import { BackgroundProgram } from '../background-program.ts';
+import { BackgroundProgram } from '../../kit/programs/background-program.ts';
 
 export const CONNECT_VERSION = '4.4.0';
 

@@ -2,9 +2,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Consumer, connect } from '@moldau/client';
 import { mavenJars } from '../../kit/installation.ts';
+import { installPostgres, Postgres } from '../../kit/postgres/postgres.ts';
 import type { ConformanceTest, Step, TestContext } from '../conformance-test.ts';
 import { CONNECT_VERSION, ConnectWorkers, connectJars } from './connect-workers.ts';
-import { installPostgres, Postgres } from './postgres.ts';
 import { RowLedger, type TableRow } from './row-ledger.ts';
 
 const VERSION = '3.7.1.Final';
@@ -24,7 +24,7 @@ export const debezium: ConformanceTest = {
     return VERSION;
   },
   async begin(context) {
-    const postgres = await Postgres.start(join(context.cluster.directory, 'postgres.log'));
+    const postgres = await Postgres.start({ log: join(context.cluster.directory, 'postgres.log') });
     const capture = new Capture(context, postgres);
     const step = (scenario: string, run: () => Promise<string>): Step => ({
       scenario,

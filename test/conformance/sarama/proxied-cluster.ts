@@ -7,7 +7,7 @@ import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import type { NodeProcess } from '../../kit/clusters/node-process.ts';
 import { moldau } from '../../kit/clusters/node-process.ts';
 import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
-import { BackgroundProgram } from '../background-program.ts';
+import { BackgroundProgram } from '../../kit/programs/background-program.ts';
 
 /** The broker settings that Sarama's tests expect. */
 const SETTINGS = {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { BackgroundProgram } from '../background-program.ts';
+import { BackgroundProgram } from '../../kit/programs/background-program.ts';
 import { type ConformanceTest, type Step, Unsupported } from '../conformance-test.ts';
 import { type GoTestResult, parseGoTestOutput } from './go-test-output.ts';
 import { ProxiedCluster } from './proxied-cluster.ts';

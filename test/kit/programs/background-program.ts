@@ -28,6 +28,11 @@ export class BackgroundProgram {
     });
   }
 
+  /** Undefined once the program has ended. */
+  get pid(): number | undefined {
+    return this.#hasExited ? undefined : this.#process.pid;
+  }
+
   /** Repeats `probe` until it no longer throws. Throws if the program exits first or takes too long. */
   async waitUntilReady(probe: () => Promise<unknown>): Promise<void> {
     for (const deadline = performance.now() + START_TIMEOUT_MS; ; await sleep(200)) {
