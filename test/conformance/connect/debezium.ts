@@ -1,13 +1,12 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Consumer, connect } from '@moldau/client';
-import { mavenJars } from '../../kit/installation.ts';
+import { CONNECT_VERSION, ConnectWorkers } from '../../kit/connect/connect-workers.ts';
+import { debeziumConfig, debeziumJars, installDebezium } from '../../kit/connect/debezium.ts';
 import { installPostgres, Postgres } from '../../kit/postgres/postgres.ts';
 import type { ConformanceTest, Step, TestContext } from '../conformance-test.ts';
-import { CONNECT_VERSION, ConnectWorkers, connectJars } from './connect-workers.ts';
 import { RowLedger, type TableRow } from './row-ledger.ts';
 
-const VERSION = '3.7.1.Final';
 const CONNECTOR = 'orders';
 const TOPIC = 'shop.public.orders';
 const SNAPSHOT_ROWS = 1_000;
@@ -19,10 +18,7 @@ const DELIVERY_TIMEOUT_MS = 120_000;
 /** Debezium copies a PostgreSQL table to a topic exactly once, while each node and then the worker of its task is killed. */
 export const debezium: ConformanceTest = {
   name: 'debezium',
-  async install() {
-    await Promise.all([installPostgres(), connectJars().then(debeziumJars)]);
-    return VERSION;
-  },
+  install: installDebezium,
   async begin(context) {
     const postgres = await Postgres.start({ log: join(context.cluster.directory, 'postgres.log') });
     const capture = new Capture(context, postgres);
@@ -42,10 +38,6 @@ export const debezium: ConformanceTest = {
     return { steps, end: () => capture.end() };
   },
 };
-
-function debeziumJars(): Promise<string> {
-  return mavenJars(`debezium-postgres-${VERSION}`, join(import.meta.dirname, 'debezium-pom.xml'));
-}
 
 /** One run of the connector, with a steady load of inserts and a consumer that follows the topic. */
 class Capture {
@@ -185,17 +177,9 @@ async function receive(consumer: Consumer, ledger: RowLedger): Promise<void> {
     ledger.add(partition, (JSON.parse(String(value)) as { after: TableRow }).after);
 }
 
-function connectorConfig({ port, user }: Postgres): Record<string, string | number> {
+function connectorConfig({ url }: Postgres): Record<string, string | number> {
   return {
-    'connector.class': 'io.debezium.connector.postgresql.PostgresConnector',
-    'database.hostname': '127.0.0.1',
-    'database.port': port,
-    'database.user': user,
-    'database.dbname': 'postgres',
-    'plugin.name': 'pgoutput',
-    'table.include.list': 'public.orders',
-    'topic.prefix': 'shop',
-    'exactly.once.support': 'required',
+    ...debeziumConfig(url, 'shop', ['public.orders']),
     'topic.creation.default.replication.factor': 3,
     'topic.creation.default.partitions': 3,
     'topic.creation.default.min.insync.replicas': 2,

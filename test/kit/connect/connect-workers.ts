@@ -1,9 +1,9 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { freePorts } from '../../../packages/testing/src/free-ports.ts';
-import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
-import { mavenJars } from '../../kit/installation.ts';
-import { BackgroundProgram } from '../../kit/programs/background-program.ts';
+import type { ProcessCluster } from '../clusters/process-cluster.ts';
+import { mavenJars } from '../installation.ts';
+import { BackgroundProgram } from '../programs/background-program.ts';
 
 export const CONNECT_VERSION = '4.4.0';
 
