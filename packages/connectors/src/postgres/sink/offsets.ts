@@ -1,0 +1,62 @@
+import type { SinkBatch, SinkPartition } from '../../contract.ts';
+import { RetriableError } from '../../errors.ts';
+import { codeOf, type Queryable } from '../sql.ts';
+
+const VERSION = 1;
+const CREATE = `CREATE TABLE IF NOT EXISTS moldau_offsets (
+  connector text, topic text, partition integer, topic_id text, next_offset bigint NOT NULL,
+  version integer NOT NULL, PRIMARY KEY (connector, topic, partition))`;
+const OF_PARTITION = 'connector = $1 AND topic = $2 AND partition = $3';
+
+export async function createOffsetsTable(db: Queryable): Promise<void> {
+  // IF NOT EXISTS alone needs the CREATE privilege, and fails if two connections run it at once.
+  if ((await db.query("SELECT WHERE to_regclass('moldau_offsets') IS NULL")).rowCount === 0) return;
+  await db.query(`SELECT pg_advisory_xact_lock(hashtext('moldau_offsets')); ${CREATE}`).catch((cause: Error) => {
+    if (!['42501', '3F000'].includes(codeOf(cause))) throw cause;
+    const remedy = `Create it, and grant the sink's role SELECT, INSERT, UPDATE and DELETE on it:\n${CREATE}`;
+    throw new Error(`The sink cannot create the table moldau_offsets: ${cause.message}. ${remedy}`, { cause });
+  });
+}
+
+/** Returns the stored offset. The upsert waits for a commit that is still under way. */
+export async function openOffset(db: Queryable, opened: SinkPartition): Promise<number> {
+  const { name, topic, partition, topicId, from } = opened;
+  await disconnectPausedOwner(db, opened);
+  const { rows } = await db.query(
+    `INSERT INTO moldau_offsets AS stored (connector, topic, partition, topic_id, next_offset, version)
+     VALUES ($1, $2, $3, $4, $5, ${VERSION}) ON CONFLICT (connector, topic, partition)
+     DO UPDATE SET topic_id = coalesce(stored.topic_id, $4) RETURNING *`,
+    [name, topic, partition, topicId, from],
+  );
+  const stored = rows[0]!;
+  if (Number(stored.version) !== VERSION)
+    throw new Error(`The offsets of sink '${name}' have the unknown version ${stored.version}. Upgrade moldau.`);
+  if (stored.topic_id !== topicId)
+    throw new Error(
+      `Topic '${topic}' has the id ${topicId}, but sink '${name}' stored its offsets for ${stored.topic_id}. ` +
+        "Call resetSink with to: 'earliest' if the topic was created again, or with to: 'stored' if it is a promoted mirror.",
+    );
+  return Number(stored.next_offset);
+}
+
+/** No timeout of PostgreSQL frees the locks of a client that stops in the middle of a request or a response. */
+async function disconnectPausedOwner(db: Queryable, { name, topic, partition }: SinkPartition): Promise<void> {
+  const { rows } = await db.query(
+    `SELECT pid FROM pg_stat_activity JOIN moldau_offsets stored ON backend_xid = stored.xmax
+     WHERE ${OF_PARTITION} AND usename = current_user AND state = 'active' AND wait_event_type = 'Client'
+       AND state_change < now() - current_setting('statement_timeout')::interval`,
+    [name, topic, partition],
+  );
+  for (const { pid } of rows) await db.query('SELECT pg_terminate_backend($1)', [pid]);
+}
+
+/** Stores `next` if the stored offset is `from`. The row's lock excludes other owners until the commit (CN4). */
+export async function advanceOffset(db: Queryable, batch: SinkBatch<unknown>): Promise<void> {
+  const { name, topic, partition, topicId, from, next } = batch;
+  const { rowCount } = await db.query(
+    `UPDATE moldau_offsets SET next_offset = $6
+     WHERE ${OF_PARTITION} AND topic_id = $4 AND next_offset = $5 AND version = ${VERSION}`,
+    [name, topic, partition, topicId, from, next],
+  );
+  if (rowCount !== 1) throw new RetriableError(`The stored offset of ${topic}-${partition} is no longer ${from}.`);
+}

@@ -1,0 +1,87 @@
+import { isUtf8 } from 'node:buffer';
+import { isPromise } from '@moldau/client/internal';
+import { InvalidDataError } from '../../errors.ts';
+import type { Queryable } from '../sql.ts';
+import type { Column, Table } from './table.ts';
+
+/** An object with a property for each column to write. A column that is absent or undefined stays unchanged. */
+export type SinkRow = object;
+
+/** The options of a {@link postgresSink} that writes one row for each record. */
+export interface TableSinkOptions<Received> {
+  /** The table's name as in SQL, with or without its schema. */
+  readonly table: string;
+  /** The columns of a primary key or unique constraint, by which the sink upserts. Without it, the sink inserts. */
+  readonly key?: readonly string[] | undefined;
+  /** Returns the record's row, or null to delete it. */
+  readonly row: (record: Received) => SinkRow | null;
+  /** Returns the key columns of a row to delete. By default they come from the record's key. */
+  readonly deleteKey?: ((record: Received) => SinkRow) | undefined;
+}
+
+const STATEMENT_LENGTH_MAX = 8 << 20;
+
+/**
+ * Writes the records in order. Neighbors with the same operation and columns share a statement, in which the last row of
+ * a key wins. If that violates a constraint, or two keys are equal only in SQL, it fails and the runner splits the batch.
+ */
+export async function writeRows<Received extends { readonly key: unknown }>(
+  db: Queryable,
+  table: Table,
+  records: readonly Received[],
+  { row: rowOf, deleteKey = ({ key }) => keyColumnsOf(key, table) }: TableSinkOptions<Received>,
+): Promise<void> {
+  let pending: { shape: string; sql: string; rows: Map<unknown, string>; length: number } | undefined;
+  const flush = () => pending && db.query(pending.sql, [`[${[...pending.rows.values()]}]`]);
+  for (const [index, record] of records.entries()) {
+    const row = rowOf(record);
+    if (row === null && table.key.length === 0) throw new TypeError('`row` returned null, but a delete needs `key`.');
+    const cells = cellsOf(row === null ? deleteKey(record) : row, table);
+    const missing = table.key.find(({ name }) => (cells[name] ?? null) === null);
+    if (missing !== undefined) throw new InvalidDataError(`The key column '${missing.name}' has no value.`);
+    const names = Object.keys(cells);
+    const shape = row === null ? '' : names.sort().join('\0');
+    if (pending?.shape !== shape || pending.length > STATEMENT_LENGTH_MAX) {
+      await flush();
+      const sql = row === null ? table.delete() : table.upsert(names.map((name) => table.column(name)));
+      pending = { shape, sql, rows: new Map(), length: 0 };
+    }
+    const id = table.key.length === 0 ? index : JSON.stringify(table.key.map(({ name }) => cells[name]));
+    const json = JSON.stringify(cells);
+    pending.rows.delete(id);
+    pending.rows.set(id, json);
+    pending.length += json.length;
+  }
+  await flush();
+}
+
+function keyColumnsOf(key: unknown, table: Table): SinkRow {
+  const isScalar = typeof key !== 'object' || key instanceof Uint8Array || key instanceof Date;
+  const entries = table.key.map(({ name }) => {
+    if (key === null || (isScalar && table.key.length === 1)) return [name, key];
+    if (!isScalar && name in key) return [name, Reflect.get(key, name)];
+    throw new TypeError(`The sink cannot delete a row, because the record's key has no '${name}'. Pass \`deleteKey\`.`);
+  });
+  return Object.fromEntries(entries);
+}
+
+function cellsOf(row: SinkRow, table: Table): Record<string, unknown> {
+  if (typeof row !== 'object' || row === null || Array.isArray(row) || isPromise(row))
+    throw new TypeError('`row` and `deleteKey` must return one object at once. To skip records or wait, use `handle`.');
+  const entries = Object.entries(row).filter(([, value]) => value !== undefined);
+  if (entries.length === 0) throw new InvalidDataError('The row has no columns.');
+  return Object.fromEntries(entries.map(([name, value]) => [name, cellOf(value, table.column(name))]));
+}
+
+/** Converts the values that JSON would change or reject. */
+function cellOf(value: unknown, column: Column): unknown {
+  if (Object.is(value, -0)) return '-0';
+  if (typeof value === 'bigint' || typeof value === 'number') return String(value);
+  if (value instanceof Date && Number.isNaN(value.getTime()))
+    throw new InvalidDataError(`The date for column '${column.name}' is invalid.`);
+  if (Array.isArray(value) && column.isArray) return value.map((element) => cellOf(element, column));
+  if (!(value instanceof Uint8Array)) return value;
+  if (column.output === 'byteaout') return `\\x${Buffer.from(value).toString('hex')}`;
+  if (!isUtf8(value)) throw new InvalidDataError(`The bytes for column '${column.name}' are not UTF-8.`);
+  return Buffer.from(value).toString();
+}

@@ -1,0 +1,75 @@
+import { type Queryable, quoteName } from '../sql.ts';
+
+export interface Column {
+  readonly name: string;
+  readonly sql: string;
+  readonly type: string;
+  /** The output function of the type or of its elements. A domain has that of its base type. */
+  readonly output: string;
+  readonly isArray: boolean;
+  readonly isAlwaysIdentity: boolean;
+}
+
+/** A table's current columns, and the statements that write it. Their only parameter is a JSON array of rows. */
+export class Table {
+  readonly #sql: string;
+  readonly #columns: ReadonlyMap<string, Column>;
+  readonly key: readonly Column[];
+
+  static async read(db: Queryable, sql: string, key: readonly string[]): Promise<Table> {
+    const { rows } = await db.query(
+      `SELECT attname AS name, format_type(atttypid, atttypmod) AS type, attidentity = 'a' AS "isAlwaysIdentity",
+         coalesce(element.typoutput, own.typoutput)::text AS output, own.typcategory = 'A' AS "isArray"
+       FROM pg_attribute JOIN pg_type own ON own.oid = atttypid LEFT JOIN pg_type element ON element.oid = own.typelem
+       WHERE attrelid = $1::regclass AND attnum > 0`,
+      [sql],
+    );
+    const columns = rows.map((row) => ({ ...row, sql: quoteName(String(row.name)) }) as Column);
+    return new Table(sql, columns, key);
+  }
+
+  private constructor(sql: string, columns: readonly Column[], key: readonly string[]) {
+    this.#sql = sql;
+    this.#columns = new Map(columns.map((column) => [column.name, column]));
+    this.key = key.map((name) => this.column(name));
+  }
+
+  column(name: string): Column {
+    const column = this.#columns.get(name);
+    if (column !== undefined) return column;
+    throw new Error(`Table ${this.#sql} has no column '${name}'. It has ${[...this.#columns.keys()].join(', ')}.`);
+  }
+
+  delete(): string {
+    return `${batchOf(this.key)} DELETE FROM ${this.#sql} target USING moldau_batch WHERE ${this.#hasSameKey()}`;
+  }
+
+  upsert(columns: readonly Column[]): string {
+    const names = columns.map(({ sql }) => sql);
+    const insert = `INSERT INTO ${this.#sql} AS target (${names}) OVERRIDING SYSTEM VALUE SELECT ${names} FROM moldau_batch`;
+    if (this.key.length === 0) return `${batchOf(columns)} ${insert}`;
+    const changed = columns.filter((column) => !(column.isAlwaysIdentity && this.key.includes(column)));
+    const set = (from: string) => `SET ${changed.map(({ sql }) => `${sql} = ${from}.${sql}`)}`;
+    const action = changed.length === 0 ? 'NOTHING' : `UPDATE ${set('excluded')}`;
+    const conflict = `ON CONFLICT (${this.key.map(({ sql }) => sql)}) DO ${action}`;
+    if (columns.length === this.#columns.size || changed.length === 0)
+      return `${batchOf(columns)} ${insert} ${conflict}`;
+    // An insert checks the constraints of omitted columns before it finds the conflict, so existing rows need an update.
+    return `${batchOf(columns)}, moldau_updated AS (
+        UPDATE ${this.#sql} target ${set('moldau_batch')} FROM moldau_batch WHERE ${this.#hasSameKey()} RETURNING moldau_row)
+      ${insert} WHERE moldau_row NOT IN (TABLE moldau_updated) ${conflict}`;
+  }
+
+  #hasSameKey(): string {
+    return this.key.map(({ sql }) => `target.${sql} = moldau_batch.${sql}`).join(' AND ');
+  }
+}
+
+/** Unlike a cast, `json_to_recordset` never truncates a value. JSON columns pass as text, so that a string is parsed. */
+function batchOf(columns: readonly Column[]): string {
+  const given = columns.map(({ sql, type, output, isArray }) =>
+    /^jsonb?_out$/.test(output) ? `${sql} text${isArray ? '[]' : ''}` : `${sql} ${type}`,
+  );
+  return `WITH moldau_batch AS (SELECT ${columns.map(({ sql, type }) => `${sql}::${type}`)}, row_number() OVER () AS moldau_row
+    FROM json_to_recordset($1) AS (${given}))`;
+}
