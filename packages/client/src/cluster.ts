@@ -239,6 +239,7 @@ export class Cluster {
       configuration,
       consumer: (own) => this.#consumer({ ...reading, ...own }, undefined, inherited),
       producer: (own) => this.#producer({ ...inherited, acks: 'all', ...own }, undefined),
+      deadLetters: this.#deadLetters,
       runs: new Set(),
       tables: new Set(),
     };

@@ -199,6 +199,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     this.#stalls.startWithListener(this as EventEmitter);
     const library: LibraryConsumer = {
       fetchedAt: (partition) => this.#machine.assignment.get(partition)?.fetchedAt ?? Number.NEGATIVE_INFINITY,
+      lastSeek: (partition) => this.#machine.assignment.get(partition)?.lastSeek,
       keepAlive: () => this.#group?.pollEnded(),
     };
     Object.defineProperty(this, LIBRARY_CONSUMER, { value: library });

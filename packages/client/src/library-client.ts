@@ -1,16 +1,18 @@
 import { type ClientConfiguration, invalidConfig } from '@moldau/core';
 import type { Admin } from './admin.ts';
 import type { ClientPorts } from './client-ports.ts';
+import type { DeadLetters } from './consumer/dead-letters.ts';
 import type { Consumer, ConsumerOptions } from './consumer.ts';
 import type { Producer, ProducerOptions } from './producer.ts';
 
-/** The parts of a client that redrives and stream processing use. */
+/** The parts of a client that redrives, stream processing and connectors use. */
 export interface LibraryClient {
   readonly admin: Admin;
   readonly ports: ClientPorts;
   readonly configuration: ClientConfiguration;
   readonly consumer: (options: ConsumerOptions) => Consumer;
   readonly producer: (options: ProducerOptions) => Producer;
+  readonly deadLetters: DeadLetters;
   /** The client closes its runs first, and its tables after all that may read them. */
   readonly runs: Set<Dependent>;
   readonly tables: Set<Dependent>;

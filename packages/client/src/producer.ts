@@ -183,6 +183,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#transactions = new Transactions(transactionalId, parts, {
       identify: (identity) => this.#host.handle({ type: 'producer-id', identity }),
       enqueue: (record, unexpected) => this.#sendInTransaction(record, unexpected),
+      enqueueAll: (records, delivery) => this.#enqueueInTransaction(records, delivery),
       flush: () => this.flush(),
       abandon: (error) => this.#abandon(error),
     });
@@ -455,6 +456,15 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#isTransactional = true;
     try {
       return this.send(record);
+    } finally {
+      this.#isTransactional = false;
+    }
+  }
+
+  #enqueueInTransaction(records: readonly OutgoingRecord[], delivery: Listener): void {
+    this.#isTransactional = true;
+    try {
+      for (const record of records) this.#accept(record, delivery, undefined);
     } finally {
       this.#isTransactional = false;
     }

@@ -95,6 +95,11 @@ export class ConsumerReporter<
     this.emit('commitFailed', { error });
   }
 
+  /** Passes on an event of a library's consumer, which has logged it. */
+  forward<Name extends 'stalled' | 'recovered'>(name: Name, event: Events[Name][0]): void {
+    this.emit(name, event);
+  }
+
   rebalanced(how: 'assigned' | 'revoked' | 'lost', partitions: readonly TopicPartition[]): void {
     if (partitions.length === 0) return;
     const fields = { partitions: partitions.map(partitionName) };

@@ -1,9 +1,11 @@
-import type { TopicPartition } from '../record.ts';
+import type { StartingPoint, TopicPartition } from '../record.ts';
 
 /** What a library that drives a consumer needs besides its public methods. */
 export interface LibraryConsumer {
   /** When the last successful fetch of the partition was sent. Its high watermark covers all that was committed then. */
   fetchedAt(partition: TopicPartition): number;
+  /** The object that was passed to `seek`, unless a new assignment or a new topic has moved the position since. */
+  lastSeek(partition: TopicPartition): StartingPoint | undefined;
   /** Restarts `max.poll.interval.ms` without a poll. */
   keepAlive(): void;
 }

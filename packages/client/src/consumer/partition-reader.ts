@@ -60,6 +60,8 @@ export class PartitionReader implements TopicPartition {
   isLocating = false;
   /** The end of the backoff after a lookup that reached another topic of the same name. */
   locateAt = 0 as Instant;
+  /** The argument of the last seek. */
+  lastSeek: StartingPoint | undefined;
   #position = 0 as Offset;
   #fetchOffset = 0 as Offset;
   #lastEpoch = -1;
@@ -105,6 +107,7 @@ export class PartitionReader implements TopicPartition {
   }
 
   seek(to: StartingPoint): void {
+    this.lastSeek = to;
     this.lookup = undefined;
     this.isLocating = false;
     this.isStuck = false;

@@ -90,24 +90,45 @@ export interface Transaction {
   commit(consumer: GroupReader, records?: AnyConsumerRecord | readonly AnyConsumerRecord[]): void;
 }
 
+/** A transaction as the libraries of this repository use it. */
+export interface LibraryTransaction extends Transaction {
+  /** Like `send`, without a promise for each record. Resolves to the position of the last, so there must be one. */
+  sendAll(records: readonly OutgoingRecord[]): Promise<RecordMetadata>;
+}
+
+/** Passes the records of a transaction to its producer. */
+export interface TransactionSender {
+  enqueue(record: OutgoingRecord, unexpected: unknown): Promise<RecordMetadata>;
+  enqueueAll(records: readonly OutgoingRecord[], delivery: (error: MoldauError | undefined) => void): void;
+}
+
 /** Collects the offsets and the first failure of a transaction while its function runs. */
-export class OpenTransaction implements Transaction {
+export class OpenTransaction implements LibraryTransaction {
   readonly handedOver: HandedOver[] = [];
   /** The error of the first `send` or `commit` that failed. */
   failure: MoldauError | undefined;
   /** Whether records or offsets were sent, so that the coordinator needs an EndTxn request. */
   hasBegun = false;
-  readonly #enqueue: (record: OutgoingRecord, unexpected: unknown) => Promise<RecordMetadata>;
+  readonly #sender: TransactionSender;
   #hasEnded = false;
 
-  constructor(enqueue: (record: OutgoingRecord, unexpected: unknown) => Promise<RecordMetadata>) {
-    this.#enqueue = enqueue;
+  constructor(sender: TransactionSender) {
+    this.#sender = sender;
+  }
+
+  sendAll(records: readonly OutgoingRecord[]): Promise<RecordMetadata> {
+    this.#checkIsOpen('send');
+    this.hasBegun = true;
+    this.#sender.enqueueAll(records.slice(0, -1), (error) => {
+      this.failure ??= error;
+    });
+    return this.send(records.at(-1)!);
   }
 
   send(record: OutgoingRecord, unexpected?: unknown): Promise<RecordMetadata> {
     this.#checkIsOpen('send');
     this.hasBegun = true;
-    const sent = this.#enqueue(record, unexpected);
+    const sent = this.#sender.enqueue(record, unexpected);
     sent.catch((error: MoldauError) => {
       this.failure ??= error;
     });

@@ -15,11 +15,15 @@ import { Coordinator } from '../cluster/coordinator.ts';
 import { NO_TOPIC_ID } from '../consumer/group/held-partition.ts';
 import { MISSING_TOPIC_GRACE_MS } from '../consumer/group/offset-commits.ts';
 import { traceWrapped, transactionChannel } from '../diagnostics.ts';
-import type { RecordMetadata } from '../record.ts';
 import { type AuthorizationDetail, isAuthorizationError, permissionHint } from '../required-permission.ts';
-import type { OutgoingRecord } from '../topic/topic.ts';
 import { usageError } from '../usage-error.ts';
-import { type Claim, type HandedOver, OpenTransaction, type Transaction } from './transaction.ts';
+import {
+  type Claim,
+  type HandedOver,
+  OpenTransaction,
+  type Transaction,
+  type TransactionSender,
+} from './transaction.ts';
 import { TransactionScope } from './transaction-scope.ts';
 
 interface Identity {
@@ -28,9 +32,8 @@ interface Identity {
 }
 
 /** What transactions need of the producer that they belong to. */
-export interface TransactionalProducer {
+export interface TransactionalProducer extends TransactionSender {
   identify(identity: Identity): void;
-  enqueue(record: OutgoingRecord, unexpected: unknown): Promise<RecordMetadata>;
   flush(): Promise<void>;
   /** Fails all unacknowledged records. */
   abandon(error: MoldauError): void;
@@ -157,7 +160,7 @@ export class Transactions {
     scope: TransactionScope,
   ): Promise<Result> {
     await this.#begin();
-    const transaction = new OpenTransaction((record, unexpected) => this.#producer.enqueue(record, unexpected));
+    const transaction = new OpenTransaction(this.#producer);
     this.#open = transaction;
     let result: Result;
     try {
