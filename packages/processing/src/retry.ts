@@ -16,27 +16,51 @@ export function mayPass(error: unknown): boolean {
   return error instanceof MoldauError && isTransient(error) && !isUsageError(error);
 }
 
+/** Spaces out the attempts of one activity, and reports a stall if they keep failing. */
+export class Backoff {
+  readonly #retrying: Retrying;
+  #failures = 0;
+  #failingSince = 0;
+  #isStalled = false;
+
+  constructor(retrying: Retrying) {
+    this.#retrying = retrying;
+  }
+
+  /** Resolves when the next attempt is due. */
+  failed(error: MoldauError, signal: AbortSignal): Promise<void> {
+    const { ports, configuration, reporter } = this.#retrying;
+    if (this.#failures++ === 0) this.#failingSince = ports.clock.now();
+    if (!this.#isStalled && ports.clock.now() - this.#failingSince >= STALL_MS) {
+      this.#isStalled = true;
+      reporter?.stalled(error, []);
+    }
+    return pause(ports, retryDelayMs(configuration, this.#failures), signal);
+  }
+
+  succeeded(): void {
+    const { ports, reporter } = this.#retrying;
+    if (this.#isStalled) reporter?.recovered(ports.clock.now() - this.#failingSince);
+    this.#failures = 0;
+    this.#isStalled = false;
+  }
+}
+
 /** Repeats `work` for as long as its error may pass. Once the signal has aborted, it rejects with the signal's reason. */
 export async function retry<Result>(
-  { ports, configuration, reporter }: Retrying,
+  retrying: Retrying,
   signal: AbortSignal,
   work: (attempt: number) => Result | PromiseLike<Result>,
 ): Promise<Result> {
-  let failingSince: number | undefined;
-  let isStalled = false;
+  const backoff = new Backoff(retrying);
   for (let attempts = 1; ; attempts++)
     try {
       const result = await work(attempts);
-      if (isStalled) reporter?.recovered(ports.clock.now() - failingSince!);
+      backoff.succeeded();
       return result;
     } catch (error) {
       if (!mayPass(error)) throw error;
-      failingSince ??= ports.clock.now();
-      if (!isStalled && ports.clock.now() - failingSince >= STALL_MS) {
-        isStalled = true;
-        reporter?.stalled(error as MoldauError, []);
-      }
-      await pause(ports, retryDelayMs(configuration, attempts), signal);
+      await backoff.failed(error as MoldauError, signal);
     }
 }
 

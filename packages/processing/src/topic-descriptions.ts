@@ -1,4 +1,4 @@
-import { MoldauError } from '@moldau/client';
+import { MoldauError, type ProducerOptions } from '@moldau/client';
 import { type LibraryClient, usageError } from '@moldau/client/internal';
 import { HEADER_BYTES } from '@moldau/records';
 import { pause } from './retry.ts';
@@ -27,6 +27,11 @@ export const DEFAULT_LIMITS: TopicLimits = {
   recordBytes: DEFAULTS['max.message.bytes'] - BATCH_OVERHEAD_BYTES,
   needsKey: false,
 };
+
+/** The size of the largest record that the producer of a run sends. */
+export function recordBytesOf(producer: ProducerOptions | undefined): number {
+  return Number(producer?.maxRequestSize ?? RECORD_BYTES_MAX) - BATCH_OVERHEAD_BYTES;
+}
 
 /** Describes those of the topics that exist, once all do or `graceMs` has passed. */
 export async function describeTopics(

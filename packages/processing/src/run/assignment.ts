@@ -1,12 +1,12 @@
-import { type Consumer, type ConsumerRecord, MoldauError, type TopicPartition } from '@moldau/client';
+import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
 import { libraryConsumerOf } from '@moldau/client/internal';
 import { getOrCreate, partitionName, within } from '@moldau/core';
-import { mayPass } from '../retry.ts';
 import type { TaskStatus } from '../run-contract.ts';
 import { FETCH_VALID_MS, FETCHING } from '../state/changelog-reader.ts';
 import type { Input } from '../task/input.ts';
 import type { Task } from '../task/task.ts';
 import { AssignedTask } from './assigned-task.ts';
+import { needsSeek } from './poll-errors.ts';
 import type { TaskHost } from './restore-task.ts';
 import type { RunParts } from './run-parts.ts';
 
@@ -135,15 +135,7 @@ export class Assignment {
 
   /** A partition that has failed needs a seek. The restore does that, and names an offset that is really lost. */
   #recover(error: unknown): ConsumerRecord[] {
-    const name = error instanceof MoldauError && error.error;
-    // Each new coordinator renews the session of a dead predecessor. A live one leaves at its next commit.
-    if (name === 'UNRELEASED_INSTANCE_ID') {
-      const hint = 'the run waits for that member to leave; give each process its own instanceId';
-      const taken = new MoldauError(name, `the instanceId '${this.#host.options.instanceId}'`, { hint });
-      this.#host.environment.reporter.stalled(taken, []);
-      return [];
-    }
-    if (name === 'CORRUPT_MESSAGE' || (name !== 'OFFSET_OUT_OF_RANGE' && !mayPass(error))) throw error;
+    if (!needsSeek(error, this.#host.options.instanceId, this.#host.environment.reporter)) return [];
     for (const task of this.running) this.of(task).stop();
     return [];
   }

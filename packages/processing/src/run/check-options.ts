@@ -45,14 +45,18 @@ export function checkRunOptions(plan: Plan, options: TopologyRunOptions): Checke
   const { stateDir, instanceId, commitIntervalMs = 100, replicationFactor = 1, producer = {} } = options;
   checkTexts({ stateDir, instanceId }, 'run()');
   checkIntegers({ commitIntervalMs, replicationFactor }, 1, 'run()');
-  checkAreOptions(producer, "producer: { compressionType: 'lz4' }");
-  for (const option of ['transactionalId', 'partitioner'])
-    if (Object(producer)[option] !== undefined)
-      throw invalidConfig(`run() with producer.${option}`, 'remove it, because the run chooses it');
+  checkProducerOptions(producer, 'run()');
   const [stateful] = plan.stepsOf('stateful');
   if (stateful !== undefined && stateDir === undefined)
     throw invalidConfig(`${stateful.label} needs a directory for its state`, "pass stateDir: 'state' to run()");
   return { ...options, ...checkProcessingOptions(plan, options, 'run()'), commitIntervalMs };
+}
+
+export function checkProducerOptions(producer: unknown, call: string): void {
+  checkAreOptions(producer, "producer: { compressionType: 'lz4' }");
+  for (const option of ['transactionalId', 'partitioner'])
+    if (Object(producer)[option] !== undefined)
+      throw invalidConfig(`${call} with producer.${option}`, 'remove it, because the run chooses it');
 }
 
 /** Throws INVALID_CONFIG unless each option is undefined or a string that is not empty. */

@@ -9,7 +9,7 @@ import {
   type TopicPartition,
   type Transaction,
 } from '@moldau/client';
-import { durable, type LibraryClient } from '@moldau/client/internal';
+import { durable, type LibraryClient, type LibraryTransaction } from '@moldau/client/internal';
 import type { Task } from '../task/task.ts';
 import { RECORD_BYTES_MAX } from '../topic-descriptions.ts';
 
@@ -93,6 +93,22 @@ export class Committer {
       task.committed();
     }
     return undefined;
+  }
+
+  /**
+   * Commits the records together with the offsets that `fence` returns when the transaction begins. Resolves to the offset
+   * of the last record. If it rejects, the transaction may still be committed.
+   */
+  async commitRecords(records: readonly AnyProducerRecord[], fence: () => GroupReader): Promise<number> {
+    const beganAt = this.#client.ports.clock.wall();
+    let last: Promise<RecordMetadata> | undefined;
+    await this.#transact((tx) => {
+      tx.commit(fence());
+      last = (tx as LibraryTransaction).sendAll(records);
+    }).catch((error) => {
+      throw error instanceof MoldauError ? this.#explained(error, beganAt) : error;
+    });
+    return (await last!).offset;
   }
 
   /**

@@ -3,12 +3,7 @@ import type { Plan } from '../topology/plan.ts';
 
 /** Deletes the group and the internal topics, and returns the names of those. */
 export async function resetTopology(admin: Admin, plan: Plan): Promise<string[]> {
-  const { error } = (await admin.deleteGroups([plan.name]))[0]!;
-  if (error?.error === 'NON_EMPTY_GROUP') {
-    const hint = 'stop all its processes; one with an instanceId stays a member until its session times out';
-    throw new MoldauError(error.error, `cannot reset '${plan.name}'`, { hint });
-  }
-  if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
+  await deleteStoppedGroup(admin, plan.name);
   // A list omits the topics that the client may not describe, and those that its broker does not know yet.
   const listed = (await admin.metadata()).topics.flatMap(({ name }) => (plan.isInternal(name) ? name : []));
   // A purged input goes too: the rest of a scheduler's requests would repeat some jobs and not others.
@@ -28,4 +23,14 @@ export async function resetTopology(admin: Admin, plan: Plan): Promise<string[]>
     for (const { name } of results) deleted.push(name);
   }
   return deleted.sort();
+}
+
+/** Throws NON_EMPTY_GROUP while the application has members. */
+export async function deleteStoppedGroup(admin: Admin, name: string): Promise<void> {
+  const { error } = (await admin.deleteGroups([name]))[0]!;
+  if (error?.error === 'NON_EMPTY_GROUP') {
+    const hint = 'stop all its processes; one with an instanceId stays a member until its session times out';
+    throw new MoldauError(error.error, `cannot reset '${name}'`, { hint });
+  }
+  if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
 }

@@ -11,7 +11,7 @@ import { needsReset, readRecord } from '../task/task-records.ts';
 import type { RunParts } from './run-parts.ts';
 
 /** A lagging broker, or a task that has already moved on, can show a mismatch that the next attempt does not. */
-const MISMATCHES_MAX = 3;
+export const MISMATCHES_MAX = 3;
 
 export interface TaskHost extends RunParts {
   readonly consumer: Consumer;

@@ -4,6 +4,7 @@ import { isRecordError, maxOf } from '@moldau/core';
 import { mayPass } from '../retry.ts';
 import type { TopicLimits } from '../task/environment.ts';
 import { Layout } from '../task/layout.ts';
+import { withTimestampMargin } from '../task/record-limits.ts';
 import { needsReset, type TopicIds } from '../task/task-records.ts';
 import {
   checkIsCompacted,
@@ -17,7 +18,7 @@ import type { Plan } from '../topology/plan.ts';
 
 /** Only closed segments are compacted or purged, and by default a segment closes at 1 GiB or after a week. */
 const SMALL_SEGMENTS = { 'segment.bytes': String(64 * 1024 * 1024), 'segment.ms': '3600000' } as const;
-const CHANGELOG = { ...SMALL_SEGMENTS, 'cleanup.policy': 'compact' } as const;
+export const CHANGELOG: Readonly<Record<string, string>> = { ...SMALL_SEGMENTS, 'cleanup.policy': 'compact' };
 /** The settings of a topic whose records are deleted only after they are processed. */
 export const PURGED: Readonly<Record<string, string>> = {
   ...SMALL_SEGMENTS,
@@ -27,8 +28,6 @@ export const PURGED: Readonly<Record<string, string>> = {
 };
 /** For how long the lookup of a topic that a record names is valid. */
 const LOOKUP_MS = { found: 60_000, failed: 1000 } as const;
-/** The broker checks a timestamp later than the task, and by another clock. */
-const TIMESTAMP_MARGIN_MS = 10_000;
 /** Space for the headers and the key that an internal topic adds to a record. */
 const ADDED_BYTES = 1024;
 
@@ -99,11 +98,7 @@ export class Topics {
   }
 
   limitsOf(name: string): TopicLimits {
-    const facts = this.get(name);
-    if (!this.#needMargin.has(name) || facts.timestampMs === undefined) return facts;
-    const { before, after } = facts.timestampMs;
-    const narrowed = (ms: number) => Math.max(ms - TIMESTAMP_MARGIN_MS, ms / 2);
-    return { ...facts, timestampMs: { before: narrowed(before), after: narrowed(after) } };
+    return this.#needMargin.has(name) ? withTimestampMargin(this.get(name)) : this.get(name);
   }
 
   /** Reads the settings again. Throws if a topic is missing, or if one that the tasks read has been replaced or has grown. */

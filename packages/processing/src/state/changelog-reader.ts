@@ -72,6 +72,27 @@ export class ChangelogReader {
   }
 }
 
+/** Returns the last committed value of each key, as text, for a log with few keys. It waits for transactions below `end`. */
+export async function readLastValues(
+  client: LibraryClient,
+  log: TopicPartition,
+  { from, end }: { readonly from: number; readonly end: number },
+  signal: AbortSignal,
+): Promise<Map<string, string | undefined>> {
+  const values = new Map<string, string | undefined>();
+  const consumer = client.consumer({ assignments: [{ ...log, from: { offset: from } }], signal, ...FETCHING });
+  try {
+    for (let polls = 1; (consumer.position(log) ?? from) < end; polls++) {
+      const records = await consumer.poll({ timeoutMs: Math.min(polls * POLL_MS.first, POLL_MS.max) });
+      signal.throwIfAborted();
+      for (const { key, value } of records) values.set(String(key), value?.toString());
+    }
+  } finally {
+    await consumer.close();
+  }
+  return values;
+}
+
 /** Returns the offset of each partition at a starting point, where the end is the high watermark. */
 export async function offsetsAt(
   { admin }: LibraryClient,

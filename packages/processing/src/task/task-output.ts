@@ -1,12 +1,12 @@
-import { type AnyProducerRecord, type ConsumerRecord, MoldauError, type RecordFailure } from '@moldau/client';
-import { isUsageError, sizeOf, uncompressedLetters, validateRecord } from '@moldau/client/internal';
-import type { Timestamp } from '@moldau/core';
+import type { AnyProducerRecord, ConsumerRecord, MoldauError, RecordFailure } from '@moldau/client';
+import { isUsageError, sizeOf, uncompressedLetters } from '@moldau/client/internal';
 import type { LateRecord } from '../run-contract.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { StepError } from '../step-error.ts';
 import type { Item } from '../topology/item.ts';
 import type { StatefulStep } from '../topology/step.ts';
 import type { Environment, TopicLimits } from './environment.ts';
+import { rejectionOf, sizeError } from './record-limits.ts';
 
 /** A redrive would send a letter with these headers to its origin, and that of a timer is a changelog. */
 const ORIGIN = /^x-original-(?:topic|partition|offset)$/;
@@ -32,11 +32,7 @@ export class TaskOutput {
   }
 
   sizeError(topic: string, bytes: number, limits: TopicLimits): MoldauError | undefined {
-    if (bytes <= limits.recordBytes && bytes <= this.#environment.recordBytes) return undefined;
-    const limit = bytes > limits.recordBytes ? `max.message.bytes of ${topic}` : 'producer.maxRequestSize';
-    return new MoldauError('MESSAGE_TOO_LARGE', `a record of ${bytes} bytes does not fit into ${limit}`, {
-      isLocal: true,
-    });
+    return sizeError(this.#environment, topic, bytes, limits);
   }
 
   /** Writes a dead letter (SP7). Throws if there is no topic for it, or if the record is not the cause of the error. */
@@ -79,19 +75,9 @@ export class TaskOutput {
   }
 
   #trySend(record: AnyProducerRecord, limits: TopicLimits): MoldauError | undefined {
-    const now = this.#environment.ports.clock.wall();
-    const { topic, key = null, timestamp = now } = record;
     const bytes = sizeOf(record);
-    const invalid = validateRecord(record, bytes, timestamp as Timestamp, now) ?? this.sizeError(topic, bytes, limits);
-    if (invalid !== undefined) return invalid;
-    if (key === null && limits.needsKey)
-      return new MoldauError('INVALID_RECORD', `${topic} is compacted, so a record needs a key`, { isLocal: true });
-    const side = timestamp < now ? 'before' : 'after';
-    const boundMs = limits.timestampMs?.[side] ?? Number.POSITIVE_INFINITY;
-    if (Math.abs(now - timestamp) > boundMs) {
-      const what = `the event time ${timestamp} is beyond message.timestamp.${side}.max.ms of ${topic}`;
-      return new MoldauError('INVALID_TIMESTAMP', what, { isLocal: true });
-    }
+    const rejection = rejectionOf(this.#environment, record, bytes, limits);
+    if (rejection !== undefined) return rejection;
     this.records.push(record);
     this.bytes += bytes;
     return undefined;

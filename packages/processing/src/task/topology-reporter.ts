@@ -17,9 +17,4 @@ export class TopologyReporter extends ConsumerReporter<TopologyEvents> {
     if (this.counts.late++ === 0) this.log('warn', { step: late.step, topic }, 'records are late');
     this.emit('late', late);
   }
-
-  /** Passes on an event of the run's consumer, which has logged it. */
-  forward<Name extends 'stalled' | 'recovered'>(name: Name, event: TopologyEvents[Name][0]): void {
-    this.emit(name, event);
-  }
 }

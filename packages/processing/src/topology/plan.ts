@@ -7,6 +7,14 @@ const APPLICATION_NAME = /^[A-Za-z0-9][\w.-]{0,99}$/;
 /** It has no dot, so that no internal topic of one application can be mistaken for that of another. */
 const STEP_NAME = /^[\w-]{1,100}$/;
 
+export function checkApplicationName(name: string, kind: string): void {
+  if (typeof name !== 'string' || !APPLICATION_NAME.test(name))
+    throw invalidConfig(
+      `the ${kind} name ${JSON.stringify(name)}`,
+      'begin with a letter or a digit, and use up to 100 letters, digits, dots, underscores and hyphens',
+    );
+}
+
 /** The steps of a topology, each after its parents, and the names of its internal topics. */
 export class Plan {
   readonly name: string;
@@ -21,11 +29,7 @@ export class Plan {
   #isSealed = false;
 
   constructor(name: string) {
-    if (typeof name !== 'string' || !APPLICATION_NAME.test(name))
-      throw invalidConfig(
-        `the topology name ${JSON.stringify(name)}`,
-        'begin with a letter or a digit, and use up to 100 letters, digits, dots, underscores and hyphens',
-      );
+    checkApplicationName(name, 'topology');
     this.name = name;
     this.tasksTopic = `${name}.tasks`;
     this.lateTopic = `${name}.late`;
