@@ -2,8 +2,10 @@ import type { EventEmitter } from 'node:events';
 import type {
   AnyProducerRecord,
   ConsumerEvents,
+  ConsumerRecord,
   OutgoingRecord,
   ProducerOptions,
+  RecordOf,
   Topic,
   TopicPartition,
 } from '@moldau/client';
@@ -53,9 +55,15 @@ export interface Source<Position> {
   readonly hasDeadLetters?: boolean | undefined;
   /** Checks the other system before the runner creates anything. */
   check?(context: ConnectorContext): Promise<void>;
-  /** Reads one partition. After a failed commit or a temporary error, it is called again with the committed position. */
+  /**
+   * Reads one partition. After a failed commit or a temporary error, it is called again with the committed position.
+   * If the iterable ends, the partition is idle until it is assigned again, and the run continues.
+   */
   read(context: SourceContext<Position>): AsyncIterable<SourceBatch<Position>>;
 }
+
+/** What a sink receives: decoded records of a typed topic, and bytes of a topic that is given by name. */
+export type SinkRecord<From extends string | Topic> = From extends Topic ? RecordOf<From> : ConsumerRecord;
 
 /** A partition that a sink stores. */
 export interface SinkPartition extends TopicPartition {

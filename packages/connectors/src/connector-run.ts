@@ -1,0 +1,98 @@
+import { EventEmitter } from 'node:events';
+import { type Cluster, MoldauError, type Topic } from '@moldau/client';
+import {
+  ConsumerReporter,
+  checkSignal,
+  isTopic,
+  isUsageError,
+  type LibraryClient,
+  libraryClientOf,
+  usageError,
+} from '@moldau/client/internal';
+import { invalidConfig } from '@moldau/core';
+import {
+  checkApplicationName,
+  checkTexts,
+  describeTopics,
+  Lifetime,
+  mayPass,
+  missingTopics,
+  retry,
+  type TopicFacts,
+  unlessAborted,
+} from '@moldau/processing/internal';
+import type { SinkOptions, SourceOptions } from './contract.ts';
+
+export const commonOptions = { deadLetterTopic: true, events: true, instanceId: true, signal: true } as const;
+
+/** What the parts of one call of `runSource` or `runSink` share. */
+export interface ConnectorRun extends LibraryClient {
+  readonly name: string;
+  readonly instanceId: string | undefined;
+  readonly deadLetterTopic: string | undefined;
+  readonly reporter: ConsumerReporter;
+  readonly lifetime: Lifetime;
+}
+
+class ConnectorReporter extends ConsumerReporter {
+  protected override readonly subject = 'connector';
+}
+
+/** Checks the arguments that both runners have. */
+export function connectorRun(
+  cluster: Cluster,
+  name: string,
+  options: SourceOptions | SinkOptions,
+  call: string,
+): ConnectorRun {
+  const client = libraryClientOf(cluster, call);
+  const { instanceId, events = new EventEmitter() } = options;
+  const deadLetterTopic = options.deadLetterTopic && nameOf(options.deadLetterTopic);
+  checkApplicationName(name, 'connector');
+  checkSignal(options, call);
+  checkTexts({ instanceId, deadLetterTopic }, call);
+  if (typeof events?.rawListeners !== 'function')
+    throw invalidConfig(`the \`events\` of ${call}`, 'pass an EventEmitter');
+  const reporter = new ConnectorReporter(events, client.ports, name);
+  return { ...client, name, instanceId, deadLetterTopic, reporter, lifetime: new Lifetime(client, name) };
+}
+
+export function nameOf(topic: string | Topic): string {
+  return isTopic(topic) ? topic.name : topic;
+}
+
+export function namesOf(topics: readonly (string | Topic)[], owner: string): string[] {
+  if (Array.isArray(topics) && topics.every((topic) => typeof nameOf(topic) === 'string')) return topics.map(nameOf);
+  throw invalidConfig(`the topics of ${owner}`, "pass a list of typed topics or names, such as ['orders']");
+}
+
+/** Returns the error as the event `stalled` reports it, or undefined unless it is temporary. */
+export function outageOf(cause: unknown): MoldauError | undefined {
+  if (mayPass(cause)) return cause as MoldauError;
+  if (Object(cause).retriable !== true || isUsageError(cause)) return undefined;
+  return new MoldauError('NETWORK_EXCEPTION', String(Object(cause).message), { cause, isLocal: true });
+}
+
+/** Repeats `work` during an outage of either system, until the run ends. */
+export function retryInRun<Result>(run: ConnectorRun, work: () => Promise<Result>): Promise<Result> {
+  const { ending } = run.lifetime;
+  const attempt = () => work().catch((error) => Promise.reject(outageOf(error) ?? error));
+  return unlessAborted(retry(run, ending, attempt), ending);
+}
+
+/** Describes these topics and that of the option `deadLetterTopic`, which must all exist. */
+export async function requireTopics(run: ConnectorRun, topics: readonly string[]): Promise<Map<string, TopicFacts>> {
+  const names = topics.concat(run.deadLetterTopic ?? []);
+  const found = names.length === 0 ? new Map() : await describeTopics(run, names, run.lifetime.ending);
+  const missing = names.filter((name) => !found.has(name));
+  if (missing.length > 0) throw missingTopics(missing, `'${run.name}'`);
+  return found;
+}
+
+/** Throws if the topic was created again. A broker may be cut off from the controller, so a missing topic is an outage. */
+export async function describeAgain(run: ConnectorRun, topic: string, id: string): Promise<TopicFacts> {
+  const found = (await describeTopics(run, [topic], run.lifetime.ending)).get(topic);
+  if (found === undefined) throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', topic);
+  if (found.id === id) return found;
+  throw usageError('INVALID_CONFIG', `${topic} was deleted after '${run.name}' had used it`, 'reset the connector');
+}

@@ -1,0 +1,56 @@
+import type { AnyConsumerRecord, Cluster, Topic } from '@moldau/client';
+import { checkOptions, invalidConfig } from '@moldau/core';
+import { checkFunction, checkIntegers } from '@moldau/processing/internal';
+import { commonOptions, connectorRun, describeAgain, namesOf, requireTopics, retryInRun } from '../connector-run.ts';
+import type { Sink, SinkOptions, SinkRecord } from '../contract.ts';
+import { runMember } from '../run-member.ts';
+import { SinkTask } from './sink-task.ts';
+
+const CALL = 'runSink()';
+
+/**
+ * Writes the committed records of topics to a sink, in order within each partition. The processes that use the same name
+ * share the partitions. It keeps trying during an outage of either system.
+ *
+ * @returns A promise that resolves when the signal has aborted or the client is closed.
+ * @throws An {@link InvalidDataError} for a rejected record if there is no `deadLetterTopic`, and any other error of the
+ *   sink that is not retriable.
+ * @throws OFFSET_OUT_OF_RANGE if the stored offset is outside the log.
+ * @throws INVALID_CONFIG for an invalid option, or if a topic is created again.
+ */
+export async function runSink<From extends string | Topic>(
+  client: Cluster,
+  name: string,
+  topics: readonly From[],
+  sink: Sink<SinkRecord<From>>,
+  options: SinkOptions = {},
+): Promise<void> {
+  checkOptions(options, { ...commonOptions, maxRecords: 'number', lingerMs: 'number' });
+  const run = connectorRun(client, name, options, CALL);
+  const { maxRecords = 2000, lingerMs = 0 } = options;
+  const names = namesOf(topics, CALL);
+  checkFunction(sink?.write, 'the `write` of a sink');
+  checkIntegers({ maxRecords }, 1, CALL);
+  checkIntegers({ lingerMs }, 0, CALL);
+  if (names.length === 0 || new Set([...names, run.deadLetterTopic]).size <= names.length)
+    throw invalidConfig(`the topics of ${CALL}`, 'list at least one, each only once, and not the deadLetterTopic');
+  const work = async () => {
+    const facts = await retryInRun(run, () => requireTopics(run, names));
+    if (facts.get(run.deadLetterTopic!)?.needsKey)
+      throw invalidConfig(
+        `deadLetterTopic '${run.deadLetterTopic}' is compacted`,
+        'use a topic with cleanup.policy=delete',
+      );
+    const shared = { sink: sink as Sink<AnyConsumerRecord>, maxRecords, lingerMs };
+    await runMember(run, {
+      topics: names,
+      newTask: (consumer, partition) => {
+        const [topic, topicId] = [topics[names.indexOf(partition.topic)]!, facts.get(partition.topic)!.id];
+        return new SinkTask(run, { ...shared, consumer, topic, topicId }, partition);
+      },
+      checkTopics: () => Promise.all(names.map((topic) => describeAgain(run, topic, facts.get(topic)!.id))),
+      polled: (task, records, error) => task.polled(records, error),
+    });
+  };
+  await run.lifetime.run(options.signal, () => work().catch(run.lifetime.fail));
+}

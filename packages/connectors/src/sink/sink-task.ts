@@ -1,0 +1,222 @@
+import type { AnyConsumerRecord, Consumer, ConsumerRecord, Topic, TopicPartition } from '@moldau/client';
+import {
+  decodeRecord,
+  isPromise,
+  isUsageError,
+  libraryConsumerOf,
+  rawOf,
+  sizeOf,
+  usageError,
+} from '@moldau/client/internal';
+import { partitionName, within } from '@moldau/core';
+import { offsetsAt, retry, unlessAborted } from '@moldau/processing/internal';
+import { type ConnectorRun, describeAgain, outageOf } from '../connector-run.ts';
+import type { Sink, SinkPartition } from '../contract.ts';
+import { InvalidDataError, RetriableError } from '../errors.ts';
+import { PartitionTask } from '../partition-task.ts';
+
+/** A batch is also full at this size. */
+const BATCH_BYTES = 8 * 1024 * 1024;
+
+export interface SinkParts {
+  readonly sink: Sink<AnyConsumerRecord>;
+  readonly consumer: Consumer;
+  readonly topic: string | Topic;
+  readonly topicId: string;
+  readonly maxRecords: number;
+  readonly lingerMs: number;
+}
+
+/** What the consumer has delivered since a seek, and the sink has not received yet. */
+interface Backlog {
+  readonly seek: { readonly offset: number };
+  readonly records: ConsumerRecord[];
+  bytes: number;
+  /** The consumer's position, which also passes transaction markers and aborted records. */
+  next: number;
+  dueAt: number;
+  failure?: Error;
+}
+
+/** Writes one partition to a sink, one batch at a time. */
+export class SinkTask extends PartitionTask {
+  readonly #parts: SinkParts;
+  /** The offsets of the dead letters since the last write, so that an outage of the sink does not repeat them. */
+  readonly #deadLetters = new Set<number>();
+  #backlog: Backlog | undefined;
+  /** The offset that the sink has reached, or -1 before it is known. */
+  #from = -1;
+  #committing: Promise<void> | undefined;
+
+  constructor(run: ConnectorRun, parts: SinkParts, partition: TopicPartition) {
+    super(run, partition);
+    this.#parts = parts;
+    parts.consumer.pause([partition]);
+  }
+
+  polled(records: readonly ConsumerRecord[], cause: unknown): void {
+    const [{ consumer, lingerMs }, backlog] = [this.#parts, this.#backlog];
+    if (backlog === undefined) return;
+    const next = consumer.position(this.partition) ?? -1;
+    if (
+      cause !== undefined ||
+      next < backlog.next ||
+      libraryConsumerOf(consumer).lastSeek(this.partition) !== backlog.seek
+    )
+      backlog.failure = new RetriableError(`the consumer has lost its position in ${partitionName(this.partition)}`, {
+        cause,
+      });
+    else if (next === backlog.next) return;
+    if (backlog.records.length === 0) backlog.dueAt = this.run.ports.clock.now() + lingerMs;
+    for (const record of records) backlog.records.push(record);
+    backlog.bytes += bytesOf(records);
+    backlog.next = next;
+    if (this.#isFull(backlog)) consumer.pause([this.partition]);
+    this.wake();
+  }
+
+  protected async attempt(): Promise<void> {
+    const { consumer, maxRecords } = this.#parts;
+    const { ports } = this.run;
+    try {
+      await unlessAborted(this.#locate(), this.stopping);
+      const backlog: Backlog = { seek: { offset: this.#from }, records: [], bytes: 0, next: this.#from, dueAt: 0 };
+      consumer.seek(this.partition, backlog.seek);
+      consumer.resume([this.partition]);
+      this.#backlog = backlog;
+      this.#committing ??= this.#commit();
+      while (!this.stopping.aborted) {
+        if (backlog.failure !== undefined) throw backlog.failure;
+        const waitMs = backlog.records.length === 0 || this.#isFull(backlog) ? 0 : backlog.dueAt - ports.clock.now();
+        if (backlog.next === this.#from) await this.changed();
+        else if (waitMs > 0) await within(ports, Math.ceil(waitMs), this.changed());
+        else {
+          const records = backlog.records.splice(0, maxRecords);
+          backlog.bytes = backlog.records.length === 0 ? 0 : backlog.bytes - bytesOf(records);
+          if (!this.#isFull(backlog)) consumer.resume([this.partition]);
+          await unlessAborted(this.#deliver(records, backlog.records[0]?.offset ?? backlog.next), this.lost);
+        }
+      }
+    } finally {
+      this.#backlog = undefined;
+      consumer.pause([this.partition]);
+    }
+  }
+
+  protected override async finished(): Promise<void> {
+    await this.done;
+    await this.#committing;
+  }
+
+  #isFull({ records, bytes }: Backlog): boolean {
+    return records.length >= this.#parts.maxRecords || bytes >= BATCH_BYTES;
+  }
+
+  get #reached(): SinkPartition {
+    return { ...this.partition, name: this.run.name, topicId: this.#parts.topicId, from: this.#from };
+  }
+
+  /** Finds the offset at which the sink continues, and checks that the log has it. */
+  async #locate(): Promise<void> {
+    const { run, partition } = this;
+    const from = await this.#open();
+    await describeAgain(run, partition.topic, this.#parts.topicId);
+    const [start, end] = await Promise.all([this.#offsetAt('beginning'), this.#offsetAt('end')]);
+    if (from < start || from > end) {
+      const what = `'${run.name}' has reached offset ${from} of ${partitionName(partition)}, but the log begins at ${start} and ends at ${end}`;
+      throw usageError('OFFSET_OUT_OF_RANGE', what, "to continue without the missing records, reset the sink's offset");
+    }
+    this.#from = from;
+    if (from === end) this.progressed();
+  }
+
+  async #offsetAt(at: 'beginning' | 'end'): Promise<number> {
+    return (await offsetsAt(this.run, [this.partition], at, this.lost))[0]!;
+  }
+
+  /** It fetches the group's offset each time, or a former owner could undo a reset. */
+  async #open(): Promise<number> {
+    const { sink, consumer } = this.#parts;
+    if (sink.open === undefined && this.#from >= 0) return this.#from;
+    const from = (await consumer.committed([this.partition]))[0] ?? (await this.#offsetAt('beginning'));
+    this.lost.throwIfAborted();
+    const stored = (await sink.open?.({ ...this.#reached, from }, this.lost)) ?? from;
+    if (Number.isSafeInteger(stored)) return stored;
+    throw new TypeError(`the \`open\` of a sink returned the ${typeof stored} ${stored}, but an offset is an integer`);
+  }
+
+  async #deliver(records: readonly ConsumerRecord[], next: number): Promise<void> {
+    const { topic } = this.#parts;
+    if (typeof topic === 'string') return await this.#write(records, next);
+    const decoded: AnyConsumerRecord[] = [];
+    for (const record of records)
+      try {
+        const result = decodeRecord(topic, record, this.run.ports.warn);
+        decoded.push(isPromise(result) ? await result : result);
+      } catch (error) {
+        if (decoded.length > 0) await this.#write(decoded.splice(0), record.offset);
+        if (outageOf(error) !== undefined || isUsageError(error)) throw error;
+        await this.#reject(record, error as Error);
+      }
+    await this.#write(decoded, next);
+  }
+
+  /** Writes the halves of a rejected batch in order, until the invalid records are alone. */
+  async #write(records: readonly AnyConsumerRecord[], next: number): Promise<void> {
+    this.lost.throwIfAborted();
+    try {
+      await this.#parts.sink.write({ ...this.#reached, records: [...records], next }, this.lost);
+    } catch (cause) {
+      if (!(cause instanceof InvalidDataError) || records.length === 0) throw cause;
+      if ((await this.#open()) !== this.#from)
+        throw new RetriableError(`the stored offset of ${partitionName(this.partition)} has changed`, { cause });
+      const half = Math.ceil(records.length / 2);
+      if (records.length === 1) await this.#reject(rawOf(records[0]!), cause);
+      else await this.#write(records.slice(0, half), records[half]!.offset);
+      return await this.#write(records.slice(half), next);
+    }
+    this.lost.throwIfAborted();
+    this.#from = next;
+    this.#deadLetters.clear();
+    this.progressed();
+    this.#committing ??= this.#commit();
+  }
+
+  /** Resolves when the record's dead letter is acknowledged. */
+  async #reject(record: ConsumerRecord, error: Error): Promise<void> {
+    const { name, deadLetterTopic, deadLetters, reporter } = this.run;
+    if (deadLetterTopic === undefined) {
+      const what = `'${name}' cannot write offset ${record.offset} of ${partitionName(record)}: ${error.message}`;
+      throw new InvalidDataError(`${what}; pass a deadLetterTopic to continue without it`, { cause: error });
+    }
+    this.lost.throwIfAborted();
+    if (this.#deadLetters.has(record.offset)) return;
+    await deadLetters.send({ record, error, attempts: 1, topic: deadLetterTopic, group: name });
+    this.#deadLetters.add(record.offset);
+    reporter.deadLetter({ record, error, attempts: 1 }, deadLetterTopic);
+  }
+
+  /** Brings the group's offset up to the sink's. Writes continue meanwhile. */
+  async #commit(): Promise<void> {
+    const { ports, configuration, reporter, lifetime } = this.run;
+    let offset = -1;
+    const commit = (attempt: number) => {
+      offset = this.#from;
+      return this.#parts.consumer.commit([{ ...this.partition, offset }]).catch((error) => {
+        if (attempt === 1) reporter.commitFailed(error);
+        throw error;
+      });
+    };
+    try {
+      while (offset !== this.#from)
+        await unlessAborted(retry({ ports, configuration }, this.stopping, commit), this.lost);
+    } catch (error) {
+      if (!this.stopping.aborted) lifetime.fail(error);
+    }
+    this.#committing = undefined;
+  }
+}
+
+function bytesOf(records: readonly ConsumerRecord[]): number {
+  return records.reduce((sum, record) => sum + sizeOf(record), 0);
+}

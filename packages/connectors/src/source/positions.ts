@@ -1,0 +1,49 @@
+// Partition p of `NAME.tasks` has the position of a source's partition p, as `{"format":1,"position":…}`.
+import type { AnyProducerRecord, MoldauError, TopicPartition } from '@moldau/client';
+import { type LibraryClient, typeName, usageError } from '@moldau/client/internal';
+import { offsetsAt, readLastValues } from '@moldau/processing/internal';
+
+const KEY = 'position';
+const FORMAT = 1;
+/** Each commit adds a position, so the last one is nearly always within this many offsets of the end. */
+const TAIL_OFFSETS = 100;
+
+export function needsReset(what: string): MoldauError {
+  return usageError('INVALID_CONFIG', what, 'to read the source from its start, stop it and call resetSource()');
+}
+
+export function positionRecord(log: TopicPartition, value: string): AnyProducerRecord {
+  return { ...log, key: KEY, value };
+}
+
+export function encodePosition(position: unknown): string {
+  const json = JSON.stringify(position);
+  if (json === undefined) throw new TypeError(`the position of a batch is ${typeName(position)}, which is not JSON`);
+  return `{"format":${FORMAT},"position":${json}}`;
+}
+
+export function decodePosition({ topic }: TopicPartition, stored: string): unknown {
+  const { format, position } = Object(JSON.parse(stored));
+  if (format === FORMAT) return position;
+  throw usageError('INVALID_CONFIG', `${topic} has the unknown format ${format}`, 'upgrade Moldau');
+}
+
+/** Returns the last committed position, still encoded. Throws if the topic is not a source's. */
+export async function readPosition(
+  client: LibraryClient,
+  log: TopicPartition,
+  end: number,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const from = Math.max(end - TAIL_OFFSETS, 0);
+  let values = await readLastValues(client, log, { from, end }, signal);
+  if (values.size === 0 && from > 0) values = await readLastValues(client, log, { from: 0, end }, signal);
+  if (values.keys().every((key) => key === KEY)) return values.get(KEY);
+  const what = `${log.topic} belongs to a topology or another application`;
+  throw usageError('INVALID_CONFIG', what, 'give the source its own name');
+}
+
+export async function checkBelongsToSource(client: LibraryClient, topic: string, signal: AbortSignal): Promise<void> {
+  const log = { topic, partition: 0 };
+  await readPosition(client, log, (await offsetsAt(client, [log], 'end', signal))[0]!, signal);
+}
