@@ -1,0 +1,58 @@
+import { type Codec, json, type StandardSchema } from '@moldau/client';
+import { andThen } from '@moldau/client/internal';
+
+/** Where a change comes from, with Debezium's field names. */
+export interface ChangeSource {
+  readonly connector: 'postgresql';
+  /** The connector's name. */
+  readonly name: string;
+  /** The time of the commit or of the snapshot. */
+  readonly ts_ms: number;
+  readonly snapshot: 'true' | 'false';
+  readonly db: string;
+  readonly schema: string;
+  readonly table: string;
+  /** It is null in a snapshot. */
+  readonly txId: number | null;
+  /** Several changes may have the same LSN. */
+  readonly lsn: number;
+}
+
+/** A row that was created (`c`), read by a snapshot (`r`), updated (`u`) or deleted (`d`). */
+export type Change<Row, Input = Row> = {
+  /** The old row under REPLICA IDENTITY FULL. Otherwise, only a delete has it, and only the primary key. */
+  readonly before: Partial<Input> | null;
+  readonly source: ChangeSource;
+  /** When the source read the change. */
+  readonly ts_ms: number;
+} & (
+  | { readonly op: 'c' | 'r' | 'u'; readonly after: Row; readonly unchanged?: undefined }
+  | { readonly op: 'u'; readonly after: Partial<Input>; readonly unchanged: readonly string[] }
+  | { readonly op: 'd'; readonly after: null; readonly unchanged?: undefined }
+);
+
+/**
+ * Returns the codec of a captured table's values. Wrap it in `nullable`, because a tombstone follows each delete.
+ *
+ * @param row Validates `after`. Its defaults and transformations apply only if no column is listed in `unchanged`.
+ */
+export function change<Row = Record<string, unknown>, Input = Row>(
+  row?: StandardSchema<Input, Row>,
+): Codec<Change<Row, Input>, Change<Input>> {
+  json(row); // It rejects anything but a schema.
+  const validate: StandardSchema<Change<Input>, Change<Row, Input>>['~standard']['validate'] = (given) => {
+    const value = Object(given) as Change<Row, Input>;
+    if (!['c', 'r', 'u', 'd'].includes(value.op))
+      return { issues: [{ path: ['op'], message: 'expected c, r, u or d' }] };
+    if (row === undefined || value.op === 'd') return { value };
+    return andThen(row['~standard'].validate(value.after), (result) => {
+      if (result.issues === undefined) return { value: value.unchanged ? value : { ...value, after: result.value } };
+      const issues = Array.from(result.issues).flatMap(({ message, path = [] }) => {
+        const column = typeof path[0] === 'object' ? path[0].key : path[0];
+        return value.unchanged?.includes(String(column)) ? [] : { message, path: ['after', ...path] };
+      });
+      return issues.length > 0 ? { issues } : { value };
+    });
+  };
+  return json({ '~standard': { version: 1, validate } });
+}

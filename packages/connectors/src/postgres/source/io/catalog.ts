@@ -1,0 +1,230 @@
+// Reads and checks the server, the slot, the tables and the publication. Nothing here changes the database.
+import { codeOf, parseTableName, quoteName } from '../../sql.ts';
+import { MARK_PREFIX, type Settings, type SlotStatus } from '../options.ts';
+import { OUTBOX_COLUMNS } from '../outbox.ts';
+import type { TableIdentity } from '../position.ts';
+import { Connection, literal } from './connection.ts';
+
+export interface Table extends TableIdentity {
+  readonly database: string;
+  readonly schema: string;
+  readonly table: string;
+  /** The name for a statement. It covers partitions, but no inheriting tables. */
+  readonly sql: string;
+  readonly key: readonly string[];
+  readonly keyTypes: readonly string[];
+  /** The schemas of the operators that order the key. */
+  readonly keySchemas: string;
+  readonly generated: readonly string[];
+  readonly estimatedRows: number;
+  readonly isOwned: boolean;
+  /** Whether the publication has all its rows and columns. */
+  readonly isPublished: boolean;
+}
+
+export interface Slot extends Omit<SlotStatus, 'confirmedLsn'> {
+  /** It is null while the slot is being created. */
+  readonly confirmedLsn: string | null;
+  readonly isLost: boolean;
+  readonly isActive: boolean;
+}
+
+export interface Publication {
+  readonly isManaged: boolean;
+  readonly isComplete: boolean;
+  readonly tables: readonly { oid: number; sql: string }[];
+}
+
+/** A condition in SQL, and the message if it is true. */
+type Rule = readonly [condition: string, problem: string];
+
+export const SERVER_VERSION = `current_setting('server_version_num')::int`;
+
+function firstProblem(rules: readonly Rule[]): string {
+  return `CASE ${rules.map(([condition, problem]) => `WHEN ${condition} THEN ${literal(problem)}`).join(' ')} END`;
+}
+
+export async function checkDatabase(settings: Settings, signal: AbortSignal): Promise<void> {
+  const db = await Connection.open(settings.connection, signal, false);
+  try {
+    const slots = settings.snapshot !== false && tableNames(settings).length > 0 ? 2 : 1;
+    const [server] = await db.run(
+      `SELECT ${firstProblem([
+        [`${SERVER_VERSION} < 140000`, 'The source needs PostgreSQL 14 or later. Upgrade the server.'],
+        [
+          `current_setting('wal_level') <> 'logical'`,
+          'The source needs logical decoding. Set wal_level = logical, and restart PostgreSQL.',
+        ],
+        [
+          `current_setting('max_wal_senders')::int < 3`,
+          'The source needs 3 WAL senders. Raise max_wal_senders, and restart PostgreSQL.',
+        ],
+        ['pg_is_in_recovery()', 'The server is a standby. Connect the source to the primary.'],
+        [
+          `(SELECT count(*) + ${slots} > current_setting('max_replication_slots')::int
+        AND bool_or(slot_name = '${settings.slot}') IS NOT TRUE FROM pg_replication_slots WHERE NOT temporary)`,
+          `Too few replication slots are free: the source needs ${slots}. Drop an unused slot, or raise max_replication_slots.`,
+        ],
+        [
+          `NOT has_database_privilege(current_database(), 'CREATE')
+        AND '${settings.publication}' NOT IN (SELECT pubname FROM pg_publication)`,
+          `The role may not create the publication ${settings.publication}. Run GRANT CREATE ON DATABASE, or create it as another role.`,
+        ],
+      ])}`,
+    );
+    if (server![0] !== null) throw new Error(server![0]);
+    await Connection.open(settings.connection, db.closed).catch((cause) => {
+      if (codeOf(cause) !== '42501') throw cause;
+      throw new Error('The role may not replicate. Run ALTER ROLE with REPLICATION for it.', { cause });
+    });
+    await readSlot(db, settings);
+    const publication = await readPublication(db, settings);
+    const tables = await readTables(db, settings);
+    if (publication?.isManaged === false) checkPublication(settings, publication, tables);
+    const foreign = tables.find(({ isOwned, isPublished }) => !isOwned && !isPublished);
+    if (foreign !== undefined)
+      throw new Error(
+        `Only the owner of ${foreign.name} may publish it. Connect as its owner, or create the publication ${settings.publication} as that role.`,
+      );
+  } finally {
+    db.close();
+  }
+}
+
+export async function readSlot(db: Connection, { slot }: Settings): Promise<Slot | undefined> {
+  const [found] = await db.select<Slot & { isUsable: boolean }>(`
+    SELECT slot_name AS slot, confirmed_flush_lsn AS "confirmedLsn", active AS "isActive",
+      greatest(pg_current_wal_lsn() - restart_lsn, 0) AS "retainedBytes",
+      wal_status = 'lost' OR to_json(s)->>'invalidation_reason' IS NOT NULL AS "isLost",
+      database = current_database() AS "isUsable"
+    FROM pg_replication_slots s WHERE slot_name = '${slot}'`);
+  if (found === undefined || found.isUsable) return found;
+  throw new Error(
+    `The replication slot ${slot} does not belong to this database. Correct \`connection\`, or pass another \`slot\`.`,
+  );
+}
+
+export async function readPublication(
+  db: Connection,
+  { publication, mark }: Settings,
+): Promise<Publication | undefined> {
+  const [found] = await db.select<Publication & { comment: string | null }>(`
+    SELECT obj_description(oid, 'pg_publication') AS comment,
+      pubinsert AND pubupdate AND pubdelete AND pubtruncate
+        AND coalesce(to_json(p)->>'pubgencols', 'n') = 'n' AS "isComplete",
+      ARRAY(SELECT json_build_object('oid', prrelid::int8, 'sql', 'ONLY ' || prrelid::regclass)
+        FROM pg_publication_rel WHERE prpubid = p.oid) AS tables
+    FROM pg_publication p WHERE pubname = '${publication}'`);
+  if (found?.comment?.startsWith(MARK_PREFIX) && found.comment !== mark)
+    throw new Error(
+      `The publication ${publication} belongs to the source ${found.comment.slice(MARK_PREFIX.length)}. Pass another \`publication\`.`,
+    );
+  return found && { ...found, isManaged: found.comment === mark };
+}
+
+export function checkPublication(
+  { publication }: Settings,
+  found: Publication | undefined,
+  tables: readonly Table[],
+): void {
+  if (found === undefined) throw new Error(`The publication ${publication} was dropped.`);
+  if (!found.isComplete && tables.length > 0)
+    throw new Error(
+      `The publication ${publication} must publish insert, update, delete and truncate, and no generated columns. Alter it.`,
+    );
+  const missing = tables.find(({ isPublished }) => !isPublished);
+  if (missing !== undefined)
+    throw new Error(
+      `The publication ${publication} must list ${missing.name} by name, without a row filter or column list. A partitioned table needs publish_via_partition_root. Alter it.`,
+    );
+}
+
+function tableNames({ tables = {}, outboxTable }: Settings): string[] {
+  return Object.keys(tables).concat(outboxTable ?? []);
+}
+
+/** `c` is the table, `tree` includes its partitions, `k` is its primary key, and `a` has its columns. */
+function tableRules({ snapshot = true, outboxTable = '' }: Settings): Rule[] {
+  return [
+    ['c.oid IS NULL', 'does not exist. Create it, or correct its name. Uppercase letters need double quotes.'],
+    [
+      `c.relkind NOT IN ('r', 'p')`,
+      'is a view or another object without changes of its own. List the underlying tables.',
+    ],
+    [
+      `(SELECT count(*) > 1 FROM listed l WHERE l.id = c.oid OR l.id IN (SELECT pg_partition_ancestors(c.oid)))`,
+      'is listed twice, or together with its partitioned table. List it once.',
+    ],
+    ['tree.unlogged', 'or one of its partitions is unlogged. Run ALTER TABLE with SET LOGGED.'],
+    ['k.names IS NULL', 'has no primary key, so publishing it would make its updates fail. Add one.'],
+    [
+      'k.deferred',
+      'has a deferrable primary key, so publishing it would make its updates fail. Make it NOT DEFERRABLE.',
+    ],
+    [
+      `NOT tree.identities <@ '{d,f}' OR c.relreplident = 'f' AND 'd' = ANY(tree.identities)`,
+      'needs REPLICA IDENTITY DEFAULT or FULL, and its partitions need the same. Run ALTER TABLE.',
+    ],
+    [
+      'k.names && a.generated',
+      'has a generated column in its primary key, which is not published. Choose another key.',
+    ],
+    [
+      `${SERVER_VERSION} >= 180000 AND 'f' = ANY(tree.identities) AND tree.generates`,
+      'has a generated column, so publishing it would make its updates fail. Set REPLICA IDENTITY DEFAULT.',
+    ],
+    [
+      `c.relkind = 'r' AND EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid AND inhrelid NOT IN (TABLE ids))`,
+      'is inherited by a table whose changes would be missing. List that table too.',
+    ],
+    [`${snapshot} AND NOT has_table_privilege(c.oid, 'SELECT')`, 'is not readable for a snapshot. Run GRANT SELECT.'],
+    [`${snapshot} AND row_security_active(c.oid)`, 'hides rows from a snapshot. Run ALTER ROLE with BYPASSRLS.'],
+    [
+      `name = ${literal(outboxTable)} AND NOT a.names @> '{${OUTBOX_COLUMNS}}'`,
+      `needs the columns ${OUTBOX_COLUMNS.join(', ')}. Add them.`,
+    ],
+  ];
+}
+
+/** Throws if a table cannot be captured. */
+export async function readTables(db: Connection, settings: Settings): Promise<Table[]> {
+  const listed = tableNames(settings).map((name) => {
+    const { schema, table } = parseTableName(name);
+    return `(${literal(name)}, to_regclass(${literal((schema ? `${quoteName(schema)}.` : '') + quoteName(table))})::oid)`;
+  });
+  if (listed.length === 0) return [];
+  const tables = await db.select<Table & { problem: string | null }>(`
+    WITH RECURSIVE listed (name, id) AS (VALUES ${listed}), ids AS (SELECT id FROM listed),
+      parts (root, id) AS (SELECT id, id FROM listed UNION SELECT root, inhrelid FROM parts
+        JOIN pg_inherits ON inhparent = id JOIN pg_class ON oid = inhrelid AND relispartition)
+    SELECT name, c.oid::int8, current_database() AS database, nspname AS schema, c.relname AS table,
+      CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || quote_ident(nspname) || '.' || quote_ident(c.relname) AS sql,
+      k.names AS key, k.types AS "keyTypes", k.schemas AS "keySchemas", k.definition AS "keyDefinition",
+      coalesce(a.generated, '{}') AS generated, tree.rows AS "estimatedRows", tree.partitions,
+      pg_has_role(c.relowner, 'USAGE') AS "isOwned", concat_ws(' ', p.oid, p.xmin, r.oid) AS membership,
+      (puballtables OR r.oid IS NOT NULL) AND CASE WHEN NOT pubviaroot THEN c.relkind = 'r' ELSE NOT EXISTS (
+        SELECT FROM pg_partition_ancestors(c.oid) WHERE relid <> c.oid
+          AND (puballtables OR relid IN (SELECT prrelid FROM pg_publication_rel WHERE prpubid = p.oid))) END
+        AND coalesce(to_json(r)->>'prqual', to_json(r)->>'prattrs') IS NULL AS "isPublished",
+      ${firstProblem(tableRules(settings))} AS problem
+    FROM listed LEFT JOIN pg_class c ON c.oid = id LEFT JOIN pg_namespace n ON n.oid = c.relnamespace
+      LEFT JOIN pg_publication p ON pubname = '${settings.publication}'
+      LEFT JOIN pg_publication_rel r ON prpubid = p.oid AND prrelid = c.oid,
+    LATERAL (SELECT bool_or(relpersistence <> 'p') AS unlogged, array_agg(relreplident::text) AS identities,
+        bool_or(EXISTS (SELECT FROM pg_attribute WHERE attrelid = t.oid AND attgenerated <> '')) AS generates,
+        coalesce(sum(reltuples::int8) FILTER (WHERE relkind = 'r' AND reltuples > 0), 0) AS rows,
+        sum(hashoidextended(relfilenode, 0)) FILTER (WHERE t.oid <> c.oid)::text AS partitions
+      FROM parts JOIN pg_class t ON t.oid = parts.id WHERE root = c.oid) tree,
+    LATERAL (SELECT array_agg(attname ORDER BY i) AS names, bool_or(NOT indimmediate) AS deferred,
+        array_agg(format_type(atttypid, atttypmod) ORDER BY i) AS types,
+        string_agg(attname || ' ' || atttypid, ',' ORDER BY i) AS definition,
+        string_agg(opcnamespace::regnamespace::text, ',') AS schemas
+      FROM pg_index, generate_series(0, indnkeyatts - 1) i, pg_attribute, pg_opclass o
+      WHERE indrelid = c.oid AND indisprimary AND attrelid = c.oid AND attnum = indkey[i] AND o.oid = indclass[i]) k,
+    LATERAL (SELECT array_agg(attname) FILTER (WHERE attgenerated = '') AS names,
+        array_agg(attname) FILTER (WHERE attgenerated <> '') AS generated
+      FROM pg_attribute WHERE attrelid = c.oid AND NOT attisdropped) a`);
+  const problems = tables.flatMap(({ name, problem }) => (problem === null ? [] : `The table ${name} ${problem}`));
+  if (problems.length > 0) throw new Error(problems.join(' '));
+  return tables;
+}

@@ -1,0 +1,139 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { OutgoingRecord } from '@moldau/client';
+import { isPromise } from '@moldau/client/internal';
+import { pushAll } from '@moldau/core';
+import { RetriableError } from '../../../errors.ts';
+import { PgoutputDecoder, type StreamChange, type StreamEvent, statusUpdate, type Transaction } from '../pgoutput.ts';
+import { continued, findTable, formatLsn, type Position, parseLsn, START_AGAIN } from '../position.ts';
+import type { RecordBuilder } from '../record-builder.ts';
+import { checkPublication, readPublication, readSlot, readTables } from './catalog.ts';
+import type { Connection } from './connection.ts';
+import { type Batches, checkSlot, commit, type Session } from './set-up.ts';
+
+const STATUS_MS = 1000;
+const INSPECTION_MS = 5000;
+
+/** Reads the slot, keeps the position, and confirms what has been committed (CN2). */
+export class ChangeStream {
+  tables: Position['tables'];
+  readonly builder: RecordBuilder;
+  readonly #session: Session;
+  readonly #connection: Connection;
+  readonly #start: Position;
+  #lsn: bigint;
+  #count: number;
+  #committedLsn: bigint;
+  #transaction: Transaction | undefined;
+  /** The changes received of this transaction. PostgreSQL repeats the first `count` after a restart. */
+  #received = 0;
+  /** The unread events, last first. */
+  #events: StreamEvent[] = [];
+
+  constructor(session: Session, connection: Connection, builder: RecordBuilder, start: Position) {
+    this.#session = session;
+    this.#connection = connection;
+    this.builder = builder;
+    this.#start = start;
+    this.tables = start.tables;
+    this.#lsn = this.#committedLsn = parseLsn(start.lsn!);
+    this.#count = start.count;
+  }
+
+  get position(): Position {
+    return { ...this.#start, lsn: formatLsn(this.#lsn), count: this.#count, tables: this.tables };
+  }
+
+  async start(): Promise<void> {
+    const { db, settings, timeoutMs } = this.#session;
+    const decoder = new PgoutputDecoder();
+    await this.#connection.run(`SET wal_sender_timeout = ${timeoutMs}; SET lock_timeout = 0; SET tcp_user_timeout = 0`);
+    this.#connection.silenceMs = 2 * timeoutMs;
+    // Messages are always requested, so that the count does not depend on the options.
+    const options = `proto_version '1', publication_names '${settings.publication}', messages 'true'`;
+    this.#connection.start(
+      `START_REPLICATION SLOT "${settings.slot}" LOGICAL ${this.#start.lsn} (${options})`,
+      (bytes) => decoder.decode(bytes),
+    );
+    const timer = setInterval(() => this.#sendStatus(), Math.min(STATUS_MS, timeoutMs / 4));
+    this.#connection.closed.addEventListener('abort', () => {
+      clearInterval(timer);
+      db.close(this.#connection.closed.reason);
+    });
+    await this.#receive();
+    await this.#inspect(); // Until this connection held the slot, another could advance it.
+    this.#watch().catch((error) => db.close(error));
+  }
+
+  /** Emits changes until all commits before `lsn` are emitted, or until `ms` have passed. */
+  async *read({ lsn: end = 1n << 64n, ms = Number.POSITIVE_INFINITY }): Batches {
+    const deadline = performance.now() + ms;
+    let yieldedAt = performance.now();
+    while (this.#lsn < end && performance.now() < deadline) {
+      if (this.#events.length === 0) await this.#receive();
+      const records: OutgoingRecord[] = [];
+      try {
+        await this.#convert(records, end);
+      } catch (error) {
+        // The source stops exactly before the change that it cannot write.
+        if (records.length > 0) yield* commit(this.#session, this.position, records);
+        throw error;
+      }
+      const lsn = this.#lsn;
+      if (records.length === 0 && (lsn === this.#committedLsn || performance.now() < yieldedAt + STATUS_MS / 2))
+        continue;
+      yield { records, position: this.position, committed: () => (this.#committedLsn = lsn) };
+      yieldedAt = performance.now();
+    }
+  }
+
+  async #receive(): Promise<void> {
+    this.#events = (await this.#connection.take<StreamEvent>()).reverse();
+    if (this.#events.length === 0) throw new RetriableError('PostgreSQL has ended the replication stream.');
+  }
+
+  async #convert(records: OutgoingRecord[], end: bigint): Promise<void> {
+    const now = Date.now();
+    while (this.#events.length > 0 && this.#lsn < end) {
+      const event = this.#events.pop()!;
+      if (event.kind === 'begin' || event.kind === 'commit' || event.kind === 'keepalive') this.#advance(event);
+      else if (this.#transaction === undefined || ++this.#received > this.#count) {
+        const built = this.builder.build(event, this.#transaction, now);
+        pushAll(records, isPromise(built) ? await built : built);
+        if (this.#transaction === undefined) this.#lsn = event.lsn;
+        else this.#count++;
+      }
+    }
+  }
+
+  #advance(event: Exclude<StreamEvent, StreamChange>): void {
+    if (event.kind === 'keepalive' && (this.#transaction !== undefined || event.lsn <= this.#lsn)) return;
+    if (this.#received < this.#count && (event.kind !== 'begin' || event.lsn !== this.#lsn))
+      throw new Error(
+        `PostgreSQL has not repeated the partly read transaction at ${formatLsn(this.#lsn)}. ${START_AGAIN}`,
+      );
+    this.#lsn = event.lsn;
+    this.#transaction = event.kind === 'begin' ? event : undefined;
+    if (event.kind === 'commit') this.#count = this.#received = 0;
+  }
+
+  #sendStatus(): void {
+    this.#connection.send(statusUpdate(this.#committedLsn, Date.now()));
+  }
+
+  async #watch(): Promise<never> {
+    for (;;) {
+      await sleep(INSPECTION_MS, undefined, { signal: this.#session.db.closed });
+      await this.#inspect();
+    }
+  }
+
+  /** The stream does not show that a table or the publication was dropped or altered. */
+  async #inspect(): Promise<void> {
+    const { db, settings, context } = this.#session;
+    const tables = await readTables(db, settings);
+    checkPublication(settings, await readPublication(db, settings), tables);
+    this.tables = this.tables.map((table) => continued(table, findTable(tables, table)!, context.warn));
+    const status = checkSlot(settings, await readSlot(db, settings), formatLsn(this.#committedLsn));
+    settings.onSlot?.(status);
+  }
+}

@@ -1,0 +1,178 @@
+import type { Duplex } from 'node:stream';
+import { invalidConfig } from '@moldau/core';
+import type { Client, ClientConfig } from 'pg';
+import { RetriableError } from '../../../errors.ts';
+import { classified } from '../../sql.ts';
+
+export type TextRow = readonly (string | null)[];
+
+/** The undocumented parts of a client that replication and back-pressure need. */
+interface Internals {
+  readonly connection: {
+    stream: Duplex;
+    query(text: string): void;
+    sendCopyFromChunk(bytes: Buffer): void;
+    end(): void;
+  };
+  readonly connectionParameters: { query_timeout: number };
+}
+
+/** The socket pauses when this much is unread (CN5). */
+const BATCH_BYTES = 128 << 10;
+const SILENCE_MS = 60_000;
+/** They replace the role's settings. The limits of five minutes free what a paused process holds. */
+const SESSION_SETTINGS = {
+  client_encoding: 'UTF8',
+  DateStyle: 'ISO',
+  TimeZone: 'UTC',
+  IntervalStyle: 'iso_8601',
+  bytea_output: 'hex',
+  extra_float_digits: '3',
+  row_security: 'off',
+  jit: 'off',
+  default_transaction_isolation: 'read committed',
+  statement_timeout: '0',
+  transaction_timeout: '0',
+  lock_timeout: '10s',
+  idle_session_timeout: '5min',
+  idle_in_transaction_session_timeout: '5min',
+  tcp_user_timeout: '5min',
+};
+
+/** A replication connection takes no query parameters. */
+export function literal(text: string): string {
+  return `E'${text.replace(/['\\]/g, '$&$&')}'`;
+}
+
+/** Runs one command at a time, and reads its result in batches. It bypasses the type parsers of `pg`. */
+export class Connection {
+  /** The columns of the current result. */
+  fields: readonly { name: string; dataTypeID: number }[] = [];
+  /** How long `take` waits before it considers the connection dead. */
+  silenceMs = SILENCE_MS;
+  readonly #client: Client & Internals;
+  readonly #closed = new AbortController();
+  #items: unknown[] = [];
+  #bytes = 0;
+  #isDone = false;
+  #wake = () => {};
+
+  private constructor(client: unknown) {
+    this.#client = client as Client & Internals;
+    this.#client.connectionParameters.query_timeout = 0;
+    this.#client.on('error', (error) => this.close(error));
+  }
+
+  /** The connection closes when `signal` aborts, and after any error. */
+  static async open(target: string | object, signal?: AbortSignal, isReplication = true): Promise<Connection> {
+    const opened = new Connection(await createClient(target, isReplication));
+    signal?.throwIfAborted();
+    signal?.addEventListener('abort', () => opened.close(signal.reason), { signal: opened.closed });
+    await opened.#client.connect().catch((error) => opened.close(error));
+    await opened.run(`SELECT set_config(key, value, false) FROM json_each_text('${JSON.stringify(SESSION_SETTINGS)}')
+      WHERE current_setting(key, true) IS NOT NULL`);
+    return opened;
+  }
+
+  get closed(): AbortSignal {
+    return this.#closed.signal;
+  }
+
+  /** Starts a command. Its items are rows of text, or the decoded messages of a replication stream. */
+  start(command: string, decode?: (bytes: Buffer) => unknown): void {
+    this.closed.throwIfAborted();
+    this.#isDone = false;
+    this.#client.query({
+      submit: () => this.#client.connection.query(command),
+      handleRowDescription: ({ fields }: Pick<Connection, 'fields'>) => (this.fields = fields),
+      handleDataRow: ({ fields, length }: { fields: TextRow; length: number }) => this.#add(fields, length),
+      handleCopyData: ({ chunk }: { chunk: Buffer }) => {
+        try {
+          this.#add(decode!(chunk), chunk.length);
+        } catch (error) {
+          this.close(error);
+        }
+      },
+      handleCommandComplete: () => {},
+      handleError: (error: unknown) => this.close(error),
+      handleReadyForQuery: () => {
+        this.#isDone = true;
+        this.#wake();
+      },
+    });
+  }
+
+  #add(item: unknown, bytes: number): void {
+    if (item === undefined) return;
+    if (this.#items.push(item) === 1) this.#wake();
+    this.#bytes += bytes;
+    if (this.#bytes >= BATCH_BYTES) this.#client.connection.stream.pause();
+  }
+
+  /** Waits for the next items. There are none only at the end of the command. */
+  async take<Item = TextRow>(): Promise<Item[]> {
+    // Seconds are counted, so that a pause of this process does not look like a silent server.
+    for (let ms = 0; this.#items.length === 0 && !this.#isDone && !this.closed.aborted; ms += 1000) {
+      if (ms >= this.silenceMs) this.close(new RetriableError(`PostgreSQL has not responded for ${ms / 1000} s.`));
+      const timer = setTimeout(() => this.#wake(), 1000);
+      await new Promise<void>((resolve) => (this.#wake = resolve));
+      clearTimeout(timer);
+    }
+    this.closed.throwIfAborted();
+    this.#bytes = 0;
+    this.#client.connection.stream.resume();
+    return this.#items.splice(0) as Item[];
+  }
+
+  async run(command: string): Promise<TextRow[]> {
+    this.start(command);
+    const batches = [await this.take()];
+    while (batches.at(-1)!.length > 0) batches.push(await this.take());
+    return batches.flat();
+  }
+
+  /** Resolves to the rows of a query as JSON objects. */
+  async select<Row>(query: string): Promise<Row[]> {
+    return (await this.run(`SELECT to_json(result) FROM (${query}) result`)).map(([row]) => JSON.parse(row!));
+  }
+
+  send(bytes: Buffer): void {
+    this.#client.connection.sendCopyFromChunk(bytes);
+  }
+
+  close(reason?: unknown): void {
+    if (this.closed.aborted) return;
+    this.#closed.abort(classified(reason));
+    this.#client.connection.end();
+    this.#client.connection.stream.destroy();
+    this.#wake();
+  }
+}
+
+/** Its errors do not repeat `target`, which may contain a password. */
+async function createClient(target: string | object, isReplication: boolean): Promise<Client> {
+  const { default: pg } = await import('pg').catch((cause) => {
+    throw new Error('A PostgreSQL source needs the package pg. Run: npm install pg', { cause });
+  });
+  const config: ClientConfig = typeof target === 'string' ? { connectionString: target } : target;
+  const invalid = () =>
+    invalidConfig(
+      '`connection` is neither a URL nor the configuration of a client',
+      'write postgres://USER:PASSWORD@HOST:PORT/DATABASE, and percent-encode special characters',
+    );
+  if (!(config instanceof Object) || 'query' in config) throw invalid();
+  if (!/^(?:postgres(?:ql)?:\/\/|socket:|\/)/.test(config.connectionString ?? '/')) throw invalid();
+  const defaults = {
+    fallback_application_name: 'moldau',
+    connectionTimeoutMillis: SILENCE_MS,
+    keepAlive: true,
+    keepAliveInitialDelayMillis: SILENCE_MS,
+  };
+  // The password of a pool's options is not enumerable.
+  const fixed = { password: config.password, pipeline: false, replication: isReplication ? 'database' : undefined };
+  try {
+    return new pg.Client({ ...defaults, ...config, ...fixed });
+  } catch (error) {
+    throw error instanceof TypeError || error instanceof URIError ? invalid() : error;
+  }
+}

@@ -1,0 +1,161 @@
+import type { OutgoingRecord } from '@moldau/client';
+import type { SourceBatch, SourceContext } from '../../../contract.ts';
+import { RetriableError } from '../../../errors.ts';
+import type { Settings, SlotStatus } from '../options.ts';
+import { continued, findTable, type Position, parseLsn, START_AGAIN, type TablePosition } from '../position.ts';
+import {
+  checkPublication,
+  readPublication,
+  readSlot,
+  readTables,
+  SERVER_VERSION,
+  type Slot,
+  type Table,
+} from './catalog.ts';
+import { type Connection, literal } from './connection.ts';
+
+export type Batches<Result = void> = AsyncGenerator<SourceBatch<Position>, Result>;
+
+/** One call of `read`. It ends when `db` closes. */
+export interface Session {
+  readonly context: SourceContext<Position>;
+  readonly settings: Settings;
+  readonly db: Connection;
+  /** How long a paused owner keeps the slot. */
+  readonly timeoutMs: number;
+}
+
+export const BEGIN_SNAPSHOT = 'BEGIN READ ONLY ISOLATION LEVEL REPEATABLE READ';
+const SLOW_SLOT_MS = 10_000;
+
+/** Yields a batch and waits for its commit, which also proves that this process still owns the source. */
+export async function* commit({ db }: Session, position: Position, records: OutgoingRecord[] = []): Batches {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const committed = () => resolve();
+  db.closed.throwIfAborted();
+  db.closed.addEventListener('abort', committed);
+  yield { records, position, committed };
+  await promise;
+  db.closed.removeEventListener('abort', committed);
+  db.closed.throwIfAborted();
+}
+
+/** Commits a position, updates the publication, and creates the slot. It can be repeated after a crash at any step. */
+export async function* setUp(session: Session): Batches<{ position: Position; tables: Table[] }> {
+  const { db, settings, context } = session;
+  const { start, walEnd } = await identify(session);
+  // A former owner cannot commit below. If it pauses after that commit, its successor waits for this lock.
+  await db.run(`BEGIN; SET LOCAL idle_in_transaction_session_timeout = ${session.timeoutMs};
+    SELECT pg_advisory_xact_lock(hashtextextended('moldau ${settings.publication}', 0))`);
+  const slot = await readSlot(db, settings);
+  if (slot !== undefined && context.position === undefined)
+    throw new Error(
+      `The replication slot ${settings.slot} exists, but the source has no position. If another program uses it, pass another \`slot\`. Otherwise: ${START_AGAIN}`,
+    );
+  if (slot?.isActive) throw new RetriableError(`Another connection still uses the replication slot ${settings.slot}.`);
+  const listed = await readTables(db, settings);
+  const kept = start.tables.filter((table) => findTable(listed, table) !== undefined);
+  yield* commit(session, { ...start, tables: kept });
+  for (const table of start.tables)
+    if (!kept.includes(table)) context.warn(`The source no longer captures ${table.name}.`);
+  if (start.lsn !== null) checkSlot(settings, slot, start.lsn);
+  const tables = await publish(session, listed, start.lsn === null && slot === undefined);
+  const positions = tables.map((table): TablePosition => {
+    const stored = findTable(kept, table);
+    if (stored !== undefined) return continued(stored, table, context.warn);
+    const { name, oid, keyDefinition, membership, partitions } = table;
+    const snapshot = settings.snapshot === false ? null : { rows: 0, lastKey: null };
+    return { name, oid, keyDefinition, membership, partitions, snapshot, since: start.lsn === null ? '0/0' : walEnd };
+  });
+  await db.run('COMMIT');
+  const created = slot === undefined ? await awaitSlot(session, settings.slot) : undefined;
+  for (const [index, table] of positions.entries())
+    if (table.name === settings.outboxTable && table.snapshot !== null && table.backlog === undefined)
+      positions[index] = { ...table, ...(created ?? (await awaitSlot(session))) };
+  const position = { ...start, lsn: start.lsn ?? slot?.confirmedLsn ?? created!.since, tables: positions };
+  yield* commit(session, position);
+  return { position, tables };
+}
+
+/** Checks that the stored position is part of this server's history. */
+async function identify({ db, settings, context }: Session): Promise<{ start: Position; walEnd: string }> {
+  const [system, current, walEnd, database] = (await db.run('IDENTIFY_SYSTEM'))[0]!;
+  const origin = `system ${system}, database ${database}, slot ${settings.slot}, publication ${settings.publication}`;
+  const timeline = Number(current);
+  const stored = context.position ?? { version: 1, origin, timeline, lsn: null, count: 0, tables: [] };
+  if (stored.version !== 1)
+    throw new Error(`The source's position has the unknown version ${stored.version}. Upgrade Moldau.`);
+  if (stored.origin !== origin)
+    throw new Error(
+      `The source's position belongs to ${stored.origin}, but it is connected to ${origin}. If that is intended: ${START_AGAIN}`,
+    );
+  let end = timeline === stored.timeline ? walEnd : undefined;
+  if (timeline > stored.timeline) {
+    const [, history] = (await db.run(`TIMELINE_HISTORY ${timeline}`))[0]!;
+    end = new RegExp(`^${stored.timeline}\\t(\\S+)`, 'm').exec(history!)?.[1];
+  }
+  // Within a transaction, the commit record at the position must exist too.
+  if (stored.lsn !== null && parseLsn(stored.lsn) + BigInt(stored.count > 0) > parseLsn(end ?? '0/0'))
+    throw new Error(
+      `The source has read timeline ${stored.timeline} up to ${stored.lsn}, which the server has lost in a failover or restore. ${START_AGAIN}`,
+    );
+  return { start: { ...stored, timeline }, walEnd: walEnd! };
+}
+
+/** PostgreSQL would start at a later confirmed LSN without an error. An earlier one, as after its crash, is harmless. */
+export function checkSlot(settings: Settings, slot: Slot | undefined, lsn: string): SlotStatus {
+  const failure = (problem: string) => new Error(`The replication slot ${settings.slot} ${problem}. ${START_AGAIN}`);
+  if (!slot?.confirmedLsn) throw failure('is missing');
+  if (slot.isLost) throw failure('was invalidated');
+  const { confirmedLsn, retainedBytes } = slot;
+  if (parseLsn(confirmedLsn) > parseLsn(lsn))
+    throw failure(`is at ${confirmedLsn}, ahead of the source's position ${lsn}`);
+  return { slot: settings.slot, confirmedLsn, retainedBytes };
+}
+
+async function publish({ db, settings }: Session, listed: readonly Table[], isNew: boolean): Promise<Table[]> {
+  const publication = `PUBLICATION "${settings.publication}"`;
+  const found = await readPublication(db, settings);
+  if (found === undefined) {
+    if (!isNew) throw new Error(`The publication ${settings.publication} was dropped. ${START_AGAIN}`);
+    await db.run(`CREATE ${publication} WITH (publish_via_partition_root = true);
+      COMMENT ON ${publication} IS ${literal(settings.mark)}`);
+  }
+  const { isManaged = true, tables: members = [] } = found ?? {};
+  const alter = async (verb: string, tables: typeof members, except: typeof members) => {
+    const names = tables.filter(({ oid }) => !except.some((table) => table.oid === oid)).map(({ sql }) => sql);
+    if (isManaged && names.length > 0) await db.run(`ALTER ${publication} ${verb} TABLE ${names}`);
+  };
+  await alter('DROP', members, listed);
+  await alter('ADD', listed, members);
+  // The added tables are locked now, so none can lose its primary key between this check and the commit.
+  const tables = await readTables(db, settings);
+  checkPublication(settings, await readPublication(db, settings), tables);
+  return tables;
+}
+
+/** Creates a slot, however long that takes. */
+async function awaitSlot({ db, context }: Session, name?: string): Promise<{ since: string; backlog: string }> {
+  const { silenceMs } = db;
+  await db.run(`SET lock_timeout = 0`);
+  db.silenceMs = Number.POSITIVE_INFINITY;
+  const timer = setTimeout(
+    () => context.warn('The source cannot start until the open write transactions have ended.'),
+    SLOW_SLOT_MS,
+  );
+  const since = await beginAtSlot(db, name).finally(() => clearTimeout(timer));
+  db.silenceMs = silenceMs;
+  const [backlog] = (await db.run('SELECT pg_current_snapshot(); COMMIT'))[0]!;
+  return { since, backlog: backlog! };
+}
+
+/** Begins a transaction that sees exactly the commits before the returned LSN. Only a slot with a name is kept. */
+export async function beginAtSlot(db: Connection, name?: string): Promise<string> {
+  const [pid, version] = (await db.run(`SELECT pg_backend_pid(), ${SERVER_VERSION}`))[0]!;
+  const slot = name === undefined ? `moldau_snapshot_${pid} TEMPORARY` : `"${name}"`;
+  const options = name !== undefined && Number(version) >= 170_000 ? `(SNAPSHOT 'use', FAILOVER)` : 'USE_SNAPSHOT';
+  await db.run(BEGIN_SNAPSHOT);
+  const [created, lsn] = (await db.run(`CREATE_REPLICATION_SLOT ${slot} LOGICAL pgoutput ${options}`))[0]!;
+  if (name === undefined) await db.run(`DROP_REPLICATION_SLOT ${created}`);
+  return lsn!;
+}

@@ -1,0 +1,125 @@
+import type { OutgoingRecord } from '@moldau/client';
+import { isPromise } from '@moldau/client/internal';
+import { pushAll } from '@moldau/core';
+import { codeOf, quoteName } from '../../sql.ts';
+import { type Relation, TYPE_NAMES } from '../pgoutput.ts';
+import { findTable, parseLsn, type TablePosition } from '../position.ts';
+import type { Table } from './catalog.ts';
+import type { ChangeStream } from './change-stream.ts';
+import { Connection, literal } from './connection.ts';
+import { type Batches, BEGIN_SNAPSHOT, beginAtSlot, type Session } from './set-up.ts';
+
+const ROUND_MS = 60_000;
+const RETRY_MS = 10_000;
+/** What postpones a round, by SQLSTATE. */
+const OBSTACLES: Readonly<Record<string, string>> = {
+  '55P03': 'an open write transaction or a lock',
+  '53300': 'a free WAL sender (max_wal_senders)',
+  '53400': 'a free replication slot (max_replication_slots)',
+};
+
+interface Round {
+  readonly session: Session;
+  readonly stream: ChangeStream;
+  readonly db: Connection;
+  readonly lsn: bigint;
+  readonly deadline: number;
+}
+
+/** Reads the existing rows in rounds. Each round emits its rows at the point of the stream where they were current (CN3). */
+export async function* snapshot(session: Session, stream: ChangeStream, tables: readonly Table[]): Batches {
+  for (;;) {
+    const pending = stream.tables.filter(({ snapshot }) => snapshot !== null);
+    if (pending.length === 0) return;
+    // An outbox table's existing rows are older than its events in the stream, so they come first.
+    const outbox = pending.find(({ backlog }) => backlog !== undefined);
+    let db: Connection | undefined;
+    try {
+      db = await Connection.open(session.settings.connection, session.db.closed);
+      const lsn = parseLsn(outbox?.since ?? (await beginAtSlot(db)));
+      if (outbox === undefined) yield* stream.read({ lsn });
+      else await db.run(BEGIN_SNAPSHOT);
+      const round = { session, stream, db, lsn, deadline: performance.now() + ROUND_MS };
+      for (const position of outbox === undefined ? pending : [outbox])
+        if (!(yield* readTable(round, findTable(tables, position)!, position))) break;
+    } catch (error) {
+      const obstacle = OBSTACLES[codeOf((error as Error).cause ?? error)];
+      // An error of `onInvalid` may have such a code too, but it leaves the connection open.
+      if (obstacle === undefined || outbox !== undefined || db?.closed.aborted === false) throw error;
+      session.context.warn(`The snapshot waits for ${obstacle}. The source emits changes meanwhile.`);
+      yield* stream.read({ ms: RETRY_MS });
+    } finally {
+      db?.close();
+    }
+  }
+}
+
+/** Resolves to false if the table needs another round. */
+async function* readTable(
+  { session, stream, db, lsn, deadline }: Round,
+  table: Table,
+  start: TablePosition,
+): Batches<boolean> {
+  if (!(await lockUnchanged(db, table))) return false;
+  const generated = (
+    await db.run(`SELECT attname FROM pg_attribute WHERE attrelid = ${table.oid} AND attgenerated <> ''`)
+  ).flat();
+  // Without the key's own operators, as for citext, WHERE and ORDER BY would disagree.
+  await db.run(`SET enable_sort = off; SET max_parallel_workers_per_gather = 0;
+    SELECT set_config('search_path', concat_ws(',', nullif(current_setting('search_path'), ''), ${literal(table.keySchemas)}), true);
+    SELECT * FROM ${table.sql} LIMIT 0`);
+  const columns = db.fields
+    .filter(({ name }) => !generated.includes(name))
+    .map(({ name, dataTypeID }) => ({ name, type: TYPE_NAMES[dataTypeID] }));
+  const relation: Relation = { ...table, columns };
+  const names = columns.map(({ name }) => name);
+  const transaction = { lsn, id: null, timeMs: Date.now() };
+  db.start(
+    `SELECT ${names.map(quoteName)} FROM ${table.sql} WHERE ${unread(table, start)} ORDER BY ${table.key.map(quoteName)}`,
+  );
+  for (let { rows } = start.snapshot!; ; ) {
+    const tuples = await db.take();
+    const records: OutgoingRecord[] = [];
+    const now = Date.now();
+    for (const after of tuples) {
+      const built = stream.builder.build(
+        { kind: 'row', op: 'r', lsn, relation, before: undefined, after },
+        transaction,
+        now,
+      );
+      pushAll(records, isPromise(built) ? await built : built);
+    }
+    rows += tuples.length;
+    const isDone = tuples.length === 0;
+    const snapshot = isDone ? null : { rows, lastKey: table.key.map((name) => tuples.at(-1)![names.indexOf(name)]!) };
+    stream.tables = stream.tables.map((each) => (each.oid === table.oid ? { ...each, snapshot } : each));
+    const progress = {
+      table: table.name,
+      rows,
+      estimatedRows: isDone ? rows : Math.max(rows, table.estimatedRows),
+      isDone,
+    };
+    yield { records, position: stream.position, committed: () => session.settings.onSnapshot?.(progress) };
+    if (isDone || performance.now() > deadline) return isDone;
+  }
+}
+
+/** A table that was rewritten after the snapshot began looks empty. The catalog shows its old files, and the functions its new ones. */
+async function lockUnchanged(db: Connection, { sql, oid }: Table): Promise<boolean> {
+  const table = `${literal(sql.replace(/^ONLY /, ''))}::regclass`;
+  const differences = await db.run(`LOCK ${sql} IN ACCESS SHARE MODE;
+    SELECT FROM (SELECT ${table} AS id UNION SELECT relid FROM pg_partition_tree(${table})) tree
+      LEFT JOIN pg_class ON oid = id
+    WHERE ${table}::oid <> ${oid} OR nullif(relfilenode, 0) IS DISTINCT FROM pg_relation_filenode(id)`);
+  return differences.length === 0;
+}
+
+/** Returns the condition for the rows that the snapshot has yet to emit. */
+function unread({ key, keyTypes }: Table, { snapshot, backlog }: TablePosition): string {
+  const last = snapshot!.lastKey?.map((text, index) => `${literal(text)}::${keyTypes[index]}`);
+  const isLater = last === undefined ? 'true' : `(${key.map(quoteName)}) > (${last})`;
+  if (backlog === undefined) return isLater;
+  // A slot's snapshot lists open subtransactions too, so the row's xmin shows whether the stream has its insert.
+  const [, next, ...open] = backlog.match(/\d+/g)!.map((id) => BigInt.asUintN(32, BigInt(id)));
+  return `${isLater} AND age(xmin) NOT BETWEEN 0 AND age('${next}'::xid) AND xmin <> ALL('{${open}}'::xid[])`;
+}

@@ -1,0 +1,121 @@
+import { hash } from 'node:crypto';
+import type { OutgoingRecord, Topic } from '@moldau/client';
+import { isTopic } from '@moldau/client/internal';
+import { checkOptions, invalidConfig } from '@moldau/core';
+
+/** Identifies the replication slot and the publication of a source. */
+export interface SlotOptions {
+  /** A `postgres://` URL, or the configuration of a client of `pg`. It must not lead through a connection pooler. */
+  readonly connection: string | object;
+  /** Defaults to `moldau_NAME`. */
+  readonly slot?: string | undefined;
+  /** Defaults to `moldau_NAME`. The source alters or drops only a publication that it has created. */
+  readonly publication?: string | undefined;
+}
+
+/** Options for {@link postgresSource}. */
+export interface PostgresSourceOptions extends SlotOptions {
+  /** The topic of each table, by its name in SQL. A topic that is given by name receives plain JSON. */
+  readonly tables?: Readonly<Record<string, string | Topic>> | undefined;
+  /** The topics that outbox events may go to. */
+  readonly outbox?: readonly (string | Topic)[] | undefined;
+  /** A table whose inserts are events for the topics `outbox.event.AGGREGATETYPE`, which `outbox` must list. */
+  readonly outboxTable?: string | undefined;
+  /** Whether the source reads the existing rows of a table that is new to it. Defaults to true. */
+  readonly snapshot?: boolean | undefined;
+  /** What the source does at a TRUNCATE. Defaults to `stop`. */
+  readonly truncate?: 'stop' | 'ignore' | undefined;
+  /** Returns a record that replaces an invalid one, or undefined to stop. It may be called again after a failure. */
+  readonly onInvalid?:
+    | ((row: InvalidRow) => OutgoingRecord | undefined | Promise<OutgoingRecord | undefined>)
+    | undefined;
+  /** Called after each committed batch of a snapshot. */
+  readonly onSnapshot?: ((progress: SnapshotProgress) => void) | undefined;
+  /** Called when the source starts to read, and then every 5 seconds. */
+  readonly onSlot?: ((status: SlotStatus) => void) | undefined;
+}
+
+/** A change that cannot be written to its topic. */
+export interface InvalidRow {
+  /** The table's name as in `tables`. */
+  readonly table: string;
+  /** The columns of the primary key. */
+  readonly key: Readonly<Record<string, unknown>>;
+  /** The position of the change in the WAL, such as `0/16B3748`. */
+  readonly lsn: string;
+  /** The rejected record. */
+  readonly record: OutgoingRecord;
+  /** Why it was rejected. */
+  readonly error: Error;
+}
+
+/** The progress of one table's snapshot. */
+export interface SnapshotProgress {
+  /** The table's name as in the options. */
+  readonly table: string;
+  /** The committed rows, including those of earlier runs. */
+  readonly rows: number;
+  /** PostgreSQL's estimate, and at least `rows`. */
+  readonly estimatedRows: number;
+  /** Whether the whole table has been read. */
+  readonly isDone: boolean;
+}
+
+/** The state of a replication slot. */
+export interface SlotStatus {
+  /** The slot's name. */
+  readonly slot: string;
+  /** The position that the source has confirmed, such as `0/16B3748`. */
+  readonly confirmedLsn: string;
+  /** The size of the WAL that the database keeps for the slot. */
+  readonly retainedBytes: number;
+}
+
+export interface Settings extends PostgresSourceOptions {
+  readonly slot: string;
+  readonly publication: string;
+  /** The comment that marks a publication as this connector's. */
+  readonly mark: string;
+}
+
+export const MARK_PREFIX = 'Managed by the Moldau source ';
+export const SLOT_OPTIONS = { connection: true, slot: true, publication: true } as const;
+const SLOT_NAME = /^[a-z0-9_]{1,63}$/;
+
+export function checkSourceOptions(options: PostgresSourceOptions): void {
+  const callbacks = { onInvalid: true, onSnapshot: true, onSlot: true } as const;
+  checkOptions(options, {
+    ...SLOT_OPTIONS,
+    ...callbacks,
+    tables: true,
+    outbox: true,
+    outboxTable: true,
+    snapshot: true,
+    truncate: true,
+  });
+  const { tables, outbox = [], outboxTable, snapshot = true, truncate = 'stop' } = options;
+  const areTopics = (list: unknown) => Array.isArray(list) && list.every((to) => typeof to === 'string' || isTopic(to));
+  if (!areTopics(outbox) || (outboxTable !== undefined && outbox.length === 0))
+    throw invalidConfig('`outbox` is not a list of topics', "write outbox: ['outbox.event.order']");
+  if (tables === undefined && outbox.length === 0)
+    throw invalidConfig('the source has nothing to read', 'pass `tables`, `outbox` or both');
+  if (tables !== undefined && (Symbol.iterator in Object(tables) || !areTopics(Object.values(tables))))
+    throw invalidConfig('`tables` does not map tables to topics', "write tables: { 'public.orders': 'orders' }");
+  for (const to of Object.values(tables ?? {}))
+    if (isTopic(to) && !to.value.isNullable)
+      throw invalidConfig(`the topic ${to.name} rejects tombstones`, 'write value: nullable(change(schema))');
+  if (typeof snapshot !== 'boolean') throw invalidConfig(`snapshot=${snapshot}`, 'pass true or false');
+  if (!['stop', 'ignore'].includes(truncate)) throw invalidConfig(`truncate=${truncate}`, "pass 'stop' or 'ignore'");
+}
+
+export function settingsOf(name: string, options: PostgresSourceOptions): Settings {
+  let byDefault = `moldau_${name}`;
+  // The hash keeps names such as `a-b` and `a.b` apart.
+  if (!SLOT_NAME.test(byDefault))
+    byDefault = `${byDefault.toLowerCase().replace(/\W/g, '_').slice(0, 54)}_${hash('sha256', name).slice(0, 8)}`;
+  const { slot = byDefault, publication = byDefault } = options;
+  for (const [option, value] of Object.entries({ slot, publication }))
+    if (!SLOT_NAME.test(value))
+      throw invalidConfig(`${option}=${value}`, 'use at most 63 lowercase letters, digits and underscores');
+  return { ...options, slot, publication, mark: MARK_PREFIX + name };
+}

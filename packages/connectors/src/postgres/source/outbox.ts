@@ -1,0 +1,69 @@
+import { isUtf8 } from 'node:buffer';
+import type { AnyProducerRecord, OutgoingRecord, Topic } from '@moldau/client';
+import { encodeRecord, sizeOf, validateRecord } from '@moldau/client/internal';
+import { invalidCall, type Timestamp } from '@moldau/core';
+import { InvalidDataError } from '../../errors.ts';
+import type { Queryable } from '../sql.ts';
+
+export const OUTBOX_PREFIX = 'moldau.outbox';
+export const OUTBOX_COLUMNS = ['id', 'aggregatetype', 'aggregateid', 'payload'];
+/** The source does not parse a larger message, which could exhaust its heap. */
+export const MESSAGE_BYTES_MAX = 8 << 20;
+
+/**
+ * Adds a record to a database transaction. A {@link postgresSource} writes it to its topic if the transaction commits.
+ * The source must have started once before, or the record is lost.
+ *
+ * @param db The client that runs the transaction.
+ */
+export async function sendOutbox<To extends Topic>(db: Queryable, record: OutgoingRecord<To>): Promise<void> {
+  if ('idleCount' in db)
+    throw invalidCall('sendOutbox() with a pool', {
+      hint: 'pass the client that runs the transaction, from pool.connect()',
+    });
+  const { timestamp, ...encoded } = await encodeRecord(record as OutgoingRecord, undefined);
+  const invalid = validateRecord(encoded, sizeOf(encoded), 0 as Timestamp, 0 as Timestamp);
+  if (invalid !== undefined) throw invalid;
+  const { topic, key, value, partition } = encoded;
+  const headers = encoded.headers?.map(([name, content]) => [name, toJson(content)]);
+  const message = { version: 1, topic, key: toJson(key), value: toJson(value), headers, partition, timestamp };
+  // PostgreSQL does not convert bytea to the database's encoding.
+  await db.query(`SELECT pg_logical_emit_message(true, '${OUTBOX_PREFIX}', $1::bytea)`, [
+    Buffer.from(JSON.stringify(message)),
+  ]);
+}
+
+function toJson(content: string | Uint8Array | null = null): string | { base64: string } | null {
+  return content === null || typeof content === 'string'
+    ? content
+    : { base64: Buffer.from(content).toString('base64') };
+}
+
+function fromJson(content: unknown): string | Buffer | null {
+  if (content === null || typeof content === 'string') return content;
+  const { base64 } = Object(content);
+  const bytes = Buffer.from(String(base64), 'base64');
+  // PostgreSQL's encode() breaks lines.
+  if (typeof base64 === 'string' && bytes.toString('base64') === base64.replaceAll('\n', '')) return bytes;
+  throw new Error('a key, value or header is not a string, null or { base64 }');
+}
+
+/** Any database user can write a message, so every field is checked. */
+export function parseOutboxMessage(content: Buffer, isTransactional: boolean): AnyProducerRecord {
+  try {
+    if (!isTransactional) throw new Error('it is not transactional');
+    if (content.length > MESSAGE_BYTES_MAX) throw new Error(`it has more than ${MESSAGE_BYTES_MAX} bytes`);
+    if (!isUtf8(content)) throw new Error('it is not UTF-8');
+    const { version, topic, key = null, value, headers = [], partition, timestamp } = JSON.parse(content.toString());
+    if (version !== 1) throw new Error('its version is not 1');
+    if (typeof topic !== 'string') throw new Error('it has no topic');
+    if (![partition, timestamp].every((number = 0) => Number.isSafeInteger(number) && number >= 0))
+      throw new Error('its partition or timestamp is not a whole number');
+    if (!Array.isArray(headers) || !headers.every((pair) => Array.isArray(pair) && typeof pair[0] === 'string'))
+      throw new Error('its headers are not pairs of a name and a value');
+    const pairs = headers.map(([name, header]) => [name, fromJson(header)] as const);
+    return { topic, key: fromJson(key), value: fromJson(value), headers: pairs, partition, timestamp };
+  } catch (error) {
+    throw new InvalidDataError(`The outbox message is invalid: ${(error as Error).message}.`);
+  }
+}

@@ -1,0 +1,242 @@
+import type { AnyProducerRecord, OutgoingRecord, Topic } from '@moldau/client';
+import { isPromise } from '@moldau/client/internal';
+import type { SourceContext } from '../../contract.ts';
+import { InvalidDataError } from '../../errors.ts';
+import type { ChangeSource } from './change.ts';
+import type { Settings } from './options.ts';
+import { OUTBOX_COLUMNS, OUTBOX_PREFIX, parseOutboxMessage } from './outbox.ts';
+import type { Relation, RowChange, StreamChange, Transaction, Tuple } from './pgoutput.ts';
+import { ADD_AGAIN, formatLsn } from './position.ts';
+
+export interface Route {
+  readonly name: string;
+  readonly database: string;
+  /** The outbox table has none. */
+  readonly topic: string | Topic | undefined;
+  readonly key: readonly string[];
+  readonly since: bigint;
+}
+
+type Row = Record<string, unknown>;
+type Encoded = AnyProducerRecord | Promise<AnyProducerRecord>;
+
+const ERROR_LENGTH_MAX = 500;
+
+/** Turns changes into encoded records. It creates a promise only for an async codec or an invalid record. */
+export class RecordBuilder {
+  readonly #context: SourceContext<unknown>;
+  readonly #settings: Settings;
+  readonly #routes: ReadonlyMap<number, Route>;
+  readonly #outbox: ReadonlySet<string>;
+  readonly #checked = new WeakSet<Relation>();
+  readonly #warnings = new Set<string>();
+
+  constructor(context: SourceContext<unknown>, settings: Settings, routes: ReadonlyMap<number, Route>) {
+    this.#context = context;
+    this.#settings = settings;
+    this.#routes = routes;
+    this.#outbox = new Set(settings.outbox?.map((to) => (typeof to === 'string' ? to : to.name)));
+  }
+
+  build(
+    change: StreamChange,
+    transaction: Transaction | undefined,
+    nowMs: number,
+  ): AnyProducerRecord[] | Promise<AnyProducerRecord[]> {
+    const records = this.#build(change, transaction, nowMs);
+    return records.some(isPromise) ? Promise.all(records) : (records as AnyProducerRecord[]);
+  }
+
+  #build(change: StreamChange, transaction: Transaction | undefined, nowMs: number): Encoded[] {
+    if (change.kind === 'message') {
+      if (change.prefix !== OUTBOX_PREFIX) return [];
+      if (this.#outbox.size === 0)
+        return this.#ignore('The source ignores outbox messages, because it has no `outbox`.');
+      return [
+        this.#event(change.lsn, () => parseOutboxMessage(change.content, change.isTransactional), change.content),
+      ];
+    }
+    if (change.kind === 'truncate') {
+      const route = change.oids
+        .map((oid) => this.#route(oid, transaction!))
+        .find((route) => route?.topic !== undefined);
+      if (route === undefined || this.#settings.truncate === 'ignore') return [];
+      throw new Error(
+        `The table ${route.name} was truncated at LSN ${formatLsn(change.lsn)}, but its topic still has the rows. Set truncate: 'ignore' to continue.`,
+      );
+    }
+    const route = this.#route(change.relation.oid, transaction!);
+    if (route === undefined) return [];
+    if (route.topic !== undefined) return this.#envelopes(route, change, transaction!, nowMs);
+    if (change.op === 'u') return this.#ignore(`The source ignores updates of the outbox table ${route.name}.`);
+    if (change.op === 'd') return [];
+    const event = outboxEvent(route, change);
+    return [this.#event(change.lsn, () => event)];
+  }
+
+  #route(oid: number, { lsn }: Transaction): Route | undefined {
+    const route = this.#routes.get(oid);
+    return route !== undefined && lsn >= route.since ? route : undefined;
+  }
+
+  #ignore(warning: string): [] {
+    if (!this.#warnings.has(warning)) this.#context.warn(warning);
+    this.#warnings.add(warning);
+    return [];
+  }
+
+  #envelopes(route: Route, change: RowChange, transaction: Transaction, nowMs: number): Encoded[] {
+    const { relation, op, lsn } = change;
+    if (!this.#checked.has(relation)) {
+      checkKey(route, change);
+      this.#checked.add(relation);
+    }
+    const source: ChangeSource = {
+      connector: 'postgresql',
+      name: this.#context.name,
+      ts_ms: transaction.timeMs,
+      snapshot: op === 'r' ? 'true' : 'false',
+      db: route.database,
+      schema: relation.schema,
+      table: relation.table,
+      txId: transaction.id,
+      lsn: Number(lsn),
+    };
+    // An unchanged TOAST value is never null, so a null in the old row means that it was not sent.
+    const filled = change.before
+      ? change.after?.map((text, index) => (text === undefined ? (change.before![index] ?? undefined) : text))
+      : change.after;
+    const unchanged = filled?.includes(undefined)
+      ? relation.columns.filter((_, index) => filled[index] === undefined).map(({ name }) => name)
+      : undefined;
+    const [old, after] = [rowOf(relation, change.before), rowOf(relation, filled)];
+    const [oldKey, key] = [keyOf(route, old), keyOf(route, after)];
+    const before = relation.identity === 'f' ? old : null;
+    if (key !== null && (oldKey === null || route.key.every((name) => oldKey[name] === key[name]))) {
+      const value = { before, after, source, op, ts_ms: nowMs };
+      return [this.#record(route, lsn, key, unchanged ? { ...value, unchanged } : value)];
+    }
+    const deleted = { before: before ?? oldKey, after: null, source, op: 'd', ts_ms: nowMs };
+    const headers = key === null ? undefined : { '__debezium.newkey': JSON.stringify(key) };
+    const records = [deleted, null].map((value) => this.#record(route, lsn, oldKey!, value, headers));
+    if (key === null) return records;
+    const created = { before: null, after, source, op: 'c', ts_ms: nowMs, ...(unchanged && { unchanged }) };
+    const problem =
+      unchanged &&
+      `Its key has changed, and PostgreSQL has not sent ${unchanged.join(', ')}. REPLICA IDENTITY FULL prevents this.`;
+    return [
+      ...records,
+      this.#record(route, lsn, key, created, { '__debezium.oldkey': JSON.stringify(oldKey) }, problem),
+    ];
+  }
+
+  #record(
+    { name: table, topic }: Route,
+    at: bigint,
+    key: Row,
+    value: object | null,
+    headers?: Record<string, string>,
+    problem?: string,
+  ): Encoded {
+    const record: OutgoingRecord =
+      typeof topic === 'string'
+        ? { topic, key: JSON.stringify(key), value: value && JSON.stringify(value), headers }
+        : { topic: topic!, key, value, headers };
+    const replace = async (error: Error) => {
+      const lsn = formatLsn(at);
+      const stop = (cause: Error): never => {
+        const row = `the row ${JSON.stringify(key)} of ${table} at LSN ${lsn}`;
+        throw new InvalidDataError(`The source cannot write ${row}, unless onInvalid replaces it: ${cause.message}`, {
+          cause,
+        });
+      };
+      const replacement = (await this.#settings.onInvalid?.({ table, key, lsn, record, error })) ?? stop(error);
+      return this.#encode(() => replacement, stop);
+    };
+    return problem === undefined ? this.#encode(() => record, replace) : replace(new InvalidDataError(problem));
+  }
+
+  /** Returns the outbox event or its dead letter. */
+  #event(at: bigint, parse: () => AnyProducerRecord, content: Buffer | null = null): Encoded {
+    let event: AnyProducerRecord | undefined;
+    const listed = () => {
+      event = parse();
+      if (this.#outbox.has(event.topic)) return event;
+      throw new InvalidDataError(`The option \`outbox\` does not list the topic ${JSON.stringify(event.topic)}.`);
+    };
+    return this.#encode(listed, (error) => {
+      const [topic, lsn] = [this.#context.deadLetterTopic, formatLsn(at)];
+      const cause: [string, string][] = [
+        ['x-exception-message', error.message.slice(0, ERROR_LENGTH_MAX)],
+        ['x-original-lsn', lsn],
+      ];
+      if (event !== undefined) cause.push(['x-original-topic', event.topic.slice(0, ERROR_LENGTH_MAX)]);
+      this.#context.warn(`The outbox event at LSN ${lsn} is invalid, and goes to ${topic}.`);
+      const { key, value, headers = [] } = event ?? { key: lsn, value: content };
+      return this.#encode(
+        () => ({ topic, key, value, headers: [...headers, ...cause] }),
+        () =>
+          this.#context.encode({ topic, key: lsn, value: '', headers: [...cause, ['x-omitted', 'key,value,headers']] }),
+      );
+    });
+  }
+
+  #encode(create: () => OutgoingRecord, ifInvalid: (error: Error) => Encoded): Encoded {
+    const recover = async (error: unknown) =>
+      error instanceof InvalidDataError ? ifInvalid(error) : Promise.reject(error);
+    try {
+      const encoded = this.#context.encode(create());
+      return isPromise(encoded) ? encoded.catch(recover) : encoded;
+    } catch (error) {
+      return recover(error);
+    }
+  }
+}
+
+/** The catalog shows today's key, but the stream describes the table as it was at the change. */
+function checkKey({ name, key }: Route, { relation: { identity, columns }, lsn }: RowChange): void {
+  const sent = columns.filter(({ isIdentity = true }) => isIdentity).map(({ name }) => name);
+  if (key.every((column) => sent.includes(column)) && (identity !== 'd' || sent.length === key.length)) return;
+  throw new Error(
+    `The table ${name} had another primary key or replica identity at LSN ${formatLsn(lsn)}. ${ADD_AGAIN}`,
+  );
+}
+
+function outboxEvent(route: Route, { relation: { columns }, after }: RowChange): AnyProducerRecord {
+  const [id = null, type, key = null, value = null] = OUTBOX_COLUMNS.map((wanted) => {
+    const index = columns.findIndex(({ name }) => name === wanted);
+    if (index < 0) throw new Error(`The outbox table ${route.name} had no column ${wanted}. ${ADD_AGAIN}`);
+    const text = after![index];
+    return text && columns[index]!.type === 'bytea' ? Buffer.from(text.slice(2), 'hex') : text;
+  });
+  return { topic: `outbox.event.${type}`, key, value, headers: [['id', id]] };
+}
+
+function keyOf(route: Route, row: Row | null): Row | null {
+  if (row === null) return null;
+  const key: Row = {};
+  for (const name of route.key) setColumn(key, name, row[name]);
+  return key;
+}
+
+function rowOf({ columns }: Relation, tuple: Tuple | undefined): Row | null {
+  if (tuple === undefined) return null;
+  const row: Row = {};
+  tuple.forEach((text, index) => {
+    if (text !== undefined) setColumn(row, columns[index]!.name, text && jsonValue(text, columns[index]!.type));
+  });
+  return row;
+}
+
+function setColumn(row: Row, name: string, value: unknown): void {
+  if (name === '__proto__') Object.defineProperty(row, name, { value, enumerable: true });
+  else row[name] = value;
+}
+
+/** PostgreSQL accepts each result as input for the same type. */
+function jsonValue(text: string, type: string | undefined): unknown {
+  if (type === 'int4' || type === 'int2') return Number(text);
+  if (type === 'bool') return text === 't';
+  if (type === 'float8' || type === 'float4') return Number.isFinite(Number(text)) ? Number(text) : text;
+  return type === 'timestamptz' || type === 'timestamp' ? text.replace(' ', 'T').replace('+00', 'Z') : text;
+}
