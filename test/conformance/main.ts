@@ -15,6 +15,7 @@ import { avroOracle } from './avro/oracle.ts';
 import { clientTest } from './client-test.ts';
 import { compaction } from './compaction.ts';
 import { debezium } from './connect/debezium.ts';
+import { debeziumOracle } from './connect/oracle.ts';
 import { diskFull } from './disk-full.ts';
 import { exactlyOnce } from './exactly-once.ts';
 import { groupChurns } from './group-churn.ts';
@@ -78,7 +79,7 @@ const {
 const faults = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
 const quotas = quotaTools(quotaSeconds);
 /** These take minutes and need large downloads, so CI neither runs nor installs them. */
-const ecosystem = [streamsOracle(cases), avroOracle, debezium, sarama, schemaRegistry];
+const ecosystem = [streamsOracle(cases), avroOracle, debezium, debeziumOracle, sarama, schemaRegistry];
 const all = [
   ...clients.map(clientTest),
   kafkaTools,
