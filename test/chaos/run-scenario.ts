@@ -14,6 +14,7 @@ export interface RunOptions {
   readonly port: number;
   readonly rounds: number;
   readonly seconds: number;
+  readonly scale: number;
   readonly seed: number;
   readonly quick: boolean;
 }

@@ -8,6 +8,8 @@ export interface ScenarioContext {
   readonly rounds: number;
   /** The length of a round with random faults. */
   readonly seconds: number;
+  /** The fraction of their full size at which the scenarios of the connectors run. */
+  readonly scale: number;
   /** The seed of the first round. Each later round adds one. */
   readonly seed: number;
   /** Whether to use smaller loads, for CI. */

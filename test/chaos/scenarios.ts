@@ -22,6 +22,13 @@ import { nodeCutOff, peerPortBlocked } from './scenarios/node-cut-off.ts';
 import { nodeMoved } from './scenarios/node-moved.ts';
 import { nodesDecommissioned } from './scenarios/nodes-decommissioned.ts';
 import { nodesRestarted } from './scenarios/nodes-restarted.ts';
+import {
+  postgresOtherWal,
+  postgresOutbox,
+  postgresSnapshot,
+  postgresTransaction,
+} from './scenarios/postgres-captured.ts';
+import { postgresCopied } from './scenarios/postgres-copied.ts';
 import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
 import { quorumMigrated, quorumMigratedKraft1 } from './scenarios/quorum-migrated.ts';
 import { restartedAtOnce } from './scenarios/restarted-at-once.ts';
@@ -84,4 +91,9 @@ export const scenarios: readonly Scenario[] = [
   history,
   historyOnKafka,
   workersKilled,
+  postgresCopied,
+  postgresSnapshot,
+  postgresOutbox,
+  postgresTransaction,
+  postgresOtherWal,
 ];

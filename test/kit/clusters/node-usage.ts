@@ -28,8 +28,8 @@ export function bytesWithSharedOnce({ pids }: System): number {
 }
 
 /** The highest resident memory of any node since the previous call, or since its start. */
-export function takePeakBytes({ pids }: System): number {
-  const peaks = pids.map((pid) => bytesIn(readFileSync(`/proc/${pid}/status`, 'utf8'), 'VmHWM'));
+export function takePeakBytes({ pids }: Pick<System, 'pids'>): number {
+  const peaks = pids.map(peakBytes);
   for (const pid of pids) writeFileSync(`/proc/${pid}/clear_refs`, '5'); // resets the peak, and nothing else
   return Math.max(...peaks);
 }
@@ -61,6 +61,11 @@ export function nodeUsage(pid: number): NodeUsage {
     cpuSeconds: cpuSecondsIn(readFileSync(`/proc/${pid}/stat`, 'utf8')),
     residentBytes: bytesIn(readFileSync(`/proc/${pid}/status`, 'utf8'), 'VmRSS'),
   };
+}
+
+/** The highest resident memory of a process. */
+export function peakBytes(pid: number): number {
+  return bytesIn(readFileSync(`/proc/${pid}/status`, 'utf8'), 'VmHWM');
 }
 
 /** The resident memory of a process without its mapped files. */

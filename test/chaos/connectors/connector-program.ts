@@ -1,0 +1,37 @@
+// A PostgreSQL source or sink as an application would run it: `connector-program.ts BOOTSTRAP CLIENT_ID SPEC_AS_JSON`.
+import { connect, json, nullable, topic } from '@moldau/client';
+import { postgresSink, postgresSource, runSink, runSource } from '@moldau/connectors';
+import pg from 'pg';
+import { printLine } from '../../kit/programs/print-line.ts';
+import type { ConnectorSpec } from './connector-processes.ts';
+
+const [bootstrap, clientId, spec] = process.argv.slice(2) as [string, string, string];
+const { kind, connection, tables, outbox, transactionTimeoutMs } = JSON.parse(spec) as ConnectorSpec;
+
+const log = ({ err }: { err?: Error }, message: string) =>
+  printLine(`${new Date().toISOString()} ${message}${err ? `: ${err.message}` : ''}`);
+const logger = { debug() {}, info: log, warn: log, error: log };
+await using client = await connect({ bootstrap: bootstrap.split(','), clientId, logger });
+
+if (kind === 'source') {
+  const topics = Object.fromEntries(tables.map(({ name }) => [`public.${name}`, name]));
+  const source = postgresSource({ connection, tables: topics, ...(outbox && { outbox }) });
+  await runSource(client, kind, source, transactionTimeoutMs ? { producer: { transactionTimeoutMs } } : {});
+} else {
+  const pool = new pg.Pool({ connectionString: connection }).on('error', (err) => log({ err }, 'a connection broke'));
+  const codecs = { key: json(), value: nullable(json<{ after: Record<string, unknown> | null }>()) };
+  const runs = tables.map(({ name, key, isInsertOnly }) =>
+    runSink(
+      client,
+      `sink-${name}`,
+      [topic(name, codecs)],
+      postgresSink({
+        pool,
+        table: name,
+        ...(!isInsertOnly && { key: [key] }),
+        row: ({ value }) => value?.after ?? null,
+      }),
+    ),
+  );
+  await Promise.all(runs);
+}
