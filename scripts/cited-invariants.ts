@@ -6,7 +6,7 @@ import type { Finding, SourceFile } from './tidy.ts';
 
 const PAGE = 'docs/internals/invariants.md';
 /** The letters of the page's tables. */
-const code = /(?<![\w'-])(?:[RPSILKNGXWQ]|KT|MI|SP|SR|TS)\d{1,2}\b/g;
+const code = /(?<![\w'-])(?:[RPSILKNGXWQ]|CN|KT|MI|SP|SR|TS)\d{1,2}\b/g;
 /** The folders that the page's paths are relative to. */
 const folders = ['packages', 'packages/simulator/src'];
 

@@ -2,6 +2,7 @@ import { CHECKPOINT_TOPIC } from '@moldau/copy';
 import { SCHEMAS_TOPIC } from '@moldau/core';
 import { isInternalTopic } from '@moldau/metadata';
 import { COMPACTED_TOPIC } from '../client/compacted-topic.ts';
+import { POSITIONS_TOPIC } from '../client/connectors/connector-names.ts';
 import { CHANGELOGS } from '../client/processing/shop-topology.ts';
 import { SOURCE_TOPICS } from '../source/source-topics.ts';
 
@@ -12,6 +13,7 @@ export function isCompacted(topic: string): boolean {
     topic === SOURCE_TOPICS.compacted ||
     topic === CHECKPOINT_TOPIC ||
     topic === SCHEMAS_TOPIC ||
+    topic === POSITIONS_TOPIC ||
     CHANGELOGS.includes(topic) ||
     isInternalTopic(topic)
   );

@@ -48,6 +48,7 @@ export type Effect =
   | 'replaced directory returned'
   | 'client resumed'
   | `task ${'restored' | 'found its state file'}`
+  | 'stale write to a sink'
   | 'copy finished'
   | `mirror ${MirrorFaultReason | 'reset' | 'cut' | 'verified' | 'found unequal' | 'command killed'}`
   | `mirror ${'promotion previewed' | 'promoted' | 'failed over' | 'producer moved over' | 'read by a group'}`

@@ -2,6 +2,7 @@ import { authorizationMutants } from './authorization-mutants.ts';
 import { balancerMutants } from './balancer-mutants.ts';
 import { clientMutants } from './client-mutants.ts';
 import { compactionMutants } from './compaction-mutants.ts';
+import { connectorMutants } from './connector-mutants.ts';
 import { electionMutants } from './election-mutants.ts';
 import { exactlyOnceMutants } from './exactly-once-mutants.ts';
 import { foundingMutants } from './founding-mutants.ts';
@@ -74,4 +75,5 @@ export const mutants: readonly Mutant[] = [
   ...kafkaTransportMutants,
   ...processingMutants,
   ...registryMutants,
+  ...connectorMutants,
 ].sort((a, b) => a.id - b.id);

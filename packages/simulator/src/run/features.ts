@@ -14,12 +14,13 @@ export const features = [
   'ACLs',
   'processing',
   'registry',
+  'connectors',
 ] as const;
 export type Feature = (typeof features)[number];
 
-/** The features of the pair table. A topology and the registry have topics of their own, on which most other features never act. */
+/** The features of the pair table. The others have topics of their own, on which most features never act. */
 export const pairedFeatures: readonly Feature[] = features.filter(
-  (feature) => feature !== 'processing' && feature !== 'registry',
+  (feature) => feature !== 'processing' && feature !== 'registry' && feature !== 'connectors',
 );
 
 /** The result of a run's draw. */
@@ -41,6 +42,7 @@ const SWARM: Odds = {
   ...Object.fromEntries(features.map((feature) => [feature, 0.5])),
   processing: 0.25, // Its many partitions make a seed slow.
   registry: 0.25,
+  connectors: 0.25,
   static: 0.06,
   Kafka: 1 / 3,
 };
@@ -64,6 +66,7 @@ const presets = {
   'kafka-transport': { ...STATIC, Kafka: 1, 'transactional run': 0.5 },
   processing: { static: 1, processing: 1, Kafka: 1 / 3 },
   registry: { static: 0.5, registry: 1, ACLs: 1 / 3 },
+  connectors: { static: 1, connectors: 1, Kafka: 1 / 3 },
 } satisfies Record<string, Odds>;
 
 export type Profile = keyof typeof presets;

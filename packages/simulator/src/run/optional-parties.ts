@@ -1,5 +1,6 @@
 import { AclWorkload } from '../client/acl-workload.ts';
 import { CompactionWorkload } from '../client/compaction-workload.ts';
+import { ConnectorWorkload } from '../client/connectors/connector-workload.ts';
 import { startMoves } from '../client/directory-moves.ts';
 import { LifeWorkload } from '../client/life/life-workload.ts';
 import { MirrorWorkload } from '../client/mirror/mirror-workload.ts';
@@ -32,6 +33,7 @@ export function optionalParties(world: ClusterWorld, random: SeededRandom, optio
     options.pipeline && new Pipeline(world, random.fork('pipeline'), options.pipeline),
     options.processing && new ProcessingWorkload(world, random.fork('processing'), options.processing),
     options.features.includes('registry') ? new RegistryWorkload(world) : undefined,
+    options.features.includes('connectors') ? new ConnectorWorkload(world, random.fork('connectors')) : undefined,
     new LifeWorkload(world, random.fork('life'), { features: options.features, tiered: options.remote?.configs }),
     // Its search for open transactions is slow while logs still change.
     transactions,

@@ -19,11 +19,11 @@ export interface ProcessingHostOptions {
 /** Short enough that clients turn to a new leader while a fault lasts. */
 export const TIMEOUTS = { requestTimeoutMs: 2000, defaultApiTimeoutMs: 8000 };
 /** A task's next owner waits this long for the transaction of a crashed process. */
-const TRANSACTION_TIMEOUT_MS = 4000;
-const CLOSE_MS = 2000;
-const DOWNTIME_MAX_MS = 2000;
+export const TRANSACTION_TIMEOUT_MS = 4000;
+export const CLOSE_MS = 2000;
+export const DOWNTIME_MAX_MS = 2000;
 /** About half of the pauses outlast the session. */
-const PAUSE_MS = [2000, 10_000] as const;
+export const PAUSE_MS = [2000, 10_000] as const;
 /** About the duration of a transaction. */
 const COMMIT_MS = 50;
 
