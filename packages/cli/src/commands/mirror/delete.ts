@@ -26,8 +26,9 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
 }
 
 async function schemasWarning(admin: Admin, name: string): Promise<string | undefined> {
-  const { options, topics } = (await admin.describeMirrors({ names: [name] }))[0]!;
+  const { options } = (await admin.describeMirrors({ names: [name] }))[0]!;
   const isNamed = namesSchemasTopic({ ...options, excludedTopics: options.exclude }) === 'included';
-  if (!isNamed || topics.some((topic) => topic.name === SCHEMAS_TOPIC)) return undefined;
-  return `the schema registry is now writable without the source's schemas; ${SKIP_IDS}`;
+  if (!isNamed || (await admin.metadata({ internal: true })).topics.some((topic) => topic.name === SCHEMAS_TOPIC))
+    return undefined;
+  return `the mirror never copied ${SCHEMAS_TOPIC}, and no longer keeps the schema registry read-only; ${SKIP_IDS}`;
 }

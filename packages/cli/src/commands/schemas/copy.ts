@@ -28,7 +28,10 @@ export const options = {
 export const help: Help = {
   examples: [
     ['Copy a registry, and keep following', 'moldau schemas copy --from http://old:8081 --to http://new:8081 --follow'],
-    ['Let the target take over', 'moldau schemas copy --from http://old:8081 --to http://new:8081 --finish'],
+    [
+      'Let the target take over from a read-only source',
+      'moldau schemas copy --from http://old:8081 --to http://new:8081 --finish',
+    ],
   ],
 };
 
