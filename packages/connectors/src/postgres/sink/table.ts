@@ -52,11 +52,14 @@ export class Table {
     const set = (from: string) => `SET ${changed.map(({ sql }) => `${sql} = ${from}.${sql}`)}`;
     const action = changed.length === 0 ? 'NOTHING' : `UPDATE ${set('excluded')}`;
     const conflict = `ON CONFLICT (${this.key.map(({ sql }) => sql)}) DO ${action}`;
-    if (columns.length === this.#columns.size || changed.length === 0)
-      return `${batchOf(columns)} ${insert} ${conflict}`;
+    if (columns.length === this.#columns.size) return `${batchOf(columns)} ${insert} ${conflict}`;
     // An insert checks the constraints of omitted columns before it finds the conflict, so existing rows need an update.
-    return `${batchOf(columns)}, moldau_updated AS (
-        UPDATE ${this.#sql} target ${set('moldau_batch')} FROM moldau_batch WHERE ${this.#hasSameKey()} RETURNING moldau_row)
+    const matches = `moldau_batch WHERE ${this.#hasSameKey()}`;
+    const update =
+      changed.length === 0
+        ? `SELECT moldau_row FROM ${this.#sql} target, ${matches}`
+        : `UPDATE ${this.#sql} target ${set('moldau_batch')} FROM ${matches} RETURNING moldau_row`;
+    return `${batchOf(columns)}, moldau_updated AS (${update})
       ${insert} WHERE moldau_row NOT IN (TABLE moldau_updated) ${conflict}`;
   }
 

@@ -17,7 +17,7 @@ export interface HandlerSinkOptions<Received> {
 export type PostgresSinkOptions<Received> = PoolOptions & (TableSinkOptions<Received> | HandlerSinkOptions<Received>);
 
 /** A row that is written twice (21), invalid values (22) except an exhausted sequence, constraints (23), and size limits (54). */
-const DATA_STATE = /^(?!2200H)(?:2[123]...|5400[01])$/;
+const DATA_STATE = /^(?!2200H)(?:2[123]\w{3}|5400[01])$/;
 const NO_COMMIT = '`handle` must not commit or roll back, because the sink commits its rows with the offset.';
 
 /** Creates a sink that commits its rows and its offset in one PostgreSQL transaction (CN4). */

@@ -1,5 +1,6 @@
 import type { Cluster } from '@moldau/client';
 import { checkOptions } from '@moldau/core';
+import { deleteStoppedGroup } from '@moldau/processing/internal';
 import { createOffsetsTable } from '../offsets.ts';
 import { type PoolOptions, Transactions } from './transactions.ts';
 
@@ -27,7 +28,6 @@ export async function resetSink(client: Cluster, name: string, options: ResetSin
     if (members.length > 0) throw new Error(`Sink '${name}' is running. Stop its processes before the reset.`);
     if (to === 'group' && (await client.admin.groupOffsets(name)).length === 0)
       throw new Error(`Group '${name}' has no offsets. Set them with \`moldau groups reset-offsets\`.`);
-    const [deletion] = to === 'earliest' && error === undefined ? await client.admin.deleteGroups([name]) : [];
-    if (deletion?.error !== undefined) throw deletion.error;
+    if (to === 'earliest') await deleteStoppedGroup(client.admin, name);
   });
 }

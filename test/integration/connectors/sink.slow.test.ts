@@ -1,0 +1,203 @@
+import { type Cluster, json, nullable, type RecordOf, topic } from '@moldau/client';
+import { startCluster } from '@moldau/testing';
+import type pg from 'pg';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import {
+  change,
+  postgresSink,
+  postgresSource,
+  resetSink,
+  runSink,
+  runSource,
+  type TableSinkOptions,
+} from '../../../packages/connectors/src/index.ts';
+import { hasPostgres, Postgres } from '../../kit/postgres/postgres.ts';
+
+const topicOf = (name: string) => topic(name, { key: json(), value: nullable(json<object>()) });
+type Change = [key: unknown, value: object | null];
+type Options = Partial<TableSinkOptions<RecordOf<ReturnType<typeof topicOf>>>>;
+
+/** Starts a run that ends with the test. `until` waits for an assertion, unless the run fails first. */
+function started(run: (signal: AbortSignal) => Promise<unknown>) {
+  const end = new AbortController();
+  const result = run(end.signal);
+  const stop = async () => {
+    end.abort();
+    await result;
+  };
+  onTestFinished(() => stop().catch(() => {}));
+  return { result, stop, until: (assertion: Promise<unknown>) => Promise.race([assertion, result]) };
+}
+
+describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
+  const servers = new AsyncDisposableStack();
+  let postgres: Postgres;
+  let pool: pg.Pool;
+  let cluster: Awaited<ReturnType<typeof startCluster>>;
+  let client: Cluster;
+  beforeAll(async () => {
+    postgres = servers.use(await Postgres.start({ settings: { max_slot_wal_keep_size: '1GB' } }));
+    pool = postgres.pool();
+    cluster = servers.use(await startCluster({ brokers: 1 }));
+    client = await cluster.client();
+  });
+  afterAll(() => servers.disposeAsync());
+
+  /** The topic, the table and the sink have the same name. */
+  async function create(name: string, columns: string, changes: Change[]): Promise<void> {
+    await postgres.query(`CREATE TABLE ${name} (${columns})`);
+    await client.admin.createTopic({ name, partitions: 1 });
+    await send(name, changes);
+  }
+  async function send(name: string, changes: Change[]): Promise<void> {
+    await using producer = client.producer();
+    await Promise.all(changes.map(([key, value]) => producer.send({ topic: topicOf(name), key, value })));
+  }
+  const run = (name: string, options: Options = {}, deadLetterTopic?: string) =>
+    started((signal) =>
+      runSink(
+        client,
+        name,
+        [topicOf(name)],
+        postgresSink({ pool, table: name, row: ({ value }) => value, ...options }),
+        { signal, deadLetterTopic },
+      ),
+    );
+  const reaches = (name: string, offset: number) =>
+    expect
+      .poll(() => postgres.query(`SELECT next_offset FROM moldau_offsets WHERE connector = '${name}'`))
+      .toEqual([[`${offset}`]]);
+  const rowsOf = async (name: string) => (await postgres.query(`TABLE ${name} ORDER BY 1`)).map(String);
+  const rows = (...values: object[]) => values.map((value): Change => [0, value]);
+
+  test.for<[name: string, columns: string, changes: Change[], expected: string[], options?: Options]>([
+    [
+      'omitted_columns',
+      'id int PRIMARY KEY GENERATED ALWAYS AS IDENTITY, body text NOT NULL, n int DEFAULT 7',
+      rows({ id: 1, body: 'a', n: 1 }, { id: 1, n: 2 }, { id: 1, n: 3 }, { id: 2, body: 'b' }, { id: 2 }),
+      ['1,a,3', '2,b,7'],
+    ],
+    [
+      'deletes',
+      'id int PRIMARY KEY, n int DEFAULT 7',
+      [...rows({ id: 1, n: 1 }, { id: 2, n: 2 }), [1, null], [1, null], ...rows({ id: 1 }), [{ id: 2 }, null]],
+      ['1,7'],
+    ],
+    [
+      'composite_key',
+      'a int, b int, PRIMARY KEY (a, b)',
+      [...rows({ a: 1, b: 1 }, { a: 1, b: 2 }), [2, null]],
+      ['1,1'],
+      { key: ['a', 'b'], deleteKey: ({ key }) => ({ a: 1, b: key }) },
+    ],
+    [
+      'equal_keys',
+      'id numeric PRIMARY KEY, a int, b int',
+      [
+        ...rows({ id: '1.0', a: 1, b: 1 }, { id: 1, a: 2, b: 2 }, { id: '1.0', a: 3 }, { id: '1.00', a: 4 }, { id: 2 }),
+        ['2.0', null],
+      ],
+      ['1.00,4,2'],
+    ],
+    [
+      'equal_keys_in_updates',
+      'id numeric PRIMARY KEY, a int, b int',
+      rows({ id: 1, a: 1, b: 1 }, { id: '1.0', a: 2 }, { id: '1.00', a: 3 }, { id: '1.0', a: 4 }),
+      ['1.0,4,1'],
+    ],
+    [
+      'swapped_values',
+      'id int PRIMARY KEY, badge int UNIQUE',
+      [
+        ...rows({ id: 1, badge: 1 }, { id: 2, badge: 2 }),
+        [9, null],
+        ...rows({ id: 1, badge: 0 }, { id: 2, badge: 1 }, { id: 1, badge: 2 }),
+      ],
+      ['1,2', '2,1'],
+    ],
+  ])('a batch has the result of its single records: %s', async ([name, columns, changes, expected, options]) => {
+    await create(name, columns, changes);
+    await run(name, { key: ['id'], ...options }).until(reaches(name, changes.length));
+    expect(await rowsOf(name)).toEqual(expected);
+  });
+
+  test('an invalid record ends the run or becomes a dead letter, and a missing column always ends it', async () => {
+    const columns = 'id int PRIMARY KEY, badge int UNIQUE DEFERRABLE INITIALLY DEFERRED';
+    const invalid = [{ id: 2, badge: 1 }, { id: 'x' }, { badge: 3 }];
+    await create('badges', columns, rows({ id: 1, badge: 1 }, ...invalid, { id: 4, badge: 4 }));
+    await expect(run('badges', { key: ['id'] }).result).rejects.toThrow('badges_badge_key');
+    await client.admin.createTopic({ name: 'failed', partitions: 1 });
+    const sink = run('badges', { key: ['id'] }, 'failed');
+    await sink.until(reaches('badges', 5));
+    await Promise.all([expect(sink.result).rejects.toThrow("no column 'x'"), send('badges', rows({ id: 5, x: 5 }))]);
+    expect(await rowsOf('badges')).toEqual(['1,1', '4,4']);
+    expect((await cluster.records(topicOf('failed'))).map(({ value }) => value)).toEqual(invalid);
+  });
+
+  test('resetSink moves a stopped sink', async () => {
+    await create('visits', 'id int', rows({ id: 1 }, { id: 2 }));
+    const runTo = async (offset: number) => {
+      const sink = run('visits');
+      await sink.until(reaches('visits', offset));
+      await expect(resetSink(client, 'visits', { pool, to: 'earliest' })).rejects.toThrow('is running');
+      await sink.stop();
+      return (await postgres.query('DELETE FROM visits RETURNING id')).map(Number);
+    };
+    await expect(resetSink(client, 'visits', { pool, to: 'earliest' })).rejects.toThrow('has no offsets');
+    expect(await runTo(2)).toEqual([1, 2]);
+    await resetSink(client, 'visits', { pool, to: 'earliest' });
+    expect(await runTo(2)).toEqual([1, 2]);
+    await client.admin.alterGroupOffsets('visits', [{ topic: 'visits', partition: 0, offset: 1 }]);
+    await resetSink(client, 'visits', { pool, to: 'group' });
+    expect(await runTo(2)).toEqual([2]);
+
+    await client.admin.deleteTopics(['visits']);
+    await client.admin.createTopic({ name: 'visits', partitions: 1 });
+    await send('visits', rows({ id: 1 }, { id: 2 }, { id: 3 }));
+    await expect(run('visits').result).rejects.toThrow('promoted mirror');
+    await resetSink(client, 'visits', { pool, to: 'stored' });
+    expect(await runTo(3)).toEqual([3]);
+
+    await send('visits', rows({ id: 4 }, { id: 5 }));
+    await client.admin.deleteRecords([{ topic: 'visits', partition: 0, offset: 4 }]);
+    await expect(run('visits').result).rejects.toThrow('visits-0');
+    await resetSink(client, 'visits', { pool, to: 'earliest' });
+    expect(await runTo(5)).toEqual([5]);
+  });
+
+  test('the copy of a captured table equals it, also after a kill of the database', async () => {
+    const insert = (
+      id: number,
+    ) => String.raw`INSERT INTO orders VALUES (${id}, repeat('x', 9000), '{"n": 12345678901234567890}',
+      '{ "a":1 }', '[0:1]={"a,b",NULL}', ARRAY['"x"'::jsonb], '\x00ff', 1.500, 'NaN', '0044-03-15 12:00:00.000001+01 BC',
+      'infinity', '-1 day 2 hours', 'a', true);`;
+    await postgres.query(`CREATE TABLE orders (id bigint PRIMARY KEY, body text NOT NULL, a jsonb, b json, c text[], d jsonb[],
+        e bytea, f numeric, g float8, h timestamptz, i date, j interval, k char(3), l bool);
+      ALTER TABLE orders ALTER body SET STORAGE EXTERNAL; CREATE TABLE copy (LIKE orders INCLUDING ALL); ${insert(1)} ${insert(2)}`);
+    const orders = topic('orders', { key: json(), value: nullable(change()) });
+    await client.admin.createTopic({ name: 'orders', partitions: 2 });
+    const source = postgresSource({ connection: postgres.url, tables: { 'public.orders': orders } });
+    const runs = started((signal) =>
+      Promise.all([
+        runSource(client, 'shop', source, { signal }),
+        runSink(
+          client,
+          'copy',
+          [orders],
+          postgresSink({ pool, table: 'copy', key: ['id'], row: ({ value }) => value?.after ?? null }),
+          { signal },
+        ),
+      ]),
+    );
+    const isCopied = async () => runs.until(expect.poll(() => rowsOf('copy')).toEqual(await rowsOf('orders')));
+    await isCopied();
+    await postgres.query(
+      `${insert(3)} UPDATE orders SET a = 'null', g = 0.1; DELETE FROM orders WHERE id = 2; ${insert(2)}`,
+    );
+    await postgres.kill();
+    await postgres.restart();
+    await postgres.query("UPDATE orders SET id = 4, body = 'short' WHERE id = 3");
+    await isCopied();
+    expect((await cluster.records(orders)).some(({ value }) => value?.after && !('body' in value.after))).toBe(true);
+  });
+});
