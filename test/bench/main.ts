@@ -38,11 +38,15 @@ const options = {
   runs: {
     type: 'number',
     default: 3,
-    describe: 'queues-kafka, tiering, processing, schemas: runs of each load, of which the median counts',
+    describe: 'queues-kafka, tiering, processing, schemas, connectors: runs of each load, of which the median counts',
   },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
-  scale: { type: 'number', default: 1, describe: 'tiering, processing, schemas: the factor for sizes and outages' },
-  nodes: { type: 'number', default: 3, describe: 'processing: nodes of the cluster' },
+  scale: {
+    type: 'number',
+    default: 1,
+    describe: 'tiering, processing, schemas, connectors: the factor for sizes and outages',
+  },
+  nodes: { type: 'number', default: 3, describe: 'processing, connectors: nodes of the cluster' },
 } as const;
 const {
   _: words,
@@ -77,6 +81,7 @@ const {
   'tiering',
   'processing',
   'schemas',
+  'connectors',
 ]);
 
 if (words[0] === 'groups') {
@@ -96,9 +101,13 @@ if (words[0] === 'groups') {
   const { measureTiering } = await import('./measure-tiering.ts'); // its import removes the AWS variables
   process.stdout.write(`${machine()}\n${await measureTiering(scale, { only, runs, seconds })}`);
 } else if (words[0] === 'processing') {
-  const { measureProcessing } = await import('./measure-processing.ts'); // only this benchmark loads esbuild
+  const { measureProcessing } = await import('./measure-processing.ts'); // it loads esbuild
   process.stdout.write(`${machine()}\n`);
   for await (const rows of measureProcessing(only, { scale, runs, nodes })) process.stdout.write(`${rows}\n`);
+} else if (words[0] === 'connectors') {
+  const { measureConnectors } = await import('./measure-connectors.ts'); // it loads esbuild and pg
+  process.stdout.write(`${machine()}\n`);
+  for await (const line of measureConnectors({ scale, runs, nodes })) process.stdout.write(`${line}\n`);
 } else if (words[0] === 'schemas') {
   process.stdout.write(`${machine()}\n${await measureSchemas({ scale, seconds, runs })}`);
 } else if (words[0] === 'transactions') {

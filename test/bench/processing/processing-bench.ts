@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import type { Cluster, ConsumerRecord, NewTopic, OffsetResult, Producer } from '@moldau/client';
-import { build, stop } from 'esbuild';
 import type { System } from '../../kit/clusters/system.ts';
 import { ChildProgram } from '../../kit/programs/child-program.ts';
 import { until } from '../../kit/until.ts';
@@ -42,24 +40,6 @@ export const tasksOf = ({ lines }: ChildProgram): string[] => JSON.parse(lines.a
 export function order(index: number, fields: Partial<Order> = {}): Input {
   const value: Order = { customer: `customer-${index % CUSTOMERS}`, cents: 1, placedAt: EPOCH, ...fields };
   return { key: String(index), value: JSON.stringify(value) };
-}
-
-/** Writes `worker.mjs`, which starts without compiling TypeScript. */
-export async function bundleWorker(directory: string): Promise<void> {
-  const packages = new URL('../../../packages/', import.meta.url);
-  mkdirSync(join(directory, 'node_modules'));
-  symlinkSync(fileURLToPath(new URL('processing/node_modules/lmdb', packages)), join(directory, 'node_modules/lmdb'));
-  await build({
-    entryPoints: [join(import.meta.dirname, 'worker.ts')],
-    outfile: join(directory, 'worker.mjs'),
-    bundle: true,
-    platform: 'node',
-    format: 'esm',
-    external: ['lmdb', '@grpc/proto-loader'],
-    // The checksum addon is resolved from this module.
-    define: { 'import.meta.url': JSON.stringify(new URL('records/src/native-module.ts', packages)) },
-    banner: { js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url);" },
-  }).finally(stop);
 }
 
 /** The programs, inputs and outputs of one scenario. */
