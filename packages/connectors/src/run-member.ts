@@ -5,6 +5,8 @@ import { type ConnectorRun, retryInRun } from './connector-run.ts';
 import type { PartitionTask } from './partition-task.ts';
 
 const CHECK_EVERY_MS = 10_000;
+/** A broker keeps a paused process in the group for this long, if its connection stays open. */
+const POLL_INTERVAL_MAX_MS = 30_000;
 
 export interface Member<Task> {
   readonly topics: readonly string[];
@@ -24,6 +26,7 @@ export async function runMember<Task extends PartitionTask>(run: ConnectorRun, m
     group: run.name,
     topics: member.topics,
     groupInstanceId: run.instanceId,
+    maxPollIntervalMs: Math.min(run.configuration['max.poll.interval.ms'], POLL_INTERVAL_MAX_MS),
     from: 'end',
     autoOffsetReset: 'none',
     enableAutoCommit: false,

@@ -18,6 +18,9 @@ import { until } from '../until.ts';
 export const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
 
 export async function numbersIn(client: Cluster, topic: string): Promise<number[]> {
+  const end = async (readCommitted: boolean) =>
+    (await client.admin.listOffsets([{ topic, partition: 0, at: 'end' }], { readCommitted }))[0]!.offset;
+  await until(`${topic} has its transaction markers`, async () => (await end(true)) === (await end(false)));
   return (await readTopic(client, topic)).map(({ value }) => Number(String(value)));
 }
 
