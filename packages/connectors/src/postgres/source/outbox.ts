@@ -9,6 +9,7 @@ export const OUTBOX_PREFIX = 'moldau.outbox';
 export const OUTBOX_COLUMNS = ['id', 'aggregatetype', 'aggregateid', 'payload'];
 /** The source does not parse a larger message, which could exhaust its heap. */
 export const MESSAGE_BYTES_MAX = 8 << 20;
+const JSON_VALUES_MAX = 10_000;
 
 /**
  * Adds a record to a database transaction. A {@link postgresSource} writes it to its topic if the transaction commits.
@@ -27,10 +28,10 @@ export async function sendOutbox<To extends Topic>(db: Queryable, record: Outgoi
   const { topic, key, value, partition } = encoded;
   const headers = encoded.headers?.map(([name, content]) => [name, toJson(content)]);
   const message = { version: 1, topic, key: toJson(key), value: toJson(value), headers, partition, timestamp };
+  const content = Buffer.from(JSON.stringify(message));
+  parseOutboxMessage(content, true); // The caller can still roll back what would become a dead letter.
   // PostgreSQL does not convert bytea to the database's encoding.
-  await db.query(`SELECT pg_logical_emit_message(true, '${OUTBOX_PREFIX}', $1::bytea)`, [
-    Buffer.from(JSON.stringify(message)),
-  ]);
+  await db.query(`SELECT pg_logical_emit_message(true, '${OUTBOX_PREFIX}', $1::bytea)`, [content]);
 }
 
 function toJson(content: string | Uint8Array | null = null): string | { base64: string } | null {
@@ -48,12 +49,25 @@ function fromJson(content: unknown): string | Buffer | null {
   throw new Error('a key, value or header is not a string, null or { base64 }');
 }
 
+/** Estimates the values in JSON, each of which needs far more heap than text. */
+function countValues(content: Buffer): number {
+  let count = 0;
+  for (let index = 0, isInString = false; index < content.length; index++) {
+    const character = String.fromCharCode(content[index]!);
+    if (character === '\\') index++;
+    else if (character === '"') isInString = !isInString;
+    else if (!isInString && '[{,'.includes(character)) count++;
+  }
+  return count;
+}
+
 /** Any database user can write a message, so every field is checked. */
 export function parseOutboxMessage(content: Buffer, isTransactional: boolean): AnyProducerRecord {
   try {
     if (!isTransactional) throw new Error('it is not transactional');
     if (content.length > MESSAGE_BYTES_MAX) throw new Error(`it has more than ${MESSAGE_BYTES_MAX} bytes`);
     if (!isUtf8(content)) throw new Error('it is not UTF-8');
+    if (countValues(content) > JSON_VALUES_MAX) throw new Error('it has too many headers or fields');
     const { version, topic, key = null, value, headers = [], partition, timestamp } = JSON.parse(content.toString());
     if (version !== 1) throw new Error('its version is not 1');
     if (typeof topic !== 'string') throw new Error('it has no topic');

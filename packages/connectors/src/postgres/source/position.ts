@@ -16,7 +16,7 @@ export interface TableIdentity {
   /** The name in the options. */
   readonly name: string;
   readonly oid: number;
-  /** The names and types of the primary key's columns. */
+  /** The names, types and collations of the primary key's columns. */
   readonly keyDefinition: string;
   /** The versions of the catalog rows that publish the table. */
   readonly membership: string;

@@ -217,7 +217,7 @@ export async function readTables(db: Connection, settings: Settings): Promise<Ta
       FROM parts JOIN pg_class t ON t.oid = parts.id WHERE root = c.oid) tree,
     LATERAL (SELECT array_agg(attname ORDER BY i) AS names, bool_or(NOT indimmediate) AS deferred,
         array_agg(format_type(atttypid, atttypmod) ORDER BY i) AS types,
-        string_agg(attname || ' ' || atttypid, ',' ORDER BY i) AS definition,
+        string_agg(concat_ws(' ', attname, atttypid, attcollation), ',' ORDER BY i) AS definition,
         string_agg(opcnamespace::regnamespace::text, ',') AS schemas
       FROM pg_index, generate_series(0, indnkeyatts - 1) i, pg_attribute, pg_opclass o
       WHERE indrelid = c.oid AND indisprimary AND attrelid = c.oid AND attnum = indkey[i] AND o.oid = indclass[i]) k,

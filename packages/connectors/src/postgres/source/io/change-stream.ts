@@ -8,7 +8,7 @@ import { continued, findTable, formatLsn, type Position, parseLsn, START_AGAIN }
 import type { RecordBuilder } from '../record-builder.ts';
 import { checkPublication, readPublication, readSlot, readTables } from './catalog.ts';
 import type { Connection } from './connection.ts';
-import { type Batches, checkSlot, commit, type Session } from './set-up.ts';
+import { type Batches, checkSlot, type Session } from './set-up.ts';
 
 const STATUS_MS = 1000;
 const INSPECTION_MS = 5000;
@@ -75,7 +75,7 @@ export class ChangeStream {
         await this.#convert(records, end);
       } catch (error) {
         // The source stops exactly before the change that it cannot write.
-        if (records.length > 0) yield* commit(this.#session, this.position, records);
+        if (records.length > 0) yield { records, position: this.position };
         throw error;
       }
       const lsn = this.#lsn;

@@ -1,4 +1,3 @@
-import type { OutgoingRecord } from '@moldau/client';
 import type { SourceBatch, SourceContext } from '../../../contract.ts';
 import { RetriableError } from '../../../errors.ts';
 import type { Settings, SlotStatus } from '../options.ts';
@@ -28,13 +27,13 @@ export interface Session {
 export const BEGIN_SNAPSHOT = 'BEGIN READ ONLY ISOLATION LEVEL REPEATABLE READ';
 const SLOW_SLOT_MS = 10_000;
 
-/** Yields a batch and waits for its commit, which also proves that this process still owns the source. */
-export async function* commit({ db }: Session, position: Position, records: OutgoingRecord[] = []): Batches {
+/** Yields a position and waits for its commit, which also proves that this process still owns the source. */
+async function* commit({ db }: Session, position: Position): Batches {
   const { promise, resolve } = Promise.withResolvers<void>();
   const committed = () => resolve();
   db.closed.throwIfAborted();
   db.closed.addEventListener('abort', committed);
-  yield { records, position, committed };
+  yield { records: [], position, committed };
   await promise;
   db.closed.removeEventListener('abort', committed);
   db.closed.throwIfAborted();
@@ -79,6 +78,8 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
 
 /** Checks that the stored position is part of this server's history. */
 async function identify({ db, settings, context }: Session): Promise<{ start: Position; walEnd: string }> {
+  if ((await db.run('SELECT WHERE pg_is_in_recovery()')).length > 0)
+    throw new RetriableError('The server is a standby. The source waits for its promotion.');
   const [system, current, walEnd, database] = (await db.run('IDENTIFY_SYSTEM'))[0]!;
   const origin = `system ${system}, database ${database}, slot ${settings.slot}, publication ${settings.publication}`;
   const timeline = Number(current);
