@@ -3,14 +3,19 @@ import { andThen } from '@moldau/client/internal';
 
 /** Where a change comes from, with Debezium's field names. */
 export interface ChangeSource {
+  /** The kind of database. */
   readonly connector: 'postgresql';
   /** The connector's name. */
   readonly name: string;
   /** The time of the commit or of the snapshot. */
   readonly ts_ms: number;
+  /** Whether a snapshot has read the row. */
   readonly snapshot: 'true' | 'false';
+  /** The database's name. */
   readonly db: string;
+  /** The table's schema. */
   readonly schema: string;
+  /** The table's name at the time of the change. */
   readonly table: string;
   /** It is null in a snapshot. */
   readonly txId: number | null;
