@@ -1,0 +1,99 @@
+import { json, text, topic } from '@moldau/client';
+import { sendOutbox } from '@moldau/connectors';
+import { describe, expect, test } from 'vitest';
+import { hasPostgres } from '../../kit/postgres/postgres.ts';
+import { Capture, crashAtSecondBatch, sharedServers } from './capture-fixture.ts';
+
+describe.skipIf(!(await hasPostgres())).concurrent('the outbox', () => {
+  const servers = sharedServers();
+
+  test('delivers exactly the committed records, also from a database that is not in UTF-8', async () => {
+    await using shop = await Capture.create(servers, '', `encoding 'LATIN1' template template0`);
+    const orders = topic(shop.name, { key: text, value: json<string>() });
+    const options = { tables: undefined, outbox: [orders] };
+    await shop.start(options);
+    const db = await shop.session();
+    const record = {
+      topic: orders,
+      key: '🙂',
+      headers: [['raw', Buffer.from([0, 255])]] as const,
+      timestamp: Date.now(),
+      partition: 0,
+    };
+    for (const value of ['commit', 'rollback', 'end']) {
+      await db.query('begin');
+      await sendOutbox(db, { ...record, value });
+      await db.query(value);
+      await shop.stop();
+      await shop.start(options);
+    }
+    await shop.caughtUp();
+    expect(await servers.cluster.records(orders)).toMatchObject(
+      ['commit', 'end'].map((value) => ({ ...record, topic: shop.name, value })),
+    );
+    await expect(sendOutbox(servers.postgres.pool(shop.url), { ...record, value: '' })).rejects.toThrow('with a pool');
+    await expect(sendOutbox(db, { ...record, value: 'x'.repeat(9e6) })).rejects.toThrow('more than');
+    await expect(sendOutbox(db, { topic: shop.name, value: {} as never })).rejects.toThrow('value is an object');
+  });
+
+  test("turns an unprivileged role's invalid messages into dead letters, once", async () => {
+    await using shop = await Capture.create(servers, 'create role guest');
+    const options = { tables: undefined, outbox: [shop.name] };
+    await shop.start(options);
+    const message = (fields = {}) => JSON.stringify({ version: 1, topic: shop.name, value: 'valid', ...fields });
+    const emit = (content: string, isTransactional = true) =>
+      shop.sql(`set role guest; select pg_logical_emit_message(${isTransactional}, 'moldau.outbox', '${content}')`);
+    const invalid = {
+      JSON: '{',
+      version: message({ version: 2 }),
+      'does not list': message({ topic: `${shop.name}.tasks` }),
+      base64: message({ key: { base64: '?' } }),
+      headers: message({ headers: [1] }),
+      'too many': message({ headers: Array(5000).fill(['', '']) }),
+      'no partition': message({ partition: 9 }),
+      timestamp: message({ timestamp: 9e15 }),
+      bytes: message({ value: 'x'.repeat(2e6) }),
+      'more than': 'x'.repeat(9e6),
+    };
+    for (const content of [...Object.values(invalid), message()]) await emit(content);
+    await emit(message(), false);
+    await shop.caughtUp();
+    await shop.stop();
+    await shop.start(options);
+    await shop.caughtUp();
+    const letters = await servers.cluster.records(topic(`${shop.name}.failed`));
+    const reasons = [...Object.keys(invalid), 'not transactional'].map((reason) => expect.stringContaining(reason));
+    expect(letters.map((letter) => letter.header('x-exception-message'))).toEqual(reasons);
+    expect([String(letters[0]!.value), letters.filter((letter) => letter.header('x-omitted')).length]).toEqual([
+      '{',
+      2,
+    ]);
+    expect((await servers.cluster.records(shop.name)).map(({ value }) => String(value))).toEqual(['valid']);
+    await shop.sql(`do $$ begin execute (select 'revoke execute on function ' || string_agg(oid::regprocedure::text, ',')
+      || ' from public' from pg_proc where proname = 'pg_logical_emit_message'); end $$`);
+    await expect(emit(message())).rejects.toThrow('permission denied');
+  });
+
+  test.each(['new', 'running'])('routes old and new rows of an outbox table once, for a %s source', async (type) => {
+    const add = (from: number, to = from) =>
+      `insert into outbox select n, '${type}', 'key', to_jsonb(repeat('x', 1000)) from generate_series(${from}, ${to}) n;`;
+    await using shop = await Capture.create(
+      servers,
+      `create table outbox (id int primary key, aggregatetype text, aggregateid text, payload jsonb); ${add(1, 500)}`,
+    );
+    const events = topic(`outbox.event.${type}`, { key: text, value: json() });
+    await servers.client.admin.createTopics([{ name: events.name, partitions: 1 }]);
+    if (type === 'running') await shop.start({ tables: {} }).then(() => shop.stop());
+    const options = { tables: undefined, outbox: [events], outboxTable: 'outbox' };
+    await expect(shop.run(options, crashAtSecondBatch())).rejects.toThrow('crashed');
+    await shop.sql(`begin; ${add(501)} savepoint s; ${add(502, 503)} delete from outbox where id = 503;
+      insert into outbox values (0, 'unlisted'); commit`);
+    await shop.start(options);
+    await shop.sql('truncate outbox');
+    await shop.caughtUp();
+    const records = await servers.cluster.records(events);
+    expect(records.map((record) => Number(record.header('id')))).toEqual(Array.from({ length: 503 }, (_, n) => n + 1));
+    expect(records[0]).toMatchObject({ key: 'key', value: 'x'.repeat(1000) });
+    expect(await servers.cluster.records(`${shop.name}.failed`)).toHaveLength(1);
+  });
+});

@@ -1,0 +1,88 @@
+import { RetriableError, type SnapshotProgress } from '@moldau/connectors';
+import { describe, expect, test } from 'vitest';
+import { hasPostgres } from '../../kit/postgres/postgres.ts';
+import { Capture, crashAtSecondBatch, ITEMS, insert, sharedServers, TOASTED } from './capture-fixture.ts';
+
+describe.skipIf(!(await hasPostgres()))('the snapshot', () => {
+  const servers = sharedServers();
+
+  test.concurrent('resumes under writes, keeps each row in order, and reports its progress (CN3)', async () => {
+    await using shop = await Capture.create(
+      servers,
+      `create table items (id int primary key, n int, v text);
+      insert into items select generate_series(1, 40), 0, ${TOASTED}; analyze items`,
+    );
+    const progress: SnapshotProgress[] = [];
+    let writes = 0;
+    await shop.start({ onSnapshot: (each) => progress.push(each) }, async ({ records }) => {
+      if (!String(records[0]?.value).includes('"op":"r"')) return;
+      expect(records.length).toBeLessThan(10); // The rows are wide (CN5).
+      await shop.sql('update items set n = n + 1');
+      if (++writes % 3 === 0) throw new RetriableError('interrupted');
+    });
+    const histories = Map.groupBy(await shop.records(), ({ key }) => key.id);
+    expect(histories.size).toBe(40);
+    for (const history of histories.values()) {
+      let n = 0;
+      for (const { value } of history) expect(value!.after!.n).toBe(value!.op === 'r' ? n : ++n);
+      expect([n, history.length]).toEqual([writes, writes + 1]);
+    }
+    expect(progress[0]).toMatchObject({ estimatedRows: 40, isDone: false });
+    expect(progress.at(-1)).toEqual({ table: 'items', rows: 40, estimatedRows: 40, isDone: true });
+  });
+
+  test.concurrent('resumes after a key of an enum, a composite type, char and citext', async () => {
+    await using shop = await Capture.create(
+      servers,
+      `create schema extra; create extension citext schema extra;
+      create type mood as enum ('sad', 'glad'); create type pair as (a int, b text);
+      create table items (v text, id extra.citext, m mood, "P" pair, c char(3), primary key (m, "P", c, id));
+      insert into items select ${TOASTED}, chr(65 + n + n % 2 * 32), m, (1, '''\\')::pair, 'ab'
+        from generate_series(0, 11) n, unnest(enum_range(null::mood)) m`,
+    );
+    await expect(shop.run({}, crashAtSecondBatch())).rejects.toThrow('crashed');
+    await shop.start();
+    expect(await shop.operations()).toEqual(await shop.sql(`select 'r' || id from items order by m, id`));
+  });
+
+  test.concurrent('starts another round if a table was rewritten', async () => {
+    await using shop = await Capture.create(
+      servers,
+      `${ITEMS} ${insert(1)} create table second (like items including all); insert into second values (2)`,
+    );
+    let rewrite: Promise<unknown> | undefined;
+    await shop.start({ tables: { items: shop.name, second: shop.name } }, async ({ records }) => {
+      if (records.length > 0) rewrite ??= shop.sql('alter table second add r float8 default random()');
+      await rewrite;
+    });
+    const records = await shop.records();
+    expect(records.map(({ value }) => value!.after)).toMatchObject([{ id: 1 }, { id: 2, r: expect.any(Number) }]);
+  });
+
+  test.concurrent('can be turned off', async () => {
+    await using shop = await Capture.create(servers, ITEMS + insert(1));
+    await shop.start({ snapshot: false });
+    await shop.sql(insert(2));
+    expect(await shop.operations()).toEqual(['c2']);
+  });
+
+  test("emits changes while an open transaction postpones it, despite the role's timeouts", async () => {
+    await using shop = await Capture.create(
+      servers,
+      `${ITEMS} create table other (); create role hasty superuser login;
+      alter role hasty set idle_session_timeout = '2s'; alter role hasty set statement_timeout = '2s'`,
+    );
+    await shop.start({ tables: {} });
+    await shop.stop();
+    const open = await shop.session();
+    await open.query('begin; insert into other default values');
+    const started = shop.start({ connection: shop.url.replace('postgres@', 'hasty@') });
+    await shop.until(() => shop.warnings.join().includes('waits for an open write transaction'));
+    await shop.sql(insert(1));
+    expect(await shop.operations()).toEqual(['c1']);
+    await open.query('commit');
+    await started;
+    expect(await shop.operations()).toEqual(['c1', 'r1']);
+    expect(shop.reads).toBe(2);
+  });
+});
