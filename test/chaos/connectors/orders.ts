@@ -18,7 +18,7 @@ interface Order {
 
 const orders = topic('orders', { key: text, value: json<Order>() });
 
-/** Stores orders with their outbox events, and checks the events. The table tells which interrupted commits happened. */
+/** Stores orders with their outbox events, and checks the events. The table shows which interrupted commits happened. */
 export class Orders {
   readonly counts = { committed: 0, rolledBack: 0, interrupted: 0, arrived: 0 };
   readonly #arrived = Array.from({ length: CUSTOMERS }, (): number[] => []);

@@ -21,7 +21,7 @@ const DEBIAN_INSTALLATION = `ls ${DEBIAN_SERVERS} && exit
   invoke-rc.d postgresql stop`;
 const CONDA_PACKAGE = 'postgresql=18.6';
 const isRoot = process.getuid?.() === 0;
-/** PostgreSQL does not run as root, so root starts it as `nobody`, who cannot read root's cache. */
+/** PostgreSQL does not run as root, so root starts it as an unprivileged user, who cannot read root's cache. */
 const account = isRoot ? { uid: 65_534, gid: 65_534 } : undefined;
 const condaFolder = isRoot ? '/var/cache/moldau-tests' : '.';
 
