@@ -8,7 +8,7 @@ import { shareSdk } from './share-sdk.ts';
 const root = join(import.meta.dirname, '../..');
 
 /** These modules resolve packages by name, so they need only the location of their bundle, which may be a user's. */
-const LOADERS = ['packages/records/src/native-module.ts', 'packages/schemas/src/io/load-peer.ts'];
+const LOADERS = ['packages/records/src/native-module.ts', 'packages/schemas/src/io/schema-registry.ts'];
 /** `import.meta` is empty where a user's bundler has turned our modules into CommonJS. */
 const OWN_LOCATION = '(import.meta.url ?? __filename)';
 /** CommonJS packages that are bundled into an ES module need a `require`. */
