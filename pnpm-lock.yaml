@@ -20,6 +20,9 @@ importers:
       lz4-napi:
         specifier: 2.10.0
         version: 2.10.0
+      pg:
+        specifier: ^8.3.0
+        version: 8.23.1
       snappy:
         specifier: 7.4.3
         version: 7.4.3

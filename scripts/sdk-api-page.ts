@@ -14,7 +14,7 @@ const INDEX = 'sdk-api.md';
 
 const INTRODUCTION = `# SDK API
 
-These pages list the exports of \`moldau\`, \`moldau/processing\`, \`moldau/schemas\`, \`moldau/testing\`, \`moldau/testcontainers\` and \`moldau/otel\`. The package \`@moldau/client\` has the same
+These pages list the exports of \`moldau\`, \`moldau/processing\`, \`moldau/schemas\`, \`moldau/connectors\`, \`moldau/testing\`, \`moldau/testcontainers\` and \`moldau/otel\`. The package \`@moldau/client\` has the same
 exports as \`moldau\`, and \`@moldau/client/otel\`. For an introduction, start with [Connecting](../sdk/connecting.md). A name that ends in \`?\` is optional.
 An error name such as \`INVALID_CONFIG\` means a {@link MoldauError} with that \`error\`.`;
 
@@ -24,7 +24,7 @@ const SETTINGS =
 /** The exports of `moldau` that each page begins with. A page also gets the types that only these lead to. */
 const subjects: Readonly<Record<string, readonly string[]>> = {
   Cluster: ['connect', 'Cluster', 'bootstrapAddresses'],
-  Producer: ['Producer', 'ProducerOptions'],
+  Producer: ['Producer', 'ProducerOptions', 'AnyProducerRecord'],
   Consumer: ['Consumer', 'ConsumerOptions', 'TypedConsumerOptions'],
   Queue: ['Queue', 'QueueOptions', 'QueueClientOptions'],
   Admin: ['Admin'],

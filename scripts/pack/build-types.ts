@@ -49,7 +49,7 @@ export function compileDeclarations(): Map<string, string> {
 function declareAll(folder: string): void {
   const config = join(folder, 'tsconfig.json');
   const packages = join(root, 'packages');
-  const folders = 'core,records,rpc,security,metadata,storage,server,client,processing,schemas,testing';
+  const folders = 'core,records,rpc,security,metadata,storage,server,client,processing,schemas,connectors,testing';
   const files = globSync(`{${folders}}/src/**/*.ts`, {
     cwd: packages,
     exclude: (path) => path.endsWith('.test.ts'),

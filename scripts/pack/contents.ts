@@ -16,6 +16,8 @@ export interface Contents {
 
 /** The first release of Node 22 that has zstd. */
 export const CLIENT_NODE_VERSION = '22.15.0';
+/** The oldest `pg` that `moldau/connectors` is tested with. */
+export const OLDEST_PG_VERSION = '8.3.0';
 
 const client = 'packages/client/src/index.ts';
 const otel = 'packages/client/src/otel/index.ts';
@@ -33,6 +35,7 @@ export const packages: readonly Contents[] = [
       otel,
       processing: 'packages/processing/src/index.ts',
       schemas: 'packages/schemas/src/index.ts',
+      connectors: 'packages/connectors/src/index.ts',
     },
     programs: { cli: 'packages/cli/src/bin.ts', server: 'packages/server/src/main.ts' },
   },

@@ -19,16 +19,17 @@ export const LATE_FILES = Object.fromEntries(
 /**
  * esbuild cannot split CommonJS, so each protocol gets a file of its own (KT9). The transport's file has its own copy of
  * `core`, so nothing that crosses its boundary may be tested with `instanceof`. A stub calls `require`, because jest has no
- * dynamic `import`.
+ * dynamic `import`. The peer `pg` gets such a stub too.
  */
 export const requireLate: Plugin = {
   name: 'require-late',
   setup({ onLoad, onResolve }) {
     for (const { name, path } of lateModules)
-      onResolve({ filter: new RegExp(`^${path}$`) }, () => ({ path: name, namespace: 'late' }));
+      onResolve({ filter: new RegExp(`^${path}$`) }, () => ({ path: `./${name}.cjs`, namespace: 'late' }));
     onResolve({ filter: /./, namespace: 'late' }, () => ({ external: true }));
+    onResolve({ filter: /^pg$/ }, ({ path }) => ({ path, namespace: 'late' }));
     onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
-      contents: `module.exports = require('./${path}.cjs');`,
+      contents: `module.exports = require('${path}');`,
     }));
   },
 };

@@ -18,8 +18,8 @@ const sharedModules: Readonly<Record<string, string>> = {
 
 /**
  * Several bundles in `lib` contain the SDK. This plugin makes them all export the copy that the process loaded first, so an
- * error from a test cluster's client is an instance of the MoldauError that the test imports. `moldau/processing` and
- * `moldau/schemas` have no copy. They load the package's root, and take the SDK's internals from that first copy too.
+ * error from a test cluster's client is an instance of the MoldauError that the test imports. `moldau/processing`, `moldau/schemas`
+ * and `moldau/connectors` have no copy. They load the package's root, and take the SDK's internals from that first copy too.
  */
 export function shareSdk(lib: string): Plugin {
   return {
@@ -37,7 +37,7 @@ export function shareSdk(lib: string): Plugin {
         return { contents };
       });
       onResolve({ filter: /^@moldau\// }, ({ importer, path }) =>
-        /\/packages\/(?:processing|schemas)\/src\//.test(importer) && path in sharedModules
+        /\/packages\/(?:processing|schemas|connectors)\/src\//.test(importer) && path in sharedModules
           ? { path, namespace: 'shared' }
           : undefined,
       );

@@ -7,7 +7,7 @@ import { buildLate } from '../bundle-late.ts';
 import { CHECKSUM_ADDON, CHECKSUM_EXPORT, writeChecksum } from '../compile-checksum.ts';
 import { buildLibrary } from './build-library.ts';
 import { buildTypes } from './build-types.ts';
-import type { Contents } from './contents.ts';
+import { type Contents, OLDEST_PG_VERSION } from './contents.ts';
 import { thirdPartyLicenses } from './third-party-licenses.ts';
 import { writePages } from './write-pages.ts';
 
@@ -20,10 +20,11 @@ export interface Manifest {
 
 /** These packages contain native code, and the installer selects the binary for the platform. */
 const CODECS = ['@node-rs/crc32', 'lz4-napi', 'snappy'];
-/** The optional peer dependency of each entry point that has one. A project that imports the entry point already has it. */
+/** The optional peer dependency of each entry point that has one. It is never bundled. */
 const PEERS: Readonly<Record<string, readonly [name: string, versions: string]>> = {
   testcontainers: ['testcontainers', '>=11'],
   otel: ['@opentelemetry/api', '^1.7.0'],
+  connectors: ['pg', `^${OLDEST_PG_VERSION}`],
 };
 /**
  * `moldau/schemas` requires this at run time, while the broker and the CLI contain their own copies. The range is wide,
