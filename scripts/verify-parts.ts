@@ -33,6 +33,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     preset('kafka-transport', 4, 200),
     preset('processing', 2, 100),
     preset('registry', 2, 100),
+    preset('connectors', 2, 100),
     preset('everything', 2, 50),
     preset('disaster', 2, 50),
     // The swarm has these features too, but each only in half of its seeds.
@@ -60,7 +61,10 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('tiering', `bench tiering ${size('--scale 0.05', '')}`),
     part('processing', `bench processing ${size('--scale 0.01 --runs 1', '--runs 5')}`),
     part('schemas', 'bench schemas'),
-    part('chaos', `chaos ${size('--rounds 2', '')}`),
+    part('connectors', `bench connectors ${size('--scale 0.02 --runs 1', '')}`),
+    part('connectors', 'test:all test/integration/connectors test/released/format-16', { POSTGRES_BUILD: 'conda' }),
+    part('connectors', 'test:package connectors', { POSTGRES_BUILD: 'conda' }),
+    part('chaos', `chaos ${size('--rounds 2 --scale 0.1', '')}`),
     ...size([], [`${everyRound} --rounds 40 --seconds 180`, '--only history --seconds 1200']).map((scenarios) =>
       part('chaos', `chaos ${scenarios}`),
     ),
