@@ -6,6 +6,12 @@ import { entryFiles } from './pack/contents.ts';
 /** The pages whose code is checked, each with its least number of code blocks. A page with fewer has probably changed its markup. */
 const pages: Readonly<Record<string, number>> = {
   'docs/concepts/delivery-semantics.md': 4,
+  'docs/connectors/change-capture.md': 3,
+  'docs/connectors/files-http-s3.md': 5,
+  'docs/connectors/outbox.md': 3,
+  'docs/connectors/postgres-sink.md': 4,
+  'docs/connectors/running.md': 2,
+  'docs/connectors/tutorial.md': 7,
   'docs/processing/running.md': 3,
   'docs/processing/scheduled-jobs.md': 3,
   'docs/processing/tables.md': 2,
@@ -28,7 +34,7 @@ const pages: Readonly<Record<string, number>> = {
 };
 
 /** The code blocks of such a page form one program. */
-const CONTINUOUS = /docs\/(?:processing|schemas)\/[^/]+$/;
+const CONTINUOUS = /docs\/(?:connectors|processing|schemas)\/[^/]+$/;
 
 const sdk = "import('@moldau/client')";
 
@@ -56,12 +62,13 @@ export function writeSnippetProject(root: string): string {
   writeFileSync(join(folder, 'gen/shop/order_pb.ts'), ORDER_PB);
   const files = Object.entries(pages).flatMap(([page, least]) =>
     snippetsOf(join(root, page), least).map((snippet, index) => {
-      const name = `${basename(page, '.md')}-${index}.ts`;
+      const name = `${basename(dirname(page))}-${basename(page, '.md')}-${index}.ts`;
       writeFileSync(join(folder, name), asModule(snippet));
       return name;
     }),
   );
   const paths = Object.fromEntries(entryFiles.map(([name, file]) => [name, [join(root, file)]]));
+  paths['@aws-sdk/client-s3'] = [join(root, 'packages/server/node_modules/@aws-sdk/client-s3/dist-types/index.d.ts')];
   const compilerOptions = { tsBuildInfoFile: 'types.tsbuildinfo', paths };
   const project = { extends: join(root, 'tsconfig.json'), compilerOptions, files };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(project));
