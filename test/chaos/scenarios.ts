@@ -92,8 +92,8 @@ export const scenarios: readonly Scenario[] = [
   historyOnKafka,
   workersKilled,
   postgresCopied,
+  postgresTransaction,
   postgresSnapshot,
   postgresOutbox,
-  postgresTransaction,
   postgresOtherWal,
 ];
