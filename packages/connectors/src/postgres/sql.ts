@@ -2,6 +2,7 @@ import { RetriableError } from '../errors.ts';
 
 /** A client or a pool of the package `pg`. */
 export interface Queryable {
+  /** Runs a statement, with values for `$1`, `$2` and so on. */
   query(text: string, values?: unknown[]): Promise<{ rows: Record<string, unknown>[]; rowCount: number | null }>;
 }
 

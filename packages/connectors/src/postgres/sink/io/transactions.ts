@@ -4,14 +4,19 @@ import { classified, type Queryable } from '../../sql.ts';
 
 /** A `PoolClient` of the package `pg`. */
 export interface PostgresPoolClient extends Queryable {
+  /** Adds a listener for a lost connection. */
   on(event: 'error', listener: (error: Error) => void): unknown;
+  /** Removes that listener. */
   off(event: 'error', listener: (error: Error) => void): unknown;
+  /** Returns the connection to its pool, or closes it. */
   release(destroy?: boolean): void;
 }
 
 /** A `Pool` of the package `pg`. */
 export interface PostgresPool extends Pick<PostgresPoolClient, 'on' | 'off'> {
+  /** The number of its connections. */
   readonly totalCount: number;
+  /** Takes a connection. */
   connect(callback: (error: Error | undefined, client: PostgresPoolClient | undefined) => void): void;
 }
 
