@@ -10,17 +10,16 @@ const everyRound = '--only rounds --only rounds-acks-1 --only rounds-unflushed';
 const groups = '--client group-churn --client consumer-group-churn';
 const transactions = '--client exactly-once --client kafka-streams';
 
+function part(name: string, command: string, env?: Part['env']): Part {
+  return { name, command: command.trim().split(' '), ...(env && { env }) };
+}
+
 /**
  * Everything that `npm run verify` runs, in order. `freshSeed` is the first of the seeds that no earlier commit has seen.
  * A soak has the same parts at their full counts, and all mutants.
  */
 export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
   const size = <Size>(short: Size, full: Size): Size => (isSoak ? full : short);
-  const part = (name: string, command: string, env?: Part['env']): Part => ({
-    name,
-    command: command.trim().split(' '),
-    ...(env && { env }),
-  });
   const preset = (profile: string, short: number, full: number) =>
     part('sim', `sim --profile ${profile} --seeds ${size(short, full)} --start ${freshSeed}`);
   const scale = size(undefined, { TEST_SCALE: '1000' });
@@ -31,9 +30,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('models', `models ${size('--states 200000', '')}`),
     preset('static', 2, 100),
     preset('kafka-transport', 4, 200),
-    preset('processing', 2, 100),
-    preset('registry', 2, 100),
-    preset('connectors', 2, 100),
+    ...['processing', 'registry', 'connectors'].map((profile) => preset(profile, 2, 100)),
     preset('everything', 2, 50),
     preset('disaster', 2, 50),
     // The swarm has these features too, but each only in half of its seeds.
