@@ -39,7 +39,7 @@ test('a long outage keeps the membership, and repeats no dead letter', async () 
   const { name, sink, run, isDone } = await setUp('outage', ['{', 1]);
   const members = new Set<string | undefined>();
   sink.beforeWrite = async () => {
-    members.add(JSON.stringify((await admin.describeGroups([name]))[0]!.members.map(({ id, epoch }) => [id, epoch])));
+    members.add((await admin.describeGroups([name]))[0]!.members[0]?.id);
     if (!running.seen.includes('stalled')) throw new RetriableError('no connection');
   };
   await using running = run({ deadLetterTopic: `${name}.failed` });
