@@ -10,7 +10,7 @@ import type {
   TopicPartition,
 } from '@moldau/client';
 
-/** What a runner tells a source or a sink. */
+/** What a runner passes to a source or a sink. */
 export interface ConnectorContext {
   /** The connector's name, which is the id of its consumer group. */
   readonly name: string;
