@@ -47,8 +47,8 @@ describe.skipIf(!(await hasPostgres()))('the replication slot', () => {
     const sender = Number(await shop.slotColumn('active_pid'));
     expect(sender).toBeGreaterThan(1);
     process.kill(sender, 'SIGSTOP');
-    await shop.until(() => shop.stalls.length > 0).finally(() => process.kill(sender, 'SIGCONT'));
-    expect(shop.stalls.join()).toMatch(/has not responded|still uses/);
+    const hasGivenUp = () => /has not responded|still uses/.test(shop.stalls.join());
+    await shop.until(hasGivenUp).finally(() => process.kill(sender, 'SIGCONT'));
     await shop.sql(insert(1));
     expect(await shop.operations()).toEqual(['c1']);
   });
