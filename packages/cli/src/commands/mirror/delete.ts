@@ -18,7 +18,7 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   await using cluster = await connectMoldau('moldau mirror', args);
   const warning = await schemasWarning(cluster.admin, args.name).catch(
     ({ message }: Error) =>
-      `cannot tell whether the mirror has copied ${SCHEMAS_TOPIC} (${message}); if it should have and has not, ${SKIP_IDS}`,
+      `cannot determine whether the mirror has copied ${SCHEMAS_TOPIC} (${message}); if it should have and has not, ${SKIP_IDS}`,
   );
   await cluster.admin.deleteMirror(args.name);
   printLine(`deleted mirror ${args.name}`);
