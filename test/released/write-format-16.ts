@@ -63,8 +63,10 @@ const headers = [
   ['trace', 'é'],
   ['trace', null],
 ] as const;
+await db.query('BEGIN');
 await sendOutbox(db, { topic: 'events', key: 'Zoë', value: Buffer.of(0, 255), headers, partition: 0, timestamp: 7 });
 await sendOutbox(db, { topic: 'events', value: null });
+await db.query('COMMIT');
 await db.query('COMMIT');
 db.release();
 await postgres.query(`CREATE TABLE messages AS SELECT lsn, parts[1] AS prefix, parts[2] AS content

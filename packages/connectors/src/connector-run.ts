@@ -34,6 +34,8 @@ export interface ConnectorRun extends LibraryClient {
   readonly lifetime: Lifetime;
 }
 
+export type TopicIdentities = readonly (readonly [name: string, id: string, partitions: number])[];
+
 class ConnectorReporter extends ConsumerReporter {
   protected override readonly subject = 'connector';
 }
@@ -89,10 +91,14 @@ export async function requireTopics(run: ConnectorRun, topics: readonly string[]
   return found;
 }
 
-/** Throws if the topic was created again. A broker may be cut off from the controller, so a missing topic is an outage. */
-export async function describeAgain(run: ConnectorRun, topic: string, id: string): Promise<TopicFacts> {
-  const found = (await describeTopics(run, [topic], run.lifetime.ending)).get(topic);
-  if (found === undefined) throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', topic);
-  if (found.id === id) return found;
-  throw usageError('INVALID_CONFIG', `${topic} was deleted after '${run.name}' had used it`, 'reset the connector');
+/** A broker may be cut off from the controller, so a missing topic is an outage. */
+export async function identify(run: ConnectorRun, topics: readonly string[]): Promise<TopicIdentities> {
+  const described = await run.admin.metadata({ topics, signal: run.lifetime.ending });
+  for (const { error } of described.topics) if (error !== undefined) throw error;
+  return described.topics.map(({ name, id, partitions }) => [name, id, partitions.length]);
+}
+
+export function checkTopicId(run: ConnectorRun, topic: string, id: string, { id: expected }: TopicFacts): void {
+  if (id !== expected)
+    throw usageError('INVALID_CONFIG', `${topic} was deleted after '${run.name}' had used it`, 'reset the connector');
 }

@@ -75,6 +75,12 @@ export interface SinkPartition extends TopicPartition {
   readonly from: number;
 }
 
+/** The argument of {@link Sink.open}. */
+export interface OpenedPartition extends SinkPartition {
+  /** The first offset that the log still has. */
+  readonly logStartOffset: number;
+}
+
 /** The records between two offsets, without dead letters. */
 export interface SinkBatch<Received> extends SinkPartition {
   /** It may be empty. */
@@ -86,10 +92,10 @@ export interface SinkBatch<Received> extends SinkPartition {
 /** Writes to another system. */
 export interface Sink<Received> {
   /**
-   * Returns the stored offset, or undefined to begin at `from`. It is called on assignment and after each failed write.
-   * Without it, delivery is at least once.
+   * Returns the stored offset, or undefined to begin at `from`. It is called on assignment, after each failed write,
+   * and every 30 seconds without a write. Without it, delivery is at least once.
    */
-  open?(partition: SinkPartition, signal: AbortSignal): Promise<number | undefined>;
+  open?(partition: OpenedPartition, signal: AbortSignal): Promise<number | undefined>;
   /** Stores the records and `next` atomically if the stored offset is `from`, and otherwise throws a {@link RetriableError}. */
   write(batch: SinkBatch<Received>, signal: AbortSignal): Promise<void>;
 }

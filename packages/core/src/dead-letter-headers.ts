@@ -33,6 +33,11 @@ export function originOf(record: Pick<Letter, 'headers'>): string | undefined {
   return TOPICS.map((name) => headerOf(record, name)).find((topic) => topic !== undefined && topic !== '');
 }
 
+/** Whether a redrive may take its target from a header of this name. */
+export function namesOrigin(header: string): boolean {
+  return header === `${QUEUE}topic` || TOPICS.includes(header);
+}
+
 /** Returns the share group that wrote a dead letter, if one did. */
 export function queueOf(record: Pick<Letter, 'headers'>): string | undefined {
   return isFromQueue(record) ? headerOf(record, `${QUEUE}group`) : undefined;
@@ -46,7 +51,7 @@ export function errorTextOf(record: Pick<Letter, 'headers'>): string | undefined
 
 /** A record that has failed several times has the headers of each failure. The last ones describe this dead letter. */
 function isFromQueue({ headers }: Pick<Letter, 'headers'>): boolean {
-  const [last] = headers.findLast(([name]) => name === `${QUEUE}topic` || TOPICS.includes(name)) ?? [];
+  const [last] = headers.findLast(([name]) => namesOrigin(name)) ?? [];
   return last === `${QUEUE}topic`;
 }
 

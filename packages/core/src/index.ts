@@ -4,6 +4,7 @@ export * from './configuration/index.ts';
 export {
   describeOmission,
   errorTextOf,
+  namesOrigin,
   originOf,
   queueOf,
   redrivenRecord,

@@ -82,7 +82,11 @@ class CaptureRun {
     const outboxTableMs = await this.#latency((key) => pool.query(insert, [name, key]));
     const stream = await this.#throughput(() => this.#writeBacklog());
     const db = await pool.connect();
-    const send = (key: string) => sendOutbox(db, { topic: events, key, value: '{}' });
+    const send = async (key: string) => {
+      await db.query('begin');
+      await sendOutbox(db, { topic: events, key, value: '{}' });
+      await db.query('commit');
+    };
     const sendOutboxMs = this.#contender.name === 'Moldau' ? await this.#latency(send) : undefined;
     db.release();
     const peakBytes = takePeakBytes({ pids });

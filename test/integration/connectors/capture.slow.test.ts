@@ -135,7 +135,7 @@ describe.skipIf(!(await hasPostgres())).concurrent('change capture', () => {
     await shop.stop();
     await shop.start();
     expect(await shop.operations()).toEqual(['r1', 'r2', 'd1', '-1', 'c3']);
-    expect(shop.warnings.join()).toContain('partitions of items have changed');
+    expect(shop.warnings.join()).toContain('its partitions have changed');
   });
 
   test('captures an inheriting table once, and follows a renamed table', async () => {

@@ -152,13 +152,13 @@ test('a reader runs ahead of its commits by at most two transactions', async () 
   const records = [{ topic: await create('bounded'), value: 'x'.repeat(512 * 1024) }];
   let [confirmed, ahead] = [0, 0];
   const read = async function* () {
-    for (const position of upTo(40)) {
+    for (const position of upTo(80)) {
       ahead = Math.max(ahead, position + 1 - confirmed);
       yield { records, position, committed: () => void confirmed++ };
     }
   };
   await using running = run('bounded', { topics: ['bounded'], read });
-  await running.until(() => confirmed === 40);
+  await running.until(() => confirmed === 80);
   expect(ahead).toBe(16);
 });
 
@@ -172,7 +172,8 @@ test('a restore reads past an open transaction and many aborted records', async 
   await second.until(async () => (await assignments()).length === 2);
   const aborted = client.producer({ transactionalId: name, transactionTimeoutMs: 600_000 }).transaction(
     async (tx) => {
-      const send = () => tx.send({ topic: `${name}.tasks`, key: 'position', value: '{"format":1,"position":0}' });
+      const send = () =>
+        tx.send({ topic: `${name}.tasks`, key: 'position', value: '{"format":1,"position":0,"topics":[]}' });
       await send();
       source.grow(2);
       await first.until(() => source.confirmed === 2);

@@ -10,7 +10,7 @@ import { hasPostgres, Postgres } from '../../kit/postgres/postgres.ts';
 import { loseResponse, startRelay } from './sink-relay.ts';
 
 const { signal } = new AbortController();
-const start = { name: 'reports', topic: 'events', partition: 0, topicId: 'first', from: 0 };
+const start = { name: 'reports', topic: 'events', partition: 0, topicId: 'first', from: 0, logStartOffset: 0 };
 const batchOf = (...rows: object[]) => ({ ...start, records: rows.map((key) => ({ key })), next: rows.length });
 const one = batchOf({ id: 1 });
 

@@ -154,7 +154,10 @@ describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
     await client.admin.deleteTopics(['visits']);
     await client.admin.createTopic({ name: 'visits', partitions: 1 });
     await send('visits', rows({ id: 1 }, { id: 2 }, { id: 3 }));
-    await expect(run('visits').result).rejects.toThrow('promoted mirror');
+    await expect(run('visits').result).rejects.toThrow("only: ['visits']");
+    await client.admin.alterGroupOffsets('visits', [{ topic: 'visits', partition: 0, offset: 1 }]);
+    await expect(resetSink(client, 'visits', { pool, to: 'stored' })).rejects.toThrow('its group has 1');
+    await client.admin.alterGroupOffsets('visits', [{ topic: 'visits', partition: 0, offset: 2 }]);
     await resetSink(client, 'visits', { pool, to: 'stored' });
     expect(await runTo(3)).toEqual([3]);
 

@@ -14,7 +14,8 @@ const direct: DatabaseLink = { call: async (request) => request() };
 async function openAndWrite(sink: Sink<Row>): Promise<unknown[]> {
   const { signal } = new AbortController();
   const at = (from: number, partition = 0) => ({ name: 'archive', topic: 'changes', topicId: 'id', partition, from });
-  const open = (from: number, partition?: number) => sink.open!(at(from, partition), signal);
+  const open = (logStartOffset: number, partition?: number) =>
+    sink.open!({ ...at(20, partition), logStartOffset }, signal);
   const write = (from: number, next: number, ...values: string[]) =>
     sink.write({ ...at(from), next, records: values.map((value) => ({ key: 'key', value })) }, signal).then(
       () => 'stored',

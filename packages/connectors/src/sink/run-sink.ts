@@ -1,7 +1,15 @@
 import type { AnyConsumerRecord, Cluster, Topic } from '@moldau/client';
 import { checkOptions, invalidConfig } from '@moldau/core';
 import { checkFunction, checkIntegers } from '@moldau/processing/internal';
-import { commonOptions, connectorRun, describeAgain, namesOf, requireTopics, retryInRun } from '../connector-run.ts';
+import {
+  checkTopicId,
+  commonOptions,
+  connectorRun,
+  identify,
+  namesOf,
+  requireTopics,
+  retryInRun,
+} from '../connector-run.ts';
 import type { Sink, SinkOptions, SinkRecord } from '../contract.ts';
 import { runMember } from '../run-member.ts';
 import { SinkTask } from './sink-task.ts';
@@ -41,14 +49,20 @@ export async function runSink<From extends string | Topic>(
         `deadLetterTopic '${run.deadLetterTopic}' is compacted`,
         'use a topic with cleanup.policy=delete',
       );
-    const shared = { sink: sink as Sink<AnyConsumerRecord>, maxRecords, lingerMs };
+    const checkIds = async () => {
+      for (const [topic, id] of await identify(run, names)) checkTopicId(run, topic, id, facts.get(topic)!);
+    };
+    // The tasks of an assignment start together, and share one request.
+    let checking: Promise<void> | undefined;
+    const checkTopics = () => (checking ??= checkIds().finally(() => (checking = undefined)));
+    const shared = { checkTopics, sink: sink as Sink<AnyConsumerRecord>, maxRecords, lingerMs };
     await runMember(run, {
       topics: names,
       newTask: (consumer, partition) => {
         const [topic, topicId] = [topics[names.indexOf(partition.topic)]!, facts.get(partition.topic)!.id];
         return new SinkTask(run, { ...shared, consumer, topic, topicId }, partition);
       },
-      checkTopics: () => Promise.all(names.map((topic) => describeAgain(run, topic, facts.get(topic)!.id))),
+      checkTopics,
       polled: (task, records, error) => task.polled(records, error),
     });
   };

@@ -8,15 +8,17 @@ import {
   sizeOf,
   usageError,
 } from '@moldau/client/internal';
-import { partitionName, within } from '@moldau/core';
+import { partitionName, runAfter, within } from '@moldau/core';
 import { offsetsAt, retry, unlessAborted } from '@moldau/processing/internal';
-import { type ConnectorRun, describeAgain, outageOf } from '../connector-run.ts';
+import { type ConnectorRun, outageOf } from '../connector-run.ts';
 import type { Sink, SinkPartition } from '../contract.ts';
 import { InvalidDataError, RetriableError } from '../errors.ts';
 import { PartitionTask } from '../partition-task.ts';
 
-/** A batch is also full at this size. */
-const BATCH_BYTES = 8 * 1024 * 1024;
+/** A batch is also full when it has its share of the bytes of all assigned partitions. */
+const BATCH_BYTES = { each: 8 * 1024 * 1024, all: 32 * 1024 * 1024 } as const;
+/** A failover of the other system can move the stored offset back, and only a write or `open` shows that. */
+const IDLE_MS = 30_000;
 
 export interface SinkParts {
   readonly sink: Sink<AnyConsumerRecord>;
@@ -25,6 +27,7 @@ export interface SinkParts {
   readonly topicId: string;
   readonly maxRecords: number;
   readonly lingerMs: number;
+  readonly checkTopics: () => Promise<void>;
 }
 
 /** What the consumer has delivered since a seek, and the sink has not received yet. */
@@ -35,6 +38,7 @@ interface Backlog {
   /** The consumer's position, which also passes transaction markers and aborted records. */
   next: number;
   dueAt: number;
+  readonly maxBytes: number;
   failure?: Error;
 }
 
@@ -46,11 +50,17 @@ export class SinkTask extends PartitionTask {
   #backlog: Backlog | undefined;
   /** The offset that the sink has reached, or -1 before it is known. */
   #from = -1;
+  #logStartOffset = 0;
+  /** Where the log has left the history that the consumer had read, as after an unclean leader election. */
+  #truncatedTo: number | undefined;
+  /** A failed write halves it, because a smaller batch may end before the sink's timeout. */
+  #recordsMax: number;
   #committing: Promise<void> | undefined;
 
   constructor(run: ConnectorRun, parts: SinkParts, partition: TopicPartition) {
     super(run, partition);
     this.#parts = parts;
+    this.#recordsMax = parts.maxRecords;
     parts.consumer.pause([partition]);
   }
 
@@ -58,11 +68,9 @@ export class SinkTask extends PartitionTask {
     const [{ consumer, lingerMs }, backlog] = [this.#parts, this.#backlog];
     if (backlog === undefined) return;
     const next = consumer.position(this.partition) ?? -1;
-    if (
-      cause !== undefined ||
-      next < backlog.next ||
-      libraryConsumerOf(consumer).lastSeek(this.partition) !== backlog.seek
-    )
+    const wasMoved = libraryConsumerOf(consumer).lastSeek(this.partition) !== backlog.seek;
+    if (!wasMoved && next >= 0 && next < backlog.next) this.#truncatedTo = next;
+    if (cause !== undefined || next < backlog.next || wasMoved)
       backlog.failure = new RetriableError(`the consumer has lost its position in ${partitionName(this.partition)}`, {
         cause,
       });
@@ -80,7 +88,15 @@ export class SinkTask extends PartitionTask {
     const { ports } = this.run;
     try {
       await unlessAborted(this.#locate(), this.stopping);
-      const backlog: Backlog = { seek: { offset: this.#from }, records: [], bytes: 0, next: this.#from, dueAt: 0 };
+      const maxBytes = Math.min(BATCH_BYTES.each, BATCH_BYTES.all / consumer.assignment.length);
+      const backlog: Backlog = {
+        seek: { offset: this.#from },
+        records: [],
+        bytes: 0,
+        next: this.#from,
+        dueAt: 0,
+        maxBytes,
+      };
       consumer.seek(this.partition, backlog.seek);
       consumer.resume([this.partition]);
       this.#backlog = backlog;
@@ -88,13 +104,16 @@ export class SinkTask extends PartitionTask {
       while (!this.stopping.aborted) {
         if (backlog.failure !== undefined) throw backlog.failure;
         const waitMs = backlog.records.length === 0 || this.#isFull(backlog) ? 0 : backlog.dueAt - ports.clock.now();
-        if (backlog.next === this.#from) await this.changed();
+        if (backlog.next === this.#from) await this.#idle();
         else if (waitMs > 0) await within(ports, Math.ceil(waitMs), this.changed());
         else {
-          const records = backlog.records.splice(0, maxRecords);
+          const limit = this.#recordsMax;
+          const records = backlog.records.splice(0, limit);
+          if (records.length > 0) this.#recordsMax = Math.ceil(records.length / 2);
           backlog.bytes = backlog.records.length === 0 ? 0 : backlog.bytes - bytesOf(records);
           if (!this.#isFull(backlog)) consumer.resume([this.partition]);
           await unlessAborted(this.#deliver(records, backlog.records[0]?.offset ?? backlog.next), this.lost);
+          this.#recordsMax = Math.min(Math.ceil(limit * 1.25), maxRecords);
         }
       }
     } finally {
@@ -108,8 +127,24 @@ export class SinkTask extends PartitionTask {
     await this.#committing;
   }
 
-  #isFull({ records, bytes }: Backlog): boolean {
-    return records.length >= this.#parts.maxRecords || bytes >= BATCH_BYTES;
+  async #idle(): Promise<void> {
+    let isDue = false;
+    const timer = runAfter(this.run.ports, IDLE_MS, () => {
+      isDue = true;
+      this.wake();
+    });
+    await this.changed();
+    timer.cancel();
+    if (isDue) await unlessAborted(this.#checkStoredOffset(), this.stopping);
+  }
+
+  async #checkStoredOffset(cause?: Error): Promise<void> {
+    if ((await this.#open()) !== this.#from)
+      throw new RetriableError(`the stored offset of ${partitionName(this.partition)} has changed`, { cause });
+  }
+
+  #isFull({ records, bytes, maxBytes }: Backlog): boolean {
+    return records.length >= this.#parts.maxRecords || bytes >= maxBytes;
   }
 
   get #reached(): SinkPartition {
@@ -119,13 +154,22 @@ export class SinkTask extends PartitionTask {
   /** Finds the offset at which the sink continues, and checks that the log has it. */
   async #locate(): Promise<void> {
     const { run, partition } = this;
+    const start = await this.#offsetAt('beginning');
+    this.#logStartOffset = start;
     const from = await this.#open();
-    await describeAgain(run, partition.topic, this.#parts.topicId);
-    const [start, end] = await Promise.all([this.#offsetAt('beginning'), this.#offsetAt('end')]);
-    if (from < start || from > end) {
-      const what = `'${run.name}' has reached offset ${from} of ${partitionName(partition)}, but the log begins at ${start} and ends at ${end}`;
-      throw usageError('OFFSET_OUT_OF_RANGE', what, "to continue without the missing records, reset the sink's offset");
+    await this.#parts.checkTopics();
+    const end = await this.#offsetAt('end');
+    const isTruncated = from > (this.#truncatedTo ?? from);
+    if (from < start || from > end || isTruncated) {
+      const log = isTruncated ? `was truncated to ${this.#truncatedTo}` : `begins at ${start} and ends at ${end}`;
+      const what = `'${run.name}' has reached offset ${from} of ${partitionName(partition)}, but the log ${log}`;
+      throw usageError(
+        'OFFSET_OUT_OF_RANGE',
+        what,
+        "before the next start, reset the sink's offset of this partition only",
+      );
     }
+    this.#truncatedTo = undefined;
     this.#from = from;
     if (from === end) this.progressed();
   }
@@ -138,9 +182,10 @@ export class SinkTask extends PartitionTask {
   async #open(): Promise<number> {
     const { sink, consumer } = this.#parts;
     if (sink.open === undefined && this.#from >= 0) return this.#from;
-    const from = (await consumer.committed([this.partition]))[0] ?? (await this.#offsetAt('beginning'));
+    const logStartOffset = this.#logStartOffset;
+    const from = (await consumer.committed([this.partition]))[0] ?? logStartOffset;
     this.lost.throwIfAborted();
-    const stored = (await sink.open?.({ ...this.#reached, from }, this.lost)) ?? from;
+    const stored = (await sink.open?.({ ...this.#reached, from, logStartOffset }, this.lost)) ?? from;
     if (Number.isSafeInteger(stored)) return stored;
     throw new TypeError(`the \`open\` of a sink returned the ${typeof stored} ${stored}, but an offset is an integer`);
   }
@@ -168,8 +213,7 @@ export class SinkTask extends PartitionTask {
       await this.#parts.sink.write({ ...this.#reached, records: [...records], next }, this.lost);
     } catch (cause) {
       if (!(cause instanceof InvalidDataError) || records.length === 0) throw cause;
-      if ((await this.#open()) !== this.#from)
-        throw new RetriableError(`the stored offset of ${partitionName(this.partition)} has changed`, { cause });
+      await this.#checkStoredOffset(cause);
       const half = Math.ceil(records.length / 2);
       if (records.length === 1) await this.#reject(rawOf(records[0]!), cause);
       else await this.#write(records.slice(0, half), records[half]!.offset);

@@ -1,30 +1,40 @@
-// Partition p of `NAME.tasks` has the position of a source's partition p, as `{"format":1,"position":…}`.
+// Partition p of `NAME.tasks` has the position of a source's partition p, as `{"format":1,"position":…,"topics":…}`.
+
 import type { AnyProducerRecord, MoldauError, TopicPartition } from '@moldau/client';
 import { type LibraryClient, typeName, usageError } from '@moldau/client/internal';
-import { offsetsAt, readLastValues } from '@moldau/processing/internal';
+import { describeTopics, offsetsAt, readLastValues } from '@moldau/processing/internal';
+import type { TopicIdentities } from '../connector-run.ts';
 
 const KEY = 'position';
 const FORMAT = 1;
 /** Each commit adds a position, so the last one is nearly always within this many offsets of the end. */
 const TAIL_OFFSETS = 100;
 
+interface StoredPosition {
+  /** The source's position as JSON text. */
+  readonly position: string | undefined;
+  /** The source's topics at that time. */
+  readonly topics: TopicIdentities;
+}
+
 export function needsReset(what: string): MoldauError {
   return usageError('INVALID_CONFIG', what, 'to read the source from its start, stop it and call resetSource()');
 }
 
-export function positionRecord(log: TopicPartition, value: string): AnyProducerRecord {
-  return { ...log, key: KEY, value };
+export function positionRecord(log: TopicPartition, position: string, topics: TopicIdentities): AnyProducerRecord {
+  return { ...log, key: KEY, value: `{"format":${FORMAT},"position":${position},"topics":${JSON.stringify(topics)}}` };
 }
 
 export function encodePosition(position: unknown): string {
   const json = JSON.stringify(position);
   if (json === undefined) throw new TypeError(`the position of a batch is ${typeName(position)}, which is not JSON`);
-  return `{"format":${FORMAT},"position":${json}}`;
+  return json;
 }
 
-export function decodePosition({ topic }: TopicPartition, stored: string): unknown {
-  const { format, position } = Object(JSON.parse(stored));
-  if (format === FORMAT) return position;
+export function decodePosition(topic: string, stored: string | undefined): StoredPosition {
+  if (stored === undefined) return { position: undefined, topics: [] };
+  const { format, position, topics } = Object(JSON.parse(stored));
+  if (format === FORMAT) return { position: encodePosition(position), topics };
   throw usageError('INVALID_CONFIG', `${topic} has the unknown format ${format}`, 'upgrade Moldau');
 }
 
@@ -43,7 +53,13 @@ export async function readPosition(
   throw usageError('INVALID_CONFIG', what, 'give the source its own name');
 }
 
-export async function checkBelongsToSource(client: LibraryClient, topic: string, signal: AbortSignal): Promise<void> {
-  const log = { topic, partition: 0 };
-  await readPosition(client, log, (await offsetsAt(client, [log], 'end', signal))[0]!, signal);
+/** Returns the position of partition 0, or undefined if `NAME.tasks` does not exist. */
+export async function firstPosition(
+  client: LibraryClient,
+  name: string,
+  signal = new AbortController().signal,
+): Promise<{ readonly encoded: string | undefined } | undefined> {
+  const log = { topic: `${name}.tasks`, partition: 0 };
+  if ((await describeTopics(client, [log.topic], signal)).size === 0) return undefined;
+  return { encoded: await readPosition(client, log, (await offsetsAt(client, [log], 'end', signal))[0]!, signal) };
 }

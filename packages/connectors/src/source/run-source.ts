@@ -1,4 +1,4 @@
-import type { Cluster } from '@moldau/client';
+import { type Cluster, MoldauError } from '@moldau/client';
 import { libraryClientOf } from '@moldau/client/internal';
 import { checkOptions, invalidConfig, maxOf } from '@moldau/core';
 import {
@@ -17,16 +17,18 @@ import {
 } from '@moldau/processing/internal';
 import {
   type ConnectorRun,
+  checkTopicId,
   commonOptions,
   connectorRun,
-  describeAgain,
+  identify,
   namesOf,
   requireTopics,
   retryInRun,
+  type TopicIdentities,
 } from '../connector-run.ts';
 import type { Source, SourceOptions } from '../contract.ts';
 import { runMember } from '../run-member.ts';
-import { checkBelongsToSource, needsReset } from './positions.ts';
+import { decodePosition, firstPosition, needsReset } from './positions.ts';
 import { RecordEncoder } from './record-encoder.ts';
 import { type SourceParts, SourceTask } from './source-task.ts';
 
@@ -36,7 +38,7 @@ const CALL = 'runSource()';
  * Writes the records of a source to their topics exactly once. The processes that use the same name share the source's
  * partitions. It keeps trying during an outage of either system.
  *
- * @returns A promise that resolves after a last commit, when the signal has aborted or the client is closed.
+ * @returns A promise that resolves when the signal has aborted or the client is closed.
  * @throws An {@link InvalidDataError} for a record that cannot be written, and any error of the source that is not retriable.
  * @throws INVALID_CONFIG for an invalid option, or if `NAME.tasks` does not fit the source.
  */
@@ -78,7 +80,8 @@ async function prepare(
   const { name, deadLetterTopic = `${name}.failed` } = run;
   const { partitions = 1, topics = [] } = source;
   const [tasksTopic, signal] = [`${name}.tasks`, run.lifetime.ending];
-  const outputs = await requireTopics(run, namesOf(topics, 'a source'));
+  const declared = [...new Set(namesOf(topics, 'a source'))];
+  const outputs = await requireTopics(run, declared);
   if (outputs.has(tasksTopic)) throw invalidConfig(`${tasksTopic} is an internal topic`, 'name another topic');
   for (const [topic, facts] of outputs) checkSettingsAreKnown(topic, facts);
   await source.check?.({ name, signal });
@@ -98,13 +101,35 @@ async function prepare(
       );
   };
   const tasks = await ensure(tasksTopic, CHANGELOG);
-  await checkBelongsToSource(run, tasksTopic, signal);
+  const stored = await firstPosition(run, name, signal);
   check(tasks);
+  let known = decodePosition(tasksTopic, stored?.encoded).topics;
   if (source.hasDeadLetters)
     outputs.set(deadLetterTopic, await ensure(deadLetterTopic, { 'cleanup.policy': 'delete' }));
   const encoder = new RecordEncoder(run, outputs, options.producer ?? {});
-  const checkTopics = () => describeAgain(run, tasksTopic, tasks.id).then(check);
-  return { source, deadLetterTopic, committer, encoder, checkTopics };
+  const checkTopics = async () => {
+    const found = (await describeTopics(run, [tasksTopic], signal)).get(tasksTopic);
+    if (found === undefined) throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', tasksTopic);
+    checkTopicId(run, tasksTopic, found.id, tasks);
+    check(found);
+    const current = await identify(run, declared);
+    warnOfChanges(run, known, current);
+    known = current;
+  };
+  return { source, deadLetterTopic, committer, encoder, checkTopics, topics: () => known };
+}
+
+function warnOfChanges({ name, ports }: ConnectorRun, before: TopicIdentities, after: TopicIdentities): void {
+  const known = new Map(before.map(([topic, id, partitions]) => [topic, { id, partitions }]));
+  for (const [topic, id, partitions] of after) {
+    const former = known.get(topic) ?? { id, partitions };
+    if (former.id !== id)
+      ports.warn?.(`${topic} has a new id; unless it is a complete copy, it lacks the earlier records of '${name}'`);
+    else if (former.partitions < partitions)
+      ports.warn?.(
+        `${topic} has gained partitions, so consumers may read the records of '${name}' for a key out of order`,
+      );
+  }
 }
 
 /**
@@ -116,11 +141,12 @@ async function prepare(
 export async function resetSource(client: Cluster, name: string): Promise<void> {
   const library = libraryClientOf(client, 'resetSource()');
   checkApplicationName(name, 'connector');
-  const [{ admin }, tasksTopic, { signal }] = [library, `${name}.tasks`, new AbortController()];
-  if ((await describeTopics(library, [tasksTopic], signal, 0)).size > 0)
-    await checkBelongsToSource(library, tasksTopic, signal);
+  const [{ admin }, tasksTopic] = [library, `${name}.tasks`];
+  const stored = await firstPosition(library, name);
   const other = (await admin.groupOffsets(name)).find(({ topic }) => topic !== tasksTopic);
   if (other !== undefined) throw invalidConfig(`the group ${name} reads ${other.topic}`, 'pass the name of a source');
+  // The topic is deleted last, so without it a group of this name is not the source's.
+  if (stored === undefined) return;
   await deleteStoppedGroup(admin, name);
   const { error } = (await admin.deleteTopics([tasksTopic]))[0]!;
   if (error !== undefined && error.error !== 'UNKNOWN_TOPIC_OR_PARTITION') throw error;

@@ -2,16 +2,18 @@ import { type AnyProducerRecord, type Consumer, MoldauError, type TopicPartition
 import { isOversizedBatch, isPromise } from '@moldau/client/internal';
 import { checkIsList, isRecordError, partitionName, sleep, within } from '@moldau/core';
 import { type Committer, mayPass, offsetsAt, unlessAborted } from '@moldau/processing/internal';
-import { type ConnectorRun, outageOf } from '../connector-run.ts';
+import { type ConnectorRun, outageOf, type TopicIdentities } from '../connector-run.ts';
 import type { Source } from '../contract.ts';
 import { PartitionTask } from '../partition-task.ts';
 import { decodePosition, encodePosition, needsReset, positionRecord, readPosition } from './positions.ts';
 import type { RecordEncoder } from './record-encoder.ts';
 
 /** The reader waits while the next transaction has this size (CN5). A slow commit, as under a quota, halves it. */
-const COMMIT_BYTES = { min: 16 * 1024, max: 4 * 1024 * 1024 } as const;
+const COMMIT_BYTES = { min: 16 * 1024, first: 512 * 1024, max: 4 * 1024 * 1024 } as const;
 /** The memory that a record or a batch needs besides its content. */
 const OBJECT_BYTES = 100;
+/** A position and its transaction marker. The group's offset passes both, so that an idle source has no lag. */
+const COMMIT_OFFSETS = 2;
 /** How long a reader may take to release its resources after its signal has aborted. */
 const READER_END_MS = 1000;
 /** After the first rejection the encoder applies current limits, and after the second it adds margins. */
@@ -23,6 +25,7 @@ export interface SourceParts {
   readonly committer: Committer;
   readonly encoder: RecordEncoder;
   readonly checkTopics: () => Promise<void>;
+  readonly topics: () => TopicIdentities;
 }
 
 /** The batches of the next transaction. */
@@ -41,7 +44,7 @@ export class SourceTask extends PartitionTask {
   /** The committed position, and an offset after it in the tasks topic. */
   #stored: { readonly position: string | undefined; readonly end: number } = { position: undefined, end: 0 };
   #failure: { readonly error: unknown; readonly position: string | undefined } | undefined;
-  #commitBytes: number = COMMIT_BYTES.max;
+  #commitBytes: number = COMMIT_BYTES.first;
   #rejections = 0;
 
   constructor(run: ConnectorRun, parts: SourceParts, consumer: Consumer, partition: TopicPartition) {
@@ -86,7 +89,7 @@ export class SourceTask extends PartitionTask {
     const [end] = await (run.ports.isKafka
       ? committer.probeEnds([partition])
       : offsetsAt(run, [partition], 'end', stopping));
-    const position = await readPosition(run, partition, end!, stopping);
+    const { position } = decodePosition(partition.topic, await readPosition(run, partition, end!, stopping));
     if (position === undefined && groupOffset !== undefined)
       throw needsReset(`${partitionName(partition)} has lost the position that '${run.name}' had committed`);
     // A reader's error counts only at the committed position. A paused process may have read from an older one.
@@ -101,7 +104,7 @@ export class SourceTask extends PartitionTask {
     const { encode } = encoder;
     const stored = this.#stored.position;
     const context = { name, partition: this.partition.partition, deadLetterTopic, encode, signal };
-    const start = stored === undefined ? undefined : decodePosition(this.partition, stored);
+    const start = stored === undefined ? undefined : JSON.parse(stored);
     for await (const batch of source.read({ ...context, position: start, warn: (message) => ports.warn?.(message) })) {
       checkIsList(batch?.records, 'yield { records: [record], position }');
       const position = encodePosition(batch.position);
@@ -126,21 +129,24 @@ export class SourceTask extends PartitionTask {
   /** Commits records and position together (CN1). The group coordinator rejects the offset of a former owner. */
   async #commit(): Promise<void> {
     const { ports, lifetime } = this.run;
-    const { committer } = this.#parts;
+    const { committer, topics } = this.#parts;
     await sleep(ports, 0); // The reader adds what it has ready.
     this.lost.throwIfAborted();
     const { records, callbacks, position, bytes } = this.#pending!;
     this.#pending = undefined;
-    records.push(positionRecord(this.partition, position));
+    records.push(positionRecord(this.partition, position, topics()));
     let beganAt: number | undefined;
     const fence = () => {
       this.lost.throwIfAborted();
       this.wake();
       beganAt = ports.clock.now();
-      return this.#consumer.atOffsets([{ ...this.partition, offset: this.#stored.end }]);
+      return this.#consumer.atOffsets([{ ...this.partition, offset: this.#stored.end + COMMIT_OFFSETS }]);
     };
     try {
-      this.#stored = { position, end: Math.max((await committer.commitRecords(records, fence)) + 1, this.#stored.end) };
+      this.#stored = {
+        position,
+        end: Math.max((await committer.commitRecords(records, fence)) + COMMIT_OFFSETS, this.#stored.end),
+      };
     } catch (error) {
       throw error instanceof MoldauError ? this.#commitFailed(error) : error;
     } finally {

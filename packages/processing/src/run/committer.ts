@@ -152,7 +152,7 @@ export class Committer {
       const { what } = cause.parts();
       if (this.#isStatic)
         throw new MoldauError(cause.error, what, {
-          hint: 'another process has the same instanceId, or an operator has aborted the transaction',
+          hint: 'another process has the same instanceId, an operator has aborted the transaction, or the id has expired',
         });
       if (producer === this.#producer && !this.#isClosed) this.#producer = this.#client.producer(this.#options);
       void producer.close({ timeoutMs: 0 });

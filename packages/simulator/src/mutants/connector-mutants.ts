@@ -11,8 +11,8 @@ export const connectorMutants: readonly Mutant[] = [
     edits: [
       {
         file: source,
-        from: 'records.push(positionRecord(this.partition, position));',
-        to: 'if (records.length > 0) await committer.commitRecords(records.splice(0), () => this.#consumer.atOffsets([])).catch((error) => { throw this.#commitFailed(error); });\nrecords.push(positionRecord(this.partition, position));',
+        from: 'records.push(positionRecord(this.partition, position, topics()));',
+        to: 'if (records.length > 0) await committer.commitRecords(records.splice(0), () => this.#consumer.atOffsets([])).catch((error) => { throw this.#commitFailed(error); });\nrecords.push(positionRecord(this.partition, position, topics()));',
       },
     ],
     profile: 'connectors',
@@ -32,7 +32,7 @@ export const connectorMutants: readonly Mutant[] = [
   {
     id: 576,
     name: "a source's transaction has no offset that fences a former owner",
-    edits: [{ file: source, from: '[{ ...this.partition, offset: this.#stored.end }]', to: '[]' }],
+    edits: [{ file: source, from: '[{ ...this.partition, offset: this.#stored.end + COMMIT_OFFSETS }]', to: '[]' }],
     profile: 'connectors',
   },
   {

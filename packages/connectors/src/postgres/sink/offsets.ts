@@ -1,8 +1,8 @@
-import type { SinkBatch, SinkPartition } from '../../contract.ts';
+import type { OpenedPartition, SinkBatch, SinkPartition } from '../../contract.ts';
 import { RetriableError } from '../../errors.ts';
 import { codeOf, type Queryable } from '../sql.ts';
 
-const VERSION = 1;
+export const VERSION = 1;
 const CREATE = `CREATE TABLE IF NOT EXISTS moldau_offsets (
   connector text, topic text, partition integer, topic_id text, next_offset bigint NOT NULL,
   version integer NOT NULL, PRIMARY KEY (connector, topic, partition))`;
@@ -18,15 +18,18 @@ export async function createOffsetsTable(db: Queryable): Promise<void> {
   });
 }
 
-/** Returns the stored offset. The upsert waits for a commit that is still under way. */
-export async function openOffset(db: Queryable, opened: SinkPartition): Promise<number> {
-  const { name, topic, partition, topicId, from } = opened;
+/**
+ * Returns the stored offset. The upsert waits for a commit that is still under way. A database without an offset has none
+ * of the records, whatever the group has committed.
+ */
+export async function openOffset(db: Queryable, opened: OpenedPartition): Promise<number> {
+  const { name, topic, partition, topicId, logStartOffset } = opened;
   await disconnectPausedOwner(db, opened);
   const { rows } = await db.query(
     `INSERT INTO moldau_offsets AS stored (connector, topic, partition, topic_id, next_offset, version)
      VALUES ($1, $2, $3, $4, $5, ${VERSION}) ON CONFLICT (connector, topic, partition)
      DO UPDATE SET topic_id = coalesce(stored.topic_id, $4) RETURNING *`,
-    [name, topic, partition, topicId, from],
+    [name, topic, partition, topicId, logStartOffset],
   );
   const stored = rows[0]!;
   if (Number(stored.version) !== VERSION)
@@ -34,7 +37,8 @@ export async function openOffset(db: Queryable, opened: SinkPartition): Promise<
   if (stored.topic_id !== topicId)
     throw new Error(
       `Topic '${topic}' has the id ${topicId}, but sink '${name}' stored its offsets for ${stored.topic_id}. ` +
-        "Call resetSink with to: 'earliest' if the topic was created again, or with to: 'stored' if it is a promoted mirror.",
+        `Call resetSink with only: ['${topic}'], and with to: 'earliest' if the topic was created again, ` +
+        "'stored' after a mirror's promotion, or 'group' after a failover, a restore or a copy.",
     );
   return Number(stored.next_offset);
 }

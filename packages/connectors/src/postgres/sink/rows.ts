@@ -40,10 +40,18 @@ export async function writeRows<Received extends { readonly key: unknown }>(
     const missing = table.key.find(({ name }) => (cells[name] ?? null) === null);
     if (missing !== undefined) throw new InvalidDataError(`The key column '${missing.name}' has no value.`);
     const names = Object.keys(cells);
-    const shape = row === null ? '' : names.sort().join('\0');
+    // Such a change lacks columns, and the snapshot will deliver its whole row.
+    const mayInsert = Object(record).value?.isSnapshotPending !== true;
+    const shape = row === null ? '' : [mayInsert, ...names.sort()].join('\0');
     if (pending?.shape !== shape || pending.length > STATEMENT_LENGTH_MAX) {
       await flush();
-      const sql = row === null ? table.delete() : table.upsert(names.map((name) => table.column(name)));
+      const sql =
+        row === null
+          ? table.delete()
+          : table.upsert(
+              names.map((name) => table.column(name)),
+              mayInsert,
+            );
       pending = { shape, sql, rows: new Map(), length: 0 };
     }
     const id = table.key.length === 0 ? index : JSON.stringify(table.key.map(({ name }) => cells[name]));
@@ -56,6 +64,8 @@ export async function writeRows<Received extends { readonly key: unknown }>(
 }
 
 function keyColumnsOf(key: unknown, table: Table): SinkRow {
+  if (key instanceof Uint8Array && table.key[0]!.output !== 'byteaout' && Buffer.from(key).toString().startsWith('{"'))
+    throw new TypeError('The sink cannot delete a row by an undecoded JSON key. Pass a typed topic, or `deleteKey`.');
   const isScalar = typeof key !== 'object' || key instanceof Uint8Array || key instanceof Date;
   const entries = table.key.map(({ name }) => {
     if (key === null || (isScalar && table.key.length === 1)) return [name, key];

@@ -44,7 +44,7 @@ export class Table {
     return `${batchOf(this.key)} DELETE FROM ${this.#sql} target USING moldau_batch WHERE ${this.#hasSameKey()}`;
   }
 
-  upsert(columns: readonly Column[]): string {
+  upsert(columns: readonly Column[], mayInsert: boolean): string {
     const names = columns.map(({ sql }) => sql);
     const insert = `INSERT INTO ${this.#sql} AS target (${names}) OVERRIDING SYSTEM VALUE SELECT ${names} FROM moldau_batch`;
     if (this.key.length === 0) return `${batchOf(columns)} ${insert}`;
@@ -59,6 +59,7 @@ export class Table {
       changed.length === 0
         ? `SELECT moldau_row FROM ${this.#sql} target, ${matches}`
         : `UPDATE ${this.#sql} target ${set('moldau_batch')} FROM ${matches} RETURNING moldau_row`;
+    if (!mayInsert) return `${batchOf(columns)} ${update}`;
     return `${batchOf(columns)}, moldau_updated AS (${update})
       ${insert} WHERE moldau_row NOT IN (TABLE moldau_updated) ${conflict}`;
   }

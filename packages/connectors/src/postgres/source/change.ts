@@ -32,7 +32,12 @@ export type Change<Row, Input = Row> = {
   readonly ts_ms: number;
 } & (
   | { readonly op: 'c' | 'r' | 'u'; readonly after: Row; readonly unchanged?: undefined }
-  | { readonly op: 'u'; readonly after: Partial<Input>; readonly unchanged: readonly string[] }
+  | {
+      readonly op: 'u';
+      readonly after: Partial<Input>;
+      readonly unchanged: readonly string[];
+      readonly isSnapshotPending?: true;
+    }
   | { readonly op: 'd'; readonly after: null; readonly unchanged?: undefined }
 );
 

@@ -2,6 +2,7 @@ import { hash } from 'node:crypto';
 import type { OutgoingRecord, Topic } from '@moldau/client';
 import { isTopic } from '@moldau/client/internal';
 import { checkOptions, invalidConfig } from '@moldau/core';
+import { checkFunction } from '@moldau/processing/internal';
 
 /** Identifies the replication slot and the publication of a source. */
 export interface SlotOptions {
@@ -104,6 +105,8 @@ export function checkSourceOptions(options: PostgresSourceOptions): void {
   for (const to of Object.values(tables ?? {}))
     if (isTopic(to) && !to.value.isNullable)
       throw invalidConfig(`the topic ${to.name} rejects tombstones`, 'write value: nullable(change(schema))');
+  for (const name of Object.keys(callbacks) as (keyof typeof callbacks)[])
+    if (options[name] !== undefined) checkFunction(options[name], `\`${name}\` of postgresSource()`);
   if (typeof snapshot !== 'boolean') throw invalidConfig(`snapshot=${snapshot}`, 'pass true or false');
   if (!['stop', 'ignore'].includes(truncate)) throw invalidConfig(`truncate=${truncate}`, "pass 'stop' or 'ignore'");
 }
@@ -115,7 +118,7 @@ export function settingsOf(name: string, options: PostgresSourceOptions): Settin
     byDefault = `${byDefault.toLowerCase().replace(/\W/g, '_').slice(0, 54)}_${hash('sha256', name).slice(0, 8)}`;
   const { slot = byDefault, publication = byDefault } = options;
   for (const [option, value] of Object.entries({ slot, publication }))
-    if (!SLOT_NAME.test(value))
+    if (typeof value !== 'string' || !SLOT_NAME.test(value))
       throw invalidConfig(`${option}=${value}`, 'use at most 63 lowercase letters, digits and underscores');
   return { ...options, slot, publication, mark: MARK_PREFIX + name };
 }

@@ -1,15 +1,19 @@
 import { isUtf8 } from 'node:buffer';
 import type { AnyProducerRecord, OutgoingRecord, Topic } from '@moldau/client';
 import { encodeRecord, sizeOf, validateRecord } from '@moldau/client/internal';
-import { invalidCall, type Timestamp } from '@moldau/core';
+import { checkOptions, invalidCall, type Timestamp } from '@moldau/core';
 import { InvalidDataError } from '../../errors.ts';
-import type { Queryable } from '../sql.ts';
 
 export const OUTBOX_PREFIX = 'moldau.outbox';
 export const OUTBOX_COLUMNS = ['id', 'aggregatetype', 'aggregateid', 'payload'];
 /** The source does not parse a larger message, which could exhaust its heap. */
 export const MESSAGE_BYTES_MAX = 8 << 20;
 const JSON_VALUES_MAX = 10_000;
+/** The mark lasts until the end of the transaction. Without it, the second statement fails with an error that has this name. */
+const NO_TRANSACTION = 'moldau_no_transaction';
+const MARK = `SELECT set_config('${OUTBOX_PREFIX}', 'on', true)`;
+const EMIT = `SELECT pg_logical_emit_message(
+  coalesce(nullif(current_setting('${OUTBOX_PREFIX}', true), ''), '${NO_TRANSACTION}')::boolean, '${OUTBOX_PREFIX}', $1::bytea)`;
 
 /**
  * Adds a record to a database transaction. A {@link postgresSource} writes it to its topic if the transaction commits.
@@ -17,11 +21,22 @@ const JSON_VALUES_MAX = 10_000;
  *
  * @param db The client that runs the transaction.
  */
-export async function sendOutbox<To extends Topic>(db: Queryable, record: OutgoingRecord<To>): Promise<void> {
-  if ('idleCount' in db)
-    throw invalidCall('sendOutbox() with a pool', {
-      hint: 'pass the client that runs the transaction, from pool.connect()',
-    });
+export async function sendOutbox<To extends Topic>(
+  db: { query(text: string, values: unknown[]): PromiseLike<unknown> },
+  record: OutgoingRecord<To>,
+): Promise<void> {
+  const hint =
+    'pass the client that runs the transaction, or { query } with a function that uses it, and await the call';
+  if (typeof db?.query !== 'function') throw invalidCall('sendOutbox() without a client', { hint });
+  if ('idleCount' in db) throw invalidCall('sendOutbox() with a pool', { hint });
+  checkOptions(record as AnyProducerRecord, {
+    topic: true,
+    key: true,
+    value: true,
+    headers: true,
+    partition: true,
+    timestamp: true,
+  });
   const { timestamp, ...encoded } = await encodeRecord(record as OutgoingRecord, undefined);
   const invalid = validateRecord(encoded, sizeOf(encoded), 0 as Timestamp, 0 as Timestamp);
   if (invalid !== undefined) throw invalid;
@@ -30,8 +45,14 @@ export async function sendOutbox<To extends Topic>(db: Queryable, record: Outgoi
   const message = { version: 1, topic, key: toJson(key), value: toJson(value), headers, partition, timestamp };
   const content = Buffer.from(JSON.stringify(message));
   parseOutboxMessage(content, true); // The caller can still roll back what would become a dead letter.
-  // PostgreSQL does not convert bytea to the database's encoding.
-  await db.query(`SELECT pg_logical_emit_message(true, '${OUTBOX_PREFIX}', $1::bytea)`, [content]);
+  await db.query(MARK, []);
+  try {
+    await db.query(EMIT, [content]); // PostgreSQL does not convert bytea to the database's encoding.
+  } catch (cause) {
+    throw String(cause).includes(`"${NO_TRANSACTION}"`)
+      ? invalidCall('sendOutbox() outside a transaction', { hint })
+      : cause;
+  }
 }
 
 function toJson(content: string | Uint8Array | null = null): string | { base64: string } | null {
@@ -68,8 +89,18 @@ export function parseOutboxMessage(content: Buffer, isTransactional: boolean): A
     if (content.length > MESSAGE_BYTES_MAX) throw new Error(`it has more than ${MESSAGE_BYTES_MAX} bytes`);
     if (!isUtf8(content)) throw new Error('it is not UTF-8');
     if (countValues(content) > JSON_VALUES_MAX) throw new Error('it has too many headers or fields');
-    const { version, topic, key = null, value, headers = [], partition, timestamp } = JSON.parse(content.toString());
+    const {
+      version,
+      topic,
+      key = null,
+      value,
+      headers = [],
+      partition,
+      timestamp,
+      ...unknown
+    } = JSON.parse(content.toString());
     if (version !== 1) throw new Error('its version is not 1');
+    if (Object.keys(unknown).length > 0) throw new Error(`it has the unknown field ${Object.keys(unknown)[0]}`);
     if (typeof topic !== 'string') throw new Error('it has no topic');
     if (![partition, timestamp].every((number = 0) => Number.isSafeInteger(number) && number >= 0))
       throw new Error('its partition or timestamp is not a whole number');

@@ -1,3 +1,5 @@
+import type { Settings } from './options.ts';
+
 /** The stored position of a PostgreSQL source. Its property names are part of the data format. */
 export interface Position {
   readonly version: 1;
@@ -20,11 +22,13 @@ export interface TableIdentity {
   readonly keyDefinition: string;
   /** The versions of the catalog rows that publish the table. */
   readonly membership: string;
-  /** A hash of the partitions' files. */
-  readonly partitions: string | null;
+  /** A hash of the files of the table and its partitions, and of the transactions that have attached those. */
+  readonly files: string;
 }
 
 export interface TablePosition extends TableIdentity {
+  /** The outbox table has none. */
+  readonly topic?: string | undefined;
   /** The source emits the transactions that commit at or after this LSN. */
   readonly since: string;
   /** It is null once the existing rows have been read. */
@@ -56,15 +60,22 @@ export function findTable<Table extends TableIdentity>(
 
 /** Returns the table's position under its current name. Throws if the stream may lack some of its changes. */
 export function continued(stored: TablePosition, now: TableIdentity, warn: (message: string) => void): TablePosition {
-  const { name, partitions } = now;
+  const { name, files } = now;
   if (stored.oid !== now.oid) throw new Error(`The table ${name} was replaced by another of that name. ${ADD_AGAIN}`);
   if (stored.keyDefinition !== now.keyDefinition)
     throw new Error(`The primary key of ${name} has changed. ${ADD_AGAIN}`);
   if (stored.membership !== now.membership)
     throw new Error(`The publication of ${name} was altered, so changes may be missing. ${ADD_AGAIN}`);
-  if (stored.partitions !== partitions)
-    warn(
-      `The partitions of ${name} have changed. PostgreSQL reports no rows for a partition that is attached, detached, dropped or truncated.`,
-    );
-  return { ...stored, name, partitions };
+  if (stored.files === files) return { ...stored, name };
+  // A rewrite renews the xmin by which the snapshot recognizes those rows.
+  if (stored.backlog !== undefined && stored.snapshot !== null)
+    throw new Error(`The outbox table ${name} was rewritten before its existing rows were read. ${ADD_AGAIN}`);
+  warn(
+    `The table ${name} was rewritten, or its partitions have changed. PostgreSQL reports no rows for such commands, nor while a table is unlogged or detached. If rows have changed: ${ADD_AGAIN}`,
+  );
+  return { ...stored, name, files };
+}
+
+export function originOf(system: string, database: string, { slot, publication }: Settings): string {
+  return `system ${system}, database ${database}, slot ${slot}, publication ${publication}`;
 }

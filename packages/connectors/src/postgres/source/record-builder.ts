@@ -1,5 +1,6 @@
 import type { AnyProducerRecord, OutgoingRecord, Topic } from '@moldau/client';
 import { isPromise } from '@moldau/client/internal';
+import { namesOrigin } from '@moldau/core';
 import type { SourceContext } from '../../contract.ts';
 import { InvalidDataError } from '../../errors.ts';
 import type { ChangeSource } from './change.ts';
@@ -24,6 +25,8 @@ const ERROR_LENGTH_MAX = 500;
 
 /** Turns changes into encoded records. It creates a promise only for an async codec or an invalid record. */
 export class RecordBuilder {
+  /** The oids of the tables whose snapshot has not ended. */
+  readonly pendingSnapshots: Set<number> = new Set();
   readonly #context: SourceContext<unknown>;
   readonly #settings: Settings;
   readonly #routes: ReadonlyMap<number, Route>;
@@ -114,7 +117,8 @@ export class RecordBuilder {
     const before = relation.identity === 'f' ? old : null;
     if (key !== null && (oldKey === null || route.key.every((name) => oldKey[name] === key[name]))) {
       const value = { before, after, source, op, ts_ms: nowMs };
-      return [this.#record(route, lsn, key, unchanged ? { ...value, unchanged } : value)];
+      const pending = this.pendingSnapshots.has(relation.oid) && { isSnapshotPending: true };
+      return [this.#record(route, lsn, key, unchanged ? { ...value, unchanged, ...pending } : value)];
     }
     const deleted = { before: before ?? oldKey, after: null, source, op: 'd', ts_ms: nowMs };
     const headers = key === null ? undefined : { '__debezium.newkey': JSON.stringify(key) };
@@ -170,11 +174,12 @@ export class RecordBuilder {
         ['x-exception-message', error.message.slice(0, ERROR_LENGTH_MAX)],
         ['x-original-lsn', lsn],
       ];
-      if (event !== undefined) cause.push(['x-original-topic', event.topic.slice(0, ERROR_LENGTH_MAX)]);
+      // A redrive writes to this topic with an operator's permissions, so no sender may choose an unlisted one.
+      if (event !== undefined && this.#outbox.has(event.topic)) cause.push(['x-original-topic', event.topic]);
       this.#context.warn(`The outbox event at LSN ${lsn} is invalid, and goes to ${topic}.`);
       const { key, value, headers = [] } = event ?? { key: lsn, value: content };
       return this.#encode(
-        () => ({ topic, key, value, headers: [...headers, ...cause] }),
+        () => ({ topic, key, value, headers: [...headers.filter(([name]) => !namesOrigin(name)), ...cause] }),
         () =>
           this.#context.encode({ topic, key: lsn, value: '', headers: [...cause, ['x-omitted', 'key,value,headers']] }),
       );

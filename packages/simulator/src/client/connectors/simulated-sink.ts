@@ -15,7 +15,8 @@ export class SimulatedSink {
 
   connect(link: DatabaseLink): Required<Sink<Row>> {
     return {
-      open: ({ partition, from }) => link.call(() => getOrCreate(this.#offsets, partition, () => from)),
+      open: ({ partition, logStartOffset }) =>
+        link.call(() => getOrCreate(this.#offsets, partition, () => logStartOffset)),
       write: (batch) => link.call(() => this.#write(batch)),
     };
   }

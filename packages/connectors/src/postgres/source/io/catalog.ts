@@ -1,4 +1,5 @@
 // Reads and checks the server, the slot, the tables and the publication. Nothing here changes the database.
+import { RetriableError } from '../../../errors.ts';
 import { codeOf, parseTableName, quoteName } from '../../sql.ts';
 import { MARK_PREFIX, type Settings, type SlotStatus } from '../options.ts';
 import { OUTBOX_COLUMNS } from '../outbox.ts';
@@ -17,6 +18,7 @@ export interface Table extends TableIdentity {
   readonly keySchemas: string;
   readonly generated: readonly string[];
   readonly estimatedRows: number;
+  readonly snapshotProblem: string | null;
   readonly isOwned: boolean;
   /** Whether the publication has all its rows and columns. */
   readonly isPublished: boolean;
@@ -26,7 +28,10 @@ export interface Slot extends Omit<SlotStatus, 'confirmedLsn'> {
   /** It is null while the slot is being created. */
   readonly confirmedLsn: string | null;
   readonly isLost: boolean;
-  readonly isActive: boolean;
+  /** The server's process that uses the slot. */
+  readonly pid: number | null;
+  /** Whether that process waits for a standby in `synchronized_standby_slots`. */
+  readonly awaitsStandby: boolean;
 }
 
 export interface Publication {
@@ -39,6 +44,11 @@ export interface Publication {
 type Rule = readonly [condition: string, problem: string];
 
 export const SERVER_VERSION = `current_setting('server_version_num')::int`;
+
+const SYNCHRONOUS_STANDBY: Rule = [
+  `regexp_split_to_array(lower(current_setting('synchronous_standby_names')), '[ ,()"]+') && ARRAY['*', nullif(lower(current_setting('application_name')), '')]`,
+  "synchronous_standby_names matches the source, so the application's commits would wait for it. List the standbys by name.",
+];
 
 function firstProblem(rules: readonly Rule[]): string {
   return `CASE ${rules.map(([condition, problem]) => `WHEN ${condition} THEN ${literal(problem)}`).join(' ')} END`;
@@ -59,7 +69,11 @@ export async function checkDatabase(settings: Settings, signal: AbortSignal): Pr
           `current_setting('max_wal_senders')::int < 3`,
           'The source needs 3 WAL senders. Raise max_wal_senders, and restart PostgreSQL.',
         ],
-        ['pg_is_in_recovery()', 'The server is a standby. Connect the source to the primary.'],
+        [
+          `current_setting('server_encoding') = 'SQL_ASCII'`,
+          'The encoding SQL_ASCII admits bytes that the source cannot read. Convert the database to UTF8.',
+        ],
+        SYNCHRONOUS_STANDBY,
         [
           `(SELECT count(*) + ${slots} > current_setting('max_replication_slots')::int
         AND bool_or(slot_name = '${settings.slot}') IS NOT TRUE FROM pg_replication_slots WHERE NOT temporary)`,
@@ -73,13 +87,15 @@ export async function checkDatabase(settings: Settings, signal: AbortSignal): Pr
       ])}`,
     );
     if (server![0] !== null) throw new Error(server![0]);
+    await checkMayStream(db);
     await Connection.open(settings.connection, db.closed).catch((cause) => {
       if (codeOf(cause) !== '42501') throw cause;
       throw new Error('The role may not replicate. Run ALTER ROLE with REPLICATION for it.', { cause });
     });
-    await readSlot(db, settings);
+    const isNew = (await readSlot(db, settings)) === undefined;
     const publication = await readPublication(db, settings);
     const tables = await readTables(db, settings);
+    if (isNew && settings.snapshot !== false) tables.forEach(checkIsReadable);
     if (publication?.isManaged === false) checkPublication(settings, publication, tables);
     const foreign = tables.find(({ isOwned, isPublished }) => !isOwned && !isPublished);
     if (foreign !== undefined)
@@ -91,16 +107,31 @@ export async function checkDatabase(settings: Settings, signal: AbortSignal): Pr
   }
 }
 
+/** A failover manager may cause both problems for a while. */
+export async function checkMayStream(db: Connection): Promise<void> {
+  const standby: Rule = [
+    'pg_is_in_recovery()',
+    'The server is a standby. Promote it, or connect the source to the primary.',
+  ];
+  const [problem] = (await db.run(`SELECT ${firstProblem([standby, SYNCHRONOUS_STANDBY])}`))[0]!;
+  if (problem) throw new RetriableError(problem);
+}
+
+export function checkIsReadable({ name, snapshotProblem }: Table): void {
+  if (snapshotProblem !== null) throw new Error(`The table ${name} ${snapshotProblem}`);
+}
+
 export async function readSlot(db: Connection, { slot }: Settings): Promise<Slot | undefined> {
   const [found] = await db.select<Slot & { isUsable: boolean }>(`
-    SELECT slot_name AS slot, confirmed_flush_lsn AS "confirmedLsn", active AS "isActive",
+    SELECT slot_name AS slot, confirmed_flush_lsn AS "confirmedLsn", active_pid AS pid,
+      EXISTS (SELECT FROM pg_stat_activity WHERE pid = active_pid AND wait_event = 'WaitForStandbyConfirmation') AS "awaitsStandby",
       greatest(pg_current_wal_lsn() - restart_lsn, 0) AS "retainedBytes",
       wal_status = 'lost' OR to_json(s)->>'invalidation_reason' IS NOT NULL AS "isLost",
-      database = current_database() AS "isUsable"
+      database = current_database() AND plugin = 'pgoutput' AS "isUsable"
     FROM pg_replication_slots s WHERE slot_name = '${slot}'`);
   if (found === undefined || found.isUsable) return found;
   throw new Error(
-    `The replication slot ${slot} does not belong to this database. Correct \`connection\`, or pass another \`slot\`.`,
+    `The replication slot ${slot} does not belong to this database, or does not use pgoutput. Correct \`connection\`, or pass another \`slot\`.`,
   );
 }
 
@@ -144,7 +175,7 @@ function tableNames({ tables = {}, outboxTable }: Settings): string[] {
 }
 
 /** `c` is the table, `tree` includes its partitions, `k` is its primary key, and `a` has its columns. */
-function tableRules({ snapshot = true, outboxTable = '' }: Settings): Rule[] {
+function tableRules({ outboxTable = '' }: Settings): Rule[] {
   return [
     ['c.oid IS NULL', 'does not exist. Create it, or correct its name. Uppercase letters need double quotes.'],
     [
@@ -163,7 +194,7 @@ function tableRules({ snapshot = true, outboxTable = '' }: Settings): Rule[] {
     ],
     [
       `NOT tree.identities <@ '{d,f}' OR c.relreplident = 'f' AND 'd' = ANY(tree.identities)`,
-      'needs REPLICA IDENTITY DEFAULT or FULL, and its partitions need the same. Run ALTER TABLE.',
+      'needs REPLICA IDENTITY DEFAULT or FULL, and its partitions need the same, which a new one does not inherit. Run ALTER TABLE.',
     ],
     [
       'k.names && a.generated',
@@ -177,14 +208,17 @@ function tableRules({ snapshot = true, outboxTable = '' }: Settings): Rule[] {
       `c.relkind = 'r' AND EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid AND inhrelid NOT IN (TABLE ids))`,
       'is inherited by a table whose changes would be missing. List that table too.',
     ],
-    [`${snapshot} AND NOT has_table_privilege(c.oid, 'SELECT')`, 'is not readable for a snapshot. Run GRANT SELECT.'],
-    [`${snapshot} AND row_security_active(c.oid)`, 'hides rows from a snapshot. Run ALTER ROLE with BYPASSRLS.'],
     [
       `name = ${literal(outboxTable)} AND NOT a.names @> '{${OUTBOX_COLUMNS}}'`,
       `needs the columns ${OUTBOX_COLUMNS.join(', ')}. Add them.`,
     ],
   ];
 }
+
+const SNAPSHOT_RULES: readonly Rule[] = [
+  [`NOT has_table_privilege(c.oid, 'SELECT')`, 'is not readable for a snapshot. Run GRANT SELECT.'],
+  ['row_security_active(c.oid)', 'hides rows from a snapshot. Run ALTER ROLE with BYPASSRLS.'],
+];
 
 /** Throws if a table cannot be captured. */
 export async function readTables(db: Connection, settings: Settings): Promise<Table[]> {
@@ -200,20 +234,20 @@ export async function readTables(db: Connection, settings: Settings): Promise<Ta
     SELECT name, c.oid::int8, current_database() AS database, nspname AS schema, c.relname AS table,
       CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || quote_ident(nspname) || '.' || quote_ident(c.relname) AS sql,
       k.names AS key, k.types AS "keyTypes", k.schemas AS "keySchemas", k.definition AS "keyDefinition",
-      coalesce(a.generated, '{}') AS generated, tree.rows AS "estimatedRows", tree.partitions,
+      coalesce(a.generated, '{}') AS generated, tree.rows AS "estimatedRows", tree.files,
       pg_has_role(c.relowner, 'USAGE') AS "isOwned", concat_ws(' ', p.oid, p.xmin, r.oid) AS membership,
       (puballtables OR r.oid IS NOT NULL) AND CASE WHEN NOT pubviaroot THEN c.relkind = 'r' ELSE NOT EXISTS (
         SELECT FROM pg_partition_ancestors(c.oid) WHERE relid <> c.oid
           AND (puballtables OR relid IN (SELECT prrelid FROM pg_publication_rel WHERE prpubid = p.oid))) END
         AND coalesce(to_json(r)->>'prqual', to_json(r)->>'prattrs') IS NULL AS "isPublished",
-      ${firstProblem(tableRules(settings))} AS problem
+      ${firstProblem(tableRules(settings))} AS problem, ${firstProblem(SNAPSHOT_RULES)} AS "snapshotProblem"
     FROM listed LEFT JOIN pg_class c ON c.oid = id LEFT JOIN pg_namespace n ON n.oid = c.relnamespace
       LEFT JOIN pg_publication p ON pubname = '${settings.publication}'
       LEFT JOIN pg_publication_rel r ON prpubid = p.oid AND prrelid = c.oid,
     LATERAL (SELECT bool_or(relpersistence <> 'p') AS unlogged, array_agg(relreplident::text) AS identities,
         bool_or(EXISTS (SELECT FROM pg_attribute WHERE attrelid = t.oid AND attgenerated <> '')) AS generates,
         coalesce(sum(reltuples::int8) FILTER (WHERE relkind = 'r' AND reltuples > 0), 0) AS rows,
-        sum(hashoidextended(relfilenode, 0)) FILTER (WHERE t.oid <> c.oid)::text AS partitions
+        sum(hashtextextended(concat(relfilenode, ARRAY(SELECT xmin FROM pg_inherits WHERE inhrelid = t.oid)), 0))::text AS files
       FROM parts JOIN pg_class t ON t.oid = parts.id WHERE root = c.oid) tree,
     LATERAL (SELECT array_agg(attname ORDER BY i) AS names, bool_or(NOT indimmediate) AS deferred,
         array_agg(format_type(atttypid, atttypmod) ORDER BY i) AS types,

@@ -6,7 +6,7 @@ import { RetriableError } from '../../../errors.ts';
 import { PgoutputDecoder, type StreamChange, type StreamEvent, statusUpdate, type Transaction } from '../pgoutput.ts';
 import { continued, findTable, formatLsn, type Position, parseLsn, START_AGAIN } from '../position.ts';
 import type { RecordBuilder } from '../record-builder.ts';
-import { checkPublication, readPublication, readSlot, readTables } from './catalog.ts';
+import { checkMayStream, checkPublication, readPublication, readSlot, readTables } from './catalog.ts';
 import type { Connection } from './connection.ts';
 import { type Batches, checkSlot, type Session } from './set-up.ts';
 
@@ -16,6 +16,8 @@ const INSPECTION_MS = 5000;
 /** Reads the slot, keeps the position, and confirms what has been committed (CN2). */
 export class ChangeStream {
   tables: Position['tables'];
+  /** Set when a command such as ALTER TABLE waits for a table, because the application's writes queue behind it. */
+  isLockAwaited = false;
   readonly builder: RecordBuilder;
   readonly #session: Session;
   readonly #connection: Connection;
@@ -26,6 +28,9 @@ export class ChangeStream {
   #transaction: Transaction | undefined;
   /** The changes received of this transaction. PostgreSQL repeats the first `count` after a restart. */
   #received = 0;
+  /** The inspections in a row at which the slot has waited for a standby. */
+  #standbyWaits = 0;
+  #inspectedLsn = 0n;
   /** The unread events, last first. */
   #events: StreamEvent[] = [];
 
@@ -130,10 +135,17 @@ export class ChangeStream {
   /** The stream does not show that a table or the publication was dropped or altered. */
   async #inspect(): Promise<void> {
     const { db, settings, context } = this.#session;
+    await checkMayStream(db);
     const tables = await readTables(db, settings);
     checkPublication(settings, await readPublication(db, settings), tables);
     this.tables = this.tables.map((table) => continued(table, findTable(tables, table)!, context.warn));
-    const status = checkSlot(settings, await readSlot(db, settings), formatLsn(this.#committedLsn));
-    settings.onSlot?.(status);
+    const awaited = `SELECT FROM pg_locks WHERE NOT granted AND relation = ANY('{${tables.map(({ oid }) => oid)}}')`;
+    this.isLockAwaited = this.builder.pendingSnapshots.size > 0 && (await db.run(awaited)).length > 0;
+    const slot = await readSlot(db, settings);
+    const status = checkSlot(settings, slot, formatLsn(this.#committedLsn));
+    this.#standbyWaits = slot!.awaitsStandby && this.#inspectedLsn === this.#lsn ? this.#standbyWaits + 1 : 0;
+    this.#inspectedLsn = this.#lsn;
+    if (this.#standbyWaits === 2) context.warn('The source waits for a standby in synchronized_standby_slots.');
+    Promise.resolve(settings.onSlot?.(status)).catch((error) => db.close(error));
   }
 }

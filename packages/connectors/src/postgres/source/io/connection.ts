@@ -154,13 +154,16 @@ async function createClient(target: string | object, isReplication: boolean): Pr
   const { default: pg } = await import('pg').catch((cause) => {
     throw new Error('A PostgreSQL source needs the package pg. Run: npm install pg', { cause });
   });
-  const config: ClientConfig = typeof target === 'string' ? { connectionString: target } : target;
+  const config: ClientConfig =
+    typeof target === 'string' || target instanceof URL ? { connectionString: String(target) } : target;
   const invalid = () =>
     invalidConfig(
-      '`connection` is neither a URL nor the configuration of a client',
+      '`connection` is neither a URL nor a client configuration with connectionString, host or database',
       'write postgres://USER:PASSWORD@HOST:PORT/DATABASE, and percent-encode special characters',
     );
   if (!(config instanceof Object) || 'query' in config) throw invalid();
+  // With a misspelled or undefined option, `pg` would connect to its default database.
+  if (!(config.connectionString || config.host || config.database)) throw invalid();
   if (!/^(?:postgres(?:ql)?:\/\/|socket:|\/)/.test(config.connectionString ?? '/')) throw invalid();
   const defaults = {
     fallback_application_name: 'moldau',

@@ -1,8 +1,19 @@
+import { nameOf } from '../../../connector-run.ts';
 import type { SourceBatch, SourceContext } from '../../../contract.ts';
 import { RetriableError } from '../../../errors.ts';
 import type { Settings, SlotStatus } from '../options.ts';
-import { continued, findTable, type Position, parseLsn, START_AGAIN, type TablePosition } from '../position.ts';
 import {
+  continued,
+  findTable,
+  originOf,
+  type Position,
+  parseLsn,
+  START_AGAIN,
+  type TablePosition,
+} from '../position.ts';
+import {
+  checkIsReadable,
+  checkMayStream,
   checkPublication,
   readPublication,
   readSlot,
@@ -51,7 +62,7 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
     throw new Error(
       `The replication slot ${settings.slot} exists, but the source has no position. If another program uses it, pass another \`slot\`. Otherwise: ${START_AGAIN}`,
     );
-  if (slot?.isActive) throw new RetriableError(`Another connection still uses the replication slot ${settings.slot}.`);
+  if (slot?.pid) throw new RetriableError(`Another connection still uses the replication slot ${settings.slot}.`);
   const listed = await readTables(db, settings);
   const kept = start.tables.filter((table) => findTable(listed, table) !== undefined);
   yield* commit(session, { ...start, tables: kept });
@@ -59,13 +70,8 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
     if (!kept.includes(table)) context.warn(`The source no longer captures ${table.name}.`);
   if (start.lsn !== null) checkSlot(settings, slot, start.lsn);
   const tables = await publish(session, listed, start.lsn === null && slot === undefined);
-  const positions = tables.map((table): TablePosition => {
-    const stored = findTable(kept, table);
-    if (stored !== undefined) return continued(stored, table, context.warn);
-    const { name, oid, keyDefinition, membership, partitions } = table;
-    const snapshot = settings.snapshot === false ? null : { rows: 0, lastKey: null };
-    return { name, oid, keyDefinition, membership, partitions, snapshot, since: start.lsn === null ? '0/0' : walEnd };
-  });
+  const since = start.lsn === null ? '0/0' : walEnd;
+  const positions = tables.map((table) => positionOf(session, table, findTable(kept, table), since));
   await db.run('COMMIT');
   const created = slot === undefined ? await awaitSlot(session, settings.slot) : undefined;
   for (const [index, table] of positions.entries())
@@ -76,19 +82,35 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
   return { position, tables };
 }
 
+/** A table that is new to the source, or that has another topic now, needs a snapshot. */
+function positionOf(
+  { settings, context }: Session,
+  table: Table,
+  stored: TablePosition | undefined,
+  since: string,
+): TablePosition {
+  const { name, oid, keyDefinition, membership, files } = table;
+  const topic = name === settings.outboxTable ? undefined : nameOf(settings.tables![name]!);
+  const snapshot = settings.snapshot === false ? null : { rows: 0, lastKey: null };
+  const fresh = { name, oid, keyDefinition, membership, files, topic, snapshot, since };
+  const known = stored === undefined ? fresh : continued(stored, table, context.warn);
+  const position = known.topic === topic ? known : { ...fresh, since: known.since };
+  if (position.snapshot !== null && settings.snapshot !== false) checkIsReadable(table);
+  return position;
+}
+
 /** Checks that the stored position is part of this server's history. */
 async function identify({ db, settings, context }: Session): Promise<{ start: Position; walEnd: string }> {
-  if ((await db.run('SELECT WHERE pg_is_in_recovery()')).length > 0)
-    throw new RetriableError('The server is a standby. The source waits for its promotion.');
+  await checkMayStream(db);
   const [system, current, walEnd, database] = (await db.run('IDENTIFY_SYSTEM'))[0]!;
-  const origin = `system ${system}, database ${database}, slot ${settings.slot}, publication ${settings.publication}`;
+  const origin = originOf(system!, database!, settings);
   const timeline = Number(current);
   const stored = context.position ?? { version: 1, origin, timeline, lsn: null, count: 0, tables: [] };
   if (stored.version !== 1)
     throw new Error(`The source's position has the unknown version ${stored.version}. Upgrade Moldau.`);
   if (stored.origin !== origin)
     throw new Error(
-      `The source's position belongs to ${stored.origin}, but it is connected to ${origin}. If that is intended: ${START_AGAIN}`,
+      `The source's position belongs to ${stored.origin}, but it is connected to ${origin}. If that is intended, call dropSource with the former options, or resetSource if that server is gone. The new snapshot lacks the deletes and outbox messages in between.`,
     );
   let end = timeline === stored.timeline ? walEnd : undefined;
   if (timeline > stored.timeline) {

@@ -3,8 +3,8 @@ import { isPromise } from '@moldau/client/internal';
 import { pushAll } from '@moldau/core';
 import { codeOf, quoteName } from '../../sql.ts';
 import { type Relation, TYPE_NAMES } from '../pgoutput.ts';
-import { findTable, parseLsn, type TablePosition } from '../position.ts';
-import type { Table } from './catalog.ts';
+import { continued, findTable, parseLsn, type TablePosition } from '../position.ts';
+import { readTables, type Table } from './catalog.ts';
 import type { ChangeStream } from './change-stream.ts';
 import { Connection, literal } from './connection.ts';
 import { type Batches, BEGIN_SNAPSHOT, beginAtSlot, type Session } from './set-up.ts';
@@ -31,6 +31,7 @@ export async function* snapshot(session: Session, stream: ChangeStream, tables: 
   for (;;) {
     const pending = stream.tables.filter(({ snapshot }) => snapshot !== null);
     if (pending.length === 0) return;
+    for (const { oid } of pending) stream.builder.pendingSnapshots.add(oid);
     // An outbox table's existing rows are older than its events in the stream, so they come first.
     const outbox = pending.find(({ backlog }) => backlog !== undefined);
     let db: Connection | undefined;
@@ -39,6 +40,7 @@ export async function* snapshot(session: Session, stream: ChangeStream, tables: 
       const lsn = parseLsn(outbox?.since ?? (await beginAtSlot(db)));
       if (outbox === undefined) yield* stream.read({ lsn });
       else await db.run(BEGIN_SNAPSHOT);
+      stream.isLockAwaited = false;
       const round = { session, stream, db, lsn, deadline: performance.now() + ROUND_MS };
       for (const position of outbox === undefined ? pending : [outbox])
         if (!(yield* readTable(round, findTable(tables, position)!, position))) break;
@@ -61,6 +63,7 @@ async function* readTable(
   start: TablePosition,
 ): Batches<boolean> {
   if (!(await lockUnchanged(db, table))) return false;
+  if (start.backlog !== undefined) await checkBacklog(session, db, table, start);
   const generated = (
     await db.run(`SELECT attname FROM pg_attribute WHERE attrelid = ${table.oid} AND attgenerated <> ''`)
   ).flat();
@@ -100,8 +103,23 @@ async function* readTable(
       isDone,
     };
     yield { records, position: stream.position, committed: () => session.settings.onSnapshot?.(progress) };
-    if (isDone || performance.now() > deadline) return isDone;
+    if (isDone) stream.builder.pendingSnapshots.delete(table.oid);
+    if (isDone || stream.isLockAwaited || performance.now() > deadline) return isDone;
   }
+}
+
+async function checkBacklog(
+  { settings, context }: Session,
+  db: Connection,
+  table: Table,
+  start: TablePosition,
+): Promise<void> {
+  continued(start, findTable(await readTables(db, settings), start)!, context.warn);
+  if (start.snapshot!.rows > 0 || /^(?:integer|bigint)$/.test(table.keyTypes[0]!)) return;
+  if ((await db.run(`SELECT FROM ${table.sql} WHERE ${unread(table, start)} LIMIT 2`)).length > 1)
+    context.warn(
+      `The existing rows of ${table.name} arrive in the order of their key, which may not be that of their commits.`,
+    );
 }
 
 /** A table that was rewritten after the snapshot began looks empty. The catalog shows its old files, and the functions its new ones. */
