@@ -15,7 +15,7 @@ async function openAndWrite(sink: Sink<Row>): Promise<unknown[]> {
   const { signal } = new AbortController();
   const at = (from: number, partition = 0) => ({ name: 'archive', topic: 'changes', topicId: 'id', partition, from });
   const open = (logStartOffset: number, partition?: number) =>
-    sink.open!({ ...at(20, partition), logStartOffset }, signal);
+    sink.open!({ ...at(logStartOffset, partition), logStartOffset }, signal);
   const write = (from: number, next: number, ...values: string[]) =>
     sink.write({ ...at(from), next, records: values.map((value) => ({ key: 'key', value })) }, signal).then(
       () => 'stored',

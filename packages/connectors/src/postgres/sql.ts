@@ -45,6 +45,17 @@ const LOST_CONNECTION =
 export function classified(error: unknown): unknown {
   if (!(error instanceof Error) || error instanceof RetriableError) return error;
   const code = codeOf(error);
-  if (!TEMPORARY_STATE.test(code) && !NETWORK_CODE.test(code) && !LOST_CONNECTION.test(error.message)) return error;
+  // PgBouncer reports a busy pool or an unreachable server as a protocol violation, without PostgreSQL's `routine`.
+  const isPoolerOutage =
+    code === '08P01' &&
+    !Object(error).routine &&
+    !/authentication|no such|unsupported|required|not allowed/.test(error.message);
+  if (
+    !isPoolerOutage &&
+    !TEMPORARY_STATE.test(code) &&
+    !NETWORK_CODE.test(code) &&
+    !LOST_CONNECTION.test(error.message)
+  )
+    return error;
   return new RetriableError(`A request to PostgreSQL failed: ${error.message || code}`, { cause: error });
 }

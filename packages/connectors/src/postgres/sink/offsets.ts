@@ -3,6 +3,8 @@ import { RetriableError } from '../../errors.ts';
 import { codeOf, type Queryable } from '../sql.ts';
 
 export const VERSION = 1;
+/** As `next_offset`, it stands for the log start offset at the next `open`. */
+export const EARLIEST = -2;
 const CREATE = `CREATE TABLE IF NOT EXISTS moldau_offsets (
   connector text, topic text, partition integer, topic_id text, next_offset bigint NOT NULL,
   version integer NOT NULL, PRIMARY KEY (connector, topic, partition))`;
@@ -18,17 +20,21 @@ export async function createOffsetsTable(db: Queryable): Promise<void> {
   });
 }
 
-/**
- * Returns the stored offset. The upsert waits for a commit that is still under way. A database without an offset has none
- * of the records, whatever the group has committed.
- */
+/** Returns the stored offset. The upsert waits for a commit that is still under way. */
 export async function openOffset(db: Queryable, opened: OpenedPartition): Promise<number> {
-  const { name, topic, partition, topicId, logStartOffset } = opened;
+  const { name, topic, partition, topicId, from, logStartOffset } = opened;
+  const known = await db.query(`SELECT FROM moldau_offsets WHERE ${OF_PARTITION}`, [name, topic, partition]);
+  if (known.rowCount === 0 && from > logStartOffset)
+    throw new Error(
+      `Group '${name}' is at offset ${from} of ${topic}-${partition}, but moldau_offsets has no row for it. Check the database and its search_path. ` +
+        `Then call resetSink with only: ['${topic}'], and with to: 'earliest' if the database lacks the earlier records, or else 'group'.`,
+    );
   await disconnectPausedOwner(db, opened);
   const { rows } = await db.query(
     `INSERT INTO moldau_offsets AS stored (connector, topic, partition, topic_id, next_offset, version)
      VALUES ($1, $2, $3, $4, $5, ${VERSION}) ON CONFLICT (connector, topic, partition)
-     DO UPDATE SET topic_id = coalesce(stored.topic_id, $4) RETURNING *`,
+     DO UPDATE SET topic_id = coalesce(stored.topic_id, $4),
+       next_offset = coalesce(nullif(stored.next_offset, ${EARLIEST}), $5) RETURNING *`,
     [name, topic, partition, topicId, logStartOffset],
   );
   const stored = rows[0]!;

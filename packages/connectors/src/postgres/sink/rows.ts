@@ -40,8 +40,7 @@ export async function writeRows<Received extends { readonly key: unknown }>(
     const missing = table.key.find(({ name }) => (cells[name] ?? null) === null);
     if (missing !== undefined) throw new InvalidDataError(`The key column '${missing.name}' has no value.`);
     const names = Object.keys(cells);
-    // Such a change lacks columns, and the snapshot will deliver its whole row.
-    const mayInsert = Object(record).value?.isSnapshotPending !== true;
+    const mayInsert = !awaitsSnapshot(record, table);
     const shape = row === null ? '' : [mayInsert, ...names.sort()].join('\0');
     if (pending?.shape !== shape || pending.length > STATEMENT_LENGTH_MAX) {
       await flush();
@@ -63,9 +62,17 @@ export async function writeRows<Received extends { readonly key: unknown }>(
   await flush();
 }
 
+/** Such a change lacks columns. If the table has the captured key, the snapshot's record will write the whole row. */
+function awaitsSnapshot({ key, value }: { readonly key: unknown; readonly value?: unknown }, table: Table): boolean {
+  return Object(value).isSnapshotPending === true && table.key.every(({ name }) => name in Object(key));
+}
+
 function keyColumnsOf(key: unknown, table: Table): SinkRow {
-  if (key instanceof Uint8Array && table.key[0]!.output !== 'byteaout' && Buffer.from(key).toString().startsWith('{"'))
-    throw new TypeError('The sink cannot delete a row by an undecoded JSON key. Pass a typed topic, or `deleteKey`.');
+  const text = key instanceof Uint8Array ? Buffer.from(key).toString() : key;
+  if (typeof text === 'string' && text.startsWith('{"') && table.key[0]!.output !== 'byteaout')
+    throw new TypeError(
+      'The sink cannot delete a row by an undecoded JSON key. Give the topic the key codec json(), or pass `deleteKey`.',
+    );
   const isScalar = typeof key !== 'object' || key instanceof Uint8Array || key instanceof Date;
   const entries = table.key.map(({ name }) => {
     if (key === null || (isScalar && table.key.length === 1)) return [name, key];

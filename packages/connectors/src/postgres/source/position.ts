@@ -69,9 +69,12 @@ export function continued(stored: TablePosition, now: TableIdentity, warn: (mess
   if (stored.files === files) return { ...stored, name };
   // A rewrite renews the xmin by which the snapshot recognizes those rows.
   if (stored.backlog !== undefined && stored.snapshot !== null)
-    throw new Error(`The outbox table ${name} was rewritten before its existing rows were read. ${ADD_AGAIN}`);
+    throw new Error(
+      `The outbox table ${name} was rewritten, or its partitions changed, before its existing rows were read. ${ADD_AGAIN} That repeats delivered rows, and loses unread ones that are already deleted.`,
+    );
+  const remedy = stored.topic === undefined ? '' : ` If rows have changed: ${ADD_AGAIN}`;
   warn(
-    `The table ${name} was rewritten, or its partitions have changed. PostgreSQL reports no rows for such commands, nor while a table is unlogged or detached. If rows have changed: ${ADD_AGAIN}`,
+    `The table ${name} was rewritten, or its partitions have changed. PostgreSQL reports no rows for such commands, nor while a table is unlogged or detached.${remedy}`,
   );
   return { ...stored, name, files };
 }

@@ -37,7 +37,7 @@ export function postgresSink<Received extends { readonly key: unknown }>(
       try {
         await transactions.run((db) => advanceOffset(db, batch).then(() => write(batch.records, db)), signal);
       } catch (cause) {
-        const lacksPartition = codeOf(cause) === '23514' && Object(cause).constraint === undefined;
+        const lacksPartition = Object(cause).routine === 'ExecFindPartition';
         if (!DATA_STATE.test(codeOf(cause)) || lacksPartition) throw cause;
         throw new InvalidDataError(`PostgreSQL rejected the record: ${(cause as Error).message}`, { cause });
       }

@@ -2,7 +2,7 @@ import type { Cluster, Topic, TopicPartition } from '@moldau/client';
 import { isTopic } from '@moldau/client/internal';
 import { checkIsList, checkOptions, partitionName } from '@moldau/core';
 import { nameOf } from '../../../connector-run.ts';
-import { createOffsetsTable, VERSION } from '../offsets.ts';
+import { createOffsetsTable, EARLIEST, VERSION } from '../offsets.ts';
 import { type PoolOptions, Transactions } from './transactions.ts';
 
 /** Options for {@link resetSink}. */
@@ -35,12 +35,11 @@ export async function resetSink(client: Cluster, name: string, options: ResetSin
     if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
     if (members.length > 0) throw new Error(`Sink '${name}' is running. Stop its processes before the reset.`);
     const group = byPartition(await client.admin.groupOffsets(name));
-    const partitions = selected(name, [...new Map([...(to === 'group' ? group : []), ...stored]).values()], only);
+    const partitions = selected(name, [...new Map([...(to === 'stored' ? [] : group), ...stored]).values()], only);
     for (const each of partitions) {
       const [label, key] = [partitionName(each), [name, each.topic, each.partition]];
       await db.query('DELETE FROM moldau_offsets WHERE (connector, topic, partition) = ($1, $2, $3)', key);
-      if (to === 'earliest') continue;
-      const offset = group.get(label)?.offset;
+      const offset = to === 'earliest' ? EARLIEST : group.get(label)?.offset;
       // A promotion keeps the group's offsets. A failover, a restore or a copy gives the stored ones to other records.
       if (offset === undefined || (to === 'stored' && offset !== Number(each.offset)))
         throw new Error(
@@ -59,21 +58,17 @@ function byPartition(offsets: readonly StoredOffset[]): Map<string, StoredOffset
 }
 
 function selected(name: string, offsets: StoredOffset[], only: ResetSinkOptions['only']): StoredOffset[] {
-  const some = (found: StoredOffset[], of: string) => {
+  if (offsets.length === 0) throw new Error(`Sink '${name}' has no offsets to reset.`);
+  if (only === undefined) return offsets;
+  if (only.length === 0) throw new TypeError('`only` must list at least one topic or partition.');
+  const matches = only.flatMap((entry) => {
+    const wanted = typeof entry === 'string' || isTopic(entry) ? { topic: entry, partition: undefined } : entry;
+    const [topic, partition] = [nameOf(wanted.topic), wanted.partition];
+    const found = offsets.filter((each) => each.topic === topic && each.partition === (partition ?? each.partition));
     if (found.length > 0) return found;
-    throw new Error(`Sink '${name}' has no offsets${of} in this database, so it begins at the log start.`);
-  };
-  if (only === undefined) return some(offsets, '');
-  const matches = only.flatMap((wanted) =>
-    typeof wanted === 'string' || isTopic(wanted)
-      ? some(
-          offsets.filter(({ topic }) => topic === nameOf(wanted)),
-          ` of ${nameOf(wanted)}`,
-        )
-      : some(
-          offsets.filter((each) => partitionName(each) === partitionName(wanted)),
-          ` of ${partitionName(wanted)}`,
-        ),
-  );
+    throw new Error(
+      `Sink '${name}' has no offsets of ${JSON.stringify({ topic, partition })}. List topics or { topic, partition }.`,
+    );
+  });
   return [...new Set(matches)];
 }
