@@ -168,6 +168,38 @@ describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
     expect(await runTo(5)).toEqual([5]);
   });
 
+  test('resetSink changes only the listed partitions, and all of them or none', async () => {
+    const [first, second] = [0, 1].map((partition) => ({ topic: 'fees', partition }));
+    const sink = postgresSink({ pool, handle: async () => {} });
+    const { signal } = new AbortController();
+    for (const each of [first!, second!, { topic: 'payments', partition: 0 }])
+      await sink.open({ ...each, name: 'fees', topicId: 'id', from: 5, logStartOffset: 5 }, signal);
+    await client.admin.createTopic({ name: 'fees', partitions: 2 });
+    await client.admin.alterGroupOffsets('fees', [{ ...first!, offset: 0 }]);
+    await expect(resetSink(client, 'fees', { pool, to: 'group', only: ['fees'] })).rejects.toThrow('group has none');
+    await expect(resetSink(client, 'fees', { pool, to: 'earliest', only: ['fees', 'x'] })).rejects.toThrow('"x"');
+    expect(await resetSink(client, 'fees', { pool, to: 'earliest', only: [second!] })).toEqual([second]);
+    const select = "SELECT topic, partition, next_offset FROM moldau_offsets WHERE connector = 'fees' ORDER BY 1, 2";
+    expect((await postgres.query(select)).map(String)).toEqual(['fees,0,5', 'fees,1,-2', 'payments,0,5']);
+  });
+
+  test('a sink whose stored offsets are missing ends until it is reset', async () => {
+    await create('moved', 'id int', rows({ id: 1 }, { id: 2 }));
+    await client.admin.alterGroupOffsets('moved', [{ topic: 'moved', partition: 0, offset: 1 }]);
+    await expect(run('moved').result).rejects.toThrow('moldau_offsets has no row');
+    await resetSink(client, 'moved', { pool, to: 'earliest', only: [topicOf('moved')] });
+    await run('moved').until(reaches('moved', 2));
+    expect(await rowsOf('moved')).toEqual(['1', '2']);
+  });
+
+  test("a trigger's check violation is the fault of the record", async () => {
+    await create('checked', 'id int', rows({ id: 1 }, { id: 2 }));
+    await postgres.query(`CREATE FUNCTION reject() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE check_violation; END';
+      CREATE TRIGGER reject BEFORE INSERT ON checked FOR EACH ROW WHEN (new.id = 2) EXECUTE FUNCTION reject()`);
+    await expect(run('checked').result).rejects.toThrow('offset 1 of checked-0');
+    expect(await rowsOf('checked')).toEqual(['1']);
+  });
+
   test('the copy of a captured table equals it, also after a kill of the database', async () => {
     const insert = (
       id: number,

@@ -1,0 +1,157 @@
+// Sequences that need a restore or long waits, on the simulator's clock.
+import { Cluster } from '@moldau/client';
+import { RetriableError, resetSource, runSink, runSource } from '@moldau/connectors';
+import { type Ports, sleep } from '@moldau/core';
+import { expect, test, vi } from 'vitest';
+import { CLIENT_PORT } from '../../../packages/simulator/src/cluster/node-options.ts';
+import { ScriptedNodes } from '../../../packages/simulator/src/cluster/scripted-nodes.ts';
+import { hasNoLag, NumberSink, NumberSource, start, upTo } from '../../kit/connectors/runners.ts';
+
+const topic = 'numbers';
+const SETTINGS = {
+  'node.id': 1,
+  'offsets.topic.num.partitions': 1,
+  'offsets.topic.replication.factor': 1,
+  'transaction.state.log.num.partitions': 1,
+  'transaction.state.log.replication.factor': 1,
+  'transaction.state.log.min.isr': 1,
+  'transactional.id.expiration.ms': 20_000,
+  'transaction.remove.expired.transaction.cleanup.interval.ms': 1000,
+};
+
+async function startNode(partitions = 1): Promise<ScriptedNodes> {
+  const nodes = new ScriptedNodes();
+  nodes.start('a', SETTINGS);
+  await nodes.ready('a');
+  await nodes.asClient('a', ({ admin }) => admin.createTopic({ name: topic, partitions }));
+  return nodes;
+}
+
+function send(nodes: ScriptedNodes, values: readonly unknown[]): Promise<unknown> {
+  const records = values.map((value) => ({ topic, partition: 0, value: String(value) }));
+  return nodes.asClient('a', (client) => client.producer().sendMany(records));
+}
+
+/** Returns a list that receives the error of the run. */
+function startSink(nodes: ScriptedNodes, sink: NumberSink): string[] {
+  const errors: string[] = [];
+  nodes.startClient('sink', ['a'], (client) =>
+    runSink(client, 'sink', [topic], sink).catch((error) => errors.push(error.message)),
+  );
+  return errors;
+}
+
+async function countTo(client: Cluster, ports: Ports, count: number): Promise<void> {
+  const source = new NumberSource(topic, count);
+  await using _ = start((options) => runSource(client, 'source', source, options));
+  while (source.confirmed < count) await sleep(ports, 100);
+}
+
+test('a sink ends at a truncated log that has grown past its offset again', async () => {
+  const [nodes, sink] = [await startNode(), new NumberSink()];
+  const errors = startSink(nodes, sink);
+  await send(nodes, [0]);
+  await nodes.until('the sink has written', () => sink.offsets[0] === 1);
+  nodes.copyDisk('a', 'backup');
+  await send(nodes, [1, 2]);
+  await nodes.pass(2000);
+  nodes.machine('sink').pause(15_000);
+  nodes.machine('a').crash('power');
+  nodes.copyDisk('backup', 'a');
+  nodes.start('a', SETTINGS);
+  await nodes.ready('a');
+  await send(nodes, [7, 8, 9]);
+  await nodes.until('the sink has reacted', () => errors.length > 0 || sink.offsets[0] !== 3);
+  expect([sink.numbers, errors]).toEqual([[upTo(3)], [expect.stringContaining('the log was truncated to 1')]]);
+});
+
+test('an idle sink writes again what a failover of its database has lost', async () => {
+  const [nodes, sink] = [await startNode(), new NumberSink()];
+  await send(nodes, upTo(3));
+  startSink(nodes, sink);
+  await nodes.until('the sink has written', () => sink.offsets[0] === 3);
+  [sink.numbers[0], sink.offsets[0]] = [[0], 1];
+  await nodes.pass(35_000);
+  expect(sink.numbers).toEqual([upTo(3)]);
+});
+
+test('a batch shrinks until its write succeeds, and then grows again', async () => {
+  const [nodes, sink] = [await startNode(), new NumberSink()];
+  const sizes: number[] = [];
+  sink.beforeWrite = ({ from, records }) => {
+    if (from === 0 && records.length > 10) throw new RetriableError('timeout');
+    sizes.push(records.length);
+  };
+  await send(nodes, upTo(200));
+  startSink(nodes, sink);
+  await nodes.until('the sink has written', () => sink.offsets[0] === 200);
+  expect(sink.numbers).toEqual([upTo(200)]);
+  expect(Math.max(...sizes)).toBeGreaterThan(20);
+});
+
+test('the partitions of a sink share its memory and its descriptions of the topic', async () => {
+  const partitions = 64;
+  const [nodes, sink] = [await startNode(partitions), new NumberSink()];
+  await send(nodes, ['1'.padEnd(600_000)]);
+  await nodes.asClient('a', async (client, ports) => {
+    const [metadata, configs] = [vi.spyOn(client.admin, 'metadata'), vi.spyOn(client.admin, 'describeConfigs')];
+    await using _ = start((options) => runSink(client, 'sink', [topic], sink, { ...options, lingerMs: 1e9 }));
+    await sleep(ports, 12_000);
+    expect.soft(sink.numbers).toEqual([[1]]); // Only a full batch ends the lingering.
+    expect.soft(metadata.mock.calls.length).toBeLessThan(partitions / 2);
+    expect.soft(configs.mock.calls.length).toBeLessThan(2);
+  });
+});
+
+test("a source's group has no lag after a commit", async () => {
+  await (await startNode()).asClient('a', async (client, ports) => {
+    for (const count of [1, 2]) {
+      await countTo(client, ports, count);
+      await sleep(ports, 1000);
+      expect(await hasNoLag(client, 'source')).toBe(true);
+    }
+  });
+});
+
+test('a source warns once of a topic that has gained partitions or a new id since its last run', async () => {
+  const warnings: string[] = [];
+  await (await startNode()).onMachine('source', async (ports) => {
+    const client = new Cluster({ bootstrap: [`a:${CLIENT_PORT}`] }, { ...ports, warn: (text) => warnings.push(text) });
+    await countTo(client, ports, 1);
+    await client.admin.createPartitions(topic, 2);
+    await countTo(client, ports, 2);
+    await client.admin.deleteTopics([topic]);
+    await client.admin.createTopic({ name: topic, partitions: 2 });
+    for (const count of [3, 4]) await countTo(client, ports, count);
+  });
+  expect(warnings).toEqual(['gained partitions', 'a new id'].map((text) => expect.stringContaining(text)));
+});
+
+test("a source's first transaction is small, because a quota may apply", async () => {
+  await (await startNode()).asClient('a', async (client) => {
+    const stop = new AbortController();
+    const records = [{ topic, value: 'x'.repeat(100_000) }];
+    const read = async function* () {
+      for (const position of upTo(20)) yield { records, position, committed: () => stop.abort() };
+    };
+    await runSource(client, 'source', { topics: [topic], read }, { signal: stop.signal });
+    const [first] = await client.consumer({ topics: ['source.tasks'], from: 'beginning' }).poll();
+    expect(JSON.parse(String(first!.value)).position).toBeLessThan(10);
+  });
+});
+
+test('the error of a source with an instanceId names the expiry of its transactional id', async () => {
+  await (await startNode()).asClient('a', async (client, ports) => {
+    const source = new NumberSource(topic, 1);
+    void sleep(ports, 30_000).then(() => source.grow(2));
+    await expect(runSource(client, 'source', source, { instanceId: 'one' })).rejects.toThrow('the id has expired');
+  });
+});
+
+test('resetSource keeps a queue of the same name', async () => {
+  await (await startNode()).asClient('a', async (client) => {
+    await client.admin.createQueue({ group: 'jobs', topics: [topic] });
+    await resetSource(client, 'jobs');
+    expect(await client.admin.listGroups()).toMatchObject([{ group: 'jobs' }]);
+  });
+});
