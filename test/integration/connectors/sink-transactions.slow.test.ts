@@ -68,6 +68,27 @@ describe.skipIf(!(await hasPostgres()))('postgresSink', () => {
     expect(await postgres.query('TABLE "A.b"')).toEqual([cases.map(([, , stored]) => stored)]);
   });
 
+  test('blames the record for a raised check violation, but not for a missing partition', async () => {
+    await postgres.query('CREATE TABLE parts (id int) PARTITION BY RANGE (id)');
+    await expect(store(sinkOf({ table: 'parts' }))).rejects.toMatchObject({ code: '23514' });
+    const raising = handlerOf((db) => db.query('DO $$ BEGIN RAISE check_violation; END $$'));
+    await expect(store(raising)).rejects.toThrow(InvalidDataError);
+  });
+
+  test('refuses to delete by a key that is undecoded JSON', async () => {
+    await postgres.query('CREATE TABLE names (id text PRIMARY KEY)');
+    const sink = postgresSink({ pool: poolOf(), table: 'names', key: ['id'], row: () => null });
+    await sink.open(start, signal);
+    for (const key of [Buffer.from('{"id":"a"}'), '{"id":"a"}'])
+      await expect(sink.write({ ...one, records: [{ key }] }, signal)).rejects.toThrow('undecoded JSON key');
+  });
+
+  test("retries PgBouncer's protocol violation, but not PostgreSQL's", async () => {
+    const busy = Object.assign(new Error('query_wait_timeout'), { code: '08P01' });
+    await expect(store(handlerOf(() => Promise.reject(busy)))).rejects.toThrow(RetriableError);
+    await expect(store(handlerOf((db) => db.query('SELECT 1', [1])))).rejects.toMatchObject({ code: '08P01' });
+  });
+
   test('rejects invalid values, and truncates none', async () => {
     await postgres.query(`CREATE DOMAIN short AS varchar(2);
       ALTER TABLE items ADD a varchar(2), ADD b short, ADD c jsonb, ADD d date, ADD e bit(2)`);
