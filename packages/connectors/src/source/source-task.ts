@@ -1,6 +1,6 @@
 import { type AnyProducerRecord, type Consumer, MoldauError, type TopicPartition } from '@moldau/client';
 import { isOversizedBatch, isPromise } from '@moldau/client/internal';
-import { checkIsList, isRecordError, partitionName, sleep, within } from '@moldau/core';
+import { checkIsList, isRecordError, partitionName, runAfter, sleep, type Timer, within } from '@moldau/core';
 import { type Committer, mayPass, offsetsAt, unlessAborted } from '@moldau/processing/internal';
 import { type ConnectorRun, outageOf, type TopicIdentities } from '../connector-run.ts';
 import type { Source } from '../contract.ts';
@@ -16,6 +16,8 @@ const OBJECT_BYTES = 100;
 const COMMIT_OFFSETS = 2;
 /** How long a reader may take to release its resources after its signal has aborted. */
 const READER_END_MS = 1000;
+/** A reader that has committed nothing new counts as recovered when it has not failed for this long. */
+const RECOVERY_MS = 30_000;
 /** After the first rejection the encoder applies current limits, and after the second it adds margins. */
 const REJECTIONS_MAX = 2;
 
@@ -46,6 +48,7 @@ export class SourceTask extends PartitionTask {
   #failure: { readonly error: unknown; readonly position: string | undefined } | undefined;
   #commitBytes: number = COMMIT_BYTES.first;
   #rejections = 0;
+  #recovery: Timer | undefined;
 
   constructor(run: ConnectorRun, parts: SourceParts, consumer: Consumer, partition: TopicPartition) {
     super(run, partition);
@@ -66,6 +69,8 @@ export class SourceTask extends PartitionTask {
         await (this.#pending === undefined ? this.changed() : unlessAborted(this.#commit(), this.lost));
     } finally {
       reading.abort();
+      this.#recovery?.cancel();
+      this.#recovery = undefined;
       this.#pending = undefined;
       this.wake();
       await within(this.run.ports, READER_END_MS, reader);
@@ -134,6 +139,7 @@ export class SourceTask extends PartitionTask {
     this.lost.throwIfAborted();
     const { records, callbacks, position, bytes } = this.#pending!;
     this.#pending = undefined;
+    const [hasRecords, hasMoved] = [records.length > 0, position !== this.#stored.position];
     records.push(positionRecord(this.partition, position, topics()));
     let beganAt: number | undefined;
     const fence = () => {
@@ -156,8 +162,10 @@ export class SourceTask extends PartitionTask {
       this.#commitBytes = Math.min(Math.max(next, COMMIT_BYTES.min), COMMIT_BYTES.max);
     }
     this.lost.throwIfAborted();
-    this.#rejections = 0;
-    this.progressed();
+    // A reader may commit its unchanged position at each start, and then fail again.
+    if (hasRecords) this.#rejections = 0;
+    if (hasRecords || hasMoved) this.progressed();
+    else this.#recovery ??= runAfter(ports, RECOVERY_MS, () => this.progressed());
     for (const committed of callbacks) {
       const result = committed();
       if (isPromise(result)) result.then(undefined, (error) => outageOf(error) ?? lifetime.fail(error));

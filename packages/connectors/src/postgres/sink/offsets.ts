@@ -27,7 +27,7 @@ export async function openOffset(db: Queryable, opened: OpenedPartition): Promis
   if (known.rowCount === 0 && from > logStartOffset)
     throw new Error(
       `Group '${name}' is at offset ${from} of ${topic}-${partition}, but moldau_offsets has no row for it. Check the database and its search_path. ` +
-        `Then call resetSink with only: ['${topic}'], and with to: 'earliest' if the database lacks the earlier records, or else 'group'.`,
+        `Then call resetSink with to: 'earliest' if the database lacks the earlier records, or else 'group'. Unless all rows are missing, add only: [{ topic: '${topic}', partition: ${partition} }].`,
     );
   await disconnectPausedOwner(db, opened);
   const { rows } = await db.query(

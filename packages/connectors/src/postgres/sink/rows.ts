@@ -40,7 +40,7 @@ export async function writeRows<Received extends { readonly key: unknown }>(
     const missing = table.key.find(({ name }) => (cells[name] ?? null) === null);
     if (missing !== undefined) throw new InvalidDataError(`The key column '${missing.name}' has no value.`);
     const names = Object.keys(cells);
-    const mayInsert = !awaitsSnapshot(record, table);
+    const mayInsert = !awaitsSnapshot(record, cells, table);
     const shape = row === null ? '' : [mayInsert, ...names.sort()].join('\0');
     if (pending?.shape !== shape || pending.length > STATEMENT_LENGTH_MAX) {
       await flush();
@@ -62,9 +62,11 @@ export async function writeRows<Received extends { readonly key: unknown }>(
   await flush();
 }
 
-/** Such a change lacks columns. If the table has the captured key, the snapshot's record will write the whole row. */
-function awaitsSnapshot({ key, value }: { readonly key: unknown; readonly value?: unknown }, table: Table): boolean {
-  return Object(value).isSnapshotPending === true && table.key.every(({ name }) => name in Object(key));
+/** Whether a captured change is too incomplete for an insert, and the snapshot's record will write the same row. */
+function awaitsSnapshot(record: object, cells: Record<string, unknown>, table: Table): boolean {
+  const { key, value } = Object(record);
+  if (value?.isSnapshotPending !== true || table.key.length === 0 || !table.lacksRequired(cells)) return false;
+  return table.key.every(({ name }) => Object.values(Object(key)).map(String).includes(String(cells[name])));
 }
 
 function keyColumnsOf(key: unknown, table: Table): SinkRow {
@@ -90,6 +92,10 @@ function cellsOf(row: SinkRow, table: Table): Record<string, unknown> {
   return Object.fromEntries(entries.map(([name, value]) => [name, cellOf(value, table.column(name))]));
 }
 
+function bigintAsText(_name: string, value: unknown): unknown {
+  return typeof value === 'bigint' ? String(value) : value;
+}
+
 /** Converts the values that JSON would change or reject. */
 function cellOf(value: unknown, column: Column): unknown {
   if (Object.is(value, -0)) return '-0';
@@ -97,7 +103,8 @@ function cellOf(value: unknown, column: Column): unknown {
   if (value instanceof Date && Number.isNaN(value.getTime()))
     throw new InvalidDataError(`The date for column '${column.name}' is invalid.`);
   if (Array.isArray(value) && column.isArray) return value.map((element) => cellOf(element, column));
-  if (!(value instanceof Uint8Array)) return value;
+  if (typeof value !== 'object' || value === null) return value;
+  if (!(value instanceof Uint8Array)) return JSON.parse(JSON.stringify(value, bigintAsText));
   if (column.output === 'byteaout') return `\\x${Buffer.from(value).toString('hex')}`;
   if (!isUtf8(value)) throw new InvalidDataError(`The bytes for column '${column.name}' are not UTF-8.`);
   return Buffer.from(value).toString();

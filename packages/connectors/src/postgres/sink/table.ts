@@ -8,6 +8,7 @@ export interface Column {
   readonly output: string;
   readonly isArray: boolean;
   readonly isAlwaysIdentity: boolean;
+  readonly isRequired: boolean;
 }
 
 /** A table's current columns, and the statements that write it. Their only parameter is a JSON array of rows. */
@@ -19,7 +20,8 @@ export class Table {
   static async read(db: Queryable, sql: string, key: readonly string[]): Promise<Table> {
     const { rows } = await db.query(
       `SELECT attname AS name, format_type(atttypid, atttypmod) AS type, attidentity = 'a' AS "isAlwaysIdentity",
-         coalesce(element.typoutput, own.typoutput)::text AS output, own.typcategory = 'A' AS "isArray"
+         coalesce(element.typoutput, own.typoutput)::text AS output, own.typcategory = 'A' AS "isArray",
+         (attnotnull OR own.typnotnull) AND NOT atthasdef AND attidentity = '' AS "isRequired"
        FROM pg_attribute JOIN pg_type own ON own.oid = atttypid LEFT JOIN pg_type element ON element.oid = own.typelem
        WHERE attrelid = $1::regclass AND attnum > 0`,
       [sql],
@@ -38,6 +40,10 @@ export class Table {
     const column = this.#columns.get(name);
     if (column !== undefined) return column;
     throw new Error(`Table ${this.#sql} has no column '${name}'. It has ${[...this.#columns.keys()].join(', ')}.`);
+  }
+
+  lacksRequired(cells: object): boolean {
+    return this.#columns.values().some(({ name, isRequired }) => isRequired && !Object.hasOwn(cells, name));
   }
 
   delete(): string {

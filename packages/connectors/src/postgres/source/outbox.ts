@@ -49,7 +49,7 @@ export async function sendOutbox<To extends Topic>(
   try {
     await db.query(EMIT, [content]); // PostgreSQL does not convert bytea to the database's encoding.
   } catch (cause) {
-    throw String(cause).includes(`"${NO_TRANSACTION}"`)
+    throw `${cause} ${Object(cause).cause}`.includes(`"${NO_TRANSACTION}"`)
       ? invalidCall('sendOutbox() outside a transaction', { hint })
       : cause;
   }

@@ -63,6 +63,7 @@ function selected(name: string, offsets: StoredOffset[], only: ResetSinkOptions[
   if (only.length === 0) throw new TypeError('`only` must list at least one topic or partition.');
   const matches = only.flatMap((entry) => {
     const wanted = typeof entry === 'string' || isTopic(entry) ? { topic: entry, partition: undefined } : entry;
+    checkOptions(wanted, { topic: true, partition: 'number' });
     const [topic, partition] = [nameOf(wanted.topic), wanted.partition];
     const found = offsets.filter((each) => each.topic === topic && each.partition === (partition ?? each.partition));
     if (found.length > 0) return found;

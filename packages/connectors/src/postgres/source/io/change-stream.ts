@@ -16,8 +16,10 @@ const INSPECTION_MS = 5000;
 /** Reads the slot, keeps the position, and confirms what has been committed (CN2). */
 export class ChangeStream {
   tables: Position['tables'];
-  /** Set when a command such as ALTER TABLE waits for a table, because the application's writes queue behind it. */
+  /** Set when a command such as ALTER TABLE waits for a snapshot, because the application's writes queue behind it. */
   isLockAwaited = false;
+  /** The server's process that reads the current round of a snapshot. */
+  roundPid = 0;
   readonly builder: RecordBuilder;
   readonly #session: Session;
   readonly #connection: Connection;
@@ -139,7 +141,7 @@ export class ChangeStream {
     const tables = await readTables(db, settings);
     checkPublication(settings, await readPublication(db, settings), tables);
     this.tables = this.tables.map((table) => continued(table, findTable(tables, table)!, context.warn));
-    const awaited = `SELECT FROM pg_locks WHERE NOT granted AND relation = ANY('{${tables.map(({ oid }) => oid)}}')`;
+    const awaited = `SELECT FROM pg_locks WHERE NOT granted AND ${this.roundPid} = ANY(pg_blocking_pids(pid))`;
     this.isLockAwaited = this.builder.pendingSnapshots.size > 0 && (await db.run(awaited)).length > 0;
     const slot = await readSlot(db, settings);
     const status = checkSlot(settings, slot, formatLsn(this.#committedLsn));

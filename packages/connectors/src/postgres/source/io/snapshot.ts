@@ -40,6 +40,7 @@ export async function* snapshot(session: Session, stream: ChangeStream, tables: 
       const lsn = parseLsn(outbox?.since ?? (await beginAtSlot(db)));
       if (outbox === undefined) yield* stream.read({ lsn });
       else await db.run(BEGIN_SNAPSHOT);
+      stream.roundPid = Number((await db.run('SELECT pg_backend_pid()'))[0]![0]);
       stream.isLockAwaited = false;
       const round = { session, stream, db, lsn, deadline: performance.now() + ROUND_MS };
       for (const position of outbox === undefined ? pending : [outbox])
