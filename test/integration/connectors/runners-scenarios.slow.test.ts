@@ -1,6 +1,7 @@
 // Sequences that need a restore or long waits, on the simulator's clock.
-import { Cluster } from '@moldau/client';
-import { RetriableError, resetSource, runSink, runSource } from '@moldau/connectors';
+import { randomBytes } from 'node:crypto';
+import { Cluster, type OutgoingRecord } from '@moldau/client';
+import { InvalidDataError, RetriableError, resetSource, runSink, runSource, type Source } from '@moldau/connectors';
 import { type Ports, sleep } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { CLIENT_PORT } from '../../../packages/simulator/src/cluster/node-options.ts';
@@ -145,6 +146,41 @@ test('the error of a source with an instanceId names the expiry of its transacti
     const source = new NumberSource(topic, 1);
     void sleep(ports, 30_000).then(() => source.grow(2));
     await expect(runSource(client, 'source', source, { instanceId: 'one' })).rejects.toThrow('the id has expired');
+  });
+});
+
+/** Like the PostgreSQL source, it commits an empty batch at the start of each `read`. */
+function afterEmptyCommit(records: () => OutgoingRecord[]): Source<number> {
+  return {
+    topics: [topic],
+    async *read() {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      yield { records: [], position: 0, committed: resolve };
+      await promise;
+      yield { records: records(), position: 1 };
+    },
+  };
+}
+
+test("empty commits do not hide a source's outage", async () => {
+  await (await startNode()).asClient('a', async (client, ports) => {
+    const source = afterEmptyCommit(() => {
+      throw new RetriableError('no registry');
+    });
+    await using running = start((options) => runSource(client, 'source', source, options));
+    await sleep(ports, 10_000);
+    expect(running.seen).toContain('stalled');
+  });
+});
+
+test('empty commits do not make a source repeat a rejected record for ever', async () => {
+  await (await startNode()).asClient('a', async (client) => {
+    const configs = { 'max.message.bytes': '200000', 'compression.type': 'gzip' };
+    await client.admin.createTopic({ name: 'small', partitions: 1, configs });
+    const source = afterEmptyCommit(() => [{ topic: 'small', value: randomBytes(199_860) }]);
+    await using running = start((options) => runSource(client, 'source', source, options));
+    await expect(running.done).rejects.toThrow(InvalidDataError);
+    expect(running.seen).toContain('commitFailed');
   });
 });
 

@@ -178,6 +178,8 @@ describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
     await client.admin.alterGroupOffsets('fees', [{ ...first!, offset: 0 }]);
     await expect(resetSink(client, 'fees', { pool, to: 'group', only: ['fees'] })).rejects.toThrow('group has none');
     await expect(resetSink(client, 'fees', { pool, to: 'earliest', only: ['fees', 'x'] })).rejects.toThrow('"x"');
+    const misspelled = [{ topic: 'fees', partitions: [1] }] as never;
+    await expect(resetSink(client, 'fees', { pool, to: 'earliest', only: misspelled })).rejects.toThrow('partition');
     expect(await resetSink(client, 'fees', { pool, to: 'earliest', only: [second!] })).toEqual([second]);
     const select = "SELECT topic, partition, next_offset FROM moldau_offsets WHERE connector = 'fees' ORDER BY 1, 2";
     expect((await postgres.query(select)).map(String)).toEqual(['fees,0,5', 'fees,1,-2', 'payments,0,5']);
@@ -186,7 +188,7 @@ describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
   test('a sink whose stored offsets are missing ends until it is reset', async () => {
     await create('moved', 'id int', rows({ id: 1 }, { id: 2 }));
     await client.admin.alterGroupOffsets('moved', [{ topic: 'moved', partition: 0, offset: 1 }]);
-    await expect(run('moved').result).rejects.toThrow('moldau_offsets has no row');
+    await expect(run('moved').result).rejects.toThrow(/moldau_offsets has no row.*partition: 0/);
     await resetSink(client, 'moved', { pool, to: 'earliest', only: [topicOf('moved')] });
     await run('moved').until(reaches('moved', 2));
     expect(await rowsOf('moved')).toEqual(['1', '2']);
@@ -198,6 +200,12 @@ describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
       CREATE TRIGGER reject BEFORE INSERT ON checked FOR EACH ROW WHEN (new.id = 2) EXECUTE FUNCTION reject()`);
     await expect(run('checked').result).rejects.toThrow('offset 1 of checked-0');
     expect(await rowsOf('checked')).toEqual(['1']);
+  });
+
+  test('a bigint inside JSON keeps its digits', async () => {
+    await create('longs', 'content jsonb', rows({}));
+    await run('longs', { row: () => ({ content: { n: 2n ** 60n } }) }).until(reaches('longs', 1));
+    expect(await postgres.query("SELECT content->>'n' FROM longs")).toEqual([['1152921504606846976']]);
   });
 
   test('the copy of a captured table equals it, also after a kill of the database', async () => {
