@@ -163,10 +163,10 @@ describe.skipIf(!(await hasPostgres()))('the guards of the PostgreSQL connectors
     expect(await shop.sql('table copy')).toEqual(await shop.sql('table items'));
   });
 
-  test.concurrent('a sink inserts such a change into a table with another key', async () => {
-    await using shop = await updateBeforeSnapshot('create table history (n int primary key, op text, note text)');
-    await drain(shop, { table: 'history', key: ['n'], row: ({ offset, value }) => ({ n: offset, op: value!.op }) });
-    expect(await shop.sql('select op from history order by n')).toEqual(['u', 'r']);
+  test.concurrent('a sink inserts such a change into a table that needs no omitted value', async () => {
+    await using shop = await updateBeforeSnapshot('create table history (id int primary key, op text, note text)');
+    await drain(shop, { table: 'history', key: ['id'], row: ({ offset, value }) => ({ id: offset, op: value!.op }) });
+    expect(await shop.sql('select op from history order by id')).toEqual(['u', 'r']);
   });
 
   test.concurrent('a sink halves a batch after a timeout', async () => {
