@@ -8,6 +8,9 @@ import { anyNewestManifest } from './store/stored-objects.ts';
 import type { Tier } from './tier.ts';
 import { callController } from './tiering-host.ts';
 
+/** A mark takes seconds to fail. After this many failures in a row a run tries no more, so a full store gets room soon. */
+const MARK_FAILURES_MAX = 2;
+
 /**
  * Empties the prefixes that the metadata lists for deletion, and no others (TS4). The unfenced broker with the lowest id
  * among those with a store does this. Two brokers that do it at once do no harm.
@@ -20,6 +23,8 @@ export class PrefixDeletions {
   readonly #marked = new Set<Uuid>();
   /** The prefixes whose failed mark this broker has logged. */
   readonly #warned = new Set<Uuid>();
+  /** The errors of this run's marks since the last one that succeeded. */
+  #markFailures: unknown[] = [];
   #isRunning = false;
 
   constructor(tier: Tier) {
@@ -43,6 +48,7 @@ export class PrefixDeletions {
   async #run(): Promise<void> {
     const { image } = this.#tier.host;
     const due = [...image.remote.dueDeletions];
+    this.#markFailures = [];
     // All marks come first, because only a topic's own manifests explain the prefixes that it has inherited.
     for (const remoteId of [...image.remote.deletions]) await this.#mark(remoteId).catch(expected);
     for (const remoteId of due) await this.#empty(remoteId).catch(expected);
@@ -53,10 +59,13 @@ export class PrefixDeletions {
     if (this.#marked.has(remoteId) || this.#passes.has(remoteId)) return;
     await marker.verify();
     try {
+      if (this.#markFailures.length >= MARK_FAILURES_MAX) throw this.#markFailures.at(-1);
       await markDeleted(store, remoteId, host.clock.wall());
+      this.#markFailures = [];
       this.#marked.add(remoteId);
     } catch (error) {
       const cause = expected(error).message;
+      this.#markFailures.push(error);
       if (!this.#warned.has(remoteId)) host.logger.warn(UNMARKED_WARNING, { remoteId, cause });
       this.#warned.add(remoteId);
     }

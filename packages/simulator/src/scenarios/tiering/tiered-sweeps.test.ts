@@ -191,3 +191,21 @@ test('a prefix that cannot be emptied does not hold up the next', () =>
     await s.admin.deleteTopics([TOPIC]);
     await s.until('the second prefix is empty', () => s.keys().every((key) => key.includes(stuck)));
   }));
+
+test('the deletions in a full store do not wait for a failed mark of each topic', () =>
+  runScenario({}, async (s) => {
+    const others = ['a', 'b', 'c', 'd'];
+    for (const name of others)
+      await s.admin.createTopic({ name, assignment: [[1]], configs: { 'remote.storage.enable': 'true' } });
+    await s.create();
+    await s.writeAndOffload(2);
+    const marks = new Set<string>();
+    s.store.inject(({ operation, key }) => {
+      if (operation !== 'put' || s.keys().length === 0) return undefined;
+      if (key.startsWith('deleted/')) marks.add(key);
+      return 'rejected';
+    });
+    await s.admin.deleteTopics([...others, TOPIC]);
+    await s.until('the prefix is empty', () => s.keys().length === 0);
+    expect(marks.size).toBe(2);
+  }));

@@ -295,6 +295,6 @@ test('a deletion logs once that it cannot mark its prefix, and goes on', () =>
     const logged = rejectMarks(s);
     await s.admin.deleteTopics([TOPIC]);
     await s.until('the deletion is complete', () => s.world.image.remote.deletions.size === 0);
-    expect(s.keys(remoteId)).toEqual([]);
+    expect(s.keys()).toEqual([]);
     expect(logged).toEqual([expect.stringContaining(remoteId)]);
   }));
