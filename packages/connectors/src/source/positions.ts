@@ -57,7 +57,7 @@ export async function readPosition(
 export async function firstPosition(
   client: LibraryClient,
   name: string,
-  signal = new AbortController().signal,
+  signal: AbortSignal = new AbortController().signal,
 ): Promise<{ readonly encoded: string | undefined } | undefined> {
   const log = { topic: `${name}.tasks`, partition: 0 };
   if ((await describeTopics(client, [log.topic], signal)).size === 0) return undefined;
