@@ -13,6 +13,7 @@ import { invalidConfig } from '@moldau/core';
 import {
   checkApplicationName,
   checkTexts,
+  confirmMissing,
   describeTopics,
   Lifetime,
   mayPass,
@@ -87,8 +88,9 @@ export async function requireTopics(run: ConnectorRun, topics: readonly string[]
   const names = topics.concat(run.deadLetterTopic ?? []);
   const found = names.length === 0 ? new Map() : await describeTopics(run, names, run.lifetime.ending);
   const missing = names.filter((name) => !found.has(name));
-  if (missing.length > 0) throw missingTopics(missing, `'${run.name}'`);
-  return found;
+  if (missing.length === 0) return found;
+  await confirmMissing(run, missing, run.lifetime.ending);
+  throw missingTopics(missing, `'${run.name}'`);
 }
 
 /** A broker may be cut off from the controller, so a missing topic is an outage. */

@@ -16,6 +16,7 @@ export type { TaskRecords } from './task/task-records.ts';
 export {
   checkIsCompacted,
   checkSettingsAreKnown,
+  confirmMissing,
   describeTopics,
   missingTopics,
   recordBytesOf,

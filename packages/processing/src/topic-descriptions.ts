@@ -1,7 +1,7 @@
 import { MoldauError, type ProducerOptions } from '@moldau/client';
 import { type LibraryClient, usageError } from '@moldau/client/internal';
 import { HEADER_BYTES } from '@moldau/records';
-import { pause } from './retry.ts';
+import { mayPass, pause } from './retry.ts';
 import type { TopicLimits } from './task/environment.ts';
 
 /** What the library needs to know about a topic. */
@@ -71,6 +71,23 @@ export async function describeTopics(
       return [name, facts];
     });
     return new Map(described);
+  }
+}
+
+/**
+ * Throws a temporary error unless the controller agrees that the topics do not exist, because a broker that is cut off
+ * lacks the newest ones. A client that may not create them has to rely on the broker.
+ */
+export async function confirmMissing(
+  { admin }: LibraryClient,
+  names: readonly string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const topics = [...new Set(names)].map((name) => ({ name }));
+  for (const { name, error } of await admin.createTopics(topics, { validateOnly: true, signal })) {
+    if (error?.error === 'TOPIC_ALREADY_EXISTS')
+      throw new MoldauError('LEADER_NOT_AVAILABLE', `a broker does not know the topic ${name} yet`, { isLocal: true });
+    if (mayPass(error)) throw error;
   }
 }
 

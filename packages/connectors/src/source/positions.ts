@@ -2,7 +2,7 @@
 
 import type { AnyProducerRecord, MoldauError, TopicPartition } from '@moldau/client';
 import { type LibraryClient, typeName, usageError } from '@moldau/client/internal';
-import { describeTopics, offsetsAt, readLastValues } from '@moldau/processing/internal';
+import { confirmMissing, describeTopics, offsetsAt, readLastValues } from '@moldau/processing/internal';
 import type { TopicIdentities } from '../connector-run.ts';
 
 const KEY = 'position';
@@ -60,6 +60,9 @@ export async function firstPosition(
   signal: AbortSignal = new AbortController().signal,
 ): Promise<{ readonly encoded: string | undefined } | undefined> {
   const log = { topic: `${name}.tasks`, partition: 0 };
-  if ((await describeTopics(client, [log.topic], signal)).size === 0) return undefined;
+  if ((await describeTopics(client, [log.topic], signal)).size === 0) {
+    await confirmMissing(client, [log.topic], signal);
+    return undefined;
+  }
   return { encoded: await readPosition(client, log, (await offsetsAt(client, [log], 'end', signal))[0]!, signal) };
 }

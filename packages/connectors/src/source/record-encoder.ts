@@ -3,6 +3,7 @@ import { type AnyProducerRecord, MoldauError, type OutgoingRecord, type Producer
 import { encodeRecord, isPromise, isUsageError, sizeOf, validateRecord } from '@moldau/client/internal';
 import {
   checkSettingsAreKnown,
+  confirmMissing,
   describeTopics,
   recordBytesOf,
   rejectionOf,
@@ -111,7 +112,10 @@ export class RecordEncoder {
     try {
       const found = (await describeTopics(this.#run, [topic], this.#run.lifetime.ending)).get(topic);
       if (found === undefined && isDeclared) throw new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', topic);
-      if (found === undefined) return `the topic ${topic} does not exist`;
+      if (found === undefined) {
+        await confirmMissing(this.#run, [topic], this.#run.lifetime.ending);
+        return `the topic ${topic} does not exist`;
+      }
       checkSettingsAreKnown(topic, found);
       if (!this.#needsMargins) return found;
       return { ...withTimestampMargin(found), recordBytes: found.recordBytes * INCOMPRESSIBLE_FRACTION };

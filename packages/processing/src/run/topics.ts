@@ -9,6 +9,7 @@ import { needsReset, type TopicIds } from '../task/task-records.ts';
 import {
   checkIsCompacted,
   checkSettingsAreKnown,
+  confirmMissing,
   DEFAULT_LIMITS,
   describeTopics,
   missingTopics,
@@ -70,7 +71,10 @@ export class Topics {
     if (plan.created.length > 0) await ensureTopics(client, plan.created, signal);
     const facts = await describeTopics(client, named, signal);
     const missing = named.filter((name) => !facts.has(name));
-    if (missing.length > 0) throw missingTopics(missing, `'${plan.name}'`);
+    if (missing.length > 0) {
+      await confirmMissing(client, missing, signal);
+      throw missingTopics(missing, `'${plan.name}'`);
+    }
     const layout = new Layout(plan, (name) => facts.get(name)!.partitions);
     if (client.ports.isKafka && inputs.some((input) => layout.partitionsOf(input) !== layout.tasks)) {
       const what = `over Kafka's protocol all inputs need the same partition count, but ${layout.describe(inputs)}`;
@@ -125,7 +129,8 @@ export class Topics {
       return known.result;
     try {
       const found = (await describeTopics(this.#client, [name], this.#signal, 0)).get(name);
-      if (found !== undefined) checkSettingsAreKnown(name, found);
+      if (found === undefined) await confirmMissing(this.#client, [name], this.#signal);
+      else checkSettingsAreKnown(name, found);
       const missing = () => new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', `${name} does not exist`, { isLocal: true });
       return this.#remember(name, found ?? missing());
     } catch (error) {
