@@ -1,10 +1,12 @@
 // Sequences that need a restore or long waits, on the simulator's clock.
 import { randomBytes } from 'node:crypto';
-import { Cluster, type OutgoingRecord } from '@moldau/client';
+import { bytes, Cluster, type OutgoingRecord, topic as typedTopic } from '@moldau/client';
 import { InvalidDataError, RetriableError, resetSource, runSink, runSource, type Source } from '@moldau/connectors';
 import { type Ports, sleep } from '@moldau/core';
+import { Topology } from '@moldau/processing';
 import { expect, test, vi } from 'vitest';
-import { CLIENT_PORT } from '../../../packages/simulator/src/cluster/node-options.ts';
+import { MemoryStateDirectory } from '../../../packages/processing/src/state/memory-state-directory.ts';
+import { CLIENT_PORT, PEER_PORT } from '../../../packages/simulator/src/cluster/node-options.ts';
 import { ScriptedNodes } from '../../../packages/simulator/src/cluster/scripted-nodes.ts';
 import { hasNoLag, NumberSink, NumberSource, start, upTo } from '../../kit/connectors/runners.ts';
 
@@ -190,4 +192,34 @@ test('resetSource keeps a queue of the same name', async () => {
     await resetSource(client, 'jobs');
     expect(await client.admin.listGroups()).toMatchObject([{ group: 'jobs' }]);
   });
+});
+
+test('a source and a topology end for a missing topic only when the controller confirms it', async () => {
+  const nodes = new ScriptedNodes();
+  const settings = { ...SETTINGS, 'controller.quorum.voters': `1@a:${PEER_PORT}` };
+  nodes.start('a', settings);
+  nodes.start('b', { ...settings, 'node.id': 2, 'process.roles': 'broker' });
+  await nodes.ready('a', 'b');
+  for (const name of ['b', 'application']) nodes.network.cut('a', name);
+  const topics = [topic, 'copies'].map((name) => ({ name, assignment: [[1]] }));
+  await nodes.asClient('a', ({ admin }) => admin.createTopics(topics));
+  const errors: string[] = [];
+  nodes.startClient('application', ['b'], (client) => {
+    for (const name of [topic, 'absent']) {
+      const app = new Topology(`copy-${name}`, async () => new MemoryStateDirectory());
+      app.stream(typedTopic(name, { value: bytes })).to(typedTopic('copies', { value: bytes }));
+      for (const run of [app.run(client), runSource(client, `source-${name}`, new NumberSource(name, 3))])
+        run.catch((error) => errors.push(error.message));
+    }
+  });
+  await nodes.pass(150_000); // The client's calls time out twice in this time.
+  expect(nodes.node('b')!.loader.image.topicNamed(topic)).toBeUndefined();
+  expect(errors).toEqual([]);
+
+  nodes.network.heal();
+  const sink = new NumberSink();
+  nodes.startClient('sink', ['a'], (client) => runSink(client, 'sink', ['copies'], sink));
+  await nodes.until('two runs work and two have ended', () => sink.numbers[0]?.length === 3 && errors.length >= 2);
+  expect(sink.numbers).toEqual([upTo(3)]);
+  expect(errors).toEqual(Array(2).fill(expect.stringContaining('absent, which does not exist')));
 });
