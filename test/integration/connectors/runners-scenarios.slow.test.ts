@@ -197,12 +197,17 @@ test('resetSource keeps a queue of the same name', async () => {
 test('a source and a topology end for a missing topic only when the controller confirms it', async () => {
   const nodes = new ScriptedNodes();
   const settings = { ...SETTINGS, 'controller.quorum.voters': `1@a:${PEER_PORT}` };
-  nodes.start('a', settings);
+  nodes.start('a', { ...settings, 'process.roles': 'controller' });
   nodes.start('b', { ...settings, 'node.id': 2, 'process.roles': 'broker' });
-  await nodes.ready('a', 'b');
-  for (const name of ['b', 'application']) nodes.network.cut('a', name);
-  const topics = [topic, 'copies'].map((name) => ({ name, assignment: [[1]] }));
-  await nodes.asClient('a', ({ admin }) => admin.createTopics(topics));
+  await nodes.ready('b');
+  // A topology needs its transaction coordinator before it looks for topics, so b becomes that coordinator.
+  await nodes.asClient('b', (client) => client.producer({ transactionalId: 'first' }).transaction(() => {}));
+  nodes.start('c', { ...settings, 'node.id': 3, 'process.roles': 'broker' });
+  await nodes.ready('c');
+  nodes.network.cut('a', 'b');
+  nodes.network.cut('c', 'application');
+  const topics = [topic, 'copies'].map((name) => ({ name, assignment: [[3]] }));
+  await nodes.asClient('c', ({ admin }) => admin.createTopics(topics));
   const errors: string[] = [];
   nodes.startClient('application', ['b'], (client) => {
     for (const name of [topic, 'absent']) {
@@ -218,7 +223,7 @@ test('a source and a topology end for a missing topic only when the controller c
 
   nodes.network.heal();
   const sink = new NumberSink();
-  nodes.startClient('sink', ['a'], (client) => runSink(client, 'sink', ['copies'], sink));
+  nodes.startClient('sink', ['c'], (client) => runSink(client, 'sink', ['copies'], sink));
   await nodes.until('two runs work and two have ended', () => sink.numbers[0]?.length === 3 && errors.length >= 2);
   expect(sink.numbers).toEqual([upTo(3)]);
   expect(errors).toEqual(Array(2).fill(expect.stringContaining('absent, which does not exist')));
