@@ -192,7 +192,7 @@ describe.skipIf(!(await hasPostgres()))('the guards of the PostgreSQL connectors
     expect(await shop.sql('select id from copy order by id')).toEqual(['1', '2']);
   });
 
-  test('a source refuses to be a synchronous standby', async () => {
+  test('a source rejects to be a synchronous standby', async () => {
     await using shop = await Capture.create(servers);
     const setStandbys = async (names: string) => {
       await shop.sql(`alter system set synchronous_standby_names = '${names}'`);

@@ -75,7 +75,7 @@ describe.skipIf(!(await hasPostgres()))('postgresSink', () => {
     await expect(store(raising)).rejects.toThrow(InvalidDataError);
   });
 
-  test('refuses to delete by a key that is undecoded JSON', async () => {
+  test('rejects to delete by a key that is undecoded JSON', async () => {
     await postgres.query('CREATE TABLE names (id text PRIMARY KEY)');
     const sink = postgresSink({ pool: poolOf(), table: 'names', key: ['id'], row: () => null });
     await sink.open(start, signal);
