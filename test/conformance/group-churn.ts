@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { shardOf } from '@moldau/coordinator';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
@@ -91,6 +93,9 @@ class Churn {
     const written = await writing;
     await this.#untilHandled(written);
     await Promise.all(this.#members.map((member) => member.leave()));
+    // The directory is kept if the test fails.
+    const history = join(this.#context.cluster.directory, `${this.#kind.name}.jsonl`);
+    writeFileSync(history, this.#events.map((event) => JSON.stringify(event)).join('\n'));
     const { faults, handled, repeated, takenFromSilent } = checkMembers(this.#events, written);
     const idle = this.#kind.clients.filter((client) => !this.#hasRead(client));
     if (idle.length > 0) throw new Error(`${idle.join()} handled nothing`);

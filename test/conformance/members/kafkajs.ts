@@ -55,7 +55,8 @@ const consumer = kafka.consumer({
   partitionAssigners: [range],
 });
 let owned: number[] = [];
-let lastRead = Date.now();
+/** When the member last acted as the owner: its assignment, or its last record since then. */
+let lastOwnedAt = Date.now();
 const revoke = (at = Date.now()) => {
   if (owned.length > 0) printAt(at, 'revoked', owned.join());
   owned = [];
@@ -76,9 +77,10 @@ consumer.on(consumer.events.HEARTBEAT, onHeartbeat);
 consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
   onHeartbeat();
   // After some errors KafkaJS rejoins without an event. In that case its ownership ended with its last record.
-  revoke(lastRead);
+  revoke(lastOwnedAt);
   owned = payload.memberAssignment[topic] ?? [];
-  print('assigned', owned.join());
+  lastOwnedAt = Date.now();
+  printAt(lastOwnedAt, 'assigned', owned.join());
 });
 consumer.on(consumer.events.REBALANCING, () => revoke());
 await consumer.connect();
@@ -90,7 +92,7 @@ await consumer.run({
     if (!owned.includes(partition)) return;
     print('read', partition, messages[0]!.offset, messages.at(-1)!.offset);
     resolveOffset(messages.at(-1)!.offset);
-    lastRead = Date.now();
+    lastOwnedAt = Date.now();
   },
 });
 process.stdin.once('data', async () => {
