@@ -231,6 +231,7 @@ export class ReplicaFiles {
     segment.aborted = this.hasTransactions(segment)
       ? await readTransactionIndex(this.#directory.files, this.path, segment.baseOffset)
       : new TransactionIndex();
+    segment.aborted?.truncate(segment.nextOffset); // The file may list markers that the segment has lost.
     if (segment !== this.last) this.#directory.loadedTransactionIndexes.add(segment);
   }
 
@@ -475,10 +476,9 @@ export class ReplicaFiles {
     await this.#perform([
       () => files.replaceFile(this.#file(segment.baseOffset, 'index'), segment.offsets.encode()),
       () => files.replaceFile(this.#file(segment.baseOffset, 'timeindex'), segment.times.encode()),
-      async () => {
-        segment.indexedBytesSaved = segment.bytes;
-      },
     ]);
+    // The next save must still write the transaction index.
+    if (!this.hasTransactions(segment)) segment.indexedBytesSaved = segment.bytes;
   }
 
   /**

@@ -81,7 +81,7 @@ export class LogTransactions {
     const { transactions } = this.#log.producers;
     if (transactions === undefined || transactions.aborted.length === 0) return;
     for (const transaction of transactions.takeAborted(segmentsEndOffset))
-      this.#files.segmentAt(transaction.lastOffset)?.aborted?.add(transaction);
+      this.#files.segmentAt(transaction.lastOffset)?.addAborted(transaction);
   }
 
   /** Truncates the indexes in memory at once, because new appends can be read before the files are truncated. */

@@ -1,8 +1,9 @@
 import type { LeaderEpoch, Offset, ProducerId, Timestamp } from '@moldau/core';
 import { encodeBatch, encodeControlBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
+import type { LogManager } from '../directory/log-manager.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
-import { createRiver, RIVER } from '../testing/sample-log.ts';
+import { createRiver, reopened } from '../testing/sample-log.ts';
 import { readCommitted } from '../testing/transaction-history.ts';
 import type { Log } from './log.ts';
 
@@ -38,7 +39,66 @@ test.each([
   };
   expect(await offsets(log)).toEqual([10]);
   machine.crash(() => 'kept');
-  const reopened = (await machine.open()).get(RIVER.topicId, 0)!;
-  reopened.configure(machine.settings);
-  expect(await offsets(reopened)).toEqual([10]);
+  expect(await offsets(reopened(await machine.open(), machine))).toEqual([10]);
+});
+
+/** Commits the log, restarts the node cleanly, and returns the offsets that a `read_committed` consumer gets. */
+async function offsetsAfterRestart(machine: FakeMachine, logs: LogManager, log: Log): Promise<number[]> {
+  await machine.run();
+  log.setHighWatermark(log.endOffset);
+  await machine.run(logs.close());
+  const seen = await readCommitted(machine, reopened(await machine.open(), machine), 0 as Offset);
+  return seen.map(({ offset }) => offset);
+}
+
+/** A batch that does not fit in a segment with any other. */
+function appendLarge(log: Log): void {
+  append(log, encodeBatch({ records: [{ timestamp, key: null, value: Buffer.alloc(900) }] }));
+}
+
+test('a transaction stays aborted if a truncation was the last change to its segment', async () => {
+  const machine = new FakeMachine({ 'segment.bytes': 1000 }, 1);
+  const first = await machine.open();
+  appendAborted(createRiver(first, machine), 1);
+  await machine.run();
+  await machine.run(first.close());
+  const logs = await machine.open();
+  const log = reopened(logs, machine);
+  appendAborted(log, 2);
+  for (let count = 0; count < 2; count++) append(log, encodeBatch({ records }));
+  await machine.run();
+  log.truncateTo(5 as Offset);
+  expect(await offsetsAfterRestart(machine, logs, log)).toEqual([4]);
+});
+
+test('a transaction stays aborted if its marker ends a segment and triggers a snapshot', async () => {
+  const machine = new FakeMachine({ 'segment.bytes': 1000 }, 1);
+  const logs = await machine.open({ snapshotIntervalBytes: 1 });
+  const log = createRiver(logs, machine);
+  appendAborted(log, 1);
+  for (let count = 0; count < 2; count++) {
+    await machine.run();
+    log.setHighWatermark(log.endOffset);
+    appendLarge(log);
+  }
+  expect(await offsetsAfterRestart(machine, logs, log)).toEqual([2, 3]);
+});
+
+test('a truncated abort marker hides nothing after a crash', async () => {
+  const machine = new FakeMachine({ 'segment.bytes': 1000 }, 1);
+  const first = await machine.open();
+  const written = createRiver(first, machine);
+  appendAborted(written, 1);
+  await machine.run();
+  written.setHighWatermark(1 as Offset);
+  await machine.run(first.close());
+  reopened(await machine.open(), machine).truncateTo(1 as Offset);
+  await machine.run();
+  machine.crash(() => 'kept');
+  const logs = await machine.open();
+  const log = reopened(logs, machine);
+  appendLarge(log);
+  const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
+  append(log, encodeControlBatch({ type: 'commit', coordinatorEpoch: 1, timestamp, ...producer }));
+  expect(await offsetsAfterRestart(machine, logs, log)).toEqual([0, 1]);
 });

@@ -56,6 +56,10 @@ export class TransactionIndex {
     }
   }
 
+  hasMarker(offset: Offset): boolean {
+    return this.#countBelow((offset + 1) as Offset) > this.#countBelow(offset);
+  }
+
   /** Removes the transactions whose markers are at or above this offset. */
   truncate(offset: Offset): void {
     const count = this.#countBelow(offset);

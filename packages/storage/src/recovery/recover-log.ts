@@ -174,7 +174,6 @@ class Recovery {
     this.#endOffset = segment.nextOffset;
     if (segment.bytes === 0) segment.aborted = new TransactionIndex();
     else await this.#files.loadTransactionIndex(segment);
-    segment.aborted?.truncate(segment.nextOffset);
     return await segment.file.use(async (file) => {
       const from = segment.bytes;
       const flushed: BatchVisitor = (batch, at) =>

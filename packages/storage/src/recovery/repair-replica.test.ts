@@ -64,6 +64,7 @@ describe('aborted transactions that the indexes of an earlier release lack', () 
 
   test.each([
     ['a truncation below its first transaction', { transactionsFrom: at(22) }],
+    ['a save that missed a marker', {}],
     ['the cut of a mirror', { cutEpoch: inEpoch(1) }],
   ])('are hidden again after %s', async (_, fields) => {
     const machine = new FakeMachine({ 'segment.bytes': 1000 }, 1);

@@ -1,9 +1,11 @@
 // Repairs what version 0.1.0 can have left in a replica after a truncation. It runs before the replica's recovery.
+
 import { MiB, type Offset } from '@moldau/core';
-import { baseOffset, isTransactional } from '@moldau/records';
+import { baseOffset, checkBatch, decodeControlRecord, isControl, isTransactional, producerIdOf } from '@moldau/records';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
+import { readTransactionIndex } from '../producers/transaction-index-files.ts';
 import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
 import { fileName } from '../segment/segment-files.ts';
 
@@ -31,9 +33,8 @@ export async function repairReplica(
 }
 
 /**
- * Invalidates the transaction indexes that can lack aborted transactions, so that the first `read_committed` fetch
- * rebuilds them. Those are the indexes below a `transactionsFrom` that is too high, and all indexes of a log that was
- * cut, because a cut could forget an open transaction.
+ * Invalidates the transaction indexes of a log if they can lack aborted transactions, so that the first
+ * `read_committed` fetch rebuilds them. A log that was cut needs no check, because a cut could forget an open transaction.
  */
 async function dropIncompleteIndexes(
   directory: LogDirectory,
@@ -42,7 +43,7 @@ async function dropIncompleteIndexes(
 ): Promise<Pick<ReplicaCheckpoint, 'transactionsFrom'>> {
   const [first] = files.segments;
   if (transactionsFrom === undefined || first === undefined) return {};
-  if (cutEpoch === undefined && !(await hasTransactionBelow(directory, files, transactionsFrom))) return {};
+  if (cutEpoch === undefined && !(await hasUnindexedTransaction(directory, files, transactionsFrom))) return {};
   directory.logger.warn(
     'an earlier release may have left aborted transactions visible; their indexes will be rebuilt',
     {
@@ -50,18 +51,19 @@ async function dropIncompleteIndexes(
     },
   );
   for (const segment of files.segments)
-    if (cutEpoch !== undefined || segment.baseOffset < transactionsFrom)
-      await directory.files.remove(`${files.path}/${fileName(segment.baseOffset, 'txncheck')}`);
+    await directory.files.remove(`${files.path}/${fileName(segment.baseOffset, 'txncheck')}`);
   await directory.files.syncDirectory(files.path);
   return { transactionsFrom: Math.min(first.baseOffset, transactionsFrom) as Offset };
 }
 
-async function hasTransactionBelow(
-  { pause, logger }: LogDirectory,
+/** Whether the log has a transaction below `transactionsFrom`, or an aborted one that a valid index lacks. */
+async function hasUnindexedTransaction(
+  directory: LogDirectory,
   files: ReplicaFiles,
-  end: Offset,
+  transactionsFrom: Offset,
 ): Promise<boolean> {
-  const segments = files.segments.filter((segment) => segment.baseOffset < end);
+  const { pause, logger } = directory;
+  const { segments } = files;
   const bytes = segments.reduce((sum, segment) => sum + segment.bytes, 0);
   if (bytes > SILENT_BYTES_MAX)
     logger.info('reading a log of an earlier release once, to check its transaction indexes', {
@@ -69,13 +71,19 @@ async function hasTransactionBelow(
       bytes,
     });
   let isFound = false;
-  const visit: BatchVisitor = (batch, at) => {
-    if (baseOffset(batch, at) >= end) return false;
-    isFound = isTransactional(batch, at);
-    return !isFound;
-  };
+  const open = new Set<number>();
   for (const segment of segments) {
     if (isFound) break;
+    const index = await readTransactionIndex(directory.files, files.path, segment.baseOffset);
+    const visit: BatchVisitor = (batch, at) => {
+      if (!isTransactional(batch, at)) return true;
+      const [offset, producerId] = [baseOffset(batch, at), producerIdOf(batch, at)];
+      if (offset < transactionsFrom) isFound = true;
+      else if (!isControl(batch, at)) open.add(producerId);
+      else if (open.delete(producerId) && checkBatch(batch, at, batch.length) === undefined)
+        isFound = decodeControlRecord(batch, at)?.type === 'abort' && index?.hasMarker(offset) === false;
+      return !isFound;
+    };
     await segment.file.use((file) => scanBatches(file, { from: 0, to: segment.bytes, whole: false }, visit, pause));
   }
   return isFound;

@@ -1,6 +1,6 @@
 import type { FileHandle, Offset, Timestamp, Yield } from '@moldau/core';
 import { batchBytes, HEADER_BYTES, lastOffset, maxTimestamp, nextOffset, recordCountOf } from '@moldau/records';
-import { TransactionIndex } from '../producers/transaction-index.ts';
+import { type AbortedTransaction, TransactionIndex } from '../producers/transaction-index.ts';
 import { OFFSET_ENTRY_BYTES, OffsetIndex } from './offset-index.ts';
 import { fdatasync, type OpenFile } from './open-files.ts';
 import { type BatchVisitor, readAt, scanBatches } from './scan-batches.ts';
@@ -100,6 +100,12 @@ export class LogSegment {
   /** The lowest first offset of the transactions aborted in this segment, or undefined if it is not known yet. */
   get earliestAborted(): Offset | undefined {
     return this.aborted?.earliest ?? this.#earliestAborted;
+  }
+
+  /** The indexes may have been saved since the marker was written, so the segment's size does not show this change. */
+  addAborted(transaction: AbortedTransaction): void {
+    this.aborted?.add(transaction);
+    this.indexedBytesSaved = -1;
   }
 
   unloadIndexes(): void {
