@@ -79,13 +79,18 @@ export async function describeTopics(
  * lacks the newest ones. A client that may not create them has to rely on the broker.
  */
 export async function confirmMissing(
-  { admin }: LibraryClient,
+  client: LibraryClient,
   names: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
   const topics = [...new Set(names)].map((name) => ({ name }));
-  for (const { name, error } of await admin.createTopics(topics, { validateOnly: true, signal })) {
-    if (error?.error === 'TOPIC_ALREADY_EXISTS')
+  for (const { name, error } of await client.admin.createTopics(topics, { validateOnly: true, signal })) {
+    // A denial may arrive only after the outage, when the description from before it is stale.
+    const isDenied = error?.error.endsWith('_AUTHORIZATION_FAILED') === true;
+    const exists = isDenied
+      ? (await describeTopics(client, [name], signal, 0)).has(name)
+      : error?.error === 'TOPIC_ALREADY_EXISTS';
+    if (exists)
       throw new MoldauError('LEADER_NOT_AVAILABLE', `a broker does not know the topic ${name} yet`, { isLocal: true });
     if (mayPass(error)) throw error;
   }

@@ -102,7 +102,7 @@ export class PrefixDeletions {
       const isSameTopic = earlier?.lineage.restoredEpoch === manifest!.lineage.restoredEpoch;
       if (!isSameTopic || earlier.topic.name !== manifest!.topic.name || earlier.topic.clusterId !== host.clusterId)
         continue;
-      // A full store must still be emptied.
+      // A full store must still be emptied. Earlier failures do not skip this mark, because the prefix itself stays.
       await markDeleted(store, remoteId, host.clock.wall()).catch((error) =>
         host.logger.warn(
           'cannot mark the earlier prefix of a deleted topic; purge it, or a restore brings the topic back',

@@ -1,5 +1,7 @@
 // Sequences that need a restore or long waits, on the simulator's clock.
+
 import { randomBytes } from 'node:crypto';
+import { EventEmitter } from 'node:events';
 import { bytes, Cluster, type OutgoingRecord, topic as typedTopic } from '@moldau/client';
 import { InvalidDataError, RetriableError, resetSource, runSink, runSource, type Source } from '@moldau/connectors';
 import { type Ports, sleep } from '@moldau/core';
@@ -227,4 +229,38 @@ test('a source and a topology end for a missing topic only when the controller c
   await nodes.until('two runs work and two have ended', () => sink.numbers[0]?.length === 3 && errors.length >= 2);
   expect(sink.numbers).toEqual([upTo(3)]);
   expect(errors).toEqual(Array(2).fill(expect.stringContaining('absent, which does not exist')));
+});
+
+test('a source and a topology wait while too few brokers can take their topics, unless the user chose the count', async () => {
+  const nodes = new ScriptedNodes();
+  const settings = { ...SETTINGS, 'controller.quorum.voters': `1@a:${PEER_PORT}` };
+  nodes.start('a', settings);
+  nodes.start('b', { ...settings, 'node.id': 2, 'process.roles': 'broker' });
+  await nodes.ready('a', 'b');
+  const second = { type: 'broker', name: '2' } as const;
+  await nodes.asClient('a', async (client) => {
+    await client.admin.createTopics([topic, 'copies'].map((name) => ({ name, partitions: 1, replicationFactor: 2 })));
+    await client.producer({ transactionalId: 'first' }).transaction(() => {});
+    await client.admin.alterConfigs(second, { set: { 'cordoned.log.dirs': '*' } });
+  });
+  const [errors, stalls]: [string[], string[]] = [[], []];
+  const onStalled = ({ error }: { error: Error }) => stalls.push(error.message);
+  nodes.startClient('application', ['a'], (client) => {
+    for (const [name, options] of Object.entries({ inherited: {}, chosen: { replicationFactor: 2 } })) {
+      const app = new Topology(`copy-${name}`, async () => new MemoryStateDirectory());
+      app.stream(typedTopic(topic, { value: bytes })).to(typedTopic('copies', { value: bytes }));
+      const events = new EventEmitter().on('stalled', onStalled);
+      app.on('stalled', onStalled);
+      const source = runSource(client, name, new NumberSource(topic, 3), { ...options, events });
+      for (const run of [app.run(client, options), source]) run.catch((error) => errors.push(error.error));
+    }
+  });
+  await nodes.until('every run has ended or stalled', () => errors.length + stalls.length >= 4);
+  expect(errors).toEqual(Array(2).fill('INVALID_REPLICATION_FACTOR'));
+  expect(stalls).toEqual(Array(2).fill(expect.stringMatching(/cannot create .*inherited.tasks.*cordoned/)));
+
+  await nodes.asClient('a', ({ admin }) => admin.alterConfigs(second, { remove: ['cordoned.log.dirs'] }));
+  const sink = new NumberSink();
+  nodes.startClient('sink', ['a'], (client) => runSink(client, 'sink', ['copies'], sink));
+  await nodes.until('both runs work', () => sink.numbers[0]?.length === 3);
 });

@@ -87,9 +87,10 @@ async function prepare(
   await source.check?.({ name, signal });
   await committer.prepare();
   const replicas = options.replicationFactor ?? maxOf([0, ...outputs.values().map((facts) => facts.replicas)]);
+  const isInherited = replicas > 0 && options.replicationFactor === undefined;
   const ensure = async (topic: string, configs: Record<string, string>) => {
     const wanted = { name: topic, partitions, configs, ...(replicas > 0 && { replicationFactor: replicas }) };
-    const facts = (await ensureTopics(run, [wanted], signal)).get(topic)!;
+    const facts = (await ensureTopics(run, [wanted], signal, isInherited)).get(topic)!;
     checkSettingsAreKnown(topic, facts);
     return facts;
   };

@@ -86,7 +86,8 @@ export class Topics {
     const internal = internalTopics(plan).map(({ name, configs }) => {
       return { name, configs: { ...configs, ...size }, partitions: layout.tasks, replicationFactor };
     });
-    for (const [name, found] of await ensureTopics(client, internal, signal)) {
+    const isInherited = options.replicationFactor === undefined;
+    for (const [name, found] of await ensureTopics(client, internal, signal, isInherited)) {
       facts.set(name, found);
       if (name !== plan.lateTopic && found.partitions !== layout.tasks)
         throw needsReset(`${name} has ${found.partitions} partitions, but ${layout.describe(inputs)}`);
@@ -173,18 +174,26 @@ function internalTopics(plan: Plan): NewTopic[] {
   ];
 }
 
-/** Creates only the topics that are missing, so a client needs no permission to create those that exist. */
+/**
+ * Creates only the topics that are missing, so a client needs no permission to create those that exist. A replication
+ * factor that `isInherited` from existing topics is no mistake of the user's, so too few brokers count as an outage.
+ */
 export async function ensureTopics(
   client: LibraryClient,
   topics: readonly NewTopic[],
   signal: AbortSignal,
+  isInherited = false,
 ): Promise<Map<string, TopicFacts>> {
   const names = topics.map(({ name }) => name);
   for (let graceMs: number | undefined = 0; ; graceMs = undefined) {
     const found = await describeTopics(client, names, signal, graceMs);
     const missing = topics.filter(({ name }) => !found.has(name));
     if (missing.length === 0) return found;
-    for (const { error } of await client.admin.createTopics(missing, { signal }))
-      if (error !== undefined && error.error !== 'TOPIC_ALREADY_EXISTS') throw error;
+    for (const { name, error } of await client.admin.createTopics(missing, { signal })) {
+      if (error === undefined || error.error === 'TOPIC_ALREADY_EXISTS') continue;
+      if (!isInherited || error.error !== 'INVALID_REPLICATION_FACTOR') throw error;
+      const hint = 'make more brokers available, or set the option replicationFactor';
+      throw new MoldauError('NOT_ENOUGH_REPLICAS', `cannot create ${name}: ${error.message}`, { hint, isLocal: true });
+    }
   }
 }

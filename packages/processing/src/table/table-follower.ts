@@ -9,7 +9,7 @@ import { CHECKPOINT_AT, type Changelog, LocalState } from '../state/local-state.
 import type { Entry, StateDirectory } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
 import { storeValue } from '../state/stored-value.ts';
-import { checkIsCompacted, describeTopics, missingTopics } from '../topic-descriptions.ts';
+import { checkIsCompacted, confirmMissing, describeTopics, missingTopics } from '../topic-descriptions.ts';
 
 /** Options for {@link openTable}. */
 export interface TableOptions {
@@ -135,7 +135,10 @@ export class TableFollower {
   async #describe(): Promise<Omit<Changelog, 'end'>[]> {
     const topic = this.#topic;
     const facts = (await describeTopics(this.#client, [topic], this.#closing.signal)).get(topic);
-    if (facts === undefined) throw missingTopics([topic], 'the table');
+    if (facts === undefined) {
+      await confirmMissing(this.#client, [topic], this.#closing.signal);
+      throw missingTopics([topic], 'the table');
+    }
     checkIsCompacted(topic, facts);
     const { id: topicId, partitions: length, deleteRetentionMs } = facts;
     return Array.from({ length }, (_, partition) => ({ topic, partition, topicId, deleteRetentionMs }));
