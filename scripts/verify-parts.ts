@@ -66,6 +66,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
       part('chaos', `chaos ${scenarios}`),
     ),
     part('chaos', 'chaos --only history-on-kafka --seconds 1200'),
+    part('soak', `chaos --only soak ${size('--minutes 7', '')}`),
     part('dns', 'dns'),
     part('kubernetes', 'kubernetes'),
     part('console', 'console:whole'),

@@ -8,7 +8,7 @@ const SEEDS = 1_000_000;
 /** How long the timers of closed clients may take to run out. */
 const EXIT_WITHIN_MS = 10_000;
 
-const { only, quick, rounds, seconds, scale, seed, port } = commandLine('chaos', {
+const { only, quick, rounds, seconds, minutes, scale, seed, port } = commandLine('chaos', {
   only: {
     type: 'string',
     array: true,
@@ -17,15 +17,19 @@ const { only, quick, rounds, seconds, scale, seed, port } = commandLine('chaos',
   quick: { type: 'boolean', default: false, describe: 'the scenarios that matter most' },
   rounds: { type: 'number', describe: 'number of rounds in scenarios that have them (20; 2 when quick; history: 1)' },
   seconds: { type: 'number', default: 60, describe: 'length of a round in seconds' },
+  minutes: { type: 'number', default: 120, describe: 'length of the soak in minutes' },
   scale: { type: 'number', default: 1, describe: 'fraction of the full size of the postgres-… scenarios' },
   seed: { type: 'number', default: Math.floor(Math.random() * SEEDS), describe: 'seed of the first round' },
   port: { type: 'number', default: 22_000, describe: 'first port that the nodes use' },
 });
 if (!(scale > 0 && scale <= 1)) exitWithUsageError('--scale must be above 0 and at most 1');
+if (minutes < 6) exitWithUsageError('--minutes must be at least 6');
 const unknown = only?.find((name) => !scenarios.some((scenario) => scenario.name === name));
 if (unknown !== undefined)
   exitWithUsageError(`no scenario ${unknown}; there are ${scenarios.map(({ name }) => name).join(', ')}`);
-const chosen = scenarios.filter((scenario) => only?.includes(scenario.name) ?? (!quick || scenario.quick === true));
+const chosen = scenarios.filter(
+  (scenario) => only?.includes(scenario.name) ?? (quick ? scenario.quick : !scenario.onRequest),
+);
 // If an installation fails, the scenarios that need the package report that they were skipped.
 await Promise.allSettled([debianPackage('iptables', 'iptables', '--version'), debianPackage('iproute2', 'ip', '-V')]);
 const outcomes: Outcome[] = [];
@@ -35,6 +39,7 @@ for (const scenario of chosen) {
     port,
     rounds: rounds ?? scenario.rounds ?? (quick ? 2 : 20),
     seconds,
+    minutes,
     scale,
     seed,
     quick,

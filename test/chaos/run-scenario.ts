@@ -14,6 +14,7 @@ export interface RunOptions {
   readonly port: number;
   readonly rounds: number;
   readonly seconds: number;
+  readonly minutes: number;
   readonly scale: number;
   readonly seed: number;
   readonly quick: boolean;
@@ -31,6 +32,7 @@ export async function runScenario(scenario: Scenario, { port, ...options }: RunO
   let isInterrupted = false;
   const context: ScenarioContext = {
     ...options,
+    port,
     cluster(options) {
       if (isInterrupted) throw new Error('interrupted');
       clusters.push(new ProcessCluster({ ...options, port, quiet: true }));

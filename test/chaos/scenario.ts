@@ -8,6 +8,10 @@ export interface ScenarioContext {
   readonly rounds: number;
   /** The length of a round with random faults. */
   readonly seconds: number;
+  /** The length of the soak. */
+  readonly minutes: number;
+  /** The first port that the nodes use. */
+  readonly port: number;
   /** The fraction of their full size at which the scenarios of the connectors run. */
   readonly scale: number;
   /** The seed of the first round. Each later round adds one. */
@@ -29,6 +33,8 @@ export interface Scenario {
   readonly name: string;
   /** Part of `--quick`. */
   readonly quick?: boolean;
+  /** Runs only if `--only` names it. */
+  readonly onRequest?: boolean;
   /** Overrides the default number of rounds. */
   readonly rounds?: number;
   run(context: ScenarioContext): Promise<string>;

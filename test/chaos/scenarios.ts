@@ -34,6 +34,7 @@ import { quorumMigrated, quorumMigratedKraft1 } from './scenarios/quorum-migrate
 import { restartedAtOnce } from './scenarios/restarted-at-once.ts';
 import { rounds, roundsAcksOne, roundsUnflushed } from './scenarios/rounds.ts';
 import { schemasRegistered } from './scenarios/schemas-registered.ts';
+import { soak } from './scenarios/soak.ts';
 import { topicDeleted } from './scenarios/topic-deleted.ts';
 import { lastBrokerRejects, lastBrokerServes } from './scenarios/two-brokers-killed.ts';
 import { damagedUnderSendfile, deletedUnderSendfile, truncatedUnderSendfile } from './scenarios/under-sendfile.ts';
@@ -96,4 +97,5 @@ export const scenarios: readonly Scenario[] = [
   postgresSnapshot,
   postgresOutbox,
   postgresOtherWal,
+  soak,
 ];

@@ -1,4 +1,5 @@
 import { type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http';
+import { request as requestOverTls } from 'node:https';
 import { createInterface } from 'node:readline';
 import type { Failure, LiveEvent, Progress, RecordLine } from '@moldau/operations/shapes';
 
@@ -25,14 +26,17 @@ type Headers = Readonly<Record<string, string>>;
 export class HttpClient {
   readonly #address: string;
   readonly #headers: Headers;
+  readonly #ca: Buffer | undefined;
 
-  constructor(address: string, headers: Headers = {}) {
+  /** With the certificate of a CA, the client uses TLS. */
+  constructor(address: string, headers: Headers = {}, ca?: Buffer) {
+    this.#ca = ca;
     this.#address = address;
     this.#headers = headers;
   }
 
   with(headers: Headers): HttpClient {
-    return new HttpClient(this.#address, { ...this.#headers, ...headers });
+    return new HttpClient(this.#address, { ...this.#headers, ...headers }, this.#ca);
   }
 
   /**
@@ -98,6 +102,11 @@ export class HttpClient {
     const headers = { ...(text !== undefined && { 'content-type': 'application/json' }), ...length, ...this.#headers };
     const { hostname, port } = new URL(`http://${this.#address}`);
     const options = { hostname, port, method, headers, path: path.startsWith('/') ? path : `/api/v1/${path}` };
-    return new Promise((resolve, reject) => request(options, resolve).on('error', reject).end(text));
+    const send = this.#ca === undefined ? request : requestOverTls;
+    return new Promise((resolve, reject) =>
+      send({ ...options, ca: this.#ca }, resolve)
+        .on('error', reject)
+        .end(text),
+    );
   }
 }

@@ -1,17 +1,12 @@
 // A PostgreSQL source or sink as an application would run it: `connector-program.ts BOOTSTRAP CLIENT_ID SPEC_AS_JSON`.
-import { connect, json, nullable, topic } from '@moldau/client';
+import { json, nullable, topic } from '@moldau/client';
 import { postgresSink, postgresSource, runSink, runSource } from '@moldau/connectors';
 import pg from 'pg';
-import { printLine } from '../../kit/programs/print-line.ts';
+import { applicationSpec, connectApplication, log } from '../kit/application.ts';
 import type { ConnectorSpec } from './connector-processes.ts';
 
-const [bootstrap, clientId, spec] = process.argv.slice(2) as [string, string, string];
-const { kind, connection, tables, outbox, transactionTimeoutMs } = JSON.parse(spec) as ConnectorSpec;
-
-const log = ({ err }: { err?: Error }, message: string) =>
-  printLine(`${new Date().toISOString()} ${message}${err ? `: ${err.message}` : ''}`);
-const logger = { debug() {}, info: log, warn: log, error: log };
-await using client = await connect({ bootstrap: bootstrap.split(','), clientId, logger });
+const { kind, connection, tables, outbox, transactionTimeoutMs } = applicationSpec<ConnectorSpec>();
+await using client = await connectApplication();
 
 if (kind === 'source') {
   const topics = Object.fromEntries(tables.map(({ name }) => [`public.${name}`, name]));

@@ -53,8 +53,18 @@ export function runPgbench(pipeline: Pipeline, perSecond: number, ...options: st
   };
 }
 
+/** Waits until the target's table equals the source's. */
+export async function untilEqual(pipeline: Pipeline, target: Postgres, table: Table): Promise<void> {
+  const expected = await digestOf(pipeline.database, table);
+  await pipeline.until(`the copy of ${table.name} has ${expected}`, async () => {
+    const actual = await digestOf(target, table);
+    if (actual !== expected) throw new Error(`it has ${actual}`);
+    return true;
+  });
+}
+
 /** The number of rows and a hash of all their columns. */
-export async function digestOf(database: Postgres, { name }: Table): Promise<string> {
+async function digestOf(database: Postgres, { name }: Table): Promise<string> {
   return String(
     await database.query(
       `select count(*) || ' rows with hash ' || coalesce(sum(hashtextextended(t::text, 0)), 0) from ${name} t`,

@@ -46,11 +46,16 @@ export class Pipeline implements AsyncDisposable {
   }
 
   async start(): Promise<void> {
-    this.database = await this.startDatabase('source');
     await this.cluster.up();
-    this.client = await this.cluster.connect();
+    await this.attach(await this.cluster.connect());
+  }
+
+  /** Starts the database and the checkers for a cluster that runs already. `configs` are those of the topics. */
+  async attach(client: Cluster, configs: Readonly<Record<string, string>> = {}): Promise<void> {
+    this.database = await this.startDatabase('source');
+    this.client = client;
     const topics = Object.keys(this.#checkers);
-    for (const name of topics) await this.client.admin.createTopic({ name, partitions: PARTITIONS });
+    for (const name of topics) await this.client.admin.createTopic({ name, partitions: PARTITIONS, configs });
     const consumer = this.resources.use(this.client.consumer({ topics, from: 'beginning' }));
     this.#position = (partition) => consumer.position(partition) ?? 0;
     this.repeat(async () => {
@@ -77,6 +82,10 @@ export class Pipeline implements AsyncDisposable {
     const source = this.startConnector({ ...spec, kind: 'source', connection: this.database.url }, processes);
     await this.until('the slot exists', () => this.holds(`confirmed_flush_lsn is not null from ${SLOT}`));
     return source;
+  }
+
+  get failure(): Error | undefined {
+    return this.#failure;
   }
 
   readonly fail = (error: Error): void => {

@@ -31,13 +31,19 @@ class HistoryClients {
     static final int ABORT_EVERY = 5;
     static final ObjectMapper JSON = new ObjectMapper();
 
-    static String bootstrap;
+    static final Map<String, Object> CONNECTION = new HashMap<>();
+    static String prefix;
     static volatile boolean writing = true;
     static volatile boolean reading = true;
     static volatile TopicPartition newest;
 
     public static void main(String[] arguments) throws Exception {
-        bootstrap = arguments[0];
+        CONNECTION.put("bootstrap.servers", arguments[0]);
+        prefix = arguments[1];
+        for (String setting : List.of(arguments).subList(2, arguments.length)) {
+            String[] parts = setting.split("=", 2);
+            CONNECTION.put(parts[0], parts[1]);
+        }
         Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
             error.printStackTrace();
             Runtime.getRuntime().halt(1);
@@ -113,17 +119,17 @@ class HistoryClients {
 
         /** Consume-transform-produce in a classic group. After an error both the producer and the consumer are replaced. */
         void copy() {
-            String group = "java-copiers";
+            String group = prefix + "java-copiers";
             while (reading) {
                 try (var consumer = consumer(Map.of("group.id", group, "group.protocol", "classic", "session.timeout.ms", 10_000))) {
                     initTransactions();
-                    consumer.subscribe(List.of("input"), this);
+                    consumer.subscribe(List.of(prefix + "input"), this);
                     while (reading) {
                         var records = poll(consumer, group);
                         if (records.isEmpty()) continue;
                         begin();
                         for (var record : records)
-                            send(new TopicPartition("copies", record.partition()), Map.of("group", group, "value", record.value()));
+                            send(new TopicPartition(prefix + "copies", record.partition()), Map.of("group", group, "value", record.value()));
                         producer.sendOffsetsToTransaction(ends(records), consumer.groupMetadata());
                         if (end()) continue;
                         emit("type", "rewind", "client", name);
@@ -138,9 +144,9 @@ class HistoryClients {
 
         /** Shares its group with the SDK's members, by the consumer protocol (KIP-848). */
         void readAndCommit() {
-            String group = "readers";
+            String group = prefix + "readers";
             try (var consumer = consumer(Map.of("group.id", group, "group.protocol", "consumer"))) {
-                consumer.subscribe(new SubscriptionPattern("data[0-9]+"), this);
+                consumer.subscribe(new SubscriptionPattern(prefix + "data[0-9]+"), this);
                 while (reading) {
                     try {
                         var ends = ends(poll(consumer, group));
@@ -161,7 +167,7 @@ class HistoryClients {
             try (var consumer = consumer(Map.of())) {
                 List<TopicPartition> partitions = new ArrayList<>();
                 for (String topic : List.of("data0", "copies"))
-                    for (int number = 0; number < PARTITIONS; number++) partitions.add(new TopicPartition(topic, number));
+                    for (int number = 0; number < PARTITIONS; number++) partitions.add(new TopicPartition(prefix + topic, number));
                 consumer.assign(partitions);
                 while (reading) poll(consumer, null);
             }
@@ -174,7 +180,7 @@ class HistoryClients {
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {}
 
         void initTransactions() {
-            producer = producer(Map.of("transactional.id", name, "transaction.timeout.ms", 15_000));
+            producer = producer(Map.of("transactional.id", prefix + name, "transaction.timeout.ms", 15_000));
             producer.initTransactions();
         }
 
@@ -229,13 +235,14 @@ class HistoryClients {
 
     static KafkaProducer<String, String> producer(Map<String, Object> own) {
         Map<String, Object> settings = new HashMap<>(own);
-        settings.put("bootstrap.servers", bootstrap);
+        settings.putAll(CONNECTION);
         return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
 
     static KafkaConsumer<String, String> consumer(Map<String, Object> own) {
         Map<String, Object> settings = new HashMap<>(own);
-        settings.putAll(Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed",
+        settings.putAll(CONNECTION);
+        settings.putAll(Map.of("isolation.level", "read_committed",
             "auto.offset.reset", "earliest", "enable.auto.commit", false));
         return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
     }
@@ -249,7 +256,7 @@ class HistoryClients {
     }
 
     static TopicPartition steady() {
-        return new TopicPartition(random().nextBoolean() ? "input" : "data0", random().nextInt(PARTITIONS));
+        return new TopicPartition(prefix + (random().nextBoolean() ? "input" : "data0"), random().nextInt(PARTITIONS));
     }
 
     /** Prints one event from pairs of name and value. A field whose value is null is left out. */

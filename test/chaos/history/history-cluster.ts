@@ -8,6 +8,10 @@ import type { WatchedBroker } from '../rounds/gap-watch.ts';
 /** What the history check needs of a running cluster, which may be Moldau or Apache Kafka. */
 export interface HistoryCluster {
   readonly bootstrap: string;
+  /** Begins the names of topics, groups and transactional ids, so that several rounds can use one cluster. */
+  readonly prefix?: string;
+  /** Further settings of the Java clients, as `name=value`. */
+  readonly javaSettings?: readonly string[];
   /** The round writes its files here. */
   readonly directory: string;
   readonly brokers: readonly WatchedBroker[];

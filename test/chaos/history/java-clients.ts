@@ -21,9 +21,10 @@ export class JavaClients implements Disposable {
 
   /** `options` go before the program's name. */
   constructor(options: readonly string[], cluster: HistoryCluster, log: HistoryLog) {
-    const { bootstrap, directory } = cluster;
+    const { bootstrap, directory, prefix = '', javaSettings = [] } = cluster;
     const errors = openSync(join(directory, 'java.log'), 'a');
-    const child = spawn('java', ['-Xmx256m', ...options, program, bootstrap], { stdio: ['pipe', 'pipe', errors] });
+    const words = ['-Xmx256m', ...options, program, bootstrap, prefix, ...javaSettings];
+    const child = spawn('java', words, { stdio: ['pipe', 'pipe', errors] });
     closeSync(errors);
     this.#child = child;
     child.stdin!.on('error', () => {}); // `#failed` reports the exit

@@ -22,10 +22,17 @@ export class RecordingProducer {
   #sends = 0;
   #transactions = 0;
 
-  constructor(name: string, client: Cluster, log: HistoryLog, { transactional }: { readonly transactional: boolean }) {
+  constructor(
+    name: string,
+    client: Cluster,
+    log: HistoryLog,
+    { transactional, prefix = '' }: { readonly transactional: boolean; readonly prefix?: string },
+  ) {
     this.name = name;
     this.#log = log;
-    const options = transactional ? { transactionalId: name, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS } : {};
+    const options = transactional
+      ? { transactionalId: prefix + name, transactionTimeoutMs: TRANSACTION_TIMEOUT_MS }
+      : {};
     this.#make = () => client.producer(options);
     this.#producer = this.#make();
   }

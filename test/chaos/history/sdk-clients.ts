@@ -3,7 +3,7 @@ import type { Cluster, Consumer, ConsumerOptions, ConsumerRecord, Producer } fro
 import type { HistoryCluster } from './history-cluster.ts';
 import { byPartition, type HistoryLog, now, partitionName } from './history-log.ts';
 import { PlannedAbort, RecordingProducer } from './recording-producer.ts';
-import { COPIES, DATA_PATTERN, INPUT, type Topics } from './topics.ts';
+import { DATA_PATTERN, type Topics } from './topics.ts';
 
 export const READERS = 'readers';
 export const SDK_COPIERS = 'sdk-copiers';
@@ -55,9 +55,8 @@ export class SdkClients implements Disposable {
       run(this.#writers, this.#writeInTransactions(`sdk-writer-${number}`, client));
     for (const name of ['sdk-copier-0', 'sdk-copier-1']) run(this.#readers, this.#copy(name, await cluster.connect()));
     run(this.#readers, this.#readAndCommit('sdk-reader', await cluster.connect()));
-    const readers = { group: READERS, pattern: DATA_PATTERN };
-    run(this.#readers, this.#consume('sdk-auto-committer', await cluster.connect(), readers));
-    run(this.#readers, this.#consume(SDK_TAIL, client, { topics: [INPUT, COPIES] }));
+    run(this.#readers, this.#consume('sdk-auto-committer', await cluster.connect(), this.#subscription));
+    run(this.#readers, this.#consume(SDK_TAIL, client, { topics: [this.#topics.input, this.#topics.copies] }));
   }
 
   async stopWriting(): Promise<void> {
@@ -75,8 +74,13 @@ export class SdkClients implements Disposable {
     this.#stopReading.abort();
   }
 
+  get #subscription(): { group: string; pattern: string } {
+    const { prefix } = this.#topics;
+    return { group: prefix + READERS, pattern: prefix + DATA_PATTERN };
+  }
+
   #producer(name: string, client: Cluster, transactional: boolean): RecordingProducer {
-    const producer = new RecordingProducer(name, client, this.#log, { transactional });
+    const producer = new RecordingProducer(name, client, this.#log, { transactional, prefix: this.#topics.prefix });
     this.#producers.push(producer);
     return producer;
   }
@@ -116,14 +120,15 @@ export class SdkClients implements Disposable {
    */
   #copy(name: string, client: Cluster): Promise<void> {
     const recording = this.#producer(name, client, true);
+    const group = this.#topics.prefix + SDK_COPIERS;
     let transactions = 0;
-    return this.#consume(name, client, { group: SDK_COPIERS, topics: [INPUT] }, async (records, consumer) => {
+    return this.#consume(name, client, { group, topics: [this.#topics.input] }, async (records, consumer) => {
       const phase = transactions++ % (2 * ABORT_EVERY);
       const failAt = phase === 0 ? upTo(records.length) - 1 : -1;
       await recording
         .transaction((send, tx) => {
           for (const [index, { partition, value }] of records.entries()) {
-            void send({ topic: COPIES, partition }, { group: SDK_COPIERS, value: String(value) });
+            void send({ topic: this.#topics.copies, partition }, { group, value: String(value) });
             if (index === failAt) throw new PlannedAbort();
           }
           tx.commit(consumer, records);
@@ -134,7 +139,7 @@ export class SdkClients implements Disposable {
   }
 
   #readAndCommit(name: string, client: Cluster): Promise<void> {
-    const options = { group: READERS, pattern: DATA_PATTERN, enableAutoCommit: false };
+    const options = { ...this.#subscription, enableAutoCommit: false };
     return this.#consume(name, client, options, async (records, consumer) => {
       const last = new Map(records.map((record) => [partitionName(record), record]));
       const ends = Array.from(last.values(), ({ topic, partition, offset }) => ({
@@ -145,7 +150,7 @@ export class SdkClients implements Disposable {
       const offsets = Object.fromEntries(ends.map((end) => [partitionName(end), end.offset]));
       const from = now();
       await consumer.commit(ends).then(
-        () => this.#log.add({ type: 'commit', client: name, group: READERS, offsets, from, at: now() }),
+        () => this.#log.add({ type: 'commit', client: name, group: options.group, offsets, from, at: now() }),
         (error) => this.#log.note(`${name}: ${error}`),
       );
     });

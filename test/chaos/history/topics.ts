@@ -6,7 +6,7 @@ import { type HistoryLog, partitionName } from './history-log.ts';
 export const INPUT = 'input';
 export const COPIES = 'copies';
 export const DATA_PATTERN = 'data[0-9]+';
-export const FIRST_DATA = 'data0';
+const FIRST_DATA = 'data0';
 /** The partition count of the three initial topics. `HistoryClients.java` has the same names and count. */
 const PARTITIONS = 4;
 const REPLICAS = 3;
@@ -23,7 +23,12 @@ export function initialPartitions(topic: string): string[] {
 
 /** The topics of a round. More topics and partitions are created while it runs. */
 export class Topics {
-  readonly names = [INPUT, COPIES, FIRST_DATA];
+  /** The names of the round's topics, groups and transactional ids begin with this. */
+  readonly prefix: string;
+  readonly input: string;
+  readonly copies: string;
+  readonly firstData: string;
+  readonly names: string[];
   /** Partitions requested under load, oldest first. The last one may not exist yet. */
   readonly added: TopicPartition[] = [];
   readonly #client: Cluster;
@@ -32,7 +37,10 @@ export class Topics {
   #creating: Promise<void> | undefined;
   #failure: unknown;
 
-  constructor(client: Cluster, log: HistoryLog) {
+  constructor(client: Cluster, log: HistoryLog, prefix = '') {
+    this.prefix = prefix;
+    [this.input, this.copies, this.firstData] = [prefix + INPUT, prefix + COPIES, prefix + FIRST_DATA];
+    this.names = [this.input, this.copies, this.firstData];
     this.#client = client;
     this.#log = log;
   }
@@ -43,7 +51,10 @@ export class Topics {
 
   /** A random partition that exists from the start and that producers write to. */
   steady(): TopicPartition {
-    return { topic: Math.random() < 0.5 ? INPUT : FIRST_DATA, partition: Math.floor(Math.random() * PARTITIONS) };
+    return {
+      topic: Math.random() < 0.5 ? this.input : this.firstData,
+      partition: Math.floor(Math.random() * PARTITIONS),
+    };
   }
 
   /** One of the newest partitions, and the very newest most of the time. */
@@ -59,8 +70,8 @@ export class Topics {
     if (this.#creating !== undefined) return undefined;
     const isTopic = this.added.length % 2 === 0;
     const added = isTopic
-      ? { topic: `data${this.added.length + 1}`, partition: 0 }
-      : { topic: FIRST_DATA, partition: this.#dataPartitions++ };
+      ? { topic: `${this.prefix}data${this.added.length + 1}`, partition: 0 }
+      : { topic: this.firstData, partition: this.#dataPartitions++ };
     if (isTopic) this.names.push(added.topic);
     this.added.push(added);
     const first = Math.floor(Math.random() * (brokers?.length ?? 0));

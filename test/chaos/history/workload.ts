@@ -9,7 +9,7 @@ import type { HistoryCluster } from './history-cluster.ts';
 import { byPartition, type HistoryLog, now, partitionName } from './history-log.ts';
 import { JAVA_COPIERS, JAVA_TAIL, JavaClients } from './java-clients.ts';
 import { READERS, SDK_COPIERS, SDK_TAIL, SdkClients } from './sdk-clients.ts';
-import { COPIES, FIRST_DATA, INPUT, initialPartitions, Topics } from './topics.ts';
+import { initialPartitions, Topics } from './topics.ts';
 
 const OFFSET_FETCH_PAUSE_MS = 1000;
 /** Longer than `delivery.timeout.ms`. */
@@ -33,10 +33,12 @@ export class Workload implements Disposable {
     this.#cluster = cluster;
     this.#client = client;
     this.#log = log;
-    this.topics = new Topics(client, log);
+    this.topics = new Topics(client, log, cluster.prefix);
     this.#sdk = new SdkClients(log, this.topics);
     this.#java = javaOptions && new JavaClients(javaOptions, cluster, log);
-    this.#groups = [READERS, SDK_COPIERS, ...(javaOptions ? [JAVA_COPIERS] : [])];
+    this.#groups = [READERS, SDK_COPIERS, ...(javaOptions ? [JAVA_COPIERS] : [])].map(
+      (group) => this.topics.prefix + group,
+    );
   }
 
   get producers(): ReadonlyMap<string, Producer> {
@@ -76,13 +78,13 @@ export class Workload implements Disposable {
       attempt(within(what, Promise.all(work), STOP_TIMEOUT_MS));
     await attempt(this.topics.settle());
     await stop('the producers stop', this.#sdk.stopWriting(), this.#java?.command('stop-writing'));
-    const sources = this.topics.names.filter((topic) => topic !== COPIES);
+    const sources = this.topics.names.filter((topic) => topic !== this.topics.copies);
     await Promise.all(sources.map((topic) => attempt(this.#readTopic(topic))));
     await Promise.all(this.#groups.map((group) => attempt(this.#awaitGroup(group))));
-    await attempt(this.#awaitTail(SDK_TAIL, INPUT));
-    if (this.#java) await attempt(this.#awaitTail(JAVA_TAIL, FIRST_DATA));
+    await attempt(this.#awaitTail(SDK_TAIL, this.topics.input));
+    if (this.#java) await attempt(this.#awaitTail(JAVA_TAIL, this.topics.firstData));
     await stop('the consumers stop', this.#sdk.stopReading(), this.#java?.command('stop-reading'));
-    await attempt(this.#readTopic(COPIES));
+    await attempt(this.#readTopic(this.topics.copies));
     return problems;
   }
 
@@ -109,7 +111,8 @@ export class Workload implements Disposable {
 
   /** Waits until the group has committed all that the final read found in its topics. */
   async #awaitGroup(group: string): Promise<void> {
-    const isSubscribed = (partition: string) => partition.startsWith(`${INPUT}-`) === (group !== READERS);
+    const isSubscribed = (partition: string) =>
+      partition.startsWith(`${this.topics.input}-`) === (group !== this.topics.prefix + READERS);
     const hasCommittedAll = async () => {
       const offsets = await this.#fetchOffsets(group);
       for (const [partition, last] of this.#lastOffsets)

@@ -40,14 +40,16 @@ export async function checkLeaks(
   await until('no socket is left over', isClean, SETTLE_MS);
 }
 
-function openFiles(pid: number): string[] {
+/** The targets of a process's file descriptors. */
+export function openFiles(pid: number): string[] {
   const directory = `/proc/${pid}/fd`;
   return unlessGone(() => readdirSync(directory)).flatMap((fd) =>
     unlessGone(() => [readlinkSync(`${directory}/${fd}`)]),
   );
 }
 
-function unlessGone(read: () => string[]): string[] {
+/** Returns nothing if the file or process has disappeared. */
+export function unlessGone<Item>(read: () => Item[]): Item[] {
   try {
     return read();
   } catch (error) {

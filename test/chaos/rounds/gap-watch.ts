@@ -1,4 +1,4 @@
-import { connect, type PendingPartition, type Producer } from '@moldau/client';
+import { type ConnectOptions, connect, type PendingPartition, type Producer } from '@moldau/client';
 import type { FaultListener, InjectedFault } from './faults.ts';
 
 /** A gap is reported when it passes this length, and again after each further such time. */
@@ -14,6 +14,7 @@ export interface WatchedBroker {
   readonly id: number;
   readonly isRunning: boolean;
   readonly node: { readonly client: string };
+  readonly credentials?: ConnectOptions;
 }
 
 interface Progress {
@@ -104,7 +105,7 @@ async function describeView(broker: WatchedBroker, wanted: readonly PendingParti
   const timeoutMs = METADATA_TIMEOUT_MS;
   try {
     // A client without producers and consumers sends its requests to its bootstrap address only.
-    await using client = await connect({ bootstrap: broker.node.client, timeoutMs });
+    await using client = await connect({ ...broker.credentials, bootstrap: broker.node.client, timeoutMs });
     const names = [...new Set(wanted.map(({ topic }) => topic))];
     const { controllerId, brokers, topics } = await client.admin.metadata({ topics: names, timeoutMs });
     const active = brokers.filter(({ state }) => state === 'active').map(({ id }) => id);

@@ -1,9 +1,10 @@
 import { peakBytes } from '../../kit/clusters/node-usage.ts';
-import { type ConnectorProcesses, HEAP_MB } from '../connectors/connector-processes.ts';
+import type { ConnectorProcesses } from '../connectors/connector-processes.ts';
 import { Orders } from '../connectors/orders.ts';
 import { runPgbench } from '../connectors/pgbench.ts';
 import { Pipeline, SLOT } from '../connectors/pipeline.ts';
 import { RowVersions } from '../connectors/row-versions.ts';
+import { HEAP_MB } from '../kit/application-processes.ts';
 import { type Scenario, Unknown } from '../scenario.ts';
 
 const MB = 2 ** 20;

@@ -1,8 +1,8 @@
 import type { Postgres } from '../../kit/postgres/postgres.ts';
 import { Orders } from '../connectors/orders.ts';
-import { createPgbenchTables, digestOf, pgbenchTables, runPgbench } from '../connectors/pgbench.ts';
+import { createPgbenchTables, pgbenchTables, runPgbench, untilEqual } from '../connectors/pgbench.ts';
 import { Pipeline } from '../connectors/pipeline.ts';
-import { RowVersions, type Table } from '../connectors/row-versions.ts';
+import { RowVersions } from '../connectors/row-versions.ts';
 import type { Scenario } from '../scenario.ts';
 
 const FULL = { accounts: 100_000, perSecond: 200, processes: 2, options: {} };
@@ -66,13 +66,4 @@ async function untilFlowing(pipeline: Pipeline, target: Postgres): Promise<void>
   const rows = Number(await pipeline.database.query(`select count(*) from pgbench_history where hid <= ${last}`));
   const hasCaughtUp = `count(*) filter (where hid <= ${last}) >= ${rows} and count(*) > ${rows + 20} from pgbench_history`;
   await pipeline.until(`the target has the history beyond row ${last}`, () => pipeline.holds(hasCaughtUp, target));
-}
-
-async function untilEqual(pipeline: Pipeline, target: Postgres, table: Table): Promise<void> {
-  const expected = await digestOf(pipeline.database, table);
-  await pipeline.until(`the copy of ${table.name} has ${expected}`, async () => {
-    const actual = await digestOf(target, table);
-    if (actual !== expected) throw new Error(`it has ${actual}`);
-    return true;
-  });
 }

@@ -14,7 +14,7 @@ import { until } from '../../kit/until.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
 import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
 import { SchemaLedger, type Version } from '../schemas/schema-ledger.ts';
-import { fixedSchema, SchemaLoad } from '../schemas/schema-load.ts';
+import { fixedSchema, SchemaLoad, verifiedVersions } from '../schemas/schema-load.ts';
 
 /** The number of registrations before each fault, and during it. */
 const STEP = 15;
@@ -117,15 +117,6 @@ async function leaderOf(client: Cluster): Promise<number> {
   await inSync(client, SCHEMAS_TOPIC);
   const { topics } = await client.admin.metadata({ topics: [SCHEMAS_TOPIC] });
   return topics[0]!.partitions[0]!.leader!;
-}
-
-async function verifiedVersions(nodes: readonly HttpClient[], ledger: SchemaLedger): Promise<Version[]> {
-  const [first, ...others]: Version[][] = await Promise.all(
-    nodes.map((node) => until('the node lists its schemas', () => node.json('GET /schemas?deleted=true'))),
-  );
-  ledger.verify(first!);
-  for (const other of others) assert.deepEqual(other, first, 'two nodes list different versions');
-  return first!;
 }
 
 /** Every transaction with a new id writes this entry, so only compaction can leave a single one. */

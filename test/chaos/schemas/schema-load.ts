@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { HttpClient, HttpResult } from '../../kit/http-client.ts';
 import { until, within } from '../../kit/until.ts';
 import { EXCLUSIVE, type SchemaLedger, type Version } from './schema-ledger.ts';
@@ -14,6 +15,16 @@ export function fixedSchema(doc: string, size = 1, indent = 0): string {
   return JSON.stringify({ type: 'fixed', name: 'Hash', doc, size }, null, indent);
 }
 
+/** Checks that all nodes list the same versions, and that these agree with the ledger. */
+export async function verifiedVersions(nodes: readonly HttpClient[], ledger: SchemaLedger): Promise<Version[]> {
+  const [first, ...others]: Version[][] = await Promise.all(
+    nodes.map((node) => until('the node lists its schemas', () => node.json('GET /schemas?deleted=true'))),
+  );
+  ledger.verify(first!);
+  for (const other of others) assert.deepEqual(other, first, 'two nodes list different versions');
+  return first!;
+}
+
 /**
  * Starts races between the nodes at a fixed rate, each in subjects of its own. No request is canceled or repeated, so
  * the late responses of a node that was paused or cut off are checked too.
@@ -22,15 +33,15 @@ export class SchemaLoad implements Disposable {
   readonly counts = { reads: 0, deletions: 0, conflicts: 0 };
   /** The requests that a node could not serve. */
   unavailable = 0;
+  readonly violations: string[] = [];
   readonly #nodes: Nodes;
   readonly #ledger: SchemaLedger;
   readonly #races: Promise<unknown>[] = [];
-  readonly #violations: string[] = [];
   /** When each acknowledged registration was sent. */
   readonly #sentAt: number[] = [];
   readonly #timer: NodeJS.Timeout;
 
-  constructor(nodes: Nodes, ledger: SchemaLedger) {
+  constructor(nodes: Nodes, ledger: SchemaLedger, intervalMs = INTERVAL_MS) {
     this.#nodes = nodes;
     this.#ledger = ledger;
     const kinds = [this.#compatible, this.#incompatible, this.#identical, this.#deletion, this.#deletion];
@@ -38,8 +49,8 @@ export class SchemaLoad implements Disposable {
       const number = this.#races.length;
       const rotated = nodes.map((_, index) => nodes[(number + index) % nodes.length]!);
       const race = kinds[number % kinds.length]!.call(this, number, rotated);
-      this.#races.push(race.catch(({ message }: Error) => this.#violations.push(message)));
-    }, INTERVAL_MS);
+      this.#races.push(race.catch(({ message }: Error) => this.violations.push(message)));
+    }, intervalMs);
   }
 
   /** Resolves when this many registrations that are sent from now on are acknowledged. */
@@ -52,8 +63,8 @@ export class SchemaLoad implements Disposable {
   async finish(): Promise<void> {
     clearInterval(this.#timer);
     await within('the requests to the registry', Promise.all(this.#races));
-    const { length } = this.#violations;
-    if (length > 0) throw new Error(`${length} violations: ${this.#violations.slice(0, 3).join('; ')}`);
+    const { length } = this.violations;
+    if (length > 0) throw new Error(`${length} violations: ${this.violations.slice(0, 3).join('; ')}`);
   }
 
   [Symbol.dispose](): void {

@@ -141,6 +141,13 @@ export class ProcessCluster implements AsyncDisposable {
     return node.configure({ 'node.id': id, ...listeners, ...settings });
   }
 
+  /** Kills an added node, and removes it and its log directory. Its output stays. */
+  async remove(node: NodeProcess): Promise<void> {
+    await node.end();
+    this.#added.splice(this.#added.indexOf(node), 1);
+    rmSync(node.dir, { recursive: true, force: true });
+  }
+
   /** Adds three nodes that list each other as voters. */
   async voters(settings: NodeSettings = {}): Promise<[NodeProcess, NodeProcess, NodeProcess]> {
     const ports = await freePorts(3 * this.#portsPerNode);
@@ -230,7 +237,7 @@ export class ProcessCluster implements AsyncDisposable {
     process.off('exit', this.#abandon);
     const keeps = keep || process.env.KEEP_NODES !== undefined;
     for (const cleanUp of this.#cleanUps.splice(0)) cleanUp(keeps);
-    if (!keeps) rmSync(this.directory, { recursive: true, force: true });
+    if (!keeps) rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,0 +1,43 @@
+import { percentile } from '../../kit/statistics.ts';
+
+/** These may grow by at most GROWTH_MAX. The other series help to find the cause. */
+const JUDGED = ['residentBytes', 'openFiles', 'diskBytes', 'metadataBytes'];
+const GROWTH_MAX = 0.1;
+const WINDOW_SAMPLES_MIN = 5;
+
+export interface Sample {
+  /** The first round is 1. */
+  readonly round: number;
+  readonly nodes: number;
+  readonly pid: number;
+  readonly series: Readonly<Record<string, number>>;
+}
+
+export interface Growth {
+  readonly name: string;
+  readonly description: string;
+  readonly isExcessive: boolean;
+}
+
+/**
+ * Compares the medians of the last quarters of both halves, which are a whole half apart. Only samples with three nodes
+ * count. Throws if there are too few, or if the node was restarted.
+ */
+export function measureGrowth(samples: readonly Sample[], rounds: number): Growth[] {
+  const windows = [rounds / 2, rounds].map((last) =>
+    samples.filter(({ round, nodes }) => nodes === 3 && round <= last && round > last - rounds / 8),
+  );
+  if (windows.some(({ length }) => length < WINDOW_SAMPLES_MIN)) throw new Error('there are too few samples');
+  if (new Set(windows.flat().map(({ pid }) => pid)).size > 1) throw new Error('the measured node was restarted');
+  return Object.keys(samples[0]!.series).map((name) => {
+    const median = (window: readonly Sample[]) =>
+      percentile(
+        window.map(({ series }) => series[name]!),
+        0.5,
+      );
+    const [before, after] = windows.map(median) as [number, number];
+    const growth = after === before ? 0 : (after - before) / before;
+    const description = `${name} ${before} to ${after} (${growth < 0 ? '' : '+'}${(100 * growth).toFixed(1)} %)`;
+    return { name, description, isExcessive: JUDGED.includes(name) && growth > GROWTH_MAX };
+  });
+}

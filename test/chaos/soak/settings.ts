@@ -1,0 +1,37 @@
+/** Records, tombstones, groups, producer ids and transactional ids all expire after this time. */
+const RETENTION_MS = 300_000;
+const CHECK_MS = 10_000;
+
+/** The configs of the topics that live as long as the soak. The others keep their records until they are deleted. */
+export const RETAINED = { 'retention.ms': String(RETENTION_MS) };
+export const TIERED = {
+  ...RETAINED,
+  'remote.storage.enable': 'true',
+  'local.retention.ms': '10000',
+  'segment.ms': '20000',
+};
+
+/** With these settings, a node reaches within minutes the steady state that takes a week by default. */
+export const STEADY_STATE = {
+  'log.roll.ms': 60_000,
+  'log.retention.check.interval.ms': CHECK_MS,
+  'log.segment.delete.delay.ms': CHECK_MS,
+  'log.cleaner.delete.retention.ms': RETENTION_MS,
+  'producer.id.expiration.ms': RETENTION_MS,
+  'transactional.id.expiration.ms': RETENTION_MS,
+  'transaction.remove.expired.transaction.cleanup.interval.ms': CHECK_MS,
+  'offsets.retention.minutes': RETENTION_MS / 60_000,
+  'offsets.retention.check.interval.ms': CHECK_MS,
+  'metadata.log.max.record.bytes.between.snapshots': 32 * 1024,
+  'remote.log.manager.task.interval.ms': 5000,
+  'remote.log.cache.bytes': 8 * 1024 * 1024,
+};
+
+export const REPLICATED = {
+  'default.replication.factor': 3,
+  'min.insync.replicas': 2,
+  'auto.create.topics.enable': false,
+  'group.initial.rebalance.delay.ms': 0,
+  'offsets.topic.num.partitions': 3,
+  'transaction.state.log.num.partitions': 3,
+};

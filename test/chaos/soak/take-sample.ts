@@ -1,0 +1,44 @@
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { nodeUsage } from '../../kit/clusters/node-usage.ts';
+import { openFiles, socketsOf, unlessGone } from '../kit/leaks.ts';
+import { metricIn } from '../kit/metric-of.ts';
+import type { Sample } from './growth.ts';
+import type { Nodes } from './nodes.ts';
+
+interface File {
+  readonly path: string;
+  readonly bytes: number;
+}
+
+/** Measures the node that is not restarted. It waits while that node is paused. */
+export async function takeSample(nodes: Nodes, round: number): Promise<Sample> {
+  const { pid, dir, http } = nodes.measured;
+  const { text: page } = await nodes.http(http).send('GET /metrics');
+  const files = filesBelow(dir);
+  const metadata = files.filter(({ path }) => path.includes('/__cluster_metadata-0/'));
+  const total = (some: readonly File[]) => some.reduce((sum, { bytes }) => sum + bytes, 0);
+  const series = {
+    residentBytes: nodeUsage(pid!).residentBytes,
+    openFiles: openFiles(pid!).length,
+    diskBytes: total(files),
+    metadataBytes: total(metadata),
+    snapshotBytes: metadata.findLast(({ path }) => path.endsWith('.checkpoint'))?.bytes ?? 0,
+    heapBytes: metricIn(page, 'nodejs_heap_size_used_bytes'),
+    externalBytes: metricIn(page, 'nodejs_external_memory_bytes'),
+    sockets: socketsOf(pid!),
+    files: files.length,
+    metricLines: page.split('\n').length,
+  };
+  return { round, nodes: nodes.cluster.nodes.length, pid: pid!, series };
+}
+
+function filesBelow(path: string): File[] {
+  return unlessGone(() => {
+    const stats = statSync(path);
+    if (!stats.isDirectory()) return [{ path, bytes: stats.size }];
+    return readdirSync(path)
+      .sort()
+      .flatMap((name) => filesBelow(join(path, name)));
+  });
+}
