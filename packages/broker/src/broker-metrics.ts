@@ -4,14 +4,18 @@ import type { ShareEvent, ShareObserver, Shares } from '@moldau/share';
 import type { ClientTraffic } from './api/client-traffic.ts';
 import type { QuorumView } from './quorum-view.ts';
 
+const SHARE_COUNTERS = ['locks_expired', 'dead_letters', 'lost_to_retention', 'acknowledgements'];
+/** A series is removed by the second sweep that finds it unused, so that its last value has been scraped. */
+const SWEEP_EVERY_MS = 120_000;
+
 interface MetricSources {
   readonly replicas: Pick<ReplicaManager, 'counts' | 'stallTimes'>;
   readonly traffic: ClientTraffic;
   readonly fetchSessions: { readonly size: number };
   readonly groups: { readonly shards: { readonly loading: number; readonly longestLoadMs: number } };
-  readonly scheduler: { readonly waiting: number; readonly coalescedTasks: number };
+  readonly scheduler: { readonly waiting: number; readonly coalescedTasks: number; now(): number };
   readonly quorum: Pick<QuorumView, 'status'>;
-  readonly shares: Pick<Shares, 'sessionCount' | 'observer'>;
+  readonly shares: Pick<Shares, 'sessionCount' | 'observer' | 'statuses'>;
   readonly connections: number;
   readonly quotas: { readonly accounts: number };
 }
@@ -42,7 +46,7 @@ export function registerBrokerMetrics(broker: MetricSources, metrics: Metrics): 
     quota_accounts: () => broker.quotas.accounts,
     quorum_epoch: () => quorum.status().epoch,
   };
-  broker.shares.observer = shareCounters(metrics);
+  broker.shares.observer = shareCounters(broker, metrics);
   const removals = Object.entries(readings).map(([name, read]) => metrics.gauge(name, read));
   return () => {
     for (const remove of removals) remove();
@@ -50,9 +54,26 @@ export function registerBrokerMetrics(broker: MetricSources, metrics: Metrics): 
 }
 
 /** Counts the events of the share-partitions that a broker leads. */
-function shareCounters(metrics: Metrics): ShareObserver {
+function shareCounters({ shares, scheduler }: MetricSources, metrics: Metrics): ShareObserver {
+  let sweepAt = 0;
+  let unused = new Set<string>();
+  const sweep = () => {
+    const loaded = new Set(Array.from(shares.statuses(), ({ groupId, topicName }) => `${topicName} ${groupId}`));
+    const unusedBefore = unused;
+    [sweepAt, unused] = [scheduler.now() + SWEEP_EVERY_MS, new Set()];
+    for (const counter of SHARE_COUNTERS)
+      metrics.removeSeries?.(`share_${counter}_total`, ({ group, topic }) => {
+        const key = `${topic} ${group}`;
+        if (loaded.has(key)) return false;
+        unused.add(key);
+        return unusedBefore.has(key);
+      });
+  };
   return {
     counted(group, topic, event, records) {
+      // Only an event adds series, so the sweep needs no timer.
+      if (scheduler.now() >= sweepAt) sweep();
+      if (unused.size > 0) unused.delete(`${topic} ${group}`);
       // Prometheus sees the first increase only if the series existed before it, so every event counts 0 for the rare ones.
       const recordsOf = (rare: ShareEvent) => (event === rare ? records : 0);
       metrics.count('share_locks_expired_total', recordsOf('lock-expired'), { group, topic });

@@ -415,6 +415,8 @@ export interface Metrics {
   gauge(name: string, read: () => number, labels?: Labels): () => void;
   /** Records a duration in milliseconds. It is exported in seconds if the name ends in `_seconds`. */
   duration(name: string, ms: number, labels?: Labels): void;
+  /** Removes the series of a counter whose labels name something that is gone. */
+  removeSeries?(name: string, isGone: (labels: Labels) => boolean): void;
 }
 
 /** Runs work that would block the event loop: in a worker thread in production, as a delayed call in the simulator. */

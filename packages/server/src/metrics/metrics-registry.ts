@@ -86,6 +86,15 @@ export class MetricsRegistry implements Metrics {
     (this.#counters.get(name) ?? declare(this.#counters, name, labels, Count)).of(labels).value += by;
   }
 
+  /** A scrape in progress continues with the former series. */
+  removeSeries(name: string, isGone: (labels: Labels) => boolean): void {
+    const all = this.#counters.get(name)?.all ?? [];
+    const kept = all.filter(([labels]) => !isGone(labels));
+    if (kept.length === all.length) return;
+    const series = declare(this.#counters, name, all[0]![0], Count);
+    for (const [labels, { value }] of kept) series.of(labels).value += value;
+  }
+
   duration(name: string, ms: number, labels = NO_LABELS): void {
     (this.#durations.get(name) ?? declare(this.#durations, name, labels, Durations)).of(labels).add(ms);
   }

@@ -117,7 +117,7 @@ export const storageMetrics = {
 export const shareMetrics = {
   moldau_share_sessions: gauge('Share sessions, one for each member that fetches from this broker.'),
   moldau_share_acknowledgements_total: counter(
-    'Acknowledged records. The type is accept, release, reject, renew, gap or return.',
+    'Acknowledged records. The type is accept, release, reject, renew, gap or return. The counters of a queue may disappear some minutes after its last fetch from this broker.',
     ['group', 'topic', 'type'],
   ),
   moldau_share_locks_expired_total: counter('Records whose lock expired.', ['group', 'topic']),
