@@ -32,7 +32,7 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
 
   test('topics', async () => {
     const created = await run('topics create web --partitions 2 --replication-factor 1 --config segment.jitter.ms=5');
-    expect(created).toEqual({ code: 0, stdout: 'created web: 2 partitions, 1 replicas each\n', stderr: '' });
+    expect(created).toEqual({ code: 0, stdout: 'created web: 2 partitions, 1 replica each\n', stderr: '' });
     expect(await output('topics create web --if-not-exists')).toBe('web exists\n');
     expect(await failure('topics create web')).toMatch(/^2 .*already exists/i);
     expect(await failure('topics create wide --replication-factor 3')).toMatch(/^2 .*replication.factor/i);
@@ -260,6 +260,7 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
       'moldau mirror create': `main --source ${kafka.bootstrap} --topics web`,
       'moldau node roll': '--exec true{id}',
       'moldau queues create': 'jobs --topic web',
+      'moldau queues delete': 'jobs',
       'moldau queues delete-offsets': 'jobs --topic web',
       'moldau queues reset': 'jobs --topic web --to-earliest',
       'moldau quotas remove': '--for-user alice',

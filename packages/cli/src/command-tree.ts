@@ -68,6 +68,7 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'inflight <group>', summary: 'List the records that the workers of a queue hold', load: () => import('./commands/queues/inflight.ts') },
     { usage: 'reset <group>', summary: 'Make a queue start again at other offsets', load: () => import('./commands/queues/reset.ts') },
     { usage: 'delete-offsets <group>', summary: "Delete a queue's progress in topics that it no longer reads", load: () => import('./commands/queues/delete-offsets.ts') },
+    { usage: 'delete <group>', summary: 'Delete a queue with its progress and its settings', load: () => import('./commands/queues/delete.ts') },
   ] },
 
   { usage: 'transactions', summary: 'Inspect and abort transactions', commands: [

@@ -371,7 +371,7 @@ export class Admin {
   }
 
   /**
-   * Returns the settings, members and progress of a queue. {@link Admin.deleteGroups} deletes one.
+   * Returns the settings, members and progress of a queue. {@link Admin.deleteQueue} deletes one.
    * @throws `GROUP_ID_NOT_FOUND` if there is no such share group.
    */
   describeQueue(group: string, options: DescribeQueueOptions = {}): Promise<QueueDescription> {
@@ -393,6 +393,15 @@ export class Admin {
     options: CallOptions = {},
   ): Promise<GroupOffsetResult[]> {
     return this.#queues.resetQueue(group, withNames(offsets), options);
+  }
+
+  /**
+   * Deletes a queue with its progress and its settings, which {@link Admin.deleteGroups} keeps. Its topics stay.
+   * @throws `GROUP_ID_NOT_FOUND` if there is no such queue, `NON_EMPTY_GROUP` if it has workers, and `POLICY_VIOLATION`
+   * if failed records still wait for their dead letters.
+   */
+  deleteQueue(group: string, options: DeleteGroupOptions = {}): Promise<void> {
+    return this.#queues.deleteQueue(group, options);
   }
 
   /**

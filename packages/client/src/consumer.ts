@@ -168,13 +168,14 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       if (event.type === 'response') metadata.noteResponse(event.message);
       this.#host.handle(event);
     });
-    this.#unsubscribe = metadata.listen(
-      (view) => {
+    this.#unsubscribe = metadata.listen({
+      topics: () => this.#machine.assignment.topics,
+      changed: (view) => {
         this.#host.handle({ type: 'metadata', view });
         this.#group?.metadataChanged(view);
       },
-      (error) => this.#errors.length === 0 && this.#fail(error),
-    );
+      authenticationFailed: (error) => this.#errors.length === 0 && this.#fail(error),
+    });
     this.#host.handle({ type: 'metadata', view: metadata.view });
     this.#group =
       parts.group &&
@@ -200,6 +201,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     const library: LibraryConsumer = {
       fetchedAt: (partition) => this.#machine.assignment.get(partition)?.fetchedAt ?? Number.NEGATIVE_INFINITY,
       lastSeek: (partition) => this.#machine.assignment.get(partition)?.lastSeek,
+      wasReplaced: (topic) => this.#machine.assignment.wasReplaced(topic),
       keepAlive: () => this.#group?.pollEnded(),
     };
     Object.defineProperty(this, LIBRARY_CONSUMER, { value: library });

@@ -172,10 +172,11 @@ export class Producer extends EventEmitter<ProducerEvents> {
       if (event.type === 'response') metadata.noteResponse(event.message);
       this.#host.handle(event);
     });
-    this.#unsubscribe = metadata.listen(
-      (view) => this.#host.handle({ type: 'metadata', view }),
-      (error) => this.#abandon(error),
-    );
+    this.#unsubscribe = metadata.listen({
+      topics: () => this.#machine.topics,
+      changed: (view) => this.#host.handle({ type: 'metadata', view }),
+      authenticationFailed: (error) => this.#abandon(error),
+    });
     this.#host.handle({ type: 'metadata', view: metadata.view });
     const { 'transactional.id': transactionalId } = configuration;
     if (transactionalId === null) return;

@@ -99,10 +99,11 @@ export class Queue<Received extends AnyConsumerRecord = ConsumerRecord>
       start: (lock) => this.#start(lock),
       skip: (lock) => this.#skip(lock),
     });
-    this.#unsubscribe = metadata.listen(
-      (view) => this.#host.handle({ type: 'metadata', view }),
-      (error) => this.#loop?.end({ error }),
-    );
+    this.#unsubscribe = metadata.listen({
+      topics: () => this.#parts.topics,
+      changed: (view) => this.#host.handle({ type: 'metadata', view }),
+      authenticationFailed: (error) => this.#loop?.end({ error }),
+    });
     this.#host.handle({ type: 'metadata', view: metadata.view });
     const watched = {
       unserved: () => this.#machine.unserved(ports.clock.now()),

@@ -20,6 +20,7 @@ const ORDER = [
   'produce', 'topics offsets', 'consume', 'groups list', 'groups describe', 'groups reset-offsets', 'groups delete-offsets',
   'consume', 'groups delete', 'redrive',
   'queues create', 'queues list', 'queues describe', 'queues inflight', 'queues reset', 'queues delete-offsets',
+  'queues delete',
   'transactions list', 'transactions describe', 'transactions abort', 'transactions find-hanging',
   'reassign apply', 'log dump', 'reassign balance', 'reassign drain', 'reassign topic', 'reassign list', 'reassign wait',
   'reassign cancel', 'elect-leaders', 'perf produce', 'perf consume', 'perf topics',

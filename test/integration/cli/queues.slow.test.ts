@@ -42,6 +42,7 @@ test('consume accepts exactly the records that it prints, and a reset brings the
   expect((await run('groups list --type share')).stdout).toMatch(/mail +share +Empty/);
   expect((await run('queues delete-offsets mail --topic mail')).code).toBe(0);
   expect((await run('groups delete mail')).stdout).toBe('deleted mail\n');
+  expect((await run('queues delete mail')).stdout).toBe('deleted mail and its settings\n');
 });
 
 test('the command and the console show who holds a record, and a redrive brings a dead letter back', async () => {

@@ -51,6 +51,7 @@ const moldauOnly: readonly (readonly [RegExp, Calls<Admin>])[] = [
       describeQueue: ['mail'],
       listInflight: ['mail'],
       resetQueue: ['mail', [{ ...partition, offset: 0 }]],
+      deleteQueue: ['mail'],
       deleteQueueOffsets: ['mail', ['orders']],
     },
   ],

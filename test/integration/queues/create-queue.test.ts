@@ -29,6 +29,15 @@ test('it keeps the records of a partition that was added while no worker ran', a
   expect(await lagOf({ client }, 'grown')).toBe(1);
 });
 
+test('a queue that was deleted leaves no settings for the next one of its name', async () => {
+  const { admin } = client;
+  await newQueue({ client }, 'deleted', 1, { maxAttempts: 2 });
+  await admin.deleteQueue('deleted');
+  const [configs] = await admin.describeConfigs([{ type: 'group', name: 'deleted' }]);
+  expect(configs!.entries.filter(({ source }) => source === 'group')).toEqual([]);
+  await expect(admin.deleteQueue('deleted')).rejects.toMatchObject({ error: 'GROUP_ID_NOT_FOUND' });
+});
+
 test('the backlog of an added partition shows before a worker has read from it', async () => {
   await newQueue({ client }, 'shown', 1);
   await sendToNewPartition('shown');

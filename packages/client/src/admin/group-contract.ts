@@ -119,7 +119,7 @@ export interface GroupLag extends GroupDescription {
   readonly partitions: readonly PartitionLag[];
 }
 
-/** The options of {@link Admin.deleteGroups} and {@link Admin.deleteQueueOffsets}. */
+/** The options of {@link Admin.deleteGroups}, {@link Admin.deleteQueue} and {@link Admin.deleteQueueOffsets}. */
 export interface DeleteGroupOptions extends CallOptions {
   /** Deletes even if failed records of a queue still wait for their dead letters, which are then never written. */
   readonly discardDeadLetters?: boolean | undefined;

@@ -38,6 +38,7 @@ interface OtherAdmins {
   readonly groups: GroupAdmin;
 }
 
+const QUEUE_SETTING = /^(?:share|errors\.deadletterqueue)\./;
 const INFLIGHT_LIMIT = 1000;
 const INFLIGHT_LIMIT_MAX = 100_000;
 /** The dead-letter topic may be missing or offline, which must not hold up the description. */
@@ -163,6 +164,26 @@ export class QueueAdmin {
         error: groupError(error, `${topic}-${partition}`, ['READ', 'topic', topic], this.#parts.brokers),
       };
     });
+  }
+
+  /** The settings go last, because workers must never run without them. A second call completes an interrupted one. */
+  async deleteQueue(group: string, given: DeleteGroupOptions): Promise<void> {
+    checkOptions(given, { ...callOptions, discardDeadLetters: true });
+    const { discardDeadLetters: _, ...options } = given;
+    const { cluster, groups } = this.#others;
+    const resource = { type: 'group', name: group } as const;
+    const exists = (await this.#findGroup(group, options)) !== undefined;
+    const [configs] = await cluster.describeConfigs([resource], options);
+    if (configs!.error !== undefined) throw configs!.error;
+    const settings = configs!.entries.filter(({ name }) => QUEUE_SETTING.test(name));
+    if (!exists && !settings.some(({ source }) => source === 'group'))
+      throw this.#error(Errors.GROUP_ID_NOT_FOUND, '', group, ['DESCRIBE', 'group', group]);
+    // The broker may not know yet which of them are set.
+    const changes = { remove: settings.map(({ name }) => name) };
+    await cluster.alterConfigs(resource, changes, { ...options, validateOnly: true });
+    const [deleted] = exists ? await groups.deleteGroups([group], given) : [];
+    if (deleted?.error !== undefined && deleted.error.error !== 'GROUP_ID_NOT_FOUND') throw deleted.error;
+    await cluster.alterConfigs(resource, changes, options);
   }
 
   async deleteQueueOffsets(group: string, topics: readonly string[], options: DeleteGroupOptions): Promise<void> {

@@ -9,12 +9,20 @@ const HEDGE_AFTER_MS = 100;
 /** A new broker causes at most one request in this time, because the broker that responds may not know of it yet. */
 const BROKER_REFRESH_MS = 500;
 
+export interface MetadataListener {
+  /** The topics that the listener uses now. */
+  topics(): Iterable<string>;
+  changed(view: ClusterView): void;
+  /** A retry cannot fix this error. */
+  authenticationFailed(error: MoldauError): void;
+}
+
 /** Keeps one view of the cluster for all producers and consumers of a client. */
 export class MetadataCache {
   readonly #ports: ClientPorts;
   readonly #brokers: AnyBroker;
   readonly #options: { readonly maxAgeMs: number; readonly timeoutMs: number };
-  readonly #listeners = new Map<(view: ClusterView) => void, (error: MoldauError) => void>();
+  readonly #listeners = new Set<MetadataListener>();
   readonly #topics = new Set<string>();
   #view = EMPTY_VIEW;
   #inFlight: { cancel(): void } | undefined;
@@ -43,19 +51,13 @@ export class MetadataCache {
     return this.#view;
   }
 
-  /**
-   * Calls `listener` with each new view, and `onAuthenticationError` when authentication fails, which a retry cannot
-   * fix. Returns the function that unsubscribes.
-   */
-  listen(
-    listener: (view: ClusterView) => void,
-    onAuthenticationError: (error: MoldauError) => void = () => {},
-  ): () => void {
-    this.#listeners.set(listener, onAuthenticationError);
+  /** Returns the function that unsubscribes. */
+  listen(listener: MetadataListener): () => void {
+    this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
   }
 
-  /** Requests metadata now. These topics are also included in all later requests. */
+  /** Requests metadata now. These topics are also included in later requests, until they are missing and unused. */
   refresh(topics: Iterable<string> = []): void {
     for (const topic of topics) this.#topics.add(topic);
     if (this.#closed) return;
@@ -64,6 +66,7 @@ export class MetadataCache {
       return;
     }
     this.#needsRefresh = false;
+    this.#forgetUnusedMissingTopics();
     const { timeoutMs } = this.#options;
     const request = {
       topics: [...this.#topics],
@@ -78,7 +81,7 @@ export class MetadataCache {
       this.#scheduleRefresh();
       if (response !== undefined) this.#update(response);
       if (error?.error === 'SASL_AUTHENTICATION_FAILED')
-        for (const onAuthenticationError of this.#listeners.values()) onAuthenticationError(error);
+        for (const listener of this.#listeners) listener.authenticationFailed(error);
       if (this.#needsRefresh) this.refresh();
     });
   }
@@ -108,7 +111,18 @@ export class MetadataCache {
     for (const { epoch } of response.brokers) this.#newestBrokerEpoch = Math.max(this.#newestBrokerEpoch, epoch);
     this.#view = view;
     this.#brokers.setLiveBrokers([...view.brokers.values()]);
-    for (const listener of this.#listeners.keys()) listener(view);
+    for (const listener of this.#listeners) listener.changed(view);
+  }
+
+  #forgetUnusedMissingTopics(): void {
+    const unused = new Set(
+      this.#topics.values().filter((name) => this.#view.topics.get(name)?.partitions.length === 0),
+    );
+    if (unused.size === 0) return;
+    for (const listener of this.#listeners) for (const name of listener.topics()) unused.delete(name);
+    for (const name of unused) this.#topics.delete(name);
+    const topics = new Map(this.#view.topics.entries().filter(([name]) => !unused.has(name)));
+    this.#view = { ...this.#view, topics };
   }
 
   /** Schedules the periodic refresh. It also runs after a failed request, or the view could stay stale forever. */

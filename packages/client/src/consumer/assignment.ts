@@ -26,6 +26,7 @@ interface Topic {
   missingSince: Instant | undefined;
   /** Whether the application has already got an error because the topic is missing. */
   isReported: boolean;
+  wasReplaced?: true;
 }
 
 /** Metadata reaches brokers with a delay, so a topic counts as missing only after this long. */
@@ -64,6 +65,10 @@ export class Assignment {
 
   get topics(): string[] {
     return [...this.#topics.keys()];
+  }
+
+  wasReplaced(topic: string): boolean {
+    return this.#topics.get(topic)?.wasReplaced === true;
   }
 
   get lacksTopics(): boolean {
@@ -182,6 +187,7 @@ export class Assignment {
     if (!isNew && !topic.id?.equals(id)) {
       // The topic was created again. The consumer has read nothing of the new one, which may have fewer partitions.
       topic.partitionsBefore = 0;
+      topic.wasReplaced = true;
       for (const reader of topic.readers.values()) {
         reader.leaderEpoch = -1;
         if (reader.topicId?.equals(id) !== true) reader.seek('beginning');

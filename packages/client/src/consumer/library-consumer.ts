@@ -6,6 +6,8 @@ export interface LibraryConsumer {
   fetchedAt(partition: TopicPartition): number;
   /** The object that was passed to `seek`, unless a new assignment or a new topic has moved the position since. */
   lastSeek(partition: TopicPartition): StartingPoint | undefined;
+  /** Whether the consumer has started over in a new topic of this name. */
+  wasReplaced(topic: string): boolean;
   /** Restarts `max.poll.interval.ms` without a poll. */
   keepAlive(): void;
 }

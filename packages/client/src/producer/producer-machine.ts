@@ -172,6 +172,10 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     return pending !== undefined;
   }
 
+  get topics(): string[] {
+    return [...this.#accumulator.topics.keys()];
+  }
+
   get stats(): ProducerMetrics {
     return this.#settler.stats;
   }
@@ -255,6 +259,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     for (const topic of this.#accumulator.missingTopics(this.#now, this.#wakeAt)) {
       topic.missingSince = undefined; // Later records get their own grace period.
       this.#settler.failTopic(topic, unusableTopic(this.#view, topic.name, 'WRITE'), this.#now);
+      this.#accumulator.retire(topic);
     }
     this.#requestProducerId();
     let needsMetadata =
@@ -265,8 +270,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     const reviewAt = this.#pool.review(this.#now);
     if (reviewAt !== undefined) this.#wakeAt(reviewAt);
     if (!needsMetadata) return this.#search.found();
-    const topics = [...this.#accumulator.topics.keys()];
-    if (this.#search.isDue(this.#now)) this.#effects.push({ type: 'refresh-metadata', topics });
+    if (this.#search.isDue(this.#now)) this.#effects.push({ type: 'refresh-metadata', topics: this.topics });
     this.#wakeAt(this.#search.nextAt);
   }
 

@@ -36,6 +36,8 @@ export class RecordAccumulator {
   readonly busy = new Set<PartitionQueue>();
   flushGroup: FlushGroup = { open: 0 };
   readonly #options: RecordAccumulatorOptions;
+  /** The topics that have existed and are missing now. */
+  readonly #retired = new Map<string, TopicQueue>();
   /** `#batchedBytes` counts the records in batches, and `#bytes` all unsettled records. */
   #batchedBytes = 0;
   #bytes = 0;
@@ -134,6 +136,14 @@ export class RecordAccumulator {
     });
   }
 
+  /** Stops watching a missing topic whose records have all failed, so that it costs the other topics nothing. */
+  retire(topic: TopicQueue): void {
+    if (topic.partitions.some((partition) => this.busy.has(partition))) return;
+    this.topics.delete(topic.name);
+    if (topic.id.length > 0 || topic.partitions.length > 0) this.#retired.set(topic.name, topic);
+    topic.retire();
+  }
+
   /** Frees the buffer space of a record that failed before it was added to a batch. */
   release({ bytes, flushGroup }: PendingRecord): void {
     flushGroup.open--;
@@ -194,7 +204,10 @@ export class RecordAccumulator {
 
   #addTopic(name: string, now: Instant): TopicQueue {
     const { partitioner, random, partitions } = this.#options;
-    const topic = new TopicQueue(name, new RecordPartitioner(partitioner, random, partitions.batchBytes), partitions);
+    const topic =
+      this.#retired.get(name) ??
+      new TopicQueue(name, new RecordPartitioner(partitioner, random, partitions.batchBytes), partitions);
+    this.#retired.delete(name);
     this.topics.set(name, topic);
     topic.update(this.#view.topics.get(name), now);
     return topic;

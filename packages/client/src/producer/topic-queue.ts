@@ -1,4 +1,4 @@
-import type { Instant } from '@moldau/core';
+import { type Instant, pushAll } from '@moldau/core';
 import type { TopicView } from '../cluster/cluster-view.ts';
 import { PartitionQueue, type PartitionQueueOptions } from './partition-queue.ts';
 import type { PendingRecord } from './pending-record.ts';
@@ -18,6 +18,7 @@ export class TopicQueue {
   missingSince: Instant | undefined;
   id: Buffer = Buffer.alloc(0);
   readonly #options: PartitionQueueOptions;
+  readonly #retired: PartitionQueue[] = [];
 
   constructor(name: string, partitioner: RecordPartitioner, options: PartitionQueueOptions) {
     this.name = name;
@@ -36,6 +37,7 @@ export class TopicQueue {
       return [];
     }
     this.missingSince = undefined;
+    pushAll(this.partitions, this.#retired.splice(0));
     const isNewTopic = !view.id.equals(this.id);
     this.id = view.id;
     const displaced = isNewTopic ? this.#displace(view.partitions.length) : [];
@@ -49,6 +51,11 @@ export class TopicQueue {
       partition.setLeader(leader, leaderEpoch);
     }
     return displaced;
+  }
+
+  /** Makes further records wait for metadata. The sequence numbers stay, because the same topic may reappear. */
+  retire(): void {
+    pushAll(this.#retired, this.partitions.splice(0));
   }
 
   #displace(partitionsLeft: number): PendingRecord[] {

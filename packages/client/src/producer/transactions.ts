@@ -148,6 +148,7 @@ export class Transactions {
     await Promise.race([this.#last, timedOut.promise]);
     for (const timer of running) timer.cancel();
     this.#hasStopped = true;
+    this.#within.disable(); // Before Node 24, each enabled storage slows down every promise of the process.
   }
 
   get #isWithinOpen(): boolean {
