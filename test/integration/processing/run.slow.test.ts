@@ -11,7 +11,7 @@ import {
   topology,
 } from '@moldau/processing';
 import { startCluster } from '@moldau/testing';
-import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { SHORT_SESSIONS } from '../../kit/client-protocol.ts';
 
 const cluster = await startCluster({ brokers: 1, settings: SHORT_SESSIONS });
@@ -109,6 +109,29 @@ test('lost input, a deleted changelog and a grown input each need a reset', asyn
   expect(await define().reset(client)).toEqual(['lost.count.changelog', 'lost.tasks']);
   start(define());
   await expect.poll(() => lines(output)).toEqual([...counts(1), 'f1']);
+});
+
+test("a reset keeps a queue or another application's group of the same name", async () => {
+  const [queue, other] = [await counting('queue'), await counting('other')];
+  await admin.createQueue({ group: 'queue', topics: [queue.input] });
+  await admin.alterGroupOffsets('other', [{ topic: queue.input.name, partition: 0, offset: 0 }]);
+  for (const { define } of [queue, other]) await define().reset(client);
+  expect((await admin.describeGroups(['queue', 'other'])).map(({ error }) => error)).toEqual([undefined, undefined]);
+});
+
+test('a table never mixes the rows of a deleted topic with those of its successor', async () => {
+  const rows = topic('replaced-rows', codecs);
+  const create = async (key: string) => {
+    await admin.createTopic({ ...rows, partitions: 1, configs: { 'cleanup.policy': 'compact' } });
+    await (await cluster.client()).producer().send({ topic: rows, key, value: 1 });
+  };
+  await create('old');
+  await using table = await openTable(client, rows);
+  await admin.deleteTopics([rows]);
+  await create('new');
+  const seen = new Set<unknown>();
+  await vi.waitFor(() => expect(() => seen.add(table.get('new'))).toThrow('open it again'), 20_000);
+  expect(seen).not.toContain(1);
 });
 
 test('unfit topics are named before a record is read', async () => {

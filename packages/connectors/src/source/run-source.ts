@@ -148,7 +148,7 @@ export async function resetSource(client: Cluster, name: string): Promise<void> 
   if (other !== undefined) throw invalidConfig(`the group ${name} reads ${other.topic}`, 'pass the name of a source');
   // The topic is deleted last, so without it a group of this name is not the source's.
   if (stored === undefined) return;
-  await deleteStoppedGroup(admin, name);
+  await deleteStoppedGroup(admin, name, [tasksTopic]);
   const { error } = (await admin.deleteTopics([tasksTopic]))[0]!;
   if (error !== undefined && error.error !== 'UNKNOWN_TOPIC_OR_PARTITION') throw error;
 }

@@ -10,6 +10,7 @@ import {
   type Transaction,
 } from '@moldau/client';
 import { durable, type LibraryClient, type LibraryTransaction } from '@moldau/client/internal';
+import type { Retrying } from '../retry.ts';
 import type { Task } from '../task/task.ts';
 import { RECORD_BYTES_MAX } from '../topic-descriptions.ts';
 
@@ -28,14 +29,20 @@ export interface CommitFailure {
 
 /** Runs the transactions of one process. */
 export class Committer {
-  readonly #client: LibraryClient;
+  readonly #client: LibraryClient & Retrying;
   readonly #options: ProducerOptions;
   /** Whether another process may have the same transactional id. */
   readonly #isStatic: boolean;
   #producer: Producer;
+  #stalledAt: number | undefined;
   #isClosed = false;
 
-  constructor(client: LibraryClient, application: string, instanceId: string | undefined, own: ProducerOptions) {
+  constructor(
+    client: LibraryClient & Retrying,
+    application: string,
+    instanceId: string | undefined,
+    own: ProducerOptions,
+  ) {
     const transactionalId = `${application}.${instanceId ?? client.ports.random.uuid()}`;
     const { transactionTimeoutMs = TRANSACTION_TIMEOUT_MS, batchSize = BATCH_BYTES } = own;
     const { maxRequestSize = RECORD_BYTES_MAX } = own;
@@ -50,7 +57,7 @@ export class Committer {
       maxRequestSize,
       transactionalId,
     };
-    this.#producer = client.producer(this.#options);
+    this.#producer = this.#newProducer();
   }
 
   get timeoutMs(): number {
@@ -85,6 +92,7 @@ export class Committer {
       const rejected = results.flatMap((one, at) => ('reason' in one ? [[sent[at]![0], one.reason] as const] : []));
       return { error: isUnknown ? error : this.#explained(error, beganAt), isUnknown, rejected };
     }
+    this.#endStall();
     const ends = await Promise.all(lastChanges.map(([, last]) => last));
     if (this.#isClosed) return undefined; // The tasks are writing their last checkpoints.
     for (const [index, [{ state }]] of lastChanges.entries()) state.advance(ends[index]!, ends[index]!.offset + 1);
@@ -108,6 +116,7 @@ export class Committer {
     }).catch((error) => {
       throw error instanceof MoldauError ? this.#explained(error, beganAt) : error;
     });
+    this.#endStall();
     return (await last!).offset;
   }
 
@@ -134,6 +143,21 @@ export class Committer {
     return this.#producer.close({ timeoutMs: 0 });
   }
 
+  /** One unavailable partition holds up the whole process, until its records time out. */
+  #newProducer(): Producer {
+    return this.#client.producer(this.#options).on('stalled', (error) => {
+      if (this.#stalledAt !== undefined) return;
+      this.#stalledAt = this.#client.ports.clock.now();
+      this.#client.reporter?.stalled(error, []);
+    });
+  }
+
+  #endStall(): void {
+    if (this.#stalledAt !== undefined)
+      this.#client.reporter?.recovered(this.#client.ports.clock.now() - this.#stalledAt);
+    this.#stalledAt = undefined;
+  }
+
   /** A broker reports the records of a transaction that has timed out as those of a fenced producer. */
   #explained(cause: MoldauError, beganAt: number): MoldauError {
     const tookMs = this.#client.ports.clock.wall() - beganAt;
@@ -154,7 +178,7 @@ export class Committer {
         throw new MoldauError(cause.error, what, {
           hint: 'another process has the same instanceId, an operator has aborted the transaction, or the id has expired',
         });
-      if (producer === this.#producer && !this.#isClosed) this.#producer = this.#client.producer(this.#options);
+      if (producer === this.#producer && !this.#isClosed) this.#producer = this.#newProducer();
       void producer.close({ timeoutMs: 0 });
       throw new MoldauError('TRANSACTION_ABORTABLE', what, { cause });
     }

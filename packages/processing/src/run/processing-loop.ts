@@ -105,9 +105,10 @@ export class ProcessingLoop {
     if (tasks.length === 0) return;
     const [beganAt, bytes] = [this.#now, this.#uncommittedBytes];
     const failure = await committer.commit(assignment.consumer, tasks);
-    const isSlow = this.#now - beganAt > SLOW_COMMIT * committer.timeoutMs;
+    const slowness = (this.#now - beganAt) / (SLOW_COMMIT * committer.timeoutMs);
+    const isSlow = slowness > 1;
     const next = isSlow
-      ? Math.min(this.#commitBytes, bytes) / 2
+      ? Math.min(this.#commitBytes, bytes) / (2 * slowness)
       : Math.max(this.#commitBytes, Math.min(this.#commitBytes, bytes) * 1.1);
     this.#commitBytes = Math.min(Math.max(next, COMMIT_BYTES.min), COMMIT_BYTES.max);
     if (isSlow) this.#roundSize = 1;

@@ -3,7 +3,7 @@ import type { Plan } from '../topology/plan.ts';
 
 /** Deletes the group and the internal topics, and returns the names of those. */
 export async function resetTopology(admin: Admin, plan: Plan): Promise<string[]> {
-  await deleteStoppedGroup(admin, plan.name);
+  await deleteStoppedGroup(admin, plan.name, [plan.tasksTopic, ...plan.sources.map(({ topic }) => topic.name)]);
   // A list omits the topics that the client may not describe, and those that its broker does not know yet.
   const listed = (await admin.metadata()).topics.flatMap(({ name }) => (plan.isInternal(name) ? name : []));
   // A purged input goes too: the rest of a scheduler's requests would repeat some jobs and not others.
@@ -25,8 +25,16 @@ export async function resetTopology(admin: Admin, plan: Plan): Promise<string[]>
   return deleted.sort();
 }
 
-/** Throws NON_EMPTY_GROUP while the application has members. */
-export async function deleteStoppedGroup(admin: Admin, name: string): Promise<void> {
+/**
+ * Deletes the group of an application that reads `topics`. It keeps a queue of that name, and a group whose offsets are
+ * all in other topics. Throws NON_EMPTY_GROUP while the application has members.
+ */
+export async function deleteStoppedGroup(admin: Admin, name: string, topics: readonly string[]): Promise<void> {
+  const described = (await admin.describeGroups([name]))[0]!;
+  if (described.error?.error === 'GROUP_ID_NOT_FOUND' || described.type === 'share') return;
+  if (described.error !== undefined) throw described.error;
+  const offsets = described.members.length > 0 ? [] : await admin.groupOffsets(name);
+  if (offsets.length > 0 && !offsets.some(({ topic }) => topics.includes(topic))) return;
   const { error } = (await admin.deleteGroups([name]))[0]!;
   if (error?.error === 'NON_EMPTY_GROUP') {
     const hint = 'stop all its processes; one with an instanceId stays a member until its session times out';

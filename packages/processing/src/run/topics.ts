@@ -31,6 +31,8 @@ export const PURGED: Readonly<Record<string, string>> = {
 const LOOKUP_MS = { found: 60_000, failed: 1000 } as const;
 /** Space for the headers and the key that an internal topic adds to a record. */
 const ADDED_BYTES = 1024;
+const AFTER_GROWTH =
+  'an input that has gained partitions has the records of one key in two of them, so add a keyBy() before its first stateful step, or produce its records to a new topic; then ';
 
 export interface TopicsOptions {
   readonly plan: Plan;
@@ -86,11 +88,16 @@ export class Topics {
     const internal = internalTopics(plan).map(({ name, configs }) => {
       return { name, configs: { ...configs, ...size }, partitions: layout.tasks, replicationFactor };
     });
+    const unknown = inputs.find(({ topic }) => facts.get(topic.name)!.cleanupPolicy === undefined)?.topic.name;
+    if (unknown !== undefined && (await describeTopics(client, [plan.tasksTopic], signal, 0)).size === 0)
+      client.ports.warn?.(
+        `the internal topics of '${plan.name}' do not get the max.message.bytes of ${unknown}, because the client lacks the permission DESCRIBE_CONFIGS on it`,
+      );
     const isInherited = options.replicationFactor === undefined;
     for (const [name, found] of await ensureTopics(client, internal, signal, isInherited)) {
       facts.set(name, found);
       if (name !== plan.lateTopic && found.partitions !== layout.tasks)
-        throw needsReset(`${name} has ${found.partitions} partitions, but ${layout.describe(inputs)}`);
+        throw needsReset(`${name} has ${found.partitions} partitions, but ${layout.describe(inputs)}`, AFTER_GROWTH);
       if (plan.changelogs.includes(name)) checkIsCompacted(name, found);
     }
     for (const [name, found] of facts)
@@ -114,7 +121,10 @@ export class Topics {
       const [before, now] = [this.get(name).partitions, current.get(name) ?? this.get(name)];
       if (now.id !== id) throw needsReset(`${name} was deleted after '${application}' had used it`);
       if (now.partitions > before)
-        throw needsReset(`${name} has grown from ${before} to ${now.partitions} partitions, which moves its keys`);
+        throw needsReset(
+          `${name} has grown from ${before} to ${now.partitions} partitions, which moves its keys`,
+          AFTER_GROWTH,
+        );
     }
     for (const [name, facts] of current) if (facts.cleanupPolicy !== undefined) this.#facts.set(name, facts);
     for (const name of this.layout.plan.changelogs) checkIsCompacted(name, this.get(name));

@@ -50,9 +50,10 @@ export class TopologyRun {
     const { client, plan, options } = this.#call;
     const { deadLetterTopic, replicationFactor, instanceId } = options;
     const { ending: signal, abandoned, fail } = this.#lifetime;
-    const committer = new Committer(client, plan.name, instanceId, options.producer ?? {});
+    const reporting = { ...client, reporter: this.#reporter };
+    const committer = new Committer(reporting, plan.name, instanceId, options.producer ?? {});
     try {
-      const starting = retry({ ...client, reporter: this.#reporter }, signal, async () => {
+      const starting = retry(reporting, signal, async () => {
         await committer.prepare();
         return await Topics.prepare(client, { plan, deadLetterTopic, replicationFactor, signal });
       });

@@ -84,7 +84,8 @@ export class StatefulStage {
     const expected = partitionOfKey(toContent(key), partitions);
     if (expected === this.#host.partition) return;
     const found = `the key ${shownKey(toBuffer(key))} is in ${partitionName(origin)}, but belongs in partition ${expected}`;
-    const hint = "use keyBy() on that stream, or write the topic with the partitioner of Kafka's Java client (murmur2)";
+    const hint =
+      "use keyBy() on that stream, or write the topic with the partitioner of Kafka's Java client (murmur2) and never add partitions to it";
     throw usageError('INVALID_CONFIG', `the inputs of ${this.step.label} are not co-partitioned: ${found}`, hint);
   }
 

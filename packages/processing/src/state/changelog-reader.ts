@@ -1,4 +1,4 @@
-import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
+import { type Consumer, type ConsumerRecord, MoldauError, type TopicPartition } from '@moldau/client';
 import { type LibraryClient, libraryConsumerOf } from '@moldau/client/internal';
 import { sleep } from '@moldau/core';
 import type { RestoreProgress } from '../run-contract.ts';
@@ -63,6 +63,8 @@ export class ChangelogReader {
     const { state, changelogs, entryOf, share, signal } = this.#options;
     const records = await this.consumer.poll({ timeoutMs: this.#waitMs });
     signal.throwIfAborted();
+    const replaced = changelogs.find(({ topic }) => libraryConsumerOf(this.consumer).wasReplaced(topic));
+    if (replaced !== undefined) throw new MoldauError('UNKNOWN_TOPIC_ID', `${replaced.topic} was created again`);
     this.#waitMs = records.length > 0 ? POLL_MS.first : Math.min(2 * this.#waitMs, POLL_MS.max);
     for (const record of records)
       if (record.key !== null) state.store(record.topic).restore(toBinary(record.key), entryOf(record));
