@@ -6,6 +6,8 @@ import { dirname, join, relative } from 'node:path';
 const root = join(import.meta.dirname, '../..');
 /** `from './x.ts'`, `import('@moldau/core')` and the like. */
 const IMPORTS = /(?<=\b(?:from|import) ?\(?)(['"])([^'"]+)\1/g;
+/** The project of `tsc --init` has `types: []`, and loads `@types/node` only if a file references it. */
+const NODE_TYPES = '/// <reference types="node" />\n';
 
 /** The declaration files by their path under `packages/`. They are compiled once for both packages. */
 let declarations: Map<string, string> | undefined;
@@ -17,7 +19,8 @@ let declarations: Map<string, string> | undefined;
  */
 export function buildTypes(folder: string, entryPoints: readonly string[]): void {
   declarations ??= compileDeclarations();
-  const reached = new Set(entryPoints.map((path) => path.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')));
+  const entries = entryPoints.map((path) => path.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts'));
+  const reached = new Set(entries);
   for (const file of reached) {
     const declared = declarations.get(file);
     if (declared === undefined) throw new Error(`the types of the package need ${file}, which was not compiled`);
@@ -30,7 +33,7 @@ export function buildTypes(folder: string, entryPoints: readonly string[]): void
     });
     const written = join(folder, 'types', file);
     mkdirSync(dirname(written), { recursive: true });
-    writeFileSync(written, text);
+    writeFileSync(written, entries.includes(file) ? NODE_TYPES + text : text);
   }
 }
 

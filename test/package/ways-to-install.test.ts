@@ -10,6 +10,7 @@ import { RUNNER_TIMEOUT } from './shared-project.ts';
 import { startUp } from './start-up.ts';
 
 const COMPILER = ['typescript@5', '@types/node@24'];
+const NEWEST_COMPILER = ['typescript@7', '@types/node@26'];
 const RUNNERS = ['jest@30', 'vitest@5'];
 
 const npm = ['npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
@@ -21,6 +22,7 @@ const environment = { ...process.env, MOLDAU_BOOTSTRAP: '127.0.0.1:1' };
 describe.each([
   {
     name: 'npm, from the tarball',
+    compiler: NEWEST_COMPILER,
     hasRunners: true,
     commands: (tools: string[]) => [[...npm, tarballs()[0]!, ...tools]],
   },
@@ -38,7 +40,7 @@ describe.each([
       [...pnpm, '--ignore-scripts', ...tools],
     ],
   },
-])('$name', ({ commands, hasRunners }) => {
+])('$name', ({ commands, compiler = COMPILER, hasRunners }) => {
   let installedFiles: string[];
   let project: string;
   const run = (command: string, ...words: string[]) =>
@@ -53,7 +55,7 @@ describe.each([
   beforeAll(() => {
     project = mkdtempSync(join(tmpdir(), 'moldau-installed-'));
     writeFileSync(join(project, 'package.json'), '{ "name": "shop", "private": true }');
-    for (const [command, ...words] of commands([...COMPILER, ...(hasRunners ? RUNNERS : [])])) run(command!, ...words);
+    for (const [command, ...words] of commands([...compiler, ...(hasRunners ? RUNNERS : [])])) run(command!, ...words);
     installedFiles = packageFiles();
     cpSync(join(import.meta.dirname, 'project'), project, { recursive: true });
   });

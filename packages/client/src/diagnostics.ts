@@ -68,15 +68,18 @@ export interface ConsumerMessage {
   readonly isClosed: boolean;
 }
 
-export const sendChannel: TracingChannel<unknown, SendMessage> = tracingChannel('moldau:send');
-export const processChannel: TracingChannel<unknown, ProcessMessage> = tracingChannel('moldau:process');
-export const transactionChannel: TracingChannel<unknown, TransactionMessage> = tracingChannel('moldau:transaction');
-export const commitChannel: TracingChannel<unknown, CommitMessage> = tracingChannel('moldau:commit');
+/** The order of the two type parameters differs between versions of `@types/node`, and users compile with their own. */
+type Tracing<Message extends object> = TracingChannel<Message, Message>;
+
+export const sendChannel: Tracing<SendMessage> = tracingChannel('moldau:send');
+export const processChannel: Tracing<ProcessMessage> = tracingChannel('moldau:process');
+export const transactionChannel: Tracing<TransactionMessage> = tracingChannel('moldau:transaction');
+export const commitChannel: Tracing<CommitMessage> = tracingChannel('moldau:commit');
 export const consumerChannel = channel('moldau:consumer');
 
 /** Publishes an async operation, inside the `wrap` that a subscriber has set. */
 export function traceWrapped<Message extends WrappableMessage, Result>(
-  on: TracingChannel<unknown, Message>,
+  on: Tracing<Message>,
   message: Message,
   operation: () => Result | Promise<Result>,
 ): Promise<Result> {
