@@ -84,6 +84,8 @@ async function connectOver(protocol: Protocol, options: Omit<ConnectOptions, 'pr
     authenticator: clientAuthenticator(configuration, { ...system, token, readFile }),
     warn: reporting.warn,
     logger,
+    // The default timeout of a minute would look like a hang. A caller that sets its own expects to wait.
+    stalled: (timeoutMs ?? given.defaultApiTimeoutMs) === undefined ? reporting.warn : undefined,
     failed: (error) => fatal.abort(error),
   });
   const { transport } = link;

@@ -4,7 +4,7 @@ import { SetupDiagnosis } from './setup-diagnosis.ts';
 import { systemClock, systemTimers } from './system-ports.ts';
 
 /** Loads the transport to Moldau. */
-export async function grpcLink({ configuration, authenticator, logger, failed }: LinkOptions): Promise<Link> {
+export async function grpcLink({ configuration, authenticator, logger, stalled, failed }: LinkOptions): Promise<Link> {
   // Imported lazily, so that a client with other I/O ports, as in the simulator, loads no networking code.
   const { NetworkTransport, dial } = await import('@moldau/rpc/grpc');
   const time = { clock: systemClock, timers: systemTimers };
@@ -14,6 +14,7 @@ export async function grpcLink({ configuration, authenticator, logger, failed }:
     hasCertificate: (configuration['ssl.keystore.location'] ?? configuration['ssl.keystore.key']) !== null,
     dial,
     secure,
+    stalled,
     failed,
   });
   const transport = new NetworkTransport({

@@ -6,6 +6,8 @@ export interface LinkOptions {
   readonly authenticator: ClientAuthenticator | undefined;
   readonly warn: (message: string) => void;
   readonly logger: { warn(message: string, fields?: object): void };
+  /** Receives the reason why the first call keeps retrying, at most once. */
+  readonly stalled: ((message: string) => void) | undefined;
   /** Ends the first call early, after a failure that a retry cannot fix. */
   readonly failed: (error: MoldauError) => void;
 }

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { invalidConfig, MoldauError } from '@moldau/core';
+import { invalidConfig, isLoopback, MoldauError, splitAddress } from '@moldau/core';
 import type { SetupFailure } from '@moldau/rpc/grpc';
 import { outageHints } from '../outage-hints.ts';
 
@@ -9,6 +9,8 @@ export interface SetupDiagnosisOptions {
   readonly secure: ((socket: Socket, address: string) => Promise<Socket>) | undefined;
   /** Whether the client presents a certificate in its TLS handshakes. */
   readonly hasCertificate: boolean;
+  /** Called once if the bootstrap servers are on this machine, and are not running. */
+  readonly stalled?: ((message: string) => void) | undefined;
   /** Called for a failure that a retry cannot fix. */
   readonly failed: (error: MoldauError) => void;
 }
@@ -16,6 +18,10 @@ export interface SetupDiagnosisOptions {
 const CERTIFICATE_HINT =
   "the broker may not trust the client certificate: check ssl.keystore.location against the broker's truststore, and see the broker's log";
 const UNAVAILABLE_HINT = outageHints({}).unavailable;
+const NOT_RUNNING_HINT =
+  'start the cluster, for example with moldau up; if it is running, check the port, and list several brokers';
+/** A cluster that is started together with its client has this long to listen before the client warns. */
+const START_GRACE_MS = 3000;
 const PROBE_TIMEOUT_MS = 5000;
 /** How long the other bootstrap servers have to respond over gRPC once one is known to speak only Kafka's protocol. */
 const KAFKA_GRACE_MS = 1500;
@@ -42,11 +48,16 @@ export class SetupDiagnosis {
   readonly #sockets = new Set<Socket>();
   /** What the probes have found out about the first server that is not Moldau. Apache Kafka takes precedence. */
   #foreign: MoldauError | undefined;
+  readonly #stallTimer: NodeJS.Timeout;
   #graceTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
   constructor(options: SetupDiagnosisOptions) {
     this.#options = options;
+    const warning = `connect keeps retrying, because nothing listens at ${options.bootstrap.join(', ')}; ${NOT_RUNNING_HINT}`;
+    this.#stallTimer = setTimeout(() => {
+      if (this.#isLocalClusterDown()) options.stalled?.(warning);
+    }, START_GRACE_MS).unref();
   }
 
   readonly setupFailed = (failure: SetupFailure): void => {
@@ -69,7 +80,8 @@ export class SetupDiagnosis {
   };
 
   /**
-   * Gives BROKER_NOT_AVAILABLE a more specific hint if the connections failed in DNS or right after the TLS handshake.
+   * Gives BROKER_NOT_AVAILABLE a more specific hint if the connections failed in DNS, on loopback, or right after the
+   * TLS handshake.
    */
   explain(error: unknown): unknown {
     const isUnavailable = error instanceof MoldauError && error.error === 'BROKER_NOT_AVAILABLE';
@@ -77,6 +89,7 @@ export class SetupDiagnosis {
     if (this.#foreign !== undefined) return this.#foreign;
     const failures = [...this.#failures.values()];
     const { what, detail } = error.parts();
+    if (this.#isLocalClusterDown()) return new MoldauError(error.error, what, { detail, hint: NOT_RUNNING_HINT });
     const closed = this.#options.secure && failures.find(isClosedByServer);
     // The broker may have rejected the client certificate, but one that has not joined its cluster behaves the same.
     if (closed)
@@ -90,8 +103,16 @@ export class SetupDiagnosis {
 
   close(): void {
     this.#isClosed = true;
+    clearTimeout(this.#stallTimer);
     clearTimeout(this.#graceTimer);
     for (const socket of this.#sockets) socket.destroy();
+  }
+
+  #isLocalClusterDown(): boolean {
+    return this.#options.bootstrap.every((address) => {
+      const failure = this.#failures.get(address);
+      return failure?.step === 'tcp' && failure.timeoutMs === undefined && isLoopback(splitAddress(address).host);
+    });
   }
 
   /** Reports a foreign server when every bootstrap address has failed, because another may lead to a Moldau broker. */

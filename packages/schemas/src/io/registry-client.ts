@@ -17,6 +17,7 @@ import {
 import type { RegistryRequests, SchemaRegistryOptions } from '../registry-contract.ts';
 import { RegistryError } from '../registry-error.ts';
 
+const NOT_RUNNING_HINT = '; check the URL, and that the registry is on, as with moldau up --schema-registry';
 const CONTENT_TYPE = 'application/vnd.schemaregistry.v1+json';
 const RESPONSE_BYTES_MAX = 256 * 1024 * 1024;
 const EXAMPLE = "schemaRegistry({ url: 'http://127.0.0.1:8081' })";
@@ -119,7 +120,8 @@ export class RegistryClient implements RegistryRequests {
     }).catch((error: NodeJS.ErrnoException | undefined) => {
       const isUntrusted = Boolean((request?.socket as TLSSocket | undefined)?.authorizationError);
       const isTls = isUntrusted || /^(?:ERR_SSL_|EPROTO$)/.test(error?.code ?? '');
-      const hint = isTls ? '; check the URL, sslTruststoreLocation and sslKeystoreLocation' : '';
+      const tlsHint = isTls ? '; check the URL, sslTruststoreLocation and sslKeystoreLocation' : '';
+      const hint = error?.code === 'ECONNREFUSED' ? NOT_RUNNING_HINT : tlsHint;
       throw new RegistryError(what, { detail: `${error?.message?.trim() || error?.code}${hint}`, retriable: !isTls });
     });
     return parseResponse(what, status, text);
