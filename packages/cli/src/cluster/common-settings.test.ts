@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resolveConfiguration } from '@moldau/core';
@@ -24,4 +24,13 @@ test('only the owner can read the settings, even if the file already existed', a
   writeFileSync(join(directory, 'cluster.properties'), '', { mode: 0o644 });
   const { file } = await writeCommonSettings(directory, { brokers: 1, rack: undefined }, { file: undefined, sets: [] });
   expect(statSync(file).mode & 0o777).toBe(0o600);
+});
+
+test('git ignores a new cluster directory, but not one that existed', async () => {
+  const existing = mkdtempSync(join(tmpdir(), 'moldau-settings-'));
+  onTestFinished(() => rmSync(existing, { recursive: true }));
+  for (const directory of [existing, join(existing, 'data')])
+    await writeCommonSettings(directory, { brokers: 1, rack: undefined }, { file: undefined, sets: [] });
+  expect(readFileSync(join(existing, 'data/.gitignore'), 'utf8')).toBe('*\n');
+  expect(existsSync(join(existing, '.gitignore'))).toBe(false);
 });

@@ -61,7 +61,7 @@ export async function writeCommonSettings(
     ? []
     : (await import('./plan-settings.ts')).omittedSettings(directory, previous, user);
   try {
-    createDirectories(directory);
+    createClusterDirectory(directory);
     writeForOwner(join(directory, FILE), properties);
     writeForOwner(join(directory, SETS), JSON.stringify(given.sets));
     writeForOwner(join(directory, VARIABLES), JSON.stringify(plan?.environment ?? {}));
@@ -99,6 +99,13 @@ function writeForOwner(path: string, text: string): void {
 function createMirrorSecret(path: string): void {
   if (statSync(path, { throwIfNoEntry: false })?.size) return;
   writeFileSync(path, `${randomBytes(32).toString('base64')}\n`, { mode: 0o600, flush: true });
+}
+
+/** Hides a new directory from git, because it will hold secrets. An existing one may contain the user's own files. */
+function createClusterDirectory(directory: string): void {
+  const isNew = !existsSync(directory);
+  createDirectories(directory);
+  if (isNew) writeFileSync(join(directory, '.gitignore'), '*\n');
 }
 
 /** Replaces Node's recursive `mkdirSync`, which loops forever below /proc, where no directory can be created. */

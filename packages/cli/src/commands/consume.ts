@@ -99,6 +99,8 @@ export async function run(args: Consume): Promise<number> {
       ? { topics: [topic.name], from }
       : { assignments: [{ topic: topic.name, partition: args.partition }], from },
   );
+  if (process.stderr.isTTY && args.offset === undefined && !args.fromBeginning)
+    printNotice('waiting for new records; --from-beginning also prints the stored ones');
   await printRecords(consumer, {
     ...print,
     cluster,

@@ -1,4 +1,4 @@
-import { MoldauError, topicSettings } from '@moldau/core';
+import { counted, MoldauError, topicSettings } from '@moldau/core';
 import { isFileName } from '../../client/client-settings.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT16_MAX, INT32_MAX, repeatable } from '../../command.ts';
@@ -49,7 +49,9 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
       ...(replicationFactor !== undefined && { replicationFactor }),
     });
     if (cluster.protocol === 'moldau') noteWithoutEffect(configs);
-    printLine(`created ${name}: ${topic.partitions} partitions, ${topic.replicationFactor} replicas each`);
+    printLine(
+      `created ${name}: ${counted(topic.partitions, 'partition')}, ${counted(topic.replicationFactor, 'replica')} each`,
+    );
   } catch (error) {
     const exists = error instanceof MoldauError && error.error === 'TOPIC_ALREADY_EXISTS';
     if (!exists || !args.ifNotExists) throw error;

@@ -1,4 +1,5 @@
 import type { ReplicasDescription } from '@moldau/client';
+import { counted } from '@moldau/core';
 import { type DescribedTopic, describedTopics, describeTopics, findTopic } from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { requireMoldau } from '../../client/moldau-only.ts';
@@ -28,7 +29,9 @@ export async function run(args: Arguments<typeof options, { readonly name?: stri
   for (const topic of described) {
     const configs = Object.entries(topic.configs).map(([name, value]) => ` ${name}=${value}`);
     const { name, id, partitionCount, replicationFactor } = topic;
-    printLine(`${name}  id ${id}, ${partitionCount} partitions, ${replicationFactor} replicas each${configs.join('')}`);
+    printLine(
+      `${name}  id ${id}, ${counted(partitionCount, 'partition')}, ${counted(replicationFactor, 'replica')} each${configs.join('')}`,
+    );
     if (args.replicas) printReplicas(topic.states);
     else printPartitions(topic.partitions, topic.states);
     for (const failure of compactionFailures(topic.states)) printLine(failure);
