@@ -17,6 +17,7 @@ const pages: Readonly<Record<string, number>> = {
   'docs/processing/tables.md': 2,
   'docs/processing/topologies.md': 4,
   'docs/processing/tutorial.md': 5,
+  'docs/schemas/check.md': 1,
   'docs/schemas/codecs.md': 3,
   'docs/schemas/protobuf.md': 1,
   'docs/sdk/admin.md': 5,

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -11,4 +11,16 @@ test.each(['moldau', '@moldau/client'])('every link in the pages of %s leads to 
   for (const file of ['LICENSE', 'THIRD-PARTY-LICENSES']) writeFileSync(join(folder, file), '');
   writePages(folder, name);
   expect(brokenLinks(folder)).toEqual([]);
+});
+
+test('the package has the tutorials, and its examples say how to run them', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'moldau-pages-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(join(folder, 'THIRD-PARTY-LICENSES'), '');
+  writePages(folder, 'moldau');
+  const tutorials = ['getting-started.md', 'processing/tutorial.md', 'connectors/tutorial.md'];
+  expect(tutorials.filter((page) => !existsSync(join(folder, 'docs', page)))).toEqual([]);
+  expect(readFileSync(join(folder, 'docs/sdk/examples/queue.ts'), 'utf8')).toMatch(
+    /Copy this file.*\n.* node queue\.ts/,
+  );
 });

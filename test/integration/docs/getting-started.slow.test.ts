@@ -8,11 +8,11 @@ import { normalize, root, startShell, stepsOf } from './page-commands.ts';
 
 test('the commands of the tutorial print what the page shows', async () => {
   const [first, ...steps] = stepsOf(join(root, 'docs/getting-started.md'));
-  expect(first?.command).toBe('npm start');
+  expect(first?.command).toBe('npx moldau up');
   expect(steps.map(({ command }) => command)).toContain('moldau node kill 2 --dir data');
 
   const folder = mkdtempSync(join(tmpdir(), 'moldau-tutorial-'));
-  // `npm start` runs `moldau up` in the checkout. The test needs its own folder and free ports.
+  // The test needs its own folder and free ports.
   const up = startShell('exec moldau up --port 0', folder);
   onTestFinished(async () => {
     up.child.kill('SIGTERM');

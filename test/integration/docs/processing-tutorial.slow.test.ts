@@ -73,7 +73,7 @@ test('the tutorial gives the results of a plain computation, and prints what the
       .filter(({ timestamp }) => topic !== 'minutes' || timestamp < startedAt)
       .map(({ value }) => String(value))
       .sort();
-  const [load, addRequest] = codeOf(PAGE, 'sh');
+  const [, load, addRequest] = codeOf(PAGE, 'sh');
   expect(await shell(load!)).toMatchObject({ code: 0 });
 
   const [program, state] = [writeProgram(folder, cluster.bootstrap), join(folder, 'state')];
