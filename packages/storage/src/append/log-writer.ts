@@ -247,6 +247,8 @@ export class LogWriter implements DurabilityWriter {
     this.run(async () => {
       const { last } = this.#files;
       if (last === undefined || last.bytes === 0 || this.deferred.segment !== undefined) return;
+      // Until a queued truncation has run, the indexes and epochs in memory do not match the segment.
+      if (last.nextOffset > this.segmentsEndOffset) return;
       await this.#roll(last.nextOffset);
       this.durability.request();
     });

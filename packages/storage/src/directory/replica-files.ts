@@ -7,6 +7,7 @@ import { TransactionIndex } from '../producers/transaction-index.ts';
 import { readTransactionIndex, writeTransactionIndex } from '../producers/transaction-index-files.ts';
 import { endsAt } from '../read/cold-read.ts';
 import { finishSwap } from '../recovery/finish-swap.ts';
+import { IndexSaves } from '../segment/index-saves.ts';
 import { LogSegment } from '../segment/log-segment.ts';
 import { OffsetIndex } from '../segment/offset-index.ts';
 import { OpenFile } from '../segment/open-files.ts';
@@ -40,7 +41,7 @@ export class ReplicaFiles {
   transactionsFrom: Offset | undefined;
   readonly #replica: Replica;
   #directory: LogDirectory;
-  #saving: Promise<void> | undefined;
+  readonly #saves = new IndexSaves();
   /** The offsets of all snapshots that may have a file. That includes those whose write or removal failed. */
   readonly #snapshotFiles = new Set<Offset>();
   /**
@@ -227,11 +228,11 @@ export class ReplicaFiles {
   /** Loads a segment's transaction index. `segment.aborted` stays undefined if the index is missing or corrupt. */
   async loadTransactionIndex(segment: LogSegment): Promise<void> {
     if (segment.aborted !== undefined || !this.segments.includes(segment)) return;
-    await this.#saving;
-    segment.aborted = this.hasTransactions(segment)
+    await this.#saves.ended;
+    const aborted = this.hasTransactions(segment)
       ? await readTransactionIndex(this.#directory.files, this.path, segment.baseOffset)
       : new TransactionIndex();
-    segment.aborted?.truncate(segment.nextOffset); // The file may list markers that the segment has lost.
+    segment.adoptAborted(aborted);
     if (segment !== this.last) this.#directory.loadedTransactionIndexes.add(segment);
   }
 
@@ -285,7 +286,7 @@ export class ReplicaFiles {
     const { files, logger, pause } = this.#directory;
     const fileBytes = segment.bytes;
     const path = this.#file(segment.baseOffset, 'index');
-    await this.#saving;
+    await this.#saves.ended;
     const read = (kind: 'index' | 'timeindex') => files.readFile(this.#file(segment.baseOffset, kind));
     const [offsetBytes, timeBytes] = await Promise.all([read('index'), read('timeindex')]);
     const offsets = offsetBytes && OffsetIndex.decode(offsetBytes, fileBytes);
@@ -305,17 +306,14 @@ export class ReplicaFiles {
   /**
    * Writes changed indexes, the leader epochs and a producer snapshot. Calls run in order, without blocking appends.
    */
-  save(sidecars: Sidecars): Promise<void> {
-    const indexes = this.segments
-      .filter((segment) => segment.hasNewIndexes)
-      .map((segment) => {
-        segment.completeTimeIndex();
-        segment.indexedBytesSaved = segment.bytes;
-        const aborted = this.hasTransactions(segment) ? segment.aborted?.encode() : undefined;
-        return { base: segment.baseOffset, offsets: segment.offsets.encode(), times: segment.times.encode(), aborted };
-      });
-    const before = this.#saving ?? Promise.resolve();
-    const saved = before.then(async () => {
+  async save(sidecars: Sidecars): Promise<void> {
+    const changed = this.segments.filter((segment) => segment.hasNewIndexes);
+    const indexes = changed.map((segment) => {
+      segment.completeTimeIndex();
+      const aborted = this.hasTransactions(segment) ? segment.aborted?.encode() : undefined;
+      return { base: segment.baseOffset, offsets: segment.offsets.encode(), times: segment.times.encode(), aborted };
+    });
+    await this.#saves.run(changed, async () => {
       const { files } = this.#directory;
       for (const { base, offsets, times, aborted } of indexes) {
         await files.replaceFile(this.#file(base, 'index'), offsets);
@@ -331,17 +329,15 @@ export class ReplicaFiles {
       await files.replaceFile(this.#file(sidecars.offset, 'snapshot'), sidecars.producers);
       await this.#registerSnapshot(sidecars.offset);
     });
-    this.#saving = saved.catch(() => {
-      for (const segment of this.segments) segment.indexedBytesSaved = -1;
-    });
-    return saved;
+    // An eviction that found a segment unsaved has stopped tracking it.
+    for (const segment of changed) if (segment !== this.last) this.#closed(segment);
   }
 
   /** Removes all records from `offset` on from the files. The truncation is durable when this resolves. */
   async truncateTo(offset: Offset, intervalBytes: number): Promise<void> {
     const { files } = this.#directory;
     if (!this.exists) return;
-    await this.#saving;
+    await this.#saves.ended;
     await this.resume();
     await this.removeUnfinishedSegment();
     const flush = () => files.syncDirectory(this.path);
@@ -369,7 +365,7 @@ export class ReplicaFiles {
   async removeSegments(count: number, delayMs: number): Promise<void> {
     if (count === 0) return;
     const { files, removals } = this.#directory;
-    await this.#saving;
+    await this.#saves.ended;
     const present = new Set(await files.list(this.path));
     const removed = this.segments.splice(0, count);
     const names = removed.flatMap(({ baseOffset }) => SEGMENT_KINDS.map((kind) => fileName(baseOffset, kind)));
@@ -426,7 +422,7 @@ export class ReplicaFiles {
 
   /** Resolves when the indexes and snapshots that are being saved are on disk. */
   async saved(): Promise<void> {
-    await this.#saving;
+    await this.#saves.ended;
   }
 
   /** Uses the flushed copies of the files in another log directory from now on. Running reads end in the old files. */
@@ -440,7 +436,7 @@ export class ReplicaFiles {
   }
 
   async close(): Promise<void> {
-    await this.#saving;
+    await this.#saves.ended;
     await this.#unfinished?.retire();
     for (const segment of this.segments) await this.retireSegment(segment);
   }

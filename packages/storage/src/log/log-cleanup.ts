@@ -188,6 +188,7 @@ export class LogCleanup {
         if (!swap.hasBegun) {
           if (this.#writer.deferred.segment !== undefined) return resolve('stale');
           await this.#log.leaveJournal();
+          await this.#files.saved(); // A running save would overwrite the indexes of the cleaned segment.
           await swap.prepare();
           if (this.#log.pinned > 0) return resolve('pinned');
           if (!isCompacted(this.#log)) return resolve('stale');

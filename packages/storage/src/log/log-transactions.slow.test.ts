@@ -1,8 +1,10 @@
 import type { Offset } from '@moldau/core';
 import { nextOffset } from '@moldau/records';
+import { scaled } from '@moldau/test-kit';
 import { describe, expect, test } from 'vitest';
 import { FakeMachine } from '../testing/fake-machine.ts';
 import { createRiver, RIVER_PATH, reopened } from '../testing/sample-log.ts';
+import { TransactionFaults } from '../testing/transaction-faults.ts';
 import {
   committedRecords,
   readCommitted,
@@ -73,6 +75,11 @@ describe.each(Array.from({ length: 40 }, (_, seed) => seed))('readers of committ
     }
   });
 });
+
+test.each(Array.from({ length: scaled(100, 5000) }, (_, seed) => seed))(
+  'transaction indexes stay correct through truncations, failed saves, evictions, moves and restarts (%i)',
+  (seed) => new TransactionFaults(seed).run(),
+);
 
 function newest(records: readonly SeenRecord[]): Map<string, string> {
   const last = new Map(records.map((record) => [record.key, record]));

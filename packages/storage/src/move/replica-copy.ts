@@ -165,8 +165,9 @@ export class ReplicaCopy {
     const copied = this.#segments.get(segment.baseOffset)!;
     if (copied.hasIndexes || copied.bytes < segment.bytes) return;
     await this.#log.files.saved();
+    const wereSaved = segment.areIndexesSaved;
     for (const kind of INDEX_KINDS) await this.#copyFile(fileName(segment.baseOffset, kind));
-    copied.hasIndexes = !segment.hasNewIndexes;
+    copied.hasIndexes = wereSaved && segment.areIndexesSaved;
   }
 
   async #copyFile(name: string): Promise<void> {

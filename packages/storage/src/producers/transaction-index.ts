@@ -56,8 +56,8 @@ export class TransactionIndex {
     }
   }
 
-  hasMarker(offset: Offset): boolean {
-    return this.#countBelow((offset + 1) as Offset) > this.#countBelow(offset);
+  entries(): AbortedTransaction[] {
+    return Array.from({ length: this.#count }, (_, index) => this.#entry(index));
   }
 
   /** Removes the transactions whose markers are at or above this offset. */

@@ -147,6 +147,8 @@ class Recovery {
     const epochs = await this.#files.loadEpochs();
     this.#endOffset = firstOffset;
     if (snapshot === undefined) return 0;
+    // On a full disk, retention deletes segments without a newer snapshot. They may have had the transactions' markers.
+    if (snapshot.offset < firstOffset && snapshot.producers.transactions?.openCount) return 0;
     if (epochs === undefined) {
       this.#directory.logger.warn('leader epoch checkpoint is missing or corrupt; it will be rebuilt from the log', {
         path,
@@ -172,6 +174,8 @@ class Recovery {
     const to = segment.bytes;
     await this.#files.loadIndexes(segment, this.#endOffset, this.#intervalBytes);
     this.#endOffset = segment.nextOffset;
+    // The recovery of another log must not evict the index that the replay adds to.
+    if (segment.bytes < to) segment.indexedBytesSaved = -1;
     if (segment.bytes === 0) segment.aborted = new TransactionIndex();
     else await this.#files.loadTransactionIndex(segment);
     return await segment.file.use(async (file) => {

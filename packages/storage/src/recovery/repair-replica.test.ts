@@ -4,6 +4,8 @@ import { describe, expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
 import { flushed, type ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 import type { Log } from '../log/log.ts';
+import { type AbortedTransaction, TransactionIndex } from '../producers/transaction-index.ts';
+import { writeTransactionIndex } from '../producers/transaction-index-files.ts';
 import { batchesOf, lastValues } from '../testing/compaction-history.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
 import { at, createRiver, inEpoch, RIVER, RIVER_PATH, reopened } from '../testing/sample-log.ts';
@@ -76,6 +78,45 @@ describe('aborted transactions that the indexes of an earlier release lack', () 
       machine.crash(() => 'kept');
     }
     expect(storedCheckpoint(machine)).toMatchObject({ repaired: true, transactionsFrom: 0 });
+  });
+
+  test.each([
+    [
+      'has replaced the abort marker',
+      [
+        { firstOffset: 0, lastOffset: 1 },
+        { firstOffset: 2, lastOffset: 3 },
+      ],
+    ],
+    ['lies within an entry', [{ firstOffset: 0, lastOffset: 3 }]],
+  ])('records are visible again if their commit marker %s', async (_, entries) => {
+    const machine = new FakeMachine();
+    const logs = await machine.open();
+    const log = createRiver(logs, machine);
+    const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
+    for (const [baseSequence, type] of (['commit', 'abort'] as const).entries()) {
+      append(log, encodeBatch({ records, ...producer, baseSequence, transactional: true }));
+      append(log, encodeControlBatch({ type, coordinatorEpoch: 0, timestamp, ...producer }));
+    }
+    log.setHighWatermark(log.endOffset);
+    await leaveAsFormer(machine, logs, {});
+    const stale = new TransactionIndex();
+    for (const entry of entries)
+      stale.add({ producerId: 1, ...entry, lastStableOffset: entry.lastOffset + 1 } as AbortedTransaction);
+    await machine.run(writeTransactionIndex(machine.ports().files, RIVER_PATH, at(0), stale.encode()));
+    expect(await readCommitted(machine, riverOf(await machine.open(), machine), at(0))).toMatchObject([{ offset: 0 }]);
+  });
+
+  test('a marker without records before the first transaction causes no rebuild', async () => {
+    const machine = new FakeMachine();
+    const logs = await machine.open();
+    const log = createRiver(logs, machine);
+    const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
+    append(log, encodeControlBatch({ type: 'abort', coordinatorEpoch: 0, timestamp, ...producer }));
+    append(log, encodeBatch({ records, ...producer, baseSequence: 0, transactional: true }));
+    await leaveAsFormer(machine, logs, {});
+    await machine.open();
+    expect(machine.warnings).toEqual([]);
   });
 
   test('an intact log keeps its indexes', async () => {

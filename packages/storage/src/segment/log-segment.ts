@@ -55,6 +55,8 @@ export class LogSegment {
   lastRead: { readonly next: Offset; readonly end: number } | undefined;
   /** How many bytes of the segment its index files cover, or -1 if the files cannot be trusted. */
   indexedBytesSaved = 0;
+  /** `indexedBytesSaved` already counts on these saves, but they can still fail. */
+  runningSaves = 0;
   /** The index of the transactions aborted in this segment, or undefined while it is not in memory. */
   aborted: TransactionIndex | undefined = new TransactionIndex();
   #earliestAborted: Offset | undefined;
@@ -93,6 +95,10 @@ export class LogSegment {
     return this.indexed && this.indexedBytesSaved !== this.bytes;
   }
 
+  get areIndexesSaved(): boolean {
+    return this.indexedBytesSaved === this.bytes && this.runningSaves === 0;
+  }
+
   get indexBytes(): number {
     return this.offsets.count * OFFSET_ENTRY_BYTES + this.times.count * TIME_ENTRY_BYTES;
   }
@@ -108,15 +114,22 @@ export class LogSegment {
     this.indexedBytesSaved = -1;
   }
 
+  /** Takes the index from its file. If that is missing or corrupt, `earliestAborted` is unknown until a rebuild. */
+  adoptAborted(aborted: TransactionIndex | undefined): void {
+    aborted?.truncate(this.nextOffset); // The file may list markers that the segment has lost.
+    this.aborted = aborted;
+    this.#earliestAborted = undefined;
+  }
+
   unloadIndexes(): void {
-    if (this.indexedBytesSaved !== this.bytes) return;
+    if (!this.areIndexesSaved) return;
     this.offsets = new OffsetIndex();
     this.times = new TimeIndex();
     this.indexed = false;
   }
 
   unloadTransactionIndex(): void {
-    if (this.indexedBytesSaved !== this.bytes) return;
+    if (!this.areIndexesSaved) return;
     this.#earliestAborted = this.earliestAborted;
     this.aborted = undefined;
   }

@@ -2,6 +2,8 @@
 import { type IoError, type LeaderEpoch, type Offset, pushAll, type TopicId } from '@moldau/core';
 import type { LogManager } from '../directory/log-manager.ts';
 import type { Log } from '../log/log.ts';
+import type { LoadedIndexes } from '../segment/loaded-indexes.ts';
+import type { LogSegment } from '../segment/log-segment.ts';
 import type { FakeMachine } from './fake-machine.ts';
 import { batchOf, offsetsOf } from './sample-batches.ts';
 
@@ -55,4 +57,11 @@ export function reopened(manager: LogManager, machine: FakeMachine): Log {
   const log = manager.get(RIVER.topicId, 0)!;
   log.configure(machine.settings);
   return log;
+}
+
+/** Acts as if another log had loaded an index that fills the memory. */
+export function evictIndexes(loaded: LoadedIndexes): void {
+  const large = { indexBytes: 2 ** 40, aborted: { bytes: 2 ** 40 } } as LogSegment;
+  loaded.add(large);
+  loaded.forget(large);
 }

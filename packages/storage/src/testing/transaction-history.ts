@@ -18,6 +18,8 @@ import type { AbortedTransaction } from '../producers/transaction-index.ts';
 import { batchesOf } from './compaction-history.ts';
 import type { FakeMachine } from './fake-machine.ts';
 
+const LOADS_MAX = 20;
+
 interface Writer {
   epoch: number;
   sequence: number;
@@ -36,15 +38,17 @@ export class TransactionHistory {
   batches: Buffer[] = [];
   readonly #machine: FakeMachine;
   readonly #writers = new Map<ProducerId, Writer>();
+  readonly #producerCount: number;
   #values = 0;
 
-  constructor(machine: FakeMachine) {
+  constructor(machine: FakeMachine, producerCount = 4) {
+    this.#producerCount = producerCount;
     this.#machine = machine;
   }
 
   write(log: Log): void {
     const { random } = this.#machine;
-    const id = (1 + random(4)) as ProducerId;
+    const id = (1 + random(this.#producerCount)) as ProducerId;
     const writer = this.#writers.get(id) ?? { epoch: 0, sequence: 0, isOpen: false };
     this.#writers.set(id, writer);
     if (random(4) === 0) this.#append(log, this.#data());
@@ -134,10 +138,12 @@ export function committedRecords(batches: readonly Buffer[], start: Offset, high
 /** Reads as a client does, using only the aborted transactions that each read returns. */
 export async function readCommitted(machine: FakeMachine, log: Log, from: Offset): Promise<SeenRecord[]> {
   const seen: SeenRecord[] = [];
+  let loads = 0;
   for (let next = from; next < log.lastStableOffset; ) {
     const read = log.reader.readCommitted(next, 1 + machine.random(600), true);
     if (read.kind === 'error') throw new Error(`error ${read.error} at ${next}`);
     if (read.kind === 'cold') {
+      if (++loads > LOADS_MAX) throw new Error(`no load makes offset ${next} readable`);
       const error = await machine.run(new Promise((resolve) => log.reader.load(next, 1, resolve)));
       if (error !== null) throw new Error(JSON.stringify(error));
       continue;
@@ -145,6 +151,7 @@ export async function readCommitted(machine: FakeMachine, log: Log, from: Offset
     const batches = read.batches.flatMap(splitBatches);
     pushAll(seen, withoutAborted(batches, read.aborted ?? []).flatMap(recordsOf));
     next = read.next;
+    loads = 0;
   }
   return seen.filter(({ offset }) => offset >= from);
 }
