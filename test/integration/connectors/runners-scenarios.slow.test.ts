@@ -5,7 +5,7 @@ import { EventEmitter } from 'node:events';
 import { bytes, Cluster, type OutgoingRecord, topic as typedTopic } from '@moldau/client';
 import { InvalidDataError, RetriableError, resetSource, runSink, runSource, type Source } from '@moldau/connectors';
 import { type Ports, sleep } from '@moldau/core';
-import { Topology } from '@moldau/processing';
+import { openTable, Topology } from '@moldau/processing';
 import { expect, test, vi } from 'vitest';
 import { MemoryStateDirectory } from '../../../packages/processing/src/state/memory-state-directory.ts';
 import { CLIENT_PORT, PEER_PORT } from '../../../packages/simulator/src/cluster/node-options.ts';
@@ -263,4 +263,47 @@ test('a source and a topology wait while too few brokers can take their topics, 
   const sink = new NumberSink();
   nodes.startClient('sink', ['a'], (client) => runSink(client, 'sink', ['copies'], sink));
   await nodes.until('both runs work', () => sink.numbers[0]?.length === 3);
+});
+
+test.each(['may', 'may not'])('a table and a source that %s create topics outlast a stale broker', async (right) => {
+  const nodes = new ScriptedNodes();
+  const authorizer = { 'authorizer.class.name': 'moldau', 'allow.everyone.if.no.acl.found': true };
+  const settings = { ...SETTINGS, ...authorizer, 'controller.quorum.voters': `1@a:${PEER_PORT}` };
+  nodes.start('a', settings);
+  nodes.start('b', { ...settings, 'node.id': 2, 'process.roles': 'broker' });
+  await nodes.ready('a', 'b');
+  nodes.network.cut('a', 'b');
+  nodes.network.cut('a', 'application');
+  await nodes.asClient('a', async ({ admin }) => {
+    await admin.createTopic({ name: topic, assignment: [[1]] });
+    await admin.createTopic({ name: 'prices', assignment: [[1]], configs: { 'cleanup.policy': 'compact' } });
+    if (right === 'may') return;
+    const user = { principal: 'User:ANONYMOUS', resourceType: 'topic' } as const;
+    await admin.addAcls([
+      { ...user, resourceType: 'cluster', resourceName: 'kafka-cluster', operation: 'describe' },
+      { ...user, resourceName: topic, operation: 'write' },
+      ...[topic, 'prices', 'absent'].flatMap((resourceName) =>
+        (['read', 'describe-configs'] as const).map((operation) => ({ ...user, resourceName, operation })),
+      ),
+    ]);
+    await expect(admin.createTopic({ name: 'absent' })).rejects.toThrow('TOPIC_AUTHORIZATION_FAILED');
+  });
+  const outcomes: Record<string, string> = {};
+  const source = new NumberSource(topic, 3);
+  nodes.startClient('application', ['b'], (client) => {
+    runSource(client, 'source', source).catch((error) => (outcomes.source = error.message));
+    for (const name of ['prices', 'absent'])
+      openTable(client, typedTopic(name, { key: bytes, value: bytes })).then(
+        () => (outcomes[name] = 'open'),
+        (error) => (outcomes[name] = error.message),
+      );
+  });
+  await nodes.pass(80_000); // The client's calls time out once in this time.
+  expect(nodes.node('b')!.loader.image.topicNamed('prices')).toBeUndefined();
+  expect(outcomes).toEqual({});
+
+  nodes.network.heal();
+  await nodes.until('both tables have opened or failed', () => 'prices' in outcomes && 'absent' in outcomes);
+  await nodes.until('the source works or has ended', () => source.confirmed === 3 || 'source' in outcomes);
+  expect(outcomes).toEqual({ prices: 'open', absent: expect.stringContaining('absent, which does not exist') });
 });
