@@ -8,11 +8,12 @@ export { needsSeek } from './run/poll-errors.ts';
 export { deleteStoppedGroup } from './run/reset.ts';
 export { MISMATCHES_MAX } from './run/restore-task.ts';
 export { CHANGELOG, ensureTopics } from './run/topics.ts';
-export { FETCHING, offsetsAt, readLastValues } from './state/changelog-reader.ts';
+export { FETCHING, offsetsAt, readLastCommit } from './state/changelog-reader.ts';
 export { MemoryStateDirectory } from './state/memory-state-directory.ts';
 export type * from './state/state-file.ts';
 export { rejectionOf, withTimestampMargin } from './task/record-limits.ts';
 export type { TaskRecords } from './task/task-records.ts';
+export { SOURCE_POSITION_KEY } from './task/task-records.ts';
 export {
   checkIsCompacted,
   checkSettingsAreKnown,

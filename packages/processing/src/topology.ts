@@ -82,7 +82,7 @@ export class Topology extends EventEmitter<TopologyEvents> {
    */
   async reset(client: Cluster): Promise<string[]> {
     this.#checkIsStopped();
-    return await resetTopology(libraryClientOf(client, 'reset()').admin, this.#plan);
+    return await resetTopology(libraryClientOf(client, 'reset()'), this.#plan);
   }
 
   #checkIsStopped(): void {

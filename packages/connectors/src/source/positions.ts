@@ -2,13 +2,16 @@
 
 import type { AnyProducerRecord, MoldauError, TopicPartition } from '@moldau/client';
 import { type LibraryClient, typeName, usageError } from '@moldau/client/internal';
-import { confirmMissing, describeTopics, offsetsAt, readLastValues } from '@moldau/processing/internal';
+import {
+  confirmMissing,
+  describeTopics,
+  SOURCE_POSITION_KEY as KEY,
+  offsetsAt,
+  readLastCommit,
+} from '@moldau/processing/internal';
 import type { TopicIdentities } from '../connector-run.ts';
 
-const KEY = 'position';
 const FORMAT = 1;
-/** Each commit adds a position, so the last one is nearly always within this many offsets of the end. */
-const TAIL_OFFSETS = 100;
 
 interface StoredPosition {
   /** The source's position as JSON text. */
@@ -45,9 +48,7 @@ export async function readPosition(
   end: number,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const from = Math.max(end - TAIL_OFFSETS, 0);
-  let values = await readLastValues(client, log, { from, end }, signal);
-  if (values.size === 0 && from > 0) values = await readLastValues(client, log, { from: 0, end }, signal);
+  const values = await readLastCommit(client, log, end, signal);
   if (values.keys().every((key) => key === KEY)) return values.get(KEY);
   const what = `${log.topic} belongs to a topology or another application`;
   throw usageError('INVALID_CONFIG', what, 'give the source its own name');

@@ -87,7 +87,7 @@ async function prepare(
   await source.check?.({ name, signal });
   await committer.prepare();
   const replicas = options.replicationFactor ?? maxOf([0, ...outputs.values().map((facts) => facts.replicas)]);
-  const isInherited = replicas > 0 && options.replicationFactor === undefined;
+  const isInherited = options.replicationFactor === undefined;
   const ensure = async (topic: string, configs: Record<string, string>) => {
     const wanted = { name: topic, partitions, configs, ...(replicas > 0 && { replicationFactor: replicas }) };
     const facts = (await ensureTopics(run, [wanted], signal, isInherited)).get(topic)!;

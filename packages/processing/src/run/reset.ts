@@ -1,11 +1,16 @@
 import { type Admin, MoldauError } from '@moldau/client';
+import type { LibraryClient } from '@moldau/client/internal';
+import { readLastCommit } from '../state/changelog-reader.ts';
+import { belongsToSource, SOURCE_POSITION_KEY } from '../task/task-records.ts';
 import type { Plan } from '../topology/plan.ts';
 
 /** Deletes the group and the internal topics, and returns the names of those. */
-export async function resetTopology(admin: Admin, plan: Plan): Promise<string[]> {
-  await deleteStoppedGroup(admin, plan.name, [plan.tasksTopic, ...plan.sources.map(({ topic }) => topic.name)]);
+export async function resetTopology(client: LibraryClient, plan: Plan): Promise<string[]> {
+  const { admin } = client;
   // A list omits the topics that the client may not describe, and those that its broker does not know yet.
   const listed = (await admin.metadata()).topics.flatMap(({ name }) => (plan.isInternal(name) ? name : []));
+  if (listed.includes(plan.tasksTopic)) await checkIsNoSource(client, plan);
+  await deleteStoppedGroup(admin, plan.name, [plan.tasksTopic, ...plan.sources.map(({ topic }) => topic.name)]);
   // A purged input goes too: the rest of a scheduler's requests would repeat some jobs and not others.
   const purged = plan.sources.flatMap(({ topic, isPurged }) => (isPurged ? topic.name : []));
   const all = new Set([...plan.changelogs, ...purged, plan.lateTopic, ...listed]);
@@ -23,6 +28,17 @@ export async function resetTopology(admin: Admin, plan: Plan): Promise<string[]>
     for (const { name } of results) deleted.push(name);
   }
   return deleted.sort();
+}
+
+/** The tasks topic is read only if the group leaves a doubt, because a reset is also the remedy for its loss. */
+async function checkIsNoSource(client: LibraryClient, { name, tasksTopic }: Plan): Promise<void> {
+  if ((await client.admin.groupOffsets(name)).some(({ topic }) => topic !== tasksTopic)) return;
+  const log = { topic: tasksTopic, partition: 0 };
+  const { offset: end, error } = (await client.admin.listOffsets([{ ...log, at: 'end' }], { readCommitted: true }))[0]!;
+  if (error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') return;
+  if (error !== undefined) throw error;
+  if ((await readLastCommit(client, log, end, new AbortController().signal)).has(SOURCE_POSITION_KEY))
+    throw belongsToSource(tasksTopic);
 }
 
 /**

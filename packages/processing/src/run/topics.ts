@@ -70,7 +70,8 @@ export class Topics {
     const inputs = plan.stepsOf('stream', 'table');
     const outputs = [...plan.stepsOf('sink').map(({ topic }) => topic), deadLetterTopic];
     const named = [...new Set([...inputs.map(({ topic }) => topic.name), ...outputs.flatMap((name) => name ?? [])])];
-    if (plan.created.length > 0) await ensureTopics(client, plan.created, signal);
+    const [own] = plan.created;
+    if (own !== undefined) await ensureTopics(client, plan.created, signal, own.replicationFactor === undefined);
     const facts = await describeTopics(client, named, signal);
     const missing = named.filter((name) => !facts.has(name));
     if (missing.length > 0) {
@@ -186,7 +187,7 @@ function internalTopics(plan: Plan): NewTopic[] {
 
 /**
  * Creates only the topics that are missing, so a client needs no permission to create those that exist. A replication
- * factor that `isInherited` from existing topics is no mistake of the user's, so too few brokers count as an outage.
+ * factor that `isInherited` from other topics or the cluster is no mistake of the user's, so too few brokers are an outage.
  */
 export async function ensureTopics(
   client: LibraryClient,
@@ -203,7 +204,11 @@ export async function ensureTopics(
       if (error === undefined || error.error === 'TOPIC_ALREADY_EXISTS') continue;
       if (!isInherited || error.error !== 'INVALID_REPLICATION_FACTOR') throw error;
       const hint = 'make more brokers available, or set the option replicationFactor';
-      throw new MoldauError('NOT_ENOUGH_REPLICAS', `cannot create ${name}: ${error.message}`, { hint, isLocal: true });
+      throw new MoldauError('NOT_ENOUGH_REPLICAS', `cannot create ${name}`, {
+        detail: error.parts().detail,
+        hint,
+        isLocal: true,
+      });
     }
   }
 }

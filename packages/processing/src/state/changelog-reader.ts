@@ -13,6 +13,9 @@ export const FETCHING = { maxPollRecords: 2000, fetchMaxWaitMs: 250, fetchMinByt
 /** After this long, a fetch says nothing about the end of its partition. The client may be throttled. */
 export const FETCH_VALID_MS = 1500;
 
+/** The last commit is nearly always within this many offsets of the end. */
+const TAIL_OFFSETS = 100;
+
 export interface ReaderOptions {
   readonly state: LocalState;
   readonly changelogs: readonly Changelog[];
@@ -74,8 +77,20 @@ export class ChangelogReader {
   }
 }
 
+/** Returns at least the values that the last commit below `end` wrote to a tasks topic. */
+export async function readLastCommit(
+  client: LibraryClient,
+  log: TopicPartition,
+  end: number,
+  signal: AbortSignal,
+): Promise<Map<string, string | undefined>> {
+  const from = Math.max(end - TAIL_OFFSETS, 0);
+  const values = await readLastValues(client, log, { from, end }, signal);
+  return values.size === 0 && from > 0 ? await readLastValues(client, log, { from: 0, end }, signal) : values;
+}
+
 /** Returns the last committed value of each key, as text, for a log with few keys. It waits for transactions below `end`. */
-export async function readLastValues(
+async function readLastValues(
   client: LibraryClient,
   log: TopicPartition,
   { from, end }: { readonly from: number; readonly end: number },

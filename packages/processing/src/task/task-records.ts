@@ -46,6 +46,13 @@ export function needsReset(what: string, alternative = ''): MoldauError {
   return usageError('INVALID_CONFIG', what, hint);
 }
 
+/** A source keeps its position in a topic of the same name, under this key. */
+export const SOURCE_POSITION_KEY = 'position';
+
+export function belongsToSource(tasksTopic: string): MoldauError {
+  return usageError('INVALID_CONFIG', `${tasksTopic} belongs to a source`, 'give the topology its own name');
+}
+
 /**
  * Returns the records with which this topology continues from the restored state. They keep the inputs that it does not
  * read, because another version may. Throws INVALID_CONFIG if it cannot continue.
@@ -58,6 +65,7 @@ export function continuation(
 ): { readonly topology: TaskRecords['topology']; readonly progress: Map<string, TopicProgress> } {
   const { plan, shapes } = layout;
   const stored = readRecord(state.store(plan.tasksTopic), 'topology');
+  if (state.store(plan.tasksTopic).get(SOURCE_POSITION_KEY as Binary)) throw belongsToSource(plan.tasksTopic);
   const added = addedSteps(layout, stored, dropSteps);
   for (const { label, changelog } of added)
     if (state.store(changelog).entries().some(Boolean))
