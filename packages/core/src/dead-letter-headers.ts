@@ -58,7 +58,8 @@ function isFromQueue({ headers }: Pick<Letter, 'headers'>): boolean {
 /** Explains why a dead letter cannot be redriven: it was written without the content of its record. */
 export function describeOmission(record: Letter): string | undefined {
   if (isFromQueue(record)) {
-    if (record.key !== null || record.value !== null) return undefined;
+    const hasOwnHeader = record.headers.some(([name]) => !name.startsWith(QUEUE));
+    if (record.key !== null || record.value !== null || hasOwnHeader) return undefined;
     const [offset, partition] = ['offset', 'partition'].map((name) => Number(headerOf(record, `${QUEUE}${name}`)));
     const original = `offset ${offset} of ${originOf(record)?.replace(/[^\w.-]/g, '?')}-${partition}`;
     return `the dead letter has no copy of its record, which is at ${original}`;

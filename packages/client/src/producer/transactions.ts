@@ -348,8 +348,11 @@ export class Transactions {
       ...permissionHint(code, ['WRITE', 'transactional id', id], ...permissions, this.#coordinator),
     };
     if (!fencingErrors.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, options);
-    const hint =
-      'create a new producer to continue; producers that run concurrently each need their own transactionalId';
+    const expiry =
+      code === Errors.INVALID_PRODUCER_ID_MAPPING
+        ? 'an idle id expires after transactional.id.expiration.ms, and '
+        : '';
+    const hint = `create a new producer to continue; ${expiry}producers that run concurrently each need their own transactionalId`;
     this.#fenced = new MoldauError('PRODUCER_FENCED', `transactional id ${id}`, { hint });
     return this.#fenced;
   }

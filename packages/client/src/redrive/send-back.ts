@@ -1,5 +1,6 @@
 import { describeOmission, isRecordError, type MoldauError, redrivenRecord, sleep } from '@moldau/core';
 import type { Consumer } from '../consumer.ts';
+import { withinShutdown } from '../deadlines.ts';
 import type { LibraryClient } from '../library-client.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
@@ -35,8 +36,11 @@ export async function sendBack(
 ): Promise<RedriveOutcome> {
   const redrive = new Redrive(client, job, options);
   try {
-    await redrive.run();
-    return redrive.outcome;
+    const { signal = new AbortController().signal } = options;
+    if ((await withinShutdown(client.ports, signal, redrive.run())) !== 'late') return redrive.outcome;
+    throw new RedriveStoppedError(
+      'the redrive was aborted while the brokers did not respond; the next run may send its last records a second time',
+    );
   } finally {
     await redrive.close();
   }
