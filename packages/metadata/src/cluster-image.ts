@@ -241,7 +241,7 @@ export class ClusterImage {
         break;
       case 'UnregisterBrokerRecord':
         this.#setBroker(record.brokerId as NodeId, undefined, delta);
-        this.#retireId(record.brokerId as NodeId, delta);
+        this.#retireId(record.brokerId as NodeId);
         break;
       case 'BrokerRegistrationChangeRecord':
         this.#changeBroker(record.brokerId, record.brokerEpoch, delta, {
@@ -307,10 +307,7 @@ export class ClusterImage {
     this.#remote.replay(record, delta);
   }
 
-  #retireId(id: NodeId, delta: ImageDelta | undefined): void {
-    const goals = this.#nodeGoals.get(id);
-    const isFree = !this.#brokers.has(id) && !this.#controllers.has(id);
-    if (isFree && goals?.supersededDirectoryIds.length) this.#setGoals({ ...goals, supersededDirectoryIds: [] }, delta);
+  #retireId(id: NodeId): void {
     if (hasOperations(this) && !this.#usedNodeIds.has(id)) this.#usedNodeIds.set(id, ZERO_UUID);
   }
 
@@ -381,7 +378,7 @@ export class ClusterImage {
     else this.#controllers.set(id, controllerFromRecord(record));
     const after = this.#controllers.get(id);
     this.#keepFormerDirectories(id, before && [before.directoryId], after && [after.directoryId], delta);
-    if (!this.#controllers.has(id)) this.#retireId(id, delta);
+    if (!this.#controllers.has(id)) this.#retireId(id);
     delta?.noteCluster();
   }
 

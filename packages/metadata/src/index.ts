@@ -72,7 +72,7 @@ export {
   NEW_MIRROR_PARTITION,
   type SourceEpoch,
 } from './mirror-partition.ts';
-export { isMirroredConfig, readOnlyReason } from './mirror-queries.ts';
+export { GROUPS_UNKNOWN_NOTE, isMirroredConfig, readOnlyReason } from './mirror-queries.ts';
 export {
   avoidsLeadership,
   changeGoals,
@@ -88,7 +88,7 @@ export {
   supersede,
   supersededAdvice,
 } from './node-goal-queries.ts';
-export { goalsToRecord, type Maintenance, type NodeGoals, noGoals } from './node-goals.ts';
+export { goalsToRecord, hasAnyGoal, type Maintenance, type NodeGoals, noGoals } from './node-goals.ts';
 export { nodeSetting } from './node-setting.ts';
 export {
   changeFromRecord,

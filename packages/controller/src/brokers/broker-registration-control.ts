@@ -100,19 +100,16 @@ export class BrokerRegistrationControl {
       return respond(Response.create({ brokerEpoch: previous.epoch }));
     const sameDisk = previous?.directoryIds.includes(uuidFromBytes(request.directoryId)) ?? false;
     // Without `operations.version` no command could give the consent.
-    const replaces = previous !== undefined && !sameDisk && supportsOperations(this.#cluster.configuration);
+    const replaces = !sameDisk && supportsOperations(this.#cluster.configuration);
     if (replaces && isSuperseded(this.#image, id, uuidFromBytes(request.directoryId)))
-      return reject(
-        Errors.POLICY_VIOLATION,
-        `this directory was superseded by that of node ${id} at ${peerAddress(previous)}, and its data stays untouched; ${supersededAdvice(id, peerAddress(previous) === peerAddress(request))}`,
-      );
+      return reject(Errors.POLICY_VIOLATION, supersededReason(request, previous));
     const duplicate = previous && this.#duplicateReason(request, previous, sameDisk, now);
     if (duplicate !== undefined) return reject(Errors.DUPLICATE_BROKER_REGISTRATION, duplicate);
 
     // The broker places its replicas as soon as it sees its registration, so the level must not wait for a heartbeat.
     const gate = this.#logDirsGate;
     const level = request.logDirs.length > 0 && gate.canOpen ? [levelRecord(LOG_DIRS_VERSION)] : [];
-    const superseded = supersede(this.#image, id, replaces ? previous.directoryIds : []);
+    const superseded = supersede(this.#image, id, replaces && previous ? previous.directoryIds : []);
     const registration = registrationOf(request, this.#image.endOffset + level.length + superseded.length);
     const [lost, offline] = [namedPartitions(request.lost), namedPartitions(request.offline)];
     const mayMark = gate.isOpen || level.length > 0;
@@ -185,6 +182,12 @@ function identityMismatch(request: Request, { clusterId, quorum }: Cluster): str
     `broker ${request.brokerId} has the quorum id ${request.quorumId}, but the controller has ${quorumId ?? 'none'}, so they hold two histories of the cluster; ` +
     "to keep the controller's, start the broker with an empty directory; to keep the broker's, stop the controller and run `moldau quorum recover` on the broker"
   );
+}
+
+function supersededReason(request: Request, successor: BrokerRegistration | undefined): string {
+  const [id, address] = [request.brokerId, peerAddress(successor)];
+  const other = successor ? `that of node ${id} at ${address}` : `another one of node ${id}`;
+  return `this directory was superseded by ${other}, and its data stays untouched; ${supersededAdvice(id, address === peerAddress(request))}`;
 }
 
 function registrationOf(request: Request, endOffset: number): BrokerRegistration {

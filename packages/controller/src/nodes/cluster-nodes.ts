@@ -3,6 +3,7 @@ import {
   avoidsLeadership,
   type BrokerRegistration,
   type ClusterImage,
+  hasAnyGoal,
   hasDroppedBrokerRole,
   isSuperseded,
   type PartitionRegistration,
@@ -43,7 +44,9 @@ export class ClusterNodes {
   /** The ids of all brokers, controllers and voters, and of decommissioned nodes, in ascending order. */
   ids(): NodeId[] {
     const { brokers, controllers, nodeGoals } = this.image;
-    const ids = new Set([...brokers.keys(), ...controllers.keys(), ...this.voterIds, ...nodeGoals.keys()]);
+    const ids = new Set([...brokers.keys(), ...controllers.keys(), ...this.voterIds]);
+    // Superseded directories outlast the registration of their successor, but they are no node.
+    for (const [id, goals] of nodeGoals) if (hasAnyGoal({ ...goals, supersededDirectoryIds: [] })) ids.add(id);
     return [...ids].sort((a, b) => a - b);
   }
 

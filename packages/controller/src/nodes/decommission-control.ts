@@ -155,7 +155,7 @@ export class DecommissionControl {
     if (broker) records.push(metadataRecord('UnregisterBrokerRecord', { brokerId: id, brokerEpoch: broker.epoch }));
     if (controller) records.push(metadataRecord('UnregisterControllerRecord', { controllerId: id }));
     if (controller) banned.add(controller.directoryId);
-    records.push(goalsToRecord({ ...noGoals(id), bannedDirectoryIds: [...banned] }));
+    records.push(goalsToRecord({ ...noGoals(id), bannedDirectoryIds: [...banned], supersededDirectoryIds }));
     return { records, reports: [report('node decommissioned: it can be stopped and its data deleted', id)] };
   }
 

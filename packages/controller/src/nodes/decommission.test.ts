@@ -1,6 +1,8 @@
-import { Errors, type NodeId, ZERO_UUID } from '@moldau/core';
+import { Errors, type NodeId, uuidToBytes, ZERO_UUID } from '@moldau/core';
 import { hasOperations } from '@moldau/metadata';
+import { messages } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
+import { clusterId } from '../testing/controller-harness.ts';
 import { OperatorHarness } from '../testing/operator-harness.ts';
 
 const isRegistered = (cluster: OperatorHarness, id: number) => cluster.image.brokers.has(id as NodeId);
@@ -60,6 +62,29 @@ test('a drained broker that is unregistered leaves no goal behind for the next o
   cluster.crash(4);
   expect(cluster.call('unregisterBroker', { brokerId: 4 }).errorCode).toBe(Errors.NONE);
   expect(cluster.node(4)).toBeUndefined();
+});
+
+test.each(['unregistered', 'decommissioned'])('a directory stays superseded when its successor is %s (R38)', (end) => {
+  const cluster = new OperatorHarness([1, 2, 3, 4]);
+  const { directoryIds, incarnationId, features } = cluster.image.brokers.get(4 as NodeId)!;
+  const ids = { directoryId: uuidToBytes(directoryIds[0]!), incarnationId: uuidToBytes(incarnationId) };
+  const former = messages.peer.RegisterBrokerRequest.create({
+    ...ids,
+    clusterId,
+    brokerId: 4,
+    features: [...features],
+  });
+  cluster.crash(4);
+  cluster.start(4, { after: 'new-disk' });
+  cluster.crash(4);
+  if (end === 'unregistered') cluster.call('unregisterBroker', { brokerId: 4 });
+  else cluster.operate('DecommissionNodes', { nodeIds: [4] });
+  cluster.run(500);
+  cluster.operate('RecommissionNodes', { nodeIds: [4] });
+  expect(cluster.node(4)).toBeUndefined();
+  expect(cluster.call('registerBroker', former).message).toContain('recommission 4 --superseded');
+  cluster.operate('RecommissionNodes', { nodeIds: [4], superseded: true });
+  expect(cluster.call('registerBroker', former).error).toBe(Errors.NONE);
 });
 
 test('a preview changes nothing', () => {

@@ -173,12 +173,15 @@ test('a decommissioned survivor may vote and register again, until its decommiss
   const image = cluster().image.copy();
   const replay = (record: MetadataRecord) => image.replay(record, { offset: image.endOffset, epoch: image.lastEpoch });
   const [id, directoryId, older] = [9 as NodeId, `${'A'.repeat(21)}Q` as Uuid, `${'A'.repeat(21)}g` as Uuid];
-  replay(changeGoals(image, id, { bannedDirectoryIds: [older, directoryId] }));
+  replay(
+    changeGoals(image, id, { bannedDirectoryIds: [older, directoryId], supersededDirectoryIds: [older, directoryId] }),
+  );
   const plan = { quorumId: 'recov-1', time: NOW, chosen: id, lost: [], survivors: [{ id, directoryId, topics: [] }] };
   for (const record of recoveryOutcome(image, plan)!.records) replay(record);
   expect(goalsOf(image, id)).toMatchObject({
     decommissioning: true,
     bannedDirectoryIds: [older],
+    supersededDirectoryIds: [older],
     formerDirectoryIds: [directoryId],
   });
 });

@@ -102,10 +102,11 @@ function admittedSurvivors(image: ClusterImage, survivors: readonly SurvivorCopi
 
 /** Its end bans the directory again, also if the node has not registered meanwhile. */
 function resumedDecommission(image: ClusterImage, id: NodeId, directoryId: Uuid): MetadataRecord {
-  const { bannedDirectoryIds, formerDirectoryIds } = goalsOf(image, id);
+  const { bannedDirectoryIds, formerDirectoryIds, supersededDirectoryIds } = goalsOf(image, id);
   return changeGoals(image, id, {
     decommissioning: true,
     bannedDirectoryIds: bannedDirectoryIds.filter((other) => other !== directoryId),
+    supersededDirectoryIds: supersededDirectoryIds.filter((other) => other !== directoryId),
     formerDirectoryIds: [...formerDirectoryIds, directoryId],
   });
 }

@@ -120,7 +120,6 @@ export const replacedMachineReturns: Fault = (context, random, target) => {
     const role = roleOfDirectory(image, id, directoryId);
     if (startedAt !== undefined) {
       if (role !== undefined) fail('R38 a replaced directory stays out', `that of node ${id} is ${role} again`);
-      // The end of a decommission turns the mark into a ban, which any recommission lifts.
       return isSuperseded(image, id, directoryId) && !(isInPlace && scheduler.now > startedAt + FORMER_IN_PLACE_MS);
     }
     // Until its vote is removed, the former directory is rightly a voter.
