@@ -16,3 +16,6 @@ export function readOnlyReason(image: ClusterImage, topicId: TopicId): string | 
   const { name } = image.topics.get(topicId)!;
   return `topic '${name}' is read-only, because mirror '${topic.mirror}' copies it; make the change on the source, or run moldau mirror promote ${topic.mirror} ${name}`;
 }
+
+/** The note in a mirror's description with groups, until all coordinators have copied the offsets of their groups. */
+export const GROUPS_UNKNOWN_NOTE = 'it is not known yet whether the offsets of all groups are copied';
