@@ -55,6 +55,8 @@ class Redrive {
   readonly #progress: ProgressStore;
   /** The second one compresses a record that is too large, because the original may have fit only that way. */
   readonly #producers: readonly Producer[];
+  /** After that, a send fails as an invalid request, which is not its record's fault. */
+  #isClosed = false;
 
   constructor(client: LibraryClient, job: RedriveJob, options: ExecuteRedriveOptions) {
     this.#client = client;
@@ -114,6 +116,7 @@ class Redrive {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     await Promise.all(this.#producers.map((producer) => producer.close({ timeoutMs: LEAVE_MS })));
   }
 
@@ -165,7 +168,7 @@ class Redrive {
     await Promise.all(deliveries);
     this.outcome.sent += whole.length - failures.size;
     for (const [letter, error] of failures) {
-      if (!isRecordError(error)) continue;
+      if (this.#isClosed || !isRecordError(error)) continue;
       this.#skip(letter, error.message);
       failures.delete(letter);
     }
