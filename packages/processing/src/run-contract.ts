@@ -26,6 +26,11 @@ export interface TopologyRunOptions extends ProcessingOptions {
   readonly commitIntervalMs?: number | undefined;
   /** The replication factor of new internal topics. Defaults to that of the most replicated input. */
   readonly replicationFactor?: number | undefined;
+  /**
+   * Continues with a warning if an input or a changelog has lost offsets, as after a failover, instead of demanding a
+   * reset. The results of those offsets are lost or repeated, so pass it for one start only.
+   */
+  readonly acceptDataLoss?: boolean | undefined;
   /** Further options of the run's producer, such as `compressionType`. */
   readonly producer?: Omit<ProducerOptions, 'transactionalId' | 'partitioner'> | undefined;
   /** Ends the run, which first commits what it has processed. */

@@ -111,6 +111,18 @@ test('lost input, a deleted changelog and a grown input each need a reset', asyn
   await expect.poll(() => lines(output)).toEqual([...counts(1), 'f1']);
 });
 
+test('a run that accepts the loss of input keeps its state, and the next one needs no option', async () => {
+  const { input, define, send, sendAndAwait } = await counting('accepted', 1);
+  for (const [index, options] of [{}, { acceptDataLoss: true }, {}].entries()) {
+    const run = start(define(), options);
+    await sendAndAwait(index + 1);
+    await run.stop();
+    if (index > 0) continue;
+    await send();
+    await admin.deleteRecords([{ topic: input, partition: 0, offset: 12 }]);
+  }
+});
+
 test("a reset keeps a queue or another application's group of the same name", async () => {
   const [queue, other] = [await counting('queue'), await counting('other')];
   await admin.createQueue({ group: 'queue', topics: [queue.input] });

@@ -38,6 +38,7 @@ export function checkRunOptions(plan: Plan, options: TopologyRunOptions): Checke
     instanceId: true,
     commitIntervalMs: 'number',
     replicationFactor: 'number',
+    acceptDataLoss: 'boolean',
     producer: true,
     signal: true,
   });

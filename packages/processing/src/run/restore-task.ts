@@ -73,6 +73,7 @@ async function attempt(parts: TaskHost, { partition, state, signal, onProgress }
     state,
     ids: topics.ids,
     dropSteps: options.dropSteps,
+    acceptDataLoss: options.acceptDataLoss,
     bounds,
     lost: signal,
   });

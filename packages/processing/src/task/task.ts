@@ -30,6 +30,7 @@ export interface TaskOptions {
   readonly state: LocalState;
   readonly ids: TopicIds;
   readonly dropSteps: readonly string[];
+  readonly acceptDataLoss?: boolean | undefined;
   /** The log start offset and the high watermark of each of the task's sources. */
   readonly bounds: ReadonlyMap<string, { readonly start: number; readonly end: number }>;
   readonly lost: AbortSignal;
@@ -52,7 +53,10 @@ export class Task implements StagesHost {
   #committedAt = Number.NEGATIVE_INFINITY;
 
   /** Throws INVALID_CONFIG if the topology or its topics do not fit the state. */
-  constructor(environment: Environment, { partition, state, ids, dropSteps, bounds, lost }: TaskOptions) {
+  constructor(
+    environment: Environment,
+    { partition, state, ids, dropSteps, acceptDataLoss, bounds, lost }: TaskOptions,
+  ) {
     const { layout, idleMs, ending } = environment;
     const { progress: committed, topology } = continuation(layout, state, ids, dropSteps);
     this.environment = environment;
@@ -64,11 +68,15 @@ export class Task implements StagesHost {
     this.#topology = topology;
     this.#records = state.store(layout.plan.tasksTopic);
     this.#progress = committed;
-    const missing = (topic: string, from: number, to: number) =>
-      needsReset(`${topic}-${partition} has lost the offsets ${from} to ${to - 1}, which '${layout.plan.name}' needs`);
+    const reportLoss = (topic: string, from: number, to: number) => {
+      const what = `${topic}-${partition} has lost the offsets ${from} to ${to - 1}, which '${layout.plan.name}' needs`;
+      if (acceptDataLoss !== true)
+        throw needsReset(what, 'to continue without them, run once with acceptDataLoss: true; or ');
+      environment.ports.warn?.(`${what}; it continues without them`);
+    };
     for (const topic of layout.plan.changelogs) {
       const [end, needed] = [state.position({ topic, partition }), committed.get(topic)?.offset ?? 0];
-      if (end < needed) throw missing(topic, end, needed);
+      if (end < needed) reportLoss(topic, end, needed);
     }
     for (const { topic, from } of layout.sourcesOf(partition)) {
       const { start, end } = bounds.get(topic.name)!;
@@ -80,9 +88,10 @@ export class Task implements StagesHost {
         committed.delete(topic.name);
       }
       const offset = committed.get(topic.name)?.offset ?? (from === 'end' ? end : start);
-      if (offset < start) throw missing(topic.name, offset, start);
-      if (offset > end) throw missing(topic.name, end, offset);
-      this.inputs.set(topic.name, new Input({ topic: topic.name, partition }, offset, end, idleMs));
+      if (offset < start) reportLoss(topic.name, offset, start);
+      if (offset > end) reportLoss(topic.name, end, offset);
+      const nearest = Math.min(Math.max(offset, start), end);
+      this.inputs.set(topic.name, new Input({ topic: topic.name, partition }, nearest, end, idleMs));
     }
     this.#stages = new Stages(this, committed);
   }
