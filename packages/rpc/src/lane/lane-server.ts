@@ -43,6 +43,8 @@ export class LaneServer {
   readonly #acceptors: Services;
   /** The outstanding tickets, in hex. */
   readonly #tickets = new Map<string, Admit>();
+  /** The latest unused tickets whose calls have ended. A client that closes early may already have sent its ticket. */
+  readonly #abandoned = new Set<string>();
 
   constructor(services: Services, options: LaneServerOptions) {
     this.#options = options;
@@ -69,7 +71,9 @@ export class LaneServer {
     const timeout = runAfter(this.#options, timeoutMs, () => reject('but presented no ticket'));
     const greeted = (greeting: Buffer) => {
       timeout.cancel();
-      const admit = this.#tickets.get(greeting.toString('hex', LANE_PREFACE.length));
+      const key = greeting.toString('hex', LANE_PREFACE.length);
+      if (this.#abandoned.delete(key)) return void bytes.destroy();
+      const admit = this.#tickets.get(key);
       if (admit !== undefined) onTicket?.();
       return admit?.(bytes) ?? reject('with a ticket that is used, expired or not from this port');
     };
@@ -107,7 +111,7 @@ export class LaneServer {
     const key = ticket.toString('hex');
     const withdraw = () => {
       expiry.cancel();
-      this.#tickets.delete(key);
+      return this.#tickets.delete(key);
     };
     const expiry = runAfter(this.#options, TICKET_MS, () => {
       withdraw();
@@ -118,7 +122,10 @@ export class LaneServer {
       return admit(bytes);
     });
     call.send({ ticket });
-    return withdraw;
+    return () => {
+      if (withdraw()) this.#abandoned.add(key);
+      if (this.#abandoned.size > TICKETS_MAX) this.#abandoned.delete(this.#abandoned.values().next().value!);
+    };
   }
 
   #counted(method: string, way: string, accept: StreamAcceptor): StreamAcceptor {

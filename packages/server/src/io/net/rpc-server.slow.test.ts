@@ -334,12 +334,13 @@ describe('by hand,', () => {
     return lane;
   }
 
-  async function expectRejected(node: Node, ticket: Buffer | undefined): Promise<void> {
+  async function expectRejected(node: Node, ticket: Buffer | undefined, { warns = true } = {}): Promise<void> {
     const served = node.sides.length;
     const lane = connectLane(node, ticket, frame(0, 'let me in'));
     await until(() => lane.socket.destroyed);
     expect([lane.messagesReceived.length, node.sides.length]).toEqual([0, served]);
-    expect(node.warnings).toEqual([expect.stringContaining('a ticket that is used, expired or not from this port')]);
+    const warning = expect.stringContaining('a ticket that is used, expired or not from this port');
+    expect(node.warnings).toEqual(warns ? [warning] : []);
   }
 
   test('a lane carries frames, however its bytes are cut', async () => {
@@ -387,12 +388,12 @@ describe('by hand,', () => {
     expect(young.end).toBeUndefined();
   });
 
-  test('a lane is closed whose call is over', async () => {
+  test('a lane whose call is over is closed without a warning', async () => {
     const node = await Node.start();
     const requested = await requestLane(node);
     requested.call.cancel();
     await until(() => node.time.waiting.size === 0);
-    await expectRejected(node, requested.ticket);
+    await expectRejected(node, requested.ticket, { warns: false });
   });
 
   test.each([
@@ -416,7 +417,7 @@ describe('by hand,', () => {
     requested.call.send({ method: TALK });
     await until(() => requested.end);
     expect(requested.end).toEqual({ kind: 'failed', message: expect.stringContaining('only one lane') });
-    await expectRejected(node, requested.ticket);
+    await expectRejected(node, requested.ticket, { warns: false });
   });
 
   test('1024 tickets are out at most; beyond them streams stay with gRPC', async () => {
