@@ -46,6 +46,8 @@ export interface NodeReport {
   readonly ignoredSettings?: readonly string[];
   /** Its replicas in which version 0.1.0 may have brought deleted keys back, as `topic-partition`. */
   readonly withDeletedKeys?: readonly string[];
+  /** Its replicas that it cannot repair, each with the first corrupt offset. An older version omits the list. */
+  readonly corruptReplicas?: readonly { readonly name: string; readonly offset: number }[];
   /** Only the quorum leader knows any, and an older version omits the list. */
   readonly rivals?: readonly Rival[];
   readonly details?: NodeDetails;

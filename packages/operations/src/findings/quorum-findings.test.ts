@@ -117,3 +117,9 @@ test('a second process with a node id is a problem that names both addresses', (
   expect(problems(true)).toEqual([expect.stringMatching(/host-2:9093.*former:9093.*recommission 2 --superseded/)]);
   expect(problems(false)).toEqual([expect.stringMatching(/host-2:9093.*former:9093.*takes the id/)]);
 });
+
+test('a corrupt only copy is a problem', () => {
+  expect(find(node(1), node(2, {}, { corruptReplicas: [{ name: 'prices-3', offset: 0 }] }), node(3))).toEqual(
+    only('problems', 'offset 0 of prices-3 is corrupt on broker 2'),
+  );
+});

@@ -42,6 +42,7 @@ export function quorumFindings(survey: Survey, stalled: number | undefined, now:
       ...staleAddresses(own),
       ...rivals(own),
       ...deletedKeys(own),
+      ...corruptReplicas(own),
     ],
     warnings: [
       ...spareVoters(own, older),
@@ -92,6 +93,15 @@ function deletedKeys(members: readonly Member[]): string[] {
     (report?.withDeletedKeys ?? []).map(
       (replica) =>
         `the replica of ${replica} on broker ${nodeId} may have keys that were deleted, because an earlier release compacted it incompletely: let another replica lead, and reassign the partition off this broker and back; see "Deleted keys that came back" in the runbook`,
+    ),
+  );
+}
+
+function corruptReplicas(members: readonly Member[]): string[] {
+  return members.flatMap(({ nodeId, report }) =>
+    (report?.corruptReplicas ?? []).map(
+      ({ name, offset }) =>
+        `offset ${offset} of ${name} is corrupt on broker ${nodeId}, which found no other replica to repair it from, so consumers stop there; see "Corrupt replica" in the runbook`,
     ),
   );
 }

@@ -101,6 +101,9 @@ export class NodeDiagnostics {
       withDeletedKeys: [...this.#node.partitionLogs()]
         .filter(({ cleaned }) => cleaned.mayHaveDeletedKeys)
         .map(({ topicName, partition }) => `${topicName}-${partition}`),
+      corruptReplicas: [...this.#node.partitionLogs()].flatMap(({ topicName, partition, corruptOffset: offset }) =>
+        offset === undefined ? [] : { name: `${topicName}-${partition}`, offset },
+      ),
       ...(details && { details }),
       ...(withImage && { image: shownImage(image) }),
     };

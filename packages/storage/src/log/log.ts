@@ -170,6 +170,11 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return this.#lazyReader;
   }
 
+  /** The first offset that is known to be corrupt, and that no other replica had then. */
+  get corruptOffset(): Offset | undefined {
+    return this.#lazyReader?.corruptOffset;
+  }
+
   /** Finds aborted transactions for `read_committed` fetches. Undefined until the log has contained a transaction. */
   get transactions(): LogTransactions | undefined {
     return this.#transactions;

@@ -42,6 +42,13 @@ export class DiskReader {
     this.#log = log;
   }
 
+  /** The lowest offset that reads have found corrupt, and that is not deleted. */
+  get corruptOffset(): Offset | undefined {
+    return [...this.#corruptOffsets]
+      .sort((one, other) => one - other)
+      .find((offset) => offset >= this.#log.startOffset);
+  }
+
   /**
    * Reads at least one batch starting at `from`. Returns undefined if the log was truncated or the offset deleted
    * meanwhile. Rejects with an `IoError`, which is `EBADMSG` if the batch is corrupt.

@@ -40,6 +40,10 @@ export class LogReader {
     return this.#lazyCache;
   }
 
+  get corruptOffset(): Offset | undefined {
+    return this.#lazyDisk?.corruptOffset;
+  }
+
   get #disk(): DiskReader {
     this.#lazyDisk ??= new DiskReader(this.#directory, this.#log.files, this.#log);
     return this.#lazyDisk;

@@ -59,3 +59,13 @@ test('does not quarantine the only copy, and its valid batches are served', asyn
   expect(log.reader.read(at(30), at(40), 1, true).kind).toBe('served');
   expect(machine.names(RIVER_PATH).length).toBeGreaterThan(0);
 });
+
+test('the only copy reports its corrupt offset until that is deleted', async () => {
+  const { machine, log } = await corrupted();
+  log.owner = { ...log.owner, hasOtherCopy: () => false };
+  await machine.advance(2000);
+  expect(log.corruptOffset).toBe(5);
+  log.raiseStartOffset(at(6));
+  await machine.run();
+  expect(log.corruptOffset).toBeUndefined();
+});
