@@ -209,7 +209,7 @@ export interface MirrorDescription {
   readonly groups: readonly MirrorGroupDescription[];
   /** What keeps topics, settings or group offsets from being copied. */
   readonly problems: readonly string[];
-  /** Names each topic that is still copied although the patterns no longer select it. */
+  /** Names each topic that is still copied although the patterns no longer select it, and says if `groups` is not complete yet. */
   readonly notes: readonly string[];
 }
 

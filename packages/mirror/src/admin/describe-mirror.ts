@@ -1,4 +1,4 @@
-import { type Mirror, missingSchemasProblem } from '@moldau/metadata';
+import { GROUPS_UNKNOWN_NOTE, type Mirror, missingSchemasProblem } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import { type MirrorHost, topicsOf } from '../mirror-host.ts';
 import { securityProtocolOf } from '../source/stored-security.ts';
@@ -27,6 +27,8 @@ export async function describeMirror(
   }));
   // Two brokers report a group for a moment after its coordinator has moved.
   const groups = new Map(reports.flatMap((report) => report.groups).map((row) => [`${row.group}\0${row.topic}`, row]));
+  const copiesGroups = mirror.groups.length > 0 && topics.some(({ state }) => state === 'mirroring');
+  const lacksGroups = withGroups && copiesGroups && !coverAllGroups(host, reports);
   return {
     name,
     sourceClusterId,
@@ -37,6 +39,13 @@ export async function describeMirror(
     problems: [...new Set(reports.flatMap(({ problems }) => problems))].concat(
       missingSchemasProblem(host.image, mirror) ?? [],
     ),
-    notes: unselectedTopics(host.image, mirror),
+    notes: [...unselectedTopics(host.image, mirror), ...(lacksGroups ? [GROUPS_UNKNOWN_NOTE] : [])],
   };
+}
+
+function coverAllGroups({ groups }: MirrorHost, reports: readonly messages.peer.MirrorReport[]): boolean {
+  const rounds = new Set(reports.map(({ groupRound }) => groupRound));
+  if (rounds.has('due')) return false;
+  // An older broker does not report which shards it has covered.
+  return rounds.has('') || new Set(reports.flatMap(({ groupShards }) => groupShards)).size === groups.shardCount();
 }

@@ -37,7 +37,8 @@ export class MirrorManager {
   #isClosed = false;
 
   readonly #ownReport: OwnReport = async (request) =>
-    (await this.#running.get(request.mirror)?.sync.report(request)) ?? messages.peer.MirrorReport.create();
+    (await this.#running.get(request.mirror)?.sync.report(request)) ??
+    messages.peer.MirrorReport.create({ groupRound: 'due' });
 
   readonly #handlers: Handlers = {
     CreateMirror: (request) => changeMirror(this.#host, 'create', request),

@@ -27,6 +27,9 @@ export class MirrorSync {
   /** The source's ends for the partitions that this broker leads and that are not being copied. */
   #watchedEnds = new Map<string, number[] | string>();
   #groups = EMPTY_ROUND;
+  /** What `#scope` returned before the last round that finished. */
+  #covered = new Set<string>();
+  #isHurrying = false;
   /** Rounds run one after the other, so that an older one cannot rewind the offsets of a newer one. */
   #lastRound: Promise<unknown> = Promise.resolve();
   #isClosed = false;
@@ -49,7 +52,7 @@ export class MirrorSync {
         ...EMPTY_ROUND,
         problems: [expected(error).message],
       }));
-      return { ...round, partitions: [], copiesShareGroups: true };
+      return { ...round, partitions: [], copiesShareGroups: true, groupRound: '' };
     }
     const topics = request.withPartitions ? topicsOf(image, this.#name) : [];
     return {
@@ -57,7 +60,8 @@ export class MirrorSync {
         partitions.flatMap(({ partition }) => this.leaderReport(topicId, partition) ?? []),
       ),
       groups: request.withGroups ? this.#groups.groups : [],
-      groupShards: [],
+      groupShards: request.withGroups ? this.#groups.groupShards : [],
+      groupRound: request.withGroups ? this.#hurryDueRound() : '',
       copiesShareGroups: true,
       problems: [...this.#problems.values()].flat(),
     };
@@ -112,8 +116,31 @@ export class MirrorSync {
 
   async #syncGroups(mirror: Mirror): Promise<string[]> {
     const isCopying = this.#host.image.mirrors.topicsOf(mirror.name).some(({ state }) => state === 'mirroring');
-    if (isCopying && this.#isResponsible) await prepareGroups(this.#host, mirror);
-    return (await this.#copyGroups(false)).problems;
+    const scope = this.#scope(mirror);
+    const needsShards = isCopying && this.#isResponsible && (await prepareGroups(this.#host, mirror));
+    const { problems } = await this.#copyGroups(false);
+    if (!needsShards || this.#host.groups.shardCount() > 0) this.#covered = scope;
+    return problems;
+  }
+
+  /** The patterns, topics and shards that a round would cover now. */
+  #scope({ name, groups, excludedGroups }: Mirror): Set<string> {
+    const topics = topicsOf(this.#host.image, name).filter(({ state }) => state === 'mirroring');
+    const shards = this.#host.groups.servedShards().map(String);
+    return new Set([JSON.stringify([groups, excludedGroups]), ...topics.map(({ topicId }) => topicId), ...shards]);
+  }
+
+  /** Starts a round at once if the last one covered too little, because the caller may be waiting for it. */
+  #hurryDueRound(): 'due' | 'done' {
+    const mirror = this.#host.image.mirrors.all.get(this.#name);
+    if (mirror === undefined || this.#scope(mirror).isSubsetOf(this.#covered)) return 'done';
+    if (this.#isHurrying) return 'due';
+    this.#isHurrying = true;
+    const finish = () => {
+      this.#isHurrying = false;
+    };
+    this.#syncGroups(mirror).then(finish, finish); // The periodic round reports a failure that lasts.
+    return 'due';
   }
 
   #copyGroups(isDecisive: boolean): Promise<GroupRound> {

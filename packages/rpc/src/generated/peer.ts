@@ -1467,6 +1467,8 @@ export interface MirrorReport {
   problems: string[];
   /** false on a version that leaves them out */
   copiesShareGroups: boolean;
+  /** with_groups: done, or due until a round has covered the current selection; empty on older versions */
+  groupRound: string;
 }
 export const MirrorReport = message<MirrorReport>('MirrorReport', [
   [1, 'partitions', MirrorLeaderReport, 'repeated'],
@@ -1474,6 +1476,7 @@ export const MirrorReport = message<MirrorReport>('MirrorReport', [
   [3, 'groupShards', 'int32', 'repeated'],
   [4, 'problems', 'string', 'repeated'],
   [5, 'copiesShareGroups', 'bool'],
+  [6, 'groupRound', 'string'],
 ]);
 
 export interface VoteRequest {

@@ -83,6 +83,20 @@ test("a group's offset stops at the end of the copy, and has no leader epoch", (
     expect(await offsetHere(s)).toBe(1);
   }));
 
+test('a description has a note until the group offsets are copied, also for a group that is selected later', () =>
+  runScenario('ids', async (s) => {
+    s.write(s.createSource(PLAIN), ['a', 'b']);
+    commitOnSource(s, 1);
+    await s.createMirror({ groups: ['other'] });
+    await s.caughtUp(PLAIN);
+    const isKnown = async () => (await s.admin.describeMirrors({ groups: true }))[0]!.notes.length === 0;
+    await s.until('no group is found', isKnown);
+    await s.admin.alterMirror(MIRROR, { groups: [GROUP] });
+    expect(await isKnown()).toBe(false);
+    await s.until('the group is found', isKnown);
+    expect(await offsetHere(s)).toBe(1);
+  }));
+
 test("a resync lowers a group's offset at once, and the group follows the source again afterward", () =>
   runScenario('ids', async (s) => {
     const log = s.createSource(PLAIN);
