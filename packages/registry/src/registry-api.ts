@@ -105,7 +105,9 @@ export class RegistryApi {
       this.#completedLineage = undefined; // The log calls again.
       const { message } = error as Error;
       if (message !== this.#promotionFailure && !this.#node.closing.aborted)
-        this.#node.logger.warn(`the schema registry cannot complete its promotion yet, and retries: ${message}`);
+        this.#node.logger.warn(
+          `the schema registry cannot complete its promotion or recovery yet, and retries: ${message}`,
+        );
       this.#promotionFailure = message;
     }
   }

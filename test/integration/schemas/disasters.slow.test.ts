@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { replication } from '../../../packages/testing/src/node-configurations.ts';
 import { readTopic } from '../../../packages/testing/src/read-topic.ts';
 import { NodeCluster } from '../../kit/clusters/node-cluster.ts';
+import { startReady } from '../../kit/clusters/node-process.ts';
 import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { HttpClient } from '../../kit/http-client.ts';
 import { MirrorCommand } from '../../kit/mirroring/mirror-command.ts';
@@ -222,4 +223,23 @@ test('no id is reused after a restore from a backup and `moldau schemas skip-ids
   expect(await application.send('newest')).toBeGreaterThan(lostId);
   expect(await application.send('copied')).toBe(copiedId);
   expect(await application.read()).toEqual(['copied', 'newest', 'copied']);
+});
+
+test('each quorum recovery skips ids by itself, even if no schema has survived', async () => {
+  await using cluster = new ProcessCluster({ schemaRegistry: true });
+  const node = await cluster.add(1, SMALL);
+  const application = new Application(cluster);
+  await startReady(node);
+  await createOrders(cluster);
+  for (const [field, id] of [
+    ['second', 100_001],
+    ['newest', 200_002],
+  ] as const) {
+    await node.end('SIGINT');
+    expect(await moldau(['node', 'mark-restored', node.file])).toMatchObject({ code: 0 });
+    await node.start();
+    await expect.poll(() => moldau(['quorum', 'recover', node.file, '--execute'])).toMatchObject({ code: 0 });
+    await node.ready();
+    expect(await application.send(field)).toBe(id);
+  }
 });

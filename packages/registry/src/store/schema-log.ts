@@ -1,5 +1,5 @@
 import type { Cluster, Consumer } from '@moldau/client';
-import { SCHEMA_REGISTRY, SCHEMAS_TOPIC, sleep, within } from '@moldau/core';
+import { type MoldauError, SCHEMA_REGISTRY, SCHEMAS_TOPIC, sleep, within } from '@moldau/core';
 import { isReadOnly, type MirrorPartition, namesSchemasTopic, schemasTopicSpec } from '@moldau/metadata';
 import { reject } from '../registry-error.ts';
 import type { RegistryNode } from '../registry-node.ts';
@@ -14,6 +14,7 @@ const IDLE_MS = 1000;
 const RECHECK_MS = 100;
 /** A log that continues another one may lack its newest schemas, so it leaves this many ids unused (SR1). */
 const SKIPPED_IDS = 100_000;
+const CORRUPT = 'a batch is corrupt (CORRUPT_MESSAGE); run moldau doctor, and see "Corrupt replica" in the runbook';
 
 /** Follows the registry's topic, and keeps its committed state in memory. */
 export class SchemaLog {
@@ -32,7 +33,7 @@ export class SchemaLog {
   #lookup: Promise<unknown> = Promise.resolve();
   #nextLookup: Promise<number> | undefined;
 
-  /** `onPromoted` is called about every second while the log is a promoted mirror. */
+  /** `onPromoted` is called about every second while the log is a promoted mirror, or in a recovered cluster. */
   constructor(node: RegistryNode, onPromoted: () => void) {
     this.#node = node;
     this.#onPromoted = onPromoted;
@@ -59,12 +60,14 @@ export class SchemaLog {
   /** Whether the log continues another one, and has not recorded the skipped ids. */
   get owesSkip(): boolean {
     const stored = this.state.get('next-id');
-    return stored === undefined ? this.#mirror !== undefined : stored.lineage !== this.lineage;
+    return stored === undefined ? this.#continuesAnother : stored.lineage !== this.lineage;
   }
 
-  /** Changes with every promotion, because a cluster that fails back keeps its topic id. */
+  /** Changes with every promotion and quorum recovery, because both can keep the topic id. */
   get lineage(): string {
-    return `${this.#node.image.topicNamed(SCHEMAS_TOPIC)?.id}/${this.#mirror?.promotedEpoch ?? ''}`;
+    const { image } = this.#node;
+    const history = image.recovery === undefined ? '' : `/${image.recovery.quorumId}`;
+    return `${image.topicNamed(SCHEMAS_TOPIC)?.id}/${this.#mirror?.promotedEpoch ?? ''}${history}`;
   }
 
   get nextId(): number {
@@ -108,6 +111,10 @@ export class SchemaLog {
       }
     }
     reject('STORE_ERROR', `node ${node.nodeId} cannot catch up with the topic ${SCHEMAS_TOPIC}: ${cause}`);
+  }
+
+  get #continuesAnother(): boolean {
+    return this.#mirror !== undefined || this.#node.image.recovery !== undefined;
   }
 
   get #mirror(): MirrorPartition | undefined {
@@ -168,7 +175,7 @@ export class SchemaLog {
           await this.#load(consumer, generation);
         }
       } catch (error) {
-        const { message } = error as Error;
+        const message = (error as MoldauError).error === 'CORRUPT_MESSAGE' ? CORRUPT : (error as Error).message;
         if (message !== this.#failure && !node.closing.aborted)
           node.logger.warn(`the schema registry loads ${SCHEMAS_TOPIC} again: ${message}`);
         this.#failure = message;
@@ -204,7 +211,7 @@ export class SchemaLog {
         this.#progress.resolve();
         this.#progress = Promise.withResolvers();
       } else if (records.length > 0) await sleep(this.#node, 0);
-      if (isShown && this.#mirror !== undefined && !this.isStandby) this.#onPromoted();
+      if (isShown && this.#continuesAnother && !this.isStandby) this.#onPromoted();
     }
   }
 
