@@ -29,6 +29,7 @@ import { initialUsers } from './authentication/initial-users.ts';
 import { NodeAuthentication } from './authentication/node-authentication.ts';
 import { openPortSecurity, type PortSecurity, warnIfOpen } from './authentication/open-port-security.ts';
 import type { SecurityTimeouts } from './authentication/security-timeouts.ts';
+import { DirectoryLocks } from './disk/directory-locks.ts';
 import { systemFilesWith } from './disk/file-system.ts';
 import { mountPointOf } from './disk/mount-point.ts';
 import { networkFileSystemOf } from './disk/network-disk.ts';
@@ -205,8 +206,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   for (const listener of listeners.clients) clients.push(await bind(listener, 'listeners'));
   metrics.watchConnections(listeners.clients, clients);
 
-  const state = await LmdbStateStore.open(directory);
-  undo.push(() => state.close());
+  const { state, locks } = await lockDirectories(configuration, directory, logDirs, undo);
   const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
   const bound = [http, registry ?? [], peers, clients].flat();
   const files = await useNativeCalls(options, directory, security, bound);
@@ -243,7 +243,22 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
     transport.close();
     for (const port of bound) port.destroy();
   };
+  await locks.follow(node.logs, logger);
   return { node, disconnect, security };
+}
+
+/** Opening the state store locks the home directory. */
+async function lockDirectories(
+  configuration: Configuration,
+  directory: string,
+  logDirs: readonly string[],
+  undo: (() => unknown)[],
+) {
+  const state = await LmdbStateStore.open(directory);
+  undo.push(() => state.close());
+  const locks = await DirectoryLocks.take(configuration, directory, logDirs);
+  undo.push(() => locks.release());
+  return { state, locks };
 }
 
 /** The options of a node that come from its process. */

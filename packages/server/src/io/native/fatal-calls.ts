@@ -31,6 +31,11 @@ export function fatalCalls(): Promise<readonly NativeCall[]> {
   return probed;
 }
 
+/** Like `fatalCalls`, for the call that only a node with several directories makes. */
+export async function isFlockFatal(): Promise<boolean> {
+  return mayHaveFilter() && (await firstFatal(['flock'])) !== undefined;
+}
+
 function mayHaveFilter(): boolean {
   try {
     return !/^Seccomp:\s+0$/m.test(readFileSync('/proc/self/status', 'latin1'));
@@ -44,7 +49,7 @@ async function fatalAmong(calls: readonly NativeCall[]): Promise<NativeCall[]> {
   return fatal === undefined ? [] : [fatal, ...(await fatalAmong(calls.slice(calls.indexOf(fatal) + 1)))];
 }
 
-function firstFatal(calls: readonly NativeCall[]): Promise<NativeCall | undefined> {
+function firstFatal<Call extends string>(calls: readonly Call[]): Promise<Call | undefined> {
   // NODE_OPTIONS could load agents or open the inspector's port. Without ELECTRON_RUN_AS_NODE, Electron would start its
   // application.
   const env = { ...process.env, NODE_OPTIONS: '', ELECTRON_RUN_AS_NODE: '1' };

@@ -15,6 +15,7 @@ export interface Libc {
   mincore(address: Address, length: number, present: Uint8Array): number;
   munmap(address: Address, length: number): number;
   accept4(socket: number, address: null, addressBytes: null, flags: number): number;
+  flock(file: number, operation: number): number;
   /** The errno of the last call. */
   errno(): number;
 }
@@ -61,6 +62,7 @@ function load(): Libc {
     mincore: own.func('int mincore(intptr_t, size_t, void *)'),
     munmap: own.func('int munmap(intptr_t, size_t)'),
     accept4: own.func('int accept4(int, void *, void *, int)'),
+    flock: own.func('int flock(int, int)'),
     errno: () => koffi.errno(),
   };
 }
