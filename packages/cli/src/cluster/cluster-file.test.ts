@@ -1,8 +1,9 @@
-import { mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type ClusterNode, changeCluster, changePid, findCluster, readCluster, removeStale } from './cluster-file.ts';
+import { restartNode } from './restart-node.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -55,4 +56,19 @@ test('a lock that another command has just acquired is kept', () => {
   removeStale(lock);
   removeStale(lock);
   expect(readdirSync(directory)).toEqual([]);
+});
+
+test('a copy does not stand for its original, and a moved directory starts no node at its former path', async () => {
+  const [data, copy, link] = [join(directory, 'data'), join(directory, 'copy'), join(directory, 'link')];
+  const first = { ...node(1, null), dir: join(data, 'node-1') };
+  const cluster = changeCluster(data, () => ({ clusterId: 'x', nodes: [first] }));
+  mkdirSync(first.dir);
+  cpSync(data, copy, { recursive: true });
+  symlinkSync(data, link);
+  expect(() => readCluster(copy)).toThrow(`${copy} is a copy of ${data}`);
+  expect([readCluster(link), findCluster(copy)]).toEqual([cluster, cluster]);
+
+  rmSync(data, { recursive: true });
+  expect(readCluster(copy)).toEqual(cluster);
+  await expect(restartNode(copy, cluster, first)).rejects.toThrow(`moldau up --dir ${copy}`);
 });

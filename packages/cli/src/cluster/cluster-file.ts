@@ -9,7 +9,8 @@ import {
   unlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
+import { shellWord } from '@moldau/operations/terminal';
 import { CommandFailure } from '../command-failure.ts';
 
 /** One node in `cluster.json`. Addresses are `host:port`. */
@@ -56,15 +57,46 @@ export function findCluster(directory: string): Cluster | undefined {
   }
 }
 
-/** Like `findCluster`, but throws a CommandFailure if the directory has no cluster. */
+/** Like `findCluster`, but throws a CommandFailure if the directory has no cluster, or is a copy of another one. */
 export function readCluster(directory: string): Cluster {
   const cluster = findCluster(directory);
-  if (cluster !== undefined) return cluster;
+  if (cluster !== undefined) return checkNotCopied(directory, cluster);
   const where = resolve(directory);
   throw new CommandFailure(
     'rejected',
     `no cluster in ${where}: name its directory with --dir, or start one with moldau up`,
   );
+}
+
+/** A copy has the paths, pids and addresses of its original until `moldau up` starts it, so commands would act on that. */
+export function checkNotCopied(directory: string, cluster: Cluster): Cluster {
+  const original = originalOf(directory, cluster);
+  if (original === undefined) return cluster;
+  throw new CommandFailure(
+    'rejected',
+    `${resolve(directory)} is a copy of ${original}, and this command would act on the original; to use the copy, stop the original and run moldau up --dir ${shellWord(directory)}`,
+  );
+}
+
+/** The directory of which this one is a copy. One that was moved, or is mounted at another path, has none. */
+export function originalOf(directory: string, cluster: Cluster): string | undefined {
+  const node = cluster.nodes.find(({ dir }) => existsSync(join(directory, basename(dir))));
+  if (node === undefined || isInDirectory(node, directory)) return undefined;
+  try {
+    return findCluster(dirname(node.dir))?.clusterId === cluster.clusterId ? dirname(node.dir) : undefined;
+  } catch {
+    return dirname(node.dir); // Its file cannot be read, but its nodes may run.
+  }
+}
+
+/** Whether the node's stored path leads into this directory, also by way of a symbolic link or a bind mount. */
+export function isInDirectory({ dir }: ClusterNode, directory: string): boolean {
+  try {
+    const [stored, given] = [statSync(dirname(dir), { bigint: true }), statSync(directory, { bigint: true })];
+    return stored.dev === given.dev && stored.ino === given.ino;
+  } catch {
+    return false;
+  }
 }
 
 /**

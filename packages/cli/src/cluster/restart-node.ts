@@ -1,4 +1,6 @@
-import { type Cluster, type ClusterNode, changePid } from './cluster-file.ts';
+import { shellWord } from '@moldau/operations/terminal';
+import { CommandFailure } from '../command-failure.ts';
+import { type Cluster, type ClusterNode, changePid, isInDirectory } from './cluster-file.ts';
 import { readCommonSettings } from './common-settings.ts';
 import { NodeOutput } from './node-output.ts';
 import { assignedSets, logFileOf, startNode } from './node-process.ts';
@@ -8,6 +10,11 @@ import { rejectOnExit } from './start-cluster.ts';
 
 /** Starts a stopped node and waits until it is unfenced. Resolves to warnings, such as for overridden settings. */
 export async function restartNode(directory: string, cluster: Cluster, node: ClusterNode): Promise<string[]> {
+  if (!isInDirectory(node, directory))
+    throw new CommandFailure(
+      'rejected',
+      `${directory} has moved since node ${node.id} ran in ${node.dir}; start the cluster with moldau up --dir ${shellWord(directory)}`,
+    );
   const common = await readCommonSettings(directory, cluster);
   const output = new NodeOutput(logFileOf(node));
   const child = startNode(cluster, node, common);

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { type Configuration, hasTls, joinAddress, resolveConfiguration } from '@moldau/core';
 import { httpRequiresAuthentication, nodeListeners } from '@moldau/server';
 import { configurationSources, ownToken } from '@moldau/server/io';
-import { findCluster } from '../cluster/cluster-file.ts';
+import { checkNotCopied, findCluster } from '../cluster/cluster-file.ts';
 import { readCommonSettings } from '../cluster/common-settings.ts';
 import { directoryOption } from '../cluster/directory-option.ts';
 import { allSetsOf, type CommonSettings, isRunning } from '../cluster/node-process.ts';
@@ -20,6 +20,7 @@ export const help: Help = {
 export async function run({ dir, file }: Arguments<typeof options, { readonly file?: string }>): Promise<void> {
   const cluster = file === undefined ? findCluster(dir) : undefined;
   if (cluster === undefined) return void process.stdout.write(`${await linkTo(settings(file, []), dir)}\n`);
+  checkNotCopied(dir, cluster);
   const common = await readCommonSettings(dir, cluster);
   const running = cluster.nodes.filter(isRunning);
   if (running.length === 0)

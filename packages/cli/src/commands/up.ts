@@ -1,7 +1,14 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { shellWord } from '@moldau/operations/terminal';
-import { type Cluster, type ClusterNode, findCluster, readCluster, type Voters } from '../cluster/cluster-file.ts';
+import {
+  type Cluster,
+  type ClusterNode,
+  findCluster,
+  originalOf,
+  readCluster,
+  type Voters,
+} from '../cluster/cluster-file.ts';
 import { clusterIdOf } from '../cluster/cluster-id.ts';
 import { type Replication, writeCommonSettings } from '../cluster/common-settings.ts';
 import { checkDirectoryName, directoryOption } from '../cluster/directory-option.ts';
@@ -186,10 +193,12 @@ function stopSignals(): AbortSignal {
 function checkNotRunning(directory: string, existing: Cluster | undefined): void {
   const running = existing?.nodes.filter(isRunning) ?? [];
   if (running.length === 0) return;
+  const original = originalOf(directory, existing!);
+  const nodes = original ? `${directory} is a copy of ${original}, whose nodes` : `nodes of ${directory}`;
   const which = running.map(({ id, pid }) => `${id} (pid ${pid})`).join(', ');
   throw new CommandFailure(
     'rejected',
-    `nodes of ${directory} are already running: ${which}; stop them with moldau down --dir ${shellWord(directory)}`,
+    `${nodes} are already running: ${which}; stop them with moldau down --dir ${shellWord(original ?? directory)}`,
   );
 }
 
