@@ -48,6 +48,14 @@ test('names a few affected partitions and counts the rest', () => {
   expect(underReplicated).toMatch(/^under-replicated partitions: web-0, web-1: /);
 });
 
+test('names the unclean election only if all brokers of a leaderless partition run', () => {
+  const advice = (health: Partial<ClusterHealth>) =>
+    findingsOf({ ...healthy, topics: [topic(1, { leader: -1, replicas: [1], isr: [] })], ...health }).join();
+  expect(advice({})).toContain('moldau elect-leaders web --unclean');
+  expect(advice({ brokers: [{ ...broker, state: 'fenced' }] })).not.toContain('--unclean');
+  expect(advice({ hasController: false })).not.toContain('--unclean');
+});
+
 test('reports two replicas in one rack while an active broker is in an unused rack', () => {
   const racks = (...names: string[]) => names.map((rack, index) => ({ ...broker, id: index + 1, rack }));
   const of = (brokers: ClusterHealth['brokers'], state = {}) =>

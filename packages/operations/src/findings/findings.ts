@@ -60,7 +60,7 @@ export function findingsOf(health: ClusterHealth): Finding[] {
   const { watched, survey } = health;
   const all = [
     ...nodeFindings(health),
-    ...partitionFindings(survey),
+    ...partitionFindings(health),
     ...throttleFindings(health),
     ...certificateFindings(health),
     ...(watched ? observedFindings(watched, survey) : []),
@@ -123,12 +123,15 @@ function* nodeFindings(health: ClusterHealth): Generator<Finding> {
   }
 }
 
-function* partitionFindings({
-  leaderless,
-  underMinIsr,
-  underReplicated,
-  sharingRack,
-}: PartitionSurvey): Generator<Finding> {
+function leaderlessAdvice({ hasController, brokers, survey: { leaderless } }: ClusterHealth): string {
+  const active = new Set<number>(brokers.filter(({ state }) => state === 'active').map(({ id }) => id));
+  if (!hasController || [...leaderless.brokers].some((id) => !active.has(id)))
+    return 'start the brokers that host them; moldau topics describe lists the replicas';
+  return `their brokers run, so bring back any disk that moldau logdirs shows as offline; if there is none and this lasts, run moldau elect-leaders ${leaderless.topic} --unclean, which may lose acknowledged records`;
+}
+
+function* partitionFindings(health: ClusterHealth): Generator<Finding> {
+  const { leaderless, underMinIsr, underReplicated, sharingRack } = health.survey;
   const link = ({ topic }: AffectedPartitions) => `#/topics/${topic}/partitions`;
   const brokers = (affected: AffectedPartitions) =>
     `broker ${[...affected.brokers].sort((one, other) => one - other).join(', ')}`;
@@ -136,7 +139,7 @@ function* partitionFindings({
     yield createFinding('bad', 'no-leader', {
       what: `partitions without a leader: ${leaderless.names}`,
       why: `their replicas are on ${brokers(leaderless)}`,
-      do: 'start the brokers that host them; moldau topics describe lists the replicas',
+      do: leaderlessAdvice(health),
       command: `moldau topics describe ${leaderless.topic}`,
       link: link(leaderless),
     });

@@ -71,7 +71,7 @@ export async function run(args: Arguments<typeof options, { readonly file: strin
   }
 }
 
-function* summaryLines(
+export function* summaryLines(
   { clusterId, chosen, joinAddress, survivors, lost, topics, offline = [], decommissioned = [] }: RecoverySummary,
   isDone: boolean,
 ): Generator<string> {
@@ -97,6 +97,8 @@ function* summaryLines(
     : 'warning: the former disks must stay off, because together they can still serve clients; empty them before reuse';
   if (!isDone) yield 'nothing has changed; to recover, repeat the command with --execute';
   else if (lost.length === 0) yield 'the quorum is recovered';
+  else if (isDrill(clusterId))
+    yield `the quorum is recovered; the drill runs without ${nodesText(lost)}, so expect moldau doctor to report missing brokers and replicas`;
   else {
     yield `the quorum is recovered; start empty nodes with the node.id of the lost ones and with --join ${joinAddress}, and the quorum and the replicas grow back; if the new nodes have other ids, run moldau node decommission for the lost ones`;
     yield 'warning: an empty node whose settings name no survivor founds a second cluster, so list the survivors in its controller.quorum.bootstrap.servers';

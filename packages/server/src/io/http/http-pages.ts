@@ -112,6 +112,8 @@ export class HttpPages {
     ];
     if (purpose === null && running?.node.maintenance.isDecommissioned)
       return page(false, ['the node is decommissioned']);
+    if (purpose === null && running !== undefined && staysSuperseded(running.node))
+      return page(false, ['the directory of this node is superseded']);
     if (purpose === null) return page(running?.node.isReady);
     if (purpose !== 'restart' && purpose !== 'rollout') return [400, 'the parameter for must be restart or rollout\n'];
     if (running === undefined) return page(false, ['the node is starting']);
@@ -203,4 +205,10 @@ export class HttpPages {
       closing: this.#closing.signal,
     };
   }
+}
+
+/** A node that still replays the metadata may not have reached the record that admits its directory again. */
+function staysSuperseded({ isReady, maintenance, quorum, loader }: Running['node']): boolean {
+  if (isReady || !maintenance.isSuperseded) return false;
+  return quorum.own().hasLiveLeader && loader.loadedOffset >= quorum.status().highWatermark;
 }
