@@ -40,7 +40,7 @@ test.concurrent('a planned migration keeps records, configs and group offsets', 
       ]),
     );
   expect((await configs()).get('retention.ms')).toBe('-1');
-  await expect.poll(() => offsetsOf(to, 'billing')).toEqual(['orders-0@30']);
+  expect(await offsetsOf(to, 'billing')).toEqual(['orders-0@30']);
   await commit(to, 'moved', 40);
 
   await mirror.ok('pause old orders');

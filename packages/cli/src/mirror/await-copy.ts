@@ -1,15 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, MirrorDescription } from '@moldau/client';
+import { GROUPS_UNKNOWN_NOTE } from '@moldau/metadata';
 import { formatDuration, mirrorRemedy } from '@moldau/operations';
 import { CommandFailure } from '../command-failure.ts';
+import { printNotice } from '../terminal/print.ts';
 import { ProgressBar } from '../terminal/progress-bar.ts';
 import { RecordRate } from '../terminal/record-rate.ts';
 
 const POLL_MS = 300;
+const GROUPS_TIMEOUT_MS = 60_000;
+/** Brokers copy the group offsets twice in this time. An offset beyond the source's log end stays ahead forever. */
+const AHEAD_TIMEOUT_MS = 12_000;
 
 /**
- * Shows a progress bar until each partition that is being copied has reached the end that the source had at first. It
- * throws for a fault, and for a paused topic that is behind, but only when the other partitions are done.
+ * Shows a progress bar until each partition that is being copied has reached the end that the source had at first, and
+ * the group offsets are copied. It throws for a fault, and for a paused topic that is behind, but only when the other
+ * partitions are done.
  */
 export async function awaitCopy(cluster: Cluster, name: string): Promise<void> {
   using bar = new ProgressBar();
@@ -37,6 +43,7 @@ export async function awaitCopy(cluster: Cluster, name: string): Promise<void> {
     if (sums.unfinished === 0 && stopped === undefined) {
       throwIfPaused(mirror!);
       const elapsed = formatDuration(performance.now() - startedAt);
+      await awaitGroups(cluster, name, bar);
       return bar.finish(`${all.length} partitions have caught up after ${elapsed}, with ${sums.total} records`);
     }
     if (sums.unfinished === 0) {
@@ -51,6 +58,31 @@ export async function awaitCopy(cluster: Cluster, name: string): Promise<void> {
         : `${sums.left} records to copy${rate.describe(sums.total - sums.left, sums.left)}`;
     bar.show(sums.total === 0 || sums.unknown > 0 ? 0 : 1 - sums.left / sums.total, failure ?? text);
   }
+}
+
+/** Waits until each group has once had the source's offsets. Those of a running group keep moving. */
+async function awaitGroups({ admin }: Cluster, name: string, bar: ProgressBar): Promise<void> {
+  let deadline = performance.now() + GROUPS_TIMEOUT_MS;
+  let ahead: Set<string> | undefined;
+  for (; ; await sleep(POLL_MS)) {
+    const { groups, notes, problems } = (await admin.describeMirrors({ names: [name], groups: true }))[0]!;
+    if (!notes.includes(GROUPS_UNKNOWN_NOTE)) {
+      if (ahead === undefined) deadline = performance.now() + AHEAD_TIMEOUT_MS;
+      const found = new Set(
+        groups.flatMap(({ group, topic, behind }) => (behind > 0 ? `'${group}' for ${topic}` : [])),
+      );
+      ahead = found.intersection(ahead ?? found);
+      if (ahead.size === 0) return;
+    }
+    if (performance.now() > deadline) {
+      if (ahead !== undefined) break;
+      const retry = `to wait again, run moldau mirror describe ${name} --groups --wait`;
+      throw new CommandFailure('failed', [`the records are copied, but ${GROUPS_UNKNOWN_NOTE}; ${retry}`, ...problems]);
+    }
+    bar.show(1, 'copying the group offsets');
+  }
+  bar.end();
+  for (const each of ahead) printNotice(`warning: the offsets of group ${each} are still ahead of the copy`);
 }
 
 function throwIfPaused({ name, topics }: MirrorDescription): void {

@@ -44,7 +44,11 @@ export const mirrorOptions = {
     describe: "With --adopt, delete those offsets, and the records below the source's log start, without a prompt",
   },
   'dry-run': { type: 'boolean', default: false, describe: 'Check the source and show the plan, but change nothing' },
-  wait: { type: 'boolean', default: false, describe: 'Show a progress bar until the records so far are copied' },
+  wait: {
+    type: 'boolean',
+    default: false,
+    describe: 'Show a progress bar until the records and group offsets so far are copied',
+  },
   json: { type: 'boolean', default: false, describe: 'Print JSON: { sourceClusterId, topics, groups, warnings }' },
 } as const;
 

@@ -1,4 +1,5 @@
 import type { MirrorDescription } from '@moldau/client';
+import { GROUPS_UNKNOWN_NOTE } from '@moldau/metadata';
 import { formatByteSize, formatDuration, mirrorRemedy, mirrorRow } from '@moldau/operations';
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
@@ -9,7 +10,11 @@ export const options = {
   ...connectOptions,
   partitions: { type: 'boolean', default: false, describe: 'Show each partition instead of each topic' },
   groups: { type: 'boolean', default: false, describe: 'Also show whether the offsets of each group are copied' },
-  wait: { type: 'boolean', default: false, describe: 'First show a progress bar until the records so far are copied' },
+  wait: {
+    type: 'boolean',
+    default: false,
+    describe: 'First show a progress bar until the records and group offsets so far are copied',
+  },
   json: { type: 'boolean', default: false, describe: 'Print JSON, with every partition' },
 } as const;
 
@@ -72,7 +77,8 @@ function partitionTable({ topics }: MirrorDescription): (string | number)[][] {
   return [[...heading, 'fault'], ...rows];
 }
 
-function printGroups({ groups }: MirrorDescription): void {
+function printGroups({ groups, notes }: MirrorDescription): void {
+  if (groups.length === 0 && notes.includes(GROUPS_UNKNOWN_NOTE)) return;
   if (groups.length === 0) return printLine('no group has offsets to copy');
   const rows = groups.map(({ group, topic, copied, behind, local, hasSourceMembers }) => [
     ...[group, topic, copied, behind, local],

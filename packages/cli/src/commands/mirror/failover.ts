@@ -1,3 +1,4 @@
+import { GROUPS_UNKNOWN_NOTE } from '@moldau/metadata';
 import { formatDuration, mirrorTopicRow } from '@moldau/operations';
 import { connectMoldau } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
@@ -42,6 +43,8 @@ export async function run(args: Arguments<typeof options, SelectionWords>): Prom
   const groups = before!.groups.filter(({ topic }) => isChanged.has(topic));
   for (const problem of new Set([...before!.problems, ...groups.flatMap(({ problems }) => problems)]))
     printNotice(`warning: ${problem}`);
+  if (topics.length > 0 && before!.notes.includes(GROUPS_UNKNOWN_NOTE))
+    printNotice('warning: the offsets of some groups may not have been copied; check them before the consumers start');
   if (topics.some(({ abortedTransactions }) => abortedTransactions > 0))
     printNotice('warning: a transaction that was aborted in one partition may be committed in another');
 }
