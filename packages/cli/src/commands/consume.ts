@@ -82,7 +82,14 @@ export async function run(args: Consume): Promise<number> {
   if (args.queue !== undefined) requireMoldau('consume --queue', cluster.protocol);
   if (cluster.protocol === 'moldau') noteKafkaOnlySettings(settings);
   const topic = await findTopic(cluster, args.topic);
-  const print = { format, maxMessages: args.maxMessages, timeoutMs };
+  const readsAllStored =
+    timeoutMs !== undefined && args.maxMessages === undefined && (from !== 'end' || group !== undefined);
+  const awaitsTransactionsIn = (
+    readsAllStored && settings.isolationLevel !== 'read_uncommitted' ? topic.partitions : []
+  )
+    .filter(({ partition }) => partition === (args.partition ?? partition))
+    .map(({ partition }) => ({ topic: topic.name, partition }));
+  const print = { format, maxMessages: args.maxMessages, timeoutMs, awaitsTransactionsIn };
   if (args.queue !== undefined) {
     await printJobs(cluster, { ...print, group: args.queue, topic: topic.name, beforeExit: leaveOnBrokenPipe });
     // If stdout's reader has stalled, exit without flushing. The unwritten record was not accepted.

@@ -1,6 +1,6 @@
 import { fstatSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster, Consumer, ConsumerRecord } from '@moldau/client';
+import type { Cluster, Consumer, ConsumerRecord, OffsetResult, TopicPartition } from '@moldau/client';
 import { partitionName } from '@moldau/core';
 import { outageHint } from '../client/moldau-only.ts';
 import { CommandFailure } from '../command-failure.ts';
@@ -15,11 +15,13 @@ export interface PrintOptions {
   readonly isMember: boolean;
   /** Called when the consumer gets no partitions. Rejects if that is because the group has no coordinator. */
   readonly checkCoordinator?: () => Promise<unknown>;
+  /** The partitions in which the timeout must not end the output at a transaction that is open at the start. */
+  readonly awaitsTransactionsIn: readonly TopicPartition[];
   /** Stops the printing. */
   readonly signal: AbortSignal;
 }
 
-/** How long a partition may have no reachable leader, including at the start, or wait for the object store. */
+/** How long a partition may have no reachable leader, including at the start, or wait for the object store or a transaction. */
 const LEADER_TIMEOUT_MS = 15_000;
 /** The time that a program such as `head` needs to exit after it has read its lines. */
 const READER_MS = 200;
@@ -33,16 +35,21 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
   const { format, maxMessages = Number.POSITIVE_INFINITY, timeoutMs, isMember, signal } = options;
   let readerMayExit = timeoutMs === undefined && !Number.isFinite(maxMessages) && isPipe();
   let unservedSince: number | undefined;
+  const ends = endsBehindTransactions(options);
   for (let left = maxMessages; left > 0; ) {
     const records = await consumer.poll({ signal, ...(timeoutMs !== undefined && { timeoutMs }) });
     if (records.length === 0) {
       if (signal.aborted) return [];
       const downloading = await awaitingStore(consumer, options.cluster);
-      if (downloading.length > 0 || !isServed(consumer)) {
+      const held = isServed(consumer)
+        ? (await ends).filter((end) => (consumer.position(end) ?? Infinity) < end.offset)
+        : [];
+      if (downloading.length > 0 || held.length > 0 || !isServed(consumer)) {
         unservedSince ??= performance.now();
         const isWithinTimeout = performance.now() - unservedSince <= LEADER_TIMEOUT_MS;
         if (isWithinTimeout) continue;
         if (downloading.length > 0) throw notDownloaded(downloading, options.cluster);
+        if (held.length > 0) throw heldBack(held);
         if (!isMember || consumer.unserved.length > 0) throw unserved(consumer, options.cluster);
         await options.checkCoordinator?.();
       }
@@ -67,6 +74,27 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
     if (left === 0) return wanted;
   }
   return [];
+}
+
+/** The high watermarks that are above their last stable offsets now. The consumer itself reports a missing leader. */
+async function endsBehindTransactions({
+  cluster,
+  awaitsTransactionsIn,
+  signal,
+}: PrintOptions): Promise<OffsetResult[]> {
+  if (awaitsTransactionsIn.length === 0) return [];
+  const queries = awaitsTransactionsIn.map((partition) => ({ ...partition, at: 'end' as const }));
+  const list = (readCommitted: boolean) =>
+    cluster.admin.listOffsets(queries, { readCommitted, signal, timeoutMs: LEADER_TIMEOUT_MS }).catch(() => []);
+  const [ends, stable] = await Promise.all([list(false), list(true)]);
+  return ends.filter(({ offset }, index) => offset > (stable[index]?.offset ?? -1));
+}
+
+function heldBack(partitions: readonly TopicPartition[]): CommandFailure {
+  return new CommandFailure(
+    'failed',
+    `an open transaction holds back records of ${partitions.map(partitionName).join(', ')}, so the output may be incomplete; repeat the command when it has ended, and see moldau transactions list and moldau transactions find-hanging`,
+  );
 }
 
 function isPipe(): boolean {
