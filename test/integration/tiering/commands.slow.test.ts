@@ -90,7 +90,9 @@ test('a new cluster restores a topic for a drill, and purges its prefix afterwar
   ] as const;
   for (const [line, message] of mistakes) expect(await tiered.rejected(line)).toContain(message);
   expect(await tiered.ok('storage restore web --dry-run')).toContain('would restore web: 1 partition, 2 offsets');
-  await tiered.ok('storage restore web --as drill');
+  const [, limit] = /: moldau (configs alter .*)/.exec(await tiered.ok('storage restore web --as drill')) ?? [];
+  expect(limit).toBe('configs alter topic drill --remove retention.ms --remove retention.bytes');
+  await tiered.ok(limit!);
   expect(await tiered.values('drill')).toEqual(['a', 'b']);
   expect(await tiered.ok('storage list')).toContain('borrowed by drill');
   expect(await tiered.rejected(`storage purge ${remoteId} --yes`)).toContain("topic 'drill' reads from");
