@@ -1,5 +1,6 @@
-import type { Metrics, TopicId } from '@moldau/core';
-import { expect, test } from 'vitest';
+import type { Instant, Labels, Metrics, TopicId } from '@moldau/core';
+import type { SharePartitionStatus } from '@moldau/share';
+import { expect, test, vi } from 'vitest';
 import { registerBrokerMetrics } from './broker-metrics.ts';
 import { BrokerCluster } from './testing/broker-cluster.ts';
 import { batchOf, fetchRequest, produceRequest } from './testing/requests.ts';
@@ -44,4 +45,28 @@ test('a silent leader shows in the metrics of its followers', () => {
   cluster.run(3000);
   expect(silentMs(2)).toBeGreaterThan(3000);
   expect(silentMs(1)).toBe(0); // it is not a follower
+});
+
+test('the counters of a queue are removed by the second sweep that finds it unused', () => {
+  const { broker } = new BrokerCluster({ brokers: 1 }).broker();
+  let series: (readonly [name: string, labels: Labels])[] = [];
+  registerBrokerMetrics(broker, {
+    count: (name, _by, labels) => void series.push([name, labels!]),
+    removeSeries(removed, isGone) {
+      series = series.filter(([name, labels]) => name !== removed || !isGone(labels));
+    },
+    duration() {},
+    gauge: () => () => {},
+  });
+  vi.spyOn(broker.shares, 'statuses').mockImplementation(function* () {
+    yield { groupId: 'loaded', topicName: 'web' } as SharePartitionStatus;
+  });
+  const groupsAfter = (hours: number, ...active: string[]) => {
+    vi.spyOn(broker.scheduler, 'now').mockReturnValue((hours * 3_600_000) as Instant);
+    for (const group of active) broker.shares.observer!.counted(group, 'web', 'accept', 1);
+    return [...new Set(series.map(([, { group }]) => group))];
+  };
+  groupsAfter(0, 'gone', 'loaded', 'back', 'busy');
+  expect(groupsAfter(2, 'busy', 'back')).toEqual(['gone', 'loaded', 'back', 'busy']);
+  expect(groupsAfter(4, 'busy')).toEqual(['loaded', 'back', 'busy']);
 });

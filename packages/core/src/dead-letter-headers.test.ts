@@ -78,3 +78,8 @@ test("a queue's dead letter without a copy is not redriven, because it would arr
   expect(describeOmission({ key: null, value: null, headers })).toMatch(/no copy.*offset 7 of orders-2/);
   expect(describeOmission({ key: Buffer.from('a'), value: null, headers })).toBeUndefined();
 });
+
+test("a queue's dead letter is a copy if its record had only headers", () => {
+  const headers = headersOf({ 'moldau.job.id': 'nightly', ...FROM_QUEUE });
+  expect(describeOmission({ key: null, value: null, headers })).toBeUndefined();
+});

@@ -115,3 +115,14 @@ test('frequent reads do not shorten the window', () => {
     [0, 15_000],
   ]);
 });
+
+test('removed series make room for new ones, and the others keep their values', () => {
+  const [metrics, name] = [new MetricsRegistry(), 'share_dead_letters_total'];
+  for (let group = 0; group < 2100; group++) metrics.count(name, 2, { group, topic: 'jobs' });
+  metrics.removeSeries(name, ({ group }) => group !== 7);
+  for (const group of [7, 'new']) metrics.count(name, 1, { group, topic: 'jobs' });
+  expect(linesOf(metrics).filter((line) => line.startsWith('moldau_'))).toEqual([
+    `moldau_${name}{group="7",topic="jobs"} 3`,
+    `moldau_${name}{group="new",topic="jobs"} 1`,
+  ]);
+});
