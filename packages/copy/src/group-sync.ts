@@ -82,7 +82,7 @@ export class GroupSync {
   async run(round: Round): Promise<GroupResult[]> {
     const { source, groups } = this.#options;
     if (groups === undefined) return [];
-    const listed = await source.retrying(round.retryMs, () => listGroups(source));
+    const listed = await source.retrying(round.retryMs, () => listGroups(source, { needsAll: round.isLast }));
     const waiting = listed.filter(
       (group) => groups.accepts(group.groupId) && (commitsOffsets(group) || isShareGroup(group)),
     );

@@ -1,7 +1,10 @@
 import { distinctBy, Errors, type TopicPartition } from '@moldau/core';
 import { type ResponseOf, readSubscription } from '@moldau/kafka-protocol';
+import type { ClusterMetadata } from './cluster-metadata.ts';
 import type { KafkaClient } from './kafka-client.ts';
 import { brokerError } from './kafka-client-error.ts';
+
+const OFFSETS_TOPIC = '__consumer_offsets';
 
 export interface ListedGroup {
   readonly groupId: string;
@@ -30,13 +33,29 @@ export async function hasMembers(client: KafkaClient, { groupId, state }: Listed
   return state === '' ? (await groupMemberCount(client, groupId)) > 0 : !/^(?:Empty|Dead)$/i.test(state);
 }
 
-/** Lists the groups of all brokers that the principal may describe. */
-export function listGroups(client: KafkaClient): Promise<ListedGroup[]> {
-  return client.retried(() => listOnEachBroker(client));
+/**
+ * Lists the groups of all live brokers that the principal may describe. With `needsAll`, it throws a retriable error if
+ * a coordinator is absent or moves meanwhile. Only a principal that may describe `__consumer_offsets` can tell.
+ */
+export function listGroups(client: KafkaClient, { needsAll = false } = {}): Promise<ListedGroup[]> {
+  return client.retried(async () => {
+    const before = await client.metadata(needsAll ? [OFFSETS_TOPIC] : []);
+    const groups = await listOnEachBroker(client, before);
+    const coordinators = before.topics.get(OFFSETS_TOPIC)?.partitions ?? [];
+    if (coordinators.length === 0) return groups;
+    const after = (await client.metadata([OFFSETS_TOPIC])).topics.get(OFFSETS_TOPIC)?.partitions;
+    const absent = coordinators.find(
+      ({ leaderId }, index) => !before.brokers.has(leaderId) || after?.[index]?.leaderId !== leaderId,
+    );
+    if (absent === undefined) return groups;
+    throw brokerError(
+      Errors.COORDINATOR_NOT_AVAILABLE,
+      `cannot list the groups of ${OFFSETS_TOPIC}-${absent.partition}`,
+    );
+  });
 }
 
-async function listOnEachBroker(client: KafkaClient): Promise<ListedGroup[]> {
-  const { brokers } = await client.metadata([]);
+async function listOnEachBroker(client: KafkaClient, { brokers }: ClusterMetadata): Promise<ListedGroup[]> {
   const lists = [...brokers.values()].map(async (address) => {
     const { errorCode, groups } = await (await client.shared(address)).request('listGroups', {});
     if (errorCode !== Errors.NONE) throw brokerError(errorCode, `cannot list the groups of ${address}`);

@@ -34,7 +34,7 @@ export async function checkGroups(
   { ends, expected }: { readonly ends: Ends; readonly expected: Ends },
   { obstacles, warnings, passing, lasting }: Findings,
 ): Promise<void> {
-  if (!(await prepareGroups(host, mirror))) return;
+  if (!(await prepareGroups(host, mirror, true))) return;
   const reports = await collectReports(host, own, { mirror: mirror.name, copiesGroups: true }, GROUPS_TIMEOUT_MS);
   const covered = new Set(reports.flatMap(({ groupShards }) => groupShards));
   for (const problem of new Set(reports.flatMap(({ problems }) => problems))) obstacles.push(problem);

@@ -73,18 +73,18 @@ const GROUPS_AT_ONCE = 8;
 /** Keeps a sum of offsets exact. It only has to reveal a change. */
 const SUM_MODULUS = 2 ** 52;
 
-export async function matchingGroups(client: KafkaClient, mirror: Mirror): Promise<ListedGroup[]> {
+export async function matchingGroups(client: KafkaClient, mirror: Mirror, needsAll = false): Promise<ListedGroup[]> {
   if (mirror.groups.length === 0) return [];
   const filter = new NameFilter(mirror.groups, mirror.excludedGroups);
-  return (await listGroups(client))
+  return (await listGroups(client, { needsAll }))
     .filter((group) => (commitsOffsets(group) || isShareGroup(group)) && filter.accepts(group.groupId))
     .sort((one, other) => (one.groupId < other.groupId ? -1 : 1));
 }
 
 /** Creates `__consumer_offsets` if it is missing and the source has groups to copy. Returns whether it is needed. */
-export async function prepareGroups(host: MirrorHost, mirror: Mirror): Promise<boolean> {
+export async function prepareGroups(host: MirrorHost, mirror: Mirror, needsAll = false): Promise<boolean> {
   if (host.groups.shardCount() > 0) return mirror.groups.length > 0;
-  if ((await matchingGroups(await host.sources.shared(mirror), mirror)).length === 0) return false;
+  if ((await matchingGroups(await host.sources.shared(mirror), mirror, needsAll)).length === 0) return false;
   await host.groups.createOffsetsTopic();
   return true;
 }
@@ -96,7 +96,9 @@ export async function syncGroups(host: MirrorHost, mirror: Mirror, options: Grou
   if (served.size === 0 || copied.length === 0) return { ...EMPTY_ROUND, groupShards: host.groups.servedShards() };
   const topics = new Map(copied.map((topic) => [topic.sourceName, topic]));
   const client = await host.sources.shared(mirror);
-  const own = (await matchingGroups(client, mirror)).filter(({ groupId }) => served.has(host.groups.shardOf(groupId)));
+  const own = (await matchingGroups(client, mirror, options.isDecisive)).filter(({ groupId }) =>
+    served.has(host.groups.shardOf(groupId)),
+  );
   const problems: string[] = [];
   const failed = (groupId: string) => (error: unknown) => {
     problems.push(`the offsets of group '${groupId}' are not copied: ${expected(error).message}`);
