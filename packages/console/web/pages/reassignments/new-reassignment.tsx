@@ -113,7 +113,7 @@ async function run(
     removing,
   }));
   // The file and the rows together could exceed the size limit of a request, so its partitions are pinned first.
-  if ('file' in goal) await callApi('POST', 'reassignments', { reassignments: [], file: goal.file });
+  if ('file' in goal) await callApi('POST', 'reassignments', { reassignments: [], logDirMoves: [], file: goal.file });
   const named = 'topic' in goal && { topic: goal.topic };
   const body = { reassignments, logDirMoves, throttle, ...named, ...(('drain' in goal || 'balance' in goal) && goal) };
   const { results, error } = await callApi<ReassignmentResults>('POST', 'reassignments', body);
