@@ -28,7 +28,8 @@ export interface TopologyRunOptions extends ProcessingOptions {
   readonly replicationFactor?: number | undefined;
   /**
    * Continues with a warning if an input or a changelog has lost offsets, as after a failover, instead of demanding a
-   * reset. The results of those offsets are lost or repeated, so pass it for one start only.
+   * reset. The results of those offsets are lost or repeated, so restart without it once all tasks run. First delete the
+   * state directory of every process.
    */
   readonly acceptDataLoss?: boolean | undefined;
   /** Further options of the run's producer, such as `compressionType`. */

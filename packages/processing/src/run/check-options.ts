@@ -38,7 +38,7 @@ export function checkRunOptions(plan: Plan, options: TopologyRunOptions): Checke
     instanceId: true,
     commitIntervalMs: 'number',
     replicationFactor: 'number',
-    acceptDataLoss: 'boolean',
+    acceptDataLoss: true,
     producer: true,
     signal: true,
   });

@@ -8,8 +8,10 @@ import type { Plan } from '../topology/plan.ts';
 export async function resetTopology(client: LibraryClient, plan: Plan): Promise<string[]> {
   const { admin } = client;
   // A list omits the topics that the client may not describe, and those that its broker does not know yet.
-  const listed = (await admin.metadata()).topics.flatMap(({ name }) => (plan.isInternal(name) ? name : []));
-  if (listed.includes(plan.tasksTopic)) await checkIsNoSource(client, plan);
+  const { topics } = await admin.metadata();
+  const listed = topics.flatMap(({ name }) => (plan.isInternal(name) ? name : []));
+  const tasks = topics.find(({ name }) => name === plan.tasksTopic)?.partitions.length;
+  if (tasks !== undefined) await checkIsNoSource(client, plan, tasks);
   await deleteStoppedGroup(admin, plan.name, [plan.tasksTopic, ...plan.sources.map(({ topic }) => topic.name)]);
   // A purged input goes too: the rest of a scheduler's requests would repeat some jobs and not others.
   const purged = plan.sources.flatMap(({ topic, isPurged }) => (isPurged ? topic.name : []));
@@ -31,14 +33,19 @@ export async function resetTopology(client: LibraryClient, plan: Plan): Promise<
 }
 
 /** The tasks topic is read only if the group leaves a doubt, because a reset is also the remedy for its loss. */
-async function checkIsNoSource(client: LibraryClient, { name, tasksTopic }: Plan): Promise<void> {
+async function checkIsNoSource(client: LibraryClient, { name, tasksTopic }: Plan, tasks: number): Promise<void> {
   if ((await client.admin.groupOffsets(name)).some(({ topic }) => topic !== tasksTopic)) return;
-  const log = { topic: tasksTopic, partition: 0 };
-  const { offset: end, error } = (await client.admin.listOffsets([{ ...log, at: 'end' }], { readCommitted: true }))[0]!;
-  if (error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') return;
-  if (error !== undefined) throw error;
-  if ((await readLastCommit(client, log, end, new AbortController().signal)).has(SOURCE_POSITION_KEY))
-    throw belongsToSource(tasksTopic);
+  for (let partition = 0; partition < tasks; partition++) {
+    const log = { topic: tasksTopic, partition };
+    const { offset: end, error } = (
+      await client.admin.listOffsets([{ ...log, at: 'end' }], { readCommitted: true })
+    )[0]!;
+    if (error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') return;
+    if (error !== undefined) throw error;
+    const values = await readLastCommit(client, log, end, new AbortController().signal);
+    if (values.has(SOURCE_POSITION_KEY)) throw belongsToSource(tasksTopic);
+    if (values.size > 0) return;
+  }
 }
 
 /**

@@ -30,14 +30,18 @@ export interface Restore {
 export function restoreTask(parts: TaskHost, restore: Restore): Promise<Task> {
   let mismatches = 0;
   return retry(parts.environment, restore.signal, () =>
-    attempt(parts, restore).catch((cause) => {
+    attempt(parts, restore, mismatches === MISMATCHES_MAX - 1).catch((cause) => {
       if (!isUsageError(cause) || ++mismatches === MISMATCHES_MAX) throw cause;
       throw new MoldauError('OFFSET_NOT_AVAILABLE', cause.parts().what, { isLocal: true });
     }),
   );
 }
 
-async function attempt(parts: TaskHost, { partition, state, signal, onProgress }: Restore): Promise<Task> {
+async function attempt(
+  parts: TaskHost,
+  { partition, state, signal, onProgress }: Restore,
+  isLast: boolean,
+): Promise<Task> {
   const { client, environment, topics, committer, options, share } = parts;
   const { layout, ports } = environment;
   const logs = layout.plan.changelogs.map((topic) => ({ topic, partition }));
@@ -73,7 +77,7 @@ async function attempt(parts: TaskHost, { partition, state, signal, onProgress }
     state,
     ids: topics.ids,
     dropSteps: options.dropSteps,
-    acceptDataLoss: options.acceptDataLoss,
+    acceptDataLoss: isLast && options.acceptDataLoss,
     bounds,
     lost: signal,
   });

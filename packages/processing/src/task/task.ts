@@ -71,7 +71,10 @@ export class Task implements StagesHost {
     const reportLoss = (topic: string, from: number, to: number) => {
       const what = `${topic}-${partition} has lost the offsets ${from} to ${to - 1}, which '${layout.plan.name}' needs`;
       if (acceptDataLoss !== true)
-        throw needsReset(what, 'to continue without them, run once with acceptDataLoss: true; or ');
+        throw needsReset(
+          what,
+          'to continue without them, delete the state directory of every process, and run once with acceptDataLoss: true; or ',
+        );
       environment.ports.warn?.(`${what}; it continues without them`);
     };
     for (const topic of layout.plan.changelogs) {
