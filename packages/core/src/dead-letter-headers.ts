@@ -55,6 +55,11 @@ function isFromQueue({ headers }: Pick<Letter, 'headers'>): boolean {
   return last === `${QUEUE}topic`;
 }
 
+/** The group whose offsets record the progress of the redrives of a dead-letter topic. */
+export function redriveGroup(topic: string): string {
+  return `redrive.${topic}`;
+}
+
 /** Explains why a dead letter cannot be redriven: it was written without the content of its record. */
 export function describeOmission(record: Letter): string | undefined {
   if (isFromQueue(record)) {

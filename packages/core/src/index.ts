@@ -7,6 +7,7 @@ export {
   namesOrigin,
   originOf,
   queueOf,
+  redriveGroup,
   redrivenRecord,
   timesRedriven,
 } from './dead-letter-headers.ts';

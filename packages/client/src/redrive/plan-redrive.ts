@@ -1,4 +1,12 @@
-import { checkOptions, invalidCall, invalidConfig, MoldauError, originOf, partitionName } from '@moldau/core';
+import {
+  checkOptions,
+  invalidCall,
+  invalidConfig,
+  MoldauError,
+  originOf,
+  partitionName,
+  redriveGroup,
+} from '@moldau/core';
 import { checkOwnPermissions, type NeededPermission, uncheckedWarnings } from '@moldau/security';
 import type { TopicDescription } from '../admin/cluster-contract.ts';
 import { checkSignal } from '../check-signal.ts';
@@ -14,7 +22,6 @@ import {
   offsetOf,
   type Progress,
   readProgress,
-  redriveGroup,
 } from './redrive-progress.ts';
 import { type RedriveJob, sendBack } from './send-back.ts';
 

@@ -1,17 +1,10 @@
-import type { MoldauError } from '@moldau/core';
+import { type MoldauError, redriveGroup } from '@moldau/core';
 import type { Admin } from '../admin.ts';
 import { commitDetails } from '../consumer/group/commit-details.ts';
 import type { Consumer } from '../consumer.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { type OffsetRanges, unionOf } from './offset-ranges.ts';
-import {
-  encodeProgress,
-  type LetterTopic,
-  needsMetadata,
-  type Progress,
-  readProgress,
-  redriveGroup,
-} from './redrive-progress.ts';
+import { encodeProgress, type LetterTopic, needsMetadata, type Progress, readProgress } from './redrive-progress.ts';
 import { RedriveStoppedError } from './redrive-stopped-error.ts';
 
 const YEAR_MS = 365 * 86_400_000;

@@ -1,7 +1,7 @@
 // The group `redrive.TOPIC` stores which letters are handled: all below its offset, and those that the offset's
 // metadata lists. A reader that ignores the metadata sends these letters again, and loses none.
 // docs/reference/data-directory.md describes the format.
-import type { Uuid } from '@moldau/core';
+import { redriveGroup, type Uuid } from '@moldau/core';
 import type { Admin } from '../admin.ts';
 import { appendRange, type OffsetRange, type OffsetRanges } from './offset-ranges.ts';
 
@@ -20,10 +20,6 @@ export interface StoredProgress {
 
 /** The default of `offset.metadata.max.bytes`. */
 export const METADATA_MAX = 4096;
-
-export function redriveGroup(topic: string): string {
-  return `redrive.${topic}`;
-}
 
 export async function readProgress(admin: Admin, { topic, topicId }: LetterTopic): Promise<Progress> {
   const stored = (await admin.groupOffsets(redriveGroup(topic))).filter((entry) => entry.topic === topic);

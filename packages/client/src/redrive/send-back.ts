@@ -1,4 +1,4 @@
-import { describeOmission, isRecordError, type MoldauError, redrivenRecord, sleep } from '@moldau/core';
+import { describeOmission, isRecordError, type MoldauError, redriveGroup, redrivenRecord, sleep } from '@moldau/core';
 import type { Consumer } from '../consumer.ts';
 import { withinShutdown } from '../deadlines.ts';
 import type { LibraryClient } from '../library-client.ts';
@@ -8,7 +8,7 @@ import { LEAVE_MS, type PendingRange, positionOf, readUpTo } from './dead-letter
 import { hasOffset, type OffsetRanges, rangesBelow } from './offset-ranges.ts';
 import { ProgressStore } from './progress-store.ts';
 import type { ExecuteRedriveOptions, RedriveOutcome } from './redrive-contract.ts';
-import { type Progress, redriveGroup } from './redrive-progress.ts';
+import type { Progress } from './redrive-progress.ts';
 import { RedriveStoppedError } from './redrive-stopped-error.ts';
 
 export interface RedriveJob {

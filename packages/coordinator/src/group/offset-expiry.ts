@@ -1,4 +1,4 @@
-import { type Instant, instantAfter, type Timestamp } from '@moldau/core';
+import { type Instant, instantAfter, redriveGroup, type Timestamp } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ImageDelta } from '@moldau/metadata';
 import type { Moment } from '../runtime/coordinator-shard.ts';
@@ -82,7 +82,9 @@ export class OffsetExpiry {
     for (const [topic, partitions] of this.#offsets.topicsOf(group.id)) {
       if (deleted?.has(topic) === false) continue;
       const known = this.#ports.image.topicNamed(topic);
-      const isInUse = deleted !== undefined || group.keepsOffsets || group.subscribesTo(topic);
+      // A redrive's own commits never expire, and neither must those that a copy or a reset has made for it.
+      const isKept = group.keepsOffsets || group.id === redriveGroup(topic);
+      const isInUse = deleted !== undefined || isKept || group.subscribesTo(topic);
       for (const [partition, committed] of partitions) {
         if (belongsToTopic(known, committed) && (isInUse || !this.#isExpired(committed, group, retentionTime)))
           continue;

@@ -50,7 +50,7 @@ export const storeProcedureMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'client/src/redrive/send-back.ts',
-        from: 'if (!isRecordError(error)) continue;',
+        from: 'if (this.#isClosed || !isRecordError(error)) continue;',
         to: 'if (error.retriable) continue;',
       },
     ],
