@@ -660,6 +660,22 @@ tests:
               summary: Records of web were deleted before queue mail had finished them.
               runbook: docs/operations/runbook.md#stalled-queue
 
+  - name: "QueueRecordsDeleted fires: the counter returns with the loss"
+    interval: 1m
+    input_series:
+      - {
+          series: 'moldau_share_lost_to_retention_total{cluster="c",node="1",group="mail",topic="web"}',
+          values: 0x2 _x17 500x10,
+        }
+    alert_rule_test:
+      - alertname: QueueRecordsDeleted
+        eval_time: 24m
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: c, group: mail, topic: web }
+            exp_annotations:
+              summary: Records of web were deleted before queue mail had finished them.
+              runbook: docs/operations/runbook.md#stalled-queue
+
   - name: "QueueRecordsDeleted is silent: that was long ago"
     interval: 1m
     input_series:

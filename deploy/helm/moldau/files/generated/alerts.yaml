@@ -247,11 +247,12 @@ groups:
           summary: Queue {{ $labels.group }} cannot write the dead letters of {{ $value }} records of {{ $labels.topic }}.
           runbook: docs/operations/runbook.md#blocked-dead-letters-of-a-queue
       - alert: QueueRecordsDeleted
-        # The counter may appear with the loss, for which increase() has no earlier sample.
+        # The counter may appear or return with the loss, for which increase() has no earlier sample.
         expr: |
           sum by (cluster, group, topic) (
             increase(moldau_share_lost_to_retention_total[15m]) > 0
             or (moldau_share_lost_to_retention_total unless last_over_time(moldau_share_lost_to_retention_total[1h] offset 15m))
+            or (moldau_share_lost_to_retention_total != last_over_time(moldau_share_lost_to_retention_total[1h] offset 15m))
           ) > 0
         labels: { severity: critical }
         annotations:
