@@ -145,3 +145,11 @@ test('each mistake is named with its remedy', async () => {
     stderr: expect.stringContaining('moldau queues describe wrong'),
   });
 });
+
+test('doctor names a queue that cannot write its dead letters', async () => {
+  await create('blocked');
+  await run('topics delete dlq.blocked');
+  await using queue = (await cluster.client()).queue({ group: 'blocked', topics: ['blocked'] });
+  await (await queue[Symbol.asyncIterator]().next()).value!.reject('no such address');
+  await expect.poll(async () => (await run('doctor')).stdout).toContain("queue 'blocked' cannot write its dead");
+});

@@ -1,5 +1,5 @@
 import type { Cluster } from '@moldau/client';
-import { pushAll } from '@moldau/core';
+import { mapConcurrently, pushAll } from '@moldau/core';
 import {
   balancerFindings,
   type Findings,
@@ -12,6 +12,7 @@ import {
   noEffectFindings,
   securityFindings,
   settingsFindings,
+  shellWord,
   singleReplicaFindings,
   storageFindings,
   surveyTopics,
@@ -26,6 +27,7 @@ import { examineBroker } from './examine-broker.ts';
 
 /** The timeout of each check. It is long enough for a controller election to finish. */
 const TIMEOUT_MS = 5000;
+const QUEUES_AT_ONCE = 16;
 
 /** The checks that a client can make. A cluster may be insecure on purpose, so security findings are only warnings. */
 export async function clientFindings(cluster: Cluster, print: (line: string) => void): Promise<Findings> {
@@ -41,6 +43,7 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   const survey = await surveyTopics(cluster, brokers, topics);
   const hasController = controllerId >= 0 && hasActiveController;
   const names = topics.map(({ name }) => name);
+  const blocked = names.includes('__consumer_offsets') ? blockedDeadLetters(cluster) : [];
   // A failure is ignored here, because its cause, such as an unreachable broker, is reported separately.
   const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
   const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
@@ -69,6 +72,7 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
     ...(hasLeaderImbalance(survey) ? [`${what}: run ${command}`] : []),
     ...mirrors.warnings,
     ...storage.warnings,
+    ...(await blocked),
     ...open,
     ...unmatchable,
     ...singleReplicaFindings({ brokers, topics }),
@@ -82,4 +86,19 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
 function examineStorage(cluster: Cluster): Promise<Findings> {
   const status = cluster.admin.storage.status({ timeoutMs: 2 * TIMEOUT_MS });
   return status.then(storageFindings, () => ({ problems: [], warnings: [] }));
+}
+
+/** Only warnings, because one sample does not show for how long. A queue that cannot be described in time is left out. */
+async function blockedDeadLetters({ admin }: Cluster): Promise<string[]> {
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  const groups = await admin.listGroups({ types: ['share'], signal }).catch(() => []);
+  const queues = await mapConcurrently(groups, QUEUES_AT_ONCE, ({ group }) =>
+    admin.describeQueue(group, { ages: false, signal }).catch(() => []),
+  );
+  return queues
+    .flat()
+    .filter(({ partitions }) => partitions.some(({ deadLetterFault }) => deadLetterFault))
+    .map(
+      ({ group }) => `queue '${group}' cannot write its dead letters: run moldau queues describe ${shellWord(group)}`,
+    );
 }
