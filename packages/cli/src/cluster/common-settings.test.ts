@@ -34,3 +34,22 @@ test('git ignores a new cluster directory, but not one that existed', async () =
   expect(readFileSync(join(existing, 'data/.gitignore'), 'utf8')).toBe('*\n');
   expect(existsSync(join(existing, '.gitignore'))).toBe(false);
 });
+
+test.each([
+  ['log.retention.ms=-1', [], ['log.retention.ms=-1']],
+  ['log.retention.hours=1000', [], ['log.retention.ms=3600000000']],
+  ['log.cleanup.policy=compact', [], ['log.cleanup.policy=compact']],
+  ['offsets.retention.minutes=99999', [], ['offsets.retention.minutes=99999']],
+  ['log.retention.ms=1000', [], []],
+  ['log.retention.ms=-1', ['log.retention.hours=1'], ['log.retention.hours=1']],
+])('after a start with %s, later starts with %j use %j', async (first, later, used) => {
+  const directory = mkdtempSync(join(tmpdir(), 'moldau-settings-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const up = (sets: string[]) =>
+    writeCommonSettings(directory, { brokers: 1, rack: undefined }, { file: undefined, sets });
+  await up([first]);
+  for (const { sets, warnings } of [await up(later), await up(later)]) {
+    expect(sets).toEqual(used);
+    expect(warnings.join().includes('keeps')).toBe(used.length > later.length);
+  }
+});

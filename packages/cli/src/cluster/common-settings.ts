@@ -49,21 +49,28 @@ export async function writeCommonSettings(
   const defaults = replicationDefaults(brokers);
   const lines = [...defaults.lines, NO_GROUP_DELAY, ...(rack === undefined ? [] : [`broker.rack=${rack}`])].join('\n');
   const properties = `${lines}\n${given.file === undefined ? '' : readPropertiesFile(given.file)}`;
-  const user = { properties, sets: given.sets, environment: process.env };
+  const current = { properties, sets: given.sets, environment: process.env };
+  const previous = previousSettings(directory);
+  const planning = isPlain(previous) ? undefined : await import('./plan-settings.ts');
+  const kept = planning?.keptRetention(previous, current) ?? [];
+  const user = { ...current, sets: [...kept, ...given.sets] };
   const plan = await planUnlessPlain(directory, user, layout);
   if (grownFrom !== undefined && plan?.supportsOperations === false)
     throw new CommandFailure(
       'rejected',
       `the directory has a cluster of ${grownFrom} nodes, and no node can join it with operations.version.enable=false; remove that setting, or choose another --dir`,
     );
-  const previous = previousSettings(directory);
-  const warnings = isPlain(previous)
-    ? []
-    : (await import('./plan-settings.ts')).omittedSettings(directory, previous, user);
+  const warnings = [
+    ...(planning?.omittedSettings(directory, previous, user) ?? []),
+    ...kept.map(
+      (set) =>
+        `this start keeps ${set} from the previous one, because the default would delete data; change it with --set`,
+    ),
+  ];
   try {
     createClusterDirectory(directory);
     writeForOwner(join(directory, FILE), properties);
-    writeForOwner(join(directory, SETS), JSON.stringify(given.sets));
+    writeForOwner(join(directory, SETS), JSON.stringify(user.sets));
     writeForOwner(join(directory, VARIABLES), JSON.stringify(plan?.environment ?? {}));
     if (!plan?.hasMirrorSecretFile) createMirrorSecret(mirrorSecretFile(directory));
     if (!plan?.hasObjectStore) createDirectories(storeDirectory(directory));
@@ -77,7 +84,7 @@ export async function writeCommonSettings(
   const { replicas, minInSync } = plan ?? defaults;
   return {
     file: join(directory, FILE),
-    sets: given.sets,
+    sets: user.sets,
     environment: process.env,
     plan,
     replicas,
