@@ -75,7 +75,7 @@ export const mirrorSyncMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'mirror/src/admin/promotion-groups.ts',
-        from: 'if (!(await prepareGroups(host, mirror))) return;',
+        from: 'if (!(await prepareGroups(host, mirror, true))) return;',
         to: 'return;',
       },
     ],
