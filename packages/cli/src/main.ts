@@ -12,9 +12,10 @@ export type Translate = (words: readonly string[]) => Translation;
  */
 export async function main(words: readonly string[], translate?: Translate): Promise<void> {
   process.stdout.on('error', cannotWrite);
-  process.stderr.on('error', cannotWrite);
+  // A command whose notices nobody reads must still finish, and report its own outcome.
+  process.stderr.on('error', (error: NodeJS.ErrnoException) => error.code === 'EPIPE' || cannotWrite(error));
   const exitCode = await runAndReport(words, translate);
-  await Promise.all([written(process.stdout), written(process.stderr)]);
+  await Promise.all([written(process.stdout), new Promise((resolve) => process.stderr.write('', resolve))]);
   process.exit(exitCode);
 }
 
