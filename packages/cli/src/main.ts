@@ -12,7 +12,7 @@ export type Translate = (words: readonly string[]) => Translation;
  */
 export async function main(words: readonly string[], translate?: Translate): Promise<void> {
   process.stdout.on('error', cannotWrite);
-  // A command whose notices nobody reads must still finish, and report its own outcome.
+  // A command whose stderr is closed must still finish, and report its own outcome.
   process.stderr.on('error', (error: NodeJS.ErrnoException) => error.code === 'EPIPE' || cannotWrite(error));
   const exitCode = await runAndReport(words, translate);
   await Promise.all([written(process.stdout), new Promise((resolve) => process.stderr.write('', resolve))]);

@@ -35,7 +35,7 @@ export async function hasMembers(client: KafkaClient, { groupId, state }: Listed
 
 /**
  * Lists the groups of all live brokers that the principal may describe. With `needsAll`, it throws a retriable error if
- * a coordinator is absent or moves meanwhile. Only a principal that may describe `__consumer_offsets` can tell.
+ * a coordinator is absent or moves meanwhile. Only a principal that may describe `__consumer_offsets` detects that.
  */
 export function listGroups(client: KafkaClient, { needsAll = false } = {}): Promise<ListedGroup[]> {
   return client.retried(async () => {

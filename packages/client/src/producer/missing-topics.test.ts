@@ -15,7 +15,7 @@ async function withMissingTopic() {
   return { world, brokers, cluster, web, send, values };
 }
 
-test('a client stops asking for missing topics, unless a consumer waits for them', async () => {
+test('a client stops requesting missing topics, unless a consumer waits for them', async () => {
   const { world, brokers, cluster, send } = await withMissingTopic();
   const consumer = cluster.consumer({ topics: ['awaited'] });
   await expect(world.settle(consumer.poll({ timeoutMs: 10_000 }))).rejects.toThrow('UNKNOWN_TOPIC_OR_PARTITION');
