@@ -1,4 +1,4 @@
-import type { Uuid } from '@moldau/core';
+import { type Uuid, unpooledCopy } from '@moldau/core';
 
 /** The response to an admin request that changed the cluster, in Kafka's encoding at `responseVersion`. */
 export interface CompletedRequest {
@@ -24,7 +24,7 @@ export class CompletedRequests {
 
   add(id: Uuid, { responseVersion, response }: CompletedRequest): void {
     // Copy, because a record's bytes are a view of its whole batch.
-    this.#byId.set(id, { responseVersion, response: Buffer.from(response) });
+    this.#byId.set(id, { responseVersion, response: unpooledCopy(response) });
     if (this.#byId.size > REQUESTS_MAX) this.#byId.delete(this.#byId.keys().next().value!);
   }
 

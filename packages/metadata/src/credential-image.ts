@@ -1,4 +1,4 @@
-import { invariant } from '@moldau/core';
+import { invariant, unpooledCopy } from '@moldau/core';
 import { type MetadataRecordOf, metadataRecord } from '@moldau/kafka-protocol';
 import { type ScramCredential, type ScramMechanism, scramMechanismOf, scramMechanisms } from '@moldau/security';
 
@@ -75,9 +75,9 @@ export function credentialFromRecord(record: CredentialRecord): UserCredential {
   return {
     name: record.name,
     mechanism: mechanismOfRecord(record),
-    salt: Buffer.from(record.salt),
-    storedKey: Buffer.from(record.storedKey),
-    serverKey: Buffer.from(record.serverKey),
+    salt: unpooledCopy(record.salt),
+    storedKey: unpooledCopy(record.storedKey),
+    serverKey: unpooledCopy(record.serverKey),
     iterations: record.iterations,
   };
 }

@@ -1,4 +1,4 @@
-import type { TopicId, Uuid } from '@moldau/core';
+import { type TopicId, type Uuid, unpooledCopy } from '@moldau/core';
 import { type MetadataRecordOf, metadataRecord } from '@moldau/kafka-protocol';
 import type { ImageDelta } from './image-delta.ts';
 
@@ -70,7 +70,7 @@ export class MirrorImage {
   replay({ mirror, mirrorTopic, removedMirror }: NoOpRecord, delta: ImageDelta | undefined): void {
     if (mirror !== null) {
       // The decoded bytes are part of a batch, whose memory may be reused.
-      this.#mirrors.set(mirror.name, { ...mirror, sealedSecrets: Buffer.from(mirror.sealedSecrets) });
+      this.#mirrors.set(mirror.name, { ...mirror, sealedSecrets: unpooledCopy(mirror.sealedSecrets) });
       delta?.noteMirror(mirror.name);
     }
     if (mirrorTopic !== null) {

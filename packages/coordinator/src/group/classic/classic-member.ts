@@ -1,4 +1,4 @@
-import { type Instant, instantAfter, NEVER } from '@moldau/core';
+import { type Instant, instantAfter, NEVER, unpooledCopy } from '@moldau/core';
 import type { GroupRecord, RequestOf } from '@moldau/kafka-protocol';
 import type { Caller } from '../../runtime/coordinator-shard.ts';
 
@@ -65,8 +65,8 @@ export function memberFrom(
   return {
     ...identity,
     // Copy the bytes, because the record only holds a view of the read buffer.
-    protocols: isCurrent ? known.protocols : [{ name: protocol ?? '', metadata: Buffer.from(subscription) }],
-    assignment: Buffer.from(assignment),
+    protocols: isCurrent ? known.protocols : [{ name: protocol ?? '', metadata: unpooledCopy(subscription) }],
+    assignment: unpooledCopy(assignment),
     sessionDeadline: known?.sessionDeadline,
     isNew: false,
     hasJoined: false,

@@ -1,4 +1,4 @@
-import { Errors, type Instant, instantAfter } from '@moldau/core';
+import { Errors, type Instant, instantAfter, unpooledCopy } from '@moldau/core';
 import { readSubscription } from '@moldau/kafka-protocol';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import type { IdMap } from '../../runtime/id-map.ts';
@@ -110,7 +110,7 @@ function joining(
     clientHost: client.host,
     rebalanceTimeout: rebalanceTimeoutMs < 0 ? sessionTimeout : rebalanceTimeoutMs,
     sessionTimeout,
-    protocols: request.protocols.map(({ name, metadata }) => ({ name, metadata: Buffer.from(metadata) })),
+    protocols: request.protocols.map(({ name, metadata }) => ({ name, metadata: unpooledCopy(metadata) })),
     assignment: previous?.assignment ?? NO_BYTES,
     sessionDeadline: instantAfter(now, isNew ? NEW_MEMBER_MS : sessionTimeout),
     isNew,

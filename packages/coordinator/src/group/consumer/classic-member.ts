@@ -1,4 +1,4 @@
-import type { TopicId } from '@moldau/core';
+import { type TopicId, unpooledCopy } from '@moldau/core';
 import { readSubscription, writeAssignment } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Protocol } from '../classic/classic-member.ts';
@@ -23,7 +23,7 @@ export function metadataOfClassic(member: ClassicIdentity): MemberMetadata | und
   const subscription = readSubscription(member.protocols[0]?.metadata ?? Buffer.alloc(0));
   if (subscription === undefined) return undefined;
   // Copy the bytes, because they may be a view of the request buffer.
-  const protocols = member.protocols.map(({ name, metadata }) => ({ name, metadata: Buffer.from(metadata) }));
+  const protocols = member.protocols.map(({ name, metadata }) => ({ name, metadata: unpooledCopy(metadata) }));
   return {
     instanceId: member.groupInstanceId,
     rackId: subscription.rackId,
