@@ -29,6 +29,7 @@ import org.apache.kafka.common.utils.Utils;
 class HistoryClients {
     static final int PARTITIONS = 4;
     static final int ABORT_EVERY = 5;
+    static final int SLOWDOWN = Integer.getInteger("slowdown");
     static final ObjectMapper JSON = new ObjectMapper();
 
     static final Map<String, Object> CONNECTION = new HashMap<>();
@@ -275,7 +276,7 @@ class HistoryClients {
     }
 
     static void pause(int meanMs) {
-        Utils.sleep(random().nextInt(2 * meanMs));
+        Utils.sleep(random().nextInt(2 * meanMs * SLOWDOWN));
     }
 
     static ThreadLocalRandom random() {

@@ -10,6 +10,8 @@ export interface HistoryCluster {
   readonly bootstrap: string;
   /** Begins the names of topics, groups and transactional ids, so that several rounds can use one cluster. */
   readonly prefix?: string;
+  /** Multiplies the clients' pauses, to leave CPU time for other workloads. It is an integer. */
+  readonly slowdown?: number;
   /** Further settings of the Java clients, as `name=value`. */
   readonly javaSettings?: readonly string[];
   /** The round writes its files here. */

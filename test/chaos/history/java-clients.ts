@@ -21,9 +21,9 @@ export class JavaClients implements Disposable {
 
   /** `options` go before the program's name. */
   constructor(options: readonly string[], cluster: HistoryCluster, log: HistoryLog) {
-    const { bootstrap, directory, prefix = '', javaSettings = [] } = cluster;
+    const { bootstrap, directory, prefix = '', slowdown = 1, javaSettings = [] } = cluster;
     const errors = openSync(join(directory, 'java.log'), 'a');
-    const words = ['-Xmx256m', ...options, program, bootstrap, prefix, ...javaSettings];
+    const words = ['-Xmx256m', `-Dslowdown=${slowdown}`, ...options, program, bootstrap, prefix, ...javaSettings];
     const child = spawn('java', words, { stdio: ['pipe', 'pipe', errors] });
     closeSync(errors);
     this.#child = child;

@@ -29,13 +29,15 @@ type Handler = (records: ConsumerRecord[], consumer: Consumer) => Promise<void>;
 export class SdkClients implements Disposable {
   readonly #log: HistoryLog;
   readonly #topics: Topics;
+  readonly #slowdown: number;
   readonly #producers: RecordingProducer[] = [];
   readonly #stopWriting = new AbortController();
   readonly #stopReading = new AbortController();
   readonly #writers: Promise<void>[] = [];
   readonly #readers: Promise<void>[] = [];
 
-  constructor(log: HistoryLog, topics: Topics) {
+  constructor(log: HistoryLog, topics: Topics, slowdown = 1) {
+    this.#slowdown = slowdown;
     this.#log = log;
     this.#topics = topics;
   }
@@ -92,7 +94,7 @@ export class SdkClients implements Disposable {
       const to = this.#topics.steady();
       bursts.push(Promise.all(Array.from({ length: upTo(BURST) }, () => recording.send(to))));
       if (bursts.length >= BURSTS_IN_FLIGHT) await bursts.shift();
-      await pause(PLAIN_PAUSE_MS);
+      await pause(PLAIN_PAUSE_MS * this.#slowdown);
     }
     await recording.producer.flush();
   }
@@ -110,7 +112,7 @@ export class SdkClients implements Disposable {
           throw new PlannedAbort();
         })
         .catch(() => {}); // the history has the outcome
-      await pause(TRANSACTION_PAUSE_MS);
+      await pause(TRANSACTION_PAUSE_MS * this.#slowdown);
     }
   }
 
@@ -174,12 +176,12 @@ export class SdkClients implements Disposable {
             for (const [partition, records] of byPartition(batch))
               this.#log.add({ type: 'poll', client: name, ...(group && { group }), partition, records });
             await handle?.(batch, consumer);
-            await pause(CONSUMER_PAUSE_MS);
+            await pause(CONSUMER_PAUSE_MS * this.#slowdown);
           }
           if (!signal.aborted) return; // the cluster was closed
         } catch (error) {
           this.#log.note(`${name}: ${error}`);
-          await pause(CONSUMER_PAUSE_MS);
+          await pause(CONSUMER_PAUSE_MS * this.#slowdown);
         }
     }
   }

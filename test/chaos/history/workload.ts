@@ -34,7 +34,7 @@ export class Workload implements Disposable {
     this.#client = client;
     this.#log = log;
     this.topics = new Topics(client, log, cluster.prefix);
-    this.#sdk = new SdkClients(log, this.topics);
+    this.#sdk = new SdkClients(log, this.topics, cluster.slowdown);
     this.#java = javaOptions && new JavaClients(javaOptions, cluster, log);
     this.#groups = [READERS, SDK_COPIERS, ...(javaOptions ? [JAVA_COPIERS] : [])].map(
       (group) => this.topics.prefix + group,

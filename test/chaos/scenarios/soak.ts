@@ -1,5 +1,5 @@
 import { appendFileSync, chmodSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { loadavg, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SeededRandom } from '@moldau/simulator';
 import { startKafka } from '../../kit/clusters/apache-kafka.ts';
@@ -14,7 +14,7 @@ import { startChurn } from '../soak/churn.ts';
 import { startConnectors } from '../soak/connectors.ts';
 import { Faults } from '../soak/faults.ts';
 import { measureGrowth, type Sample } from '../soak/growth.ts';
-import { Monitor, PATIENCE_MS } from '../soak/monitor.ts';
+import { Monitor, TIMEOUT_MS } from '../soak/monitor.ts';
 import { Nodes } from '../soak/nodes.ts';
 import { startRegistry } from '../soak/registry.ts';
 import { runRound } from '../soak/run-round.ts';
@@ -26,8 +26,10 @@ import type { Finish, Soak } from '../soak/workload.ts';
 const FORMER_FORMAT = 12;
 const MINUTE_MS = 60_000;
 const ROUND_MINUTES = 3;
-const JUDGED_FROM_MINUTES = 120;
+const CHECKED_FROM_MINUTES = 120;
 const WATCH_MS = 3000;
+/** Each server and application has a listener that kills it when this process exits. */
+const EXIT_LISTENERS_MAX = 20;
 /** Ends a round or a final check that hangs in a call without a limit of its own. */
 const HANG_MS = 20 * MINUTE_MS;
 
@@ -36,6 +38,7 @@ export const soak: Scenario = {
   name: 'soak',
   onRequest: true,
   async run(context) {
+    process.setMaxListeners(EXIT_LISTENERS_MAX);
     await installPostgres();
     const cluster = context.cluster();
     await using resources = new AsyncDisposableStack();
@@ -100,12 +103,12 @@ async function runRounds(
   for (const name of monitor.progress.idle) monitor.fail(`the progress of ${name}`, 'it has done nothing');
   monitor.report(`at the end: ${monitor.progress}`);
 
-  const isJudged = minutes >= JUDGED_FROM_MINUTES;
+  const isChecked = minutes >= CHECKED_FROM_MINUTES;
   for (const { name, description, isExcessive } of measureGrowth(samples, rounds)) {
     monitor.report(`growth in the second half: ${description}`);
-    if (isJudged && isExcessive) monitor.fail(`the growth of ${name}`, description);
+    if (isChecked && isExcessive) monitor.fail(`the growth of ${name}`, description);
   }
-  const verdict = isJudged ? 'the growth is within 10 %' : 'THE RUN WAS TOO SHORT TO JUDGE THE GROWTH';
+  const verdict = isChecked ? 'the growth is within 10 %' : 'THE RUN WAS TOO SHORT TO EVALUATE THE GROWTH';
   return `${rounds} rounds without an anomaly; ${Array.from(effects, ([kind, count]) => `${count} ${kind}`).join(', ')}; ${verdict}`;
 }
 
@@ -127,7 +130,7 @@ function watch({ nodes, monitor }: Soak, round: () => number): { samples: Sample
     ),
     monitor.repeat('watching', WATCH_MS, async () => {
       for (const name of monitor.progress.stalled())
-        monitor.fail(`the progress of ${name}`, `it has stalled for ${PATIENCE_MS / 1000} s: ${monitor.progress}`);
+        monitor.fail(`the progress of ${name}`, `it has stalled for ${TIMEOUT_MS / 1000} s: ${monitor.progress}`);
       await nodes.scanLogs();
     }),
     monitor.repeat('reporting', MINUTE_MS, () => {
@@ -135,7 +138,7 @@ function watch({ nodes, monitor }: Soak, round: () => number): { samples: Sample
       const { residentBytes, openFiles, diskBytes, metadataBytes } = samples.at(-1)!.series;
       const usage = `memory ${megabytes(residentBytes)}, ${openFiles} open files, disk ${megabytes(diskBytes)}, metadata ${megabytes(metadataBytes)}`;
       monitor.report(
-        `round ${round()}, ${monitor.problems.size} problems; ${usage}; harness ${megabytes(process.memoryUsage.rss())}; ${monitor.progress}`,
+        `round ${round()}, ${monitor.problems.size} problems, load ${loadavg()[0]!.toFixed(1)}; ${usage}; harness ${megabytes(process.memoryUsage.rss())}; ${monitor.progress}`,
       );
     }),
   ];

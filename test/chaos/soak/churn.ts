@@ -1,17 +1,10 @@
 import type { Cluster, MoldauError } from '@moldau/client';
-import { PATIENCE_MS } from './monitor.ts';
+import { TIMEOUT_MS } from './monitor.ts';
 import { TIERED } from './settings.ts';
 import type { Finish, Soak } from './workload.ts';
 
 const PERIOD_MS = 5000;
 const CONFIGS = [{}, { 'cleanup.policy': 'compact' }, { ...TIERED, 'remote.copy.interval.ms': '1000' }];
-/** `createQueue` sets these, and the deletion of the group leaves them in the metadata. */
-const QUEUE_CONFIGS = [
-  'share.auto.offset.reset',
-  'share.isolation.level',
-  'errors.deadletterqueue.topic.name',
-  'errors.deadletterqueue.copy.record.enable',
-];
 
 /** Uses a new connection, topic, transactional id, consumer group and share group every few seconds, and deletes them. */
 export function startChurn(soak: Soak): Finish {
@@ -49,7 +42,7 @@ async function useNewNames({ nodes, monitor }: Soak, number: number): Promise<vo
   // Every other consumer group is left to expire, as all transactional ids are.
   const group = number % 2 === 0 ? name : `abandoned-${number}`;
   const consumer = client.consumer({ group, topics: [name], from: 'beginning' });
-  check('consumer', (await consumer.poll({ timeoutMs: PATIENCE_MS }))[0]?.value);
+  check('consumer', (await consumer.poll({ timeoutMs: TIMEOUT_MS }))[0]?.value);
   await consumer.close();
   const shared = { group: `${name}-queue`, topics: [name] };
   await monitor.retry(`${name} has a queue`, () => client.admin.createQueue({ ...shared, deadLetterTopic: null }));
@@ -60,10 +53,12 @@ async function useNewNames({ nodes, monitor }: Soak, number: number): Promise<vo
     break;
   }
   await queue.close();
-  await monitor.retry(`${name} is deleted`, () => deleteAll(client, 'churn-'));
-  await monitor.retry(`the configs of ${shared.group} are removed`, () =>
-    client.admin.alterConfigs({ type: 'group', name: shared.group }, { remove: QUEUE_CONFIGS }),
+  await monitor.retry(`${shared.group} is deleted`, () =>
+    client.admin
+      .deleteQueue(shared.group)
+      .catch((error: MoldauError) => throwUnless('GROUP_ID_NOT_FOUND', [{ error }])),
   );
+  await monitor.retry(`${name} is deleted`, () => deleteAll(client, 'churn-'));
 }
 
 function throwUnless(expected: string, results: readonly { readonly error?: MoldauError | undefined }[]): void {

@@ -1,7 +1,7 @@
 import { percentile } from '../../kit/statistics.ts';
 
 /** These may grow by at most GROWTH_MAX. The other series help to find the cause. */
-const JUDGED = ['residentBytes', 'openFiles', 'diskBytes', 'metadataBytes'];
+const CHECKED = ['residentBytes', 'openFiles', 'diskBytes', 'metadataBytes'];
 const GROWTH_MAX = 0.1;
 const WINDOW_SAMPLES_MIN = 5;
 
@@ -38,6 +38,6 @@ export function measureGrowth(samples: readonly Sample[], rounds: number): Growt
     const [before, after] = windows.map(median) as [number, number];
     const growth = after === before ? 0 : (after - before) / before;
     const description = `${name} ${before} to ${after} (${growth < 0 ? '' : '+'}${(100 * growth).toFixed(1)} %)`;
-    return { name, description, isExcessive: JUDGED.includes(name) && growth > GROWTH_MAX };
+    return { name, description, isExcessive: CHECKED.includes(name) && growth > GROWTH_MAX };
   });
 }

@@ -8,7 +8,7 @@ import { until, within } from '../../kit/until.ts';
 import { Progress } from './progress.ts';
 
 /** The limit of each wait and of each stall. It is shorter than the retention. */
-export const PATIENCE_MS = 240_000;
+export const TIMEOUT_MS = 240_000;
 const POLL_MS = 500;
 const COPIES_MAX = 5;
 
@@ -16,7 +16,7 @@ const COPIES_MAX = 5;
 export class Monitor implements Disposable {
   /** The first problem of each subject. */
   readonly problems = new Map<string, string>();
-  readonly progress = new Progress(PATIENCE_MS);
+  readonly progress = new Progress(TIMEOUT_MS);
   readonly #cluster: ProcessCluster;
   readonly #print: (line: string) => void;
   #isDisposed = false;
@@ -67,13 +67,13 @@ export class Monitor implements Disposable {
     void loop();
     return async () => {
       isStopped = true;
-      await within(`${subject} stops`, running, PATIENCE_MS);
+      await within(`${subject} stops`, running, TIMEOUT_MS);
     };
   }
 
   /** Like the kit's `until`, but it ends with the soak. */
   async until<Result>(what: string, condition: () => Result | Promise<Result>) {
-    const result = await until<unknown>(what, () => this.isOver || condition(), PATIENCE_MS, POLL_MS);
+    const result = await until<unknown>(what, () => this.isOver || condition(), TIMEOUT_MS, POLL_MS);
     if (this.isOver) throw new Error('the soak has ended');
     return result as Exclude<Result, false | null | undefined>;
   }

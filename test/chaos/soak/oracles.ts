@@ -8,7 +8,7 @@ export const TICK_MS = 250;
 export const WINDOW = 20;
 const VALUE_BYTES = 1000;
 
-type Received = Pick<ConsumerRecord, 'partition' | 'offset' | 'value'>;
+type Received = Pick<ConsumerRecord, 'partition' | 'value'> & { readonly offset: number };
 
 export interface Oracle {
   /** For each partition of the sequence, the offset below which all records are accounted for. */

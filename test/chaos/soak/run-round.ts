@@ -23,6 +23,7 @@ export async function runRound(
     {
       bootstrap: cluster.bootstrap,
       prefix: `${name}-`,
+      slowdown: 2,
       javaSettings: nodes.javaSettings('history'),
       directory,
       get brokers() {

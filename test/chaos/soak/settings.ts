@@ -17,6 +17,7 @@ export const STEADY_STATE = {
   'log.retention.check.interval.ms': CHECK_MS,
   'log.segment.delete.delay.ms': CHECK_MS,
   'log.cleaner.delete.retention.ms': RETENTION_MS,
+  'log.cleaner.min.cleanable.ratio': 0.05,
   'producer.id.expiration.ms': RETENTION_MS,
   'transactional.id.expiration.ms': RETENTION_MS,
   'transaction.remove.expired.transaction.cleanup.interval.ms': CHECK_MS,

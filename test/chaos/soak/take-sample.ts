@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { nodeUsage } from '../../kit/clusters/node-usage.ts';
+import { anonymousBytes, nodeUsage } from '../../kit/clusters/node-usage.ts';
 import { openFiles, socketsOf, unlessGone } from '../kit/leaks.ts';
 import { metricIn } from '../kit/metric-of.ts';
 import type { Sample } from './growth.ts';
@@ -24,6 +24,7 @@ export async function takeSample(nodes: Nodes, round: number): Promise<Sample> {
     diskBytes: total(files),
     metadataBytes: total(metadata),
     snapshotBytes: metadata.findLast(({ path }) => path.endsWith('.checkpoint'))?.bytes ?? 0,
+    anonymousBytes: anonymousBytes(pid!),
     heapBytes: metricIn(page, 'nodejs_heap_size_used_bytes'),
     externalBytes: metricIn(page, 'nodejs_external_memory_bytes'),
     sockets: socketsOf(pid!),
