@@ -76,10 +76,10 @@ async function awaitGroups({ admin }: Cluster, name: string, bar: ProgressBar): 
     }
     if (performance.now() > deadline) {
       if (ahead !== undefined) break;
-      const retry = `to wait again, run moldau mirror describe ${name} --groups --wait`;
+      const retry = `${problems.length > 0 ? 'fix these problems or exclude their groups, and' : 'to wait again,'} run moldau mirror describe ${name} --groups --wait`;
       throw new CommandFailure('failed', [`the records are copied, but ${GROUPS_UNKNOWN_NOTE}; ${retry}`, ...problems]);
     }
-    bar.show(1, 'copying the group offsets');
+    bar.show(1, problems.length > 0 ? 'some group offsets cannot be copied; retrying' : 'copying the group offsets');
   }
   bar.end();
   for (const each of ahead) printNotice(`warning: the offsets of group ${each} are still ahead of the copy`);

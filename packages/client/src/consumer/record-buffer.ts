@@ -1,4 +1,4 @@
-import { MoldauError, type Offset } from '@moldau/core';
+import { MoldauError, type Offset, unpooledCopy } from '@moldau/core';
 import {
   type AbortedBatches,
   baseOffset,
@@ -151,7 +151,5 @@ export class RecordBuffer {
  * few records would otherwise keep the whole response in memory.
  */
 function copyOf(batches: Buffer): Buffer {
-  const copy = Buffer.allocUnsafeSlow(batches.length); // A slice of Node's buffer pool would retain the whole pool.
-  batches.copy(copy);
-  return copy;
+  return unpooledCopy(batches);
 }
