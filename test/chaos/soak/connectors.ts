@@ -26,6 +26,7 @@ export async function startConnectors({ nodes, monitor, resources, applications 
   );
   const source = await pipeline.startSource({ tables, outbox: ['orders'], credentials: nodes.credentials('source') });
   await pipeline.until('the snapshot is complete', () => Object.values(versions).every(({ missing }) => missing === 0));
+  await nodes.shortenSegments('source.tasks');
   applications.push(source, sink);
 
   let copied = 0;

@@ -8,7 +8,7 @@ import { HttpClient } from '../../kit/http-client.ts';
 import { PASSWORD } from '../../kit/plain-users.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
 import type { Monitor } from './monitor.ts';
-import { REPLICATED, STEADY_STATE } from './settings.ts';
+import { REPLICATED, SEGMENT_MS, STEADY_STATE } from './settings.ts';
 import { createUsers, MECHANISM, type User } from './users.ts';
 
 const PORTS_PER_NODE = 4;
@@ -122,6 +122,15 @@ export class Nodes {
     await this.#roll();
     this.#listRegistries();
     this.#monitor.report(`upgraded from ${before} to ${after}`);
+  }
+
+  /** Waits for topics that a topology or a source creates with segments of an hour, and shortens those. */
+  async shortenSegments(...topics: readonly string[]): Promise<void> {
+    const set = { 'segment.ms': String(SEGMENT_MS) };
+    for (const name of topics)
+      await this.#monitor.retry(`${name} is configured`, () =>
+        this.operator.admin.alterConfigs({ type: 'topic', name }, { set }),
+      );
   }
 
   async add(): Promise<NodeProcess> {

@@ -84,6 +84,12 @@ export async function startTopology(soak: Soak): Promise<Finish> {
   await createTopics(soak.nodes.operator, ['events', 'totals']);
   startApplication(soak, 'topology', 1);
   const [stop, reach] = [await write(soak, 'events'), await read(soak, 'totals', runningSums())];
+  await soak.nodes.shortenSegments(
+    'sums.tasks',
+    'sums.partition.repartition',
+    'sums.window.changelog',
+    'sums.total.changelog',
+  );
   // The window of the last record stays open.
   return async () => await reach(WINDOW * Math.floor(((await stop()) - 1) / WINDOW));
 }

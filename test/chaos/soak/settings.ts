@@ -1,6 +1,9 @@
 /** Records, tombstones, groups, producer ids and transactional ids all expire after this time. */
 const RETENTION_MS = 300_000;
 const CHECK_MS = 10_000;
+export const SEGMENT_MS = 60_000;
+/** Each change of the coordinator restarts a dead member's session, so it must be shorter than the time between faults. */
+const SESSION_MS = 15_000;
 
 /** The configs of the topics that live as long as the soak. The others keep their records until they are deleted. */
 export const RETAINED = { 'retention.ms': String(RETENTION_MS) };
@@ -13,7 +16,7 @@ export const TIERED = {
 
 /** With these settings, a node reaches within minutes the steady state that takes a week by default. */
 export const STEADY_STATE = {
-  'log.roll.ms': 60_000,
+  'log.roll.ms': SEGMENT_MS,
   'log.retention.check.interval.ms': CHECK_MS,
   'log.segment.delete.delay.ms': CHECK_MS,
   'log.cleaner.delete.retention.ms': RETENTION_MS,
@@ -33,6 +36,10 @@ export const REPLICATED = {
   'min.insync.replicas': 2,
   'auto.create.topics.enable': false,
   'group.initial.rebalance.delay.ms': 0,
+  'group.consumer.session.timeout.ms': SESSION_MS,
+  'group.consumer.min.session.timeout.ms': SESSION_MS,
+  'group.share.session.timeout.ms': SESSION_MS,
+  'group.share.min.session.timeout.ms': SESSION_MS,
   'offsets.topic.num.partitions': 3,
   'transaction.state.log.num.partitions': 3,
 };
