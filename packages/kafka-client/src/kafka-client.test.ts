@@ -240,6 +240,30 @@ describe('the client', () => {
     expect(await failure(listGroups(client))).toMatchObject({ error: 'COORDINATOR_LOAD_IN_PROGRESS' });
   });
 
+  it.each([
+    ['is absent', -1, -1],
+    ['is not a listed broker', 3, 3],
+    ['moves during the listing', 1, 2],
+  ])('fails a listing that needs all groups if a coordinator %s', async (_, before, after) => {
+    let [leaderId, nextLeaderId] = [before, after];
+    const { brokers, client, failure } = setUp({
+      metadata: ({ topics }) => {
+        const partitions = [{ errorCode: Errors.NONE, partitionIndex: 0, leaderId, replicaNodes: [], isrNodes: [] }];
+        const offsetsTopic = { errorCode: Errors.NONE, name: '__consumer_offsets', partitions };
+        return { ...metadataResponse(), topics: topics?.length ? [offsetsTopic] : [] };
+      },
+      listGroups: () => {
+        leaderId = nextLeaderId;
+        return noGroups;
+      },
+    });
+    const listAll = () => listGroups(client, { needsAll: true });
+    expect(await failure(listAll())).toMatchObject({ error: 'COORDINATOR_NOT_AVAILABLE', retriable: true });
+    expect(await brokers.run(listGroups(client))).toEqual([]);
+    [leaderId, nextLeaderId] = [2, 2];
+    expect(await brokers.run(listAll())).toEqual([]);
+  });
+
   it('counts no members in a group that neither protocol knows', async () => {
     const unknown = { errorCode: Errors.GROUP_ID_NOT_FOUND, groupId: 'billing', groupState: 'Dead', members: [] };
     const { brokers, client } = setUp({

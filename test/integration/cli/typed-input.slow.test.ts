@@ -133,6 +133,12 @@ test('consume exits when its reader closes the pipe, even if no further record a
   expect(await once(reading, 'exit')).toEqual([0, null]);
 });
 
+test('a command keeps its exit code when its stderr is closed', async () => {
+  const rejected = start(['topics', 'describe', 'no-such-topic'], bootstrap);
+  rejected.stderr!.destroy();
+  expect(await once(rejected, 'exit')).toEqual([2, null]);
+});
+
 test('topics delete reports a topic that a client recreates', async () => {
   const producer = new Kafka({ brokers: bootstrap.split(','), logLevel: logLevel.NOTHING }).producer();
   await producer.connect();

@@ -8,15 +8,15 @@ const DAY = 24 * 60 * 60 * 1000;
 const CHECK = 10 * 60 * 1000;
 const RETENTION = 7 * DAY;
 
-function committed(harness: ClassicGroupHarness, topic = 't'): number {
+function committed(harness: ClassicGroupHarness, topic = 't', groupId = 'g'): number {
   const topics = [{ name: topic, topicId: ZERO_UUID, partitionIndexes: [0] }];
-  const request = { groupId: 'g', memberId: null, memberEpoch: -1, requireStable: false, topics };
+  const request = { groupId, memberId: null, memberEpoch: -1, requireStable: false, topics };
   return harness.call('offsetFetch', request).topics[0]!.partitions[0]!.committedOffset;
 }
 
-function commitAlone(harness: ClassicGroupHarness, topic = 't', retentionTimeMs = -1): void {
+function commitAlone(harness: ClassicGroupHarness, topic = 't', retentionTimeMs = -1, groupId = 'g'): void {
   const partitions = [{ partitionIndex: 0, committedOffset: 5, committedMetadata: '' }];
-  const alone = { groupId: 'g', memberId: '', generationIdOrMemberEpoch: -1 };
+  const alone = { groupId, memberId: '', generationIdOrMemberEpoch: -1 };
   harness.call('offsetCommit', { ...alone, retentionTimeMs, topics: [{ name: topic, partitions }] });
 }
 
@@ -38,6 +38,15 @@ test('offsets of a simple group expire by commit time, and the group goes with t
   expect([committed(harness), groups(harness)]).toEqual([5, 1]);
   harness.advance(CHECK);
   expect([committed(harness), groups(harness)]).toEqual([-1, 0]);
+});
+
+test("a redrive's group keeps a plain commit, but only for its own dead-letter topic", () => {
+  const harness = new ClassicGroupHarness();
+  harness.createTopic('other');
+  const topics = ['t', 'other'];
+  for (const topic of topics) commitAlone(harness, topic, -1, 'redrive.t');
+  harness.advance(RETENTION + CHECK);
+  expect(topics.map((topic) => committed(harness, topic, 'redrive.t'))).toEqual([5, -1]);
 });
 
 test('a commit may say how long its offsets are kept', () => {
