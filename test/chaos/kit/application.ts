@@ -12,8 +12,8 @@ export function log({ err }: { err?: Error }, message: string): void {
   printLine(`${new Date().toISOString()} ${message}${err ? `: ${err.message}` : ''}`);
 }
 
-export function connectApplication(): Promise<Cluster> {
+export function connectApplication(sdk = { connect }): Promise<Cluster> {
   const { credentials } = applicationSpec<{ credentials?: ConnectOptions }>();
   const logger = { debug() {}, info: log, warn: log, error: log };
-  return connect({ ...credentials, bootstrap: bootstrap.split(','), clientId, logger });
+  return sdk.connect({ ...credentials, bootstrap: bootstrap.split(','), clientId, logger });
 }

@@ -1,11 +1,12 @@
-// The soak's queue worker or its topology, as `ApplicationProcesses` runs them.
+// The soak's queue worker, its topology or its client of a former SDK, as `ApplicationProcesses` runs them.
 import { type ConnectOptions, json, text, topic } from '@moldau/client';
 import { topology } from '@moldau/processing';
 import { applicationSpec, connectApplication } from '../kit/application.ts';
-import { positionIn, TICK_MS, valueAt, WINDOW } from './oracles.ts';
+import { inOrder, positionIn, TICK_MS, valueAt, WINDOW } from './oracles.ts';
 
 export interface ApplicationSpec {
-  readonly kind: 'worker' | 'topology';
+  readonly kind: 'worker' | 'topology' | 'former';
+  readonly sdkUrl: string | undefined;
   readonly credentials: ConnectOptions;
   readonly stateDir: string;
   readonly startedAt: number;
@@ -15,10 +16,16 @@ const RETRY_EVERY = 100;
 /** No partition counts as idle during a fault, so no record is late. */
 const IDLE_MS = 3_600_000;
 
-const { kind, stateDir, startedAt } = applicationSpec<ApplicationSpec>();
-await using client = await connectApplication();
+const { kind, sdkUrl, stateDir, startedAt } = applicationSpec<ApplicationSpec>();
+await using client = await connectApplication(sdkUrl && (await import(sdkUrl)));
 
-if (kind === 'worker') {
+if (kind === 'former') {
+  const [producer, oracle] = [client.producer(), inOrder()];
+  for await (const records of client.consumer({ topics: ['ledger'], from: 'beginning' }).batches()) {
+    for (const record of records) oracle.take(record);
+    await Promise.all(records.map(({ partition, value }) => producer.send({ topic: 'former', partition, value })));
+  }
+} else if (kind === 'worker') {
   const producer = client.producer();
   await client.queue({ group: 'workers', topics: ['jobs'] }).run({
     concurrency: 16,

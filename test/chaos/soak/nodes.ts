@@ -68,11 +68,11 @@ export class Nodes {
   }
 
   /** Connects a client that is closed with `owner`, and that writes its warnings to `soak.log`. */
-  async connect(owner: AsyncDisposableStack, user: User, sdk = { connect }): Promise<Cluster> {
+  async connect(owner: AsyncDisposableStack, user: User): Promise<Cluster> {
     const warn = ({ err }: { err?: Error }, message: string) => this.#monitor.note(`${user}: ${message} ${err ?? ''}`);
     const logger = { debug() {}, info() {}, warn, error: warn };
     const bootstrap = this.cluster.bootstrap.split(',');
-    const client = await sdk.connect({ ...this.credentials(user), bootstrap, clientId: user, logger });
+    const client = await connect({ ...this.credentials(user), bootstrap, clientId: user, logger });
     return owner.adopt(client, () => client.close({ timeoutMs: 0 }));
   }
 

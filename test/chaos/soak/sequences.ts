@@ -14,16 +14,15 @@ const READ_BACK_MS = 15_000;
 /** One minute of a partition, which is far from the end of its retention. */
 const READ_BACK_RECORDS = 60_000 / TICK_MS;
 
-/** Each version of the SDK reads what the other writes. */
-export async function startLedgers(soak: Soak, version: FormerVersion): Promise<Finish> {
-  const { nodes, resources } = soak;
-  await createTopics(nodes.operator, ['ledger', 'former']);
-  const former = await nodes.connect(resources, 'former', await version.sdk());
-  const stops = [await write(soak, 'ledger'), await write(soak, 'former', former)];
-  const reads = [await read(soak, 'ledger', inOrder(), former), await read(soak, 'former', inOrder())];
-  return async () => {
-    for (const [index, reach] of reads.entries()) await reach(await stops[index]!());
-  };
+/**
+ * One client of the former SDK checks a sequence and copies it to another topic. It has its own process, which is never
+ * killed, because that version leaks a socket at a broker's restart, and would fail the check for leaks in this one.
+ */
+export async function startLedgers(soak: Soak, { sdkUrl }: FormerVersion): Promise<Finish> {
+  await createTopics(soak.nodes.operator, ['ledger', 'former']);
+  startApplication(soak, 'former', 1, sdkUrl);
+  const [stop, reach] = [await write(soak, 'ledger'), await read(soak, 'former', inOrder())];
+  return async () => await reach(await stop());
 }
 
 /** Apache Kafka acknowledges each record at its expected offset, and the mirror must have it there too. */
@@ -75,14 +74,14 @@ export async function startQueue(soak: Soak): Promise<Finish> {
   const { operator } = soak.nodes;
   await createTopics(operator, ['jobs', 'done']);
   await operator.admin.createQueue({ group: 'workers', topics: ['jobs'], maxAttempts: 10 });
-  startApplication(soak, 'worker', 2);
+  soak.applications.push(startApplication(soak, 'worker', 2));
   const [stop, reach] = [await write(soak, 'jobs'), await read(soak, 'done', allDone())];
   return async () => await reach(await stop());
 }
 
 export async function startTopology(soak: Soak): Promise<Finish> {
   await createTopics(soak.nodes.operator, ['events', 'totals']);
-  startApplication(soak, 'topology', 1);
+  soak.applications.push(startApplication(soak, 'topology', 1));
   const [stop, reach] = [await write(soak, 'events'), await read(soak, 'totals', runningSums())];
   await soak.nodes.shortenSegments(
     'sums.tasks',
@@ -95,15 +94,16 @@ export async function startTopology(soak: Soak): Promise<Finish> {
 }
 
 function startApplication(
-  { nodes, monitor, resources, applications }: Soak,
+  { nodes, monitor, resources }: Soak,
   kind: ApplicationSpec['kind'],
   count: number,
-): void {
+  sdkUrl?: string,
+): ApplicationProcesses<ApplicationSpec> {
   const stateDir = join(nodes.cluster.directory, 'state');
-  const spec: ApplicationSpec = { kind, credentials: nodes.credentials(kind), stateDir, startedAt: Date.now() };
+  const spec: ApplicationSpec = { kind, sdkUrl, credentials: nodes.credentials(kind), stateDir, startedAt: Date.now() };
   const processes = new ApplicationProcesses(nodes.cluster, PROGRAM, spec, (error) => monitor.fail(kind, error));
-  applications.push(resources.use(processes));
   while (processes.ids.length < count) processes.start();
+  return resources.use(processes);
 }
 
 async function createTopics({ admin }: Cluster, names: readonly string[], configs = RETAINED): Promise<void> {

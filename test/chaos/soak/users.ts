@@ -12,7 +12,7 @@ const GRANTS = {
   ],
   churn: ['topic churn-* all', 'group churn-*,abandoned-* all', 'transactional-id churn-* write'],
   writer: ['topic ledger,tiered,jobs,events write'],
-  reader: ['topic ledger,former,tiered,mirrored,done,totals read'],
+  reader: ['topic former,tiered,mirrored,done,totals read'],
   former: ['topic former write', 'topic ledger read'],
   worker: ['topic jobs read', 'group workers read', 'topic done write'],
   topology: [

@@ -41,9 +41,14 @@ export class FormerVersion implements Disposable {
     return join(this.#directory, 'node_modules/.bin/moldau');
   }
 
+  /** The URL of its SDK, for another process. */
+  get sdkUrl(): string {
+    return pathToFileURL(join(this.#directory, 'packages/client/src/index.ts')).href;
+  }
+
   /** Its SDK. Today's types apply, because released APIs are kept. */
   async sdk(): Promise<{ readonly connect: typeof connect }> {
-    return await import(pathToFileURL(join(this.#directory, 'packages/client/src/index.ts')).href);
+    return await import(this.sdkUrl);
   }
 
   [Symbol.dispose](): void {
