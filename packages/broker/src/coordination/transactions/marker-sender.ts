@@ -159,6 +159,8 @@ export class MarkerSender {
   #report({ round, topic, partition }: PendingMarker, error: ErrorCode): void {
     const { transactionalId, producerId, producerEpoch } = round.markers;
     const fields = { topic, partition, transactionalId, producerId, producerEpoch, reason: errorInfo(error).meaning };
-    this.#options.logger.error('a partition leader rejected a transaction marker; retrying', fields);
+    // A coordinator that resumes after a pause is fenced before it learns of its successor.
+    const level = error === Errors.TRANSACTION_COORDINATOR_FENCED ? 'warn' : 'error';
+    this.#options.logger[level]('a partition leader rejected a transaction marker; retrying', fields);
   }
 }
