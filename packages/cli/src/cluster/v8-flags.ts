@@ -11,7 +11,7 @@ const YOUNG_GENERATION = '--max-semi-space-size=4';
 /**
  * Record batches are buffers outside V8's heap. With these flags they count toward the heap limit, and a full
  * collection runs only when heap and buffers together have doubled. The last flag keeps the objects of a request in the
- * young generation after a burst. docs/internals/data-path.md has the measured gains. `scripts/bootstrap.js` and
+ * young generation after a burst. Design decision 23 has the measured gains. `scripts/bootstrap.js` and
  * `deploy/moldau` pass the same flags.
  */
 const FEWER_FULL_COLLECTIONS = [
