@@ -27,19 +27,54 @@ describe.skipIf(!(await hasPostgres()))('the guards of the PostgreSQL connectors
       `${ITEMS} insert into items select generate_series(1, 30), ${TOASTED}`,
     );
     let altered: Promise<unknown> | undefined;
+    // The reader cannot continue before the command has ended, as if the cluster were down.
     await shop.start({}, async ({ records }) => {
-      if (records.length === 0 || altered !== undefined) return;
-      altered = shop.sql('alter table items add n int default 7');
-      await shop.until(
-        async () =>
-          (await shop.sql(`select pid from pg_locks where relation = 'items'::regclass and not granted`)).length,
-      );
-      const { status } = shop;
-      await shop.until(() => shop.status !== status);
+      if (records.length > 0) altered ??= shop.sql("set lock_timeout = '60s'; alter table items add n int default 7");
+      await altered;
     });
-    await altered;
     const records = await shop.records();
     expect([records.length, records.at(-1)!.value!.after!.n]).toEqual([30, 7]);
+  });
+
+  test.concurrent('batches stay small when narrow rows grow in their records, so that a commit can shrink', async () => {
+    await using shop = await Capture.create(servers, ITEMS + insert(1, 3000));
+    const sizes: number[] = [];
+    await shop.start({}, ({ records }) =>
+      sizes.push(records.reduce((sum, { value }) => sum + String(value).length, 0)),
+    );
+    await shop.sql(insert(3001, 6000));
+    expect((await shop.records()).map(({ key }) => key.id)).toEqual(Array.from({ length: 6000 }, (_, at) => at + 1));
+    expect(Math.max(...sizes)).toBeLessThan(70_000);
+  });
+
+  test.concurrent("a source rejects a partition that lacks its table's primary key", async () => {
+    await using shop = await Capture.create(servers);
+    const setups = {
+      unique_part: 'alter table PART add unique (id, day); alter table ROOT add primary key (id, day)',
+      other_key:
+        'alter table PART add primary key (id), add unique (id, day); alter table ROOT add primary key (id, day)',
+      late_key: 'alter table PART add primary key (id, day) deferrable; alter table ROOT add primary key (id, day)',
+      root_only: 'alter table PART replica identity full; alter table only ROOT add primary key (id, day)',
+    };
+    for (const [name, keys] of Object.entries(setups)) {
+      const statements = `create table ROOT (id int not null, day int not null) partition by range (day);
+        create table PART partition of ROOT default; insert into ROOT values (1, 1); ${keys}`;
+      await shop.sql(statements.replaceAll('ROOT', name).replaceAll('PART', `${name}_1`));
+      await expect(shop.start({ tables: { [name]: shop.name } })).rejects.toThrow('Give each partition');
+      await shop.sql(`update ${name} set id = 2`);
+    }
+  });
+
+  test.concurrent('a source stops at a delete from a partition that had another key', async () => {
+    await using shop = await Capture.create(
+      servers,
+      'create table items (id int, day int, primary key (id, day)) partition by range (day)',
+    );
+    await shop.start().then(() => shop.stop());
+    await shop.sql(`create table part (id int primary key, day int not null, unique (id, day));
+      alter table items attach partition part default; insert into items values (1, 1); delete from items`);
+    await shop.sql('drop table part');
+    await expect(shop.run()).rejects.toThrow('had another primary key');
   });
 
   test.concurrent("a source warns of an outbox table's random keys, and stops if unread rows are rewritten", async () => {

@@ -194,6 +194,15 @@ describe.skipIf(!(await hasPostgres()))('runSink with postgresSink', () => {
     expect(await rowsOf('moved')).toEqual(['1', '2']);
   });
 
+  test('a sink rejects a table that a crash would empty', async () => {
+    await create('cached', 'id int PRIMARY KEY', [[1, { id: 1 }]]);
+    await postgres.query('ALTER TABLE cached SET UNLOGGED');
+    await expect(run('cached').result).rejects.toThrow('unlogged');
+    await postgres.query(`DROP TABLE cached; CREATE TABLE cached (id int PRIMARY KEY) PARTITION BY LIST (id);
+      CREATE UNLOGGED TABLE cached_part PARTITION OF cached DEFAULT`);
+    await expect(run('cached').result).rejects.toThrow('unlogged');
+  });
+
   test("a trigger's check violation is the fault of the record", async () => {
     await create('checked', 'id int', rows({ id: 1 }, { id: 2 }));
     await postgres.query(`CREATE FUNCTION reject() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE check_violation; END';

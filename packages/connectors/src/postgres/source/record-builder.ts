@@ -114,6 +114,8 @@ export class RecordBuilder {
       : undefined;
     const [old, after] = [rowOf(relation, change.before), rowOf(relation, filled)];
     const [oldKey, key] = [keyOf(route, old), keyOf(route, after)];
+    // The stream describes a partition as its table, but sends the columns of the partition's own key.
+    if (oldKey !== null && route.key.some((name) => oldKey[name] === null)) throw keyChanged(route, lsn);
     const before = relation.identity === 'f' ? old : null;
     if (key !== null && (oldKey === null || route.key.every((name) => oldKey[name] === key[name]))) {
       const value = { before, after, source, op, ts_ms: nowMs };
@@ -199,10 +201,15 @@ export class RecordBuilder {
 }
 
 /** The catalog shows today's key, but the stream describes the table as it was at the change. */
-function checkKey({ name, key }: Route, { relation: { identity, columns }, lsn }: RowChange): void {
+function checkKey(route: Route, { relation: { identity, columns }, lsn }: RowChange): void {
+  const { key } = route;
   const sent = columns.filter(({ isIdentity = true }) => isIdentity).map(({ name }) => name);
   if (key.every((column) => sent.includes(column)) && (identity !== 'd' || sent.length === key.length)) return;
-  throw new Error(
+  throw keyChanged(route, lsn);
+}
+
+function keyChanged({ name }: Route, lsn: bigint): Error {
+  return new Error(
     `The table ${name} had another primary key or replica identity at LSN ${formatLsn(lsn)}. ${ADD_AGAIN}`,
   );
 }

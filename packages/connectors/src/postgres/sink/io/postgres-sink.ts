@@ -4,7 +4,7 @@ import { InvalidDataError } from '../../../errors.ts';
 import { codeOf, parseTableName, type Queryable, quoteName } from '../../sql.ts';
 import { advanceOffset, createOffsetsTable, openOffset } from '../offsets.ts';
 import { type TableSinkOptions, writeRows } from '../rows.ts';
-import { Table } from '../table.ts';
+import { checkIsLogged, Table } from '../table.ts';
 import { type PoolOptions, Transactions } from './transactions.ts';
 
 /** The options of a {@link postgresSink} that runs the application's SQL. */
@@ -56,7 +56,10 @@ function tableWriter<Received extends { readonly key: unknown }>(
     throw new TypeError("`key` must list at least one column, such as ['id'].");
   const { schema, table } = parseTableName(options.table);
   const sql = schema === undefined ? quoteName(table) : `${quoteName(schema)}.${quoteName(table)}`;
-  return async (records, db) => writeRows(db, await Table.read(db, sql, key ?? []), records, options);
+  return async (records, db) => {
+    if (records.length === 0) await checkIsLogged(db, sql); // `open` follows each crash of the server.
+    await writeRows(db, await Table.read(db, sql, key ?? []), records, options);
+  };
 }
 
 function handlerWriter<Received>(

@@ -193,6 +193,14 @@ function tableRules({ outboxTable = '' }: Settings): Rule[] {
       'has a deferrable primary key, so publishing it would make its updates fail. Make it NOT DEFERRABLE.',
     ],
     [
+      `NOT k.valid OR EXISTS (SELECT FROM parts JOIN pg_class part ON part.oid = parts.id
+        WHERE root = c.oid AND part.relkind = 'r' AND part.relreplident = 'd' AND part.oid <> c.oid AND NOT EXISTS (
+          SELECT FROM pg_index, generate_series(0, indnkeyatts - 1) i, pg_attribute
+          WHERE indrelid = part.oid AND indisprimary AND indisvalid AND indimmediate AND attrelid = part.oid AND attnum = indkey[i]
+          HAVING array_agg(attname) @> k.names AND array_agg(attname) <@ k.names))`,
+      "has an invalid primary key, or a partition without that key, whose updates would fail or be incomplete. Give each partition the table's primary key, NOT DEFERRABLE, and attach it.",
+    ],
+    [
       `NOT tree.identities <@ '{d,f}' OR c.relreplident = 'f' AND 'd' = ANY(tree.identities)`,
       'needs REPLICA IDENTITY DEFAULT or FULL, and its partitions need the same, which a new one does not inherit. Run ALTER TABLE.',
     ],
@@ -249,7 +257,7 @@ export async function readTables(db: Connection, settings: Settings): Promise<Ta
         coalesce(sum(reltuples::int8) FILTER (WHERE relkind = 'r' AND reltuples > 0), 0) AS rows,
         sum(hashtextextended(concat(relfilenode, ARRAY(SELECT xmin FROM pg_inherits WHERE inhrelid = t.oid)), 0))::text AS files
       FROM parts JOIN pg_class t ON t.oid = parts.id WHERE root = c.oid) tree,
-    LATERAL (SELECT array_agg(attname ORDER BY i) AS names, bool_or(NOT indimmediate) AS deferred,
+    LATERAL (SELECT array_agg(attname ORDER BY i) AS names, bool_or(NOT indimmediate) AS deferred, bool_and(indisvalid) AS valid,
         array_agg(format_type(atttypid, atttypmod) ORDER BY i) AS types,
         string_agg(concat_ws(' ', attname, atttypid, attcollation), ',' ORDER BY i) AS definition,
         string_agg(opcnamespace::regnamespace::text, ',') AS schemas

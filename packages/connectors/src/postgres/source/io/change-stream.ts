@@ -1,8 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { OutgoingRecord } from '@moldau/client';
 import { isPromise } from '@moldau/client/internal';
-import { pushAll } from '@moldau/core';
 import { RetriableError } from '../../../errors.ts';
+import { BatchRecords } from '../batch-records.ts';
 import { PgoutputDecoder, type StreamChange, type StreamEvent, statusUpdate, type Transaction } from '../pgoutput.ts';
 import { continued, findTable, formatLsn, type Position, parseLsn, START_AGAIN } from '../position.ts';
 import type { RecordBuilder } from '../record-builder.ts';
@@ -13,13 +12,19 @@ import { type Batches, checkSlot, type Session } from './set-up.ts';
 const STATUS_MS = 1000;
 const INSPECTION_MS = 5000;
 
+/** A round of a snapshot, which holds locks and old row versions until it ends. */
+export interface OpenRound {
+  /** The server's process that reads the rows. */
+  readonly pid: number;
+  isOverdue(): boolean;
+  end(): void;
+}
+
 /** Reads the slot, keeps the position, and confirms what has been committed (CN2). */
 export class ChangeStream {
   tables: Position['tables'];
-  /** Set when a command such as ALTER TABLE waits for a snapshot, because the application's writes queue behind it. */
-  isLockAwaited = false;
-  /** The server's process that reads the current round of a snapshot. */
-  roundPid = 0;
+  /** The inspection ends it, because its reader is suspended for as long as the cluster takes no commit. */
+  round: OpenRound | undefined;
   readonly builder: RecordBuilder;
   readonly #session: Session;
   readonly #connection: Connection;
@@ -77,9 +82,10 @@ export class ChangeStream {
     let yieldedAt = performance.now();
     while (this.#lsn < end && performance.now() < deadline) {
       if (this.#events.length === 0) await this.#receive();
-      const records: OutgoingRecord[] = [];
+      const batch = new BatchRecords();
+      const { records } = batch;
       try {
-        await this.#convert(records, end);
+        await this.#convert(batch, end);
       } catch (error) {
         // The source stops exactly before the change that it cannot write.
         if (records.length > 0) yield { records, position: this.position };
@@ -98,14 +104,14 @@ export class ChangeStream {
     if (this.#events.length === 0) throw new RetriableError('PostgreSQL has ended the replication stream.');
   }
 
-  async #convert(records: OutgoingRecord[], end: bigint): Promise<void> {
+  async #convert(batch: BatchRecords, end: bigint): Promise<void> {
     const now = Date.now();
-    while (this.#events.length > 0 && this.#lsn < end) {
+    while (this.#events.length > 0 && this.#lsn < end && !batch.isFull) {
       const event = this.#events.pop()!;
       if (event.kind === 'begin' || event.kind === 'commit' || event.kind === 'keepalive') this.#advance(event);
       else if (this.#transaction === undefined || ++this.#received > this.#count) {
         const built = this.builder.build(event, this.#transaction, now);
-        pushAll(records, isPromise(built) ? await built : built);
+        batch.add(isPromise(built) ? await built : built);
         if (this.#transaction === undefined) this.#lsn = event.lsn;
         else this.#count++;
       }
@@ -141,8 +147,8 @@ export class ChangeStream {
     const tables = await readTables(db, settings);
     checkPublication(settings, await readPublication(db, settings), tables);
     this.tables = this.tables.map((table) => continued(table, findTable(tables, table)!, context.warn));
-    const awaited = `SELECT FROM pg_locks WHERE NOT granted AND ${this.roundPid} = ANY(pg_blocking_pids(pid))`;
-    this.isLockAwaited = this.builder.pendingSnapshots.size > 0 && (await db.run(awaited)).length > 0;
+    const { round } = this;
+    if (round !== undefined && (round.isOverdue() || (await blocksOthers(db, round)))) round.end();
     const slot = await readSlot(db, settings);
     const status = checkSlot(settings, slot, formatLsn(this.#committedLsn));
     this.#standbyWaits = slot!.awaitsStandby && this.#inspectedLsn === this.#lsn ? this.#standbyWaits + 1 : 0;
@@ -150,4 +156,9 @@ export class ChangeStream {
     if (this.#standbyWaits === 2) context.warn('The source waits for a standby in synchronized_standby_slots.');
     Promise.resolve(settings.onSlot?.(status)).catch((error) => db.close(error));
   }
+}
+
+/** Whether a command such as ALTER TABLE waits for the round. The application's writes queue behind that command. */
+async function blocksOthers(db: Connection, { pid }: OpenRound): Promise<boolean> {
+  return (await db.run(`SELECT FROM pg_locks WHERE NOT granted AND ${pid} = ANY(pg_blocking_pids(pid))`)).length > 0;
 }

@@ -132,7 +132,9 @@ export function checkSlot(settings: Settings, slot: Slot | undefined, lsn: strin
   if (slot.isLost) throw failure('was invalidated');
   const { confirmedLsn, retainedBytes } = slot;
   if (parseLsn(confirmedLsn) > parseLsn(lsn))
-    throw failure(`is at ${confirmedLsn}, ahead of the source's position ${lsn}`);
+    throw new Error(
+      `The replication slot ${settings.slot} is at ${confirmedLsn}, ahead of the source's position ${lsn}. If the source has moved to another cluster, run it only there, and keep the slot. Otherwise: ${START_AGAIN}`,
+    );
   return { slot: settings.slot, confirmedLsn, retainedBytes };
 }
 

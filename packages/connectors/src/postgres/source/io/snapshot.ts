@@ -1,15 +1,15 @@
-import type { OutgoingRecord } from '@moldau/client';
 import { isPromise } from '@moldau/client/internal';
-import { pushAll } from '@moldau/core';
 import { codeOf, quoteName } from '../../sql.ts';
+import { BatchRecords } from '../batch-records.ts';
 import { type Relation, TYPE_NAMES } from '../pgoutput.ts';
 import { continued, findTable, parseLsn, type TablePosition } from '../position.ts';
 import { readTables, type Table } from './catalog.ts';
-import type { ChangeStream } from './change-stream.ts';
-import { Connection, literal } from './connection.ts';
+import type { ChangeStream, OpenRound } from './change-stream.ts';
+import { Connection, literal, type TextRow } from './connection.ts';
 import { type Batches, BEGIN_SNAPSHOT, beginAtSlot, type Session } from './set-up.ts';
 
-const ROUND_MS = 60_000;
+/** The stream's next inspection ends the round, up to five seconds later. */
+const ROUND_MS = 55_000;
 const RETRY_MS = 10_000;
 /** What postpones a round, by SQLSTATE. */
 const OBSTACLES: Readonly<Record<string, string>> = {
@@ -23,7 +23,6 @@ interface Round {
   readonly stream: ChangeStream;
   readonly db: Connection;
   readonly lsn: bigint;
-  readonly deadline: number;
 }
 
 /** Reads the existing rows in rounds. Each round emits its rows at the point of the stream where they were current (CN3). */
@@ -40,29 +39,40 @@ export async function* snapshot(session: Session, stream: ChangeStream, tables: 
       const lsn = parseLsn(outbox?.since ?? (await beginAtSlot(db)));
       if (outbox === undefined) yield* stream.read({ lsn });
       else await db.run(BEGIN_SNAPSHOT);
-      stream.roundPid = Number((await db.run('SELECT pg_backend_pid()'))[0]![0]);
-      stream.isLockAwaited = false;
-      const round = { session, stream, db, lsn, deadline: performance.now() + ROUND_MS };
+      stream.round = await openRound(db, stream);
+      const round = { session, stream, db, lsn };
       for (const position of outbox === undefined ? pending : [outbox])
         if (!(yield* readTable(round, findTable(tables, position)!, position))) break;
     } catch (error) {
+      if (error instanceof RoundEnded) continue;
       const obstacle = OBSTACLES[codeOf((error as Error).cause ?? error)];
       // An error of `onInvalid` may have such a code too, but it leaves the connection open.
       if (obstacle === undefined || outbox !== undefined || db?.closed.aborted === false) throw error;
       session.context.warn(`The snapshot waits for ${obstacle}. The source emits changes meanwhile.`);
       yield* stream.read({ ms: RETRY_MS });
     } finally {
+      stream.round = undefined;
       db?.close();
     }
   }
 }
 
+class RoundEnded extends Error {}
+
+/** A round is overdue only when it has emitted rows, or a query that is slow to begin would never return any. */
+async function openRound(db: Connection, stream: ChangeStream): Promise<OpenRound> {
+  const pid = Number((await db.run('SELECT pg_backend_pid()'))[0]![0]);
+  const progress = () => JSON.stringify(stream.tables.map(({ snapshot }) => snapshot?.rows));
+  const [before, deadline] = [progress(), performance.now() + ROUND_MS];
+  return {
+    pid,
+    isOverdue: () => performance.now() > deadline && progress() !== before,
+    end: () => db.close(new RoundEnded()),
+  };
+}
+
 /** Resolves to false if the table needs another round. */
-async function* readTable(
-  { session, stream, db, lsn, deadline }: Round,
-  table: Table,
-  start: TablePosition,
-): Batches<boolean> {
+async function* readTable({ session, stream, db, lsn }: Round, table: Table, start: TablePosition): Batches<boolean> {
   if (!(await lockUnchanged(db, table))) return false;
   if (start.backlog !== undefined) await checkBacklog(session, db, table, start);
   const generated = (
@@ -81,32 +91,34 @@ async function* readTable(
   db.start(
     `SELECT ${names.map(quoteName)} FROM ${table.sql} WHERE ${unread(table, start)} ORDER BY ${table.key.map(quoteName)}`,
   );
-  for (let { rows } = start.snapshot!; ; ) {
-    const tuples = await db.take();
-    const records: OutgoingRecord[] = [];
+  const advance = (snapshot: TablePosition['snapshot']) => {
+    stream.tables = stream.tables.map((each) => (each.oid === table.oid ? { ...each, snapshot } : each));
+    return stream.position;
+  };
+  const report = (rows: number, isDone: boolean) => () => {
+    const estimatedRows = isDone ? rows : Math.max(rows, table.estimatedRows);
+    return session.settings.onSnapshot?.({ table: table.name, rows, estimatedRows, isDone });
+  };
+  const keyOf = (tuple: TextRow) => table.key.map((name) => tuple[names.indexOf(name)]!);
+  let { rows } = start.snapshot!;
+  for (let tuples = await db.take(); tuples.length > 0; tuples = await db.take()) {
+    let batch = new BatchRecords();
     const now = Date.now();
     for (const after of tuples) {
-      const built = stream.builder.build(
-        { kind: 'row', op: 'r', lsn, relation, before: undefined, after },
-        transaction,
-        now,
-      );
-      pushAll(records, isPromise(built) ? await built : built);
+      const change = { kind: 'row', op: 'r', lsn, relation, before: undefined, after } as const;
+      const built = stream.builder.build(change, transaction, now);
+      batch.add(isPromise(built) ? await built : built);
+      rows++;
+      const isLast = after === tuples.at(-1);
+      if (!isLast && !batch.isFull) continue;
+      const position = advance({ rows, lastKey: keyOf(after) });
+      yield { records: batch.records, position, ...(isLast && { committed: report(rows, false) }) };
+      batch = new BatchRecords();
     }
-    rows += tuples.length;
-    const isDone = tuples.length === 0;
-    const snapshot = isDone ? null : { rows, lastKey: table.key.map((name) => tuples.at(-1)![names.indexOf(name)]!) };
-    stream.tables = stream.tables.map((each) => (each.oid === table.oid ? { ...each, snapshot } : each));
-    const progress = {
-      table: table.name,
-      rows,
-      estimatedRows: isDone ? rows : Math.max(rows, table.estimatedRows),
-      isDone,
-    };
-    yield { records, position: stream.position, committed: () => session.settings.onSnapshot?.(progress) };
-    if (isDone) stream.builder.pendingSnapshots.delete(table.oid);
-    if (isDone || stream.isLockAwaited || performance.now() > deadline) return isDone;
   }
+  yield { records: [], position: advance(null), committed: report(rows, true) };
+  stream.builder.pendingSnapshots.delete(table.oid);
+  return true;
 }
 
 async function checkBacklog(
