@@ -37,6 +37,10 @@ export async function run(
     );
   const { groupsProblem } = cuts[0]!;
   if (groupsProblem !== '') printLine(`other groups may go back too: ${groupsProblem}`);
+  if (cuts.some(({ cutOffset, endOffset }) => cutOffset < endOffset))
+    printLine(
+      'an application that stores its own offsets, such as a PostgreSQL sink, skips records unless you reset it',
+    );
   printLine(
     yes
       ? 'the records are discarded, and copying continues'
