@@ -30,6 +30,8 @@ export function isBanned(image: ClusterImage, id: NodeId, directoryId: Uuid): bo
 
 /** Whether another directory has taken this one's place as that node (R38). */
 export function isSuperseded(image: ClusterImage, id: NodeId, directoryId: Uuid): boolean {
+  // During an upgrade, a controller of version 0.1.0 registers a superseded directory and leaves its mark.
+  if (image.brokers.get(id)?.directoryIds.includes(directoryId)) return false;
   return image.nodeGoals.get(id)?.supersededDirectoryIds.includes(directoryId) ?? false;
 }
 

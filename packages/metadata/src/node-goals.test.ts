@@ -1,9 +1,16 @@
-import type { LeaderEpoch, NodeId } from '@moldau/core';
+import type { LeaderEpoch, NodeId, Uuid } from '@moldau/core';
 import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import { expect, test } from 'vitest';
 import { ClusterImage } from './cluster-image.ts';
 import { ImageDelta } from './image-delta.ts';
-import { changeGoals, cordonReason, isDataLossAccepted, mayReceiveReplicas } from './node-goal-queries.ts';
+import {
+  changeGoals,
+  cordonReason,
+  isDataLossAccepted,
+  isSuperseded,
+  mayReceiveReplicas,
+  supersede,
+} from './node-goal-queries.ts';
 
 const id = 4 as NodeId;
 
@@ -52,4 +59,12 @@ test('a decommission and cordoned.log.dirs each cordon a broker', () => {
   expect(mayReceiveReplicas(image, id)).toBe(true);
   replay(image, changeGoals(image, id, { decommissioning: true }));
   expect(cordonReason(image, id)).toContain('moldau node recommission 4');
+});
+
+test('a directory that a controller of version 0.1.0 has registered again is no longer superseded', () => {
+  const [image, directoryId] = [new ClusterImage(), 'd'.repeat(21).concat('A') as Uuid];
+  for (const record of supersede(image, id, [directoryId])) replay(image, record);
+  expect(isSuperseded(image, id, directoryId)).toBe(true);
+  replay(image, { ...registration(1), logDirs: [directoryId] } as MetadataRecord);
+  expect(isSuperseded(image, id, directoryId)).toBe(false);
 });
