@@ -47,6 +47,8 @@ export function checkRunOptions(plan: Plan, options: TopologyRunOptions): Checke
   checkTexts({ stateDir, instanceId }, 'run()');
   checkIntegers({ commitIntervalMs, replicationFactor }, 1, 'run()');
   checkProducerOptions(producer, 'run()');
+  if (typeof (options.acceptDataLoss ?? false) !== 'boolean')
+    throw invalidConfig('the `acceptDataLoss` of run()', 'pass true or false, without quotes');
   const [stateful] = plan.stepsOf('stateful');
   if (stateful !== undefined && stateDir === undefined)
     throw invalidConfig(`${stateful.label} needs a directory for its state`, "pass stateDir: 'state' to run()");
