@@ -2,7 +2,7 @@ import { distinctBy, Errors, type TopicPartition } from '@moldau/core';
 import { type ResponseOf, readSubscription } from '@moldau/kafka-protocol';
 import type { ClusterMetadata } from './cluster-metadata.ts';
 import type { KafkaClient } from './kafka-client.ts';
-import { brokerError } from './kafka-client-error.ts';
+import { brokerError, type KafkaClientError } from './kafka-client-error.ts';
 
 const OFFSETS_TOPIC = '__consumer_offsets';
 
@@ -12,6 +12,12 @@ export interface ListedGroup {
   readonly protocolType: string;
   /** Such as `Stable` or `Empty`. It is an empty string before Kafka 2.6. */
   readonly state: string;
+}
+
+export interface GroupListing {
+  readonly groups: ListedGroup[];
+  /** Why some groups may be missing. */
+  readonly omission?: KafkaClientError | undefined;
 }
 
 export interface CommittedOffset extends TopicPartition {
@@ -39,20 +45,30 @@ export async function hasMembers(client: KafkaClient, { groupId, state }: Listed
  */
 export function listGroups(client: KafkaClient, { needsAll = false } = {}): Promise<ListedGroup[]> {
   return client.retried(async () => {
-    const before = await client.metadata(needsAll ? [OFFSETS_TOPIC] : []);
-    const groups = await listOnEachBroker(client, before);
-    const coordinators = before.topics.get(OFFSETS_TOPIC)?.partitions ?? [];
-    if (coordinators.length === 0) return groups;
-    const after = (await client.metadata([OFFSETS_TOPIC])).topics.get(OFFSETS_TOPIC)?.partitions;
-    const absent = coordinators.find(
-      ({ leaderId }, index) => !before.brokers.has(leaderId) || after?.[index]?.leaderId !== leaderId,
-    );
-    if (absent === undefined) return groups;
-    throw brokerError(
-      Errors.COORDINATOR_NOT_AVAILABLE,
-      `cannot list the groups of ${OFFSETS_TOPIC}-${absent.partition}`,
-    );
+    if (!needsAll) return await listOnEachBroker(client, await client.metadata([]));
+    const { groups, omission } = await listAndCheck(client);
+    if (omission !== undefined) throw omission;
+    return groups;
   });
+}
+
+/** Like `listGroups`, but it neither waits for an absent coordinator nor hides it. */
+export function listAvailableGroups(client: KafkaClient): Promise<GroupListing> {
+  return client.retried(() => listAndCheck(client));
+}
+
+async function listAndCheck(client: KafkaClient): Promise<GroupListing> {
+  const before = await client.metadata([OFFSETS_TOPIC]);
+  const groups = await listOnEachBroker(client, before);
+  const coordinators = before.topics.get(OFFSETS_TOPIC)?.partitions ?? [];
+  if (coordinators.length === 0) return { groups };
+  const after = (await client.metadata([OFFSETS_TOPIC])).topics.get(OFFSETS_TOPIC)?.partitions;
+  const absent = coordinators.find(
+    ({ leaderId }, index) => !before.brokers.has(leaderId) || after?.[index]?.leaderId !== leaderId,
+  );
+  if (absent === undefined) return { groups };
+  const what = `cannot list the groups of ${OFFSETS_TOPIC}-${absent.partition}`;
+  return { groups, omission: brokerError(Errors.COORDINATOR_NOT_AVAILABLE, what) };
 }
 
 async function listOnEachBroker(client: KafkaClient, { brokers }: ClusterMetadata): Promise<ListedGroup[]> {

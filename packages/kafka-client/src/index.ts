@@ -5,10 +5,12 @@ export {
   type CommittedOffset,
   commitsOffsets,
   committedOffsets,
+  type GroupListing,
   groupMemberCount,
   hasMembers,
   isShareGroup,
   type ListedGroup,
+  listAvailableGroups,
   listGroups,
   topicsOfMembers,
 } from './groups.ts';

@@ -247,7 +247,7 @@ async function surveySource(
     ...(await probeTopics(client, mirror, added)),
   ];
   try {
-    const listed = await matchingGroups(client, mirror, true);
+    const { groups: listed } = await matchingGroups(client, mirror, true);
     const groups = listed.map(({ groupId }) => groupId);
     const ofShares = await probeShareGroups(host, client, listed.filter(isShareGroup), planned);
     const ofConfigs = await probeGroupConfigs(client, listed);

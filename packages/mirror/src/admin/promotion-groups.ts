@@ -43,7 +43,9 @@ export async function checkGroups(
   const omitted = new Set<number | undefined>(
     reports.flatMap((each) => (each.copiesShareGroups ? [] : each.groupShards)),
   );
-  for (const group of omitted.size === 0 ? [] : await matchingGroups(await host.sources.shared(mirror), mirror))
+  const listing =
+    omitted.size === 0 ? undefined : await matchingGroups(await host.sources.shared(mirror), mirror, true);
+  for (const group of listing?.groups ?? [])
     if (isShareGroup(group) && omitted.has(host.groups.shardOf(group.groupId)))
       lasting.push(`the coordinator of share group '${group.groupId}' here is too old to copy it; upgrade all nodes`);
   const topics = new Map(ends.map((each) => [each.topic, each]));

@@ -26,7 +26,7 @@ export async function sourceAcls({ sources, image }: MirrorHost, mirror: Mirror)
     throw new MirrorError(Errors.INVALID_CONFIG, 'the source denies Describe on the cluster, which listing ACLs needs');
   if (errorCode !== Errors.NONE) throw brokerError(errorCode, 'cannot list the ACLs', errorMessage);
   const topics = new Set(topicsOf(image, mirror.name).map(({ sourceName }) => sourceName));
-  const groups = new Set((await matchingGroups(client, mirror)).map(({ groupId }) => groupId));
+  const groups = new Set((await matchingGroups(client, mirror, true)).groups.map(({ groupId }) => groupId));
   const groupFilter = new NameFilter(mirror.groups, mirror.excludedGroups);
   const localResource = (resource: Resource): Resource | undefined => {
     const { resourceType, resourceName } = resource;

@@ -6,10 +6,12 @@ import {
   commitsOffsets,
   committedOffsets,
   EARLIEST,
+  type GroupListing,
   hasMembers,
   isShareGroup,
   type KafkaClient,
   type ListedGroup,
+  listAvailableGroups,
   listGroups,
   listOffsets,
   readShareGroup,
@@ -73,18 +75,23 @@ const GROUPS_AT_ONCE = 8;
 /** Keeps a sum of offsets exact. It only has to reveal a change. */
 const SUM_MODULUS = 2 ** 52;
 
-export async function matchingGroups(client: KafkaClient, mirror: Mirror, needsAll = false): Promise<ListedGroup[]> {
-  if (mirror.groups.length === 0) return [];
+/** With `needsAll`, it waits for an absent coordinator of the source, and throws instead of omitting its groups. */
+export async function matchingGroups(client: KafkaClient, mirror: Mirror, needsAll = false): Promise<GroupListing> {
+  if (mirror.groups.length === 0) return { groups: [] };
   const filter = new NameFilter(mirror.groups, mirror.excludedGroups);
-  return (await listGroups(client, { needsAll }))
+  const listing = needsAll ? { groups: await listGroups(client, { needsAll }) } : await listAvailableGroups(client);
+  const groups = listing.groups
     .filter((group) => (commitsOffsets(group) || isShareGroup(group)) && filter.accepts(group.groupId))
     .sort((one, other) => (one.groupId < other.groupId ? -1 : 1));
+  return { ...listing, groups };
 }
 
 /** Creates `__consumer_offsets` if it is missing and the source has groups to copy. Returns whether it is needed. */
 export async function prepareGroups(host: MirrorHost, mirror: Mirror, needsAll = false): Promise<boolean> {
   if (host.groups.shardCount() > 0) return mirror.groups.length > 0;
-  if ((await matchingGroups(await host.sources.shared(mirror), mirror, needsAll)).length === 0) return false;
+  const { groups, omission } = await matchingGroups(await host.sources.shared(mirror), mirror, needsAll);
+  if (groups.length === 0 && omission !== undefined) throw omission;
+  if (groups.length === 0) return false;
   await host.groups.createOffsetsTopic();
   return true;
 }
@@ -96,10 +103,13 @@ export async function syncGroups(host: MirrorHost, mirror: Mirror, options: Grou
   if (served.size === 0 || copied.length === 0) return { ...EMPTY_ROUND, groupShards: host.groups.servedShards() };
   const topics = new Map(copied.map((topic) => [topic.sourceName, topic]));
   const client = await host.sources.shared(mirror);
-  const own = (await matchingGroups(client, mirror, options.isDecisive)).filter(({ groupId }) =>
-    served.has(host.groups.shardOf(groupId)),
-  );
+  const { groups: listed, omission } = await matchingGroups(client, mirror, options.isDecisive);
+  const own = listed.filter(({ groupId }) => served.has(host.groups.shardOf(groupId)));
   const problems: string[] = [];
+  if (omission !== undefined) {
+    problems.push(`the offsets of some groups may not be copied: ${expected(omission).message}`);
+    served.clear();
+  }
   const failed = (groupId: string) => (error: unknown) => {
     problems.push(`the offsets of group '${groupId}' are not copied: ${expected(error).message}`);
     served.delete(host.groups.shardOf(groupId));

@@ -83,6 +83,26 @@ test("a group's offset stops at the end of the copy, and has no leader epoch", (
     expect(await offsetHere(s)).toBe(1);
   }));
 
+test('a description has that note while a coordinator of the source is absent, and the other groups are copied', () =>
+  runScenario('ids', async (s) => {
+    s.write(s.createSource(PLAIN), ['a', 'b']);
+    s.source.createTopic('__consumer_offsets', 1, {});
+    const coordinator = s.source.log('__consumer_offsets', 0)!;
+    coordinator.leader = -1;
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    const described = async () => (await s.admin.describeMirrors({ groups: true }))[0]!;
+    const isNamed = (text: string) => async () => (await described()).problems.join().includes(text);
+    await s.until('the listing fails', isNamed('cannot list the groups of __consumer_offsets-0'));
+    expect((await described()).notes).toHaveLength(1);
+    commitOnSource(s, 1);
+    await groupReaches(s, 1);
+    await s.until('the round is incomplete', isNamed('the offsets of some groups may not be copied'));
+    expect((await described()).notes).toHaveLength(1);
+    coordinator.leader = 0;
+    await s.until('all groups are known', async () => (await described()).notes.length === 0);
+  }));
+
 test('a description has a note until the group offsets are copied, also for a group that is selected later', () =>
   runScenario('ids', async (s) => {
     s.write(s.createSource(PLAIN), ['a', 'b']);
