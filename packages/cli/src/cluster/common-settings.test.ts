@@ -40,6 +40,10 @@ test.each([
   ['log.retention.hours=1000', [], ['log.retention.ms=3600000000']],
   ['log.cleanup.policy=compact', [], ['log.cleanup.policy=compact']],
   ['offsets.retention.minutes=99999', [], ['offsets.retention.minutes=99999']],
+  ['log.cleaner.min.compaction.lag.ms=99999', [], ['log.cleaner.min.compaction.lag.ms=99999']],
+  ['log.cleaner.enable=false', [], ['log.cleaner.enable=false']],
+  ['log.cleaner.threads=0', [], ['log.cleaner.threads=0']],
+  ['log.cleaner.threads=2', [], []],
   ['log.retention.ms=1000', [], []],
   ['log.retention.ms=-1', ['log.retention.hours=1'], ['log.retention.hours=1']],
 ])('after a start with %s, later starts with %j use %j', async (first, later, used) => {

@@ -136,11 +136,19 @@ export function omittedSettings(directory: string, previous: UserSettings, curre
 /** Returns, as `name=value`, the omitted settings of the previous `moldau up` whose defaults would delete more data. */
 export function keptRetention(previous: UserSettings, current: UserSettings): string[] {
   const [before, after] = [resolveConfiguration(previous).configuration, resolveConfiguration(current).configuration];
-  const times = ['log.retention.ms', 'log.cleaner.delete.retention.ms', 'offsets.retention.minutes'] as const;
+  const times = [
+    'log.retention.ms',
+    'log.cleaner.delete.retention.ms',
+    'log.cleaner.min.compaction.lag.ms',
+    'offsets.retention.minutes',
+  ] as const;
   const longer = times.filter((name) => before[name] < 0 || before[name] > after[name]);
   const policy = before['log.cleanup.policy'].includes('delete') ? [] : (['log.cleanup.policy'] as const);
+  const disabled = (['log.cleaner.enable', 'log.cleaner.threads'] as const).filter((name) => !before[name]);
   const given = givenSettings(current);
-  return [...longer, ...policy].filter((name) => !given.has(name)).map((name) => `${name}=${before[name]}`);
+  return [...longer, ...policy, ...disabled]
+    .filter((name) => !given.has(name))
+    .map((name) => `${name}=${before[name]}`);
 }
 
 function securedProtocol(given: Given): string | undefined {
