@@ -12,8 +12,7 @@ export type Translate = (words: readonly string[]) => Translation;
  */
 export async function main(words: readonly string[], translate?: Translate): Promise<void> {
   process.stdout.on('error', cannotWrite);
-  // A command whose stderr is closed must still finish, and report its own outcome.
-  process.stderr.on('error', (error: NodeJS.ErrnoException) => error.code === 'EPIPE' || cannotWrite(error));
+  process.stderr.on('error', cannotWrite);
   const exitCode = await runAndReport(words, translate);
   await Promise.all([written(process.stdout), new Promise((resolve) => process.stderr.write('', resolve))]);
   process.exit(exitCode);
@@ -31,13 +30,17 @@ export async function runAndReport(words: readonly string[], translate?: Transla
 
 /** Resolves when all output has been flushed. Writes to a pipe can be asynchronous. */
 function written(stream: NodeJS.WriteStream): Promise<void> {
-  return new Promise((resolve) => stream.write('', (error) => (error ? cannotWrite(error) : resolve())));
+  return new Promise((resolve) => stream.write('', (error) => resolve(error ? cannotWrite(error) : undefined)));
 }
 
-/** Exits after a write error. EPIPE, as in `moldau … | head`, counts as success. Other errors mean lost output. */
-function cannotWrite(error: NodeJS.ErrnoException): never {
-  if (error.code !== 'EPIPE') process.stderr.write(`moldau: the output cannot be written: ${error.message}\n`);
-  process.exit(error.code === 'EPIPE' ? 0 : Exit.failed);
+/**
+ * Exits after a write error, because output is lost. After EPIPE, as in `moldau … | head`, the command still finishes and
+ * reports its own outcome, so one that prints without end must stop at its first failed write.
+ */
+function cannotWrite(error: NodeJS.ErrnoException): void {
+  if (error.code === 'EPIPE') return;
+  process.stderr.write(`moldau: the output cannot be written: ${error.message}\n`);
+  process.exit(Exit.failed);
 }
 
 async function run(command: Translation): Promise<number> {

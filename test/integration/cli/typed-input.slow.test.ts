@@ -133,6 +133,16 @@ test('consume exits when its reader closes the pipe, even if no further record a
   expect(await once(reading, 'exit')).toEqual([0, null]);
 });
 
+test('a command finishes, and keeps its exit code, when its stdout is closed', async () => {
+  const exitOf = (...words: string[]) => {
+    const command = start(words, bootstrap);
+    command.stdout!.destroy();
+    return once(command, 'exit');
+  };
+  expect(await exitOf('topics', 'describe', 'no-such-topic')).toEqual([2, null]);
+  expect(await exitOf('topics', 'describe', 'web')).toEqual([0, null]);
+});
+
 test('a command keeps its exit code when its stderr is closed', async () => {
   const rejected = start(['topics', 'describe', 'no-such-topic'], bootstrap);
   rejected.stderr!.destroy();

@@ -157,7 +157,7 @@ async function noteWhenDeleted(cluster: Cluster, topic: string): Promise<void> {
 function leaveOnBrokenPipe(leave: () => Promise<void>): void {
   const listeners = process.stdout.listeners('error');
   process.stdout.removeAllListeners('error');
-  process.stdout.once('error', async (error) => {
+  process.stdout.on('error', async (error) => {
     await leave();
     for (const end of listeners) end(error);
   });

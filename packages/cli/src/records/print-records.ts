@@ -147,12 +147,12 @@ function unserved(consumer: Consumer, cluster: Cluster): CommandFailure {
 }
 
 /** Resolves to true when the lines are written, and to false if the write fails or `signal` aborts first. */
-export function write(lines: Buffer, signal: AbortSignal): Promise<boolean> {
+export function write(lines: Buffer, signal?: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     const stop = () => resolve(false);
-    signal.addEventListener('abort', stop);
+    signal?.addEventListener('abort', stop);
     process.stdout.write(lines, (error) => {
-      signal.removeEventListener('abort', stop);
+      signal?.removeEventListener('abort', stop);
       resolve(!error);
     });
   });

@@ -9,6 +9,7 @@ import { CommandFailure } from '../../command-failure.ts';
 import { findMethod } from '../../grpc/find-method.ts';
 import { loadServices } from '../../grpc/load-services.ts';
 import { openChannel } from '../../grpc/open-channel.ts';
+import { write } from '../../records/print-records.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 
 export const options = {
@@ -45,7 +46,7 @@ export async function run(args: Call): Promise<void> {
     const call = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize, { deadline });
     for (const request of requests.length === 0 ? [{}] : requests) call.write(request);
     call.end();
-    for await (const response of call) process.stdout.write(`${JSON.stringify(response)}\n`);
+    for await (const response of call) if (!(await write(Buffer.from(`${JSON.stringify(response)}\n`)))) break;
   } catch (error) {
     const { code, details } = error as { readonly code: number; readonly details?: string };
     if (details === undefined) throw error;
