@@ -47,7 +47,7 @@ export const mirrorOptions = {
   wait: {
     type: 'boolean',
     default: false,
-    describe: 'Show a progress bar until the records and group offsets so far are copied',
+    describe: 'Show a progress bar until the records so far and a round of group offsets are copied',
   },
   json: { type: 'boolean', default: false, describe: 'Print JSON: { sourceClusterId, topics, groups, warnings }' },
 } as const;

@@ -13,7 +13,7 @@ export const options = {
   wait: {
     type: 'boolean',
     default: false,
-    describe: 'First show a progress bar until the records and group offsets so far are copied',
+    describe: 'First show a progress bar until the records so far and a round of group offsets are copied',
   },
   json: { type: 'boolean', default: false, describe: 'Print JSON, with every partition' },
 } as const;
