@@ -116,7 +116,7 @@ function printRestored({ name, partitions, replacedConfigs }: RestoredTopic, isD
   const replaced = Object.entries(replacedConfigs).map(([setting, value]) => `${setting}=${value}`);
   printLine(`${name} has unlimited retention${replaced.length === 0 ? '' : `; it had ${replaced.join(' ')}`}`);
   const unnamed = ['retention.ms', 'retention.bytes'].filter((setting) => !(setting in replacedConfigs));
-  if (isDryRun || unnamed.length === 0) return;
+  if (unnamed.length === 0) return;
   const command = `moldau configs alter topic ${name} ${unnamed.map((setting) => `--remove ${setting}`).join(' ')}`;
   printLine(`  it had -1 or the brokers' default for ${unnamed.join(' and ')}; to use the default: ${command}`);
 }
