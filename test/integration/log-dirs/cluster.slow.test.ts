@@ -66,7 +66,9 @@ test('a failed directory takes only its replicas offline, and the balancer repla
   await startReady(first);
   for (const ledger of [web, single]) await write(client, ledger);
   for (const ledger of [web, single]) await verify(client, ledger);
-  expect(readdirSync(disk).filter((name) => name.endsWith('-stray'))).toHaveLength(affected.length - 1);
+  // The journal is set aside too if it still had records of these replicas when the disk failed.
+  const strays = readdirSync(disk).flatMap((name) => /^(.*)\.\d+-stray$/.exec(name)?.[1] ?? []);
+  expect(strays.sort()).toEqual(affected.filter((name) => name !== 'single-0').sort());
 });
 
 test('metadata.log.dir keeps replicas out of the home directory, and a disk can be drained', async () => {
