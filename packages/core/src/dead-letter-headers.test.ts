@@ -83,3 +83,8 @@ test("a queue's dead letter is a copy if its record had only headers", () => {
   const headers = headersOf({ 'moldau.job.id': 'nightly', ...FROM_QUEUE });
   expect(describeOmission({ key: null, value: null, headers })).toBeUndefined();
 });
+
+test('the omission of an outbox event names no offset', () => {
+  const headers = headersOf({ 'x-original-topic': 'orders', 'x-exception-message': 'too large', 'x-omitted': 'value' });
+  expect(describeOmission({ key: null, value: null, headers })).toMatch(/lacks its value$/);
+});

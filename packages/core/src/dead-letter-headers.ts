@@ -71,9 +71,10 @@ export function describeOmission(record: Letter): string | undefined {
   }
   if (headerOf(record, 'x-omitted') === undefined || headerOf(record, 'x-exception-message') === undefined)
     return undefined;
+  const reason = 'the record was too large for a dead letter, which lacks its value';
+  if (headerOf(record, 'x-original-offset') === undefined) return reason; // An outbox event was never in a topic.
   const [offset, partition] = ['x-original-offset', PARTITION].map((name) => Number(headerOf(record, name)));
-  const original = `offset ${offset} of ${originOf(record)?.replace(/[^\w.-]/g, '?')}-${partition}`;
-  return `the record was too large for a dead letter, which lacks its value; the original is ${original}`;
+  return `${reason}; the original is offset ${offset} of ${originOf(record)?.replace(/[^\w.-]/g, '?')}-${partition}`;
 }
 
 /**
