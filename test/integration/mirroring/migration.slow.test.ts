@@ -123,6 +123,7 @@ test.concurrent('after a failover, the first cluster adopts its topic and discar
   await onFirst.untilFault('back', 'orders', 'diverged');
   expect(await onFirst.run('verify back')).toMatchObject({ code: 1, stdout: expect.stringContaining('offset 21') });
   expect(await onFirst.ok('resync back orders')).toMatch(/^orders +0 +21 to 24\nnothing has changed/m);
+  expect((await onFirst.run('resync back orders')).stderr).toContain('such as a PostgreSQL sink');
   expect(await first.records('orders')).toHaveLength(24);
   await onFirst.ok('resync back orders --yes');
   await onFirst.ok('promote back orders');

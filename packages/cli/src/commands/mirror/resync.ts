@@ -1,6 +1,6 @@
 import { connectMoldau, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
-import { printJson, printLine, printTable } from '../../terminal/print.ts';
+import { printJson, printLine, printNotice, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
@@ -38,8 +38,8 @@ export async function run(
   const { groupsProblem } = cuts[0]!;
   if (groupsProblem !== '') printLine(`other groups may go back too: ${groupsProblem}`);
   if (cuts.some(({ cutOffset, endOffset }) => cutOffset < endOffset))
-    printLine(
-      'an application that stores its own offsets, such as a PostgreSQL sink, skips records unless you reset it',
+    printNotice(
+      'warning: an application that stores its own offsets, such as a PostgreSQL sink, skips records unless you reset it',
     );
   printLine(
     yes
