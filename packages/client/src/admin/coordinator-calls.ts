@@ -36,6 +36,8 @@ export interface CoordinatorReply<Reply> {
 }
 
 const HEDGE_AFTER_MS = 100;
+/** A retry with less time than this can time out at a healthy broker. */
+const SHORT_ATTEMPT_MS = 1000;
 
 /** Sends requests to the coordinators of groups or of transactional ids. */
 export class CoordinatorCalls {
@@ -99,14 +101,24 @@ export class CoordinatorCalls {
     this.#hasWarned = true;
   }
 
-  /** Repeats `attempt` with a backoff until it returns true or the timeout expires. */
+  /**
+   * Repeats `attempt` with a backoff until it returns true or the timeout expires. If a short last retry gets no response,
+   * the result of the earlier attempts stands.
+   */
   async repeat(
     { timeoutMs, signal }: CoordinatorCallOptions,
     attempt: (remainingMs: number) => Promise<boolean>,
   ): Promise<void> {
     const { clock } = this.#ports;
     const begin = clock.now();
-    while (!(await attempt(Math.max(begin + timeoutMs - clock.now(), 1)))) {
+    for (let isRetry = false; ; isRetry = true) {
+      const remainingMs = Math.max(begin + timeoutMs - clock.now(), 1);
+      try {
+        if (await attempt(remainingMs)) return;
+      } catch (error) {
+        if (isRetry && remainingMs < SHORT_ATTEMPT_MS && isUnreachable(error)) return;
+        throw error;
+      }
       const elapsedMs = clock.now() - begin;
       const backoffMs = this.#brokers.lookupBackoffMs(elapsedMs);
       if (elapsedMs + backoffMs >= timeoutMs) return;

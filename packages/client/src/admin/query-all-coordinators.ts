@@ -58,11 +58,11 @@ export async function queryAllCoordinators<Item>(
     }
   };
   await coordinators.repeat(options, async (remainingMs) => {
-    failure = undefined;
     const { respondents, mayOmitLeader = false } = await findRespondents(brokers, topic, {
       ...options,
       timeoutMs: remainingMs,
     });
+    failure = undefined;
     listed = (await Promise.all(respondents.map((each) => queryOne(each, remainingMs)))).flat();
     if (missesPartition(listed)) failure ??= leaderless(topic);
     isUnchecked = mayOmitLeader && listed.every(isOlder);
