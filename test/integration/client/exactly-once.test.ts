@@ -138,14 +138,16 @@ describe('the loop of the manual, with a catch around the transaction', () => {
     const ending = new AbortController();
     const { consumer, producer, send, isDone, written } = await startPipeline({ signal: ending.signal });
     const check = failOnceAt('1');
-    for await (const records of consumer.batches())
-      void producer
-        .transaction((tx) => {
-          check(records);
-          send(tx, records);
-          tx.commit(consumer, records);
-        })
-        .then(async () => (await isDone()) && ending.abort(), ignore);
+    const pending: Promise<unknown>[] = [];
+    for await (const records of consumer.batches()) {
+      const copied = producer.transaction((tx) => {
+        check(records);
+        send(tx, records);
+        tx.commit(consumer, records);
+      });
+      pending.push(copied.then(async () => (await isDone()) && ending.abort(), ignore));
+    }
+    await Promise.all(pending);
     expect(await written()).toEqual(INPUT);
   });
 
