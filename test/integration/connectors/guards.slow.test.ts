@@ -71,8 +71,10 @@ describe.skipIf(!(await hasPostgres()))('the guards of the PostgreSQL connectors
       'create table items (id int, day int, primary key (id, day)) partition by range (day)',
     );
     await shop.start().then(() => shop.stop());
+    // Newer versions of PostgreSQL attach such a partition only while its table has no primary key.
     await shop.sql(`create table part (id int primary key, day int not null, unique (id, day));
-      alter table items attach partition part default; insert into items values (1, 1); delete from items`);
+      alter table items drop constraint items_pkey; alter table items attach partition part default;
+      alter table items add primary key (id, day); insert into items values (1, 1); delete from items`);
     await shop.sql('drop table part');
     await expect(shop.run()).rejects.toThrow('had another primary key');
   });
