@@ -20,8 +20,12 @@ let root: HttpClient;
 
 const basic = (user: string) => ({ authorization: `Basic ${btoa(`${user}:secret`)}` });
 const hex = (digits: string) => Buffer.from(digits.replace(/[ -]/g, ''), 'hex');
-const decoded = async (user: HttpClient, topic: string, search = {}) =>
-  (await user.search(topic, { from: 'beginning', ...search })).records.map((each) => each.decoded ?? each.undecoded);
+
+async function decoded(user: HttpClient, topic: string, search = {}): Promise<unknown[]> {
+  const { records, error } = await user.search(topic, { from: 'beginning', ...search });
+  expect(error).toBeUndefined();
+  return records.map((each) => each.decoded ?? each.undecoded);
+}
 
 /** Returns both forms of the schema's prefix, in hex. */
 async function register(subject: string, body: object): Promise<Record<'id' | 'guid', string>> {
@@ -86,6 +90,22 @@ test('keys and values are decoded by the id in their prefix or header', async ()
   const { records } = await root.search('orders', { from: 'beginning', limit: 3 });
   expect(records.map((each) => each.decodedKey ?? each.undecodedKey)).toEqual(['"a"', '"b"', undefined]);
   expect(await decoded(root, 'orders', { keyAs: 'avro', key: 'b', where: 'value.id == 2' })).toEqual(['{"id":2}']);
+});
+
+test.each([
+  ['key', { key: 'b' }],
+  ['key_and_value', { key: 'b', where: 'value.id == 2' }],
+  ['value', { where: 'value.id == 2' }],
+])('the first search by %s fetches the schemas that only its matches need', async (name, search) => {
+  const key = await register(`${name}-key`, { schema: JSON.stringify({ type: 'enum', name, symbols: ['a', 'b'] }) });
+  const value = await register(`${name}-value`, { schema: avro().replace('Order', name) });
+  await fill(
+    name,
+    { key: hex(`${key.id} 00`), value: hex(`${value.id} 02`) },
+    { key: hex(`${key.id} 02`), value: hex(`${value.id} 04`) },
+  );
+  const { records } = await root.search(name, { from: 'beginning', keyAs: 'avro', ...search });
+  expect(records).toMatchObject([{ decodedKey: '"b"', decoded: '{"id":2}' }]);
 });
 
 test("Avro is decoded with a default for a union's second branch, and as bytes without a length", async () => {

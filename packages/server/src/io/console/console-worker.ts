@@ -39,18 +39,21 @@ async function outputOf({ name, input, registry }: TaskMessage): Promise<unknown
   return await siftTask(await receiveBatches(batches, input as Announced), registry && schemas.use(registry));
 }
 
-/** The schema ids are known only after the records have been read, so records with new ids are read twice. */
+/**
+ * The schema ids are known only after the records have been read, so the scan repeats until it meets no new id. A repeat
+ * can meet more of them, because a value is decoded only after its key has matched.
+ */
 async function siftTask(
   sifting: Tasks['sift']['input'],
   registry: SchemaRegistry | undefined,
 ): Promise<Tasks['sift']['output']> {
   const { where, schema, keySchema } = sifting.sieve;
   const timeout = (where ?? schema ?? keySchema) === undefined ? PLAIN_SCAN_MS : TASK_MS.sift;
-  const once = () => withTimeout('sift', () => sift(sifting, readersOf(sifting.sieve, registry)), timeout);
-  const sifted = once();
-  if (!(await registry?.fetchMissing())) return sifted;
-  send({ kind: 'alive' });
-  return once();
+  for (;;) {
+    const sifted = withTimeout('sift', () => sift(sifting, readersOf(sifting.sieve, registry)), timeout);
+    if (!(await registry?.fetchMissing())) return sifted;
+    send({ kind: 'alive' });
+  }
 }
 
 function withTimeout<Result>(name: TaskName, work: () => Result, timeout = TASK_MS[name]): Result {

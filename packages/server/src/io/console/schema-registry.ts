@@ -23,7 +23,9 @@ const FAILURE_KEPT_MS = 10_000;
 export class SchemaRegistry {
   /** Keyed by id and scope, so that no user gets a schema that was fetched with the permissions of another. */
   readonly #known = new Map<string, { readonly decode: Decoder; readonly until: number }>();
+  /** The ids that this task has missed in the cache. The first `#fetched` of them are not fetched again. */
   readonly #missing = new Set<SchemaId>();
+  #fetched = 0;
   #source!: RegistrySource;
   #scope = '';
 
@@ -32,6 +34,7 @@ export class SchemaRegistry {
     this.#source = source;
     this.#scope = 'scope' in source ? source.scope : '';
     this.#missing.clear();
+    this.#fetched = 0;
     if (this.#known.size > KNOWN_MAX) this.#known.clear();
     return this;
   }
@@ -62,10 +65,10 @@ export class SchemaRegistry {
     }
   }
 
-  /** Returns false if no schema was missing. */
+  /** Returns false if no schema is left to fetch. A task fetches each id at most once. */
   async fetchMissing(): Promise<boolean> {
-    const ids = [...this.#missing];
-    this.#missing.clear();
+    const ids = [...this.#missing].slice(this.#fetched);
+    this.#fetched = this.#missing.size;
     await Promise.all(ids.map((id) => this.#fetchSchema(id)));
     return ids.length > 0;
   }
