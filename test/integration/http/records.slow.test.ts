@@ -30,7 +30,13 @@ const protoOrder = Buffer.from(
 const packedOrder = Buffer.from('81a26964' + 'cf7fffffffffffffff', 'hex');
 const framed = (id: number, ...rest: Buffer[]) => Buffer.concat([Buffer.from([0, 0, 0, 0, id]), ...rest]);
 
+/** The registry has the schema "string" under the ids 100 to 199, and fails at this one. */
+const UNAVAILABLE_ID = 200;
+const avroOk = Buffer.from('046f6b', 'hex');
+
 const registry = createServer(({ url, headers }, response) => {
+  if (url === `/schemas/ids/${UNAVAILABLE_ID}`) return void response.writeHead(503).end('{}');
+  if (/ids\/1\d\d$/.test(url!)) return void response.end(JSON.stringify({ schema: '"string"' }));
   const schemas = {
     '/schemas/ids/1': { schema: AVRO },
     '/schemas/ids/2': { schema: PROTO, schemaType: 'PROTOBUF' },
@@ -196,6 +202,38 @@ describe('formats', () => {
     await fill('coded-keys', 2, [{ key: framed(1, avroOrder), value: 'a' }]);
     const key = `{"id":${LONG_MAX},"note":"hi"}`;
     expect((await api.search('coded-keys', { keyAs: 'avro', key })).records).toMatchObject([{ decodedKey: key }]);
+  });
+
+  test('the first search decodes the keys and values of a hundred schemas', async () => {
+    const records = from(100, 50).map((id) => ({ key: framed(id, avroOk), value: framed(id + 50, avroOk) }));
+    await fill('evolved', 1, records);
+    const found = await api.search('evolved', { where: 'value == "ok"', limit: 100 });
+    expect(found.records.map(({ decodedKey }) => decodedKey)).toEqual(Array(50).fill('"ok"'));
+  });
+
+  test('plain int64 values stay searchable, although each looks like another schema id', async () => {
+    const records = from(20, 70).map((id) => ({ value: framed(id, avroOk) }));
+    await fill('longs', 1, records);
+    const { progress } = await api.search('longs', { where: 'size(value) == 8', limit: 100 });
+    expect(progress).toMatchObject({ matched: 70, failed: 0 });
+  });
+
+  test('a search reports an unavailable schema, and a redrive that needs it sends nothing', async () => {
+    await fill('outage', 1, [{ value: 'plain' }, { value: framed(UNAVAILABLE_ID, avroOk) }]);
+    await fill('after-outage', 1, []);
+    const where = 'value != "ok"';
+    expect((await api.search('outage', { where })).progress).toMatchObject({ matched: 1, failed: 1 });
+    const redrive = { topic: 'outage', to: 'after-outage' };
+    const { status, json } = await api.send('POST redrive', { ...redrive, where });
+    expect([status, json.error.code]).toEqual([503, 'REGISTRY_NOT_AVAILABLE']);
+    expect(await cluster.records('after-outage')).toEqual([]);
+    expect((await api.json('POST redrive', redrive)).topics).toMatchObject([{ records: 2 }]);
+  });
+
+  test('a redrive counts the records on which its filter fails', async () => {
+    const redrive = { topic: 'web', where: 'value.status == 502', dryRun: true };
+    const { filterFailures } = await api.json('POST redrive', redrive);
+    expect(filterFailures).toEqual({ records: 3, reason: expect.stringContaining('status') });
   });
 
   test('a mismatched schema is reported per record, and an invalid one immediately', async () => {

@@ -123,6 +123,8 @@ async function redrive(context: RequestContext): Promise<Redriven> {
   const letters: DeadLetter[] = [];
   for await (const matches of search.rounds())
     await slicerOf(node).each(matches, ({ line }) => letters.push(checkIsWhole(letterOf(line), topic)));
+  if (reader.unavailable !== undefined)
+    throw new HttpError(503, 'REGISTRY_NOT_AVAILABLE', reader.unavailable, 'nothing was sent', 'try again');
   const byTopic = new Map<string | null, DeadLetter[]>();
   await slicerOf(node).each(letters, (letter) => {
     const named = to ?? originOf(letter) ?? topic;
@@ -134,7 +136,12 @@ async function redrive(context: RequestContext): Promise<Redriven> {
     records: its.length,
     ...destinationError(context, name),
   }));
-  const found = { topics, failed: 0, ...(search.ended !== 'end' && { next: search.next }) };
+  const found = {
+    topics,
+    failed: 0,
+    ...(reader.failure !== undefined && { filterFailures: { records: reader.failed, reason: reader.failure } }),
+    ...(search.ended !== 'end' && { next: search.next }),
+  };
   if (dryRun || topics.some(({ error }) => error !== undefined)) return found;
   const copies: ProducerRecord[] = [];
   const originals: DeadLetter[] = [];

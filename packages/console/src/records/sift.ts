@@ -70,7 +70,12 @@ export interface ScanResult {
   readonly lastTime: number | undefined;
   readonly failed: number;
   readonly failure: string | undefined;
+  /** The first of the failures that is a `SchemaUnavailable`. */
+  readonly unavailable: string | undefined;
 }
+
+/** The registry has neither served a record's schema nor denied that it exists, so a retry can have another result. */
+export class SchemaUnavailable extends Error {}
 
 /** The variables of a filter expression. Integers are bigints. */
 export type Filtered = Readonly<Record<'key' | 'value' | 'headers' | 'timestamp' | 'partition' | 'offset', unknown>>;
@@ -106,6 +111,7 @@ class RangeScanner {
   #dropped = 0;
   #failed = 0;
   #failure: string | undefined;
+  #unavailable: string | undefined;
   #firstTime: number | undefined;
   #lastTime: number | undefined;
 
@@ -192,6 +198,7 @@ class RangeScanner {
     } catch (error) {
       this.#failed++;
       this.#failure ??= reasonOf(error);
+      if (error instanceof SchemaUnavailable) this.#unavailable ??= reasonOf(error);
       return false;
     }
   }
@@ -228,7 +235,8 @@ class RangeScanner {
   #result(next: number): ScanResult {
     const matches = this.#kept.map((record) => this.#match(record));
     const times = { firstTime: this.#firstTime, lastTime: this.#lastTime };
-    return { matches, dropped: this.#dropped, next, ...times, failed: this.#failed, failure: this.#failure };
+    const failures = { failed: this.#failed, failure: this.#failure, unavailable: this.#unavailable };
+    return { matches, dropped: this.#dropped, next, ...times, ...failures };
   }
 
   #match(record: ConsumerRecord): Match {

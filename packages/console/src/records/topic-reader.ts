@@ -43,6 +43,8 @@ export class TopicReader {
   /** The number of records on which the filter failed. `failure` is the first error. */
   failed = 0;
   failure: string | undefined;
+  /** The first of those errors that an unavailable schema caused. */
+  unavailable: string | undefined;
   readonly topic: TopicImage;
   readonly #context: RequestContext;
   readonly #sieve: Sieve;
@@ -129,6 +131,7 @@ export class TopicReader {
       this.bytes += batches.length;
       this.failed += sifted[index]!.failed;
       this.failure ??= sifted[index]!.failure;
+      this.unavailable ??= sifted[index]!.unavailable;
       read.push({ ...sifted[index]!, partition, end });
     }
     return read;
@@ -194,6 +197,6 @@ export class TopicReader {
 }
 
 function nothing(partition: number, next: number, end: number): Read {
-  const unseen = { firstTime: undefined, lastTime: undefined, failed: 0, failure: undefined };
+  const unseen = { firstTime: undefined, lastTime: undefined, failed: 0, failure: undefined, unavailable: undefined };
   return { partition, end, matches: [], dropped: 0, next, ...unseen };
 }

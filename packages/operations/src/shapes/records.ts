@@ -147,6 +147,8 @@ export interface Redriven {
   readonly failure?: Failure;
   /** The positions of those records in the dead-letter topic, if there are any. */
   readonly unsent?: readonly { readonly partition: number; readonly offset: number }[];
+  /** The records on which the filter failed, with the first error. They are not sent. */
+  readonly filterFailures?: { readonly records: number; readonly reason: string };
   /** Set if more records remain. Pass it as `from` to continue. */
   readonly next?: string;
 }

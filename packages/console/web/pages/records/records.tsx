@@ -130,15 +130,19 @@ function beginning(value: JsonBytes, asHex: boolean) {
 
 function Status({ found: { progress, ended }, search }: { found: Found; search: Search }) {
   if (progress === undefined) return null;
-  const { read, of, matched, failed, failure = '' } = progress;
+  const { read, of, matched } = progress;
   const matches = search.where || search.key ? `, ${count(matched)} ${matched === 1 ? 'matches' : 'match'}` : '';
   return (
     <>
       Read {count(read)} of {counted(of, 'record')}
-      {matches}. {failed > 0 && `The filter failed on ${count(failed)}: ${visible(failure)}. `}
+      {matches}. {describeFailures(progress)}
       {ended && LIMITS[ended]}
     </>
   );
+}
+
+function describeFailures({ failed, failure = '' }: Progress): string {
+  return failed > 0 ? `The filter failed on ${count(failed)}: ${visible(failure)}. ` : '';
 }
 
 /** Shows how many records arrive per second, and how many of them are displayed. */
@@ -158,7 +162,12 @@ function Pace({ progress }: { progress: Progress | undefined }) {
     }, 2000);
     return () => clearInterval(timer);
   }, []);
-  return <>{text}</>;
+  return (
+    <>
+      {progress && describeFailures(progress)}
+      {text}
+    </>
+  );
 }
 
 function Undecoded({ part, reasons }: { part: 'key' | 'value'; reasons: readonly (string | undefined)[] }) {

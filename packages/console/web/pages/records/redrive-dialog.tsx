@@ -46,6 +46,7 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
     setSkipped(left);
     return undefined;
   };
+  const failures = plan.value?.filterFailures;
   const isFiltered = filter.key !== undefined || filter.where !== undefined || filter.partition !== undefined;
   return (
     <ChangeDialog
@@ -75,6 +76,12 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
           columns={columns}
           empty="No record matches."
         />
+      )}
+      {failures && (
+        <p role="status">
+          <State is="warn">The redrive skips {counted(failures.records, 'record')} on which the filter failed:</State>{' '}
+          {visible(failures.reason)}
+        </p>
       )}
       {plan.value?.next !== undefined && <p>More records follow. They are shown after these are sent.</p>}
       <Field label="send all to this topic instead" value={to} onChange={setTo} placeholder="from their headers" />

@@ -7,6 +7,7 @@ import {
   isFramed,
   jsonText,
   type Readers,
+  SchemaUnavailable,
   type Sieve,
 } from '@moldau/console/worker';
 import { decode as decodeMessagePack } from '@msgpack/msgpack';
@@ -55,7 +56,8 @@ function autoDecoder(registry: SchemaRegistry | undefined, logicalTypes: boolean
       return header !== undefined || isFramed(value) ? registry?.decode(value, header, logicalTypes) : undefined;
     } catch (error) {
       // A plain int64, or other data with leading zeros, only looks as if it had a schema id.
-      if (header === undefined && (value.length === 8 || value.readUInt32BE(1) === 0)) return undefined;
+      const isInt64 = value.length === 8 && !(error instanceof SchemaUnavailable);
+      if (header === undefined && (isInt64 || value.readUInt32BE(1) === 0)) return undefined;
       if ((header === undefined ? framedJson(value, false) : jsonText(value, false)) === undefined) throw error;
       return undefined;
     }
@@ -82,6 +84,7 @@ function namingKey(decode: Readers['decodeKey']): Readers['decodeKey'] {
     try {
       return decode(key, header);
     } catch (cause) {
+      if (cause instanceof SchemaUnavailable) throw cause;
       throw new Error((cause as Error).message.replace(/^the value /, 'the key '), { cause });
     }
   };

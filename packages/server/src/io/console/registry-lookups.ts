@@ -1,5 +1,5 @@
 // The requests of the console's worker to a schema registry.
-import { HttpError, type Tasks } from '@moldau/console/worker';
+import { HttpError, SchemaUnavailable, type Tasks } from '@moldau/console/worker';
 import type { SubjectSchema, TopicSchemas } from '@moldau/operations';
 import { send } from '../worker/in-worker.ts';
 import type { Lookup, LookupResponse, RegistrySource } from './console-tasks.ts';
@@ -11,6 +11,8 @@ const FETCH_MS = 3000;
 /** The built-in registry may have to load first. */
 const BUILT_IN_MS = 12_000;
 const RESPONSE_BYTES_MAX = 1024 * 1024;
+/** With these, a registry says that it has no such schema. */
+const ABSENT_STATUSES = [400, 404, 422];
 
 const pending = new Map<number, (response: LookupResponse) => void>();
 let lookups = 0;
@@ -27,10 +29,17 @@ export async function getJson<Body>(
   signal: AbortSignal,
   ifMissing?: Body,
 ): Promise<Body> {
-  const { status, text } = await ('url' in source ? getExternal(source.url, path, signal) : getBuiltIn(path, signal));
-  if (status < 300) return JSON.parse(text) as Body;
+  let status: number;
+  let text: string;
+  try {
+    ({ status, text } = await ('url' in source ? getExternal(source.url, path, signal) : getBuiltIn(path, signal)));
+    if (status < 300) return JSON.parse(text) as Body;
+  } catch (error) {
+    throw new SchemaUnavailable((error as Error).message, { cause: (error as Error).cause });
+  }
   if (status === 404 && ifMissing !== undefined) return ifMissing;
-  throw new Error('url' in source ? `the schema registry responds with status ${status}` : JSON.parse(text).message);
+  const reason = 'url' in source ? `the schema registry responds with status ${status}` : JSON.parse(text).message;
+  throw ABSENT_STATUSES.includes(status) ? new Error(reason) : new SchemaUnavailable(reason);
 }
 
 export function fetchFailure(source: RegistrySource, error: unknown): string {

@@ -1,4 +1,4 @@
-import { exactNumber, isFramed } from '@moldau/console/worker';
+import { exactNumber, isFramed, SchemaUnavailable } from '@moldau/console/worker';
 import { readSchemaId, type SchemaId, type ServedSchema, withDependencies } from '@moldau/schema-formats/writer-schema';
 import { avroDecoder } from './avro-decoder.ts';
 import type { RegistrySource } from './console-tasks.ts';
@@ -8,8 +8,10 @@ import { deadlineOf, fetchFailure, getJson } from './registry-lookups.ts';
 /** Decodes the bytes after the magic byte and schema id. `logicalTypes` applies to Avro. */
 type Decoder = (rest: Buffer, logicalTypes: boolean) => unknown;
 
-/** Limits the lookups per task, because any binary value may look as if it had a schema id. */
-const IDS_PER_TASK = 20;
+/** Limits the concurrent lookups, and the failed ones of a task, because any binary value may seem to have a schema id. */
+const LOOKUPS_MAX = 20;
+/** A task starts no lookup this long after its first, because other tasks wait for the worker. */
+const LOOKUPS_MS = 10_000;
 /** Confluent's serializers write a value of this schema without its length. */
 const AVRO_BYTES = /^\s*(?:"bytes"|\{\s*"type"\s*:\s*"bytes"\s*\})\s*$/;
 const KNOWN_MAX = 1000;
@@ -23,9 +25,10 @@ const FAILURE_KEPT_MS = 10_000;
 export class SchemaRegistry {
   /** Keyed by id and scope, so that no user gets a schema that was fetched with the permissions of another. */
   readonly #known = new Map<string, { readonly decode: Decoder; readonly until: number }>();
-  /** The ids that this task has missed in the cache. The first `#fetched` of them are not fetched again. */
   readonly #missing = new Set<SchemaId>();
-  #fetched = 0;
+  /** The errors of this task's lookups. */
+  #failures: Error[] = [];
+  #deadline: number | undefined;
   #source!: RegistrySource;
   #scope = '';
 
@@ -34,7 +37,8 @@ export class SchemaRegistry {
     this.#source = source;
     this.#scope = 'scope' in source ? source.scope : '';
     this.#missing.clear();
-    this.#fetched = 0;
+    this.#failures = [];
+    this.#deadline = undefined;
     if (this.#known.size > KNOWN_MAX) this.#known.clear();
     return this;
   }
@@ -43,32 +47,38 @@ export class SchemaRegistry {
    * Decodes a value whose schema id is in its prefix, or in `header`, which then holds that prefix. Throws if it does
    * not match the schema, or if `fetchMissing` has not fetched that yet.
    */
-  decode(bytes: Buffer, header: Buffer | undefined, logicalTypes: boolean, idsMax = IDS_PER_TASK): unknown {
+  decode(bytes: Buffer, header: Buffer | undefined, logicalTypes: boolean, idsMax = LOOKUPS_MAX): unknown {
     const found = readSchemaId(bytes, header);
     if (found === undefined)
       throw new Error(`the value ${header ? 'has a header without' : 'does not begin with'} the id of a schema`);
     const { id, payload } = found;
     const known = this.#known.get(`${id} ${this.#scope}`);
-    if ((known === undefined || known.until < performance.now()) && this.#missing.size < idsMax) this.#missing.add(id);
-    if (known === undefined)
-      throw new Error(`schema ${id} was not fetched, because these records reference too many schemas`);
-    return known.decode(payload, logicalTypes);
+    const hasGivenUp = this.#failures.length >= idsMax;
+    const isMissing = known === undefined || known.until < performance.now();
+    if (isMissing && !hasGivenUp && this.#missing.size < idsMax) this.#missing.add(id);
+    if (known !== undefined) return known.decode(payload, logicalTypes);
+    const what = `schema ${id} was not fetched, because`;
+    if (!hasGivenUp) throw new SchemaUnavailable(`${what} the registry is slow or these records have too many schemas`);
+    const outage = this.#failures.find((failure) => failure instanceof SchemaUnavailable);
+    throw outage ?? new Error(`${what} these records reference too many unknown schemas`);
   }
 
   /** Returns undefined for bytes that only look as if they had a schema id. They get a small share of the lookups. */
   tryDecode(bytes: Buffer, header: Buffer | undefined, logicalTypes: boolean): unknown {
     if (header === undefined && !isFramed(bytes)) return undefined;
     try {
-      return this.decode(bytes, header, logicalTypes, IDS_PER_TASK / 2);
+      return this.decode(bytes, header, logicalTypes, LOOKUPS_MAX / 2);
     } catch {
       return undefined;
     }
   }
 
-  /** Returns false if no schema is left to fetch. A task fetches each id at most once. */
+  /** Returns false if no schema was missing, or if the task has used up its time or its room in the cache. */
   async fetchMissing(): Promise<boolean> {
-    const ids = [...this.#missing].slice(this.#fetched);
-    this.#fetched = this.#missing.size;
+    this.#deadline ??= performance.now() + LOOKUPS_MS;
+    if (performance.now() > this.#deadline || this.#known.size > 2 * KNOWN_MAX) return false;
+    const ids = [...this.#missing];
+    this.#missing.clear();
     await Promise.all(ids.map((id) => this.#fetchSchema(id)));
     return ids.length > 0;
   }
@@ -78,7 +88,9 @@ export class SchemaRegistry {
     try {
       this.#known.set(key, { decode: await this.#decoderOf(id), until: Number.POSITIVE_INFINITY });
     } catch (error) {
-      const failure = new Error(`schema ${id} ${fetchFailure(this.#source, error)}`);
+      const reason = `schema ${id} ${fetchFailure(this.#source, error)}`;
+      const failure = error instanceof SchemaUnavailable ? new SchemaUnavailable(reason) : new Error(reason);
+      this.#failures.push(failure);
       const decode = () => {
         throw failure;
       };
