@@ -143,6 +143,15 @@ test("the worker's cache gives a schema only to users who may read it now", asyn
   expect(await decoded(reader, 'copies')).toEqual(denied);
 });
 
+test('a plain int64 is searchable, although it looks like the id of a schema that the user may not read', async () => {
+  const { id } = await register('hidden-value', { schema: '"double"' });
+  await fill('counts', { value: hex(`${id} 000001`) });
+  const acl = { principal: 'User:reader', operation: 'read', resourceType: 'topic', resourceName: 'counts' };
+  await root.json('POST acls', { acls: [acl] });
+  const { progress } = await root.with(basic('reader')).search('counts', { where: 'size(value) == 8' });
+  expect(progress).toMatchObject({ matched: 1, failed: 0 });
+});
+
 test("a topic's schemas are listed with their versions", async () => {
   const second = avro({ name: 'note', type: 'string', default: '' });
   for (const schema of [avro(), second]) await register('notes-value', { schema });

@@ -224,8 +224,10 @@ describe('formats', () => {
     const where = 'value != "ok"';
     expect((await api.search('outage', { where })).progress).toMatchObject({ matched: 1, failed: 1 });
     const redrive = { topic: 'outage', to: 'after-outage' };
-    const { status, json } = await api.send('POST redrive', { ...redrive, where });
-    expect([status, json.error.code]).toEqual([503, 'REGISTRY_NOT_AVAILABLE']);
+    for (const filter of [where, `${where} || headers.absent == "a"`]) {
+      const { status, json } = await api.send('POST redrive', { ...redrive, where: filter });
+      expect([status, json.error?.code]).toEqual([503, 'REGISTRY_NOT_AVAILABLE']);
+    }
     expect(await cluster.records('after-outage')).toEqual([]);
     expect((await api.json('POST redrive', redrive)).topics).toMatchObject([{ records: 2 }]);
   });

@@ -112,6 +112,8 @@ class RangeScanner {
   #failed = 0;
   #failure: string | undefined;
   #unavailable: string | undefined;
+  /** Why the current record's schema is unavailable. A filter with `||` or `&&` may throw another operand's error. */
+  #recordUnavailable: string | undefined;
   #firstTime: number | undefined;
   #lastTime: number | undefined;
 
@@ -182,6 +184,7 @@ class RangeScanner {
 
   #matches(record: ConsumerRecord): boolean {
     const { filter } = this.#readers;
+    this.#recordUnavailable = undefined;
     try {
       if (this.#isKey !== undefined && (record.key === null || !this.#isKey(record.key, schemaHeader(record, 'key'))))
         return false;
@@ -198,7 +201,7 @@ class RangeScanner {
     } catch (error) {
       this.#failed++;
       this.#failure ??= reasonOf(error);
-      if (error instanceof SchemaUnavailable) this.#unavailable ??= reasonOf(error);
+      this.#unavailable ??= this.#recordUnavailable;
       return false;
     }
   }
@@ -211,7 +214,7 @@ class RangeScanner {
   #decodeKey(key: Buffer, header: Buffer | undefined): unknown {
     if (key.length > DECODED_BYTES_MAX && this.#sifting.sieve.keyAs === 'avro')
       throw new Error('a key of more than 16 MiB is not decoded');
-    return this.#readers.decodeKey(key, header);
+    return this.#read('decodeKey', key, header);
   }
 
   #dataOf(value: Buffer, header: Buffer | undefined): unknown {
@@ -229,7 +232,16 @@ class RangeScanner {
 
   #decode(value: Buffer, header: Buffer | undefined): unknown {
     if (value.length > DECODED_BYTES_MAX) throw new Error('a value of more than 16 MiB is not decoded');
-    return this.#readers.decode(value, header);
+    return this.#read('decode', value, header);
+  }
+
+  #read(reader: 'decode' | 'decodeKey', bytes: Buffer, header: Buffer | undefined): unknown {
+    try {
+      return this.#readers[reader](bytes, header);
+    } catch (error) {
+      if (error instanceof SchemaUnavailable) this.#recordUnavailable = reasonOf(error);
+      throw error;
+    }
   }
 
   #result(next: number): ScanResult {

@@ -39,7 +39,9 @@ export async function getJson<Body>(
   }
   if (status === 404 && ifMissing !== undefined) return ifMissing;
   const reason = 'url' in source ? `the schema registry responds with status ${status}` : JSON.parse(text).message;
-  throw ABSENT_STATUSES.includes(status) ? new Error(reason) : new SchemaUnavailable(reason);
+  // The built-in registry denies the user, which no retry changes. An external one denies the node's own credentials.
+  const isHidden = status === 403 && 'scope' in source;
+  throw isHidden || ABSENT_STATUSES.includes(status) ? new Error(reason) : new SchemaUnavailable(reason);
 }
 
 export function fetchFailure(source: RegistrySource, error: unknown): string {
