@@ -125,12 +125,7 @@ async function redrive(context: RequestContext): Promise<Redriven> {
     await slicerOf(node).each(matches, ({ line }) => letters.push(checkIsWhole(letterOf(line), topic)));
   if (reader.unavailable !== undefined)
     throw new HttpError(503, 'REGISTRY_NOT_AVAILABLE', reader.unavailable, 'nothing was sent', 'try again');
-  const byTopic = new Map<string | null, DeadLetter[]>();
-  await slicerOf(node).each(letters, (letter) => {
-    const named = to ?? originOf(letter) ?? topic;
-    const destination = named === topic ? null : named;
-    if (byTopic.get(destination)?.push(letter) === undefined) byTopic.set(destination, [letter]);
-  });
+  const byTopic = await groupByDestination(context, letters, topic, to);
   const topics = Array.from(byTopic, ([name, its]) => ({
     topic: name,
     records: its.length,
@@ -157,6 +152,22 @@ async function redrive(context: RequestContext): Promise<Redriven> {
     'error' in results[at]! ? { partition, offset } : [],
   );
   return { ...found, failed: unsent.length, ...(failure && { failure, unsent }) };
+}
+
+/** The key is null for letters that name no other topic. */
+async function groupByDestination(
+  { node }: RequestContext,
+  letters: readonly DeadLetter[],
+  topic: string,
+  to: string | undefined,
+): Promise<Map<string | null, DeadLetter[]>> {
+  const byTopic = new Map<string | null, DeadLetter[]>();
+  await slicerOf(node).each(letters, (letter) => {
+    const named = to ?? originOf(letter) ?? topic;
+    const destination = named === topic ? null : named;
+    if (byTopic.get(destination)?.push(letter) === undefined) byTopic.set(destination, [letter]);
+  });
+  return byTopic;
 }
 
 function checkIsWhole(letter: DeadLetter, topic: string): DeadLetter {

@@ -46,7 +46,6 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
     setSkipped(left);
     return undefined;
   };
-  const failures = plan.value?.filterFailures;
   const isFiltered = filter.key !== undefined || filter.where !== undefined || filter.partition !== undefined;
   return (
     <ChangeDialog
@@ -77,15 +76,20 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
           empty="No record matches."
         />
       )}
-      {failures && (
-        <p role="status">
-          <State is="warn">The redrive skips {counted(failures.records, 'record')} on which the filter failed:</State>{' '}
-          {visible(failures.reason)}
-        </p>
-      )}
+      <FilterFailures failures={plan.value?.filterFailures} />
       {plan.value?.next !== undefined && <p>More records follow. They are shown after these are sent.</p>}
       <Field label="send all to this topic instead" value={to} onChange={setTo} placeholder="from their headers" />
     </ChangeDialog>
+  );
+}
+
+function FilterFailures({ failures }: { failures: Redriven['filterFailures'] }) {
+  if (failures === undefined) return null;
+  return (
+    <p role="status">
+      <State is="warn">The redrive skips {counted(failures.records, 'record')} on which the filter failed:</State>{' '}
+      {visible(failures.reason)}
+    </p>
   );
 }
 
