@@ -36,6 +36,19 @@ test('a join raises the level of a cluster that an earlier version created', asy
   await expect(nodes.start(1, OFF)).rejects.toThrow(/changing voters; set operations.version.enable=true$/);
 });
 
+test('a join waits for an upgraded broker to register again, and fails if it does not', async () => {
+  await using nodes = await NodeCluster.create({}, [1]);
+  await nodes.startReady([1, 2], OFF);
+  await nodes.startReady([1]);
+  const joining = { ...WITHOUT_IDS, 'controller.quorum.voters': undefined, ...nodes.seeds(1) };
+  await expect(nodes.start(3, joining)).rejects.toThrow('cannot assign a node id: an earlier version on node 2 ');
+  await nodes.stop(2);
+  const started = nodes.start(4, joining);
+  await nodes.logged(/^4: /, 'cannot assign a node id');
+  await nodes.start(2);
+  expect((await started).identity.nodeId).toBe(3);
+});
+
 test('a seed that cannot be joined is rejected with the reason, and the directory stays empty', async () => {
   await using nodes = await NodeCluster.create(WITHOUT_IDS);
   const [one, two] = await Promise.all([nodes.start(1), nodes.start(2)]);
