@@ -38,6 +38,9 @@ export const foundersWiped: Scenario = {
     await first.close({ timeoutMs: 0 });
     await servers.killRemaining();
     for (const node of founders) await node.wipe();
+    // The replay of the journal can append to the segments, so it must precede their comparison.
+    await survivor.launch().logged('"listening"');
+    await servers.kill(SURVIVOR);
 
     for (const node of founders) node.launch({ settings: { 'controller.quorum.founding': 'all' } });
     const reminder = `no response from node ${SURVIVOR} at ${survivor.peer}`;
