@@ -168,6 +168,18 @@ describe('bad input: the page says what happened and what to do', () => {
     await shows(page.getByRole('region', { name: 'value' }).locator('pre'), '12.34');
   });
 
+  test('a redrive reports the records on which its filter failed, before and after it sends', async () => {
+    await shop.client.admin.createTopic({ name: 'retried' });
+    await openTopic('mixed', '{"n":1}', '{}');
+    await search('where', 'value.n == 1');
+    await shows(page, '1 matches');
+    await button(page, 'Redrive').click();
+    await field(page, 'send all to this topic instead').fill('retried');
+    await shows(page, 'The redrive skips 1 record on which the filter failed');
+    await ready(page, 'Send').click();
+    await shows(page, 'Redrove 1 record, and skipped 1 on which the filter failed.');
+  });
+
   test('keys of another format are shown and found', async () => {
     await openTopic('keyed');
     const keys = ['000000000000002a', '06746561'].map((digits) => Buffer.from(digits, 'hex'));

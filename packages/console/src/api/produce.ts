@@ -124,7 +124,7 @@ async function redrive(context: RequestContext): Promise<Redriven> {
   for await (const matches of search.rounds())
     await slicerOf(node).each(matches, ({ line }) => letters.push(checkIsWhole(letterOf(line), topic)));
   if (reader.unavailable !== undefined)
-    throw new HttpError(503, 'REGISTRY_NOT_AVAILABLE', reader.unavailable, 'nothing was sent', 'try again');
+    throw new HttpError(503, 'REGISTRY_NOT_AVAILABLE', reader.unavailable, 'nothing was sent', 'check the registry');
   const byTopic = await groupByDestination(context, letters, topic, to);
   const topics = Array.from(byTopic, ([name, its]) => ({
     topic: name,

@@ -11,6 +11,12 @@ import { useDryRun } from '../../use-query.ts';
 
 type Target = Redriven['topics'][number];
 
+/** The numbers of records without a destination, and of those on which the filter failed. */
+interface Skipped {
+  readonly unaddressed: number;
+  readonly unfiltered: number;
+}
+
 const POSITIONS_MAX = 5;
 
 const columns: Column<Target>[] = [
@@ -29,18 +35,18 @@ export function RedriveDialog({ topic, search, onClose }: { topic: string; searc
   const [from, setFrom] = useState(['newest', 'end'].includes(given) ? 'beginning' : given);
   const [to, setTo] = useState('');
   const [sent, setSent] = useState(0);
-  const [skipped, setSkipped] = useState(0);
+  const [skipped, setSkipped] = useState<Skipped>({ unaddressed: 0, unfiltered: 0 });
   const redrive: Redrive = { ...filter, topic, from, ...(to !== '' && { to }) };
   const plan = useDryRun<Redriven>('POST', 'redrive', { ...redrive, dryRun: true });
   const send = async () => {
-    const { topics, failed, failure, unsent = [], next } = await callApi<Redriven>('POST', 'redrive', redrive);
+    const result = await callApi<Redriven>('POST', 'redrive', redrive);
+    const { topics, failed, failure, unsent = [], next } = result;
     const rejection = topics.find(({ error }) => error)?.error;
     if (rejection) throw new HttpError(400, rejection);
     const done = sent + going(topics) - failed;
     if (failure) throw new HttpError(400, { ...failure, what: `${outcomeOf(topic, done, unsent)}: ${failure.what}` });
-    const left = skipped + (topics.find((each) => each.topic === null)?.records ?? 0);
-    const note = left === 0 ? '' : `, and skipped ${count(left)} without a destination`;
-    if (next === undefined) return `Redrove ${counted(done, 'record')}${note}. The originals stay in ${topic}.`;
+    const left = addSkipped(skipped, result);
+    if (next === undefined) return `Redrove ${counted(done, 'record')}${noteOf(left)}. The originals stay in ${topic}.`;
     setFrom(next);
     setSent(done);
     setSkipped(left);
@@ -91,6 +97,21 @@ function FilterFailures({ failures }: { failures: Redriven['filterFailures'] }) 
       {visible(failures.reason)}
     </p>
   );
+}
+
+function addSkipped(before: Skipped, { topics, filterFailures }: Redriven): Skipped {
+  return {
+    unaddressed: before.unaddressed + (topics.find(({ topic }) => topic === null)?.records ?? 0),
+    unfiltered: before.unfiltered + (filterFailures?.records ?? 0),
+  };
+}
+
+function noteOf({ unaddressed, unfiltered }: Skipped): string {
+  const parts = [
+    unaddressed > 0 && `${count(unaddressed)} without a destination`,
+    unfiltered > 0 && `${count(unfiltered)} on which the filter failed`,
+  ].filter(Boolean);
+  return parts.length === 0 ? '' : `, and skipped ${parts.join(' and ')}`;
 }
 
 function going(targets: readonly Target[] = []): number {
