@@ -8,9 +8,8 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { bucketInEndpoint } from '@moldau/core';
+import { collectGarbage } from '@moldau/test-kit';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { explained } from '../../../packages/server/src/io/object-store/s3-failures.ts';
 import { s3Route } from '../../../packages/server/src/io/object-store/s3-route.ts';
@@ -367,9 +366,8 @@ describe('the proxy', () => {
     onTestFinished(() => void unsubscribe('net.client.socket', note));
     for (let at = 0; at < 40; at++) await store.put(`kept/${at}`, Buffer.alloc(9), signal);
     expect(sockets.length).toBeGreaterThanOrEqual(40);
-    setFlagsFromString('--expose-gc');
     const remaining = () => {
-      runInNewContext('gc')();
+      collectGarbage();
       return sockets.filter((socket) => socket.deref() !== undefined).length;
     };
     await expect.poll(remaining).toBeLessThan(10);

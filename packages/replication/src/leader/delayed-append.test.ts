@@ -1,12 +1,8 @@
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import type { Timestamp } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
+import { collectGarbage } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
-
-setFlagsFromString('--expose-gc');
-const collectGarbage: () => void = runInNewContext('gc');
 
 test('a timed-out request is garbage-collected while its partition still waits for the high watermark', async () => {
   const cluster = new ScenarioCluster();

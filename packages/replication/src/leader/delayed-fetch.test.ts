@@ -1,7 +1,6 @@
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import type { IoError, Offset, TopicId } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
+import { collectGarbage } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import type { Partition } from '../partition.ts';
 import { DelayedFetch, type PartitionFetchResult } from './delayed-fetch.ts';
@@ -104,8 +103,6 @@ test('a fetch is coalesced only if all its records have high fan-out, and then u
 });
 
 test('a finished fetch that a partition still lists does not keep its response in memory', async () => {
-  setFlagsFromString('--expose-gc');
-  const collectGarbage: () => void = runInNewContext('gc');
   const clock = { now: () => 0, wall: () => 0 } as never;
   const scheduler = new DeadlineScheduler({ clock, timers: { at: () => ({ cancel() {} }) } });
   const start = () => {

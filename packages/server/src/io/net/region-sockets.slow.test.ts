@@ -7,10 +7,8 @@ import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { defaultConfiguration, type FileHandle, type FileRegion, type IoError, type Part } from '@moldau/core';
-import { WAIT } from '@moldau/test-kit';
+import { collectGarbage, WAIT } from '@moldau/test-kit';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type Outlet, RegionSender, RegionTraffic } from '../../region-sender.ts';
 import { SHARED_KEY } from '../../testing/pre-shared-key.ts';
@@ -177,15 +175,13 @@ describe.each([
   });
 
   test('reach several slow clients whole while the collector runs', async () => {
-    setFlagsFromString('--expose-gc');
-    const collect = runInNewContext('gc') as () => void;
     const clients = await Promise.all([0, 1, 2].map(() => open(hasTls)));
     let chunks = 0;
     const reading = clients.map(async ({ client, stream, readAll }, index) => {
       stream.write([region(index, 12 * MiB)]);
       stream.end();
       const bytes = await readAll(() => {
-        if (++chunks % 50 === 0) collect();
+        if (++chunks % 50 === 0) collectGarbage();
         client.pause();
         setImmediate(() => client.resume());
       });
