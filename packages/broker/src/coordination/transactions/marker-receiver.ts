@@ -46,7 +46,8 @@ export class MarkerReceiver {
 }
 
 class MarkerSession implements TypedHandler<Request> {
-  readonly #stream: TypedStream<Response>;
+  /** Undefined once closed. The last session of a removed broker stays, and must not retain its connection. */
+  #stream: TypedStream<Response> | undefined;
   readonly #writer: Pick<MarkerWriter, 'write'>;
   readonly #isNewest: (session: MarkerSession, first: Request) => boolean;
   readonly #results: MessageBatcher<Result>;
@@ -62,7 +63,7 @@ class MarkerSession implements TypedHandler<Request> {
     this.#writer = writer;
     this.#isNewest = isNewest;
     this.#results = new MessageBatcher(ports, (results) => {
-      if (this.#state === 'heard') stream.send({ results });
+      if (this.#state === 'heard') this.#stream?.send({ results });
     });
   }
 
@@ -87,14 +88,15 @@ class MarkerSession implements TypedHandler<Request> {
   fence(): void {
     if (this.#state === 'over') return;
     this.#state = 'over';
-    this.#stream.cancel('a newer marker stream from the same broker has replaced this one');
+    this.#stream?.cancel('a newer marker stream from the same broker has replaced this one');
   }
 
   ended(): void {
-    this.#stream.end();
+    this.#stream?.end();
   }
 
   closed(): void {
     this.#state = 'over';
+    this.#stream = undefined;
   }
 }

@@ -3,6 +3,7 @@ import { defaultConfiguration, Errors } from '@moldau/core';
 import { ClusterImage } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import { ScenarioNode, ScenarioWorld } from '@moldau/replication/testing';
+import { collectGarbage } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { type TransactionalProducer, TransactionVerifier } from './transaction-verifier.ts';
 
@@ -56,4 +57,25 @@ test.each([
   expect(results).toEqual([]);
   calls[1]!.done(Errors.NONE);
   expect(results).toEqual([Errors.NONE]);
+});
+
+test('a follower that received a transactional write is garbage-collected after its removal', async () => {
+  const { clock, timers } = new ScenarioNode(new ScenarioWorld(), 'broker:1');
+  const verifier = new TransactionVerifier({
+    image: new ClusterImage(),
+    configuration: defaultConfiguration(),
+    clock,
+    timers,
+    join: (_producer, _partitions, done) => done(Errors.NONE),
+  });
+  const producer = { transactionalId: 'payments', producerId: 1 as ProducerId, producerEpoch: 0, version: 2 } as const;
+  const write = () => {
+    const follower = { ...partition } as Partition;
+    verifier.verify(producer, [follower], () => {});
+    return new WeakRef(follower);
+  };
+  const removed = write();
+  await new Promise(setImmediate);
+  collectGarbage();
+  expect([verifier, removed.deref()]).toEqual([verifier, undefined]);
 });

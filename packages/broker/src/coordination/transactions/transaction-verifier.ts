@@ -70,7 +70,8 @@ const retriableErrors: ReadonlySet<ErrorCode> = new Set([
  */
 export class TransactionVerifier {
   readonly #ports: TransactionVerifierPorts;
-  readonly #verified = new Map<Partition, Map<ProducerId, Verification>>();
+  /** The keys are weak, because a write can reach a follower, whose removal is not a leadership change. */
+  readonly #verified = new WeakMap<Partition, Map<ProducerId, Verification>>();
   /**
    * The pending writes of each producer. A queue is never empty, and its first write is waiting for the coordinator.
    */
