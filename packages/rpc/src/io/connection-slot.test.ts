@@ -181,3 +181,23 @@ test('a channel that is closed after a failed connection attempt does not dial w
   await sleep(300); // Timers fire in order, so the backoff has ended by then.
   expect(dialed).not.toHaveBeenCalled();
 });
+
+test('a lost connection is released when a new address is used, and a live one is kept', async () => {
+  const { call, port, listener, sockets, serve } = await setUp({
+    connectTimeoutMs: NEVER_MS,
+    resolver: new HostResolver(async () => [{ address: '127.0.0.1', family: 4 }]),
+  });
+  listener.on('connection', serve);
+  const close = vi.spyOn(GrpcConnection.prototype, 'close');
+  onTestFinished(() => close.mockRestore());
+  const success = await call('gone');
+  await call('live');
+  sockets[0]!.destroy();
+  let hosts = 0;
+  const closedAddresses = async () => {
+    await call(`new-${hosts++}`);
+    return (close.mock.contexts as GrpcConnection[]).map(({ address }) => address);
+  };
+  await expect.poll(closedAddresses).toEqual([`gone:${port}`]);
+  expect(await call('gone')).toEqual(success);
+});

@@ -58,6 +58,11 @@ export class ConnectionSlot {
     return connection;
   }
 
+  /** Whether a new slot would behave the same: there is no usable connection, no attempt and no backoff. */
+  get isUnused(): boolean {
+    return this.#timers.size === 0 && this.#timeouts === 0 && !this.#current?.isReady;
+  }
+
   close(): void {
     this.#drop(this.#current);
     this.#drop(this.#background);
@@ -71,6 +76,7 @@ export class ConnectionSlot {
   #settled(connection: GrpcConnection, isEstablished: boolean): void {
     if (isEstablished) {
       clearTimeout(this.#timers.get(connection));
+      this.#timers.delete(connection);
       this.#timeouts = 0;
       this.#drop(connection === this.#current ? this.#background : this.#current);
       this.#current = connection;

@@ -101,6 +101,7 @@ export class GrpcTransport implements Transport {
 
   #slot(address: string, traffic: Traffic): ConnectionSlot {
     const key = `${traffic} ${address}`;
+    if (!this.#slots.has(key)) this.#removeUnusedSlots();
     const slot =
       this.#slots.get(key) ??
       new ConnectionSlot(
@@ -113,6 +114,15 @@ export class GrpcTransport implements Transport {
       );
     this.#slots.set(key, slot);
     return slot;
+  }
+
+  /** Without this, the lost connections of removed nodes would accumulate. */
+  #removeUnusedSlots(): void {
+    for (const [key, slot] of this.#slots) {
+      if (!slot.isUnused) continue;
+      this.#slots.delete(key);
+      slot.close();
+    }
   }
 
   #connect(address: string, settled: (isEstablished: boolean) => void): GrpcConnection {
