@@ -58,7 +58,7 @@ export class ConnectionSlot {
     return connection;
   }
 
-  /** Whether a new slot would behave the same: there is no usable connection, no attempt and no backoff. */
+  /** Whether this slot has no usable connection, no attempt and no backoff. */
   get isUnused(): boolean {
     return this.#timers.size === 0 && this.#timeouts === 0 && !this.#current?.isReady;
   }
