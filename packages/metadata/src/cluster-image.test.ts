@@ -58,6 +58,15 @@ describe('the cluster image', () => {
     expect([changed?.before?.isr, changed?.after?.isr]).toEqual([nodes(1, 2, 3), nodes(1)]);
   });
 
+  test('a delta lists a topic as grown only if it has a new partition', () => {
+    const image = fold([topic, partition]);
+    const delta = new ImageDelta();
+    fold([change({ isr: [1, 2] })], delta, image);
+    expect([...delta.grownTopics]).toEqual([]);
+    delta.notePartition(undefined, { ...image.partition(topicId, 0)!, partition: 1 });
+    expect([...delta.grownTopics]).toEqual([topicId]);
+  });
+
   test('a delta omits an entity that was created and deleted within it', () => {
     const delta = new ImageDelta();
     fold([topic, partition, metadataRecord('RemoveTopicRecord', { topicId })], delta);

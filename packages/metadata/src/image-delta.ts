@@ -30,6 +30,7 @@ export class ImageDelta {
   #mirrors: Set<string> | undefined;
   #remoteTopics: Set<TopicId> | undefined;
   #remotePointers: PartitionId[] | undefined;
+  #grownTopics: Set<TopicId> | undefined;
   #clusterChanged = false;
 
   get brokers(): ReadonlyMap<NodeId, Changed<BrokerRegistration>> {
@@ -79,6 +80,15 @@ export class ImageDelta {
   /** Every partition that changed, those of created and deleted topics included. */
   *partitions(): Generator<Changed<PartitionRegistration>> {
     for (const partitions of this.#partitions.values()) yield* partitions.values();
+  }
+
+  /** The topics that have new partitions. The result is cached, because each shard of the group coordinator reads it. */
+  get grownTopics(): ReadonlySet<TopicId> {
+    if (this.#grownTopics !== undefined) return this.#grownTopics;
+    this.#grownTopics = new Set();
+    for (const [id, partitions] of this.#partitions)
+      if (partitions.values().some(({ before }) => before === undefined)) this.#grownTopics.add(id);
+    return this.#grownTopics;
   }
 
   get partitionCount(): number {
@@ -135,6 +145,7 @@ export class ImageDelta {
   notePartition(before: PartitionRegistration | undefined, after: PartitionRegistration | undefined): void {
     const one = after ?? before;
     if (one === undefined) return;
+    this.#grownTopics = undefined;
     const partitions = getOrCreate(this.#partitions, one.topicId, () => new Map());
     note(partitions, one.partition, before, after);
     if (partitions.size === 0) this.#partitions.delete(one.topicId);

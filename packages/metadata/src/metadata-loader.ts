@@ -30,8 +30,8 @@ export class MetadataLoader {
   #parts: Iterator<ImageDelta, undefined> | undefined;
   #nextPart: ImageDelta | undefined;
 
-  /** A delta with more partitions than this is published in parts. A broker applies 100 in a few milliseconds. */
-  constructor(partitionsPerDelta = 100) {
+  /** A delta with more partitions than this is published in parts. */
+  constructor(partitionsPerDelta = Number.POSITIVE_INFINITY) {
     this.#partitionsPerDelta = partitionsPerDelta;
   }
 

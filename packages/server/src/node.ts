@@ -69,6 +69,9 @@ import { ClusterStats } from './stats/cluster-stats.ts';
 import { waitForShutdowns } from './wait-for-shutdowns.ts';
 import { watchService } from './watch/watch-service.ts';
 
+/** A broker applies this many partitions in a few milliseconds. Two such parts can share an event-loop iteration. */
+const PARTITIONS_PER_TURN = 50;
+
 /** Kafka's id of the metadata topic. */
 const METADATA_TOPIC = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, topicName: '__cluster_metadata', partition: 0 };
 /**
@@ -182,7 +185,7 @@ export class MoldauNode {
     const { configuration, directory } = stored;
     const settings = resolveTopicConfiguration(configuration, METADATA_LOG_SETTINGS);
     const { files, state, clock, timers, metrics, halt } = own;
-    const loader = new MetadataLoader(given.partitionsPerTurn);
+    const loader = new MetadataLoader(given.partitionsPerTurn ?? PARTITIONS_PER_TURN);
     const isVoter = await rememberPossibleVoter(stored, state);
     const logs = await openLogs(stored, settings, loader, own);
     const metadata = await openMetadata(logs, settings, { isVoter });

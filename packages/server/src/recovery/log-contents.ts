@@ -51,7 +51,7 @@ export class LogEndImage {
 }
 
 async function replayLog(log: MetadataLog, snapshots: SnapshotFiles): Promise<ClusterImage> {
-  const loader = new MetadataLoader(Number.POSITIVE_INFINITY);
+  const loader = new MetadataLoader();
   const { latest } = snapshots;
   const snapshot = latest && (await snapshots.readWhole(latest));
   if (snapshot !== undefined) loader.loadSnapshot(snapshot, latest!);

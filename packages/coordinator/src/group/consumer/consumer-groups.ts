@@ -146,8 +146,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
       names.add((after ?? before)!.name);
       hasNew ||= after !== undefined;
     }
-    for (const { before, after } of delta.partitions())
-      if (before === undefined) names.add(this.#ports.image.topics.get(after!.topicId)?.name ?? '');
+    for (const id of delta.grownTopics) names.add(this.#ports.image.topics.get(id)?.name ?? '');
     if (names.size === 0) return;
     for (const [groupId, group] of this.#groups) {
       const hasChanges = [...names].some((name) => group.topicNames.has(name));

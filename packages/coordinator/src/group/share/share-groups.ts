@@ -136,8 +136,7 @@ export class ShareGroups implements GroupProtocol<ShareCallName> {
   imageChanged(delta: ImageDelta): void {
     if (this.#entries.size === 0) return;
     const changed = new Map([...delta.topics].map(([id, { before, after }]) => [id, (after ?? before)!.name]));
-    for (const { before, after } of delta.partitions())
-      if (before === undefined) changed.set(after!.topicId, this.#ports.image.topics.get(after!.topicId)?.name ?? '');
+    for (const id of delta.grownTopics) changed.set(id, this.#ports.image.topics.get(id)?.name ?? '');
     if (changed.size === 0) return;
     const names = new Set(changed.values());
     for (const [groupId, entry] of this.#entries) {
