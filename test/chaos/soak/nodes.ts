@@ -13,6 +13,8 @@ import { createUsers, MECHANISM, type User } from './users.ts';
 
 const PORTS_PER_NODE = 4;
 const INFO_OR_WARNING = /^\{"level":[34]0,/;
+/** Release da25611 logs this as an error when a transaction coordinator resumes after a pause. It is a warning now. */
+const FENCED_COORDINATOR = '"reason":"the transaction coordinator has been replaced"';
 
 /** The secured cluster of the soak, and what its operator does. Each new node has a new id and new ports. */
 export class Nodes {
@@ -28,7 +30,7 @@ export class Nodes {
   readonly #expected = new Set<NodeProcess>();
   readonly #scannedBytes = new Map<NodeProcess, number>();
   #program = moldau;
-  #hasRegistry = false;
+  #isUpgraded = false;
   #lastId = 0;
 
   constructor(cluster: ProcessCluster, monitor: Monitor, port: number, store: NodeSettings) {
@@ -96,7 +98,7 @@ export class Nodes {
   /** Resolves when the node has caught up. */
   async start(node: NodeProcess, args: readonly string[] = []): Promise<void> {
     if (this.#monitor.isOver) throw new Error('the soak has ended');
-    const settings = this.#hasRegistry ? { 'schema.registry.listener': node.schemaRegistry! } : {};
+    const settings = this.#isUpgraded ? { 'schema.registry.listener': node.schemaRegistry! } : {};
     this.#expected.add(node.launch({ program: this.#program, settings, args }));
     node.child!.once('exit', (code, signal) => {
       if (this.#expected.has(node)) this.#monitor.fail(`node ${node.id}`, `it exited by itself with ${signal ?? code}`);
@@ -118,7 +120,8 @@ export class Nodes {
     await this.#roll();
     const after = await this.#version();
     if (after === before) throw new Error(`the nodes still have version ${before}`);
-    this.#hasRegistry = true;
+    await this.scanLogs();
+    this.#isUpgraded = true;
     await this.#roll();
     this.#listRegistries();
     this.#monitor.report(`upgraded from ${before} to ${after}`);
@@ -165,7 +168,7 @@ export class Nodes {
     const bytes = Buffer.concat(await createReadStream(`${node.dir}.log`, { start }).toArray());
     this.#scannedBytes.set(node, start + bytes.lastIndexOf('\n') + 1);
     for (const line of String(bytes).split('\n').slice(0, -1))
-      if (!INFO_OR_WARNING.test(line))
+      if (!INFO_OR_WARNING.test(line) && (this.#isUpgraded || !line.includes(FENCED_COORDINATOR)))
         this.#monitor.fail(
           `a node logged ${/"msg":(".*?")/.exec(line)?.[1] ?? 'plain text'}`,
           `node ${node.id}: ${line}`,
