@@ -69,10 +69,10 @@ export const compaction = ({ megabytes, kills }: CompactionOptions): Conformance
     const findAll = async () => `${load.check(await load.read(), 'a reader')} keys have a value`;
 
     const findOnDisks = async () => {
-      await inSync(client, TOPIC);
+      const ends = await inSync(client, TOPIC);
       const left = cluster.nodes.map(async ({ id, dir }) => {
         const { bytes, newest } = await until(`node ${id} is compacted`, () => {
-          const stored = newestOnDisk(dir, TOPIC);
+          const stored = newestOnDisk(dir, TOPIC, ends);
           return stored.bytes < REMAINING_MAX * load.bytes && stored;
         });
         load.check(newest, `node ${id}`);

@@ -1,6 +1,6 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { batchBytes, decodeBatch, isControl } from '@moldau/records';
+import { bytesBelow } from '../kit/replica-bytes.ts';
 import { type KeyedRecord, keepLatest } from './keyed-load.ts';
 
 interface StoredTopic {
@@ -9,18 +9,20 @@ interface StoredTopic {
   readonly newest: Map<string, KeyedRecord>;
 }
 
-/** Reads a topic from a node's segment files. The topic must be idle. */
-export function newestOnDisk(dir: string, topic: string): StoredTopic {
+interface PartitionEnd {
+  readonly partition: number;
+  readonly highWatermark: number;
+}
+
+/** Reads an idle topic from a node's segment files. Throws while the node is still writing or swapping them. */
+export function newestOnDisk(dir: string, topic: string, ends: readonly PartitionEnd[]): StoredTopic {
   const newest = new Map<string, KeyedRecord>();
   let bytes = 0;
-  for (const partition of readdirSync(dir).filter((name) => name.replace(/-\d+$/, '') === topic)) {
-    const segments = readdirSync(join(dir, partition)).filter((name) => name.endsWith('.log'));
-    for (const name of segments.sort()) {
-      const batches = readFileSync(join(dir, partition, name));
-      bytes += batches.length;
-      for (let at = 0; at < batches.length; at += batchBytes(batches, at))
-        if (!isControl(batches, at)) for (const record of decodeBatch(batches, at)) keepLatest(newest, record);
-    }
+  for (const { partition, highWatermark } of ends) {
+    const batches = bytesBelow(join(dir, `${topic}-${partition}`), highWatermark);
+    bytes += batches.length;
+    for (let at = 0; at < batches.length; at += batchBytes(batches, at))
+      if (!isControl(batches, at)) for (const record of decodeBatch(batches, at)) keepLatest(newest, record);
   }
   return { bytes, newest };
 }

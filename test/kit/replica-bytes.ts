@@ -50,10 +50,20 @@ export async function inSync(client: Cluster, topic: string) {
   });
 }
 
+/**
+ * Returns the names of a replica's segments in offset order. Throws while the log cleaner swaps segments, because some
+ * records are then in no `.log` file.
+ */
+export function segmentNames(directory: string): string[] {
+  const names = readdirSync(directory);
+  if (names.some((name) => name.endsWith('.swap'))) throw new Error(`the log cleaner swaps segments in ${directory}`);
+  return names.filter((name) => name.endsWith('.log')).sort();
+}
+
 /** Returns a replica's batches below the high watermark. Throws while its write of the last ones is deferred. */
-function bytesBelow(directory: string, highWatermark: number): Buffer {
-  const segments = readdirSync(directory).filter((name) => name.endsWith('.log'));
-  const bytes = Buffer.concat(segments.sort().map((name) => readFileSync(join(directory, name))));
+export function bytesBelow(directory: string, highWatermark: number): Buffer {
+  const segments = segmentNames(directory);
+  const bytes = Buffer.concat(segments.map((name) => readFileSync(join(directory, name))));
   let [end, next] = [0, Number.parseInt(segments.at(-1)!, 10)];
   for (; end + HEADER_BYTES <= bytes.length && baseOffset(bytes, end) < highWatermark; end += batchBytes(bytes, end))
     next = Math.max(next, nextOffset(bytes, end));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '@moldau/client';
 import { SCHEMAS_TOPIC } from '@moldau/core';
@@ -9,7 +9,7 @@ import { publishCuts } from '../../../packages/cli/src/glass/cut-file.ts';
 import type { NodeProcess } from '../../kit/clusters/node-process.ts';
 import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { HttpClient } from '../../kit/http-client.ts';
-import { inSync } from '../../kit/replica-bytes.ts';
+import { inSync, segmentNames } from '../../kit/replica-bytes.ts';
 import { until } from '../../kit/until.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
 import { type Scenario, type ScenarioContext, Unknown } from '../scenario.ts';
@@ -122,7 +122,7 @@ async function leaderOf(client: Cluster): Promise<number> {
 /** Every transaction with a new id writes this entry, so only compaction can leave a single one. */
 function storedNextIds({ dir }: NodeProcess): number {
   const directory = join(dir, `${SCHEMAS_TOPIC}-0`);
-  const segments = readdirSync(directory).filter((name) => name.endsWith('.log'));
+  const segments = segmentNames(directory);
   const stored = segments.map((name) => readFileSync(join(directory, name), 'latin1')).join();
   return stored.split('"kind":"next-id"').length - 1;
 }
