@@ -1,6 +1,7 @@
 export type { ForeignNode } from './membership/foreign-nodes.ts';
 export {
   isForeignHistory,
+  isSameHistory,
   NO_QUORUM_ID,
   newQuorumId,
   type QuorumIdOrigin,

@@ -57,8 +57,7 @@ export function isForeignHistory(own: Uuid | undefined, field: string): boolean 
   return field !== '' && !isSameHistory(own, sentQuorumId(field));
 }
 
-function isSameHistory(own: Uuid | undefined, sent: Uuid | undefined): boolean {
-  if (own !== undefined && sent !== undefined) return own === sent;
-  const only = own ?? sent;
-  return only === undefined || quorumIdOrigin(only) === 'migration';
+/** A cluster of an older version has no quorum id, and its nodes adopt that of the migration one after another. */
+export function isSameHistory(one = '', other = ''): boolean {
+  return one === other || ((one === '' || other === '') && quorumIdOrigin(one || other) === 'migration');
 }

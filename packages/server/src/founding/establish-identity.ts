@@ -10,7 +10,7 @@ import {
   type Uuid,
 } from '@moldau/core';
 import { quorumClusterId, supportsOperations } from '@moldau/metadata';
-import { newQuorumId } from '@moldau/raft';
+import { isSameHistory, newQuorumId } from '@moldau/raft';
 import {
   hasStaticVoters,
   type NodeIdentity,
@@ -94,7 +94,7 @@ export async function foundOrJoin(
   };
   // The node stops being empty now. Without voters in its response, no other node adopts what a crash could still undo.
   chosen = { ...describeIdentity(identity, established), voters: [] };
-  if (previous !== undefined && previous.quorumId !== identity.quorumId) forgetLeader(identity, ports);
+  if (previous !== undefined && !continuesHistory(previous, identity)) forgetLeader(identity, ports);
   await storeIdentity(ports.state, identity);
   chosen = describeIdentity(identity, established);
   logStep(step, identity, ports);
@@ -169,6 +169,10 @@ export function chooseIdentity(
     ...(quorumId !== '' && { quorumId: quorumId as Uuid }),
     ...(quorumId !== '' && operationsVersion > 0 && { operationsVersion: 1 }),
   };
+}
+
+function continuesHistory(previous: NodeIdentity, next: NodeIdentity): boolean {
+  return previous.clusterId === next.clusterId && isSameHistory(previous.quorumId, next.quorumId);
 }
 
 /** The stored leader is that of another history. A static voter keeps its vote, so that it never votes twice (R2). */

@@ -1,5 +1,5 @@
 import { type Ports, runAfter, StartRefused, type Timer } from '@moldau/core';
-import type { QuorumReplica } from '@moldau/raft';
+import { isSameHistory, type QuorumReplica } from '@moldau/raft';
 import type { Established } from './establish-identity.ts';
 import { founderList } from './founder-list.ts';
 import { nameSeeds, type RespondingSeed, responding, type Seed } from './founding-view.ts';
@@ -91,11 +91,11 @@ export class SeedWatch {
  * the first ones. Other joiners without records do not count, or two of them would wait for each other.
  */
 export function isAbandoned(
-  { clusterId, quorumId = '' }: { readonly clusterId: string; readonly quorumId?: string },
+  { clusterId, quorumId }: { readonly clusterId: string; readonly quorumId?: string },
   seeds: readonly RespondingSeed[],
 ): boolean {
   const same = seeds.filter(
-    ({ state }) => state.isMember && state.clusterId === clusterId && state.quorumId === quorumId,
+    ({ state }) => state.isMember && state.clusterId === clusterId && isSameHistory(state.quorumId, quorumId),
   );
   return seeds.length > 0 && !same.some(({ state }) => state.logEndOffset > 0 || !state.hasSeenCluster);
 }

@@ -1,6 +1,5 @@
-import type { Uuid } from '@moldau/core';
 import { OPERATIONS_SETTING } from '@moldau/metadata';
-import { quorumIdOrigin } from '@moldau/raft';
+import { isSameHistory } from '@moldau/raft';
 import { chooseLog } from './choose-log.ts';
 import { nodesText, RecoveryFailure } from './recovery-failure.ts';
 import type { RecoveryPeers, Survivor } from './recovery-peers.ts';
@@ -55,7 +54,7 @@ export function checkedSurvivors({ first, all, older }: Responders, lost: readon
       `node ${first.nodeId} has no metadata; give the properties file of a node that has its data`,
     );
   // A node with an empty log has nothing to contribute. It joins the recovered cluster like any empty node.
-  const survivors = all.filter((node) => isSameHistory(first, node) && node.position.endOffset > 0);
+  const survivors = all.filter((node) => isSameHistory(first.quorumId, node.quorumId) && node.position.endOffset > 0);
   const reject = (nodes: readonly Survivor[], message: (nodes: string) => string) => {
     if (nodes.length > 0) throw new RecoveryFailure(message(nodesText(nodes.map(({ nodeId }) => nodeId))));
   };
@@ -82,13 +81,6 @@ export function checkedSurvivors({ first, all, older }: Responders, lost: readon
   checkNoMajority(newest, survivors);
   checkAccountedFor(newest, survivors, all, lost);
   return survivors;
-}
-
-/** A cluster of an older version has no quorum id, and its nodes adopt that of the migration one after another. */
-function isSameHistory(one: Survivor, other: Survivor): boolean {
-  if (one.quorumId === other.quorumId) return true;
-  const ids = [one.quorumId, other.quorumId];
-  return ids.includes('') && ids.some((id) => id !== '' && quorumIdOrigin(id as Uuid) === 'migration');
 }
 
 function checkNoMajority(newest: Survivor, survivors: readonly Survivor[]): void {

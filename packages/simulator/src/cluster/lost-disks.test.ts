@@ -1,5 +1,6 @@
 import { sleep } from '@moldau/core';
 import { hasOperations } from '@moldau/metadata';
+import type { QuorumVote } from '@moldau/raft';
 import { QuorumRecovery, recoveryPeers, restoredRows } from '@moldau/server';
 import { expect, test } from 'vitest';
 import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
@@ -94,6 +95,38 @@ test('a static voter that dies during the migration is named, and an empty node 
   expect(quorum.voters().voters[id - 1]!.address).toBe(`e:${PEER_PORT}`);
   await nodes.ready('e');
   expect(await wait()).toBe('');
+});
+
+test.each(['keeps running', 'restarts'])('an empty voter that %s in a migration keeps its epoch (R3)', async (how) => {
+  const nodes = await formerCluster(THREE);
+  for (const name of ['a', 'b']) nodes.start(name, listed(name));
+  await nodes.ready('a', 'b');
+  const resumeFetches = nodes.network.intercept(({ link, method }) => {
+    return link.to === 'c' && method.includes('Quorum/Fetch') ? 60_000 : 0;
+  });
+  const storedEpochs: unknown[] = [];
+  nodes.besideNode = (node, { state }) => {
+    if (node === nodes.node('c')) storedEpochs.push((state.get('quorum/vote') as QuorumVote | undefined)?.epoch);
+  };
+  nodes.machine('c').loseDisk();
+  nodes.start('c', listed('c'));
+  await nodes.pass(2000);
+  const { epoch } = nodes.node('c')!.quorum.status();
+  expect(epoch).toBeGreaterThan(0);
+  nodes.start('d', { 'node.id': 4, ...seeds('a') });
+  const { loader } = nodes.node('a')!;
+  await nodes.until('the cluster has a quorum id', () => loader.image.quorum !== undefined);
+  await nodes.pass(500);
+  if (how === 'restarts') {
+    nodes.machine('c').crash('power');
+    nodes.start('c', listed('c'));
+  }
+  await nodes.pass(12_000);
+  expect(nodes.node('c')!.quorum.own().logEndOffset).toBe(0);
+  expect(storedEpochs.slice(1)).toEqual(how === 'restarts' ? [epoch] : []);
+  resumeFetches();
+  await nodes.until('the voters are recorded', () => loader.image.voters?.length === 3);
+  await nodes.ready('c');
 });
 
 test('five static voters are five again after a recovery', async () => {

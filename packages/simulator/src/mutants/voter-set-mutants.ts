@@ -144,7 +144,9 @@ export const voterSetMutants: readonly Mutant[] = [
     id: 149,
     name: 'the quorum id is ignored',
     test: 'raft/src/membership/quorum-id.test.ts',
-    edits: [{ file: 'raft/src/membership/quorum-id.ts', from: 'return own === sent;', to: 'return true;' }],
+    edits: [
+      { file: 'raft/src/membership/quorum-id.ts', from: 'return one === other ||', to: 'return !one === !other ||' },
+    ],
   },
   {
     id: 150,
