@@ -12,13 +12,20 @@ const failing = (errorCode: number) => ({ ...topicMetadata('orders', 0), errorCo
 
 function start(metadataVersion = 13) {
   let reports: readonly Report[] = [];
+  /** The brokers that one broker lists, if those are not all three. */
+  const listedBy = new Map<number, readonly number[]>();
   const brokers = new ScriptedBrokers({
     apiVersions: () => apiVersionsResponse({ metadata: metadataVersion }),
     metadata({ topics }, { address }) {
-      const report = reports[Number(address['broker'.length]) - 1]!;
+      const id = Number(address['broker'.length]);
+      const report = reports[id - 1]!;
       if (report === 'down' || report === 'silent') return report === 'down' ? 'disconnect' : 'silence';
       const topic = typeof report === 'number' ? topicMetadata('orders', report) : report;
-      return metadataWith(topics?.length === 0 ? [] : [topic]);
+      const response = metadataWith(topics?.length === 0 ? [] : [topic]);
+      return {
+        ...response,
+        brokers: response.brokers.filter(({ nodeId }) => listedBy.get(id)?.includes(nodeId) ?? true),
+      };
     },
   });
   const pool = new ConnectionPool(brokers.ports, { settings: { bootstrapServers: [BROKER_1] }, idleMs: 60_000 });
@@ -30,7 +37,7 @@ function start(metadataVersion = 13) {
     return (await brokers.run(described)).topics[0]!;
   };
   const idAt = async (broker: number, ...now: readonly Report[]) => (await describeAt(broker, ...now)).topicId;
-  return { brokers, topics, describeAt, idAt };
+  return { brokers, listedBy, topics, describeAt, idAt };
 }
 
 test('the first topic of a name is believed at once', async () => {
@@ -157,4 +164,26 @@ test('a broker that replays the creation of a former topic does not bring it bac
   for (const id of [1, 2, 0]) await idAt(1, id, id, 'down');
   await idAt(3, 'down', 'down', 0);
   expect(await idAt(3, 'down', 'down', 1)).toBe(topicId(0));
+});
+
+test.each([0, 9])('a lagging broker that lists only itself cannot replace the topic with %i', async (outdated) => {
+  const { listedBy, idAt } = start();
+  await idAt(1, 1, 1, 1);
+  listedBy.set(3, [3]);
+  expect(await idAt(3, 1, 1, outdated)).toBe(topicId(1));
+  expect(await idAt(3, 'down', 1, outdated)).toBe(topicId(1));
+});
+
+test('brokers that have left the cluster do not hold up a new id', async () => {
+  const { listedBy, idAt } = start();
+  await idAt(1, 1, 1, 1);
+  listedBy.set(3, [3]);
+  expect(await idAt(3, 'down', 'silent', 2)).toBe(topicId(2));
+});
+
+test('a fenced broker does not hold up a new id that a witness reports', async () => {
+  const { listedBy, idAt } = start();
+  await idAt(1, 1, 1, 1);
+  listedBy.set(1, [1, 2]).set(2, [1, 2]);
+  expect(await idAt(1, 2, 2, 1)).toBe(topicId(2));
 });

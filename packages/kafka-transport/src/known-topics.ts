@@ -12,6 +12,8 @@ interface Incarnation {
   /** ZERO_UUID if the topic does not exist. */
   readonly id: Uuid;
   metadata: TopicMetadata;
+  /** The addresses of the brokers that were listed when it was last reported. */
+  listed: readonly string[];
   /**
    * The connections that have reported it. What they report later is newer, because the metadata of a running broker only
    * advances. A broker that has restarted can report older metadata.
@@ -59,8 +61,9 @@ export class KnownTopics {
   /** Returns the broker's metadata, with the newest known state of each of these topics. */
   async describe(connection: KafkaConnection, names: readonly string[]): Promise<Metadata> {
     const response = await readMetadata(connection, names);
-    const disputed = response.topics.filter((topic) => isConclusive(topic) && !this.#note(topic, connection));
-    if (disputed.length > 0) await this.#confirm(disputed, connection, addressesOf(response));
+    const listed = addressesOf(response);
+    const disputed = response.topics.filter((topic) => isConclusive(topic) && !this.#note(topic, connection, listed));
+    if (disputed.length > 0) await this.#confirm(disputed, connection, listed);
     const topics = response.topics.map((topic) => {
       const isFinal = topic.errorCode !== Errors.NONE && !errorInfo(topic.errorCode).retriable;
       return isFinal ? topic : (this.#topics.get(topic.name!)?.current.metadata ?? topic);
@@ -69,18 +72,19 @@ export class KnownTopics {
   }
 
   /** Returns false if the broker reports another topic of this name than the known one, or none. */
-  #note(topic: TopicMetadata, connection: KafkaConnection): boolean {
+  #note(topic: TopicMetadata, connection: KafkaConnection, listed: readonly string[]): boolean {
     const id = idIn(topic);
     const current = this.#topics.get(topic.name!)?.current;
     if (current === undefined) {
       if (id === ZERO_UUID) return true;
-      const first = { id, metadata: topic, witnesses: new WeakSet([connection]) };
+      const first = { id, metadata: topic, listed, witnesses: new WeakSet([connection]) };
       this.#topics.set(topic.name!, { current: first, lastId: id, formerIds: new Set() });
       this.#names.set(id, topic.name!);
       return true;
     }
     if (current.id !== id) return false;
     current.metadata = merged(current.metadata, topic);
+    current.listed = listed;
     current.witnesses.add(connection);
     return true;
   }
@@ -100,7 +104,10 @@ export class KnownTopics {
       return { name: topic.name!, known, current: known.current, witnessedId };
     });
     const names = before.map(({ name }) => name);
-    const responses = await this.#pool.queryAll([reporter.address, ...listed], async (connection) => {
+    // A reporter that is no witness may lag, and then its list can lack the brokers that would contradict it.
+    const formerlyListed = before.flatMap(({ current, witnessedId }) => (witnessedId ? [] : current.listed));
+    const addresses = [reporter.address, ...listed, ...formerlyListed];
+    const responses = await this.#pool.queryAll(addresses, async (connection) => {
       const isWitness = before.map(({ current }) => current.witnesses.has(connection));
       return { ...(await readMetadata(connection, names)), connection, isWitness };
     });
@@ -114,7 +121,7 @@ export class KnownTopics {
       const isNewer = known.formerIds.has(id) ? hasWitness && current.id !== ZERO_UUID : hasWitness || haveAllResponded;
       if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
       const witnesses = new WeakSet(responses.values().map(({ connection }) => connection));
-      this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses });
+      this.#replace(name, known, { id, metadata: reports.reduce(merged), listed, witnesses });
     }
   }
 
