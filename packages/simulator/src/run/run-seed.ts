@@ -20,8 +20,11 @@ import { type Counts, missing, type SeedResult } from './seed-result.ts';
 
 /** How long the clients keep running after the faults have ended. */
 const QUIET_MS = 3000;
-/** How much longer the clients may run if the faults left them with too few completed operations for the checks. */
-const LONGER_MS = 30_000;
+/**
+ * How much longer the clients may run if the faults left them with too few completed operations for the checks. It
+ * suffices for the slowest producers even if their topic could not be created until the faults had ended.
+ */
+const LONGER_MS = 45_000;
 const RECOVERY_MS = 60_000;
 /** The final reads of a tiered topic download it through a tiny cache. */
 const READING_MS = { local: 10_000, remote: 70_000 };
