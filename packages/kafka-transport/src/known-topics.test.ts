@@ -187,3 +187,21 @@ test('a fenced broker does not hold up a new id that a witness reports', async (
   listedBy.set(1, [1, 2]).set(2, [1, 2]);
   expect(await idAt(1, 2, 2, 1)).toBe(topicId(2));
 });
+
+test.each([
+  ['has the former id', [2, 2, 1], [1, 2]],
+  ['agrees, but lists a dead broker', [2, 'down', 2], [1]],
+] as const)('without a witness, a new id is believed although a fenced broker %s', async (_, reports, live) => {
+  const { listedBy, idAt } = start();
+  await idAt(4, 1, 1, 1, 1);
+  listedBy.set(1, live).set(2, live);
+  expect(await idAt(1, ...reports)).toBe(topicId(2));
+});
+
+test('a lagging broker that lists only itself does not make the client forget the others', async () => {
+  const { listedBy, idAt } = start();
+  for (const id of [1, 0]) await idAt(1, id, id, id);
+  listedBy.set(3, [3]);
+  await idAt(3, 0, 0, 0);
+  expect(await idAt(3, 0, 0, 9)).toBe(topicId(0));
+});

@@ -12,8 +12,6 @@ interface Incarnation {
   /** ZERO_UUID if the topic does not exist. */
   readonly id: Uuid;
   metadata: TopicMetadata;
-  /** The addresses of the brokers that were listed when it was last reported. */
-  listed: readonly string[];
   /**
    * The connections that have reported it. What they report later is newer, because the metadata of a running broker only
    * advances. A broker that has restarted can report older metadata.
@@ -38,6 +36,8 @@ export class KnownTopics {
   readonly #pool: ConnectionPool;
   readonly #topics = new Map<string, KnownTopic>();
   readonly #names = new Map<Uuid, string>();
+  /** The brokers that any response has listed, except those that were later found unlisted and unreachable. */
+  readonly #addresses = new Set<string>();
 
   constructor(pool: ConnectionPool) {
     this.#pool = pool;
@@ -61,9 +61,9 @@ export class KnownTopics {
   /** Returns the broker's metadata, with the newest known state of each of these topics. */
   async describe(connection: KafkaConnection, names: readonly string[]): Promise<Metadata> {
     const response = await readMetadata(connection, names);
-    const listed = addressesOf(response);
-    const disputed = response.topics.filter((topic) => isConclusive(topic) && !this.#note(topic, connection, listed));
-    if (disputed.length > 0) await this.#confirm(disputed, connection, listed);
+    for (const address of addressesOf(response)) this.#addresses.add(address);
+    const disputed = response.topics.filter((topic) => isConclusive(topic) && !this.#note(topic, connection));
+    if (disputed.length > 0) await this.#confirm(disputed, connection, addressesOf(response));
     const topics = response.topics.map((topic) => {
       const isFinal = topic.errorCode !== Errors.NONE && !errorInfo(topic.errorCode).retriable;
       return isFinal ? topic : (this.#topics.get(topic.name!)?.current.metadata ?? topic);
@@ -72,25 +72,24 @@ export class KnownTopics {
   }
 
   /** Returns false if the broker reports another topic of this name than the known one, or none. */
-  #note(topic: TopicMetadata, connection: KafkaConnection, listed: readonly string[]): boolean {
+  #note(topic: TopicMetadata, connection: KafkaConnection): boolean {
     const id = idIn(topic);
     const current = this.#topics.get(topic.name!)?.current;
     if (current === undefined) {
       if (id === ZERO_UUID) return true;
-      const first = { id, metadata: topic, listed, witnesses: new WeakSet([connection]) };
+      const first = { id, metadata: topic, witnesses: new WeakSet([connection]) };
       this.#topics.set(topic.name!, { current: first, lastId: id, formerIds: new Set() });
       this.#names.set(id, topic.name!);
       return true;
     }
     if (current.id !== id) return false;
     current.metadata = merged(current.metadata, topic);
-    current.listed = listed;
     current.witnesses.add(connection);
     return true;
   }
 
   /**
-   * Believes a change if every reachable broker reports it. Only lagging brokers may be reachable, so one of them must be
+   * Believes a change if every listed broker that is reachable reports it. They may all lag, so one of them must be
    * a witness of the known state, or else all listed brokers must respond and the id must not be a former one.
    */
   async #confirm(
@@ -104,10 +103,8 @@ export class KnownTopics {
       return { name: topic.name!, known, current: known.current, witnessedId };
     });
     const names = before.map(({ name }) => name);
-    // A reporter that is no witness may lag, and then its list can lack the brokers that would contradict it.
-    const formerlyListed = before.flatMap(({ current, witnessedId }) => (witnessedId ? [] : current.listed));
-    const addresses = [reporter.address, ...listed, ...formerlyListed];
-    const responses = await this.#pool.queryAll(addresses, async (connection) => {
+    const queried = [reporter.address, ...listed];
+    const responses = await this.#pool.queryAll(queried, async (connection) => {
       const isWitness = before.map(({ current }) => current.witnesses.has(connection));
       return { ...(await readMetadata(connection, names)), connection, isWitness };
     });
@@ -120,9 +117,24 @@ export class KnownTopics {
       // A witness of a topic's absence may be from before its creation.
       const isNewer = known.formerIds.has(id) ? hasWitness && current.id !== ZERO_UUID : hasWitness || haveAllResponded;
       if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
+      const isProven = hasWitness && current.id !== ZERO_UUID;
+      const unlisted = isProven ? [] : [...this.#addresses].filter((address) => !queried.includes(address));
+      if (unlisted.length > 0 && (await this.#countDissent(unlisted, name, id)) >= reports.length) continue;
+      if (known.current !== current) continue;
       const witnesses = new WeakSet(responses.values().map(({ connection }) => connection));
-      this.#replace(name, known, { id, metadata: reports.reduce(merged), listed, witnesses });
+      this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses });
     }
+  }
+
+  /**
+   * Counts the brokers that report another id. A lagging broker's list can lack the live brokers, but a live broker's list
+   * lacks the fenced ones, which lag. So unlisted brokers prevent a change only if they are not outnumbered.
+   */
+  async #countDissent(unlisted: readonly string[], name: string, id: Uuid): Promise<number> {
+    const responses = await this.#pool.queryAll(unlisted, (connection) => readMetadata(connection, [name]));
+    for (const address of unlisted) if (!responses.has(address)) this.#addresses.delete(address);
+    const reports = Array.from(responses.values(), ({ topics }) => topics[0]!);
+    return reports.filter((report) => isConclusive(report) && idIn(report) !== id).length;
   }
 
   #replace(name: string, known: KnownTopic, next: Incarnation): void {
