@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { batchBytes, decodeBatch, isControl } from '@moldau/records';
-import { bytesBelow } from '../kit/replica-bytes.ts';
+import { readReplica } from '../kit/replica-bytes.ts';
 import { type KeyedRecord, keepLatest } from './keyed-load.ts';
 
 interface StoredTopic {
@@ -19,7 +19,7 @@ export function newestOnDisk(dir: string, topic: string, ends: readonly Partitio
   const newest = new Map<string, KeyedRecord>();
   let bytes = 0;
   for (const { partition, highWatermark } of ends) {
-    const batches = bytesBelow(join(dir, `${topic}-${partition}`), highWatermark);
+    const batches = readReplica(join(dir, `${topic}-${partition}`), highWatermark).all;
     bytes += batches.length;
     for (let at = 0; at < batches.length; at += batchBytes(batches, at))
       if (!isControl(batches, at)) for (const record of decodeBatch(batches, at)) keepLatest(newest, record);

@@ -18,9 +18,9 @@ export async function compareReplicas(cluster: Directories, client: Cluster, top
   let compared = 0;
   for (const { partition, highWatermark, replicas } of partitions) {
     if (highWatermark === 0) continue; // a replica has no directory before its first record
-    const stored = (id: number) => bytesBelow(join(cluster.node(id).dir, `${topic}-${partition}`), highWatermark);
+    const stored = (id: number) => readReplica(join(cluster.node(id).dir, `${topic}-${partition}`), highWatermark);
     const [first, ...others] = await until(`the segments of ${topic}-${partition} reach ${highWatermark}`, () =>
-      replicas.map(({ id }) => ({ id, bytes: stored(id) })),
+      replicas.map(({ id }) => ({ id, bytes: stored(id).committed })),
     );
     for (const other of others)
       if (!first!.bytes.equals(other.bytes))
@@ -60,13 +60,13 @@ export function segmentNames(directory: string): string[] {
   return names.filter((name) => name.endsWith('.log')).sort();
 }
 
-/** Returns a replica's batches below the high watermark. Throws while its write of the last ones is deferred. */
-export function bytesBelow(directory: string, highWatermark: number): Buffer {
+/** Returns a replica's batches, and those below the high watermark. Throws while its write of those is deferred. */
+export function readReplica(directory: string, highWatermark: number): { all: Buffer; committed: Buffer } {
   const segments = segmentNames(directory);
   const bytes = Buffer.concat(segments.map((name) => readFileSync(join(directory, name))));
   let [end, next] = [0, Number.parseInt(segments.at(-1)!, 10)];
   for (; end + HEADER_BYTES <= bytes.length && baseOffset(bytes, end) < highWatermark; end += batchBytes(bytes, end))
     next = Math.max(next, nextOffset(bytes, end));
   if (next < highWatermark) throw new Error(`${directory} ends at offset ${next}`);
-  return bytes.subarray(0, end);
+  return { all: bytes, committed: bytes.subarray(0, end) };
 }

@@ -20,11 +20,10 @@ import { type Counts, missing, type SeedResult } from './seed-result.ts';
 
 /** How long the clients keep running after the faults have ended. */
 const QUIET_MS = 3000;
-/**
- * How much longer the clients may run if the faults left them with too few completed operations for the checks. It
- * suffices for the slowest producers even if their topic could not be created until the faults had ended.
- */
-const LONGER_MS = 45_000;
+/** How much longer the clients may run if the faults left them with too few completed operations for the checks. */
+const LONGER_MS = 30_000;
+/** The slowest producers need this much more if the faults kept their topic from being created at all. */
+const LATE_TOPIC_MS = 15_000;
 const RECOVERY_MS = 60_000;
 /** The final reads of a tiered topic download it through a tiny cache. */
 const READING_MS = { local: 10_000, remote: 70_000 };
@@ -138,12 +137,13 @@ class Run {
     for (const party of parties) party.start();
     plan?.schedule(FAULTS_END);
     await scheduler.runUntil(FAULTS_END);
+    const lateMs = workload.topic === undefined ? LATE_TOPIC_MS : 0;
     plan?.repair();
     for (const party of parties) party.endFaults?.();
     await scheduler.runUntil(FAULTS_END + QUIET_MS);
     if (plan !== undefined) await this.#runUntilHandover(FAULTS_END + QUIET_MS + LONGER_MS);
     const provesEnough = () => parties.every((party) => party.provesEnough !== false);
-    await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS, provesEnough);
+    await this.#runWithOperator(FAULTS_END + QUIET_MS + LONGER_MS + lateMs, provesEnough);
     for (const party of parties) party.stop?.();
     const waiting = [world, ...parties];
     const isAtRest = () => waiting.every(({ waitsFor }) => waitsFor === undefined);
