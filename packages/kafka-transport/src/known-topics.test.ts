@@ -200,8 +200,18 @@ test.each([
 
 test('a lagging broker that lists only itself does not make the client forget the others', async () => {
   const { listedBy, idAt } = start();
-  for (const id of [1, 0]) await idAt(1, id, id, id);
+  await idAt(1, 1, 1, 1);
   listedBy.set(3, [3]);
-  await idAt(3, 0, 0, 0);
-  expect(await idAt(3, 0, 0, 9)).toBe(topicId(0));
+  await idAt(3, 1, 1, 1);
+  await expect(idAt(3, 1, 1, 'down')).rejects.toThrow();
+  expect(await idAt(3, 'down', 1, 0)).toBe(topicId(1));
+  expect(await idAt(3, 1, 'down', 0)).toBe(topicId(1));
+});
+
+test.each([0, 1])('a fenced broker that reports %i does not keep a topic deleted', async (outdated) => {
+  const { listedBy, idAt } = start();
+  await idAt(1, 1, 1, 1);
+  listedBy.set(1, [1]);
+  await idAt(1, 0, 'down', outdated);
+  expect(await idAt(1, 2, 'down', outdated)).toBe(topicId(2));
 });

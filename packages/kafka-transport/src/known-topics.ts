@@ -36,7 +36,7 @@ export class KnownTopics {
   readonly #pool: ConnectionPool;
   readonly #topics = new Map<string, KnownTopic>();
   readonly #names = new Map<Uuid, string>();
-  /** The brokers that any response has listed, except those that were later found unlisted and unreachable. */
+  /** The brokers that any response has listed, except those that were unlisted and unreachable at a change. */
   readonly #addresses = new Set<string>();
 
   constructor(pool: ConnectionPool) {
@@ -109,6 +109,8 @@ export class KnownTopics {
       return { ...(await readMetadata(connection, names)), connection, isWitness };
     });
     const haveAllResponded = [...responses.values()].flatMap(addressesOf).every((address) => responses.has(address));
+    const unlisted = [...this.#addresses].filter((address) => !queried.includes(address));
+    let unlistedResponses: Map<string, Metadata> | undefined;
     for (const [index, { name, known, current, witnessedId }] of before.entries()) {
       const reports = Array.from(responses.values(), ({ topics }) => topics[index]!);
       const id = reports[0] === undefined ? current.id : idIn(reports[0]);
@@ -117,24 +119,17 @@ export class KnownTopics {
       // A witness of a topic's absence may be from before its creation.
       const isNewer = known.formerIds.has(id) ? hasWitness && current.id !== ZERO_UUID : hasWitness || haveAllResponded;
       if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
-      const isProven = hasWitness && current.id !== ZERO_UUID;
-      const unlisted = isProven ? [] : [...this.#addresses].filter((address) => !queried.includes(address));
-      if (unlisted.length > 0 && (await this.#countDissent(unlisted, name, id)) >= reports.length) continue;
-      if (known.current !== current) continue;
+      if (!hasWitness && current.id !== ZERO_UUID && unlisted.length > 0) {
+        // A lagging broker's list can lack the live brokers, but a live broker's list lacks the fenced ones, which lag. So
+        // the unlisted brokers prevent a change unless they are outnumbered.
+        unlistedResponses ??= await this.#pool.queryAll(unlisted, (connection) => readMetadata(connection, names));
+        const dissenting = [...unlistedResponses.values()].filter(({ topics }) => idIn(topics[index]!) === current.id);
+        if (dissenting.length >= reports.length || known.current !== current) continue;
+        for (const address of unlisted) if (!unlistedResponses.has(address)) this.#addresses.delete(address);
+      }
       const witnesses = new WeakSet(responses.values().map(({ connection }) => connection));
       this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses });
     }
-  }
-
-  /**
-   * Counts the brokers that report another id. A lagging broker's list can lack the live brokers, but a live broker's list
-   * lacks the fenced ones, which lag. So unlisted brokers prevent a change only if they are not outnumbered.
-   */
-  async #countDissent(unlisted: readonly string[], name: string, id: Uuid): Promise<number> {
-    const responses = await this.#pool.queryAll(unlisted, (connection) => readMetadata(connection, [name]));
-    for (const address of unlisted) if (!responses.has(address)) this.#addresses.delete(address);
-    const reports = Array.from(responses.values(), ({ topics }) => topics[0]!);
-    return reports.filter((report) => isConclusive(report) && idIn(report) !== id).length;
   }
 
   #replace(name: string, known: KnownTopic, next: Incarnation): void {
