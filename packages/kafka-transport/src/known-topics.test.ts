@@ -37,7 +37,7 @@ function start(metadataVersion = 13) {
     return (await brokers.run(described)).topics[0]!;
   };
   const idAt = async (broker: number, ...now: readonly Report[]) => (await describeAt(broker, ...now)).topicId;
-  return { brokers, listedBy, topics, describeAt, idAt };
+  return { brokers, listedBy, pool, topics, describeAt, idAt };
 }
 
 test('the first topic of a name is believed at once', async () => {
@@ -214,4 +214,12 @@ test.each([0, 1])('a fenced broker that reports %i does not keep a topic deleted
   listedBy.set(1, [1]);
   await idAt(1, 0, 'down', outdated);
   expect(await idAt(1, 2, 'down', outdated)).toBe(topicId(2));
+});
+
+test('a fenced broker does not hold up a new id while a fetch occupies the witness', async () => {
+  const { listedBy, pool, idAt } = start();
+  await idAt(1, 1, 1, 1);
+  pool.lease(BROKER_1, 'exclusive');
+  listedBy.set(1, [1]);
+  expect(await idAt(1, 2, 'down', 1)).toBe(topicId(2));
 });

@@ -38,6 +38,8 @@ export class KnownTopics {
   readonly #names = new Map<Uuid, string>();
   /** The brokers that any response has listed, except those that were unlisted and unreachable at a change. */
   readonly #addresses = new Set<string>();
+  /** The open connections that have described topics. */
+  readonly #open = new Set<KafkaConnection>();
 
   constructor(pool: ConnectionPool) {
     this.#pool = pool;
@@ -61,6 +63,7 @@ export class KnownTopics {
   /** Returns the broker's metadata, with the newest known state of each of these topics. */
   async describe(connection: KafkaConnection, names: readonly string[]): Promise<Metadata> {
     const response = await readMetadata(connection, names);
+    this.#track(connection);
     for (const address of addressesOf(response)) this.#addresses.add(address);
     const disputed = response.topics.filter((topic) => isConclusive(topic) && !this.#note(topic, connection));
     if (disputed.length > 0) await this.#confirm(disputed, connection, addressesOf(response));
@@ -105,6 +108,7 @@ export class KnownTopics {
     const names = before.map(({ name }) => name);
     const queried = [reporter.address, ...listed];
     const responses = await this.#pool.queryAll(queried, async (connection) => {
+      this.#track(connection);
       const isWitness = before.map(({ current }) => current.witnesses.has(connection));
       return { ...(await readMetadata(connection, names)), connection, isWitness };
     });
@@ -119,7 +123,9 @@ export class KnownTopics {
       // A witness of a topic's absence may be from before its creation.
       const isNewer = known.formerIds.has(id) ? hasWitness && current.id !== ZERO_UUID : hasWitness || haveAllResponded;
       if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
-      if (!hasWitness && current.id !== ZERO_UUID && unlisted.length > 0) {
+      // A witness that a fetch occupies cannot respond, but it shows that its broker has not restarted.
+      const isBusyWitness = (each: KafkaConnection) => current.witnesses.has(each) && responses.has(each.address);
+      if (!hasWitness && current.id !== ZERO_UUID && unlisted.length > 0 && !this.#open.values().some(isBusyWitness)) {
         // A lagging broker's list can lack the live brokers, but a live broker's list lacks the fenced ones, which lag. So
         // the unlisted brokers prevent a change unless they are outnumbered.
         unlistedResponses ??= await this.#pool.queryAll(unlisted, (connection) => readMetadata(connection, names));
@@ -130,6 +136,12 @@ export class KnownTopics {
       const witnesses = new WeakSet(responses.values().map(({ connection }) => connection));
       this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses });
     }
+  }
+
+  #track(connection: KafkaConnection): void {
+    if (this.#open.has(connection)) return;
+    this.#open.add(connection);
+    void connection.closed.then(() => this.#open.delete(connection));
   }
 
   #replace(name: string, known: KnownTopic, next: Incarnation): void {
