@@ -27,8 +27,9 @@ export function holdsKey(
  * that change is lost with it.
  */
 export function canLoseVote(member: ClusterMember, members: readonly ClusterMember[], image: ClusterImage): boolean {
-  return currentMembers(members, image).every((other) => {
-    if (other === member) return true;
+  const others = currentMembers(members, image).filter((other) => other !== member);
+  if (others.length === 0) return false;
+  return others.every((other) => {
     if (!other.running?.incarnation.alive) return false;
     return [other.running.node.quorum.voters().voters, image.voters ?? []].every((voters) => {
       const remaining = voters.filter((key) => key.id !== member.id && holdsKey(members, key));
