@@ -398,7 +398,7 @@ export class Partition {
       // Consumers may send the new epoch before it has a record. An empty log cannot diverge, so it needs no entry.
       if (this.log.endOffset > 0) this.log.beginEpoch(role.leaderEpoch);
       this.#reportSelf(role, now);
-      this.mirror?.abortSourceTransactions();
+      this.mirror?.endSourceTransactions();
       if (role.isr.kind !== 'committed') this.#host.scheduleIsrProposal(this);
       this.#notifyWatchers('role');
       this.#host.onLeadershipChange(this);
@@ -435,9 +435,9 @@ export class Partition {
 
   /** Shrinks or expands the ISR if replicas lag or have caught up. */
   reviewIsr(now: Instant): void {
+    this.mirror?.endSourceTransactions();
     const role = this.#role;
     if (role.kind !== 'leader') return;
-    this.mirror?.abortSourceTransactions(); // The log may have rejected the first attempt.
     role.shrink(this.log.endOffset, this.#host.lagMaxMs, this.#host.peers, now);
     this.#expandIsr(now);
     if (this.handover === undefined) role.remindOfRemoval(now);

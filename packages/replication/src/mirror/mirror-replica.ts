@@ -12,7 +12,7 @@ import { EmptyBatches } from './empty-batches.ts';
 interface MirroredPartition {
   readonly log: ReplicaLog;
   readonly role: ReplicaRole;
-  changed(change: 'log-end'): void;
+  changed(change: 'log-end' | 'high-watermark'): void;
 }
 
 export interface MirrorReplicaHost {
@@ -58,6 +58,15 @@ export class MirrorReplica {
   skipMarker(done: (error: ErrorCode) => void): LeaderAppend {
     this.#host.confirmLeadership((leads) => done(leads ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER));
     return { ...rejectedAppend(Errors.NONE), duplicate: true };
+  }
+
+  /**
+   * Called when the replica becomes leader, and periodically in every role. A transaction whose records are deleted may
+   * never get a marker, because a leader whose log began after them does not know it. So each replica forgets it (MI5).
+   */
+  endSourceTransactions(): void {
+    if (this.isReadOnly || this.abortSourceTransactions() !== undefined) return;
+    if (this.log.forgetDeletedTransactions()) this.#partition.changed('high-watermark');
   }
 
   /**

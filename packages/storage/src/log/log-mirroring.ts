@@ -1,12 +1,14 @@
-import type { LeaderEpoch, ProducerId } from '@moldau/core';
+import type { LeaderEpoch, Offset, ProducerId } from '@moldau/core';
 import type { ProducerStateEntry } from '../producers/producer-state-entry.ts';
 import { type Cut, type CutLog, cutLog } from './cut-log.ts';
 
+type MirroredLog = CutLog & { readonly durableStartOffset: Offset };
+
 /** What a log does only if its partition is, or once was, mirrored from another cluster. */
 export class LogMirroring {
-  readonly #log: CutLog;
+  readonly #log: MirroredLog;
 
-  constructor(log: CutLog) {
+  constructor(log: MirroredLog) {
     this.#log = log;
   }
 
@@ -37,6 +39,11 @@ export class LogMirroring {
   promote(epoch: LeaderEpoch): void {
     const { producers } = this.#log;
     if (producers.promotion?.epoch !== epoch) producers.promotion = { epoch };
+  }
+
+  /** Forgets the source's open transactions whose records no crash can bring back. Returns whether there was one. */
+  forgetDeletedTransactions(): boolean {
+    return this.#log.producers.forgetSourceTransactionsBelow(this.#log.durableStartOffset);
   }
 
   /** The last batches of the source's producers that have an open transaction. */

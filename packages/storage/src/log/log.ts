@@ -578,7 +578,8 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     const chunk = this.reader.cache.append(this.#endOffset, next, batches);
     const { bytes } = chunk;
     const { promotion } = this.producers;
-    for (let at = 0; at < bytes.length; at += batchBytes(bytes, at)) this.producers.replay(bytes, at);
+    for (let at = 0; at < bytes.length; at += batchBytes(bytes, at))
+      this.producers.replay(bytes, at, this.#startOffset);
     if (this.#transactions === undefined && this.producers.transactions !== undefined) this.#beginTransactions();
     // Recovery must know where a promoted log's own producers begin (MI6).
     if (this.producers.promotion !== promotion) this.#writer.run(() => this.#flushCheckpoint());

@@ -19,6 +19,10 @@ export class OpenTransactions {
     return this.#open.size;
   }
 
+  get openProducers(): Iterable<ProducerId> {
+    return this.#open.keys();
+  }
+
   isOpen(producerId: ProducerId): boolean {
     return this.#open.has(producerId);
   }
@@ -33,6 +37,11 @@ export class OpenTransactions {
     if (!isAborted) return;
     const lastStableOffset = this.#firstOpen ?? ((marker + 1) as Offset);
     this.#aborted.push({ producerId, firstOffset, lastOffset: marker, lastStableOffset });
+  }
+
+  /** Ends a transaction without a marker. The log must have none of its records. */
+  forget(producerId: ProducerId): void {
+    this.#open.delete(producerId);
   }
 
   /**

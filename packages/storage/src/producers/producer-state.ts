@@ -120,12 +120,12 @@ export class ProducerState {
   }
 
   /** Updates the state for a batch that is in the log. */
-  replay(batch: Buffer, at: number): void {
+  replay(batch: Buffer, at: number, startOffset = 0 as Offset): void {
     const id = producerIdOf(batch, at);
     if (id < 0) return;
     this.untrimmedBatches++;
     const batches = this.#producers.get(id);
-    const last = this.promotion === undefined ? batches?.last : this.#lastBefore(batches?.last, batch, at);
+    const last = this.promotion === undefined ? batches?.last : this.#lastBefore(batches?.last, batch, at, startOffset);
     const next = producerAfter(last, batch, at);
     const open = last?.transactionStart ?? NO_OFFSET;
     if (next.transactionStart !== open) this.#trackTransaction(id, open, next, batch, at);
@@ -139,13 +139,42 @@ export class ProducerState {
   }
 
   /** Notes where the promoted log's own producers begin, and returns the entry that this batch continues, if any. */
-  #lastBefore(last: ProducerStateEntry | undefined, batch: Buffer, at: number): ProducerStateEntry | undefined {
+  #lastBefore(
+    last: ProducerStateEntry | undefined,
+    batch: Buffer,
+    at: number,
+    startOffset: Offset,
+  ): ProducerStateEntry | undefined {
     const promotion = this.promotion!;
     if (promotion.producersFrom === undefined) {
       if (!isOfLocalProducer(promotion, batch, at)) return last;
       this.promotion = { epoch: promotion.epoch, producersFrom: baseOffset(batch, at) };
     }
+    const id = producerIdOf(batch, at);
+    if (last !== undefined && this.#isDeletedSourceBatch(id, last, startOffset)) {
+      this.#transactions?.forget(id);
+      return undefined;
+    }
     return last !== undefined && (this.#isLocal(last) || last.transactionStart !== NO_OFFSET) ? last : undefined;
+  }
+
+  /** The records of a transaction with a pending marker are not deleted: they are in the object store. */
+  #isDeletedSourceBatch(id: ProducerId, entry: ProducerStateEntry, startOffset: Offset): boolean {
+    if (entry.at >= startOffset || this.#isLocal(entry)) return false;
+    return !this.pendingMarkers?.some(
+      ({ producerId, firstOffset }) => producerId === id && firstOffset === entry.transactionStart,
+    );
+  }
+
+  /** Forgets the source's open transactions that have no record from `startOffset` on. Returns whether there was one. */
+  forgetSourceTransactionsBelow(startOffset: Offset): boolean {
+    const before = this.size;
+    for (const id of this.#transactions?.openProducers ?? []) {
+      if (!this.#isDeletedSourceBatch(id, this.#producers.get(id)!.last, startOffset)) continue;
+      this.#transactions!.forget(id);
+      this.#producers.delete(id);
+    }
+    return this.size < before;
   }
 
   /** Lets the state drop history that no truncation or snapshot of the log can need any more. */

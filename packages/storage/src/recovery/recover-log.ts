@@ -212,7 +212,7 @@ class Recovery {
     segment.addBatch(batch, at, this.#intervalBytes);
     const isFirst = this.#epochs.latest === NO_EPOCH;
     this.#epochs.assign(leaderEpochOf(batch, at), isFirst ? this.#endOffset : baseOffset(batch, at));
-    this.#producers.replay(batch, at);
+    this.#producers.replay(batch, at, this.#checkpoint.logStartOffset);
     this.#endOffset = nextOffset(batch, at);
     for (const each of this.#producers.transactions?.takeAborted(this.#endOffset) ?? []) segment.aborted?.add(each);
     return true;

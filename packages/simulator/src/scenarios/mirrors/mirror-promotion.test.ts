@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, type Offset } from '@moldau/core';
 import { finishAdoption, planAdoption } from '@moldau/operations';
 import { expect, test } from 'vitest';
 import { MIRROR, OTHER, PLAIN, runScenario } from '../../testing/mirror-scenario.ts';
@@ -100,6 +100,39 @@ test('open transactions are aborted at a failover, also if its first leader is d
     s.world.start(dead.machine);
     for (const partition of logs.keys()) expect(await s.read(PLAIN, partition)).toEqual(['2:plain']);
   }));
+
+test.each([
+  ['no producer', undefined],
+  ['another producer', 1],
+  ['a producer with its id', WRITER.producerId],
+])('a deleted transaction that the promoted leader never saw ends on all replicas, if %s writes', (_, producerId) =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['first']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    const absent = s.leaderOf(PLAIN)!;
+    absent.machine.crash('process');
+    s.write(log, ['open'], WRITER, true);
+    s.write(log, ['kept']);
+    await s.until('the others have the transaction', () => s.copyOf(PLAIN)?.highWatermark === 3);
+    log.startOffset = 2 as Offset;
+    await s.until('its record is deleted', () => s.copyOf(PLAIN)?.startOffset === 2);
+    s.world.start(absent.machine);
+    await s.caughtUp(PLAIN);
+    await s.admin.electLeaders();
+    await s.until('the preferred replica leads again', () => s.leaderOf(PLAIN) === absent);
+    await s.admin.failOverMirror(MIRROR);
+    if (producerId !== undefined) await s.produce(PLAIN, producerId, 0);
+
+    const logs = () => s.world.members.map(({ running }) => running!.node.logs.get(s.registration(PLAIN).topicId, 0)!);
+    const isStable = () => logs().every(({ lastStableOffset, endOffset }) => lastStableOffset === endOffset);
+    await s.until('no replica has an open transaction', isStable);
+    await s.powerCycle(s.world.members);
+    await s.until('no replica has recovered an open transaction', isStable);
+    expect(await s.read(PLAIN)).toEqual(producerId === undefined ? ['2:kept'] : ['2:kept', '3:local 0']);
+  }),
+);
 
 test('a cut restores the transaction that is open there, and no replica applies it twice', () =>
   runScenario('ids', async (s) => {
