@@ -43,6 +43,7 @@ export class MirrorOperator {
   readonly #shell: OperatorShell;
   readonly #procedures: MirrorProcedures;
   readonly #group: LocalGroup;
+  readonly #deleted = new Set<MirroredTopic['topicId']>();
   #isStopped = false;
 
   constructor(parts: MirrorOperatorParts, options: MirrorOperatorOptions) {
@@ -92,10 +93,13 @@ export class MirrorOperator {
     const reason = partitions.find((each) => each.mirror?.fault)?.mirror?.fault?.reason;
     const mayFailOver = name !== SOURCE_TOPICS.lasting && random.chance(reason === 'diverged' ? 0.1 : 0.3);
     if (reason !== 'diverged') await this.#procedures.verify(topic, true);
+    // A deletion that timed out may have taken effect meanwhile.
+    if (this.#deleted.has(topic.topicId) && !this.#parts.world.image.topics.has(topic.topicId)) return;
     if (mayFailOver) await this.failOver(topic);
     else if (reason === 'diverged') await this.#resync(topic);
     else if (reason === 'recreated' || (reason === 'deletions-missed' && random.chance(0.3))) {
       this.#parts.beforeDiscarding(name);
+      this.#deleted.add(topic.topicId);
       await attempt(admin.deleteTopics([name]));
     } else {
       if (reason === 'deletions-missed') this.forced.add(name);
