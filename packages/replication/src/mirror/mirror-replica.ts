@@ -12,6 +12,7 @@ import { EmptyBatches } from './empty-batches.ts';
 interface MirroredPartition {
   readonly log: ReplicaLog;
   readonly role: ReplicaRole;
+  readonly logStartOffset: Offset;
   changed(change: 'log-end' | 'high-watermark'): void;
 }
 
@@ -62,11 +63,13 @@ export class MirrorReplica {
 
   /**
    * Called when the replica becomes leader, and periodically in every role. A transaction whose records are deleted may
-   * never get a marker, because a leader whose log began after them does not know it. So each replica forgets it (MI5).
+   * never get a marker, because a promoted leader, here or on the source, does not know it if its log began after them.
+   * So each replica forgets it (MI5).
    */
   endSourceTransactions(): void {
-    if (this.isReadOnly || this.abortSourceTransactions() !== undefined) return;
-    if (this.log.forgetDeletedTransactions()) this.#partition.changed('high-watermark');
+    if (this.abortSourceTransactions() !== undefined) return;
+    if (this.log.forgetDeletedTransactions(this.#partition.logStartOffset, this.isReadOnly ? 'all' : 'source'))
+      this.#partition.changed('high-watermark');
   }
 
   /**

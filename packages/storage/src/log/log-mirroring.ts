@@ -41,9 +41,10 @@ export class LogMirroring {
     if (producers.promotion?.epoch !== epoch) producers.promotion = { epoch };
   }
 
-  /** Forgets the source's open transactions whose records no crash can bring back. Returns whether there was one. */
-  forgetDeletedTransactions(): boolean {
-    return this.#log.producers.forgetSourceTransactionsBelow(this.#log.durableStartOffset);
+  /** Forgets the open transactions whose records no crash can bring back. Returns whether there was one. */
+  forgetDeletedTransactions(logStartOffset: Offset, producers: 'all' | 'source'): boolean {
+    const deletedBelow = Math.min(logStartOffset, this.#log.durableStartOffset) as Offset;
+    return this.#log.producers.forgetTransactionsBelow(deletedBelow, producers);
   }
 
   /** The last batches of the source's producers that have an open transaction. */

@@ -12,6 +12,7 @@ import {
   baseSequenceOf,
   crc32c,
   decodeControlRecord,
+  isTransactional,
   lastSequenceOf,
   producerEpochOf,
   producerIdOf,
@@ -125,7 +126,15 @@ export class ProducerState {
     if (id < 0) return;
     this.untrimmedBatches++;
     const batches = this.#producers.get(id);
-    const last = this.promotion === undefined ? batches?.last : this.#lastBefore(batches?.last, batch, at, startOffset);
+    let last = this.promotion === undefined ? batches?.last : this.#lastBefore(batches?.last, batch, at);
+    if (
+      last !== undefined &&
+      this.#isDeletedTransaction(id, last, startOffset) &&
+      !this.#mayContinue(last, batch, at)
+    ) {
+      this.#transactions!.forget(id);
+      last = undefined;
+    }
     const next = producerAfter(last, batch, at);
     const open = last?.transactionStart ?? NO_OFFSET;
     if (next.transactionStart !== open) this.#trackTransaction(id, open, next, batch, at);
@@ -139,38 +148,33 @@ export class ProducerState {
   }
 
   /** Notes where the promoted log's own producers begin, and returns the entry that this batch continues, if any. */
-  #lastBefore(
-    last: ProducerStateEntry | undefined,
-    batch: Buffer,
-    at: number,
-    startOffset: Offset,
-  ): ProducerStateEntry | undefined {
+  #lastBefore(last: ProducerStateEntry | undefined, batch: Buffer, at: number): ProducerStateEntry | undefined {
     const promotion = this.promotion!;
     if (promotion.producersFrom === undefined) {
       if (!isOfLocalProducer(promotion, batch, at)) return last;
       this.promotion = { epoch: promotion.epoch, producersFrom: baseOffset(batch, at) };
     }
-    const id = producerIdOf(batch, at);
-    if (last !== undefined && this.#isDeletedSourceBatch(id, last, startOffset)) {
-      this.#transactions?.forget(id);
-      return undefined;
-    }
     return last !== undefined && (this.#isLocal(last) || last.transactionStart !== NO_OFFSET) ? last : undefined;
   }
 
-  /** The records of a transaction with a pending marker are not deleted: they are in the object store. */
-  #isDeletedSourceBatch(id: ProducerId, entry: ProducerStateEntry, startOffset: Offset): boolean {
-    if (entry.at >= startOffset || this.#isLocal(entry)) return false;
-    return !this.pendingMarkers?.some(
-      ({ producerId, firstOffset }) => producerId === id && firstOffset === entry.transactionStart,
-    );
+  /** False for a batch that a leader accepts only if it does not know the open transaction of that producer id. */
+  #mayContinue(open: ProducerStateEntry, batch: Buffer, at: number): boolean {
+    return isTransactional(batch, at) && (this.promotion?.producersFrom === undefined || this.#isLocal(open));
   }
 
-  /** Forgets the source's open transactions that have no record from `startOffset` on. Returns whether there was one. */
-  forgetSourceTransactionsBelow(startOffset: Offset): boolean {
+  /** The records of a transaction with a pending marker are not deleted: they are in the object store. */
+  #isDeletedTransaction(id: ProducerId, { at, transactionStart }: ProducerStateEntry, startOffset: Offset): boolean {
+    if (transactionStart === NO_OFFSET || at >= startOffset) return false;
+    return !this.pendingMarkers?.some((marker) => marker.producerId === id && marker.firstOffset === transactionStart);
+  }
+
+  /** Forgets the open transactions that have no record from `startOffset` on. Returns whether there was one. */
+  forgetTransactionsBelow(startOffset: Offset, producers: 'all' | 'source'): boolean {
     const before = this.size;
     for (const id of this.#transactions?.openProducers ?? []) {
-      if (!this.#isDeletedSourceBatch(id, this.#producers.get(id)!.last, startOffset)) continue;
+      const { last } = this.#producers.get(id)!;
+      if (!this.#isDeletedTransaction(id, last, startOffset)) continue;
+      if (producers === 'source' && this.#isLocal(last)) continue;
       this.#transactions!.forget(id);
       this.#producers.delete(id);
     }

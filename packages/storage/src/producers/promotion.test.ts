@@ -59,3 +59,25 @@ test("a truncation below the first local batch reopens the source's transactions
   expect(state.promotion).toEqual({ epoch: PROMOTED });
   expect([state.transactions?.isOpen(2 as ProducerId), state.knows(2 as ProducerId)]).toEqual([true, false]);
 });
+
+test.each([
+  [0, true],
+  [1, false],
+])(
+  'a plain batch ends a transaction of its producer id only if that is deleted (log start offset %i)',
+  (start, isOpen) => {
+    const state = new ProducerState();
+    state.replay(data(position(0, 1, 2, 9)), 0);
+    const records = [{ timestamp, key: null, value: null }];
+    state.replay(encodeBatch({ records, ...position(1, 2, 2, 0), baseSequence: 0 }), 0, start as Offset);
+    expect(state.transactions?.isOpen(2 as ProducerId)).toBe(isOpen);
+  },
+);
+
+test("a writable log forgets no transaction of this cluster's producers", () => {
+  const state = promoted();
+  state.replay(data(position(4, PROMOTED, 3, 0)), 0);
+  expect(state.forgetTransactionsBelow(5 as Offset, 'source')).toBe(false);
+  expect(state.forgetTransactionsBelow(4 as Offset, 'all')).toBe(false);
+  expect(state.forgetTransactionsBelow(5 as Offset, 'all')).toBe(true);
+});

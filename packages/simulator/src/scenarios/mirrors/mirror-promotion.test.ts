@@ -134,6 +134,27 @@ test.each([
   }),
 );
 
+test('a read-only topic waits for no marker of a deleted transaction, and still hides its later records', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['open'], WRITER, true);
+    s.write(log, ['kept']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    log.startOffset = 1 as Offset;
+    const isStable = () => s.copyOf(PLAIN)?.lastStableOffset === 2;
+    await s.until('the transaction is forgotten', isStable);
+    await s.powerCycle(s.world.members);
+    await s.until('the transaction is forgotten again', isStable);
+    s.write(log, ['later'], WRITER, true);
+    await s.caughtUp(PLAIN);
+    expect(isStable()).toBe(true);
+    log.endTransaction(WRITER.producerId, 'abort');
+    s.write(log, ['last']);
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['1:kept', '4:last']);
+  }));
+
 test('a cut restores the transaction that is open there, and no replica applies it twice', () =>
   runScenario('ids', async (s) => {
     const log = s.createSource(PLAIN);
