@@ -123,7 +123,7 @@ export class KnownTopics {
       // A witness of a topic's absence may be from before its creation.
       const isNewer = known.formerIds.has(id) ? hasWitness && current.id !== ZERO_UUID : hasWitness || haveAllResponded;
       if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
-      // A witness that a fetch occupies cannot respond, but it shows that its broker has not restarted.
+      // A witness that a stream occupies cannot respond, but it shows that its broker has not restarted.
       const isBusyWitness = (each: KafkaConnection) => current.witnesses.has(each) && responses.has(each.address);
       if (!hasWitness && current.id !== ZERO_UUID && unlisted.length > 0 && !this.#open.values().some(isBusyWitness)) {
         // A lagging broker's list can lack the live brokers, but a live broker's list lacks the fenced ones, which lag. So
