@@ -34,8 +34,8 @@ export function appendFromLeader(partition: Partition, response: LeaderResponse)
   if (response.records.length > 0) {
     if (response.fetchOffset < response.gapsBelow) log.expectGaps(response.gapsBelow, response.goneTo);
     if (beginsWithinBatch(log, response)) log.resetTo(log.endOffset);
-    // A promoted leader aborts no transaction that it never saw, so its log start must take effect before its batches.
-    if (partition.mirror?.isReadOnly === false && response.logStartOffset <= log.endOffset)
+    // The log start goes first, because the batches may follow a deleted transaction that has no marker (MI5).
+    if (partition.mirror !== undefined && response.logStartOffset <= log.endOffset)
       log.raiseStartOffset(response.logStartOffset);
     const append = log.appendAsFollower(response.records);
     if (append.error !== Errors.NONE) return append;

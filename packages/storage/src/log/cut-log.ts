@@ -79,7 +79,7 @@ async function producersAt(log: CutLog, endOffset: Offset): Promise<ProducerStat
   const producers = snapshot ?? new ProducerState();
   for (let next = snapshot ? snapshotOffset! : startOffset; next < endOffset; ) {
     const batches = await readBatches(log, next, READ_BYTES);
-    for (const batch of batches) if (nextOffset(batch) <= endOffset) producers.replay(batch, 0);
+    for (const batch of batches) if (nextOffset(batch) <= endOffset) producers.replay(batch, 0, startOffset);
     next = batches.length === 0 ? endOffset : nextOffset(batches.at(-1)!);
     producers.settledOffset = Math.min(next, log.producers.settledOffset) as Offset;
     await directory.pause();

@@ -155,6 +155,34 @@ test('a read-only topic waits for no marker of a deleted transaction, and still 
     expect(await s.read(PLAIN)).toEqual(['1:kept', '4:last']);
   }));
 
+test('a plain batch with the producer id of a deleted transaction ends it on a lagging follower, and after a cut', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    s.write(log, ['open'], WRITER, true);
+    s.write(log, ['kept']);
+    await s.createMirror();
+    await s.caughtUp(PLAIN);
+    const absent = s.leaderOf(PLAIN)!;
+    s.world.restart(absent.machine); // A clean shutdown writes a producer snapshot, from which the cut replays.
+    await s.until('the replica follows', () => s.leaderOf(PLAIN) !== absent && s.world.waitsFor === undefined);
+    absent.machine.crash('process');
+    log.startOffset = 1 as Offset;
+    await s.until('the leader has forgotten the transaction', () => s.copyOf(PLAIN)?.lastStableOffset === 2);
+    s.write(log, ['plain'], WRITER);
+    s.write(log, ['lost']);
+    await s.until('the leader has the batches', () => s.copyOf(PLAIN)?.highWatermark === 4);
+    s.world.start(absent.machine);
+    await s.caughtUp(PLAIN);
+    const stableOffset = () => absent.running!.node.logs.get(s.registration(PLAIN).topicId, 0)!.lastStableOffset;
+    await s.until('the follower has no open transaction', () => stableOffset() === 4);
+    log.elect(1, 3);
+    s.write(log, ['new', 'last']);
+    await s.faultOf(PLAIN);
+    await s.admin.resyncMirror(MIRROR, PLAIN);
+    await s.until('it has none after the cut', () => stableOffset() === 5);
+    expect(await s.read(PLAIN)).toEqual(['1:kept', '2:plain', '3:new', '4:last']);
+  }));
+
 test('a cut restores the transaction that is open there, and no replica applies it twice', () =>
   runScenario('ids', async (s) => {
     const log = s.createSource(PLAIN);
