@@ -1,8 +1,9 @@
 /**
  * What changed. `log-start`: the smallest log start offset in the ISR may have moved. `log-end`: an append.
+ * `stable-offset`: the last stable offset has risen, but not the high watermark.
  * `download`: a download from the object store has ended.
  */
-export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'role' | 'download';
+export type PartitionEvent = 'log-start' | 'log-end' | 'high-watermark' | 'stable-offset' | 'role' | 'download';
 
 export interface Watcher<Partition> {
   /** A watcher that never watches again may set this before it unwatches. Its removal then needs no search. */

@@ -13,7 +13,7 @@ interface MirroredPartition {
   readonly log: ReplicaLog;
   readonly role: ReplicaRole;
   readonly logStartOffset: Offset;
-  changed(change: 'log-end' | 'high-watermark'): void;
+  changed(change: 'log-end' | 'stable-offset'): void;
 }
 
 export interface MirrorReplicaHost {
@@ -69,7 +69,7 @@ export class MirrorReplica {
   endSourceTransactions(): void {
     if (this.abortSourceTransactions() !== undefined) return;
     if (this.log.forgetDeletedTransactions(this.#partition.logStartOffset, this.isReadOnly ? 'all' : 'source'))
-      this.#partition.changed('high-watermark');
+      this.#partition.changed('stable-offset');
   }
 
   /**
