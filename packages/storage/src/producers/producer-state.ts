@@ -204,7 +204,9 @@ export class ProducerState {
     if (this.settledOffset > endOffset) this.settledOffset = endOffset;
     this.promotion = promotionBelow(this.promotion, endOffset);
     for (const [id, batches] of this.#producers) if (!batches.truncateTo(endOffset)) this.#producers.delete(id);
-    this.#transactions?.truncateTo(endOffset, this.#openTransactions());
+    const open = this.#openTransactions();
+    if (open.length > 0) this.#transactions ??= new OpenTransactions();
+    this.#transactions?.truncateTo(endOffset, open);
   }
 
   #openTransactions(): [ProducerId, Offset][] {

@@ -81,3 +81,17 @@ test("a writable log forgets no transaction of this cluster's producers", () => 
   expect(state.forgetTransactionsBelow(4 as Offset, 'all')).toBe(false);
   expect(state.forgetTransactionsBelow(5 as Offset, 'all')).toBe(true);
 });
+
+test('a truncation reopens a transaction that no last batch of the loaded snapshot has', () => {
+  const records = [{ timestamp, key: null, value: null }];
+  const plain = encodeBatch({ records, ...position(1, 2, 2, 9), baseSequence: 0 });
+  const end = 2 as Offset;
+  const stored = new ProducerState();
+  stored.replay(data(position(0, 1, 2, 9)), 0);
+  stored.replay(plain, 0, 1 as Offset);
+  const state = ProducerState.decode(stored.encodeRecent(end)!, end)!;
+  state.truncateTo(1 as Offset);
+  expect(state.transactions?.isOpen(2 as ProducerId)).toBe(true);
+  state.replay(plain, 0, 1 as Offset);
+  expect(state.transactions?.isOpen(2 as ProducerId)).toBe(false);
+});
