@@ -113,6 +113,8 @@ export interface ReplicaLog {
   /** Makes `writtenOffset` reach the log end without waiting for a flush. In-memory logs omit it. */
   expediteWrite?(): void;
   truncateTo(offset: Offset): void;
+  /** Returns false if the log must first rebuild its producer state; the caller retries. In-memory logs omit it. */
+  tryTruncateTo?(offset: Offset): boolean;
   /** Empties the log, which then starts at `offset`. */
   resetTo(offset: Offset): void;
   raiseStartOffset(offset: Offset): void;

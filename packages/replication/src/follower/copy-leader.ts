@@ -52,7 +52,8 @@ export function truncateToLeader(partition: Partition, response: LeaderResponse,
   const offset = truncationPoint(log, shared);
   // An empty log below the remote end would copy from there without the producers of the records before (TS5).
   if (remote !== undefined && offset < log.startOffset) log.resetTo(response.logStartOffset);
-  else log.truncateTo(offset);
+  else if (log.tryTruncateTo === undefined) log.truncateTo(offset);
+  else if (!log.tryTruncateTo(offset)) return { error: Errors.REPLICA_NOT_AVAILABLE };
   return DONE;
 }
 

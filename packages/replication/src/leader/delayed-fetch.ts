@@ -59,7 +59,7 @@ const COALESCED_BYTES_MAX = 256 * 1024;
 /**
  * One consumer's long poll (KIP-227). It responds immediately on an error, with `minBytes`, when a partition has more
  * records than fit, or when it may not wait. Otherwise it reads again, at most once per event-loop iteration, when a
- * partition's high watermark or role changes, or a download ends. The last stable offset advances only with the high watermark.
+ * partition's high watermark, last stable offset or role changes, or a download ends.
  *
  * When many consumers read the end of a partition, small responses are coalesced: each is held back until at most
  * `gatherMs` after its request arrived, so that it carries more records.

@@ -3,6 +3,7 @@ import { baseOffset, nextOffset } from '@moldau/records';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { ProducerState } from '../producers/producer-state.ts';
+import { promotionBelow } from '../producers/promotion.ts';
 import { type ReadableLog, readBatches } from '../read/read-batches.ts';
 import { fileName } from '../segment/segment-files.ts';
 
@@ -70,14 +71,17 @@ async function planTruncation(
 }
 
 /** Replays the batches between the newest snapshot that is early enough, if any, and `endOffset`. */
-async function producersAt(log: CutLog, endOffset: Offset): Promise<ProducerState> {
+export async function producersAt(log: CutLog, endOffset: Offset): Promise<ProducerState> {
   const { files, directory, startOffset } = log;
   const snapshotOffset = files.snapshots.findLast((offset) => offset <= endOffset);
   const path = snapshotOffset === undefined ? undefined : `${files.path}/${fileName(snapshotOffset, 'snapshot')}`;
   const bytes = path === undefined || snapshotOffset! < startOffset ? undefined : await directory.files.readFile(path);
   const snapshot = bytes && ProducerState.decode(bytes, snapshotOffset!);
   const producers = snapshot ?? new ProducerState();
-  for (let next = snapshot ? snapshotOffset! : startOffset; next < endOffset; ) {
+  const from = snapshot ? snapshotOffset! : startOffset;
+  producers.promotion = promotionBelow(log.producers.promotion, from);
+  producers.pendingMarkers = log.producers.pendingMarkers;
+  for (let next = from; next < endOffset; ) {
     const batches = await readBatches(log, next, READ_BYTES);
     for (const batch of batches) if (nextOffset(batch) <= endOffset) producers.replay(batch, 0, startOffset);
     next = batches.length === 0 ? endOffset : nextOffset(batches.at(-1)!);

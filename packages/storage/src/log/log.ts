@@ -35,6 +35,7 @@ import type { PendingMarker } from '../producers/pending-marker.ts';
 import type { ProducerState } from '../producers/producer-state.ts';
 import { LogReader, type LogReaderHost } from '../read/log-reader.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
+import { CommittedTruncation, needsProducerRebuild } from './committed-truncation.ts';
 import { type EpochEnd, LeaderEpochCache } from './leader-epoch-cache.ts';
 import { LogCleanup, type LogCleanupHost } from './log-cleanup.ts';
 import { LogMirroring } from './log-mirroring.ts';
@@ -79,6 +80,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   #lazyReader: LogReader | undefined;
   #lazyCleanup: LogCleanup | undefined;
   #lazyMirroring: LogMirroring | undefined;
+  #lazyTruncation: CommittedTruncation | undefined;
   #transactions: LogTransactions | undefined;
   #fileChanges = 0;
   readonly #epochs: LeaderEpochCache;
@@ -389,6 +391,16 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
       this.#fileChanges++;
       if (this.files.transactionsFrom === offset) await this.#flushCheckpoint();
     });
+  }
+
+  /** Truncates records that may be committed. Returns false while it reads the log for that; the caller then retries. */
+  tryTruncateTo(offset: Offset): boolean {
+    if (needsProducerRebuild(this, offset)) {
+      this.#lazyTruncation ??= new CommittedTruncation(this);
+      return this.#lazyTruncation.attempt(offset);
+    }
+    this.truncateTo(offset);
+    return true;
   }
 
   /** Empties the log and restarts it at `offset`. It then knows only the producers of `seed`. */

@@ -2,8 +2,9 @@ import type { LeaderEpoch, Offset, ProducerId, Timestamp } from '@moldau/core';
 import { encodeBatch, encodeControlBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { LogManager } from '../directory/log-manager.ts';
+import { fileName } from '../segment/segment-files.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
-import { createRiver, reopened } from '../testing/sample-log.ts';
+import { createRiver, RIVER_PATH, reopened } from '../testing/sample-log.ts';
 import { readCommitted } from '../testing/transaction-history.ts';
 import type { Log } from './log.ts';
 
@@ -101,4 +102,58 @@ test('a truncated abort marker hides nothing after a crash', async () => {
   const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
   append(log, encodeControlBatch({ type: 'commit', coordinatorEpoch: 1, timestamp, ...producer }));
   expect(await offsetsAfterRestart(machine, logs, log)).toEqual([0, 1]);
+});
+
+test.each([
+  ['after a restart', 0, true],
+  ['beyond the batches that it remembers', 10, false],
+])('a truncation of committed records reopens a transaction %s', async (_, later, restarts) => {
+  const machine = new FakeMachine({ 'segment.bytes': 1000 }, 1);
+  let logs = await machine.open();
+  let log = createRiver(logs, machine);
+  append(log, encodeBatch({ records }));
+  for (let count = 0; count <= later; count++) {
+    appendAborted(log, 1);
+    await machine.run();
+    log.setHighWatermark(log.endOffset);
+  }
+  if (restarts) {
+    await machine.run(logs.close());
+    logs = await machine.open();
+    log = reopened(logs, machine);
+  }
+  expect(log.tryTruncateTo(2 as Offset)).toBe(false);
+  await machine.run();
+  expect(log.tryTruncateTo(2 as Offset)).toBe(true);
+  expect([log.lastStableOffset, log.endOffset]).toEqual([1, 2]);
+  const producer = { producerId: 1 as ProducerId, producerEpoch: 0 };
+  append(log, encodeControlBatch({ type: 'abort', coordinatorEpoch: 1, timestamp, ...producer }));
+  expect(await offsetsAfterRestart(machine, logs, log)).toEqual([0]);
+});
+
+test('a truncation of uncommitted records does not wait', async () => {
+  const machine = new FakeMachine();
+  const log = createRiver(await machine.open(), machine);
+  appendAborted(log, 1);
+  await machine.run();
+  log.setHighWatermark(1 as Offset);
+  expect([log.tryTruncateTo(1 as Offset), log.lastStableOffset]).toEqual([true, 0]);
+});
+
+test('batches that are restored without the .producers file do not continue a deleted transaction', async () => {
+  const machine = new FakeMachine();
+  const logs = await machine.open();
+  const written = createRiver(logs, machine);
+  for (const baseSequence of [0, 1, 2, 3]) {
+    const producer = { producerId: 1 as ProducerId, producerEpoch: 0, baseSequence };
+    const position = { baseOffset: written.endOffset, leaderEpoch: 1 as LeaderEpoch };
+    written.appendAsFollower(encodeBatch({ records, ...producer, ...position, transactional: baseSequence === 0 }));
+    written.raiseStartOffset(1 as Offset);
+  }
+  written.setHighWatermark(written.endOffset);
+  await machine.run(logs.close());
+  machine.replace(`${RIVER_PATH}/${fileName(4 as Offset, 'producers')}`, undefined);
+  const log = reopened(await machine.open(), machine);
+  log.truncateTo(3 as Offset);
+  expect(log.lastStableOffset).toBe(3);
 });

@@ -47,7 +47,7 @@ export function settledOffsetOf({ highWatermark, flushedOffset, segmentsEndOffse
 
 /**
  * The state of a partition's idempotent producers (KIP-98). It keeps each producer's last five batches below
- * `settledOffset` and all batches above it, so that a truncation never has to reread the log.
+ * `settledOffset` and all batches above it, so that only a truncation of committed records has to reread the log.
  */
 export class ProducerState {
   #producers = NO_PRODUCERS;

@@ -101,7 +101,13 @@ class Recovery {
     this.#epochs.truncateFromStart(logStartOffset);
     if (!this.#knowsRecentBatches && this.#producers.size > 0) {
       const { pause } = this.#directory;
-      this.#scannedBytes += await restoreRecentBatches(this.#files, this.#producers, this.#intervalBytes, pause);
+      this.#scannedBytes += await restoreRecentBatches(
+        this.#files,
+        this.#producers,
+        logStartOffset,
+        this.#intervalBytes,
+        pause,
+      );
     }
     return this.#state();
   }

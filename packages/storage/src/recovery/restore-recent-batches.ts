@@ -1,4 +1,4 @@
-import type { Yield } from '@moldau/core';
+import type { Offset, Yield } from '@moldau/core';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { ProducerState } from '../producers/producer-state.ts';
 import { scanBatches } from '../segment/scan-batches.ts';
@@ -15,6 +15,7 @@ const SCAN_BYTES = 8 * 1024 * 1024;
 export async function restoreRecentBatches(
   files: ReplicaFiles,
   producers: ProducerState,
+  startOffset: Offset,
   intervalBytes: number,
   pause: Yield,
 ): Promise<number> {
@@ -29,7 +30,7 @@ export async function restoreRecentBatches(
     const near = segment.offsets.findPosition(skipped)?.relativeOffset ?? -1;
     const from = await files.locate(segment, near, intervalBytes);
     const replay = (batch: Buffer, at: number) => {
-      recent.replay(batch, at);
+      recent.replay(batch, at, startOffset);
       return true;
     };
     await segment.file.use((file) => scanBatches(file, { from, to: segment.bytes, whole: false }, replay, pause));
