@@ -2,7 +2,6 @@ import type { Offset, Timestamp } from '@moldau/core';
 import { HEADER_BYTES, nextOffset } from '@moldau/records';
 import { LeaderEpochCache } from '../log/leader-epoch-cache.ts';
 import type { Sidecars } from '../log/sidecars.ts';
-import { ProducerState } from '../producers/producer-state.ts';
 import { TransactionIndex } from '../producers/transaction-index.ts';
 import { readTransactionIndex, writeTransactionIndex } from '../producers/transaction-index-files.ts';
 import { endsAt } from '../read/cold-read.ts';
@@ -15,6 +14,7 @@ import { readAt, scanBatches } from '../segment/scan-batches.ts';
 import { fileName, SEGMENT_KINDS } from '../segment/segment-files.ts';
 import { TimeIndex } from '../segment/time-index.ts';
 import { truncateSegmentFile } from '../segment/truncate-segment-file.ts';
+import { type LoadedSnapshot, loadSnapshot } from './load-snapshot.ts';
 import type { LogDirectory } from './log-directory.ts';
 import type { OffsetRange } from './replica-checkpoints.ts';
 import { type Replica, sharedName } from './replica-directories.ts';
@@ -129,31 +129,15 @@ export class ReplicaFiles {
     return segment;
   }
 
-  /**
-   * Loads the latest valid snapshot and removes corrupt ones. `isWhole` is false if each producer's earlier batches,
-   * which duplicate detection needs, could not be loaded.
-   */
-  async loadProducers(): Promise<{ offset: Offset; producers: ProducerState; isWhole: boolean } | undefined> {
+  /** Loads the latest valid snapshot and removes corrupt ones. */
+  async loadProducers(): Promise<LoadedSnapshot | undefined> {
     for (let offset = this.snapshots.at(-1); offset !== undefined; offset = this.snapshots.at(-1)) {
-      const producers = await this.#loadProducers(offset, 'snapshot');
-      if (producers !== undefined) {
-        const recent = producers.size > 0 ? await this.#loadProducers(offset, 'producers') : producers;
-        if (recent !== undefined) producers.mergeOlderBatches(recent);
-        return { offset, producers, isWhole: recent !== undefined };
-      }
+      const snapshot = await loadSnapshot(this.#directory, this.path, offset);
+      if (snapshot !== undefined) return snapshot;
       this.snapshots.pop();
       await this.#removeSnapshot(offset);
     }
     return undefined;
-  }
-
-  async #loadProducers(offset: Offset, kind: string): Promise<ProducerState | undefined> {
-    const { files, logger } = this.#directory;
-    const path = this.#file(offset, kind);
-    const bytes = await files.readFile(path);
-    const producers = bytes && ProducerState.decode(bytes, offset);
-    if (bytes && !producers) logger.warn('producer snapshot is corrupt; it will be rebuilt from the log', { path });
-    return producers;
   }
 
   async #removeSnapshot(offset: Offset): Promise<void> {
@@ -321,6 +305,8 @@ export class ReplicaFiles {
         if (aborted !== undefined) await writeTransactionIndex(files, this.path, base, aborted);
       }
       if (sidecars.epochs) await files.replaceFile(`${this.path}/${EPOCHS_FILE}`, sidecars.epochs);
+      // After a crash, the high watermark can be below the loaded snapshot. The producer state is incomplete there.
+      if (sidecars.offset < (this.snapshots.at(-1) ?? 0)) return;
       this.#snapshotFiles.add(sidecars.offset);
       if (sidecars.recentBatches) {
         await files.replaceFile(this.#file(sidecars.offset, 'producers'), sidecars.recentBatches);
@@ -477,14 +463,10 @@ export class ReplicaFiles {
     if (!this.hasTransactions(segment)) segment.indexedBytesSaved = segment.bytes;
   }
 
-  /**
-   * Records a written snapshot, and removes all but the newest ones. It may be older than an existing one, because
-   * snapshots are taken at the high watermark, which can be lower after a restart.
-   */
+  /** Records a written snapshot, and removes all but the newest ones. */
   async #registerSnapshot(offset: Offset): Promise<void> {
     if (this.snapshots.includes(offset)) return;
     this.snapshots.push(offset);
-    this.snapshots.sort((a, b) => a - b);
     this.snapshots.splice(0, this.snapshots.length - SNAPSHOTS_KEPT);
     for (const old of this.#snapshotFiles) if (old < this.snapshots[0]!) await this.#removeSnapshot(old);
   }

@@ -2,7 +2,7 @@ import { errorFields, type Offset } from '@moldau/core';
 import type { LogOffsets, ProducerState } from '../producers/producer-state.ts';
 import { type CutLog, producersAt } from './cut-log.ts';
 
-type TruncatedLog = CutLog & LogOffsets & { readonly generation: number };
+type TruncatedLog = CutLog & LogOffsets & { readonly generation: number; readonly corruptOffset: Offset | undefined };
 
 /** Whether a transaction may be open at `offset` that the producer state in memory cannot reopen. */
 export function needsProducerRebuild(log: CutLog, offset: Offset): boolean {
@@ -19,7 +19,7 @@ export function needsProducerRebuild(log: CutLog, offset: Offset): boolean {
 export class CommittedTruncation {
   readonly #log: TruncatedLog;
   #isRebuilding = false;
-  #rebuilt: { readonly offset: Offset; readonly generation: number; readonly producers: ProducerState } | undefined;
+  #rebuilt: { readonly offset: Offset; readonly generation: number; readonly producers?: ProducerState } | undefined;
 
   constructor(log: TruncatedLog) {
     this.#log = log;
@@ -35,7 +35,7 @@ export class CommittedTruncation {
       return false;
     }
     log.truncateTo(offset);
-    log.producers.become(rebuilt.producers);
+    if (rebuilt.producers !== undefined) log.producers.become(rebuilt.producers);
     log.producers.settle(log);
     return true;
   }
@@ -51,8 +51,11 @@ export class CommittedTruncation {
     try {
       this.#rebuilt = { offset, generation, producers: await producersAt(log, offset) };
     } catch (error) {
-      if (log.failure === undefined)
-        logger.warn('cannot rebuild the producer state; retrying', { ...fields, ...errorFields(error) });
+      if (log.failure !== undefined) return;
+      const cause = { ...fields, ...errorFields(error) };
+      if (log.corruptOffset === undefined) return logger.warn('cannot rebuild the producer state; retrying', cause);
+      logger.error('the log is corrupt below a truncation; its open transactions may be incomplete', cause);
+      this.#rebuilt = { offset, generation };
     } finally {
       log.pinned--;
       this.#isRebuilding = false;

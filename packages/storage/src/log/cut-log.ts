@@ -1,11 +1,11 @@
 import { errorFields, type LeaderEpoch, type Offset } from '@moldau/core';
 import { baseOffset, nextOffset } from '@moldau/records';
+import { loadSnapshot } from '../directory/load-snapshot.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { ProducerState } from '../producers/producer-state.ts';
 import { promotionBelow } from '../producers/promotion.ts';
 import { type ReadableLog, readBatches } from '../read/read-batches.ts';
-import { fileName } from '../segment/segment-files.ts';
 
 /** The controller's decision that a mirror partition discards its log from `offset` on, or restarts it there. */
 export interface Cut {
@@ -28,6 +28,7 @@ export interface CutLog extends ReadableLog {
   pinned: number;
   truncateTo(offset: Offset): void;
   resetTo(offset: Offset): void;
+  runExclusive<Result>(work: () => Promise<Result>): Promise<Result>;
   markCut(epoch: LeaderEpoch): Promise<void>;
 }
 
@@ -72,13 +73,13 @@ async function planTruncation(
 
 /** Replays the batches between the newest snapshot that is early enough, if any, and `endOffset`. */
 export async function producersAt(log: CutLog, endOffset: Offset): Promise<ProducerState> {
+  // An earlier truncation may not have removed its stale snapshots yet.
+  await log.runExclusive(() => Promise.resolve());
   const { files, directory, startOffset } = log;
-  const snapshotOffset = files.snapshots.findLast((offset) => offset <= endOffset);
-  const path = snapshotOffset === undefined ? undefined : `${files.path}/${fileName(snapshotOffset, 'snapshot')}`;
-  const bytes = path === undefined || snapshotOffset! < startOffset ? undefined : await directory.files.readFile(path);
-  const snapshot = bytes && ProducerState.decode(bytes, snapshotOffset!);
-  const producers = snapshot ?? new ProducerState();
-  const from = snapshot ? snapshotOffset! : startOffset;
+  const snapshotOffset = files.snapshots.findLast((offset) => startOffset <= offset && offset <= endOffset);
+  const snapshot = snapshotOffset === undefined ? undefined : await loadSnapshot(directory, files.path, snapshotOffset);
+  const producers = snapshot?.producers ?? new ProducerState();
+  const from = snapshot?.offset ?? startOffset;
   producers.promotion = promotionBelow(log.producers.promotion, from);
   producers.pendingMarkers = log.producers.pendingMarkers;
   for (let next = from; next < endOffset; ) {
@@ -86,6 +87,8 @@ export async function producersAt(log: CutLog, endOffset: Offset): Promise<Produ
     for (const batch of batches) if (nextOffset(batch) <= endOffset) producers.replay(batch, 0, startOffset);
     next = batches.length === 0 ? endOffset : nextOffset(batches.at(-1)!);
     producers.settledOffset = Math.min(next, log.producers.settledOffset) as Offset;
+    producers.transactions?.committed(producers.settledOffset);
+    producers.transactions?.takeAborted(next); // The log has indexed these already.
     await directory.pause();
   }
   return producers;

@@ -229,12 +229,20 @@ export class ProducerState {
     }
   }
 
-  /** Takes the producers of a state that was rebuilt for the log's end. The transaction indexes stay as they are. */
+  /**
+   * Takes the producers of a state that was rebuilt for the log's end, and keeps what only batches below the log start
+   * offset have shown. The transaction indexes stay as they are.
+   */
   become(rebuilt: ProducerState): void {
     const unindexed = this.#transactions?.aborted ?? [];
-    this.#producers = rebuilt.#producers;
+    this.#producers = new Map(this.#producers);
+    for (const [id, history] of rebuilt.#producers) {
+      const own = this.#producers.get(id)?.last;
+      if (own === undefined || !reflectsDeletedBatches(own, history.last)) this.#producers.set(id, history);
+    }
     this.#transactions = rebuilt.#transactions ?? new OpenTransactions();
     this.#transactions.replaceAborted(unindexed);
+    this.#transactions.truncateTo(NO_END as Offset, this.#openTransactions());
   }
 
   /** Takes everything from a state that was decoded for the start of an empty log. */
@@ -323,6 +331,8 @@ export class ProducerState {
     for (const [id, history] of this.#producers) {
       const batches = history.below(NO_END);
       const { epoch, lastSequence, lastOffset } = batches[0]!;
+      // This is a marker with a new epoch. A snapshot lacks its offset, so a truncation could remove it by mistake.
+      if (lastOffset < 0) continue;
       const before = older.#producers.get(id)?.below(NO_END) ?? [];
       const shared = before.findIndex(
         (each) => each.epoch === epoch && each.lastSequence === lastSequence && each.lastOffset === lastOffset,
@@ -330,6 +340,14 @@ export class ProducerState {
       if (shared > 0) this.#producers.set(id, new ProducerHistory(before.slice(0, shared).concat(batches)));
     }
   }
+}
+
+/** Whether `own` has a transaction start or a sequence from batches that the rebuild could no longer read. */
+function reflectsDeletedBatches(own: ProducerStateEntry, rebuilt: ProducerStateEntry): boolean {
+  if (own.transactionStart !== NO_OFFSET)
+    return own.at === rebuilt.at && own.transactionStart < rebuilt.transactionStart;
+  const isMarkerOnly = rebuilt.lastSequence < 0 && rebuilt.transactionStart === NO_OFFSET;
+  return isMarkerOnly && own.epoch === rebuilt.epoch && own.lastSequence >= 0;
 }
 
 function hasTransactions({ coordinatorEpoch, transactionStart }: ProducerStateEntry): boolean {
