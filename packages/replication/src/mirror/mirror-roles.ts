@@ -50,6 +50,7 @@ export class MirrorRoles {
     if (!mirror.isReadOnly) log.promote(state.promotedEpoch);
     if (this.#cutting.has(partition)) return false;
     const cut = state.cuts.find(({ leaderEpoch }) => leaderEpoch > (log.cutEpoch ?? NO_EPOCH));
+    log.awaitsCut = cut !== undefined || (mirror.isReadOnly && state.fault?.reason === 'diverged');
     if (cut === undefined) return true;
     this.#cutting.add(partition);
     mirror.emptyBatches.forget();

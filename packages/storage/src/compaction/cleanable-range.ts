@@ -21,7 +21,7 @@ export interface CleanableRange {
  */
 export async function cleanableRange(log: Log, now: Timestamp): Promise<CleanableRange | undefined> {
   const { settings, cleaned, flushedOffset, generation } = log;
-  if (log.allHave === undefined) return undefined;
+  if (log.allHave === undefined || log.isCompactionPaused) return undefined;
   const limit = Math.min(writtenStableOffset(log), flushedOffset);
   const closed = log.segments.slice(0, -1);
   const segments: LogSegment[] = [];

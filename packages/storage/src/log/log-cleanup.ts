@@ -23,6 +23,7 @@ export interface LogCleanupHost {
   /** The persisted log start offset. Segments below it may be deleted. */
   readonly durableStartOffset: Offset;
   readonly pinned: number;
+  readonly isCompactionPaused: boolean;
   readonly generation: number;
   readonly checkpoint: ReplicaCheckpoint;
   raiseStartOffset(offset: Offset): void;
@@ -191,6 +192,8 @@ export class LogCleanup {
           await this.#files.saved(); // A running save would overwrite the indexes of the cleaned segment.
           await swap.prepare();
           if (this.#log.pinned > 0) return resolve('pinned');
+          // A pause can last for days, and a pass that waited for its end would keep the cleaner from other logs.
+          if (this.#log.isCompactionPaused) return resolve('stale');
           if (!isCompacted(this.#log)) return resolve('stale');
           const areAllPresent = old.every((segment) => this.#files.segments.includes(segment));
           if (!areAllPresent || generation !== this.#log.generation) return resolve('stale');

@@ -6,6 +6,8 @@ type MirroredLog = CutLog & { readonly durableStartOffset: Offset };
 
 /** What a log does only if its partition is, or once was, mirrored from another cluster. */
 export class LogMirroring {
+  /** Whether the partition has diverged from its source, or has a cut that this log has not applied. */
+  awaitsCut = false;
   readonly #log: MirroredLog;
 
   constructor(log: MirroredLog) {

@@ -260,6 +260,11 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return compactionState(this, this.#lazyCleanup?.history);
   }
 
+  /** A log that is compacted beyond a cut starts over, and so discards more than the resync has shown. */
+  get isCompactionPaused(): boolean {
+    return this.#lazyMirroring?.awaitsCut ?? false;
+  }
+
   get gapsBelow(): Offset {
     return this.cleaned.gapsBelow;
   }

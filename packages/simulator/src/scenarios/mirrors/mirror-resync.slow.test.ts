@@ -134,6 +134,32 @@ test('a resync shows that a log which is compacted beyond the cut starts over', 
     expect(cuts).toMatchObject([{ cutOffset: 0, endOffset: 2 }]);
   }));
 
+test.each(['resync', 'failover'])('no replica compacts a diverged partition before its %s', (remedy) =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(COMPACTED, KEEPS_TOMBSTONES);
+    await s.createMirror();
+    await s.caughtUp(COMPACTED);
+    await rollOften(s, COMPACTED);
+    const copies = s.world.members.map(({ running }) => running!.node.logs.get(s.registration(COMPACTED).topicId, 0)!);
+    for (const copy of copies) copy.pinned++;
+    for (const value of [1, 2, 3, 4, 5, 6]) {
+      await s.sleep(2000);
+      s.write(log, [`a=${value}`]);
+      await s.caughtUp(COMPACTED);
+    }
+    log.elect(1, 4);
+    s.source.changed();
+    await s.faultOf(COMPACTED);
+    await s.sleep(1000);
+    for (const copy of copies) copy.pinned--;
+    await s.sleep(60_000);
+    expect(copies.map(({ gapsBelow }) => gapsBelow)).toEqual([0, 0, 0]);
+    if (remedy === 'failover') await s.admin.failOverMirror(MIRROR);
+    else expect(await s.admin.resyncMirror(MIRROR, COMPACTED)).toMatchObject([{ cutOffset: 4 }]);
+    await s.until('compaction continues', () => copies.every(({ gapsBelow }) => gapsBelow > 0));
+  }),
+);
+
 test('a promotion waits for an in-sync replica that a cut has made start over', () =>
   runScenario('ids', async (s) => {
     await divergeCompacted(s);
