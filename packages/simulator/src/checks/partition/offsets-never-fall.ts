@@ -39,7 +39,8 @@ export class OffsetsNeverFall implements PartitionCheck {
   compared = 0;
   readonly #isChecked: (group: string) => boolean;
   readonly #abandoned: AbandonedCommits;
-  readonly #current = new Map<string, OffsetCommit>();
+  /** `floor` ignores a rise by an abandoned commit, which can take effect after a member has resumed below it. */
+  readonly #current = new Map<string, OffsetCommit & { readonly floor: number }>();
   /** The commits of open transactions, by producer id. */
   readonly #pending = new Map<number, OffsetCommit[]>();
   #committedTo = 0 as Offset;
@@ -89,8 +90,9 @@ export class OffsetsNeverFall implements PartitionCheck {
       // A transactional offset commit does not replace one that comes later in the log.
       if (current !== undefined && current.at > commit.at) continue;
       this.compared++;
-      this.#current.set(commit.key, commit);
-      if (current !== undefined && commit.offset < current.offset && !commit.mayBeLate)
+      const floor = commit.mayBeLate ? Math.min(commit.offset, current?.floor ?? 0) : commit.offset;
+      this.#current.set(commit.key, { ...commit, floor });
+      if (current !== undefined && commit.offset < current.floor && !commit.mayBeLate)
         return `the offset of ${commit.key} falls from ${current.offset} to ${commit.offset}`;
     }
     return undefined;
