@@ -45,20 +45,6 @@ test('only an abandoned commit of the group without transactions may lower an of
   expect(fall(PROCESSOR_GROUP, 3)).toContain('from 5 to 3');
 });
 
-test('a regular commit may undo the rise by an abandoned one, but no more', () => {
-  const problemOf = (group: string, ...offsets: number[]) => {
-    const abandoned = new AbandonedCommits();
-    const partitions = [{ partitionIndex: 0, committedOffset: 9, committedMetadata: '' }];
-    abandoned.add({ groupId: group, memberId: 'member', topics: [{ partitions }] });
-    const check = new OffsetsNeverFall(() => true, abandoned);
-    return offsets.map((offset, at) => check.add(batchOf({ offset, group }, at as Offset))).find(Boolean);
-  };
-  expect(problemOf(AUDITOR_GROUP, 5, 9, 9, 6)).toBeUndefined();
-  expect(problemOf(AUDITOR_GROUP, 5, 9, 4)).toContain('from 9 to 4');
-  expect(problemOf(AUDITOR_GROUP, 5, 9, 7, 6)).toContain('from 7 to 6');
-  expect(problemOf(PROCESSOR_GROUP, 5, 9, 6)).toContain('from 9 to 6');
-});
-
 test('the offset of a transaction takes effect with its commit marker', () => {
   expect(firstProblem({ offset: 5 }, { offset: 3, pending: true }, 'commit')).toContain('from 5 to 3');
   expect(firstProblem({ offset: 5, pending: true }, 'commit', { offset: 3 })).toContain('from 5 to 3');

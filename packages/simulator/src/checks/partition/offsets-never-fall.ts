@@ -39,8 +39,7 @@ export class OffsetsNeverFall implements PartitionCheck {
   compared = 0;
   readonly #isChecked: (group: string) => boolean;
   readonly #abandoned: AbandonedCommits;
-  /** `floor` ignores a rise by an abandoned commit, which can take effect after a member has resumed below it. */
-  readonly #current = new Map<string, OffsetCommit & { readonly floor: number }>();
+  readonly #current = new Map<string, OffsetCommit>();
   /** The commits of open transactions, by producer id. */
   readonly #pending = new Map<number, OffsetCommit[]>();
   #committedTo = 0 as Offset;
@@ -90,9 +89,8 @@ export class OffsetsNeverFall implements PartitionCheck {
       // A transactional offset commit does not replace one that comes later in the log.
       if (current !== undefined && current.at > commit.at) continue;
       this.compared++;
-      const floor = commit.mayBeLate ? Math.min(commit.offset, current?.floor ?? 0) : commit.offset;
-      this.#current.set(commit.key, { ...commit, floor });
-      if (current !== undefined && commit.offset < current.floor && !commit.mayBeLate)
+      this.#current.set(commit.key, commit);
+      if (current !== undefined && commit.offset < current.offset && !commit.mayBeLate)
         return `the offset of ${commit.key} falls from ${current.offset} to ${commit.offset}`;
     }
     return undefined;
