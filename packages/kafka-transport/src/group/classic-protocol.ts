@@ -99,13 +99,14 @@ export class ClassicProtocol implements GroupProtocol {
   }
 
   /** A static member keeps its partitions until its session ends, so that it can restart without a rebalance. */
-  async leave(broker: BrokerCalls): Promise<void> {
+  async leave(broker: BrokerCalls): Promise<number> {
     this.#state = 'left';
     const { groupId, instanceId } = this.#settings;
     const memberId = this.#memberId;
-    if (instanceId !== null || memberId === '') return;
+    if (instanceId !== null || memberId === '') return Errors.NONE;
     const hasList = (broker.connection.versionOf('leaveGroup') ?? 0) >= 3;
-    await broker.request('leaveGroup', hasList ? { groupId, members: [{ memberId }] } : { groupId, memberId });
+    const request = hasList ? { groupId, members: [{ memberId }] } : { groupId, memberId };
+    return (await broker.request('leaveGroup', request)).errorCode;
   }
 
   #hint(error: number): string {

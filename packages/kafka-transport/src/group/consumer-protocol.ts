@@ -68,11 +68,12 @@ export class ConsumerProtocol implements GroupProtocol {
     return { memberEpoch: response.memberEpoch, heartbeatMs, assignment };
   }
 
-  async leave(broker: BrokerCalls): Promise<void> {
+  async leave(broker: BrokerCalls): Promise<number> {
     this.#hasLeft = true;
     const { groupId, instanceId } = this.#settings;
     const memberEpoch = instanceId === null ? -1 : -2;
-    await broker.request('consumerGroupHeartbeat', { groupId, instanceId, memberId: this.committerId, memberEpoch });
+    const request = { groupId, instanceId, memberId: this.committerId, memberEpoch };
+    return (await broker.request('consumerGroupHeartbeat', request)).errorCode;
   }
 
   /** One change of the assignment is often followed by another, which only a heartbeat can bring. */

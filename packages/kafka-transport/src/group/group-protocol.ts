@@ -28,7 +28,8 @@ export interface GroupProtocol {
   /** The member id at the coordinator, or undefined while the member cannot commit. */
   readonly committerId: string | undefined;
   heartbeat(broker: BrokerCalls, memberEpoch: number, held: Assignment): Promise<HeartbeatResult>;
-  leave(broker: BrokerCalls): Promise<void>;
+  /** Resolves to the coordinator's error code. */
+  leave(broker: BrokerCalls): Promise<number>;
 }
 
 /** Equal for assignments that list the same partitions in any order. */

@@ -98,6 +98,42 @@ test.each(['disconnect', 'silence'] as const)(
 );
 
 test.each([
+  { outcome: 'a response', reply: committed, epochs: [0, 0], ids: 1 },
+  { outcome: 'a disconnect', reply: 'disconnect' as const, epochs: [0, -1, 0], ids: 2 },
+  { outcome: 'silence', reply: 'silence' as const, epochs: [0, -1, 0], ids: 2 },
+])(
+  'a member that rejoins after its commit ended in $outcome has used $ids ids (G10)',
+  async ({ reply, epochs, ids }) => {
+    const { kafka, stream } = await join({ offsetCommit: () => reply });
+    stream.send(commit);
+    const next = kafka.open(Membership.Member);
+    next.send({ ...joining, heartbeat: 2 } as never);
+    expect(await next.next()).toMatchObject({ error: Errors.NONE });
+    const heartbeats = kafka.received('consumerGroupHeartbeat').map(({ request }) => request);
+    expect(heartbeats.map(({ memberEpoch }) => memberEpoch)).toEqual(epochs);
+    expect(new Set(heartbeats.map(({ memberId }) => memberId)).size).toBe(ids);
+  },
+);
+
+test('the successor of a fenced member joins only after the coordinator has processed the leave', async () => {
+  const errors = [Errors.NONE, Errors.COORDINATOR_LOAD_IN_PROGRESS];
+  const { kafka, stream, commitInTransaction } = await join({
+    offsetCommit: () => 'disconnect',
+    consumerGroupHeartbeat: () => {
+      return { throttleTimeMs: 0, errorCode: errors.shift() ?? Errors.NONE, memberEpoch: 1, heartbeatIntervalMs: 5000 };
+    },
+  });
+  stream.send(commit);
+  await commitInTransaction();
+  const next = kafka.open(Membership.Member);
+  next.send({ ...joining, heartbeat: 2 } as never);
+  expect(await next.next()).toMatchObject({ error: Errors.COORDINATOR_LOAD_IN_PROGRESS });
+  next.send({ ...joining, heartbeat: 3 } as never);
+  expect(await next.next()).toMatchObject({ error: Errors.NONE });
+  expect(kafka.received('consumerGroupHeartbeat').map(({ request }) => request.memberEpoch)).toEqual([0, -1, -1, 0]);
+});
+
+test.each([
   ['', ['range', 'roundrobin', 'RoundRobinAssigner'], 'offer one of the assignors range, roundrobin'],
   ['range', ['range'], 'offer the assignor range'],
   ['uniform', [], "classic group protocol, which lacks the assignor 'uniform'"],

@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { Errors, errorInfo } from '@moldau/core';
 import { messages } from '@moldau/rpc';
 import { commitMemberOffsets } from '@moldau/translation';
 import { BrokerCalls } from '../broker-calls.ts';
@@ -98,10 +98,10 @@ export class MemberStream implements StreamServer<MemberRequest> {
 
   async #heartbeat(broker: BrokerCalls, request: MemberRequest): Promise<MemberResponse> {
     const { heartbeat, memberEpoch, held } = request;
-    if (memberEpoch === 0) await this.#prepareJoin(broker, request);
+    const failedLeave = memberEpoch === 0 ? await this.#prepareJoin(broker, request) : undefined;
     const member = this.#member?.isFenced === false && this.#stream.isOpen ? this.#member : undefined;
     const lost: HeartbeatResult = { error: Errors.UNKNOWN_MEMBER_ID };
-    const result = (await member?.heartbeat(broker, memberEpoch, held?.topics ?? [])) ?? lost;
+    const result = failedLeave ?? (await member?.heartbeat(broker, memberEpoch, held?.topics ?? [])) ?? lost;
     this.#isHeartbeatInFlight = false;
     if (result.error !== undefined) return MemberResponse.create({ heartbeat, message: '', ...result });
     const { assignment: topics, ...rest } = result;
@@ -112,11 +112,16 @@ export class MemberStream implements StreamServer<MemberRequest> {
     return MemberResponse.create({ heartbeat, ...state, assignment: { topics } });
   }
 
-  /** The successor of a fenced member has another id, so the coordinator rejects the delayed commits of the former. */
-  async #prepareJoin(broker: BrokerCalls, { subscription }: MemberRequest): Promise<void> {
+  /**
+   * The successor of a fenced member has another id, so the coordinator rejects the delayed commits of the former.
+   * Returns a retriable error of the leave, because the former would keep its partitions until its session ends.
+   */
+  async #prepareJoin(broker: BrokerCalls, { subscription }: MemberRequest): Promise<HeartbeatResult | undefined> {
     this.#delivered = undefined;
+    if (this.#member !== undefined) await this.#member.fenceAfterUnknownCommit();
     if (this.#member?.isFenced === false) return;
-    await this.#member?.leave(broker);
+    const error = (await this.#member?.leave(broker)) ?? Errors.NONE;
+    if (errorInfo(error).retriable) return { error };
     if (!this.#stream.isOpen || this.#leaving !== undefined) return;
     const { group: groupId, memberId, instanceId, rack } = this.#first;
     const settings = { groupId, instanceId: instanceId || null, rackId: rack || null, subscription: subscription! };
@@ -128,8 +133,11 @@ export class MemberStream implements StreamServer<MemberRequest> {
     this.#member = undefined;
     this.#members.delete(this.#first.group, this.#first.memberId);
     if (member === undefined) return;
-    if (!member.isBlocked) return await member.leave(await this.#broker!);
-    await this.#parts.pool.use(this.#address, (other) => member.leave(new BrokerCalls(this.#parts, other, () => true)));
+    if (!member.isBlocked) await member.leave(await this.#broker!);
+    else
+      await this.#parts.pool.use(this.#address, (other) =>
+        member.leave(new BrokerCalls(this.#parts, other, () => true)),
+      );
   }
 
   async #commit(broker: BrokerCalls, member: Member | undefined, request: MemberRequest): Promise<MemberResponse> {

@@ -17,7 +17,8 @@ const classicOnlyErrors: readonly number[] = [Errors.UNSUPPORTED_VERSION, Errors
  *
  * A commit whose connection broke may arrive at any later time, and Kafka accepts it while the membership lasts. It
  * could lower the offset that a transaction has committed since, and the output would be written twice. So such a
- * member commits in no transaction. It is fenced instead, and the SDK joins again as a new member (KT8).
+ * member commits in no transaction. It is fenced instead, and the SDK joins again as a new member (KT8). It is also
+ * fenced when the SDK rejoins, because the commit could take effect after the SDK has resumed below it (G10).
  */
 export class Member {
   readonly settings: MemberSettings;
@@ -56,12 +57,16 @@ export class Member {
 
   /** Returns undefined if the member must not commit in a transaction. */
   async idForTransaction(): Promise<string | undefined> {
-    await Promise.all(this.#commits);
-    if (this.#hasUnknownCommit && !this.#isFenced) {
-      this.#isFenced = true;
-      this.onFenced?.();
-    }
+    await this.fenceAfterUnknownCommit();
     return this.committerId;
+  }
+
+  /** Waits for the commits in flight, and fences the member if any commit has ended without a response. */
+  async fenceAfterUnknownCommit(): Promise<void> {
+    await Promise.all(this.#commits);
+    if (!this.#hasUnknownCommit || this.#isFenced) return;
+    this.#isFenced = true;
+    this.onFenced?.();
   }
 
   /** Must be called for each commit outside a transaction, also while it still waits for its connection. */
@@ -90,7 +95,7 @@ export class Member {
     return this.#protocol instanceof ClassicProtocol && this.#protocol.isJoining;
   }
 
-  leave(broker: BrokerCalls): Promise<void> {
+  leave(broker: BrokerCalls): Promise<number> {
     this.#hasLeft = true;
     return this.#protocol.leave(broker);
   }
