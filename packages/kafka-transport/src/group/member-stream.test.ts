@@ -115,6 +115,15 @@ test.each([
   },
 );
 
+test('a member leaves at once while its rejoin waits for a commit', async () => {
+  const { kafka, stream } = await join({ offsetCommit: () => 'silence' });
+  stream.send(commit);
+  stream.send({ ...joining, heartbeat: 2 } as never);
+  await kafka.sleep(1000);
+  stream.send({ heartbeat: 3, memberEpoch: -1 });
+  expect(await stream.next()).toMatchObject({ heartbeat: 3, memberEpoch: -1 });
+});
+
 test('the successor of a fenced member joins only after the coordinator has processed the leave', async () => {
   const errors = [Errors.NONE, Errors.COORDINATOR_LOAD_IN_PROGRESS];
   const { kafka, stream, commitInTransaction } = await join({

@@ -29,6 +29,8 @@ export class MemberStream implements StreamServer<MemberRequest> {
   /** The key of the last assignment that this stream has delivered. */
   #delivered: string | undefined;
   #isHeartbeatInFlight = false;
+  /** A rejoin waits for a commit, which may block this connection. */
+  #waitsForCommit = false;
   /** The request that leaves the group is sent even if the SDK closes the stream at once. */
   #leaving: Promise<unknown> | undefined;
 
@@ -118,7 +120,9 @@ export class MemberStream implements StreamServer<MemberRequest> {
    */
   async #prepareJoin(broker: BrokerCalls, { subscription }: MemberRequest): Promise<HeartbeatResult | undefined> {
     this.#delivered = undefined;
+    this.#waitsForCommit = true;
     if (this.#member !== undefined) await this.#member.fenceAfterUnknownCommit();
+    this.#waitsForCommit = false;
     if (this.#member?.isFenced === false) return;
     const error = (await this.#member?.leave(broker)) ?? Errors.NONE;
     if (errorInfo(error).retriable) return { error };
@@ -133,7 +137,7 @@ export class MemberStream implements StreamServer<MemberRequest> {
     this.#member = undefined;
     this.#members.delete(this.#first.group, this.#first.memberId);
     if (member === undefined) return;
-    if (!member.isBlocked) await member.leave(await this.#broker!);
+    if (!member.isBlocked && !this.#waitsForCommit) await member.leave(await this.#broker!);
     else
       await this.#parts.pool.use(this.#address, (other) =>
         member.leave(new BrokerCalls(this.#parts, other, () => true)),
