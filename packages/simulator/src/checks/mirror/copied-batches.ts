@@ -68,7 +68,8 @@ export class CopiedBatches implements PartitionCheck {
     if (commit.leaderEpoch < this.#last.leaderEpoch) return;
     const from = commit.leaderEpoch === this.#last.leaderEpoch ? this.#last.highWatermark : (0 as Offset);
     const marks = log.between(from, commit.highWatermark);
-    this.#history.commit(marks.flatMap((mark) => this.#history.appended.get(keyOf(mark)) ?? []));
+    const batches = marks.flatMap((mark) => this.#history.appended.get(keyOf(mark)) ?? []);
+    this.#history.commit(batches, log.log.gapsBelow);
     this.#last = commit;
   }
 

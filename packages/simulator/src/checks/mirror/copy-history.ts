@@ -21,7 +21,7 @@ export class CopyHistory {
   readonly appended = new Map<string, AppendedBatch>();
   /** The highest committed offset that no cut has discarded, and the leader epoch that committed it. */
   committed = { offset: 0, by: NO_EPOCH };
-  /** The committed batches that no cut has discarded, including those that retention has removed. */
+  /** The committed batches that no cut has discarded, including those that retention or compaction has removed. */
   batches: readonly AppendedBatch[] = [];
   /** The highest log start offset, and the end of the compacted part, of any replica since the last cut. */
   startOffset = 0;
@@ -61,14 +61,19 @@ export class CopyHistory {
     return promotion?.upTo === Number.POSITIVE_INFINITY ? this.quietEnd : promotion?.quietEnd;
   }
 
-  /** Adds consecutive batches that a leader has committed. They replace what was known of their offsets. */
-  commit(batches: readonly AppendedBatch[]): void {
+  /**
+   * Adds consecutive batches that a leader has committed. They replace what was known of their offsets. A gap below the
+   * leader's `gapsBelow` is the work of compaction, so the batches that were once committed in it are kept.
+   */
+  commit(batches: readonly AppendedBatch[], gapsBelow: number): void {
     if (batches.length === 0) return;
-    const below = this.batches.filter(({ endOffset }) => endOffset <= batches[0]!.baseOffset);
-    this.batches = below.concat(
-      batches,
-      this.batches.filter(({ baseOffset }) => baseOffset >= batches.at(-1)!.endOffset),
+    const [from, upTo] = [batches[0]!.baseOffset, batches.at(-1)!.endOffset];
+    const wasCompacted = ({ baseOffset, endOffset }: AppendedBatch) =>
+      endOffset <= gapsBelow && !batches.some((batch) => batch.baseOffset < endOffset && batch.endOffset > baseOffset);
+    const kept = this.batches.filter(
+      (batch) => batch.endOffset <= from || batch.baseOffset >= upTo || wasCompacted(batch),
     );
+    this.batches = kept.concat(batches).sort((a, b) => a.baseOffset - b.baseOffset);
   }
 
   /** Applies a committed change of the metadata. */
