@@ -3,8 +3,10 @@ import type { AdapterSession } from '../kit/clients/adapter-session.ts';
 import { java, startJava } from '../kit/clients/java.ts';
 import { sampleRecords } from '../kit/clients/sample-records.ts';
 import { codecs, type SentRecord } from '../kit/clients/third-party-client.ts';
+import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { dumpFiles } from './dump-files.ts';
+import { ReferenceClient } from './reference-client.ts';
 
 interface Files {
   readonly what: string;
@@ -14,6 +16,13 @@ interface Files {
   /** Each pattern must match the tool's output. */
   readonly prints: readonly RegExp[];
 }
+
+const metadataLog: Files = {
+  what: 'metadata log',
+  pattern: '__cluster_metadata-0/*.log',
+  options: ['--cluster-metadata-decoder'],
+  prints: [/LeaderChange: /, /"type":"TOPIC_RECORD".*"name":"kafka-dump"/, /"type":"PARTITION_CHANGE_RECORD"/],
+};
 
 const files: readonly Files[] = [
   {
@@ -48,12 +57,8 @@ const files: readonly Files[] = [
     options: [],
     prints: [/^version: 0 producerId: \d+ firstOffset: \d+ lastOffset: \d+ lastStableOffset: \d+$/m],
   },
-  {
-    what: 'metadata log',
-    pattern: '__cluster_metadata-0/*.log',
-    options: ['--cluster-metadata-decoder'],
-    prints: [/LeaderChange: /, /"type":"TOPIC_RECORD".*"name":"kafka-dump"/, /"type":"PARTITION_CHANGE_RECORD"/],
-  },
+  // The shared cluster takes snapshots so often that the killed node may download one, which empties its metadata log.
+  { ...metadataLog, what: 'metadata logs of all nodes', pattern: `../*/${metadataLog.pattern}` },
   {
     what: 'metadata snapshot',
     pattern: '__cluster_metadata-0/*.checkpoint',
@@ -76,9 +81,17 @@ export const kafkaDump: ConformanceTest = {
       apis: [],
       run: () => dump(session, dir, some),
     }));
+    steps.push({ scenario: `read ${metadataLog.what}`, apis: [], run: () => dumpWholeMetadataLog(session) });
     return { steps, end: () => session.close() };
   },
 };
+
+/** With the default interval of snapshots, the killed node catches up from records and keeps its whole log. */
+async function dumpWholeMetadataLog(session: AdapterSession): Promise<string> {
+  await using cluster = await ProcessCluster.up();
+  await using reference = await ReferenceClient.connect(cluster.bootstrap);
+  return await dump(session, await writeAcrossKill({ cluster, reference }), metadataLog);
+}
 
 /** Writes several segments, with leader epochs before and after a kill. Returns the directory of the killed node. */
 async function writeAcrossKill({ cluster, reference }: TestContext): Promise<string> {
