@@ -24,7 +24,6 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('sim', `sim --profile ${profile} --seeds ${size(short, full)} --start ${freshSeed}`);
   const scale = size(undefined, { TEST_SCALE: '1000' });
   return [
-    part('tests', 'test:all', { CLI_PROCESSES: '1', CHART_NODES: '1', ...scale }),
     part('sim', `sim --seeds ${size(8, 1000)} --start 1 --hashes test/integration/simulation/hashes.json`),
     part('sim', `sim --seeds ${size(16, 100)} --start ${freshSeed}`),
     part('models', `models ${size('--states 200000', '')}`),
@@ -71,6 +70,8 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('kubernetes', 'kubernetes'),
     part('console', 'console:whole'),
     part('package', 'test:package', { PACKAGE_TESTS: 'all' }),
+    // This part is long, and CI runs nearly all of it on every commit, so the others find a fault sooner.
+    part('tests', 'test:all', { CLI_PROCESSES: '1', CHART_NODES: '1', ...scale }),
     part('containers', 'image'),
     part('containers', 'containers'),
   ];
