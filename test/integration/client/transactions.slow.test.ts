@@ -31,8 +31,10 @@ test('the records of a transaction are committed atomically', async () => {
   expect(await read(client, 'orders', 2)).toEqual(['a', 'cc']);
   expect(await read(client, 'bills', 2)).toEqual(['a', 'cc']);
   await expect(producer.send({ topic: 'orders', value: 'd' })).rejects.toThrow('can send only in a transaction');
-  const [known] = await client.admin.describeTransactions(['shop-1']);
-  expect(known).toMatchObject({ state: 'CompleteCommit', producerEpoch: 3, partitions: [], error: undefined });
+  // The coordinator completes a transaction only after its markers have made the records visible.
+  await expect
+    .poll(() => client.admin.describeTransactions(['shop-1']))
+    .toMatchObject([{ state: 'CompleteCommit', producerEpoch: 3, partitions: [], error: undefined }]);
 });
 
 test('a producer with the same transactional id fences the first, whose open transaction is aborted', async () => {
