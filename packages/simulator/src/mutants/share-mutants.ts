@@ -59,8 +59,10 @@ export const shareMutants: readonly Mutant[] = [
     partition, 'diverged?.endOffset ?? highWatermark, ', ''),
   mutant(335, 'a share group receives aborted records under read_committed', seeds,
     acquisition, '!isAborted && ', ''),
-  mutant(336, 'the offsets of an empty batch are acquired', fetchTest,
-    acquisition, ' && recordCountOf(piece, at) > 0;', ';'),
+  { id: 336, name: 'the offsets of an empty batch are acquired', ...fetchTest, edits: [
+    { file: acquisition, from: ' && recordCountOf(piece, at) > 0;', to: ';' },
+    { file: log, from: 'if (recordCountOf(batch) > last', to: 'if (recordCountOf(batch) === 0 || recordCountOf(batch) > last' },
+  ] },
   mutant(337, 'a released record that compaction has removed is never finished', fetchTest,
     acquisition, 'this.#states.skip(cursor, hasRecords', 'this.#states.skip(Math.max(cursor, this.#states.endOffset), hasRecords'),
   mutant(338, 'a share-partition does not follow the log start offset', fetchTest,
