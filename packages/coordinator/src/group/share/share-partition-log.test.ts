@@ -81,7 +81,8 @@ test('a log that is compacted anywhere, or whose deletion is interrupted, loads 
       written.compact(written.records.length, true);
       expect(written.records).toEqual([]);
     }),
-    { numRuns: 15 },
+    // Shrinking a counterexample with hundreds of changes takes many minutes, and no timeout can interrupt it.
+    { numRuns: 15, endOnFailure: true },
   );
 });
 
