@@ -141,11 +141,15 @@ export class Pipeline implements AsyncDisposable {
     return ends.reduce((sum, end) => sum + Math.max(0, end.offset - this.#position(end)), 0);
   }
 
+  async untilRead(): Promise<void> {
+    await this.until('the topics are read to their ends', async () => (await this.unread()) === 0);
+  }
+
   /** Call it after the last write. What the slot has confirmed must be in the topics (CN2), so the source dies first. */
   async finish(source: ConnectorProcesses): Promise<void> {
     await this.untilConfirmed();
     await source[Symbol.asyncDispose]();
-    await this.until('the topics are read to their ends', async () => (await this.unread()) === 0);
+    await this.untilRead();
     for (const checker of Object.values(this.#checkers)) await checker.compare(this.database);
   }
 

@@ -12,6 +12,8 @@ const MB = 2 ** 20;
 const RESIDENT_MB_MAX = 400;
 /** With fewer rows, a source can finish before a kill reaches it. */
 const ROWS_MIN = 300_000;
+/** The rows that a source may write before the open transaction of its killed predecessor times out. */
+const UNSTABLE_ROWS_MAX = 500_000;
 const SNAPSHOT_KILLS = 5;
 const ORDERS_PER_KILL = 1000;
 const ORDER_WRITERS = 4;
@@ -150,6 +152,8 @@ async function killDuring(
     points.push(count());
     sent = (await pipeline.unread()) + count();
     if (sent >= rows) throw new Unknown(`kill ${kill} may have come after the last row`);
+    // The checker cannot read past an open transaction. With short steps, it would miss the time of the next kill.
+    if (kill < kills && rows / (kills + 1) < UNSTABLE_ROWS_MAX) await pipeline.untilRead();
     source.start();
   }
   await reach(rows);
