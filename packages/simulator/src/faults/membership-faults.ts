@@ -11,7 +11,10 @@ const WATCH_MS = 15_000;
 /** A spare machine starts with an empty disk and a list of seeds. */
 export const nodeJoins: Fault = (context) => {
   const spare = context.members.find(({ presence }) => presence === 'spare');
-  if (spare === undefined || !context.members.every(({ isUpgraded }) => isUpgraded)) return undefined;
+  // A node runs the former version until its shutdown is complete, and as the leader it would reject the join.
+  const hasUpgraded = ({ isUpgraded, machine }: ClusterMember) =>
+    isUpgraded && context.nodeOn(machine)?.configuration['operations.version.enable'] !== false;
+  if (spare === undefined || !context.members.every(hasUpgraded)) return undefined;
   context.join(spare);
   return NOTHING_TO_UNDO;
 };
