@@ -1,8 +1,10 @@
-import { globSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import type { AdapterSession } from '../kit/clients/adapter-session.ts';
 
 /** Matches the lines in which DumpLogSegments reports a problem. */
 const problemPattern = /isvalid: false|mismatch|out of order|invalid|error|exception|could not/i;
+/** How often the files are listed, because a running node may delete one before the tool has read it. */
+const LISTINGS_MAX = 5;
 
 /** Reads the files below `dir` with Apache Kafka's DumpLogSegments. Throws if the tool reports a problem. */
 export async function dumpFiles(
@@ -11,10 +13,13 @@ export async function dumpFiles(
   pattern: string,
   options: readonly string[] = [],
 ): Promise<{ readonly files: number; readonly output: string }> {
-  const paths = globSync(pattern, { cwd: dir }).map((path) => `${dir}/${path}`);
-  if (paths.length === 0) throw new Error(`no ${pattern}`);
-  const { exit, output } = await session.tool('DumpLogSegments', [...options, '--files', paths.join()]);
-  const problem = output.split('\n').find((line) => problemPattern.test(line));
-  if (exit !== 0 || problem !== undefined) throw new Error(`exit ${exit}: ${problem ?? output.slice(-1000)}`);
-  return { files: paths.length, output };
+  for (let listing = 1; ; listing++) {
+    const paths = globSync(pattern, { cwd: dir }).map((path) => `${dir}/${path}`);
+    if (paths.length === 0) throw new Error(`no ${pattern}`);
+    const { exit, output } = await session.tool('DumpLogSegments', [...options, '--files', paths.join()]);
+    const problem = output.split('\n').find((line) => problemPattern.test(line));
+    if (exit === 0 && problem === undefined) return { files: paths.length, output };
+    const wasDeleted = paths.some((path) => !existsSync(path) && output.includes(`NoSuchFileException: ${path}`));
+    if (!wasDeleted || listing === LISTINGS_MAX) throw new Error(`exit ${exit}: ${problem ?? output.slice(-1000)}`);
+  }
 }
