@@ -1,6 +1,6 @@
 import { createHash, Hash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { mkdtempDisposable, readdir } from 'node:fs/promises';
 import { ClientRequest, createServer, type RequestListener } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
@@ -63,6 +63,21 @@ test('a directory keeps the contract, and keeps no empty folders', async () => {
   await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
   await expectContract(openStore({ 'remote.log.storage.url': `file://${directory.path}` }), 5);
   expect(await readdir(join(directory.path, 'topics/_a-b'))).toEqual(['10']);
+});
+
+test('closing a directory store waits for the running writes, and rejects the others', async () => {
+  await using directory = await mkdtempDisposable(join(tmpdir(), 'moldau-store-'));
+  const store = openStore({ 'remote.log.storage.url': `file://${directory.path}` });
+  const aborter = new AbortController();
+  const put = (key: string) => store.put(key, Buffer.from('a'), key === 'a/1' ? aborter.signal : signal);
+  const puts = Promise.allSettled(['a/1', 'a/2', 'a/queued'].map(put));
+  // The first two writes start in this microtask.
+  await Promise.resolve();
+  aborter.abort();
+  await store[Symbol.asyncDispose]();
+  expect(readdirSync(directory.path, { recursive: true }).sort()).toEqual(['a', join('a', '1'), join('a', '2')]);
+  expect((await puts).map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected']);
+  await expect(put('late')).rejects.toThrow('the store is closed');
 });
 
 test('a directory is listed in pages', async () => {

@@ -33,7 +33,7 @@ export function openStore(settings: StoreSettings, environment: StoreSettings = 
   if (errors.length > 0) throw new Error(errors.join('\n'));
   const undo: (() => unknown)[] = [];
   const close = async () => void (await Promise.all(undo.map((step) => step())));
-  return Object.assign(objectStoreOf(configuration, undo, s3Route(configuration, environment))!, {
+  return Object.assign(objectStoreOf({ configuration }, undo, s3Route(configuration, environment))!, {
     [Symbol.asyncDispose]: close,
   });
 }

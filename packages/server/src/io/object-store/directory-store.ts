@@ -21,6 +21,8 @@ const PERMANENT_CODES = ['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'EDQUOT', 'ENOTDI
 export class DirectoryStore implements ObjectStore {
   readonly #root: string;
   readonly #slots = new Slots(CALLS_MAX);
+  readonly #running = new Set<Promise<unknown>>();
+  #isClosed = false;
 
   constructor(root: string) {
     this.#root = root;
@@ -76,6 +78,12 @@ export class DirectoryStore implements ObjectStore {
     });
   }
 
+  /** Rejects further requests. Resolves when the running ones have ended, because an abort cannot interrupt them. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await Promise.allSettled(this.#running);
+  }
+
   /** The keys with this prefix, in order. With `isShallow`, a directory is given as its name and a slash. */
   async *#keysAfter(prefix: string, after: string, isShallow: boolean): AsyncGenerator<string> {
     const directory = prefix.slice(0, prefix.lastIndexOf('/') + 1);
@@ -112,9 +120,12 @@ export class DirectoryStore implements ObjectStore {
   #run<Result>(signal: AbortSignal, work: () => Promise<Result>): Promise<Result> {
     return this.#slots.run(() => {
       signal.throwIfAborted();
-      return work().catch((error) => {
+      if (this.#isClosed) throw new Error('the store is closed');
+      const running = work().catch((error) => {
         throw Object.assign(error, { isPermanent: PERMANENT_CODES.includes(error.code) });
       });
+      this.#running.add(running);
+      return running.finally(() => this.#running.delete(running));
     });
   }
 

@@ -1,22 +1,38 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import { bucketInEndpoint, type Configuration, type ObjectStore, storeLocation } from '@moldau/core';
+import {
+  bucketInEndpoint,
+  type Configuration,
+  type Logger,
+  type ObjectStore,
+  storeLocation,
+  within,
+} from '@moldau/core';
 import { isCurrent } from '@moldau/core/is-current';
+import { systemClock } from '../process/clock.ts';
+import { SystemTimers } from '../process/timers.ts';
 import { DirectoryStore } from './directory-store.ts';
 import type { S3Route } from './s3-route.ts';
 import type { S3Options, S3Store } from './s3-store.ts';
 
+/** A mount that hangs delays the shutdown of a node by at most this long. */
+const CLOSE_MS = 5000;
+
 /** The store of `remote.log.storage.url`, if any. It does no I/O until its first request. `undo` gets its cleanup. */
 export function objectStoreOf(
-  configuration: Configuration,
+  { configuration, logger }: { readonly configuration: Configuration; readonly logger?: Logger },
   undo: (() => unknown)[],
   route?: S3Route,
 ): ObjectStore | undefined {
   const url = configuration['remote.log.storage.url'];
   if (url === null) return undefined;
   const location = storeLocation(url);
-  if (location.kind === 'directory') return new DirectoryStore(location.path);
+  if (location.kind === 'directory') {
+    const directory = new DirectoryStore(location.path);
+    undo.push(() => closeDirectory(directory, url, logger));
+    return directory;
+  }
   const options = { ...location, ...s3Options(configuration), route };
   let loaded: S3Store | undefined;
   let loading: Promise<S3Store> | undefined;
@@ -36,6 +52,16 @@ export function objectStoreOf(
     deleteMany: async (...request) => (await store()).deleteMany(...request),
     isVersioned: () => loaded?.isVersioned() ?? false,
   };
+}
+
+async function closeDirectory(store: DirectoryStore, url: string, logger: Logger | undefined): Promise<void> {
+  const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
+  const closed = store.close().then(() => true);
+  if (await within(time, CLOSE_MS, closed)) return;
+  logger?.warn(
+    `the object store has not responded within ${CLOSE_MS} ms; a request may finish after the node has stopped`,
+    { url },
+  );
 }
 
 function s3Options(configuration: Configuration): Omit<S3Options, 'bucket' | 'prefix' | 'route'> {

@@ -30,7 +30,7 @@ export async function openObjectStore(
   const isS3 = storeLocation(url).kind === 's3';
   const route = await storeRoute(configuration);
   for (const warning of route?.warnings ?? []) logger.warn(warning);
-  const store = objectStoreOf(configuration, undo, route)!;
+  const store = objectStoreOf({ configuration, logger }, undo, route)!;
   const unexpanded = isNewNode ? unexpandedStoreUrl(url) : undefined;
   if (unexpanded === undefined) return store;
   // A new node may join or restore a cluster that has its objects there. A directory was created on purpose.
