@@ -1,7 +1,7 @@
 import { minOf, type Uuid } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { Manifest } from './format/manifest.ts';
-import { expected } from './remote-error.ts';
+import { Ended, expected } from './remote-error.ts';
 import { markDeleted, UNMARKED_WARNING } from './store/deletion-marks.ts';
 import { emptyPrefix } from './store/empty-prefix.ts';
 import { anyNewestManifest } from './store/stored-objects.ts';
@@ -64,6 +64,7 @@ export class PrefixDeletions {
       this.#markFailures = [];
       this.#marked.add(remoteId);
     } catch (error) {
+      if (error instanceof Ended) throw error;
       const cause = expected(error).message;
       this.#markFailures.push(error);
       if (!this.#warned.has(remoteId)) host.logger.warn(UNMARKED_WARNING, { remoteId, cause });
