@@ -36,6 +36,7 @@ export class TestCluster implements AsyncDisposable {
   readonly #join: (() => Promise<AddedNode>) | undefined;
   /** Nodes are added one after another, so that each takes the next id. */
   #adding: Promise<unknown> = Promise.resolve();
+  #isStopped = false;
 
   /** @internal Applications call {@link startCluster} instead. */
   constructor(
@@ -93,14 +94,15 @@ export class TestCluster implements AsyncDisposable {
    * it is ready for requests. The cluster then makes it a voter if it needs one, and moves replicas to it.
    * @throws An error if the cluster has the setting `'operations.version.enable': false`.
    */
-  addNode(): Promise<number> {
+  async addNode(): Promise<number> {
+    this.#checkRunning();
     const added = this.#adding.then(async () => {
       const node = await this.#join!();
       Object.assign(this, { bootstrap: `${this.bootstrap},${node.client}`, http: [...this.http, node.http] });
       return this.#nodes.push(node);
     });
     this.#adding = added.catch(() => {});
-    return added;
+    return await added;
   }
 
   /** Stops a node as if it had crashed: its connections break, and it transfers no leadership. Node ids start at 1. */
@@ -112,12 +114,14 @@ export class TestCluster implements AsyncDisposable {
   async restart(id: number): Promise<void> {
     const node = this.#node(id);
     await node.end('stop');
+    this.#checkRunning();
     await node.start();
     await node.ready();
   }
 
-  /** Closes the clients, stops all nodes and deletes their data. */
+  /** Closes the clients, stops all nodes and deletes their data. No node can be restarted or added afterward. */
   async stop(): Promise<void> {
+    this.#isStopped = true;
     await this.#adding;
     await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
     await Promise.all(this.#nodes.map((node) => node.end('kill'))); // The data is deleted anyway.
@@ -131,6 +135,10 @@ export class TestCluster implements AsyncDisposable {
 
   #connect(options: ConnectOptions): Promise<Cluster> {
     return connect({ ...options, protocol: options.protocol ?? environmentProtocol(), bootstrap: this.bootstrap });
+  }
+
+  #checkRunning(): void {
+    if (this.#isStopped) throw new Error('the test cluster has been stopped; start a new one with startCluster()');
   }
 
   #node(id: number): ClusterNode {

@@ -12,6 +12,8 @@ export class TestNode {
   readonly #inProcess: InProcessRegistry | undefined;
   #server: Server | undefined;
   #starting = new AbortController();
+  /** A start or an end waits for the previous one, so that two servers never use the directory at once. */
+  #changing: Promise<unknown> = Promise.resolve();
 
   constructor(configuration: Configuration, logger: Logger, inProcess?: InProcessRegistry) {
     this.id = configuration['node.id'];
@@ -36,7 +38,11 @@ export class TestNode {
   }
 
   /** Starts the node. Throws a StartRefused if another process has taken one of the node's ports. */
-  async start(): Promise<void> {
+  start(): Promise<void> {
+    return this.#inTurn(() => this.#start());
+  }
+
+  async #start(): Promise<void> {
     this.#starting = new AbortController();
     const late = () => new Error(`the test cluster's node ${this.id} found no cluster within ${READY_TIMEOUT_MS} ms`);
     const timer = setTimeout(() => this.#starting.abort(late()), READY_TIMEOUT_MS);
@@ -75,9 +81,17 @@ export class TestNode {
   }
 
   /** `stop` shuts the node down gracefully, and `kill` simulates a crash. Does nothing if the node is not running. */
-  async end(how: 'stop' | 'kill'): Promise<void> {
-    const server = this.#server;
-    this.#server = undefined;
-    await server?.[how]();
+  end(how: 'stop' | 'kill'): Promise<void> {
+    return this.#inTurn(async () => {
+      const server = this.#server;
+      this.#server = undefined;
+      await server?.[how]();
+    });
+  }
+
+  #inTurn(change: () => Promise<void>): Promise<void> {
+    const changed = this.#changing.then(change);
+    this.#changing = changed.catch(() => {});
+    return changed;
   }
 }
