@@ -102,6 +102,11 @@ export interface FileSystem {
   replaceFile(path: string, contents: Uint8Array): Promise<void>;
   /** Reports the space of the disk that contains `path`, or undefined if its file system does not provide it. */
   space(path: string, done: (error: IoError | null, space?: DiskSpace) => void): void;
+  /**
+   * Rejects all further creations, renames and removals with `ECANCELED`, and waits for the running ones. The node calls
+   * it before it releases its directory.
+   */
+  close?(): Promise<void>;
 }
 
 /** A durable, sorted key-value store for small JSON values. */

@@ -92,6 +92,13 @@ type Parts = Pick<
 >;
 type PrivateParts = Pick<RepairedNode, 'log' | 'snapshots' | 'drill'> & { readonly follower: MetadataFollower };
 type Started = Established & { readonly recovery: RecoveryStart };
+interface Recovered {
+  readonly stored: Established;
+  readonly loader: MetadataLoader;
+  readonly logs: LogManager;
+  readonly metadata: Log;
+}
+
 type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
 /**
@@ -182,17 +189,23 @@ export class MoldauNode {
    */
   static async start(given: NodeOptions, own: Ports): Promise<MoldauNode> {
     const stored = await establishIdentity(given, own);
-    const { configuration, directory } = stored;
-    const settings = resolveTopicConfiguration(configuration, METADATA_LOG_SETTINGS);
-    const { files, state, clock, timers, metrics, halt } = own;
+    const settings = resolveTopicConfiguration(stored.configuration, METADATA_LOG_SETTINGS);
     const loader = new MetadataLoader(given.partitionsPerTurn ?? PARTITIONS_PER_TURN);
-    const isVoter = await rememberPossibleVoter(stored, state);
+    const isVoter = await rememberPossibleVoter(stored, own.state);
     const logs = await openLogs(stored, settings, loader, own);
     const metadata = await openMetadata(logs, settings, { isVoter });
     logs.reserveSpaceFor(metadata);
+    return await closingOnError(logs, () => MoldauNode.#join(given, { stored, loader, logs, metadata }, own));
+  }
+
+  /** The part of the start that follows the recovery of the logs. */
+  static async #join(given: NodeOptions, recovered: Recovered, own: Ports): Promise<MoldauNode> {
+    const { stored, loader, logs, metadata } = recovered;
+    const { configuration, directory } = stored;
+    const { files, state, clock, timers, metrics, halt } = own;
     const snapshots = await SnapshotFiles.open(files, `${directory}/${METADATA_TOPIC.topicName}-0`);
     const log = new MetadataLog(metadata, snapshots, clock, halt);
-    const settled = await closingOnError(logs, () => settleIdentity(given, stored, log, logs, own));
+    const settled = await settleIdentity(given, stored, log, logs, own);
     const { identity } = settled;
     const snapshotBytes = configuration['metadata.log.max.record.bytes.between.snapshots'];
     const checkpoint = () => logs.checkpointLogs([metadata]);
@@ -210,13 +223,13 @@ export class MoldauNode {
     const drill = isDrill(identity.clusterId) ? new DrillIsolation(settled, log, loader.image, own) : undefined;
     const ports = drill?.ports(own) ?? own;
     const backup = new LogEndImage(log, snapshots);
-    await closingOnError(logs, () => drill?.checkSettings(backup) ?? checkOriginalIsGone(settled, backup, ports));
+    await (drill?.checkSettings(backup) ?? checkOriginalIsGone(settled, backup, ports));
     const recovery = startRecovery(identity, log, loader, ports);
     const options = { ...settled, recovery, contacts: [...recovery.seeds, ...settled.contacts] };
     const announcement = ownAnnouncement(options, identity, ports.random);
     const membership = quorumMembership(options, liveIdentity, loader.image);
     const quorum = openQuorum(options, membership, log, quorumChannel, announcement, ports);
-    await closingOnError(logs, () => checkLoneNodeSeeds(options, quorum, ports));
+    await checkLoneNodeSeeds(options, quorum, ports);
     logOutdatedVoterList(options, quorum, ports.logger);
     follower.follow(quorum);
     const guarded = withoutCallsOfCopy(options, quorum, new HistoryGuard(identity.quorumId, loader.image).ports(ports));
@@ -288,20 +301,26 @@ export class MoldauNode {
     const brokerEpoch = broker?.state === 'left' ? broker.lifecycle.cleanShutdownEpoch : undefined;
     this.#closeRoles();
     await this.logs.close(brokerEpoch === undefined ? {} : { brokerEpoch });
-    await this.#ports.state.close();
+    await this.#releaseDirectory();
   }
 
   /** Flushes and closes the logs without a controlled shutdown, for `NodeOptions.restart`. Never rejects. */
   async close(): Promise<void> {
     this.#closeRoles();
     await this.logs.close();
-    await this.#ports.state.close();
+    await this.#releaseDirectory();
   }
 
   /** Stops as in a crash, without notifying other nodes or saving state. Resolves when the directory is free. */
   async abandon(): Promise<void> {
     this.#closeRoles();
     await this.logs.abandon();
+    await this.#releaseDirectory();
+  }
+
+  /** Background work, such as a compaction, a snapshot or a deletion, ends here as it would in a crash. */
+  async #releaseDirectory(): Promise<void> {
+    await this.#ports.files.close?.();
     await this.#ports.state.close();
   }
 

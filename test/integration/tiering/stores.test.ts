@@ -77,7 +77,7 @@ test('closing a directory store waits for the running writes, and rejects the ot
   await store[Symbol.asyncDispose]();
   expect(readdirSync(directory.path, { recursive: true }).sort()).toEqual(['a', join('a', '1'), join('a', '2')]);
   expect((await puts).map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected']);
-  await expect(put('late')).rejects.toThrow('the store is closed');
+  await expect(put('late')).rejects.toThrow('the node has stopped');
 });
 
 test('a directory is listed in pages', async () => {

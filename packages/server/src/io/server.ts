@@ -29,6 +29,7 @@ import { initialUsers } from './authentication/initial-users.ts';
 import { NodeAuthentication } from './authentication/node-authentication.ts';
 import { openPortSecurity, type PortSecurity, warnIfOpen } from './authentication/open-port-security.ts';
 import type { SecurityTimeouts } from './authentication/security-timeouts.ts';
+import { closableFiles } from './disk/closable-files.ts';
 import { DirectoryLocks } from './disk/directory-locks.ts';
 import { systemFilesWith } from './disk/file-system.ts';
 import { mountPointOf } from './disk/mount-point.ts';
@@ -209,7 +210,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const { state, locks } = await lockDirectories(configuration, directory, logDirs, undo);
   const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
   const bound = [http, registry ?? [], peers, clients].flat();
-  const files = await useNativeCalls(options, directory, security, bound);
+  const files = closableFiles(await useNativeCalls(options, directory, security, bound));
+  undo.push(() => files.close());
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
   const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, inProcess);

@@ -107,6 +107,7 @@ export class LogDirectory {
   /** Undefined for the home directory. */
   readonly #calls: CallLimit | undefined;
   #failure: IoError | undefined;
+  #isClosed = false;
   #lastRetiredAt = 0;
 
   /** `other` is given for every directory except the home directory, whose memory budgets they all share (O14). */
@@ -205,7 +206,7 @@ export class LogDirectory {
    * although the data is lost (S2). So nothing in this directory is acknowledged after the first failure.
    */
   fail(error: IoError): void {
-    if (this.#failure !== undefined) return;
+    if (this.#failure !== undefined || this.#isClosed) return;
     this.#failure = error;
     this.logger.error('log directory failed; its replicas are offline until the node is restarted', {
       directory: this.path,
@@ -213,6 +214,11 @@ export class LogDirectory {
       reason: error.message,
     });
     this.onFailure(error);
+  }
+
+  /** Called when the logs are closed. Unfinished work, such as a deletion, may then fail, which says nothing about the disk. */
+  markClosed(): void {
+    this.#isClosed = true;
   }
 }
 

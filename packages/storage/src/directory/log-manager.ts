@@ -292,6 +292,11 @@ export class LogManager {
    * Flushes and closes all logs. Only if all succeed does it record a clean shutdown with `brokerEpoch`. Never rejects.
    */
   async close(options: { readonly brokerEpoch?: BrokerEpoch } = {}): Promise<void> {
+    await this.#closeCleanly(options.brokerEpoch);
+    for (const directory of this.#all) directory.markClosed();
+  }
+
+  async #closeCleanly(brokerEpoch: BrokerEpoch | undefined): Promise<void> {
     const stopped = this.#stopBackgroundWork();
     let clean = this.#home.failure === undefined;
     const closeLog = async (log: Log) => {
@@ -317,7 +322,7 @@ export class LogManager {
       if (this.#online.length < this.#all.length) return;
       await this.#options.afterJournalRemoved?.();
       // Write the clean-shutdown marker last, because it asserts that everything else is durable.
-      await flushed(this.#state, [[CLEAN_SHUTDOWN, options.brokerEpoch]]);
+      await flushed(this.#state, [[CLEAN_SHUTDOWN, brokerEpoch]]);
     } catch (error) {
       this.#home.logger.warn('cannot record the clean shutdown of the log directory', errorFields(error));
     }
@@ -328,6 +333,7 @@ export class LogManager {
     const stopped = this.#stopBackgroundWork();
     await inParallel([...this.#logs], (log) => log.close(false).catch(() => {}));
     await stopped;
+    for (const directory of this.#all) directory.markClosed();
   }
 
   /** Resolves when the journals and the moves have stopped. */

@@ -56,7 +56,7 @@ export class DelayedRemovals {
   #remove(path: string): void {
     const { files, logger } = this.#ports;
     this.#removed = this.#removed
-      .then(() => files.remove(path))
+      .then(() => (this.#isClosed ? undefined : files.remove(path)))
       .catch((error: IoError) =>
         logger.warn('cannot remove a deleted log file from the disk', { path, ...errorFields(error) }),
       );

@@ -4,6 +4,7 @@ import { join, posix } from 'node:path';
 import type { ByteRange, ListOptions, ObjectListing, ObjectStore, StoredObject } from '@moldau/core';
 import { Slots } from '@moldau/core';
 import { syncDirectory } from '../disk/sync-directory.ts';
+import { RunningCalls } from '../running-calls.ts';
 
 /** A mount that hangs blocks a thread for each call. The logs need the other threads of the pool (TS6). */
 const CALLS_MAX = 2;
@@ -21,8 +22,7 @@ const PERMANENT_CODES = ['EACCES', 'EPERM', 'EROFS', 'ENOSPC', 'EDQUOT', 'ENOTDI
 export class DirectoryStore implements ObjectStore {
   readonly #root: string;
   readonly #slots = new Slots(CALLS_MAX);
-  readonly #running = new Set<Promise<unknown>>();
-  #isClosed = false;
+  readonly #calls = new RunningCalls();
 
   constructor(root: string) {
     this.#root = root;
@@ -79,9 +79,8 @@ export class DirectoryStore implements ObjectStore {
   }
 
   /** Rejects further requests. Resolves when the running ones have ended, because an abort cannot interrupt them. */
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    await Promise.allSettled(this.#running);
+  close(): Promise<void> {
+    return this.#calls.close();
   }
 
   /** The keys with this prefix, in order. With `isShallow`, a directory is given as its name and a slash. */
@@ -120,12 +119,9 @@ export class DirectoryStore implements ObjectStore {
   #run<Result>(signal: AbortSignal, work: () => Promise<Result>): Promise<Result> {
     return this.#slots.run(() => {
       signal.throwIfAborted();
-      if (this.#isClosed) throw new Error('the store is closed');
-      const running = work().catch((error) => {
+      return this.#calls.run(work).catch((error) => {
         throw Object.assign(error, { isPermanent: PERMANENT_CODES.includes(error.code) });
       });
-      this.#running.add(running);
-      return running.finally(() => this.#running.delete(running));
     });
   }
 

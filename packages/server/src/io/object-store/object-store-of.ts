@@ -16,7 +16,7 @@ import { DirectoryStore } from './directory-store.ts';
 import type { S3Route } from './s3-route.ts';
 import type { S3Options, S3Store } from './s3-store.ts';
 
-/** A mount that hangs delays the shutdown of a node by at most this long. */
+/** How long a node that stops waits for a mount that hangs. Its process still cannot exit before the calls return. */
 const CLOSE_MS = 5000;
 
 /** The store of `remote.log.storage.url`, if any. It does no I/O until its first request. `undo` gets its cleanup. */
@@ -30,7 +30,8 @@ export function objectStoreOf(
   const location = storeLocation(url);
   if (location.kind === 'directory') {
     const directory = new DirectoryStore(location.path);
-    undo.push(() => closeDirectory(directory, url, logger));
+    // The steps run in reverse, so the node's ports are closed before this wait.
+    undo.unshift(() => closeDirectory(directory, url, logger));
     return directory;
   }
   const options = { ...location, ...s3Options(configuration), route };
