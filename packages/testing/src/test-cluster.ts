@@ -15,6 +15,7 @@ import { readTopic } from './read-topic.ts';
 interface ClusterNode {
   readonly schemaRegistryUrl?: string | undefined;
   start(): Promise<void>;
+  abortStart(reason: unknown): void;
   ready(): Promise<void>;
   end(how: 'stop' | 'kill'): Promise<void>;
 }
@@ -110,18 +111,25 @@ export class TestCluster implements AsyncDisposable {
     await this.#node(id).end('kill');
   }
 
-  /** Restarts a node with its data, after a graceful shutdown if it is running. Resolves when it is ready for requests. */
+  /**
+   * Restarts a node with its data, after a graceful shutdown if it is running. Resolves when it is ready for requests,
+   * or when the cluster is stopped meanwhile.
+   */
   async restart(id: number): Promise<void> {
+    this.#checkRunning();
     const node = this.#node(id);
     await node.end('stop');
-    this.#checkRunning();
-    await node.start();
+    if (this.#isStopped) return;
+    await node.start().catch((error) => {
+      if (!this.#isStopped) throw error;
+    });
     await node.ready();
   }
 
   /** Closes the clients, stops all nodes and deletes their data. No node can be restarted or added afterward. */
   async stop(): Promise<void> {
     this.#isStopped = true;
+    for (const node of this.#nodes) node.abortStart(new Error('the test cluster has been stopped'));
     await this.#adding;
     await Promise.all(this.#clients.splice(0).map((client) => client.close({ timeoutMs: 0 })));
     await Promise.all(this.#nodes.map((node) => node.end('kill'))); // The data is deleted anyway.
