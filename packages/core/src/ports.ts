@@ -103,8 +103,8 @@ export interface FileSystem {
   /** Reports the space of the disk that contains `path`, or undefined if its file system does not provide it. */
   space(path: string, done: (error: IoError | null, space?: DiskSpace) => void): void;
   /**
-   * Rejects all further creations, renames and removals with `ECANCELED`, and waits for the running ones. The node calls
-   * it before it releases its directory.
+   * Rejects all further creations, renames and removals with `ECANCELED`, and waits a limited time for the running
+   * ones. The node calls it before it releases its directory.
    */
   close?(): Promise<void>;
 }

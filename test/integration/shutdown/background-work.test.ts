@@ -13,12 +13,13 @@ const SETTINGS = { 'metadata.log.max.record.bytes.between.snapshots': 500, 'log.
 
 /** Makes the real file system slow for the first call of this kind whose path matches. */
 function slowDown(kind: 'rename' | 'remove', pattern: RegExp, delayMs = 300) {
-  const call = { path: '', hasEnded: false };
+  const released = new AbortController();
+  const call = { path: '', hasEnded: false, release: () => released.abort() };
   const real: (path: string, to: string) => Promise<void> = systemFiles[kind];
   const spy = vi.spyOn(systemFiles, kind).mockImplementation(async (path: string, to = '') => {
     if (call.path !== '' || !pattern.test(path)) return await real(path, to);
     call.path = path;
-    await sleep(delayMs);
+    await sleep(delayMs, undefined, { signal: released.signal }).catch(() => {});
     await real(path, to);
     call.hasEnded = true;
   });
@@ -65,15 +66,18 @@ test.for(WORK)(
 );
 
 test('the deletion of a topic before a restart spares the topic that is created after it', async () => {
-  // The rename is slower than a restart.
-  const call = slowDown('rename', /\/web-0$/, 2500);
-  await using cluster = await startCluster({ brokers: 1 });
+  // The rename takes longer than a node waits for it when it stops.
+  const call = slowDown('rename', /\/web-0$/, 60_000);
+  const warn = (line: string) => line.includes('the start waits for a file operation') && call.release();
+  const logger: Logger = { ...silentLogger, warn, child: () => logger };
+  await using cluster = await startCluster({ brokers: 1, logger });
   await deleteTopic(await cluster.client());
   await until('the rename has begun', () => call.path !== '');
   await cluster.restart(1);
   const client = await cluster.client();
   await client.admin.createTopic({ name: 'web', partitions: 1 });
   await client.producer().send({ topic: 'web', value: 'new' });
+  call.release();
   await until('the rename has ended', () => call.hasEnded);
   expect(existsSync(call.path)).toBe(true);
   await cluster.restart(1);
@@ -93,9 +97,8 @@ test('stop waits for a kill that is still running', async () => {
 
 test('a stopped cluster starts no node', async () => {
   const cluster = await startCluster({ brokers: 1 });
-  const restarted = expect(cluster.restart(1)).rejects.toThrow('the test cluster has been stopped');
-  await cluster.stop();
-  await restarted;
+  await Promise.all([cluster.restart(1), cluster.stop()]);
+  await expect(cluster.restart(1)).rejects.toThrow('the test cluster has been stopped');
   await expect(cluster.addNode()).rejects.toThrow('the test cluster has been stopped');
   await expect(fetch(`http://${cluster.http[0]}/livez`)).rejects.toThrow();
 });

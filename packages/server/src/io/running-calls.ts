@@ -1,9 +1,8 @@
-import type { IoError } from '@moldau/core';
+import { type IoError, within } from '@moldau/core';
+import { systemClock } from './process/clock.ts';
+import { SystemTimers } from './process/timers.ts';
 
-/**
- * Tracks calls that cannot be interrupted, such as those of a file system, so that none outlives its node. Otherwise it
- * could change the files of the next node that this process starts in the same directory.
- */
+/** Tracks calls that cannot be interrupted, such as those of a file system, so that a node can wait for them when it stops. */
 export class RunningCalls {
   readonly #running = new Set<Promise<unknown>>();
   #isClosed = false;
@@ -18,10 +17,15 @@ export class RunningCalls {
     return running;
   }
 
-  /** Resolves when the running calls have ended. */
-  async close(): Promise<void> {
+  ended(): Promise<unknown[]> {
+    return Promise.allSettled(this.#running);
+  }
+
+  /** Resolves to whether the running calls have ended within `waitMs`. */
+  async close(waitMs: number): Promise<boolean> {
     this.#isClosed = true;
-    await Promise.allSettled(this.#running);
+    const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
+    return (await within(time, waitMs, this.ended())) !== undefined;
   }
 }
 

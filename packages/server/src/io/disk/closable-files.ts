@@ -1,9 +1,35 @@
-import type { FileSystem } from '@moldau/core';
+import type { FileSystem, Logger } from '@moldau/core';
 import { RunningCalls } from '../running-calls.ts';
 
-/** Gives a file system its `close`. Open handles are not tracked, because they cannot reach a file that is created later. */
-export function closableFiles(files: FileSystem): Required<FileSystem> {
+/** How long a node that stops waits for a slow disk. */
+const CLOSE_MS = 3000;
+
+/** The calls that have outlasted their node, by its home directory. */
+const unfinished = new Map<string, Promise<unknown>>();
+
+/**
+ * Gives the file system of a node its `close`. It first waits for the calls of this process's previous node in that
+ * directory, which could otherwise rename or remove the new node's files. Calls on open handles are not tracked.
+ */
+export async function closableFiles(
+  files: FileSystem,
+  directory: string,
+  logger: Logger,
+): Promise<Required<FileSystem>> {
+  if (unfinished.has(directory)) {
+    logger.warn('the start waits for a file operation that began before the restart', { directory });
+    await unfinished.get(directory);
+  }
   const calls = new RunningCalls();
+  const close = async () => {
+    if (await calls.close(CLOSE_MS)) return;
+    logger.warn(`a file operation has not ended within ${CLOSE_MS} ms, and may finish after the node has stopped`);
+    unfinished.set(
+      directory,
+      calls.ended().then(() => unfinished.delete(directory)),
+    );
+  };
+  let closing: Promise<void> | undefined;
   return {
     ...files,
     open: (path, mode) => (mode === 'read' ? files.open(path, mode) : calls.run(() => files.open(path, mode))),
@@ -11,6 +37,9 @@ export function closableFiles(files: FileSystem): Required<FileSystem> {
     rename: (from, to) => calls.run(() => files.rename(from, to)),
     remove: (path) => calls.run(() => files.remove(path)),
     replaceFile: (path, contents) => calls.run(() => files.replaceFile(path, contents)),
-    close: () => calls.close(),
+    close() {
+      closing ??= close();
+      return closing;
+    },
   };
 }

@@ -78,9 +78,9 @@ export class DirectoryStore implements ObjectStore {
     });
   }
 
-  /** Rejects further requests. Resolves when the running ones have ended, because an abort cannot interrupt them. */
-  close(): Promise<void> {
-    return this.#calls.close();
+  /** Rejects further requests. An abort cannot interrupt the running ones, so this resolves to whether they ended in time. */
+  close(waitMs: number): Promise<boolean> {
+    return this.#calls.close(waitMs);
   }
 
   /** The keys with this prefix, in order. With `isShallow`, a directory is given as its name and a slash. */

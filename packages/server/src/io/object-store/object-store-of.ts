@@ -1,17 +1,8 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
-import {
-  bucketInEndpoint,
-  type Configuration,
-  type Logger,
-  type ObjectStore,
-  storeLocation,
-  within,
-} from '@moldau/core';
+import { bucketInEndpoint, type Configuration, type Logger, type ObjectStore, storeLocation } from '@moldau/core';
 import { isCurrent } from '@moldau/core/is-current';
-import { systemClock } from '../process/clock.ts';
-import { SystemTimers } from '../process/timers.ts';
 import { DirectoryStore } from './directory-store.ts';
 import type { S3Route } from './s3-route.ts';
 import type { S3Options, S3Store } from './s3-store.ts';
@@ -56,9 +47,7 @@ export function objectStoreOf(
 }
 
 async function closeDirectory(store: DirectoryStore, url: string, logger: Logger | undefined): Promise<void> {
-  const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
-  const closed = store.close().then(() => true);
-  if (await within(time, CLOSE_MS, closed)) return;
+  if (await store.close(CLOSE_MS)) return;
   logger?.warn(
     `the object store has not responded within ${CLOSE_MS} ms; a request may finish after the node has stopped`,
     { url },
