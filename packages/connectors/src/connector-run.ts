@@ -9,7 +9,7 @@ import {
   libraryClientOf,
   usageError,
 } from '@moldau/client/internal';
-import { invalidConfig } from '@moldau/core';
+import { invalidConfig, unlessAborted } from '@moldau/core';
 import {
   checkApplicationName,
   checkTexts,
@@ -20,7 +20,6 @@ import {
   missingTopics,
   retry,
   type TopicFacts,
-  unlessAborted,
 } from '@moldau/processing/internal';
 import type { SinkOptions, SourceOptions } from './contract.ts';
 

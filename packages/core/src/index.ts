@@ -50,4 +50,5 @@ export { instantAfter, NEVER, runAfter, sleep, type TimePorts, within } from './
 export { TimeHeap } from './time-heap.ts';
 export type { Expiring, WheelEntry } from './timing-wheel.ts';
 export * from './topic-partitions.ts';
+export { unlessAborted } from './unless-aborted.ts';
 export { unpooledCopy } from './unpooled-copy.ts';

@@ -1,6 +1,6 @@
 // What the simulator and the connectors use. Nothing here loads LMDB. It is not a published entry point.
 export { Scheduler } from './jobs/scheduler.ts';
-export { Backoff, mayPass, pause, retry, unlessAborted } from './retry.ts';
+export { Backoff, mayPass, pause, retry } from './retry.ts';
 export { checkProducerOptions, checkTexts } from './run/check-options.ts';
 export { Committer } from './run/committer.ts';
 export { LEAVE_TIMEOUT_MS, Lifetime } from './run/lifetime.ts';

@@ -1,6 +1,6 @@
 import { type ClientPorts, MoldauError } from '@moldau/client';
 import { isTransient, isUsageError } from '@moldau/client/internal';
-import { type ClientConfiguration, retryDelayMs, runAfter, type TimePorts } from '@moldau/core';
+import { type ClientConfiguration, retryDelayMs, runAfter, type TimePorts, unlessAborted } from '@moldau/core';
 
 /** Failures that last this long are reported as a stall, as a consumer's are. */
 const STALL_MS = 3000;
@@ -69,14 +69,4 @@ export async function pause(ports: TimePorts, ms: number, signal: AbortSignal): 
   const { promise, resolve } = Promise.withResolvers<void>();
   const timer = runAfter(ports, ms, resolve);
   await unlessAborted(promise, signal).finally(() => timer.cancel());
-}
-
-/** Rejects with the signal's reason as soon as it aborts. The work continues then. */
-export function unlessAborted<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result> {
-  return new Promise((resolve, reject) => {
-    const abort = () => reject(signal.reason);
-    if (signal.aborted) abort();
-    else signal.addEventListener('abort', abort);
-    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
-  });
 }

@@ -8,8 +8,8 @@ import {
   sizeOf,
   usageError,
 } from '@moldau/client/internal';
-import { partitionName, runAfter, within } from '@moldau/core';
-import { offsetsAt, retry, unlessAborted } from '@moldau/processing/internal';
+import { partitionName, runAfter, unlessAborted, within } from '@moldau/core';
+import { offsetsAt, retry } from '@moldau/processing/internal';
 import { type ConnectorRun, outageOf } from '../connector-run.ts';
 import type { Sink, SinkPartition } from '../contract.ts';
 import { InvalidDataError, RetriableError } from '../errors.ts';

@@ -1,7 +1,16 @@
 import { type AnyProducerRecord, type Consumer, MoldauError, type TopicPartition } from '@moldau/client';
 import { isOversizedBatch, isPromise } from '@moldau/client/internal';
-import { checkIsList, isRecordError, partitionName, runAfter, sleep, type Timer, within } from '@moldau/core';
-import { type Committer, mayPass, offsetsAt, unlessAborted } from '@moldau/processing/internal';
+import {
+  checkIsList,
+  isRecordError,
+  partitionName,
+  runAfter,
+  sleep,
+  type Timer,
+  unlessAborted,
+  within,
+} from '@moldau/core';
+import { type Committer, mayPass, offsetsAt } from '@moldau/processing/internal';
 import { type ConnectorRun, outageOf, type TopicIdentities } from '../connector-run.ts';
 import type { Source } from '../contract.ts';
 import { PartitionTask } from '../partition-task.ts';

@@ -1,7 +1,7 @@
 import { type Consumer, MoldauError, type TopicPartition } from '@moldau/client';
 import { isUsageError } from '@moldau/client/internal';
-import { partitionName } from '@moldau/core';
-import { retry, unlessAborted } from '../retry.ts';
+import { partitionName, unlessAborted } from '@moldau/core';
+import { retry } from '../retry.ts';
 import type { RestoreProgress } from '../run-contract.ts';
 import { ChangelogReader, offsetsAt } from '../state/changelog-reader.ts';
 import { entryOf } from '../state/changelog-record.ts';

@@ -1,7 +1,8 @@
 import type { EventEmitter } from 'node:events';
 import { MoldauError } from '@moldau/client';
 import type { LibraryClient } from '@moldau/client/internal';
-import { retry, unlessAborted } from '../retry.ts';
+import { unlessAborted } from '@moldau/core';
+import { retry } from '../retry.ts';
 import type { TopologyStatus } from '../run-contract.ts';
 import type { StateDirectory } from '../state/state-file.ts';
 import type { Environment } from '../task/environment.ts';

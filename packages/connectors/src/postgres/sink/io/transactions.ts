@@ -1,4 +1,4 @@
-import { unlessAborted } from '@moldau/processing/internal';
+import { unlessAborted } from '@moldau/core';
 import { RetriableError } from '../../../errors.ts';
 import { classified, type Queryable } from '../../sql.ts';
 
