@@ -11,7 +11,7 @@ export class TestNode {
   readonly #logger: Logger;
   readonly #inProcess: InProcessRegistry | undefined;
   #server: Server | undefined;
-  #starting = new AbortController();
+  readonly #aborted = new AbortController();
   /** A start or an end waits for the previous one, so that two servers never use the directory at once. */
   #changing: Promise<unknown> = Promise.resolve();
 
@@ -43,24 +43,24 @@ export class TestNode {
   }
 
   async #start(): Promise<void> {
-    this.#starting = new AbortController();
+    const timeout = new AbortController();
     const late = () => new Error(`the test cluster's node ${this.id} found no cluster within ${READY_TIMEOUT_MS} ms`);
-    const timer = setTimeout(() => this.#starting.abort(late()), READY_TIMEOUT_MS);
+    const timer = setTimeout(() => timeout.abort(late()), READY_TIMEOUT_MS);
     try {
-      this.#server = await this.#startServer();
+      this.#server = await this.#startServer(AbortSignal.any([this.#aborted.signal, timeout.signal]));
     } finally {
       clearTimeout(timer);
     }
   }
 
-  /** Makes `start` reject if the node is waiting for the other nodes of its cluster. */
+  /** Makes the running start, and every later one, reject instead of waiting for the other nodes of its cluster. */
   abortStart(reason: unknown): void {
-    this.#starting.abort(reason);
+    this.#aborted.abort(reason);
   }
 
-  #startServer(): Promise<Server> {
+  #startServer(signal: AbortSignal): Promise<Server> {
     return Server.start({
-      signal: this.#starting.signal,
+      signal,
       configuration: this.configuration,
       logger: this.#logger,
       inProcess: this.#inProcess,

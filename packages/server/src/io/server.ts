@@ -70,7 +70,7 @@ export interface ServerOptions {
   /** Set for a node of `moldau up`. The file lists the injected network partitions that `followCuts` applies. */
   readonly cutFile?: string | undefined;
   readonly timeouts?: SecurityTimeouts;
-  /** Ends the wait of an empty node for a cluster. The start then rejects with the signal's reason. */
+  /** Ends the wait for a cluster, or for the files of the previous node. The start then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -210,7 +210,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const { state, locks } = await lockDirectories(configuration, directory, logDirs, undo);
   const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
   const bound = [http, registry ?? [], peers, clients].flat();
-  const files = await closableFiles(await useNativeCalls(options, directory, security, bound), directory, logger);
+  const files = await closableFiles(await useNativeCalls(options, directory, security, bound), directory, options);
   undo.push(() => files.close());
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());

@@ -1,4 +1,5 @@
-import type { FileSystem, Logger } from '@moldau/core';
+import { realpath } from 'node:fs/promises';
+import { type FileSystem, type Logger, unlessAborted } from '@moldau/core';
 import { RunningCalls } from '../running-calls.ts';
 
 /** How long a node that stops waits for a slow disk. */
@@ -13,12 +14,14 @@ const unfinished = new Map<string, Promise<unknown>>();
  */
 export async function closableFiles(
   files: FileSystem,
-  directory: string,
-  logger: Logger,
+  home: string,
+  { logger, signal }: { readonly logger: Logger; readonly signal?: AbortSignal | undefined },
 ): Promise<Required<FileSystem>> {
-  if (unfinished.has(directory)) {
+  const directory = await realpath(home);
+  const previous = unfinished.get(directory);
+  if (previous !== undefined) {
     logger.warn('the start waits for a file operation that began before the restart', { directory });
-    await unfinished.get(directory);
+    await (signal === undefined ? previous : unlessAborted(previous, signal));
   }
   const calls = new RunningCalls();
   const close = async () => {

@@ -20,10 +20,14 @@ function slowDown(kind: 'rename' | 'remove', pattern: RegExp, delayMs = 300) {
     if (call.path !== '' || !pattern.test(path)) return await real(path, to);
     call.path = path;
     await sleep(delayMs, undefined, { signal: released.signal }).catch(() => {});
-    await real(path, to);
-    call.hasEnded = true;
+    await real(path, to).finally(() => {
+      call.hasEnded = true;
+    });
   });
-  onTestFinished(() => spy.mockRestore());
+  onTestFinished(() => {
+    spy.mockRestore();
+    call.release();
+  });
   return call;
 }
 
@@ -82,6 +86,20 @@ test('the deletion of a topic before a restart spares the topic that is created 
   expect(existsSync(call.path)).toBe(true);
   await cluster.restart(1);
   expect((await cluster.records('web')).map(({ value }) => String(value))).toEqual(['new']);
+});
+
+test('stop ends a start that waits for a file operation of the previous node', async () => {
+  const call = slowDown('rename', /\/web-0$/, 60_000);
+  const waiting = Promise.withResolvers<void>();
+  const warn = (line: string) => line.includes('the start waits for a file operation') && waiting.resolve();
+  const logger: Logger = { ...silentLogger, warn, child: () => logger };
+  await using cluster = await startCluster({ brokers: 1, logger });
+  await deleteTopic(await cluster.client());
+  await until('the rename has begun', () => call.path !== '');
+  const restarted = cluster.restart(1);
+  await waiting.promise;
+  await Promise.all([restarted, cluster.stop()]);
+  expect(call.hasEnded).toBe(false);
 });
 
 test('stop waits for a kill that is still running', async () => {
