@@ -2,6 +2,7 @@ import type { Socket } from 'node:net';
 import { setImmediate as nextIteration } from 'node:timers/promises';
 import {
   type Configuration,
+  type FileSystem,
   FramePool,
   type Halt,
   hasSasl,
@@ -210,8 +211,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const { state, locks } = await lockDirectories(configuration, directory, logDirs, undo);
   const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
   const bound = [http, registry ?? [], peers, clients].flat();
-  const files = await closableFiles(await useNativeCalls(options, directory, security, bound), directory, options);
-  undo.push(() => files.close());
+  const files = await ownFiles(options, await useNativeCalls(options, directory, security, bound), directory, undo);
   const frames = new FramePool({ ...time, metrics });
   undo.push(() => frames.close());
   const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, inProcess);
@@ -261,6 +261,13 @@ async function lockDirectories(
   const locks = await DirectoryLocks.take(configuration, directory, logDirs);
   undo.push(() => locks.release());
   return { state, locks };
+}
+
+/** The node closes its file system when it stops. After a failed start, `undo` does. */
+async function ownFiles(options: ServerOptions, system: FileSystem, directory: string, undo: (() => unknown)[]) {
+  const files = await closableFiles(system, directory, options);
+  undo.push(() => files.close());
+  return files;
 }
 
 /** The options of a node that come from its process. */
