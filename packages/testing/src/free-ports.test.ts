@@ -3,7 +3,7 @@ import { freePorts } from './free-ports.ts';
 
 test("a worker takes ports from its own range, and does not reuse those of another cluster's killed node", async () => {
   const ports = [...(await freePorts(100)), ...(await freePorts(100))];
-  const first = 20_000 + ((Number(process.env.VITEST_POOL_ID) * 1000) % 12_000);
+  const first = 10_400 + ((Number(process.env.VITEST_POOL_ID) * 800) % 9600);
   expect(new Set(ports).size).toBe(200);
-  expect(ports.filter((port) => port < first || port >= first + 1000)).toEqual([]);
+  expect(ports.filter((port) => port < first || port >= first + 800)).toEqual([]);
 });

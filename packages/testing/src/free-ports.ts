@@ -1,11 +1,14 @@
 import { randomInt } from 'node:crypto';
 import { createServer } from 'node:net';
 
-/** The range is below the ephemeral ports, so an outgoing connection cannot take the port of a node that restarts. */
-const FIRST = 20_000;
-const LAST = 32_000;
+/**
+ * The range is below the ephemeral ports and those of `moldau up --port 0`, so neither an outgoing connection nor such a
+ * cluster can take the port of a node that starts or restarts.
+ */
+const FIRST = 10_400;
+export const LAST = 20_000;
 
-const WORKER_PORTS = 1000;
+const WORKER_PORTS = 800;
 
 /**
  * The ports of a killed node look free until it restarts. So each worker of vitest or jest has a range of its own, and takes the

@@ -123,7 +123,7 @@ export class NodeProcess {
   /** Launches the node. Resolves when it has opened its directory and serves its peer port, or has exited. */
   async start(options: LaunchOptions = {}): Promise<void> {
     this.launch(options);
-    await until(`node ${this.id} listens`, () => !this.isRunning || this.output.includes('"msg":"listening"'));
+    await this.#untilOrExited('listens', () => this.output.includes('"msg":"listening"'));
   }
 
   async isReady(): Promise<boolean> {
@@ -174,8 +174,15 @@ export class NodeProcess {
   }
 
   async #until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-    await until(`node ${this.id} ${what}`, async () => !this.isRunning || (await holds()));
+    await this.#untilOrExited(what, holds);
     if (!this.isRunning) throw new Error(`node ${this.id} has exited: ${this.output.slice(-2000)}`);
+  }
+
+  /** The error of a timeout includes the node's output, because the cluster removes its files when the test ends. */
+  async #untilOrExited(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
+    await until(`node ${this.id} ${what}`, async () => !this.isRunning || (await holds())).catch((error: Error) => {
+      throw new Error(`${error.message}; its output ends with: ${this.output.slice(-2000)}`);
+    });
   }
 
   #write(settings: NodeSettings): void {
@@ -184,10 +191,9 @@ export class NodeProcess {
   }
 }
 
-/** Starts the nodes together, and waits until all are ready. */
+/** Starts the nodes together, and waits until all are ready. Throws as soon as one exits. */
 export async function startReady(...nodes: readonly NodeProcess[]): Promise<void> {
-  await Promise.all(nodes.map((node) => node.start()));
-  for (const node of nodes) await node.ready();
+  await Promise.all(nodes.map((node) => node.start().then(() => node.ready())));
 }
 
 /** On Linux the main thread becomes a zombie while the other threads may still write, and hold the ports. */

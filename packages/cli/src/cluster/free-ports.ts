@@ -3,7 +3,7 @@ import { splitAddress } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 
 /** Ports are chosen below the ephemeral range, so that an outgoing connection cannot occupy one later. */
-const FIRST = 20_000;
+export const FIRST = 20_000;
 const LAST = 32_000;
 export const DEFAULT_PORT = 9092;
 export const NODE_STEP = 100;
