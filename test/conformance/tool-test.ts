@@ -3,6 +3,7 @@ import type { AdapterSession } from '../kit/clients/adapter-session.ts';
 import { java, javaOptions, startJava } from '../kit/clients/java.ts';
 import type { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { runProgram } from '../kit/run-program.ts';
+import { until } from '../kit/until.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { GroupMember, memberPrograms } from './members/group-member.ts';
 
@@ -44,7 +45,10 @@ export function toolTest(
       const steps = runs.map((run) => ({
         scenario: run.command,
         apis: run.api === undefined ? [] : [run.api],
-        run: () => besideMember(run, context.cluster, () => runTool(session, run, context.cluster)),
+        run: () =>
+          run.api === undefined
+            ? readFiles(session, run, context.cluster)
+            : besideMember(run, context.cluster, () => runTool(session, run, context.cluster)),
       }));
       return { steps, end: () => session.close() };
     },
@@ -61,6 +65,12 @@ export async function runTool(session: AdapterSession, run: ToolRun, cluster: Pr
   const { exit, output } = alone ? await runJava(main, options) : await session.tool(main, options, input);
   if (exit !== 0 || !prints.test(output)) throw new Error(`exit ${exit}: ${output.slice(-1000)}`);
   if (saves !== undefined) cluster.file(saves, output);
+  return undefined;
+}
+
+/** A running node defers the write of small batches to their segment, because its journal has them. */
+async function readFiles(session: AdapterSession, run: ToolRun, cluster: ProcessCluster): Promise<undefined> {
+  await until('the files have the expected records', () => runTool(session, run, cluster).then(() => true));
   return undefined;
 }
 
