@@ -111,6 +111,10 @@ test('the same by keyboard, for the node that serves the page; then freeze and s
   await visit.open('#/');
   await visit.page.getByRole('heading', { name: /^Glass/ }).waitFor({ state: 'detached' });
   await keyboard.type('gl');
+  // The page lists a node as gone only if it has heard from that node before.
+  await row(node)
+    .getByText(/follower|♛ leader/)
+    .waitFor();
   await visit.reach(button(`Kill node ${node}`));
   await keyboard.press('Enter');
   await row(node).getByText('gone').waitFor();
@@ -127,10 +131,8 @@ test('the same by keyboard, for the node that serves the page; then freeze and s
   await until(async () => Number(await time.inputValue()) < Number(frozenAt));
   await keyboard.press('ArrowRight');
   await until(async () => (await time.inputValue()) === frozenAt);
-  await entry(/ gone$/)
-    .locator('..')
-    .getByRole('button')
-    .click();
+  // The list has only the last events before the time shown, so it takes two steps to reach the kill.
+  for (const words of [/ started$/, / gone$/]) await entry(words).locator('..').getByRole('button').click();
   await row(node).getByText('gone').waitFor();
   await keyboard.press('p');
   await goesOn();
