@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
  * The range is below the ephemeral ports and those of `moldau up --port 0`, so neither an outgoing connection nor such a
  * cluster can take the port of a node that starts or restarts.
  */
-const FIRST = 10_400;
+export const FIRST = 10_400;
 export const LAST = 20_000;
 
 const WORKER_PORTS = 800;

@@ -9,10 +9,12 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { connect } from '@moldau/client';
+import { splitAddress } from '@moldau/core';
 import { WAIT } from '@moldau/test-kit';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { Cluster } from '../../../packages/cli/src/cluster/cluster-file.ts';
 import { addressesFrom, type NodeAddresses, takenAddresses } from '../../../packages/cli/src/cluster/free-ports.ts';
+import { FIRST as FIRST_OF_TESTS } from '../../../packages/testing/src/free-ports.ts';
 import { moldau, type Result, start } from '../../kit/programs/moldau.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'moldau-test-'));
@@ -49,9 +51,13 @@ async function machinesOf(topic: string): Promise<number[]> {
   return topics[0]!.partitions.map(({ replicas }) => new Set(replicas.map(machineOf)).size);
 }
 
-/** These ports are below the range of other tests, because the third machine's must stay free until it starts. */
+/**
+ * These ports are below the range of other tests, because the third machine's must stay free until it starts. They are
+ * above 6697, because `fetch` blocks that port and several lower ones.
+ */
 async function lastingAddresses(): Promise<NodeAddresses[]> {
-  const addresses = addressesFrom('127.0.0.1', randomInt(12_000, 19_000), 6);
+  const addresses = addressesFrom('127.0.0.1', randomInt(6700, 7500), 6);
+  expect(splitAddress(addresses.at(-1)!.http).port).toBeLessThan(FIRST_OF_TESTS);
   return (await takenAddresses(addresses)).length === 0 ? addresses : await lastingAddresses();
 }
 
