@@ -132,7 +132,11 @@ test('the same by keyboard, for the node that serves the page; then freeze and s
   await keyboard.press('ArrowRight');
   await until(async () => (await time.inputValue()) === frozenAt);
   // The list has only the last events before the time shown, so it takes two steps to reach the kill.
-  for (const words of [/ started$/, / gone$/]) await entry(words).locator('..').getByRole('button').click();
+  for (const words of [/ started$/, / gone$/]) {
+    const before = Number(await time.inputValue());
+    await entry(words).locator('..').getByRole('button').click();
+    await until(async () => Number(await time.inputValue()) < before);
+  }
   await row(node).getByText('gone').waitFor();
   await keyboard.press('p');
   await goesOn();
