@@ -3,7 +3,6 @@ import type { AdapterSession } from '../kit/clients/adapter-session.ts';
 import { java, javaOptions, startJava } from '../kit/clients/java.ts';
 import type { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { runProgram } from '../kit/run-program.ts';
-import { until } from '../kit/until.ts';
 import type { ConformanceTest, TestContext } from './conformance-test.ts';
 import { GroupMember, memberPrograms } from './members/group-member.ts';
 
@@ -55,6 +54,8 @@ export function toolTest(
   };
 }
 
+class UnexpectedOutput extends Error {}
+
 export async function runTool(session: AdapterSession, run: ToolRun, cluster: ProcessCluster): Promise<undefined> {
   const { command, main, api, input, prints, addressLast, alone, saves } = run;
   const [, ...words] = command
@@ -63,15 +64,26 @@ export async function runTool(session: AdapterSession, run: ToolRun, cluster: Pr
   const address = api === undefined ? [] : ['--bootstrap-server', cluster.bootstrap];
   const options = addressLast ? [...words, ...address] : [...address, ...words];
   const { exit, output } = alone ? await runJava(main, options) : await session.tool(main, options, input);
-  if (exit !== 0 || !prints.test(output)) throw new Error(`exit ${exit}: ${output.slice(-1000)}`);
+  if (exit !== 0) throw new Error(`exit ${exit}: ${output.slice(-1000)}`);
+  if (!prints.test(output)) throw new UnexpectedOutput(`exit 0: ${output.slice(-1000)}`);
   if (saves !== undefined) cluster.file(saves, output);
   return undefined;
 }
 
-/** A running node defers the write of small batches to their segment, because its journal has them. */
+/** A running node writes small batches to their segment up to 250 ms late. The rest is a margin for a busy machine. */
+const DEFERRED_WRITE_MS_MAX = 5000;
+
+/** Repeats the tool only if it succeeds with other output, and only if it started while a write could still be deferred. */
 async function readFiles(session: AdapterSession, run: ToolRun, cluster: ProcessCluster): Promise<undefined> {
-  await until('the files have the expected records', () => runTool(session, run, cluster).then(() => true));
-  return undefined;
+  const writtenBy = performance.now() + DEFERRED_WRITE_MS_MAX;
+  for (;;) {
+    const mayBeEarly = performance.now() < writtenBy;
+    try {
+      return await runTool(session, run, cluster);
+    } catch (error) {
+      if (!(error instanceof UnexpectedOutput && mayBeEarly)) throw error;
+    }
+  }
 }
 
 async function besideMember(
