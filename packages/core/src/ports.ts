@@ -434,22 +434,3 @@ export type Yield = () => Promise<void>;
 
 /** Logs the reason and stops the node immediately without flushing, after a broken invariant or a disk failure. */
 export type Halt = (reason: string) => never;
-
-/** All I/O ports that a node needs. */
-export interface Ports {
-  readonly clock: Clock;
-  readonly timers: Timers;
-  readonly random: Random;
-  readonly files: FileSystem;
-  readonly state: StateStore;
-  readonly transport: Transport;
-  readonly dial: Dial;
-  /** Undefined unless `remote.log.storage.url` is set. */
-  readonly objectStore?: ObjectStore | undefined;
-  readonly frames: FrameMemory;
-  readonly logger: Logger;
-  readonly metrics: Metrics;
-  readonly offload: Offload;
-  readonly pause: Yield;
-  readonly halt: Halt;
-}

@@ -30,7 +30,7 @@ export async function openLogs(
     files,
     state,
     frames,
-    cacheBytesMax: options.cacheBytesMax,
+    cacheBytesMax: options.cacheBytesMax ?? ports.memory.cacheBytes,
     idleFilesMax: options.idleFilesMax,
     clock,
     timers,

@@ -4,6 +4,7 @@ import {
   Errors,
   FramePool,
   type Logger,
+  MemoryBudget,
   type Metrics,
   NO_LEADER,
   type NodeId,
@@ -212,6 +213,7 @@ export class TestedBroker {
           readFile: async () => undefined,
         },
         frames: new FramePool({ ...node, metrics: cluster.metrics, frameBytesMin: 64, poisons: true }),
+        memory: new MemoryBudget({ ...node, metrics: cluster.metrics }),
         random: sequence(),
         dial: () => {
           throw new Error('these brokers have no mirror');

@@ -37,10 +37,7 @@ export const namesWithoutEffect: Readonly<Record<string, readonly string[]>> = {
     'producer.purgatory.purge.interval.requests',
     'delete.records.purgatory.purge.interval.requests',
   ],
-  'the broker stops reading from a client whose requests are queued': [
-    'queued.max.requests',
-    'queued.max.request.bytes',
-  ],
+  'the broker limits the bytes of queued requests instead; set queued.max.request.bytes': ['queued.max.requests'],
   'quotas are dynamic; set them for a user or a client id': ['quota.producer.default', 'quota.consumer.default'],
   'it protected passwords kept in ZooKeeper': ['password.encoder.*'],
   'there is no Java virtual machine; the container limit determines the memory of a node': [

@@ -39,7 +39,12 @@ let close: () => Promise<void>;
 async function open(): Promise<void> {
   const state = await LmdbStateStore.open(path);
   const own = { state, logger: silentLogger, metrics: noMetrics, halt };
-  const ports = systemPorts({ ...own, frames: undefined as never, transport: undefined as never });
+  const ports = systemPorts({
+    ...own,
+    frames: undefined as never,
+    memory: undefined as never,
+    transport: undefined as never,
+  });
   const settings = resolveTopicConfiguration(defaultConfiguration(), new Map());
   const logs = await LogManager.open({ ...ports, frames: new FramePool(ports), path, settings });
   const replica = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, topicName: '__cluster_metadata', partition: 0 };

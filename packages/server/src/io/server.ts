@@ -4,10 +4,13 @@ import {
   type Configuration,
   type FileSystem,
   FramePool,
+  type FramePoolOptions,
   type Halt,
   hasSasl,
   isGiven,
   type Logger,
+  MemoryBudget,
+  memoryShares,
   type NodeId,
   type Services,
   type Uuid,
@@ -56,6 +59,7 @@ import { openObjectStore } from './object-store/open-object-store.ts';
 import { systemClock } from './process/clock.ts';
 import { descriptorLimit } from './process/descriptor-limit.ts';
 import { followLogLevel } from './process/follow-log-level.ts';
+import { memoryLimit } from './process/memory-limit.ts';
 import { processDetails } from './process/process-details.ts';
 import { ProcessMetrics } from './process/process-metrics.ts';
 import { SystemTimers } from './process/timers.ts';
@@ -212,12 +216,11 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
   const bound = [http, registry ?? [], peers, clients].flat();
   const files = await ownFiles(options, await useNativeCalls(options, directory, security, bound), directory, undo);
-  const frames = new FramePool({ ...time, metrics });
-  undo.push(() => frames.close());
+  const { frames, memory } = openMemory(configuration, { ...time, metrics }, undo);
   const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, inProcess);
   undo.push(() => transport.close());
   if (options.cutFile !== undefined) undo.push(followCuts(options.cutFile, transport));
-  const own = { state, files, transport, frames, logger, metrics };
+  const own = { state, files, transport, frames, memory, logger, metrics };
   const ports = systemPorts({ ...own, objectStore, halt: halt ?? haltProcess(logger) });
   const forRpc = { ...time, frames, logger, metrics };
   const peerServer = new PeerServer(peerPort(peers, security, shares, logger), forRpc, GRACE_MS);
@@ -261,6 +264,14 @@ async function lockDirectories(
   const locks = await DirectoryLocks.take(configuration, directory, logDirs);
   undo.push(() => locks.release());
   return { state, locks };
+}
+
+function openMemory(configuration: Configuration, ports: FramePoolOptions, undo: (() => unknown)[]) {
+  const frames = new FramePool(ports);
+  undo.push(() => frames.close());
+  const memory = new MemoryBudget(ports, memoryShares(configuration, memoryLimit()));
+  undo.push(() => memory.close());
+  return { frames, memory };
 }
 
 /** The node closes its file system when it stops. After a failed start, `undo` does. */

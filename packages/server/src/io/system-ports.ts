@@ -3,6 +3,7 @@ import type {
   FrameMemory,
   Halt,
   Logger,
+  MemoryBudget,
   Metrics,
   ObjectStore,
   Ports,
@@ -19,6 +20,7 @@ import { SystemTimers } from './process/timers.ts';
 /** The real I/O ports of a node. The simulator provides simulated ones instead. */
 export function systemPorts(own: {
   readonly frames: FrameMemory;
+  readonly memory: MemoryBudget;
   readonly state: StateStore;
   readonly transport: Transport;
   readonly logger: Logger;

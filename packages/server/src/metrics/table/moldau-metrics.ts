@@ -36,6 +36,11 @@ export const requestMetrics = {
   moldau_frames_total: counter('Request buffers that were taken from the pool ("pool") or newly allocated ("fresh").', [
     'memory',
   ]),
+  moldau_memory_pool_used_bytes: gauge('Bytes in use in a share of memory.budget.bytes.', ['pool']),
+  moldau_memory_pool_limit_bytes: gauge('Size of a share of memory.budget.bytes.', ['pool']),
+  moldau_bound_reached_total: counter('Times that work waited or was reduced because a queue or buffer was full.', [
+    'bound',
+  ]),
   moldau_frame_pool_bytes: gauge('Free bytes in the pool of request buffers.'),
 };
 

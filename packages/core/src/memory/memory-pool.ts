@@ -1,0 +1,119 @@
+import { invariant } from '../invariant.ts';
+import type { Clock, Metrics, Timer, Timers } from '../ports.ts';
+
+export interface MemoryPoolPorts {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly metrics: Metrics;
+}
+
+/** A caller that waits for memory. */
+export interface MemoryWait {
+  /** Ensures that the callback never runs. It does nothing after the callback has run. */
+  cancel(): void;
+}
+
+interface Waiter {
+  readonly bytes: number;
+  readonly granted: () => void;
+}
+
+/** Counts that a caller waits, or does less work, because the queue or buffer named `bound` is full. */
+export function countBoundReached(metrics: Metrics, bound: string): void {
+  metrics.count('bound_reached_total', 1, { bound });
+}
+
+/**
+ * One share of a node's memory budget. It counts bytes and allocates none. Callers that find it full are served in the
+ * order of their arrival. A claim that is larger than the whole pool is granted when the pool is empty, so that every
+ * claim is granted eventually.
+ */
+export class MemoryPool {
+  readonly name: string;
+  readonly limitBytes: number;
+  readonly #ports: MemoryPoolPorts;
+  readonly #waiters = new Set<Waiter>();
+  #usedBytes = 0;
+  #grantTimer: Timer | undefined;
+
+  constructor(name: string, limitBytes: number, ports: MemoryPoolPorts) {
+    this.name = name;
+    this.limitBytes = limitBytes;
+    this.#ports = ports;
+    ports.metrics.gauge('memory_pool_used_bytes', () => this.#usedBytes, { pool: name });
+    ports.metrics.gauge('memory_pool_limit_bytes', () => limitBytes, { pool: name });
+  }
+
+  get usedBytes(): number {
+    return this.#usedBytes;
+  }
+
+  /** The bytes that a new caller can get without waiting. */
+  get availableBytes(): number {
+    return this.hasWaiters ? 0 : Math.max(0, this.limitBytes - this.#usedBytes);
+  }
+
+  get hasWaiters(): boolean {
+    return this.#waiters.size > 0;
+  }
+
+  /** Takes the bytes if they fit and no other caller waits. */
+  tryAcquire(bytes: number): boolean {
+    if (this.hasWaiters || !this.#fits(bytes)) return false;
+    this.#usedBytes += bytes;
+    return true;
+  }
+
+  /** Waits for the bytes, after `tryAcquire` has failed. `granted` runs in an event of its own, and then owns them. */
+  wait(bytes: number, granted: () => void): MemoryWait {
+    const waiter = { bytes, granted };
+    this.#waiters.add(waiter);
+    countBoundReached(this.#ports.metrics, this.name);
+    this.#scheduleGrants();
+    return {
+      cancel: () => {
+        if (this.#waiters.delete(waiter)) this.#scheduleGrants();
+      },
+    };
+  }
+
+  /** Counts bytes that are in memory already, even beyond the limit. Later callers wait for them. */
+  charge(bytes: number): void {
+    this.#usedBytes += bytes;
+  }
+
+  release(bytes: number): void {
+    this.#usedBytes -= bytes;
+    invariant(this.#usedBytes >= 0, 'a memory pool got back more bytes than it gave out');
+    if (this.hasWaiters) this.#scheduleGrants();
+  }
+
+  /** Drops the waiting callers without calling them. */
+  close(): void {
+    this.#waiters.clear();
+    this.#grantTimer?.cancel();
+    this.#grantTimer = undefined;
+  }
+
+  #fits(bytes: number): boolean {
+    return this.#usedBytes === 0 || this.#usedBytes + bytes <= this.limitBytes;
+  }
+
+  #scheduleGrants(): void {
+    const [first] = this.#waiters;
+    if (first === undefined || !this.#fits(first.bytes)) return;
+    this.#grantTimer ??= this.#ports.timers.at(this.#ports.clock.now(), () => this.#grant());
+  }
+
+  #grant(): void {
+    this.#grantTimer = undefined;
+    // A caller that waits again in its callback is served in a later event.
+    for (let left = this.#waiters.size; left > 0; left--) {
+      const [waiter] = this.#waiters;
+      if (waiter === undefined || !this.#fits(waiter.bytes)) return;
+      this.#waiters.delete(waiter);
+      this.#usedBytes += waiter.bytes;
+      waiter.granted();
+    }
+  }
+}
