@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import {
   closeSync,
   existsSync,
@@ -14,10 +13,8 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { Skipped } from '../../kit/skipped.ts';
+import { preloadedLibrary } from './preloaded-library.ts';
 import { type Piece, piecesToUndo } from './unflushed.ts';
-
-const source = join(import.meta.dirname, 'forgetful-disk.c');
 
 /**
  * Simulates power loss: every write that no successful fdatasync has covered is undone. SIGKILL alone never shows a
@@ -36,15 +33,10 @@ export class ForgetfulDisk {
     this.#prefix = prefix;
     this.#notes = join(directory, `forgetful-${prefix}`);
     mkdirSync(this.#notes);
-    const library = `${this.#notes}.so`;
-    const { error, status, stderr } = spawnSync('cc', ['-O2', '-shared', '-fPIC', '-o', library, source, '-ldl']);
-    if (error !== undefined) throw new Skipped('needs a C compiler named cc');
-    if (status !== 0) throw new Error(`cc: ${stderr}`);
     this.environment = {
-      LD_PRELOAD: library,
+      ...preloadedLibrary('forgetful-disk.c', `${this.#notes}.so`),
       FORGETFUL_FILES: join(directory, prefix),
       FORGETFUL_NOTES: this.#notes,
-      UV_USE_IO_URING: '0', // io_uring would bypass the library
     };
   }
 
