@@ -374,6 +374,26 @@ tests:
     alert_rule_test:
       - { alertname: LogDirectoryOffline, eval_time: 3m, exp_alerts: [] }
 
+  - name: "PartStopped fires: a coordinator cannot load its partition"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_stopped_parts{node="1",part="group coordinator"}', values: 1x5 }
+    alert_rule_test:
+      - alertname: PartStopped
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: { severity: critical, node: "1", part: group coordinator }
+            exp_annotations:
+              summary: A group coordinator of node 1 has stopped. Run moldau doctor for the reason.
+              runbook: docs/operations/runbook.md#stopped-part
+
+  - name: "PartStopped is silent: the part has restarted"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_stopped_parts{node="1",part="group coordinator"}', values: 1 0x4 }
+    alert_rule_test:
+      - { alertname: PartStopped, eval_time: 3m, exp_alerts: [] }
+
   - name: "LogDirectoryFillsUp fires: one disk has 5 % left"
     interval: 1m
     input_series:

@@ -86,7 +86,17 @@ export interface BrokerOptions {
 
 type BrokerPorts = Pick<
   Ports,
-  'clock' | 'timers' | 'random' | 'transport' | 'dial' | 'objectStore' | 'frames' | 'memory' | 'logger' | 'metrics'
+  | 'clock'
+  | 'timers'
+  | 'random'
+  | 'transport'
+  | 'dial'
+  | 'objectStore'
+  | 'frames'
+  | 'memory'
+  | 'stoppedParts'
+  | 'logger'
+  | 'metrics'
 > & { readonly files: Pick<Ports['files'], 'space' | 'readFile'> };
 
 const MIRROR_UPDATE = { timeoutMs: 2000 };

@@ -42,6 +42,7 @@ export { Secret } from './secret.ts';
 export { noMetrics, silentLogger } from './silent-ports.ts';
 export { Slots } from './slots.ts';
 export * from './start-refused.ts';
+export { type PartStatus, type StoppedPart, StoppedParts } from './stopped-parts.ts';
 export { counted } from './text/counted.ts';
 export { type DecodedText, decodeText } from './text/decode-text.ts';
 export * from './text/index.ts';

@@ -15,6 +15,7 @@ import type {
   Transport,
   Yield,
 } from './ports.ts';
+import type { StoppedParts } from './stopped-parts.ts';
 
 /** All I/O ports that a node needs. */
 export interface Ports {
@@ -29,6 +30,7 @@ export interface Ports {
   readonly objectStore?: ObjectStore | undefined;
   readonly frames: FrameMemory;
   readonly memory: MemoryBudget;
+  readonly stoppedParts: StoppedParts;
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly offload: Offload;

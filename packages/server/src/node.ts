@@ -8,6 +8,7 @@ import {
   resolveTopicConfiguration,
   runAfter,
   type Services,
+  type StoppedPart,
   type StreamAcceptor,
   type TopicConfiguration,
   type TopicId,
@@ -256,6 +257,10 @@ export class MoldauNode {
     return knownVoters(this.#options, this.quorum);
   }
 
+  get stoppedParts(): StoppedPart[] {
+    return this.#ports.stoppedParts.list();
+  }
+
   get audit(): AuditLog {
     return this.access.audit;
   }
@@ -325,6 +330,7 @@ export class MoldauNode {
   }
 
   #closeRoles(): void {
+    this.#ports.stoppedParts.close();
     this.#seedWatch.close();
     this.maintenance.endWait();
     this.loader.close();

@@ -39,7 +39,8 @@ export function repairServices(
   const isStopped = node.stoppedReason !== undefined;
   const recovery = new RecoveryService({ ...shared, offlineDirectories, isStopped, restart }, ports);
   const disk: DiagnosedNode['disk'] = () => new Promise((resolve) => node.stats.disk(resolve));
-  const diagnostics = new NodeDiagnostics({ ...shared, configuration, disk, processDetails }, ports);
+  const { stoppedParts } = ports;
+  const diagnostics = new NodeDiagnostics({ ...shared, configuration, disk, processDetails, stoppedParts }, ports);
   return {
     forPeers: [...recovery.peerServices(), diagnostics.peerService()],
     forClients: [diagnostics.clientService()],

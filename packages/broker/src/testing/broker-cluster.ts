@@ -10,6 +10,7 @@ import {
   type NodeId,
   noMetrics,
   type Random,
+  StoppedParts,
   type TopicId,
   type Uuid,
 } from '@moldau/core';
@@ -169,6 +170,7 @@ export class BrokerCluster {
 /** One broker of the cluster, with helpers to connect to it. */
 export class TestedBroker {
   readonly broker: Broker;
+  readonly stoppedParts: StoppedParts;
   readonly node: ScenarioNode;
   readonly #cluster: BrokerCluster;
   readonly #logs = new MemoryLogs();
@@ -188,6 +190,7 @@ export class TestedBroker {
     const activeController = () => (cluster.hasController ? { id: 0 as NodeId, address: 'controller' } : undefined);
     const settings = defaultConfiguration({ 'node.id': nodeId, ...configuration });
     const audit = new AuditLog(settings['audit.log'], { ...node, logger: loggerInto(cluster.log) });
+    this.stoppedParts = new StoppedParts({ ...node, logger: loggerInto(cluster.log), metrics: cluster.metrics });
     this.broker = new Broker(
       {
         nodeId,
@@ -214,6 +217,7 @@ export class TestedBroker {
         },
         frames: new FramePool({ ...node, metrics: cluster.metrics, frameBytesMin: 64, poisons: true }),
         memory: new MemoryBudget({ ...node, metrics: cluster.metrics }),
+        stoppedParts: this.stoppedParts,
         random: sequence(),
         dial: () => {
           throw new Error('these brokers have no mirror');

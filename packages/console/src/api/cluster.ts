@@ -83,6 +83,7 @@ export async function clusterSummary({ node, user }: UserContext): Promise<Clust
     disks: responding.map(({ nodeId: broker, diskTotalBytes: totalBytes, diskUsableBytes: usableBytes }) => {
       return { broker, path: '', totalBytes, usableBytes };
     }),
+    stoppedParts: Array.from(stats ?? [], ([nodeId, figures]) => ({ nodeId, parts: figures?.stoppedParts ?? [] })),
     certificates: {
       now: new Date(node.clock.wall()),
       ends: responding.flatMap(({ nodeId: broker, certificateEndMs: ms }) =>

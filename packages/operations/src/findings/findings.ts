@@ -1,3 +1,4 @@
+import type { StoppedPart } from '@moldau/core';
 import type { ClusterLayout } from '../plan/cluster-layout.ts';
 import type { Finding, FindingKind } from '../shapes/index.ts';
 import { formatByteSize } from '../text/byte-size.ts';
@@ -5,6 +6,7 @@ import { formatDuration } from '../text/duration.ts';
 import { shellWord } from '../text/shell-word.ts';
 import type { AffectedPartitions, PartitionSurvey } from './partition-survey.ts';
 import { certificateExpiry, RENEW_CERTIFICATE } from './security-findings.ts';
+import { stoppedPartFindings } from './stopped-part-findings.ts';
 
 interface Disk {
   readonly broker: number;
@@ -40,6 +42,7 @@ export interface ClusterHealth {
   readonly throttled?: readonly string[];
   /** The directory of a local cluster, for the `--dir` of suggested commands. */
   readonly clusterDirectory?: string | undefined;
+  readonly stoppedParts?: readonly { readonly nodeId: number; readonly parts: readonly StoppedPart[] }[];
   readonly watched?: Observations;
   /** When the first certificate of each broker expires, if the brokers report that. */
   readonly certificates?: {
@@ -61,6 +64,7 @@ export function findingsOf(health: ClusterHealth): Finding[] {
   const all = [
     ...nodeFindings(health),
     ...partitionFindings(health),
+    ...(health.stoppedParts ?? []).flatMap(({ nodeId, parts }) => stoppedPartFindings(nodeId, parts)),
     ...throttleFindings(health),
     ...certificateFindings(health),
     ...(watched ? observedFindings(watched, survey) : []),

@@ -1,4 +1,4 @@
-import type { DiskSpace } from '@moldau/core';
+import type { DiskSpace, StoppedPart } from '@moldau/core';
 import type { RecoveryReport } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 
@@ -48,6 +48,8 @@ export interface NodeReport {
   readonly withDeletedKeys?: readonly string[];
   /** Its replicas that it cannot repair, each with the first corrupt offset. An older version omits the list. */
   readonly corruptReplicas?: readonly { readonly name: string; readonly offset: number }[];
+  /** An older version omits the list. */
+  readonly stoppedParts?: readonly StoppedPart[];
   /** Only the quorum leader knows any, and an older version omits the list. */
   readonly rivals?: readonly Rival[];
   readonly details?: NodeDetails;

@@ -1,6 +1,7 @@
 import { isDrill, supersededAdvice } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
 import type { NodeReport, Survey } from './node-report.ts';
+import { stoppedPartFindings } from './stopped-part-findings.ts';
 
 /** Problems make `doctor` fail. Warnings describe a cluster that works, and may be as its operator wants it. */
 export interface Findings {
@@ -43,6 +44,7 @@ export function quorumFindings(survey: Survey, stalled: number | undefined, now:
       ...rivals(own),
       ...deletedKeys(own),
       ...corruptReplicas(own),
+      ...stoppedParts(own),
     ],
     warnings: [
       ...spareVoters(own, older),
@@ -104,6 +106,12 @@ function corruptReplicas(members: readonly Member[]): string[] {
         `offset ${offset} of ${name} is corrupt on broker ${nodeId}, which found no other replica to repair it from, so consumers stop there; see "Corrupt replica" in the runbook`,
     ),
   );
+}
+
+function stoppedParts(members: readonly Member[]): string[] {
+  return members
+    .flatMap(({ nodeId, report }) => stoppedPartFindings(nodeId, report?.stoppedParts ?? []))
+    .map((finding) => `${finding.what} (${finding.why}): ${finding.do}`);
 }
 
 /** Finds voters that run, but not at the address that another node has for them. */

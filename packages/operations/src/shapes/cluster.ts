@@ -7,6 +7,7 @@ export type FindingKind =
   | 'broker-gone'
   | 'broker-unreachable'
   | 'log-dir-offline'
+  | 'part-stopped'
   | 'replicas-behind'
   | 'disk-full'
   | 'node-slow'

@@ -1153,6 +1153,20 @@ export const TopicFigures = message<TopicFigures>('TopicFigures', [
   [8, 'replicaBytes', 'int64'],
 ]);
 
+/** A part of a node that an error has stopped. */
+export interface StoppedPartFigures {
+  part: string;
+  subject: string;
+  reason: string;
+  stoppedForMs: number;
+}
+export const StoppedPartFigures = message<StoppedPartFigures>('StoppedPartFigures', [
+  [1, 'part', 'string'],
+  [2, 'subject', 'string'],
+  [3, 'reason', 'string'],
+  [4, 'stoppedForMs', 'int64'],
+]);
+
 export interface NodeFigures {
   nodeId: number;
   version: string;
@@ -1183,6 +1197,8 @@ export interface NodeFigures {
   topics: TopicFigures[];
   /** wall-clock time at which the first of its certificates expires; 0: it has none */
   certificateEndMs: number;
+  /** the oldest first, at most 100 */
+  stoppedParts: StoppedPartFigures[];
 }
 export const NodeFigures = message<NodeFigures>('NodeFigures', [
   [1, 'nodeId', 'int32'],
@@ -1204,6 +1220,7 @@ export const NodeFigures = message<NodeFigures>('NodeFigures', [
   [17, 'quorumRole', 'string'],
   [18, 'topics', TopicFigures, 'repeated'],
   [19, 'certificateEndMs', 'int64'],
+  [20, 'stoppedParts', StoppedPartFigures, 'repeated'],
 ]);
 
 export interface LedOffsetsRequest {

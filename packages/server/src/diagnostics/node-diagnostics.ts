@@ -1,4 +1,12 @@
-import { ANONYMOUS, type Configuration, type DiskSpace, Errors, isLoopback, type StreamAcceptor } from '@moldau/core';
+import {
+  ANONYMOUS,
+  type Configuration,
+  type DiskSpace,
+  Errors,
+  isLoopback,
+  type StoppedParts,
+  type StreamAcceptor,
+} from '@moldau/core';
 import { type ClusterImage, isSuperseded, peerAddress as peerAddressOf } from '@moldau/metadata';
 import type { NodeDetails, NodeReport, ProcessDetails, Rival } from '@moldau/operations';
 import type { QuorumReplica } from '@moldau/raft';
@@ -24,6 +32,7 @@ export interface DiagnosedNode {
   readonly drill: DrillIsolation | undefined;
   readonly partitionLogs: () => Iterable<Log>;
   readonly stoppedReason: string | undefined;
+  readonly stoppedParts: Pick<StoppedParts, 'list'>;
   readonly disk: () => Promise<DiskSpace | undefined>;
   readonly processDetails: (() => Promise<ProcessDetails>) | undefined;
 }
@@ -95,6 +104,7 @@ export class NodeDiagnostics {
       hasLiveLeader: quorum.own().hasLiveLeader,
       isPeerPortOpen: peerSecurity.protocol === 'PLAINTEXT' && !isLoopback(peer.host),
       knownNodes: this.#node.drill?.hide(knownNodes(image)) ?? knownNodes(image),
+      stoppedParts: this.#node.stoppedParts.list(),
       rivals: this.#rivals(),
       recovery: image.recovery ?? null,
       ignoredSettings: ignoredSettings(image, configuration),

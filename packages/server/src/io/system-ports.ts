@@ -1,14 +1,15 @@
-import type {
-  FileSystem,
-  FrameMemory,
-  Halt,
-  Logger,
-  MemoryBudget,
-  Metrics,
-  ObjectStore,
-  Ports,
-  StateStore,
-  Transport,
+import {
+  type FileSystem,
+  type FrameMemory,
+  type Halt,
+  type Logger,
+  type MemoryBudget,
+  type Metrics,
+  type ObjectStore,
+  type Ports,
+  type StateStore,
+  StoppedParts,
+  type Transport,
 } from '@moldau/core';
 import { socketDial } from '@moldau/kafka-client/sockets';
 import { systemFiles } from './disk/file-system.ts';
@@ -29,10 +30,11 @@ export function systemPorts(own: {
   readonly files?: FileSystem;
   readonly objectStore?: ObjectStore | undefined;
 }): Ports {
+  const time = { clock: systemClock, timers: new SystemTimers(systemClock) };
   return {
     ...own,
-    clock: systemClock,
-    timers: new SystemTimers(systemClock),
+    ...time,
+    stoppedParts: new StoppedParts({ ...own, ...time }),
     random: systemRandom,
     files: own.files ?? systemFiles,
     dial: socketDial,

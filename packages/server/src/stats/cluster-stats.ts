@@ -5,6 +5,7 @@ import { call, type messages, methods, serveUnary } from '@moldau/rpc';
 import { nodeStats, type StatsSource } from './node-stats.ts';
 
 type NodeFigures = messages.peer.NodeFigures;
+type StatsPorts = Pick<Ports, 'transport' | 'clock' | 'timers' | 'files' | 'stoppedParts'>;
 
 const RESPONSE_TIMEOUT_MS = 2000;
 /** A node with a hung disk must still respond, so it waits at most this long for the disk space. */
@@ -22,12 +23,12 @@ export interface ClusterStatsOptions extends StatsSource {
  */
 export class ClusterStats {
   readonly #node: ClusterStatsOptions;
-  readonly #ports: Pick<Ports, 'transport' | 'clock' | 'timers' | 'files'>;
+  readonly #ports: StatsPorts;
   readonly #collector: StatsCollector;
   /** Callers that wait for the disk space. They share one query, so a hung disk blocks only one thread. */
   #diskWaiters: Set<(space: DiskSpace | undefined) => void> | undefined;
 
-  constructor(node: ClusterStatsOptions, ports: Pick<Ports, 'transport' | 'clock' | 'timers' | 'files'>) {
+  constructor(node: ClusterStatsOptions, ports: StatsPorts) {
     const { transport, clock, timers } = ports;
     this.#node = node;
     this.#ports = ports;
@@ -83,7 +84,7 @@ export class ClusterStats {
   }
 
   #localStats(topics: readonly string[], done: (stats: NodeFigures) => void): void {
-    this.disk((space) => done(nodeStats(this.#node, topics, space)));
+    this.disk((space) => done(nodeStats(this.#node, topics, space, this.#ports.stoppedParts.list())));
   }
 
   #query(id: NodeId, address: string | undefined, topics: readonly string[]): Promise<NodeFigures | undefined> {

@@ -1,5 +1,5 @@
 import type { Broker } from '@moldau/broker';
-import type { DiskSpace, NodeId } from '@moldau/core';
+import type { DiskSpace, NodeId, StoppedPart } from '@moldau/core';
 import type { QuorumReplica } from '@moldau/raft';
 import type { messages } from '@moldau/rpc';
 
@@ -32,6 +32,7 @@ export function nodeStats(
   { nodeId, broker, quorum, processStats }: StatsSource,
   topics: readonly string[],
   disk: DiskSpace | undefined,
+  stoppedParts: StoppedPart[],
 ): messages.peer.NodeFigures {
   const { bytesIn = 0, bytesOut = 0, recordsIn = 0, recordsOut = 0 } = broker?.traffic ?? {};
   return {
@@ -47,5 +48,6 @@ export function nodeStats(
     flushRunningMs: Math.round(broker?.replicas.stallTimes().flushRunningMs ?? 0),
     quorumRole: quorum.status().role,
     topics: topics.flatMap((name) => broker?.stats.topicStats(name) ?? []),
+    stoppedParts,
   };
 }

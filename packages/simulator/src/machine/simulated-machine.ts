@@ -7,6 +7,7 @@ import {
   type Metrics,
   type Offload,
   type Ports,
+  StoppedParts,
 } from '@moldau/core';
 import { ORDINARY_DISK, SimulatedDisk } from '../disk/simulated-disk.ts';
 import { SimulatedState } from '../disk/simulated-state.ts';
@@ -115,6 +116,7 @@ export class SimulatedMachine {
     const random = this.#random.fork(`life ${incarnation.number}`);
     const clock = new SimulatedClock(scheduler, incarnation, this.wall, random.integer(1e9));
     const metrics = scrapedMetrics(scheduler, incarnation);
+    const log = logger(scheduler, incarnation, {}, this.#options.onError);
     return {
       clock,
       timers: clock,
@@ -125,7 +127,8 @@ export class SimulatedMachine {
       dial: simulatedDial(network.transport(incarnation)),
       frames: new FramePool({ clock, timers: clock, metrics, frameBytesMin: FRAME_BYTES_MIN, poisons: true }),
       memory: new MemoryBudget({ clock, timers: clock, metrics }),
-      logger: logger(scheduler, incarnation, {}, this.#options.onError),
+      stoppedParts: new StoppedParts({ clock, timers: clock, logger: log, metrics }),
+      logger: log,
       metrics,
       offload: offload(scheduler, incarnation, random.fork('offload'), tasks ?? new Map()),
       pause: () => new Promise((resolve) => void scheduler.after(0.01, incarnation, 'yield', resolve)),

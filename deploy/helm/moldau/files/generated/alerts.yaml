@@ -177,6 +177,13 @@ groups:
         annotations:
           summary: The log directory {{ $labels.directory }} of node {{ or $labels.node $labels.instance }} is nearly full. Move replicas to another one.
           runbook: docs/operations/runbook.md#full-disk
+      - alert: PartStopped
+        expr: moldau_stopped_parts > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: A {{ $labels.part }} of node {{ or $labels.node $labels.instance }} has stopped. Run moldau doctor for the reason.
+          runbook: docs/operations/runbook.md#stopped-part
       - alert: DiskSlow
         expr: histogram_quantile(0.99, rate(moldau_log_flush_seconds_bucket[5m])) > 0.1
         for: 10m

@@ -63,6 +63,9 @@ export const replicationMetrics = {
   moldau_group_coordinator_load_seconds: gauge(
     'Longest time that this broker took to load a partition of __consumer_offsets.',
   ),
+  moldau_stopped_parts: gauge('Parts of this node that an error has stopped, such as coordinators or log cleaners.', [
+    'part',
+  ]),
   moldau_quorum_epoch: gauge('Epoch of the metadata quorum, as this broker knows it.'),
   moldau_metadata_lag_records: gauge('Committed metadata records that this node has not loaded.'),
   moldau_metadata_applied_offset: gauge('Offset up to which this controller has applied the metadata log.'),
