@@ -169,7 +169,7 @@ export class Broker implements ApiBroker {
     const sources = new MirrorSources({ ...ports, nodeId, configuration, image });
     this.mirrors = this.#mirrorFetchers(sources, ports);
     this.replicas = this.#replicaManager(options, ports);
-    const coordination = { image, configuration, logs, clock, timers, random, logger, replicas: this.replicas };
+    const coordination = { ...ports, image, configuration, logs, replicas: this.replicas };
     this.groups = new GroupCoordinator({
       ...coordination,
       hasOffsets: () => this.stats.watchLag(),

@@ -13,13 +13,13 @@ export interface PartitionShardLogPorts {
 /** The log that a coordinator reads and writes: one partition of an internal topic, during one leader epoch. */
 export class PartitionShardLog implements ShardLog {
   readonly leaderEpoch: LeaderEpoch;
-  readonly epochStart: Offset;
+  readonly loadEndOffset: Offset;
   readonly #partition: Partition;
   readonly #ports: PartitionShardLogPorts;
 
-  constructor(partition: Partition, epochStart: Offset, ports: PartitionShardLogPorts) {
-    this.leaderEpoch = partition.leaderEpoch;
-    this.epochStart = epochStart;
+  constructor(partition: Partition, leaderEpoch: LeaderEpoch, loadEndOffset: Offset, ports: PartitionShardLogPorts) {
+    this.leaderEpoch = leaderEpoch;
+    this.loadEndOffset = loadEndOffset;
     this.#partition = partition;
     this.#ports = ports;
   }
@@ -58,11 +58,15 @@ export class PartitionShardLog implements ShardLog {
   read(from: Offset, maxBytes: number): ShardRead {
     if (this.#partition.leaderEpoch !== this.leaderEpoch)
       return { kind: 'error', error: Errors.NOT_LEADER_OR_FOLLOWER };
-    return this.#partition.log.reader.read(from, this.epochStart, maxBytes, true);
+    return this.#partition.log.reader.read(from, this.loadEndOffset, maxBytes, true);
   }
 
   load(from: Offset, maxBytes: number, done: (error: IoError | null) => void): void {
     this.#partition.log.reader.load(from, maxBytes, done);
+  }
+
+  reopen(): ShardLog {
+    return new PartitionShardLog(this.#partition, this.leaderEpoch, this.endOffset, this.#ports);
   }
 
   confirm(done: (isLeader: boolean) => void): void {

@@ -25,7 +25,10 @@ export class ShardLeadership implements PartitionWatcher {
     partition.unwatch(this);
     if (role.kind !== 'leader') return this.#shards.end(partition.partition);
     partition.watch(this);
-    this.#shards.begin(partition.partition, new PartitionShardLog(partition, role.epochStart, this.#ports));
+    this.#shards.begin(
+      partition.partition,
+      new PartitionShardLog(partition, partition.leaderEpoch, role.epochStart, this.#ports),
+    );
   }
 
   partitionChanged(partition: Partition, change: PartitionEvent): void {

@@ -5,6 +5,8 @@ import type { Caller } from './coordinator-shard.ts';
 export interface PendingResponses {
   readonly until: Instant;
   readonly callers: readonly Caller[];
+  /** The memory that the responses and their records retain. */
+  readonly bytes: number;
   state: 'waiting' | 'overdue' | 'settled';
 }
 
@@ -14,13 +16,16 @@ export interface ResponseDeadlinesOptions {
   readonly commitTimeoutMs: number;
 }
 
+/** An estimate of a decision's memory without its records. */
+const DECISION_BYTES = 1024;
+
 /** Times out the responses that wait for the replicas of a coordinator's partition, with one timer for all of them. */
 export class ResponseDeadlines {
   readonly #options: ResponseDeadlinesOptions;
   readonly #timedOut: (caller: Caller) => void;
   /** Oldest first. */
   readonly #pending: PendingResponses[] = [];
-  #overdue = 0;
+  #overdueBytes = 0;
   #timer: Timer | undefined;
 
   constructor(options: ResponseDeadlinesOptions, timedOut: (caller: Caller) => void) {
@@ -30,19 +35,30 @@ export class ResponseDeadlines {
 
   /** Whether a response has timed out and its commit or leadership check is still outstanding. */
   get hasOverdue(): boolean {
-    return this.#overdue > 0;
+    return this.#overdueBytes > 0;
   }
 
-  add(callers: readonly Caller[]): PendingResponses {
+  /** The memory of the decisions whose responses have timed out, and which still wait for the replicas. */
+  get overdueBytes(): number {
+    return this.#overdueBytes;
+  }
+
+  add(callers: readonly Caller[], recordBytes = 0): PendingResponses {
     const { clock, commitTimeoutMs } = this.#options;
-    const pending: PendingResponses = { until: instantAfter(clock.now(), commitTimeoutMs), callers, state: 'waiting' };
+    const bytes = DECISION_BYTES + recordBytes;
+    const pending: PendingResponses = {
+      until: instantAfter(clock.now(), commitTimeoutMs),
+      callers,
+      bytes,
+      state: 'waiting',
+    };
     this.#pending.push(pending);
     this.#timer ??= this.#schedule();
     return pending;
   }
 
   settle(pending: PendingResponses): void {
-    if (pending.state === 'overdue') this.#overdue--;
+    if (pending.state === 'overdue') this.#overdueBytes -= pending.bytes;
     pending.state = 'settled';
     while (this.#pending[0]?.state === 'settled') this.#pending.shift();
   }
@@ -63,7 +79,7 @@ export class ResponseDeadlines {
       const pending = this.#pending.shift()!;
       if (pending.state === 'settled') continue;
       pending.state = 'overdue';
-      this.#overdue++;
+      this.#overdueBytes += pending.bytes;
       for (const caller of pending.callers) this.#timedOut(caller);
     }
     this.#timer = this.#schedule();

@@ -1,4 +1,4 @@
-import { Errors, type Instant, type Logger, type Offset, type Timestamp } from '@moldau/core';
+import { Errors, type Instant, type Logger, noMetrics, type Offset, type Timestamp } from '@moldau/core';
 import { recordCountOf } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { FakeShardLog } from '../testing/fake-shard-log.ts';
@@ -54,12 +54,19 @@ function host(partition: FakeShardLog, shard = new Words()) {
   const logger = { info: log, warn: log, error: log, debug: log } as unknown as Logger;
   const environment = { format, logger, compression: 'none', bytesPerRead: 1_000, commitTimeoutMs: 5_000 } as const;
   const { clock, timers } = partition;
-  const shardHost = new ShardHost(shard, partition, {
-    ...environment,
-    clock,
-    timers,
-    retentionTime: () => 0 as Timestamp,
-  });
+  const shardHost = new ShardHost(
+    shard,
+    partition,
+    {
+      ...environment,
+      clock,
+      timers,
+      metrics: noMetrics,
+      overdueBytesMax: 10_000,
+      retentionTime: () => 0 as Timestamp,
+    },
+    { serving() {}, deposed() {}, failed: log },
+  );
   shardHost.load(() => {});
   return { shardHost, shard, reported, send: (input: Omit<Input, 'caller'> = {}) => submit(shardHost, input) };
 }
@@ -136,7 +143,7 @@ describe('a shard', () => {
     partition.highWatermark = partition.endOffset;
     const { send, reported } = host(partition);
     expect(send()).toEqual([Errors.COORDINATOR_NOT_AVAILABLE]);
-    expect(reported).toEqual(['a coordinator cannot load its state, and rejects all requests']);
+    expect(reported).toEqual(['it cannot load its state: a version of tomorrow']);
   });
 
   test.each([
@@ -150,14 +157,17 @@ describe('a shard', () => {
     expect(send({ add: ['a'] })).toEqual([reported]);
   });
 
-  test('changes nothing when an append fails', () => {
-    const partition = new FakeShardLog();
-    const { send, shard } = host(partition);
-    partition.appendError = Errors.NOT_ENOUGH_REPLICAS;
-    expect(send({ add: ['a'] })).toEqual([Errors.COORDINATOR_NOT_AVAILABLE]);
-    partition.appendError = Errors.NONE;
-    expect([send(), shard.words]).toEqual([[''], []]);
-  });
+  test.each(['NOT_ENOUGH_REPLICAS', 'KAFKA_STORAGE_ERROR'] as const)(
+    'changes nothing when an append fails with %s',
+    (name) => {
+      const partition = new FakeShardLog();
+      const { send, shard } = host(partition);
+      partition.appendError = Errors[name];
+      expect(send({ add: ['a'] })).toEqual([Errors.COORDINATOR_NOT_AVAILABLE]);
+      partition.appendError = Errors.NONE;
+      expect([send(), shard.words]).toEqual([[''], []]);
+    },
+  );
 
   test('fails all pending requests when its leadership ends', () => {
     const partition = new FakeShardLog();
@@ -180,6 +190,20 @@ describe('a shard', () => {
     expect([early, late]).toEqual([[Errors.COORDINATOR_NOT_AVAILABLE], ['0:a b']]);
     partition.advance(10_000);
     expect(partition.waitingTimers).toBe(0);
+  });
+
+  test('stops appending while the records of timed-out requests pile up, until they commit', () => {
+    const partition = new FakeShardLog();
+    const { shardHost, send } = host(partition);
+    for (let retry = 0; retry < 100; retry++) {
+      const response = send({ add: ['a'] });
+      partition.advance(5_000);
+      expect(response).toEqual([Errors.COORDINATOR_NOT_AVAILABLE]);
+    }
+    expect(partition.endOffset).toBe(10);
+    commit(partition, shardHost);
+    send({ add: ['b'] });
+    expect(partition.endOffset).toBe(11);
   });
 
   test('checks its leadership before a response that must not be stale', () => {

@@ -1,10 +1,13 @@
 import {
   type Clock,
+  countBoundReached,
   type ErrorCode,
   Errors,
+  errorFields,
   type Instant,
   instantAfter,
   type Logger,
+  type Metrics,
   type Offset,
   ReplicatedMachineHost,
   type Timers,
@@ -24,7 +27,7 @@ import { PendingCalls } from './pending-calls.ts';
 import { type PendingResponses, ResponseDeadlines } from './response-deadlines.ts';
 import { type RecordFormat, ShardLoader } from './shard-loader.ts';
 import type { ShardLog } from './shard-log.ts';
-import { ShardWriter } from './shard-writer.ts';
+import { bytesOf, ShardWriter } from './shard-writer.ts';
 
 /** The settings and I/O ports shared by all shards of an internal topic. */
 export interface ShardEnvironment<Entry> {
@@ -36,9 +39,21 @@ export interface ShardEnvironment<Entry> {
   readonly commitTimeoutMs: number;
   /** Wall-clock time for retention checks. It is 0 for an hour after the clock jumps, so that nothing expires. */
   readonly retentionTime: () => Timestamp;
+  /** A shard rejects requests while it retains this much for requests that have timed out. */
+  readonly overdueBytesMax: number;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
+  readonly metrics: Metrics;
+}
+
+/** The events of a shard that its owner acts on. */
+export interface ShardEvents {
+  serving(): void;
+  /** An error has left the shard unusable. Only a new shard can serve the partition. */
+  failed(reason: string): void;
+  /** An append has shown that the leadership is over, and the shard has closed. */
+  deposed(): void;
 }
 
 type ResponseEffect<Reply> = Extract<CoordinatorEffect<Reply>, { readonly type: 'response' }>;
@@ -56,6 +71,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
   readonly #shard: CoordinatorShard<Input, Entry, Reply>;
   readonly #log: ShardLog;
   readonly #environment: ShardEnvironment<Entry>;
+  readonly #events: ShardEvents;
   readonly #writer: ShardWriter<Entry>;
   readonly #loader: ShardLoader<Entry>;
   readonly #pendingCalls: PendingCalls;
@@ -75,7 +91,13 @@ export class ShardHost<Input, Entry, Reply extends object> {
   #tickAgainAt: Instant | undefined;
   #noTickBefore = 0 as Instant;
 
-  constructor(shard: CoordinatorShard<Input, Entry, Reply>, log: ShardLog, environment: ShardEnvironment<Entry>) {
+  constructor(
+    shard: CoordinatorShard<Input, Entry, Reply>,
+    log: ShardLog,
+    environment: ShardEnvironment<Entry>,
+    events: ShardEvents,
+  ) {
+    this.#events = events;
     this.#shard = shard;
     this.#log = log;
     this.#environment = environment;
@@ -126,6 +148,10 @@ export class ShardHost<Input, Entry, Reply extends object> {
         this.#machine === undefined ? respond(this.#unavailableError()) : this.submit(input, respond);
       return isEarly ? this.#pendingCalls.add(serve) : serve();
     }
+    if (this.#deadlines.overdueBytes >= this.#environment.overdueBytesMax) {
+      countBoundReached(this.#environment.metrics, 'coordinator-decisions');
+      return respond(Errors.COORDINATOR_NOT_AVAILABLE);
+    }
     const caller = ++this.#lastCaller as Caller;
     const request = input(caller);
     if (machine.isSettled && this.#serveQuery(request, respond)) return;
@@ -150,7 +176,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
   }
 
   imageChanged(delta: ImageDelta): void {
-    if (this.#state === 'closed') return;
+    if (this.#state === 'closed' || this.#state === 'unusable') return;
     this.#shard.imageChanged(delta);
     if (this.#machine !== undefined) this.#tick();
   }
@@ -171,7 +197,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
 
   #loaded(error?: unknown): void {
     if (this.#state === 'closed') return;
-    if (error !== undefined) return this.#fail('a coordinator cannot load its state, and rejects all requests', error);
+    if (error !== undefined) return this.#fail('it cannot load its state', error);
     this.#state = 'loaded';
     this.#loadedAt = this.#environment.clock.now();
     for (const marker of this.#laterMarkers.splice(0)) this.transactionEnded(marker);
@@ -181,8 +207,8 @@ export class ShardHost<Input, Entry, Reply extends object> {
 
   /** Starts serving once all loaded records are committed. The next leader might lack uncommitted ones. */
   #serve(): void {
-    const { highWatermark, epochStart } = this.#log;
-    if (highWatermark < epochStart) return;
+    const { highWatermark, loadEndOffset } = this.#log;
+    if (highWatermark < loadEndOffset) return;
     const { clock, timers } = this.#environment;
     this.#state = 'serving';
     this.#shard.lead(this.#moment());
@@ -193,8 +219,12 @@ export class ShardHost<Input, Entry, Reply extends object> {
       timers,
       nextDeadline: () => this.#nextDeadline(),
       tick: () => this.#tick(),
-      deposed: () => this.close(),
+      deposed: () => {
+        this.close();
+        this.#events.deposed();
+      },
     });
+    this.#events.serving();
     this.#tick();
     this.#pendingCalls.release();
   }
@@ -238,8 +268,7 @@ export class ShardHost<Input, Entry, Reply extends object> {
       () => {
         this.#noTickBefore = instantAfter(this.#environment.clock.now(), RETRY_MS);
       },
-      (error) =>
-        this.#fail('a coordinator failed, and rejects all requests until another broker leads its partition', error),
+      (error) => this.#fail('internal error', error),
     );
   }
 
@@ -257,7 +286,11 @@ export class ShardHost<Input, Entry, Reply extends object> {
           const { records, whenCommitted, producer } = decide(this.#moment());
           const encoded = records.map((record) => this.#writer.encode(record, producer));
           const callers = whenCommitted.filter((effect) => effect.type === 'response').map(({ caller }) => caller);
-          if (callers.length > 0) pending = this.#deadlines.add(callers);
+          if (callers.length > 0)
+            pending = this.#deadlines.add(
+              callers,
+              encoded.reduce((sum, record) => sum + bytesOf(record), 0),
+            );
           hasRecords = records.length > 0;
           return { records: encoded, whenCommitted };
         } catch (error) {
@@ -315,9 +348,8 @@ export class ShardHost<Input, Entry, Reply extends object> {
   }
 
   #fail(message: string, error: unknown): void {
-    const reason = error instanceof Error ? error.message : JSON.stringify(error);
-    this.#environment.logger.error(message, { reason });
     this.#end('unusable', Errors.COORDINATOR_NOT_AVAILABLE);
+    this.#events.failed(`${message}: ${errorFields(error).message}`);
   }
 
   #end(state: 'unusable' | 'closed', error: ErrorCode): void {

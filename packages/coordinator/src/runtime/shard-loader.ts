@@ -20,7 +20,7 @@ export interface RecordFormat<Entry> {
 }
 
 export interface ShardLoaderOptions<Entry> {
-  readonly log: Pick<ShardLog, 'startOffset' | 'epochStart' | 'read' | 'load'>;
+  readonly log: Pick<ShardLog, 'startOffset' | 'loadEndOffset' | 'read' | 'load'>;
   readonly format: RecordFormat<Entry>;
   readonly bytesPerRead: number;
   readonly clock: Clock;
@@ -33,7 +33,7 @@ export interface ShardLoaderOptions<Entry> {
 /** The loader yields to the event loop after this long. */
 const SLICE_MS = 5;
 
-/** Replays the records of previous leaders, for a few milliseconds per event-loop iteration. */
+/** Replays the records of previous shards, for a few milliseconds per event-loop iteration. */
 export class ShardLoader<Entry> {
   readonly #options: ShardLoaderOptions<Entry>;
   #next: Offset;
@@ -62,7 +62,7 @@ export class ShardLoader<Entry> {
   #run(): void {
     const { clock, timers, log, bytesPerRead } = this.#options;
     const end = clock.now() + SLICE_MS;
-    while (this.#batches.length > 0 || this.#next < log.epochStart) {
+    while (this.#batches.length > 0 || this.#next < log.loadEndOffset) {
       if (clock.now() >= end) {
         timers.at(clock.now(), this.#resume);
         return;
@@ -116,7 +116,7 @@ export class ShardLoader<Entry> {
       }
       return;
     }
-    if (baseOffset(batch, at) >= log.epochStart) return;
+    if (baseOffset(batch, at) >= log.loadEndOffset) return;
     for (const { offset, key, value } of decodeBatch(batch, at)) {
       const record = format.decode(key, value);
       if (record !== undefined) replay({ type: 'record', offset, record, producerId });

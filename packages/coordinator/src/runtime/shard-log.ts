@@ -10,8 +10,8 @@ export type ShardRead =
 /** One partition of an internal topic, during one leader epoch of this broker. */
 export interface ShardLog {
   readonly leaderEpoch: LeaderEpoch;
-  /** The log end offset when this leader epoch began. */
-  readonly epochStart: Offset;
+  /** The shard loads the records below this offset: the start of the leader epoch, or the log end at `reopen`. */
+  readonly loadEndOffset: Offset;
   readonly startOffset: Offset;
   readonly endOffset: Offset;
   readonly highWatermark: Offset;
@@ -23,6 +23,8 @@ export interface ShardLog {
   append(batches: Buffer): ErrorCode;
   read(from: Offset, maxBytes: number): ShardRead;
   load(from: Offset, maxBytes: number, done: (error: IoError | null) => void): void;
+  /** Returns the log for a shard that replaces a failed one, and therefore also loads the records of this epoch. */
+  reopen(): ShardLog;
   /** Checks that this broker still leads, with a round trip to the in-sync replicas. */
   confirm(done: (leads: boolean) => void): void;
 }

@@ -10,9 +10,10 @@ const clientErrors = new Map<ErrorCode, ErrorCode>([
   [Errors.REQUEST_TIMED_OUT, Errors.COORDINATOR_NOT_AVAILABLE],
   [Errors.NOT_ENOUGH_REPLICAS, Errors.COORDINATOR_NOT_AVAILABLE],
   [Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND, Errors.COORDINATOR_NOT_AVAILABLE],
+  // The disk may only be full for now. If the log has failed, the partition gets another leader.
+  [Errors.KAFKA_STORAGE_ERROR, Errors.COORDINATOR_NOT_AVAILABLE],
   [Errors.NOT_LEADER_OR_FOLLOWER, Errors.NOT_COORDINATOR],
   [Errors.FENCED_LEADER_EPOCH, Errors.NOT_COORDINATOR],
-  [Errors.KAFKA_STORAGE_ERROR, Errors.NOT_COORDINATOR],
   // For transactional records: the producer is fenced, its transaction has ended, or the previous one is still
   // completing.
   [Errors.INVALID_PRODUCER_EPOCH, Errors.INVALID_PRODUCER_EPOCH],
@@ -63,7 +64,7 @@ export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
     const parts: Encoded<Entry>[][] = [];
     let remaining = 0;
     for (const record of records) {
-      const bytes = record.key.length + (record.value?.length ?? 0) + RECORD_OVERHEAD;
+      const bytes = bytesOf(record);
       if (parts.length === 0 || bytes > remaining) {
         parts.push([]);
         remaining = this.#options.log.maxBytes - BATCH_OVERHEAD;
@@ -99,6 +100,10 @@ export class ShardWriter<Entry> implements ReplicatedLog<Encoded<Entry>> {
       });
     return 'written';
   }
+}
+
+export function bytesOf({ key, value }: Encoded<unknown>): number {
+  return key.length + (value?.length ?? 0) + RECORD_OVERHEAD;
 }
 
 function coordinatorError(appendError: ErrorCode): ErrorCode {

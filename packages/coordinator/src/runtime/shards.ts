@@ -1,4 +1,13 @@
-import { type ErrorCode, Errors, type Offset, pushAll } from '@moldau/core';
+import {
+  type ErrorCode,
+  Errors,
+  type Offset,
+  type PartStatus,
+  pushAll,
+  runAfter,
+  type StoppedParts,
+  type Timer,
+} from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import type { Caller, CoordinatorShard, ShardMarker } from './coordinator-shard.ts';
 import { type ShardEnvironment, ShardHost } from './shard-host.ts';
@@ -8,10 +17,27 @@ import { shardOf } from './shard-of.ts';
 export interface ShardsOptions<Input, Entry, Reply> {
   /** The internal topic. Its partition count comes from the metadata, never from a setting (G5). */
   readonly topicName: string;
+  /** What the register of stopped parts calls a shard. */
+  readonly part: string;
+  readonly stoppedParts: StoppedParts;
   readonly image: ClusterImage;
   readonly environment: ShardEnvironment<Entry>;
   makeShard(log: ShardLog): CoordinatorShard<Input, Entry, Reply>;
+  /** Called before a new shard replaces one that has stopped, within the same leader epoch. */
+  reloading(partition: number): void;
 }
+
+interface Leadership {
+  readonly log: ShardLog;
+  readonly status: PartStatus;
+  /** Fires if the shard does not serve in time. */
+  timer?: Timer;
+}
+
+/** A shard that takes longer to serve is reported as stopped. */
+const LOAD_REPORTED_MS = 30_000;
+/** A deposed shard's leadership normally ends within this time. Otherwise the shard is loaded again. */
+const DEPOSED_GRACE_MS = 1_000;
 
 interface Coverage {
   readonly partitionCount: number;
@@ -20,10 +46,14 @@ interface Coverage {
   readonly leaders: number[];
 }
 
-/** The coordinators of one internal topic on this broker: one shard for each partition that the broker leads. */
+/**
+ * The coordinators of one internal topic on this broker: one shard for each partition that the broker leads. A shard
+ * that stops while the broker still leads is loaded again, with a backoff.
+ */
 export class Shards<Input, Entry, Reply extends object> {
   readonly #options: ShardsOptions<Input, Entry, Reply>;
   readonly #hosts = new Map<number, ShardHost<Input, Entry, Reply>>();
+  readonly #leaderships = new Map<number, Leadership>();
   /** Shards load one at a time, so that the first can serve early and the event loop stays responsive. */
   readonly #toLoad: ShardHost<Input, Entry, Reply>[] = [];
   #isLoading = false;
@@ -107,15 +137,19 @@ export class Shards<Input, Entry, Reply extends object> {
   /** Called when this broker starts leading the partition in a new leader epoch. */
   begin(partition: number, log: ShardLog): void {
     this.end(partition);
-    const host = new ShardHost(this.#options.makeShard(log), log, this.#options.environment);
-    this.#hosts.set(partition, host);
-    this.#toLoad.push(host);
-    if (!this.#isLoading) this.#loadNext();
+    const { stoppedParts, part, topicName } = this.#options;
+    const leadership = { log, status: stoppedParts.track(part, `${topicName}-${partition}`) };
+    this.#leaderships.set(partition, leadership);
+    this.#open(partition, leadership, log);
   }
 
   /** Called when this broker stops leading the partition. */
   end(partition: number): void {
     const host = this.#hosts.get(partition);
+    const leadership = this.#leaderships.get(partition);
+    leadership?.timer?.cancel();
+    leadership?.status.clear();
+    this.#leaderships.delete(partition);
     this.#hosts.delete(partition);
     host?.close();
   }
@@ -134,6 +168,48 @@ export class Shards<Input, Entry, Reply extends object> {
 
   close(): void {
     for (const partition of [...this.#hosts.keys()]) this.end(partition);
+  }
+
+  #open(partition: number, leadership: Leadership, log: ShardLog): void {
+    const { environment } = this.#options;
+    const { status } = leadership;
+    // The callbacks of a failed request may have ended the leadership before the shard reports its end.
+    const isCurrent = () => this.#hosts.get(partition) === host;
+    const reloadLater = (reason: string) => status.restartLater(reason, () => this.#reload(partition, leadership));
+    const host: ShardHost<Input, Entry, Reply> = new ShardHost(this.#options.makeShard(log), log, environment, {
+      serving: () => {
+        leadership.timer?.cancel();
+        status.resumed();
+      },
+      failed: (reason) => {
+        if (!isCurrent()) return;
+        leadership.timer?.cancel();
+        if (!status.isStopped)
+          environment.logger.error('a coordinator rejects all requests until it is loaded again', {
+            partition,
+            reason,
+          });
+        reloadLater(reason);
+      },
+      deposed: () => {
+        const reason = 'its log rejects appends although this broker leads the partition';
+        if (isCurrent()) leadership.timer = runAfter(environment, DEPOSED_GRACE_MS, () => reloadLater(reason));
+      },
+    });
+    leadership.timer = runAfter(environment, LOAD_REPORTED_MS, () =>
+      status.stopped(
+        host.isStalled ? 'its replicas have not confirmed the records that it loaded' : 'it is still loading',
+      ),
+    );
+    this.#hosts.set(partition, host);
+    this.#toLoad.push(host);
+    if (!this.#isLoading) this.#loadNext();
+  }
+
+  #reload(partition: number, leadership: Leadership): void {
+    this.#hosts.get(partition)!.close();
+    this.#options.reloading(partition);
+    if (this.#leaderships.get(partition) === leadership) this.#open(partition, leadership, leadership.log.reopen());
   }
 
   #loadNext(): void {

@@ -7,7 +7,7 @@ import type { ShardLog, ShardRead } from '../runtime/shard-log.ts';
 export class FakeShardLog implements ShardLog {
   readonly batches: Buffer[] = [];
   leaderEpoch = 0 as LeaderEpoch;
-  epochStart = 0 as Offset;
+  loadEndOffset = 0 as Offset;
   startOffset = 0 as Offset;
   endOffset = 0 as Offset;
   highWatermark = 0 as Offset;
@@ -23,7 +23,12 @@ export class FakeShardLog implements ShardLog {
   /** Starts a new leader epoch at the end of the log. */
   elect(): void {
     this.leaderEpoch++;
-    this.epochStart = this.endOffset;
+    this.loadEndOffset = this.endOffset;
+  }
+
+  reopen(): ShardLog {
+    this.loadEndOffset = this.endOffset;
+    return this;
   }
 
   append(batches: Buffer): ErrorCode {

@@ -29,8 +29,8 @@ export const groupMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'coordinator/src/runtime/shard-loader.ts',
-        from: 'if (baseOffset(batch, at) >= log.epochStart) return;',
-        to: 'if (nextOffset(batch, at) >= log.epochStart) return;',
+        from: 'if (baseOffset(batch, at) >= log.loadEndOffset) return;',
+        to: 'if (nextOffset(batch, at) >= log.loadEndOffset) return;',
       },
     ],
   },
@@ -46,8 +46,8 @@ export const groupMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'coordinator/src/runtime/shard-host.ts',
-        from: 'if (highWatermark < epochStart) return;',
-        to: 'if (highWatermark > epochStart) void 0;',
+        from: 'if (highWatermark < loadEndOffset) return;',
+        to: 'if (highWatermark > loadEndOffset) void 0;',
       },
     ],
     test: 'coordinator/src/runtime/shard-host.test.ts',

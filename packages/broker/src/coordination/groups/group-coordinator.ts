@@ -11,26 +11,24 @@ import {
   type ShardMarker,
   Shards,
 } from '@moldau/coordinator';
-import type { Clock, Configuration, ErrorCode, Logger, Random, Timers } from '@moldau/core';
+import type { Configuration, ErrorCode, Random } from '@moldau/core';
 import { type GroupRecord, groupRecords } from '@moldau/kafka-protocol';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { compressionOfCode } from '@moldau/records';
 import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
 import { ShardLeadership } from '../shard-leadership.ts';
+import { type ShardPorts, shardEnvironment } from '../shard-ports.ts';
 import { GroupWatchers, WatchedGroupShard } from './group-watchers.ts';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
 
 const WARNING_INTERVAL_MS = 10_000;
 
-export interface GroupCoordinatorOptions extends Pick<GroupPorts, 'resumeDeadLetters'> {
+export interface GroupCoordinatorOptions extends Pick<GroupPorts, 'resumeDeadLetters'>, ShardPorts {
   readonly image: ClusterImage;
   readonly configuration: Configuration;
   readonly logs: Pick<ReplicaLogs, 'retentionTime'>;
-  readonly clock: Clock;
-  readonly timers: Timers;
   readonly random: Random;
-  readonly logger: Logger;
   readonly replicas: Pick<ReplicaManager, 'prove'>;
   /** Called on each offset commit, and after loading a partition that has offsets. The broker then samples lag. */
   readonly hasOffsets: () => void;
@@ -54,11 +52,13 @@ export class GroupCoordinator {
   #noWarningBefore = 0;
 
   constructor(options: GroupCoordinatorOptions) {
-    const { image, configuration, logs, clock, timers, logger } = options;
+    const { image, configuration, logs, clock, timers, stoppedParts } = options;
     this.#options = options;
     this.watchers = new GroupWatchers({ clock, timers });
     this.shards = new Shards<GroupInput, GroupRecord, GroupReply>({
       topicName: OFFSETS_TOPIC,
+      part: 'group coordinator',
+      stoppedParts,
       image,
       environment: {
         format: groupRecords,
@@ -66,11 +66,10 @@ export class GroupCoordinator {
         bytesPerRead: configuration['offsets.load.buffer.size'],
         commitTimeoutMs: configuration['offsets.commit.timeout.ms'],
         retentionTime: () => logs.retentionTime,
-        clock,
-        timers,
-        logger: logger.child({ coordinator: 'groups' }),
+        ...shardEnvironment(options, 'groups'),
       },
       makeShard: () => new WatchedGroupShard(options, this.watchers, options.hasOffsets),
+      reloading: () => this.watchers.allChanged(),
     });
     const { 'message.max.bytes': maxBytes } = configuration;
     this.#leadership = new ShardLeadership(this.shards, { clock, image, maxBytes, replicas: options.replicas });

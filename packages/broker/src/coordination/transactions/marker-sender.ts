@@ -7,7 +7,9 @@ import {
   type Logger,
   NO_LEADER,
   type NodeId,
+  type PartStatus,
   runAfter,
+  type StoppedParts,
   type Timers,
   type Transport,
   uuidToBytes,
@@ -29,6 +31,7 @@ export interface MarkerSenderOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
+  readonly stoppedParts: Pick<StoppedParts, 'track'>;
 }
 
 interface Round {
@@ -36,6 +39,8 @@ interface Round {
   readonly done: () => void;
   remaining: number;
   isCancelled: boolean;
+  /** Set once a leader has rejected a marker with an unexpected error. */
+  status?: PartStatus;
 }
 
 /** A partition that has not acknowledged its marker yet. */
@@ -88,6 +93,7 @@ export class MarkerSender {
     for (const round of this.#rounds) {
       if (!matches(round.markers)) continue;
       round.isCancelled = true;
+      round.status?.clear();
       this.#rounds.delete(round);
     }
   }
@@ -153,6 +159,7 @@ export class MarkerSender {
     round.remaining--;
     if (round.remaining > 0 || round.isCancelled) return;
     this.#rounds.delete(round);
+    round.status?.resumed();
     round.done();
   }
 
@@ -162,5 +169,8 @@ export class MarkerSender {
     // A coordinator that resumes after a pause is fenced before it learns of its successor.
     const level = error === Errors.TRANSACTION_COORDINATOR_FENCED ? 'warn' : 'error';
     this.#options.logger[level]('a partition leader rejected a transaction marker; retrying', fields);
+    if (level === 'warn') return;
+    round.status ??= this.#options.stoppedParts.track('transaction marker sender', `producer ${producerId}`);
+    round.status.stopped(`the leader of ${topic}-${partition} rejects the marker with ${errorInfo(error).name}`);
   }
 }

@@ -7,35 +7,24 @@ import {
   type TransactionReply,
   TransactionShard,
 } from '@moldau/coordinator';
-import {
-  type Clock,
-  type Configuration,
-  type ErrorCode,
-  Errors,
-  type Logger,
-  OWN_PRODUCER_IDS_FROM,
-  runAfter,
-  type Timers,
-} from '@moldau/core';
+import { type Configuration, type ErrorCode, Errors, OWN_PRODUCER_IDS_FROM, runAfter } from '@moldau/core';
 import { type TransactionRecord, transactionRecords } from '@moldau/kafka-protocol';
 import { type ClusterImage, MIRROR_VERSION } from '@moldau/metadata';
 import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
 import { ShardLeadership } from '../shard-leadership.ts';
+import { type ShardPorts, shardEnvironment } from '../shard-ports.ts';
 import { EndingTransactions } from './ending-transactions.ts';
 import type { MarkerSender } from './marker-sender.ts';
 import type { ProducerIds } from './producer-ids.ts';
 
 export const TRANSACTIONS_TOPIC = '__transaction_state';
 
-export interface TransactionCoordinatorOptions {
+export interface TransactionCoordinatorOptions extends ShardPorts {
   readonly image: ClusterImage;
   readonly configuration: Configuration;
   readonly logs: Pick<ReplicaLogs, 'retentionTime'>;
   readonly producerIds: ProducerIds;
   readonly markerSender: Pick<MarkerSender, 'begin' | 'cancel'>;
-  readonly clock: Clock;
-  readonly timers: Timers;
-  readonly logger: Logger;
   readonly replicas: Pick<ReplicaManager, 'prove'>;
 }
 
@@ -54,11 +43,13 @@ export class TransactionCoordinator {
   readonly #ending: EndingTransactions;
 
   constructor(options: TransactionCoordinatorOptions) {
-    const { image, configuration, logs, producerIds, clock, timers, logger } = options;
+    const { image, configuration, logs, producerIds, clock, stoppedParts } = options;
     this.#options = options;
     this.#ending = new EndingTransactions(options, configuration['add.partitions.to.txn.retry.backoff.max.ms']);
     this.shards = new Shards<TransactionInput, TransactionRecord, TransactionReply>({
       topicName: TRANSACTIONS_TOPIC,
+      part: 'transaction coordinator',
+      stoppedParts,
       image,
       environment: {
         format: transactionRecords,
@@ -66,9 +57,7 @@ export class TransactionCoordinator {
         bytesPerRead: configuration['transaction.state.log.load.buffer.size'],
         commitTimeoutMs: COMMIT_TIMEOUT_MS,
         retentionTime: () => logs.retentionTime,
-        clock,
-        timers,
-        logger: logger.child({ coordinator: 'transactions' }),
+        ...shardEnvironment(options, 'transactions'),
       },
       makeShard: ({ leaderEpoch }) =>
         new TransactionShard({
@@ -80,9 +69,11 @@ export class TransactionCoordinator {
           },
           writeMarkers: (round) => {
             this.#ending.add(round.transactionalId);
-            options.markerSender.begin(round, () => this.#complete(round));
+            const shard = this.shards.of(round.transactionalId);
+            options.markerSender.begin(round, () => this.#complete(round, shard));
           },
         }),
+      reloading: (partition) => this.#stopMarkers(partition),
     });
     const { 'message.max.bytes': maxBytes } = configuration;
     this.#leadership = new ShardLeadership(this.shards, { clock, image, maxBytes, replicas: options.replicas });
@@ -91,10 +82,7 @@ export class TransactionCoordinator {
   /** Called when this broker gains or loses the leadership of a partition. */
   onLeadershipChange(partition: Partition): void {
     if (partition.topicName !== TRANSACTIONS_TOPIC) return;
-    const isInPartition = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition.partition;
-    // Stop sending this partition's markers. Its next leader sends them again with its own coordinator epoch.
-    this.#options.markerSender.cancel(({ transactionalId }) => isInPartition(transactionalId));
-    this.#ending.releaseWhere(isInPartition);
+    this.#stopMarkers(partition.partition);
     this.#leadership.onLeadershipChange(partition);
   }
 
@@ -127,11 +115,22 @@ export class TransactionCoordinator {
     this.#ending.releaseWhere(() => true);
   }
 
-  /** Completes a transaction whose markers are written. Retries until the log accepts that or the coordinator moves. */
-  #complete(round: MarkerRound): void {
+  /** Stops sending the markers of a partition's transactions. Its next shard sends them again. */
+  #stopMarkers(partition: number): void {
+    const isInPartition = (transactionalId: string) => this.shards.partitionOf(transactionalId) === partition;
+    this.#options.markerSender.cancel(({ transactionalId }) => isInPartition(transactionalId));
+    this.#ending.releaseWhere(isInPartition);
+  }
+
+  /**
+   * Completes a transaction whose markers `shard` has written, and retries until the log accepts that. A later shard
+   * must wait for its own markers instead, which could otherwise end the producer's next transaction.
+   */
+  #complete(round: MarkerRound, shard: unknown): void {
+    if (this.shards.of(round.transactionalId) !== shard) return;
     this.submit('completeTransaction', round, (reply) => {
       if (typeof reply !== 'number' || reply === Errors.NOT_COORDINATOR) return;
-      runAfter(this.#options, RETRY_MS, () => this.#complete(round));
+      runAfter(this.#options, RETRY_MS, () => this.#complete(round, shard));
     });
     this.#ending.release(round.transactionalId); // The shard orders later requests behind the completion.
   }

@@ -1,8 +1,9 @@
-import type { Clock, Configuration, Logger, NodeId, StreamAcceptor, Timers, Transport } from '@moldau/core';
+import type { Configuration, NodeId, StreamAcceptor, Transport } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Partition, ReplicaLogs, ReplicaManager } from '@moldau/replication';
 import { methods } from '@moldau/rpc';
 import type { GroupCoordinator } from '../groups/group-coordinator.ts';
+import type { ShardPorts } from '../shard-ports.ts';
 import { MarkerReceiver } from './marker-receiver.ts';
 import { MarkerSender } from './marker-sender.ts';
 import { MarkerWriter } from './marker-writer.ts';
@@ -11,7 +12,7 @@ import { TransactionCoordinator } from './transaction-coordinator.ts';
 import { TransactionJoins } from './transaction-joins.ts';
 import { TransactionVerifier } from './transaction-verifier.ts';
 
-export interface TransactionsOptions {
+export interface TransactionsOptions extends ShardPorts {
   readonly nodeId: NodeId;
   readonly brokerEpoch: () => number;
   readonly image: ClusterImage;
@@ -21,9 +22,6 @@ export interface TransactionsOptions {
   readonly groups: Pick<GroupCoordinator, 'transactionEnded'>;
   readonly producerIds: ProducerIds;
   readonly transport: Transport;
-  readonly clock: Clock;
-  readonly timers: Timers;
-  readonly logger: Logger;
 }
 
 /**

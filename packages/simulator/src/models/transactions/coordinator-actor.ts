@@ -99,6 +99,7 @@ export class CoordinatorActor
     const { index } = start;
     const partitionsOf = () => this.#leaderEpochs.map((leaderEpoch) => ({ leader: HERE, leaderEpoch }));
     this.#rounds = new MarkerSender({
+      stoppedParts: { track: () => ({ stopped() {}, resumed() {}, clear() {} }) as never },
       nodeId: HERE,
       brokerEpoch: () => 0,
       image: { topicNamed: () => ({ id: TOPIC, partitions: partitionsOf() }) } as never,
