@@ -13,6 +13,8 @@ import { markCompactedLogs, markJournal, markLogDirs, unmarkJournal } from './no
 
 /** Below this size a copy is cheaper than a separate `sendfile` call. */
 const REGION_BYTES_MIN = 32 * 1024;
+/** A read needs the transaction indexes of several segments at once. */
+const INDEX_BYTES_MIN = 4 * 1024 * 1024;
 
 /** Opens and recovers the node's log directories. */
 export async function openLogs(
@@ -31,6 +33,7 @@ export async function openLogs(
     state,
     frames,
     cacheBytesMax: options.cacheBytesMax ?? ports.memory.cacheBytes,
+    indexBytesMax: Math.max(ports.memory.cacheBytes, INDEX_BYTES_MIN),
     idleFilesMax: options.idleFilesMax,
     clock,
     timers,
@@ -63,6 +66,7 @@ async function attach(options: Established, loader: MetadataLoader, ports: Ports
   const attaching = { paths, nodeId, clusterId, files, state, random, mountPointOf, beforeFirstWrite };
   return {
     attached: await attachDirectories(attaching),
+    stoppedParts: ports.stoppedParts,
     isHomeForReplicas: logDirs.includes(directory),
     isEnabled: () => loader.image.features.has(LOG_DIRS_VERSION),
     isCordoned: (path) => isCordonedPath(nodeSetting(loader.image.configs, configuration, CORDONED_LOG_DIRS), path),

@@ -6,7 +6,7 @@ import type { AttachedDirectory } from './attach-directories.ts';
 import { LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
 import type { Replica } from './replica-directories.ts';
 
-export interface DirectorySetOptions extends Pick<MoveOptions, 'bytesPerSecondMax'> {
+export interface DirectorySetOptions extends Pick<MoveOptions, 'bytesPerSecondMax' | 'stoppedParts'> {
   readonly attached: readonly AttachedDirectory[];
   /** False if the home directory is meant for the metadata log alone. */
   readonly isHomeForReplicas: boolean;

@@ -26,6 +26,8 @@ interface CopiedSegment {
 /** A copy of a log's files in another log directory. Until `install` it is named `…-future`, which recovery removes. */
 export class ReplicaCopy {
   isCanceled = false;
+  /** Ends the running attempt at its next step. `remove` allows another. */
+  isInterrupted = false;
   readonly #log: Log;
   readonly #target: LogDirectory;
   readonly #path: string;
@@ -106,10 +108,14 @@ export class ReplicaCopy {
   /** Removes a copy that has not become the replica. */
   async remove(): Promise<void> {
     const { files, path } = this.#target;
+    this.isInterrupted = false;
+    this.#generation = undefined;
+    this.#segments.clear();
     await files.remove(this.#path);
     if (this.#installedPath === undefined) return;
     await files.remove(this.#installedPath);
     await files.syncDirectory(path);
+    this.#installedPath = undefined;
   }
 
   async #begin(): Promise<void> {
@@ -184,6 +190,6 @@ export class ReplicaCopy {
 
   #check(): void {
     const { obstacle } = this;
-    if (obstacle !== undefined) throw obstacle;
+    if (obstacle !== undefined || this.isInterrupted) throw obstacle ?? CANCELED;
   }
 }

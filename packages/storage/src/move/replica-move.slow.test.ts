@@ -17,10 +17,11 @@ const copies = (machine: FakeMachine) =>
   );
 
 async function open(machine: FakeMachine, options: Partial<DirectorySetOptions> = {}) {
-  const manager = await machine.open({ directories: await severalDirectories(machine, options) });
+  const given = await severalDirectories(machine, options);
+  const manager = await machine.open({ directories: given });
   const directories = manager.directories!;
   const move = (path: string) => directories.move(RIVER.topicId, 0, directories.all.find((one) => one.path === path)!);
-  return { machine, manager, directories, move, log: manager.get(RIVER.topicId, 0)! };
+  return { machine, manager, directories, move, stoppedParts: given.stoppedParts, log: manager.get(RIVER.topicId, 0)! };
 }
 
 /** A log with several segments in the home directory. */
@@ -237,6 +238,25 @@ test('a target that stalls during the last part does not hold the writes for lon
   machine.release('rename');
   await machine.run();
   expect(copies(machine)).toEqual(['/data/river-0']);
+  machine.held.clear();
+  await machine.advance(2000);
+  expect([log.directory.path, await readAll(machine, log)]).toEqual(['/b', offsets(0, BATCHES + 1)]);
+});
+
+test.each([
+  ['starts over', '/b'],
+  ['can be canceled', '/data'],
+])('a move that lacks file descriptors is reported, stays pending, and %s', async (_, path) => {
+  const { machine, directories, stoppedParts, log, move } = await filled();
+  machine.failures.set('open', 'EMFILE');
+  move('/b');
+  await machine.run();
+  expect(stoppedParts.list()).toMatchObject([{ part: 'replica move', subject: 'river-0' }]);
+  expect(directories.moveOf(RIVER.topicId, 0)).toBeDefined();
+  move(path);
+  await machine.advance(2000);
+  expect([log.directory.path, await readAll(machine, log)]).toEqual([path, offsets(0, BATCHES)]);
+  expect([stoppedParts.list(), directories.moveOf(RIVER.topicId, 0)]).toEqual([[], undefined]);
 });
 
 test('a target that runs out of space ends the move, and stays online', async () => {

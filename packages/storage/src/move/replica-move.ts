@@ -1,4 +1,11 @@
-import { errorFields, type IoError, runAfter } from '@moldau/core';
+import {
+  errorFields,
+  exponentialBackoffMs,
+  type IoError,
+  type PartStatus,
+  runAfter,
+  type StoppedParts,
+} from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import { sharedName } from '../directory/replica-directories.ts';
 import { isRetriable } from '../log/is-retriable.ts';
@@ -8,6 +15,7 @@ import { type Pace, ReplicaCopy } from './replica-copy.ts';
 /** What a move needs from `ReplicaMoves`. */
 export interface MoveHost {
   readonly pace: Pace;
+  readonly stoppedParts: StoppedParts;
   sleep(ms: number): Promise<void>;
   /** Whether a cleaning pass of this log is running. Its files are in the old directory. */
   isCleaning(log: Log): boolean;
@@ -19,6 +27,13 @@ const ROUNDS_MAX = 20;
 const CLEANER_WAIT_MS = 1000;
 /** A slow target must not hold the log's writes until its replica drops out of the ISR. */
 const HOLD_MS_MAX = 5000;
+/** A move that waits notices a cancellation or a new rate at least this often. */
+export const SLEEP_MS_MAX = 200;
+/** Each attempt copies the whole log, and may hold its writes. */
+const RETRY_FIRST_MS = 1000;
+const RETRY_MAX_MS = 300_000;
+/** A full disk needs an operator, and a move that waited for one would keep its log from being compacted. */
+const PASSING_ERRORS: ReadonlySet<string> = new Set(['EMFILE', 'ENFILE', 'ETIMEDOUT']);
 const NO_SPACE: IoError = { code: 'ENOSPC', message: 'the target has too little free space for the replica' };
 const SOURCE_FULL: IoError = {
   code: 'ENOSPC',
@@ -52,29 +67,44 @@ export class ReplicaMove {
     return this.#source === undefined && this.copy.obstacle === undefined;
   }
 
-  /** Never rejects. */
+  /** Never rejects. After an error that may pass, the move stays pending, and starts over after a backoff. */
   async run(): Promise<void> {
     const { log, target } = this;
     const fields = { topic: log.topicName, partition: log.partition, from: log.directory.path, to: target.path };
+    const status = this.#host.stoppedParts.track('replica move', `${log.topicName}-${log.partition}`);
+    let error = await this.#attempt(status);
+    for (let failures = 1; error !== undefined && this.isPending; failures++) {
+      const pauseMs = exponentialBackoffMs(RETRY_FIRST_MS, RETRY_MAX_MS, failures);
+      for (let ms = 0; ms < pauseMs && this.isPending; ms += SLEEP_MS_MAX) await this.#host.sleep(SLEEP_MS_MAX);
+      error = await this.#attempt(status);
+    }
+    status.clear();
+    const result = error === undefined ? 'completed' : error.code === 'ECANCELED' ? 'canceled' : 'failed';
+    target.metrics.count('log_dir_moves_total', 1, { result });
+    if (result === 'completed') target.logger.info('replica moved to another log directory', fields);
+    else if (result === 'failed')
+      target.logger.warn('cannot move the replica to another log directory', { ...fields, ...errorFields(error) });
+  }
+
+  /** Resolves to the error, if there was one. The copy is then removed. */
+  async #attempt(status: PartStatus): Promise<IoError | undefined> {
     const ended = Promise.withResolvers<void>();
     try {
       // The moves that were ahead of this one may have taken the space.
-      if (this.isPending && log.bytes > target.reserve.availableBytes) throw NO_SPACE;
+      if (this.isPending && this.log.bytes > this.target.reserve.availableBytes) throw NO_SPACE;
       do await this.#catchUp();
       while (!(await this.#switch(ended.promise)));
       await this.#deleteSource();
-      target.metrics.count('log_dir_moves_total', 1, { result: 'completed' });
-      target.logger.info('replica moved to another log directory', fields);
+      return undefined;
     } catch (error) {
-      const isCanceled = (error as IoError).code === 'ECANCELED';
-      target.metrics.count('log_dir_moves_total', 1, { result: isCanceled ? 'canceled' : 'failed' });
-      if (!isCanceled)
-        target.logger.warn('cannot move the replica to another log directory', { ...fields, ...errorFields(error) });
-      this.copy.isCanceled = true;
+      if (!PASSING_ERRORS.has((error as IoError).code)) this.copy.isCanceled = true;
+      if (this.isPending) status.stopped(error);
       await this.#installing;
       if (this.#source === undefined) await this.copy.remove().catch(() => {});
+      return error as IoError;
+    } finally {
+      ended.resolve();
     }
-    ended.resolve();
   }
 
   /** Only the first round is throttled, so that a move also ends if producers write faster than its rate. */
@@ -121,7 +151,7 @@ export class ReplicaMove {
   #install(): Promise<IoError | undefined> {
     return new Promise((resolve) => {
       const timer = runAfter(this.target, HOLD_MS_MAX, () => {
-        this.copy.isCanceled = true;
+        this.copy.isInterrupted = true;
         resolve(TOO_SLOW);
       });
       this.#installing = this.copy

@@ -1,9 +1,9 @@
 import { type Clock, type Instant, sleep, type Timers } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { Log } from '../log/log.ts';
-import { type MoveHost, ReplicaMove } from './replica-move.ts';
+import { type MoveHost, ReplicaMove, SLEEP_MS_MAX } from './replica-move.ts';
 
-export interface MoveOptions extends Pick<MoveHost, 'isCleaning'> {
+export interface MoveOptions extends Pick<MoveHost, 'isCleaning' | 'stoppedParts'> {
   readonly clock: Clock;
   readonly timers: Timers;
   /** Returns the current `replica.alter.log.dirs.io.max.bytes.per.second`, which all moves share. */
@@ -18,8 +18,6 @@ interface StartedMove {
 }
 
 const SECOND = 1000;
-/** A throttled move notices a cancellation or a new rate at least this often. */
-const SLEEP_MS_MAX = 200;
 
 /** The moves between the log directories of a node. Each directory receives one replica at a time. */
 export class ReplicaMoves {
@@ -57,6 +55,7 @@ export class ReplicaMoves {
     if (log.directory === target) return;
     const move: ReplicaMove = new ReplicaMove(log, target, {
       isCleaning: this.#options.isCleaning,
+      stoppedParts: this.#options.stoppedParts,
       sleep: (ms) => sleep(this.#options, ms),
       pace: (bytes) => this.#pace(move, bytes),
     });

@@ -1,5 +1,5 @@
 // Test support: a node with the home directory `/data` and two more log directories.
-import type { Uuid } from '@moldau/core';
+import { StoppedParts, type Uuid } from '@moldau/core';
 import { type AttachOptions, attachDirectories } from '../directory/attach-directories.ts';
 import type { DirectorySetOptions } from '../directory/directory-set.ts';
 import type { FakeMachine } from './fake-machine.ts';
@@ -18,6 +18,7 @@ export async function severalDirectories(
   const node = { nodeId: 1, clusterId: 'one', beforeFirstWrite: () => Promise.resolve() };
   return {
     attached: await machine.run(attachDirectories({ paths: OTHER_PATHS, files, state, random, ...node, ...options })),
+    stoppedParts: new StoppedParts(machine.ports()),
     isHomeForReplicas: true,
     isEnabled: () => true,
     isCordoned: () => false,
