@@ -28,6 +28,7 @@ export * from './long-strings.ts';
 export { isLoopback } from './loopback.ts';
 export * from './machine.ts';
 export { mapConcurrently } from './map-concurrently.ts';
+export { fitToMemory } from './memory/fit-to-memory.ts';
 export { MemoryBudget, type MemoryShares, memoryShares } from './memory/memory-budget.ts';
 export { countBoundReached, MemoryPool, type MemoryWait } from './memory/memory-pool.ts';
 export { INSTALL_PARTS, missingPart } from './missing-part.ts';

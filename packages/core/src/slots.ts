@@ -2,14 +2,20 @@
 export class Slots {
   #free: number;
   readonly #waiting = new Set<() => void>();
+  readonly #onWait: (() => void) | undefined;
 
-  constructor(count: number) {
+  /** `onWait` is called for each operation that must wait. */
+  constructor(count: number, onWait?: () => void) {
     this.#free = count;
+    this.#onWait = onWait;
   }
 
   /** Each call needs one `release`. */
   acquire(): Promise<void> {
-    if (this.#free === 0) return new Promise((resolve) => this.#waiting.add(resolve));
+    if (this.#free === 0) {
+      this.#onWait?.();
+      return new Promise((resolve) => this.#waiting.add(resolve));
+    }
     this.#free--;
     return Promise.resolve();
   }

@@ -86,7 +86,7 @@ export const logSettings = {
   'log.cleaner.threads': { type: 'int', default: 1, min: 0, scope: 'per-broker',
     meaning: 'Number of logs that are compacted concurrently.' },
   'log.cleaner.dedupe.buffer.size': { type: 'long', default: 128 * MiB, min: MiB, unit: 'bytes', scope: 'per-broker',
-    meaning: 'Memory for the map from keys to offsets that compaction builds.' },
+    meaning: 'Memory for the map from keys to offsets that compaction builds, which the cleaner\'s threads share. The default is lower on a node with less than 2 GiB of memory.' },
   'log.cleaner.io.buffer.size': { type: 'int', default: 512 * KiB, min: 0, unit: 'bytes', scope: 'per-broker',
     meaning: 'Memory for reading and writing segments during compaction.' },
   'log.cleaner.io.max.bytes.per.second': { type: 'double', default: UNBOUNDED, min: 0, scope: 'per-broker',

@@ -39,7 +39,7 @@ export const remoteStorageSettings = {
   'remote.log.storage.request.timeout.ms': { type: 'int', default: MINUTE, min: 100, moldauOnly: true,
     meaning: 'The deadline of one request to the object store. A leader looks for abandoned uploads after twice this time.' },
   'remote.log.cache.bytes': { type: 'long', default: 128 * MiB, min: 1, moldauOnly: true,
-    meaning: 'The memory for records, indexes and manifests that were downloaded from the object store.' },
+    meaning: 'The memory for records, indexes and manifests that were downloaded from the object store. The default is lower on a node with less than 2 GiB of memory.' },
   'remote.log.manager.task.interval.ms': { type: 'long', default: 30 * SECOND, min: 1,
     meaning: 'Interval at which a broker looks for records to upload, and applies the retention of tiered topics.' },
   'remote.log.manager.copy.max.bytes.per.second': { type: 'long', default: UNBOUNDED, min: 1, scope: 'per-broker',

@@ -14,7 +14,7 @@ export interface MemoryShares {
   readonly writes: number;
   /** Batches that followers and mirrors have requested and not yet written. */
   readonly replication: number;
-  /** Uploads, remote reads and moves between log directories. */
+  /** The parts of segments that are being uploaded to the object store. */
   readonly transfers: number;
   /** The cache of record batches. */
   readonly cache: number;
@@ -24,7 +24,7 @@ const DEFAULT_BYTES_MIN = 32 * MiB;
 /** Larger queues add only latency, and the page cache makes better use of the memory. */
 const DEFAULT_BYTES_MAX = 256 * MiB;
 /** The rest of a container is for the JavaScript heap, for garbage and for the page cache. */
-const CONTAINER_SHARE = 1 / 4;
+export const CONTAINER_SHARE = 1 / 4;
 
 /** Divides `memory.budget.bytes`, whose default depends on the memory that the process may use. */
 export function memoryShares(

@@ -5,6 +5,7 @@ import {
   type FileSystem,
   FramePool,
   type FramePoolOptions,
+  fitToMemory,
   type Halt,
   hasSasl,
   isGiven,
@@ -96,7 +97,7 @@ export class Server {
   #restarting: Promise<boolean> | undefined;
 
   private constructor(options: ServerOptions) {
-    this.#options = options;
+    this.#options = { ...options, configuration: fitToMemory(options.configuration, memoryLimit()) };
   }
 
   /** Throws if the settings, the directory or the ports cannot be used, and then leaves nothing open. */

@@ -149,7 +149,7 @@ export class LogCleaner {
     const pass = new CleaningPass(log, part, {
       now: trustedTime(),
       wall: clock.wall(),
-      keyBytesMax: setting('log.cleaner.dedupe.buffer.size'),
+      keyBytesMax: setting('log.cleaner.dedupe.buffer.size') / Math.max(setting('log.cleaner.threads'), 1),
       hashSecret: this.#options.random.bytes(HASH_SECRET_BYTES),
       bufferBytes: setting('log.cleaner.io.buffer.size'),
       pace: this.#pacer(setting('log.cleaner.io.max.bytes.per.second')),

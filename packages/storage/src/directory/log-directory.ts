@@ -7,6 +7,7 @@ import type {
   Logger,
   Metrics,
   Offset,
+  Slots,
   StateStore,
   Timers,
   Yield,
@@ -16,6 +17,7 @@ import { Journal, type JournalOptions } from '../journal/journal.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import type { LogOwner } from '../log/log-owner.ts';
 import { BatchCache } from '../read/batch-cache.ts';
+import { readSlots } from '../read/cold-read.ts';
 import { TimestampSearches } from '../read/timestamp-searches.ts';
 import { DelayedRemovals } from '../segment/delayed-removals.ts';
 import { LOOKUP_INDEXES, LoadedIndexes, TRANSACTION_INDEXES } from '../segment/loaded-indexes.ts';
@@ -92,6 +94,7 @@ export class LogDirectory {
   readonly loadedTransactionIndexes: LoadedIndexes;
   readonly snapshotIntervalBytes: number;
   readonly reserve: DiskReserve;
+  readonly readSlots: Slots;
   readonly searches: TimestampSearches;
   readonly replicas: ReplicaDirectories;
   readonly removals: DelayedRemovals;
@@ -127,11 +130,13 @@ export class LogDirectory {
     this.logger = options.logger;
     this.metrics = options.metrics;
     this.pause = options.pause;
-    this.searches = new TimestampSearches(options.pause);
+    const { cacheBytesMax = 32 * 1024 * 1024 } = options;
+    this.readSlots = readSlots(cacheBytesMax, options.metrics);
+    this.searches = new TimestampSearches(options, cacheBytesMax);
     this.frames = options.frames;
     this.regionBytesMin = options.regionBytesMin;
     this.reserve = new DiskReserve(files, options.path);
-    this.cache = home?.cache ?? new BatchCache(options.cacheBytesMax ?? 32 * 1024 * 1024, options.frames);
+    this.cache = home?.cache ?? new BatchCache(cacheBytesMax, options.frames);
     this.flusher = new Flusher(options, home ? CALLS_MAX / 2 : (options.flushesMax ?? 8));
     this.journal = options.journal === false ? undefined : new Journal(this, options.journal ?? {});
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;

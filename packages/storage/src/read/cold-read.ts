@@ -1,11 +1,14 @@
 import {
+  countBoundReached,
   type FileHandle,
   type FrameMemory,
   type Hold,
   type IoError,
   type LeaderEpoch,
+  type Metrics,
   MoldauError,
   type Offset,
+  Slots,
   type Timestamp,
 } from '@moldau/core';
 import {
@@ -46,11 +49,21 @@ export interface ReadOptions {
   readonly bytesMax: number;
   /** The buffer pool to read into. Set it only for batches that go into the cache, which releases their buffers. */
   readonly frames?: FrameMemory | undefined;
+  /** The read allocates its buffer only when it has one of these. */
+  readonly slots: Slots;
 }
 
 /** The bounds on the size of a disk read, whatever size the consumer requested. */
 const READ_BYTES_MIN = 256 * 1024;
 const READ_BYTES_MAX = 2 * 1024 * 1024;
+/** More reads than a node has I/O threads would only wait with their buffers. */
+const READS_MAX = 16;
+
+/** Limits the reads in progress in one log directory to what the batch cache can take. */
+export function readSlots(cacheBytes: number, metrics: Metrics): Slots {
+  const count = Math.min(Math.max(Math.floor(cacheBytes / READ_BYTES_MAX), 2), READS_MAX);
+  return new Slots(count, () => countBoundReached(metrics, 'disk-reads'));
+}
 
 /** The position at which a read starts, and a check that the expected batch is there. */
 interface ReadStart {
@@ -100,7 +113,7 @@ async function readFromStart(
   options: ReadOptions,
 ): Promise<LoadedBatches | undefined> {
   const { file } = segment;
-  const found = await file.use((handle) => readFrom(handle, segment, from, start, options));
+  const found = await file.use((handle) => options.slots.run(() => readFrom(handle, segment, from, start, options)));
   return found && { ...found, file };
 }
 

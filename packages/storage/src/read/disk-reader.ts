@@ -53,7 +53,7 @@ export class DiskReader {
    * Reads at least one batch starting at `from`. Returns undefined if the log was truncated or the offset deleted
    * meanwhile. Rejects with an `IoError`, which is `EBADMSG` if the batch is corrupt.
    */
-  async read(from: Offset, reading: ReadOptions): Promise<Chunk | undefined> {
+  async read(from: Offset, wanted: Omit<ReadOptions, 'slots'>): Promise<Chunk | undefined> {
     const log = this.#log;
     const { generation } = log;
     // Beyond this offset the file may still contain truncated batches. The current ones are in memory.
@@ -62,6 +62,7 @@ export class DiskReader {
     if (this.#corruptOffsets.has(from) && !isObsolete()) throw this.#reportCorruption(from);
     const runExclusive = (work: () => Promise<void>) => log.runExclusive(work);
     const options = { intervalBytes: log.settings['index.interval.bytes'], isObsolete, runExclusive };
+    const reading = { ...wanted, slots: this.#directory.readSlots };
     const found = await loadByIndex(this.#files, from, reading, options).catch((error: IoError) => {
       if (isObsolete()) return undefined;
       throw error;
