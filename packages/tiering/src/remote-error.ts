@@ -10,6 +10,9 @@ export class RemoteError extends Error {
   }
 }
 
+/** A request to the store has failed. `StoreRequests` has logged that. */
+export class StoreError extends RemoteError {}
+
 /** The store works, but lacks an object. To a client this is never a missing offset (TS3). */
 export class MissingObject extends RemoteError {
   readonly key: string;

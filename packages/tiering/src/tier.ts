@@ -1,4 +1,4 @@
-import { getOrCreate, Slots, type TopicConfiguration } from '@moldau/core';
+import { countBoundReached, getOrCreate, Slots, type TopicConfiguration } from '@moldau/core';
 import { topicConfiguration } from '@moldau/replication';
 import { Lifetime } from './lifetime.ts';
 import { Downloads } from './read/downloads.ts';
@@ -8,7 +8,7 @@ import { StoreRequests } from './store/store-requests.ts';
 import { Throttle } from './store/throttle.ts';
 import { DEFAULT_LIMITS, type TieringHost, type TieringLimits } from './tiering-host.ts';
 
-/** Bounds the memory of uploads, because a part is read only when it has a slot. */
+/** Bounds the PUT requests of parts, which may be too small for the memory pool to bound them. */
 const PARTS_IN_FLIGHT = 4;
 /** After a restart, all partitions are due for a sweep at once. */
 const SWEEPS_AT_ONCE = 4;
@@ -22,7 +22,7 @@ export class Tier {
   readonly store: RemoteStore;
   readonly marker: StoreMarker;
   readonly downloads: Downloads;
-  readonly uploadSlots = new Slots(PARTS_IN_FLIGHT);
+  readonly uploadSlots = new Slots(PARTS_IN_FLIGHT, () => countBoundReached(this.host.metrics, 'uploads'));
   readonly sweepSlots = new Slots(SWEEPS_AT_ONCE);
   readonly uploadThrottle: Throttle;
   readonly downloadThrottle: Throttle;

@@ -129,6 +129,7 @@ export class TieredStorage {
     this.#timer = undefined;
     this.#ticks.cancel();
     for (const remove of this.#gauges.splice(0)) remove();
+    this.tier.downloads.clearReports();
     this.tier.downloads.cache.shrink();
   }
 

@@ -26,7 +26,10 @@ export const DEFAULT_LIMITS: TieringLimits = {
 
 /** What tiered storage needs from its broker. */
 export interface TieringHost
-  extends Pick<Ports, 'clock' | 'timers' | 'random' | 'transport' | 'objectStore' | 'logger' | 'metrics'> {
+  extends Pick<
+    Ports,
+    'clock' | 'timers' | 'random' | 'transport' | 'objectStore' | 'memory' | 'stoppedParts' | 'logger' | 'metrics'
+  > {
   readonly nodeId: NodeId;
   readonly clusterId: Uuid;
   readonly configuration: Configuration;

@@ -5,7 +5,7 @@ import { FAILOVER_COORDINATOR_EPOCH, type ProducerSeed } from '@moldau/storage';
 import type { Manifest, RemoteSegment } from '../format/manifest.ts';
 import { decodeState, emptyState } from '../format/segment-state.ts';
 import { Lifetime } from '../lifetime.ts';
-import { expected, isDamage } from '../remote-error.ts';
+import { expected, isDamage, StoreError } from '../remote-error.ts';
 import type { TieredPartition } from '../replica/tiered-partition.ts';
 import { hasForeignManifest, newestManifest, readState } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
@@ -16,6 +16,9 @@ import { SegmentUpload } from './segment-upload.ts';
 import { Sweeper } from './sweeper.ts';
 import { retainedFrom } from './total-retention.ts';
 import { UploadSchedule } from './upload-schedule.ts';
+
+/** Retention or a change of the leader can fail a round, so a failure is logged only after this many others. */
+const QUIET_FAILURES = 3;
 
 /** What the leader of a tiered partition does in one leader epoch: retention and uploads, and beside them sweeps. */
 export class LeaderTask {
@@ -147,7 +150,8 @@ export class LeaderTask {
         lifetime.check();
         const fields = { topic: replica.partition.topicName, partition: replica.partition.partition, cause: message };
         // The store reports its own failures, once for all partitions.
-        if (isDamage(error) && message !== this.#failure)
+        const isOwn = !isDamage(error) && !(error instanceof StoreError);
+        if ((isDamage(error) && message !== this.#failure) || (isOwn && failures === QUIET_FAILURES))
           tier.host.logger.error('uploads have stopped; retrying', fields);
         else tier.host.logger.debug('the remote task of a partition has failed; retrying', fields);
         this.#failure = message;

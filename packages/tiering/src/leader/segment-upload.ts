@@ -87,22 +87,34 @@ export class SegmentUpload {
     return { segment, epochs: this.#epochs.entries, state };
   }
 
-  /** Reads the next part after its pause, when the broker has a slot. It resolves while the PUT is still running. */
+  /** Reads the next part after its pause, when the broker has a slot and memory. It resolves while the PUT is still running. */
   async #startPart(): Promise<void> {
     const { tier, lifetime } = this.#context;
     const pauseMs = this.#plan.pauseMs(this.#next);
     if (pauseMs > 0) await lifetime.sleep(pauseMs);
+    const { partBytes } = tier.limits;
+    const { transfers } = tier.host.memory;
+    let heldBytes = 0;
+    const release = () => {
+      transfers.release(heldBytes);
+      tier.uploadSlots.release();
+    };
     await tier.uploadSlots.acquire();
     try {
+      if (!transfers.tryAcquire(partBytes)) await lifetime.wait<void>((done) => transfers.wait(partBytes, done));
+      heldBytes = partBytes;
       const key = partKey(this.#name, this.#next);
       const { pieces, bytes } = await this.#readPart();
+      // The last chunk of a full part exceeds its size a little. Counting that would leave a quarter of the pool unused.
+      heldBytes = Math.min(bytes, partBytes);
+      transfers.release(partBytes - heldBytes);
       const put = tier.uploadThrottle.admit(bytes, lifetime).then(() => putAsLeader(this.#context, key, pieces));
       const fail = (error: unknown) => {
         this.#failure ??= error;
       };
-      this.#puts.push(put.catch(fail).finally(() => tier.uploadSlots.release()));
+      this.#puts.push(put.catch(fail).finally(release));
     } catch (error) {
-      tier.uploadSlots.release();
+      release();
       throw error;
     }
   }

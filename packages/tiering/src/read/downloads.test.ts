@@ -1,14 +1,18 @@
-import { Errors, type Logger, type Random } from '@moldau/core';
+import { Errors, type Logger, noMetrics, type Random, StoppedParts, silentLogger } from '@moldau/core';
 import { VirtualTime } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { Lifetime } from '../lifetime.ts';
-import { RemoteError } from '../remote-error.ts';
+import { MissingObject, RemoteError } from '../remote-error.ts';
 import { Downloads, Miss } from './downloads.ts';
+
+function portsOf(clock: VirtualTime, logger = silentLogger) {
+  const ports = { clock, timers: clock, logger, metrics: noMetrics, random: { next: () => 0 } as Random };
+  return { ...ports, stoppedParts: new StoppedParts(ports) };
+}
 
 test('queued downloads whose readers have gone are dropped, and a reader that still waits keeps its place', async () => {
   const clock = new VirtualTime();
-  // No download fails, so nothing is logged and no back-off is drawn.
-  const ports = { clock, timers: clock, logger: {} as Logger, random: {} as Random };
+  const ports = portsOf(clock);
   const downloads = new Downloads(ports, new Lifetime(ports), 100);
   const downloaded: string[] = [];
   const download = (key: string) => {
@@ -40,7 +44,7 @@ test('a reader gets an error after 30 s of an outage, although the next attempt 
   const clock = new VirtualTime();
   const logged: string[] = [];
   const logger = { error: (message: string) => logged.push(message) } as unknown as Logger;
-  const ports = { clock, timers: clock, logger, random: { next: () => 0 } as Random };
+  const ports = portsOf(clock, logger);
   const downloads = new Downloads(ports, new Lifetime(ports), 100);
   const read = () => Promise.reject<string>(new RemoteError('the store is unreachable'));
   const wake = () => {};
@@ -54,4 +58,44 @@ test('a reader gets an error after 30 s of an outage, although the next attempt 
   }
   expect([waitedMs, poll().error]).toEqual([30_000, Errors.KAFKA_STORAGE_ERROR]);
   expect(logged).toEqual(['consumers cannot read from the object store']);
+});
+
+test('a slow store gets 64 requests for indexes at a time, however many readers wait', async () => {
+  const ports = portsOf(new VirtualTime());
+  const downloads = new Downloads(ports, new Lifetime(ports), 10_000);
+  const store = Promise.withResolvers<string>();
+  let requests = 0;
+  const read = () => {
+    requests++;
+    return store.promise;
+  };
+  const readers = Array.from({ length: 300 }, (_, index) =>
+    downloads.until((wake) => downloads.pollObject(`index ${index}`, wake, read, () => 1)),
+  );
+  await new Promise(setImmediate);
+  expect(requests).toBe(64);
+  store.resolve('index');
+  expect(await Promise.all(readers)).toEqual(Array(300).fill('index'));
+});
+
+test.each(['is put back', 'loses its readers'])('a missing object is a stopped part until it %s', async (end) => {
+  const clock = new VirtualTime();
+  const ports = portsOf(clock);
+  const downloads = new Downloads(ports, new Lifetime(ports), 100);
+  let isMissing = true;
+  const read = () => (isMissing ? Promise.reject(new MissingObject('web.index')) : Promise.resolve('index'));
+  const wake = () => {};
+  const pass = async (seconds: number, isPolled: boolean) => {
+    for (let left = seconds; left > 0; left--) {
+      if (isPolled) downloads.pollObject('index', wake, read, () => 1);
+      await new Promise(setImmediate);
+      clock.advance(1000);
+      downloads.forgetOldFailures();
+    }
+  };
+  await pass(40, true);
+  expect(ports.stoppedParts.list()).toMatchObject([{ part: 'download', subject: 'web.index' }]);
+  isMissing = false;
+  await pass(100, end === 'is put back');
+  expect(ports.stoppedParts.list()).toEqual([]);
 });

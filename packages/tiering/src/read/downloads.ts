@@ -1,6 +1,15 @@
-import { type ErrorCode, Errors, getOrCreate, type Instant, type Ports } from '@moldau/core';
+import {
+  countBoundReached,
+  type ErrorCode,
+  Errors,
+  getOrCreate,
+  type Instant,
+  type PartStatus,
+  type Ports,
+  Slots,
+} from '@moldau/core';
 import type { Lifetime } from '../lifetime.ts';
-import { CorruptObject, Ended, expected, RemoteError } from '../remote-error.ts';
+import { CorruptObject, Ended, expected, isDamage, RemoteError } from '../remote-error.ts';
 import { RemoteCache } from './remote-cache.ts';
 
 /** Called when it is worth polling again. */
@@ -15,6 +24,8 @@ export class Miss {
   /** Why the last attempt failed. */
   cause: RemoteError | undefined;
   failures = 0;
+  /** Set once consumers get an error because the object is missing or corrupt. */
+  status: PartStatus | undefined;
   readonly waiting = new Set<Wake>();
   readonly since: Instant;
   triedAt: Instant;
@@ -35,8 +46,10 @@ const REMEMBERED_MS = 60_000;
 const UNWANTED_MS = 10_000;
 /** How long a waiting reader has to poll again after it was woken. */
 const REPOLL_MS = 10;
+/** Bounds the connections to the store, and the indexes and manifests on their way, which reserve nothing in the cache. */
+const RUNNING_MAX = 64;
 
-type Host = Pick<Ports, 'clock' | 'timers' | 'logger'>;
+type Host = Pick<Ports, 'clock' | 'timers' | 'logger' | 'metrics' | 'stoppedParts'>;
 type StoreHealth = { readonly isFailing: boolean };
 
 /** The downloads of a broker. Readers of the same bytes share one, and it goes on when their requests have ended. */
@@ -46,6 +59,7 @@ export class Downloads {
   readonly #lifetime: Lifetime;
   readonly #store: StoreHealth;
   readonly #misses = new Map<string, Miss>();
+  readonly #slots = new Slots(RUNNING_MAX, () => countBoundReached(this.#host.metrics, 'downloads'));
 
   constructor(host: Host, lifetime: Lifetime, cacheBytes: number, store: StoreHealth = { isFailing: false }) {
     this.#store = store;
@@ -93,7 +107,7 @@ export class Downloads {
     const isWanted = () => this.#host.clock.now() - miss.polledAt! < UNWANTED_MS;
     const decide = () => {
       if (isWanted()) return begin();
-      this.#misses.delete(key);
+      this.#forget(key);
       this.cache.release(bytes);
     };
     this.cache.reserve(bytes, () => {
@@ -116,7 +130,8 @@ export class Downloads {
     bytesOf: (value: Value) => number,
   ): void {
     for (const { key } of wanted) this.#missOf(key).state = 'running';
-    void read()
+    void this.#slots
+      .run(read)
       .catch((error) => wanted.map(() => expected(error)))
       .then((results) => {
         for (const [index, { key, reservedBytes }] of wanted.entries()) {
@@ -126,6 +141,7 @@ export class Downloads {
             this.cache.release(reservedBytes);
             this.#failed(miss, result);
           } else {
+            miss.status?.resumed();
             this.#misses.delete(key);
             this.cache.add(key, result, bytesOf(result), reservedBytes, miss.polledAt === undefined);
           }
@@ -149,7 +165,17 @@ export class Downloads {
   forgetOldFailures(): void {
     const now = this.#host.clock.now();
     for (const [key, { state, triedAt }] of this.#misses)
-      if (state === 'idle' && now - triedAt > REMEMBERED_MS) this.#misses.delete(key);
+      if (state === 'idle' && now - triedAt > REMEMBERED_MS) this.#forget(key);
+  }
+
+  /** Called when no topic is tiered any more, and so nothing would forget the failures. */
+  clearReports(): void {
+    for (const { status } of this.#misses.values()) status?.clear();
+  }
+
+  #forget(key: string): void {
+    this.#misses.get(key)?.status?.clear();
+    this.#misses.delete(key);
   }
 
   #missOf(key: string): Miss {
@@ -164,6 +190,10 @@ export class Downloads {
     if (miss.error !== error && !(miss.cause instanceof Ended))
       this.#host.logger.error('consumers cannot read from the object store', { cause: miss.cause?.message });
     miss.error = error;
+    // A store that fails as a whole is a finding of its own.
+    if (!isDamage(miss.cause)) return;
+    miss.status ??= this.#host.stoppedParts.track('download', miss.cause.key);
+    miss.status.stopped(miss.cause);
   }
 
   #failed(miss: Miss, cause: RemoteError): void {

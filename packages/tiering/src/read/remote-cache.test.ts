@@ -1,11 +1,11 @@
-import { VirtualTime } from '@moldau/test-kit';
+import { noMetrics, VirtualTime } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { RemoteCache } from './remote-cache.ts';
 
 /** A cache of 100 bytes, in which each download ends as soon as it may start. */
 function smallCache() {
   const clock = new VirtualTime();
-  const cache = new RemoteCache({ clock, timers: clock }, 100);
+  const cache = new RemoteCache({ clock, timers: clock, metrics: noMetrics }, 100);
   const download = (key: string, bytes: number) => cache.reserve(bytes, () => cache.add(key, key, bytes, bytes));
   const cached = () => [...'abcd'].filter((key) => cache.has(key)).join('');
   return { clock, cache, download, cached };

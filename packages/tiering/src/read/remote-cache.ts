@@ -1,4 +1,6 @@
-import { type Instant, instantAfter, type Ports, type Timer } from '@moldau/core';
+import { countBoundReached, type Instant, instantAfter, type Ports, type Timer } from '@moldau/core';
+
+type CachePorts = Pick<Ports, 'clock' | 'timers' | 'metrics'>;
 
 interface Entry {
   readonly value: unknown;
@@ -18,7 +20,7 @@ const EXPIRED_KEYS_MAX = 10_000;
  * readers take turns instead of evicting each other's chunks.
  */
 export class RemoteCache {
-  readonly #ports: Pick<Ports, 'clock' | 'timers'>;
+  readonly #ports: CachePorts;
   readonly #capacity: number;
   readonly #unread = new Map<string, Entry>();
   /** The unread entries that no reader has requested. */
@@ -33,7 +35,7 @@ export class RemoteCache {
   #readBytes = 0;
   #timer: Timer | undefined;
 
-  constructor(ports: Pick<Ports, 'clock' | 'timers'>, capacity: number) {
+  constructor(ports: CachePorts, capacity: number) {
     this.#ports = ports;
     this.#capacity = capacity;
   }
@@ -58,8 +60,10 @@ export class RemoteCache {
 
   /** Calls `granted` when there is room, possibly at once. Requests are served in order. */
   reserve(bytes: number, granted: () => void): void {
-    this.#queue.add({ bytes, granted });
+    const request = { bytes, granted };
+    this.#queue.add(request);
     this.#grant();
+    if (this.#queue.has(request)) countBoundReached(this.#ports.metrics, 'remote-cache');
   }
 
   /** Reserves room for reading ahead, which gets at most half of the cache and never delays a reader that waits. */

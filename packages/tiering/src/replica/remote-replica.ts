@@ -1,4 +1,12 @@
-import { type ErrorCode, Errors, type LeaderEpoch, NO_EPOCH, type Offset, type Timestamp } from '@moldau/core';
+import {
+  type ErrorCode,
+  Errors,
+  type LeaderEpoch,
+  NO_EPOCH,
+  type Offset,
+  type PartStatus,
+  type Timestamp,
+} from '@moldau/core';
 import { hasRemoteRecords, type RemotePointer, type RemoteTopic } from '@moldau/metadata';
 import type { EpochEnd, LogRead, Partition, RemoteLog, ReplicaLog, TimedOffset } from '@moldau/replication';
 import { type LogTiering, nothingAt } from '@moldau/storage';
@@ -25,6 +33,7 @@ export class RemoteReplica implements RemoteLog, TieredPartition {
   task: LeaderTask | undefined;
   readonly #tier: Tier;
   readonly #reset: ReplicaReset;
+  readonly #retention: PartStatus;
   #isCleaning = false;
   readonly #wake = () => this.partition.changed('download');
 
@@ -36,6 +45,7 @@ export class RemoteReplica implements RemoteLog, TieredPartition {
     this.topic = topic;
     this.reader = new RemoteReader(tier, topic.remoteId);
     this.#reset = new ReplicaReset(tier, this);
+    this.#retention = tier.host.stoppedParts.track('local retention', `${partition.topicName}-${partition.partition}`);
   }
 
   get pointer(): RemotePointer | undefined {
@@ -92,7 +102,10 @@ export class RemoteReplica implements RemoteLog, TieredPartition {
     if (this.#isCleaning || this.partition.role.kind === 'offline') return;
     this.#isCleaning = true;
     void applyLocalRetention(this.#tier, this)
-      .catch(expected)
+      .then(
+        () => this.#retention.resumed(),
+        (error) => this.#retentionFailed(expected(error)),
+      )
       .then(() => {
         this.#isCleaning = false;
       });
@@ -102,6 +115,14 @@ export class RemoteReplica implements RemoteLog, TieredPartition {
     this.task?.end();
     this.task = undefined;
     this.reader.held = undefined;
+    this.#retention.clear();
+  }
+
+  /** The next tick tries again. Until one succeeds, the report lasts for as long as the broker has this replica. */
+  #retentionFailed(error: Error): void {
+    const { topicId, partition } = this.partition;
+    if (this.#tier.host.replicas.partition(topicId, partition)?.remote !== this) this.#retention.clear();
+    else this.#retention.restartLater(error, () => this.#retentionFailed(error));
   }
 
   read(from: Offset, maxBytes: number, atLeastOne: boolean, isCommitted: boolean): LogRead {

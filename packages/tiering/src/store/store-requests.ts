@@ -1,6 +1,6 @@
 import { type Instant, type ObjectStore, runAfter, type StoreFailure } from '@moldau/core';
 import type { Lifetime } from '../lifetime.ts';
-import { RemoteError } from '../remote-error.ts';
+import { type RemoteError, StoreError } from '../remote-error.ts';
 import type { TieringHost } from '../tiering-host.ts';
 
 type Host = Pick<TieringHost, 'clock' | 'timers' | 'objectStore' | 'configuration' | 'metrics' | 'logger' | 'nodeId'>;
@@ -72,7 +72,7 @@ export class StoreRequests {
       this.#hasWarned = true;
       logger.warn('cannot use the object store; records stay on the local disk meanwhile', { cause: message });
     }
-    return new RemoteError(message);
+    return new StoreError(message);
   }
 
   transferred(direction: 'upload' | 'download', bytes: number): void {

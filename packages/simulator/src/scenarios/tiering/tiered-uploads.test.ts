@@ -272,3 +272,37 @@ test('steady small writes make one remote segment in each remote.copy.interval.m
     expect(segments).toBeGreaterThan(2);
     expect(segments).toBeLessThanOrEqual(5);
   }));
+
+test('parts are read only while the memory for uploads has room, and a hanging store keeps none after it returns', () =>
+  runScenario({}, async (s) => {
+    await s.create({ 'local.retention.bytes': '-2' });
+    await s.write(60);
+    const { host, limits } = s.world.nodeOn(s.member(1).machine)!.broker!.tiering.tier;
+    const { transfers } = host.memory;
+    const takenBytes = transfers.limitBytes - 2 * limits.partBytes;
+    transfers.charge(takenBytes);
+    const { promise, resolve } = Promise.withResolvers<undefined>();
+    s.store.inject(({ key }) => (key.endsWith('.log') ? promise : undefined));
+    await s.set({ 'local.retention.bytes': '0' });
+    await s.until('a part waits for memory', () => transfers.hasWaiters);
+    await s.sleep(500);
+    expect(s.store.requests.filter(({ key }) => key.endsWith('.log'))).toHaveLength(2);
+    resolve(undefined);
+    await s.offloaded();
+    expect(transfers.usedBytes).toBe(takenBytes);
+  }));
+
+test('a local retention that fails is a stopped part until it works again', () =>
+  runScenario({}, async (s) => {
+    await s.create();
+    const storage = s.world.nodeOn(s.member(1).machine)!.broker!.tiering;
+    const { stoppedParts } = storage.tier.host;
+    const { tiering } = storage.replicas().next().value!;
+    const failing = vi.spyOn(tiering, 'expiredBelow').mockRejectedValue({ code: 'EMFILE', message: 'too many files' });
+    await s.write(3);
+    await s.until('the part is reported', () => stoppedParts.list().length > 0);
+    expect(stoppedParts.list()).toMatchObject([{ part: 'local retention', subject: 'web-0' }]);
+    failing.mockRestore();
+    await s.offloaded();
+    expect(stoppedParts.list()).toEqual([]);
+  }));
