@@ -190,6 +190,7 @@ export class Broker implements ApiBroker {
       broker: this,
       requestScheduler,
       quotas: this.quotas,
+      memory: ports.memory,
       now: () => scheduler.now(),
       logger,
       metrics,

@@ -8,6 +8,8 @@ export interface FramePoolOptions {
   readonly metrics: Metrics;
   /** Smaller frames are not pooled, because they are cheap for the garbage collector. */
   readonly frameBytesMin?: number;
+  /** Released memory beyond this is left to the garbage collector. */
+  readonly freeBytesMax?: number;
   /**
    * Overwrites released memory immediately, so that a use after release fails a checksum. For tests and the simulator.
    */
@@ -122,7 +124,7 @@ export class FramePool implements FrameMemory {
   readonly #recycle = (block: Block): void => {
     const size = block.memory.length;
     if (this.#options.poisons) block.memory.fill(POISON);
-    if (this.#isClosed || this.#freeBytes + size > FREE_BYTES_MAX) return;
+    if (this.#isClosed || this.#freeBytes + size > (this.#options.freeBytesMax ?? FREE_BYTES_MAX)) return;
     block.isIdle = false;
     if (this.#free.get(size)?.push(block) === undefined) this.#free.set(size, [block]);
     this.#freeBytes += size;

@@ -1,10 +1,18 @@
-import type { Frame, FrameMemory, Hold } from './ports.ts';
+import type { RequestIntake } from './memory/request-intake.ts';
+import type { Frame, FrameMemory, Hold, Reservation } from './ports.ts';
 
 /** An invalid frame size, and the first bytes of that frame. */
 export type FrameError = { readonly size: number; readonly start: Buffer };
 
 /** Receives a complete frame. If it is in pooled memory, `hold` keeps that memory from being reused until released. */
-export type FrameTaker = (bytes: Buffer, hold?: Hold) => void;
+export type FrameTaker = (bytes: Buffer, hold?: Hold, reservation?: Reservation) => void;
+
+/** Subjects the frames of a client to the node's memory budget. */
+export interface FrameAdmission {
+  readonly intake: RequestIntake;
+  /** `start` has the first bytes of the frame, including its size. */
+  isProduce(start: Buffer): boolean;
+}
 
 const SIZE_BYTES = 4;
 /**
@@ -17,6 +25,9 @@ const GROWTH_FACTOR = 3;
  * together.
  */
 const POOLED_GROWTH_FACTOR = 64;
+/** A frame that waits for memory needs little room, because only bytes that TLS has already decrypted can follow. */
+const WAITING_ROOM_BYTES = 1024;
+const WAITING_GROWTH_FACTOR = 1.5;
 
 /** All connections read the start of a frame into this buffer. It is consumed before the next connection reads. */
 const sharedBuffer = Buffer.allocUnsafeSlow(256 * 1024);
@@ -25,6 +36,8 @@ const sharedBuffer = Buffer.allocUnsafeSlow(256 * 1024);
  * of it to be copied out of the shared buffer.
  */
 const smallSharedBuffer = sharedBuffer.subarray(0, 32 * 1024);
+/** The part of `sharedBuffer` that is used on a node with many connections. */
+let narrowSharedBuffer = sharedBuffer;
 
 /**
  * Splits a byte stream into frames, each an int32 size followed by that many bytes. A large frame is read from the
@@ -33,6 +46,7 @@ const smallSharedBuffer = sharedBuffer.subarray(0, 32 * 1024);
 export class FrameReader {
   #maxBytes: number;
   #memory: FrameMemory | undefined;
+  readonly #admission: FrameAdmission | undefined;
   #readBuffer = sharedBuffer;
   /** The buffer of an incomplete frame, including its size prefix. It may be shorter than the frame. */
   #partial: Buffer | undefined;
@@ -41,7 +55,8 @@ export class FrameReader {
   #length = 0;
 
   /** `maxBytes` limits one frame. Without `memory`, no frame is pooled. */
-  constructor(maxBytes: number, memory?: FrameMemory) {
+  constructor(maxBytes: number, memory?: FrameMemory, admission?: FrameAdmission) {
+    this.#admission = admission;
     this.#maxBytes = maxBytes;
     this.#memory = memory;
   }
@@ -54,7 +69,15 @@ export class FrameReader {
 
   /** The buffer for the next read. It may be shared, so `arrived` must be called before another connection reads. */
   get room(): Buffer {
-    return this.#partial?.subarray(this.#length) ?? this.#readBuffer;
+    return this.#partial?.subarray(this.#length) ?? this.#sharedRoom;
+  }
+
+  get #sharedRoom(): Buffer {
+    const bytesMax = this.#admission?.intake.readBytesMax ?? sharedBuffer.length;
+    if (bytesMax >= this.#readBuffer.length) return this.#readBuffer;
+    const bytes = Math.floor(bytesMax);
+    if (narrowSharedBuffer.length !== bytes) narrowSharedBuffer = sharedBuffer.subarray(0, bytes);
+    return narrowSharedBuffer;
   }
 
   /** The minimum number of bytes that the current frame still needs, or 0 between frames. */
@@ -73,6 +96,7 @@ export class FrameReader {
   arrived(bytes: number, take: FrameTaker): FrameError | undefined {
     if (this.#partial === undefined) return this.#split(sharedBuffer, bytes, take);
     this.#length += bytes;
+    this.#admission?.intake.received(this.#length);
     if (this.#length < this.#partial.length) return undefined;
     const [filled, pooled] = [this.#partial, this.#pooled];
     this.#partial = this.#pooled = undefined;
@@ -80,7 +104,7 @@ export class FrameReader {
     if (filled.length < SIZE_BYTES + size || !this.#isValidSize(size)) return this.#split(filled, filled.length, take);
     if (pooled !== undefined && size > sharedBuffer.length) this.#readBuffer = smallSharedBuffer;
     pooled?.finish();
-    take(filled.subarray(SIZE_BYTES), pooled);
+    take(filled.subarray(SIZE_BYTES), pooled, this.#admission?.intake.complete());
     return undefined;
   }
 
@@ -90,6 +114,7 @@ export class FrameReader {
   close(): void {
     this.#memory = undefined;
     this.#pooled?.finish();
+    this.#admission?.intake.close();
   }
 
   #split(bytes: Buffer, length: number, take: FrameTaker): FrameError | undefined {
@@ -103,7 +128,7 @@ export class FrameReader {
       this.#copy(bytes, at + SIZE_BYTES, end, take);
       at = end;
     }
-    if (at < length) this.#startPartial(bytes.subarray(at, length));
+    if (at < length) this.#startPartial(bytes.subarray(at, length), bytes === sharedBuffer);
     return undefined;
   }
 
@@ -115,13 +140,16 @@ export class FrameReader {
     take(frame, pooled);
   }
 
-  #startPartial(start: Buffer): void {
-    const whole = start.length < SIZE_BYTES ? SIZE_BYTES : SIZE_BYTES + start.readInt32BE(0);
-    const mayPool = start.length >= SIZE_BYTES && whole <= start.length * POOLED_GROWTH_FACTOR;
-    this.#pooled = mayPool ? this.#memory?.take(whole) : undefined;
-    this.#partial =
-      this.#pooled?.bytes ??
-      Buffer.allocUnsafeSlow(Math.min(whole, Math.max(start.length * GROWTH_FACTOR, SIZE_BYTES)));
+  #startPartial(start: Buffer, isFirstRead: boolean): void {
+    const { length } = start;
+    const whole = length < SIZE_BYTES ? SIZE_BYTES : SIZE_BYTES + start.readInt32BE(0);
+    const admission = this.#admission?.intake.admit(whole, length, this.#admission.isProduce(start)) ?? 'small';
+    let bytes = admission === 'reserved' ? whole : Math.max(length * GROWTH_FACTOR, SIZE_BYTES);
+    if (admission === 'waiting' && !this.#admission!.intake.isReading)
+      bytes = Math.min(bytes, isFirstRead ? length + WAITING_ROOM_BYTES : Math.ceil(length * WAITING_GROWTH_FACTOR));
+    const isSmallEnough = admission === 'small' && length >= SIZE_BYTES && whole <= length * POOLED_GROWTH_FACTOR;
+    this.#pooled = admission === 'reserved' || isSmallEnough ? this.#memory?.take(whole) : undefined;
+    this.#partial = this.#pooled?.bytes ?? Buffer.allocUnsafeSlow(Math.min(whole, bytes));
     this.#length = start.copy(this.#partial);
   }
 

@@ -31,6 +31,8 @@ export { mapConcurrently } from './map-concurrently.ts';
 export { fitToMemory } from './memory/fit-to-memory.ts';
 export { MemoryBudget, type MemoryShares, memoryShares } from './memory/memory-budget.ts';
 export { countBoundReached, MemoryPool, type MemoryWait } from './memory/memory-pool.ts';
+export { handOver, RequestIntake } from './memory/request-intake.ts';
+export { ResponseAccount, type ResponseMemory } from './memory/response-account.ts';
 export { INSTALL_PARTS, missingPart } from './missing-part.ts';
 export { isInFuture, mistakenTime } from './mistaken-time.ts';
 export type { Ports } from './node-ports.ts';

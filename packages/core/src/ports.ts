@@ -162,6 +162,14 @@ export interface Hold {
   release(): void;
 }
 
+/** A request's share of the memory budget. Unlike a `Hold` it must be released, unless its connection has closed. */
+export interface Reservation {
+  /** Reports that the broker handles the request, so that its client is no longer to blame for the time it takes. */
+  started(): void;
+  /** Idempotent. */
+  release(): void;
+}
+
 /** The memory of one request or message, with a hold for its receiver. */
 export interface Frame extends Hold {
   /** Uninitialized memory. */
@@ -179,8 +187,8 @@ export interface FrameMemory {
 }
 
 export interface StreamHandler {
-  /** `hold` is passed if the message is in pooled memory. */
-  message(bytes: Buffer, hold?: Hold): void;
+  /** `hold` is passed if the message is in pooled memory, and `reservation` for a client's large Produce request. */
+  message(bytes: Buffer, hold?: Hold, reservation?: Reservation): void;
   /** The peer will send no more messages, but may still read. */
   ended?(): void;
   /** The send queue has fallen below its limit after `send` returned false. */

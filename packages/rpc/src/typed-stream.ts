@@ -1,4 +1,13 @@
-import type { Hold, MessageStream, Peer, StreamAcceptor, StreamEnd, Traffic, Transport } from '@moldau/core';
+import type {
+  Hold,
+  MessageStream,
+  Peer,
+  Reservation,
+  StreamAcceptor,
+  StreamEnd,
+  Traffic,
+  Transport,
+} from '@moldau/core';
 import { type Codec, MalformedMessage, type Sendable } from './codec.ts';
 import type { Method } from './method.ts';
 
@@ -18,7 +27,7 @@ export interface TypedStream<Sent> {
 /** A StreamHandler that receives messages of one type. */
 export interface TypedHandler<Received> {
   /** `hold` keeps alive the frame that the message's `bytes` fields point into. */
-  message(message: Received, hold?: Hold): void;
+  message(message: Received, hold?: Hold, reservation?: Reservation): void;
   ended?(): void;
   drained?(): void;
   closed(end: StreamEnd): void;
@@ -88,9 +97,9 @@ function attach<Received>(
     }
   };
   stream.receive({
-    message(bytes, hold) {
+    message(bytes, hold, reservation) {
       const message = failed ? undefined : decode(bytes);
-      if (message !== undefined) handler.message(message, hold);
+      if (message !== undefined) handler.message(message, hold, reservation);
     },
     ended: () => failed ?? handler.ended?.(),
     drained: () => handler.drained?.(),

@@ -1,4 +1,4 @@
-import type { Hold, MessageStream, Peer, StreamAcceptor } from '@moldau/core';
+import type { Hold, MessageStream, Peer, Reservation, StreamAcceptor } from '@moldau/core';
 import { type Method, type Sendable, serveStream, serveUnary } from '@moldau/rpc';
 import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { newRequester } from '../requests/requester.ts';
@@ -10,7 +10,7 @@ export type ServedMethod = [path: string, acceptor: StreamAcceptor];
 type Reply<Response> = (response: Sendable<Response>) => void;
 
 export interface StreamSession<Request> {
-  message(request: Request, frame?: Hold): void;
+  message(request: Request, frame?: Hold, reservation?: Reservation): void;
   /** Called when the stream has closed. */
   closed(): void;
 }
@@ -46,10 +46,16 @@ export class ClientMethods {
   /** A stream of independent requests. Responses may be sent in any order; `reply` without an argument sends none. */
   stream<Request, Response>(
     method: Method<Request, Response>,
-    serve: (request: Request, client: GrpcClient, reply: (response?: Sendable<Response>) => void, frame?: Hold) => void,
+    serve: (
+      request: Request,
+      client: GrpcClient,
+      reply: (response?: Sendable<Response>) => void,
+      frame?: Hold,
+      reservation?: Reservation,
+    ) => void,
   ): ServedMethod {
     return this.session(method, (client, send) => ({
-      message: (request, frame) => serve(request, client, send, frame),
+      message: (request, frame, reservation) => serve(request, client, send, frame, reservation),
       closed() {},
     }));
   }
@@ -65,7 +71,7 @@ export class ClientMethods {
       serveStream(method, (typed) => {
         const session = open(client, (response) => client.responseSent(response === undefined || typed.send(response)));
         return {
-          message: (request, frame) => client.enqueue(() => session.message(request, frame)),
+          message: (request, frame, reservation) => client.enqueue(() => session.message(request, frame, reservation)),
           ended: () => client.ended(),
           drained: () => client.drained(),
           closed: () => {

@@ -1,4 +1,4 @@
-import { type Hold, type MessageStream, MoldauError } from '@moldau/core';
+import { type Hold, type MessageStream, MoldauError, type Reservation, ResponseAccount } from '@moldau/core';
 import {
   type ApiName,
   apis,
@@ -17,18 +17,25 @@ import type { Requester } from '../requests/requester.ts';
 export class GrpcClient {
   /** The client at the other end. The object is replaced when a message adds details, such as the client id. */
   requester: Requester;
+  /** Counts the records that this stream has not sent yet. */
+  readonly responses: ResponseAccount;
   readonly #pipeline: RequestPipeline;
   readonly #stream: MessageStream;
   readonly #queue: RequestQueue;
   readonly #inFlight = new Set<{ cancel(): void }>();
   #ended = false;
   #isNew = true;
+  #isWritable = true;
 
   constructor(pipeline: RequestPipeline, stream: MessageStream, requester: Requester) {
     this.requester = requester;
     this.#pipeline = pipeline;
     this.#stream = stream;
     this.#queue = new RequestQueue(pipeline.requestScheduler, stream, () => this.#inFlight.size);
+    this.responses = new ResponseAccount(pipeline.memory.responses, (reason) => {
+      pipeline.logEviction(reason, this.requester);
+      stream.cancel();
+    });
   }
 
   get requests(): number {
@@ -88,6 +95,7 @@ export class GrpcClient {
     request: RequestOf<Name>,
     reply: (response: ResponseInputOf<Name>) => void,
     frame?: Hold,
+    reservation?: Reservation,
   ): void {
     const { takesRegions = false } = this.#stream;
     const incoming = {
@@ -97,6 +105,8 @@ export class GrpcClient {
       requester: this.requester,
       queue: this.#queue,
       frame,
+      reservation,
+      responses: this.responses,
       takesRegions,
     };
     const work = this.#pipeline.handle(incoming, (error, response) => {
@@ -109,11 +119,15 @@ export class GrpcClient {
 
   /** Called when a request is complete, with or without a response. `isWritable` is false under backpressure. */
   responseSent(isWritable: boolean): void {
+    this.#isWritable &&= isWritable;
+    if (this.#isWritable) this.responses.sent();
     this.#queue.responseSent(isWritable);
     this.#endWhenDone();
   }
 
   drained(): void {
+    this.#isWritable = true;
+    this.responses.sent();
     this.#queue.drained();
   }
 
@@ -125,6 +139,7 @@ export class GrpcClient {
 
   closed(): void {
     this.#queue.close();
+    this.responses.close();
     for (const work of this.#inFlight) work.cancel();
   }
 

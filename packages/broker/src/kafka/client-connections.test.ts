@@ -1,4 +1,4 @@
-import { defaultConfiguration, FramePool, type Metrics, type TopicId } from '@moldau/core';
+import { defaultConfiguration, FramePool, MemoryBudget, type Metrics, type TopicId } from '@moldau/core';
 import { apis } from '@moldau/kafka-protocol';
 import { describe, expect, test, vi } from 'vitest';
 import { accessRules } from '../api/access-rules.ts';
@@ -28,6 +28,7 @@ function serving(handle: ApiHandler<'apiVersions'>['handle']) {
     broker,
     requestScheduler,
     quotas: broker.quotas,
+    memory: new MemoryBudget({ ...node, metrics }),
     now: () => scheduler.now(),
     logger,
     metrics,

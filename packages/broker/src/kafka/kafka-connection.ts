@@ -7,11 +7,15 @@ import {
   FrameReader,
   type FrameTaker,
   type Hold,
+  handOver,
   type Instant,
   isRegion,
   type Logger,
   type MoldauError,
   type Part,
+  RequestIntake,
+  type Reservation,
+  ResponseAccount,
 } from '@moldau/core';
 import {
   type Api,
@@ -64,10 +68,12 @@ export class KafkaConnection {
   readonly #frames: FrameReader;
   readonly #order = new ResponseOrder();
   readonly #queue: RequestQueue;
+  readonly #responses: ResponseAccount;
   readonly #authenticator: SaslAuthenticator | undefined;
   #requester: Requester;
   #usedAt: Instant;
   #closed = false;
+  #isWritable = true;
   #software = '';
 
   constructor(options: KafkaConnectionOptions) {
@@ -75,20 +81,32 @@ export class KafkaConnection {
     this.#options = options;
     this.#requester = requester;
     this.#usedAt = now();
-    this.#queue = new RequestQueue(pipeline.requestScheduler, stream, () =>
+    const evict = (reason: string) => this.#reject(reason);
+    const intake = new RequestIntake(pipeline.memory, {
+      pause: () => stream.pause(),
+      resume: () => stream.resume(),
+      evict,
+    });
+    this.#responses = new ResponseAccount(pipeline.memory.responses, evict);
+    this.#queue = new RequestQueue(pipeline.requestScheduler, intake, () =>
       this.#authenticator?.isBusy ? Number.POSITIVE_INFINITY : this.#order.inFlight,
     );
     this.#authenticator = logins && this.#createAuthenticator(logins);
+    const admission = { intake, isProduce: startsProduceRequest };
     const frames = logins
-      ? new FrameReader(Math.min(logins.messageBytesMax, maxRequestBytes))
-      : new FrameReader(maxRequestBytes, memory);
+      ? new FrameReader(Math.min(logins.messageBytesMax, maxRequestBytes), undefined, admission)
+      : new FrameReader(maxRequestBytes, memory, admission);
     this.#frames = frames;
     stream.receive({
       get room() {
         return frames.room;
       },
       arrived: (bytes) => this.#onBytes(bytes),
-      drained: () => this.#queue.drained(),
+      drained: () => {
+        this.#isWritable = true;
+        this.#settleResponses();
+        this.#queue.drained();
+      },
       closed: () => this.#close(),
     });
   }
@@ -145,12 +163,14 @@ export class KafkaConnection {
     this.#queue.work();
   }
 
-  readonly #enqueueFrame: FrameTaker = (frame, hold) => this.#queue.add(() => this.#onFrame(frame, hold));
+  readonly #enqueueFrame: FrameTaker = (frame, hold, reservation) =>
+    this.#queue.add(() => this.#onFrame(frame, hold, reservation));
 
-  #onFrame(frame: Buffer, hold: Hold | undefined): void {
+  #onFrame(frame: Buffer, hold: Hold | undefined, given: Reservation | undefined): void {
+    const reservation = given && handOver(given, frame.readInt16BE(0) === apis.produce.key);
     let header: RequestHeader;
     try {
-      if (this.#authenticator?.intercept(frame)) return;
+      if (this.#authenticator?.intercept(frame)) return reservation?.release();
       header = readRequestHeader(frame);
     } catch (error) {
       return this.#closeOnError('reading the header of a request', error);
@@ -168,10 +188,16 @@ export class KafkaConnection {
       return this.#closeOnError(`reading ${api.name} v${apiVersion}`, error);
     }
     if (api === apis.fetch) hold?.release(); // A decoded Fetch request has no field that points into its frame.
-    this.#handle(handler, this.#order.reserve(api, header), request, hold);
+    this.#handle(handler, this.#order.reserve(api, header), request, hold, reservation);
   }
 
-  #handle(handler: ApiHandler, slot: ResponseSlot, request: AnyRequest, frame: Hold | undefined): void {
+  #handle(
+    handler: ApiHandler,
+    slot: ResponseSlot,
+    request: AnyRequest,
+    frame: Hold | undefined,
+    reservation: Reservation | undefined,
+  ): void {
     const { api, header } = slot;
     if (api === apis.apiVersions) this.#software = softwareOf(request as unknown as RequestOf<'apiVersions'>);
     const incoming = {
@@ -181,6 +207,8 @@ export class KafkaConnection {
       requester: this.#requesterFor(header.clientId),
       queue: this.#queue,
       frame,
+      reservation,
+      responses: this.#responses,
       outgoing: slot,
       takesRegions: this.#options.stream.takesRegions,
     };
@@ -263,7 +291,15 @@ export class KafkaConnection {
   #respond(slot: ResponseSlot, response: readonly Part[] | undefined): void {
     if (this.#closed) return;
     this.#usedAt = this.#options.now();
-    this.#queue.responseSent(this.#order.fill(slot, response, this.#options.stream));
+    if (response !== undefined && !hotPathApis.has(slot.api)) slot.chargedBytes = this.#responses.charge(response);
+    const isWritable = this.#order.fill(slot, response, this.#options.stream);
+    this.#isWritable &&= isWritable;
+    this.#settleResponses();
+    this.#queue.responseSent(isWritable);
+  }
+
+  #settleResponses(): void {
+    if (this.#isWritable && this.#responses.chargedBytes > 0) this.#responses.sent(this.#order.unwrittenBytes);
   }
 
   /** Reuses the `Requester`, because most clients send the same client id in every request. */
@@ -293,10 +329,16 @@ export class KafkaConnection {
     this.#closed = true;
     this.#authenticator?.close();
     this.#frames.close();
+    this.#responses.close();
     this.#queue.close();
     this.#order.abandon();
     this.#options.onClosed();
   }
+}
+
+/** The API key follows the size of the frame. */
+function startsProduceRequest(start: Buffer): boolean {
+  return start.length < 6 || start.readInt16BE(4) === apis.produce.key;
 }
 
 function regionsIn({ responses }: ResponseInputOf<'fetch'>): FileRegion[] {

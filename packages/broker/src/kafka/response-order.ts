@@ -10,6 +10,8 @@ export interface ResponseSlot {
   regions: readonly FileRegion[];
   /** The holds on the pooled memory that the response sends. They are released once it has been sent. */
   holds: readonly Hold[] | undefined;
+  /** What the response has been charged to the memory budget. */
+  chargedBytes: number;
   done: boolean;
   work: { cancel(): void } | undefined;
 }
@@ -27,6 +29,11 @@ export class ResponseOrder {
     return this.#slots.length;
   }
 
+  /** The charged bytes of the responses that have not been written to the stream yet. */
+  get unwrittenBytes(): number {
+    return this.#slots.reduce((sum, { chargedBytes }) => sum + chargedBytes, 0);
+  }
+
   reserve(api: Api, header: RequestHeader): ResponseSlot {
     const slot: ResponseSlot = {
       api,
@@ -34,6 +41,7 @@ export class ResponseOrder {
       response: undefined,
       regions: NONE,
       holds: undefined,
+      chargedBytes: 0,
       done: false,
       work: undefined,
     };

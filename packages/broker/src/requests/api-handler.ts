@@ -1,4 +1,4 @@
-import type { ErrorCode, Hold } from '@moldau/core';
+import type { ErrorCode, Hold, Part, ResponseMemory } from '@moldau/core';
 import {
   type ApiName,
   apis,
@@ -34,6 +34,12 @@ export interface RequestContext {
    * The quota's limit on record bytes in the response. The first batch may exceed it, but 0 means no records at all.
    */
   readonly bytesMax?: number | undefined;
+  /** Limits the records that the response may have in memory. */
+  readonly responseMemory?: ResponseMemory;
+  /** Charges the records of the response to the memory budget, until they are sent. Call it just before the reply. */
+  chargeResponse?(records: readonly Part[]): void;
+  /** Returns the memory of a Produce request to the budget before the response, because the logs now count its batches. */
+  consumed?(): void;
   /** Hands over the holds on pooled memory that the response refers to. Call it at most once, before the reply. */
   releaseWhenSent?(holds: readonly Hold[]): void;
   /** Registers a callback for the case that the client disconnects before the response is ready. */

@@ -1,4 +1,14 @@
-import { type Hold, type Instant, type Logger, type Metrics, MoldauError } from '@moldau/core';
+import {
+  type Hold,
+  type Instant,
+  type Logger,
+  type MemoryBudget,
+  type Metrics,
+  MoldauError,
+  type Part,
+  type Reservation,
+  type ResponseAccount,
+} from '@moldau/core';
 import { type ApiName, apis, type RequestOf, type ResponseInputOf } from '@moldau/kafka-protocol';
 import type { AccessRule, AccessRules, AuthorizationContext } from '@moldau/metadata';
 import type { Access } from '@moldau/security';
@@ -16,8 +26,12 @@ export interface IncomingRequest<Name extends ApiName> {
   readonly requester: Requester;
   readonly queue: RequestQueue;
   readonly frame?: Hold | undefined;
-  /** Receives the holds on the memory of the response, if the connection can release them after sending it. */
-  readonly outgoing?: { holds: readonly Hold[] | undefined };
+  /** It is released when the handler has consumed the request, and at the latest with the response. */
+  readonly reservation?: Reservation | undefined;
+  /** The account of the connection, which settles it when the responses are sent. */
+  readonly responses: ResponseAccount;
+  /** Receives the holds on the memory of the response, if the connection can release them after sending it, and its charge. */
+  readonly outgoing?: { holds: readonly Hold[] | undefined; chargedBytes: number };
   /**
    * Whether the response may refer to ranges of segment files (`FileRegion`) instead of copying records. If so, `done`
    * must send them or call their `hold` before it returns.
@@ -36,6 +50,7 @@ export interface RequestPipelineOptions {
   readonly broker: Pick<AuthorizationContext, 'image' | 'configuration'> & { readonly access: Access };
   readonly requestScheduler: RequestScheduler;
   readonly quotas: ClientQuotas;
+  readonly memory: MemoryBudget;
   readonly now: () => Instant;
   readonly logger: Logger;
   readonly metrics: Metrics;
@@ -48,12 +63,14 @@ export interface RequestPipelineOptions {
 export class RequestPipeline {
   readonly quotas: ClientQuotas;
   readonly requestScheduler: RequestScheduler;
+  readonly memory: MemoryBudget;
   readonly now: () => Instant;
   readonly #options: RequestPipelineOptions;
 
   constructor(options: RequestPipelineOptions) {
     this.requestScheduler = options.requestScheduler;
     this.quotas = options.quotas;
+    this.memory = options.memory;
     this.now = options.now;
     this.#options = options;
   }
@@ -99,6 +116,10 @@ export class RequestPipeline {
       api: apis[name].name,
       door: requester.protocol,
     });
+  }
+
+  logEviction(reason: string, { remoteAddress }: Requester): void {
+    this.#options.logger.warn(`client ${remoteAddress} ${reason}; stream closed`);
   }
 
   /** Logs an exception from a request, and returns the error for the client. Callers must not log it again. */
@@ -150,6 +171,10 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     return this.#incoming.frame;
   }
 
+  get responseMemory(): ResponseAccount {
+    return this.#incoming.responses;
+  }
+
   get bytesMax(): number | undefined {
     return this.#charge?.bytesMax;
   }
@@ -162,7 +187,8 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
    * Authorizes when the request is dequeued, so that the latest ACLs apply (W16), and only then runs the handler (W10).
    */
   begin({ handle }: ApiHandler<Name>): void {
-    const { name, request } = this.#incoming;
+    const { name, request, reservation } = this.#incoming;
+    reservation?.started();
     const reply = (response: ResponseInputOf<Name>) => this.#end(undefined, response);
     try {
       this.auth = this.#pipeline.auth(this.#incoming);
@@ -178,6 +204,16 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     } catch (error) {
       this.failed(error);
     }
+  }
+
+  consumed(): void {
+    this.#incoming.reservation?.release();
+  }
+
+  chargeResponse(records: readonly Part[]): void {
+    const { responses, outgoing } = this.#incoming;
+    const bytes = responses.charge(records);
+    if (outgoing !== undefined) outgoing.chargedBytes = bytes;
   }
 
   releaseWhenSent(holds: readonly Hold[]): void {
@@ -222,6 +258,7 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     const done = this.#done;
     if (done === undefined) return;
     this.#done = undefined;
+    this.consumed();
     this.#pipeline.recordLatency(this.#incoming, this.#began);
     if (this.#charge === undefined) done(error, response);
     else this.#settle(this.#charge, () => done(error, response && this.#charge!.settle(response)));

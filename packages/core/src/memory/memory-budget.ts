@@ -1,13 +1,14 @@
 import type { Configuration } from '../configuration/index.ts';
 import { MiB } from '../configuration/setting.ts';
+import { ClientPools } from './client-pools.ts';
 import { MemoryPool, type MemoryPoolPorts } from './memory-pool.ts';
 
 /** The bytes of each share of a node's memory budget. */
 export interface MemoryShares {
-  /** Large requests of clients, from the moment that their size is read until they are handled. */
+  /** Large Produce requests, from the moment that they are admitted until their batches are appended. */
   readonly requests: number;
-  /** Small requests of clients, such as heartbeats and commits, which therefore never wait behind large ones. */
-  readonly smallRequests: number;
+  /** Large requests of other APIs, such as commits and joins, which therefore never wait behind producers. */
+  readonly controlRequests: number;
   /** Responses that clients have not read yet. */
   readonly responses: number;
   /** Batches that leaders have appended and not yet written, in all log directories together. */
@@ -34,9 +35,10 @@ export function memoryShares(
   const derived = Math.min(Math.max(processLimitBytes * CONTAINER_SHARE, DEFAULT_BYTES_MIN), DEFAULT_BYTES_MAX);
   const unit = Math.floor((configuration['memory.budget.bytes'] ?? derived) / 32);
   const queuedMax = configuration['queued.max.request.bytes'];
+  const requestBytes = queuedMax > 0 ? Math.min(queuedMax, 8 * unit) : 8 * unit;
   return {
-    requests: queuedMax > 0 ? Math.min(queuedMax, 6 * unit) : 6 * unit,
-    smallRequests: 2 * unit,
+    requests: Math.ceil(requestBytes * 0.75),
+    controlRequests: Math.ceil(requestBytes * 0.25),
     responses: 6 * unit,
     writes: 5 * unit,
     replication: 5 * unit,
@@ -47,19 +49,24 @@ export function memoryShares(
 
 /** The memory that a node's queues and buffers may use together. Each kind of traffic has a pool of its own. */
 export class MemoryBudget {
-  readonly requests: MemoryPool;
-  readonly smallRequests: MemoryPool;
-  readonly responses: MemoryPool;
+  readonly requests: ClientPools;
+  readonly controlRequests: ClientPools;
+  /** Requests that would take most of their pool are read one at a time, beside the others. */
+  readonly oversizedRequest: MemoryPool;
+  readonly responses: ClientPools;
   readonly writes: MemoryPool;
   readonly replication: MemoryPool;
   readonly transfers: MemoryPool;
   /** The cache evicts batches instead of waiting, so it needs no pool. */
   readonly cacheBytes: number;
+  /** The number of connections and gRPC streams from which requests are read. */
+  connections = 0;
 
   constructor(ports: MemoryPoolPorts, shares: MemoryShares = DEFAULT_SHARES) {
-    this.requests = new MemoryPool('requests', shares.requests, ports);
-    this.smallRequests = new MemoryPool('small-requests', shares.smallRequests, ports);
-    this.responses = new MemoryPool('responses', shares.responses, ports);
+    this.requests = new ClientPools('requests', shares.requests, ports);
+    this.controlRequests = new ClientPools('control-requests', shares.controlRequests, ports);
+    this.oversizedRequest = new MemoryPool('oversized-request', 0, ports, 'alternating');
+    this.responses = new ClientPools('responses', shares.responses, ports);
     this.writes = new MemoryPool('writes', shares.writes, ports);
     this.replication = new MemoryPool('replication', shares.replication, ports);
     this.transfers = new MemoryPool('transfers', shares.transfers, ports);
@@ -67,10 +74,12 @@ export class MemoryBudget {
   }
 
   get pools(): readonly MemoryPool[] {
-    return [this.requests, this.smallRequests, this.responses, this.writes, this.replication, this.transfers];
+    const ofClients = [this.requests, this.controlRequests, this.responses].flatMap(({ fast, slow }) => [fast, slow]);
+    return [...ofClients, this.oversizedRequest, this.writes, this.replication, this.transfers];
   }
 
   close(): void {
+    for (const pools of [this.requests, this.controlRequests, this.responses]) pools.close();
     for (const pool of this.pools) pool.close();
   }
 }

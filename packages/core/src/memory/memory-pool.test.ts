@@ -60,5 +60,5 @@ test.each([
 test('queued.max.request.bytes lowers the share of requests, and never raises it', () => {
   const requests = (queuedMax: number) =>
     memoryShares({ 'memory.budget.bytes': null, 'queued.max.request.bytes': queuedMax }).requests;
-  expect([requests(MiB), requests(GiB), requests(0)]).toEqual([MiB, requests(-1), requests(-1)]);
+  expect([requests(MiB), requests(GiB), requests(0)]).toEqual([0.75 * MiB, requests(-1), requests(-1)]);
 });

@@ -13,6 +13,12 @@ export interface MemoryWait {
   cancel(): void;
 }
 
+/**
+ * `alternating` serves the oldest and the newest caller in turn. No caller starves, and a long line of stalled clients
+ * does not delay a new one.
+ */
+export type GrantOrder = 'fifo' | 'alternating';
+
 interface Waiter {
   readonly bytes: number;
   readonly granted: () => void;
@@ -24,19 +30,25 @@ export function countBoundReached(metrics: Metrics, bound: string): void {
 }
 
 /**
- * One share of a node's memory budget. It counts bytes and allocates none. Callers that find it full are served in the
- * order of their arrival. A claim that is larger than the whole pool is granted when the pool is empty, so that every
- * claim is granted eventually.
+ * One share of a node's memory budget. It counts bytes and allocates none. Callers that find it full wait in line. A
+ * claim that is larger than the whole pool is granted when the pool is empty, so that every claim is granted eventually.
  */
 export class MemoryPool {
   readonly name: string;
   readonly limitBytes: number;
   readonly #ports: MemoryPoolPorts;
+  readonly #order: GrantOrder;
   readonly #waiters = new Set<Waiter>();
+  /** For the alternating order: the waiters by arrival, including some that have left. */
+  #arrivals: Waiter[] = [];
+  /** The waiter that is served next. Once chosen it stays, so that smaller claims cannot overtake it forever. */
+  #next: Waiter | undefined;
+  #servedOldest = false;
   #usedBytes = 0;
   #grantTimer: Timer | undefined;
 
-  constructor(name: string, limitBytes: number, ports: MemoryPoolPorts) {
+  constructor(name: string, limitBytes: number, ports: MemoryPoolPorts, order: GrantOrder = 'fifo') {
+    this.#order = order;
     this.name = name;
     this.limitBytes = limitBytes;
     this.#ports = ports;
@@ -51,6 +63,10 @@ export class MemoryPool {
   /** The bytes that a new caller can get without waiting. */
   get availableBytes(): number {
     return this.hasWaiters ? 0 : Math.max(0, this.limitBytes - this.#usedBytes);
+  }
+
+  get isOverLimit(): boolean {
+    return this.#usedBytes > this.limitBytes;
   }
 
   get hasWaiters(): boolean {
@@ -68,11 +84,12 @@ export class MemoryPool {
   wait(bytes: number, granted: () => void): MemoryWait {
     const waiter = { bytes, granted };
     this.#waiters.add(waiter);
+    if (this.#order === 'alternating') this.#arrivals.push(waiter);
     countBoundReached(this.#ports.metrics, this.name);
     this.#scheduleGrants();
     return {
       cancel: () => {
-        if (this.#waiters.delete(waiter)) this.#scheduleGrants();
+        if (this.#remove(waiter)) this.#scheduleGrants();
       },
     };
   }
@@ -91,6 +108,8 @@ export class MemoryPool {
   /** Drops the waiting callers without calling them. */
   close(): void {
     this.#waiters.clear();
+    this.#arrivals = [];
+    this.#next = undefined;
     this.#grantTimer?.cancel();
     this.#grantTimer = undefined;
   }
@@ -99,8 +118,25 @@ export class MemoryPool {
     return this.#usedBytes === 0 || this.#usedBytes + bytes <= this.limitBytes;
   }
 
+  #remove(waiter: Waiter): boolean {
+    if (!this.#waiters.delete(waiter)) return false;
+    if (this.#next === waiter) this.#next = undefined;
+    if (this.#arrivals.length > 2 * this.#waiters.size) this.#arrivals = [...this.#waiters];
+    return true;
+  }
+
+  #newest(): Waiter | undefined {
+    while (this.#arrivals.length > 0 && !this.#waiters.has(this.#arrivals.at(-1)!)) this.#arrivals.pop();
+    return this.#arrivals.at(-1);
+  }
+
+  #nextWaiter(): Waiter | undefined {
+    this.#next ??= (this.#servedOldest ? this.#newest() : undefined) ?? this.#waiters.values().next().value;
+    return this.#next;
+  }
+
   #scheduleGrants(): void {
-    const [first] = this.#waiters;
+    const first = this.#nextWaiter();
     if (first === undefined || !this.#fits(first.bytes)) return;
     this.#grantTimer ??= this.#ports.timers.at(this.#ports.clock.now(), () => this.#grant());
   }
@@ -109,11 +145,13 @@ export class MemoryPool {
     this.#grantTimer = undefined;
     // A caller that waits again in its callback is served in a later event.
     for (let left = this.#waiters.size; left > 0; left--) {
-      const [waiter] = this.#waiters;
+      const waiter = this.#nextWaiter();
       if (waiter === undefined || !this.#fits(waiter.bytes)) return;
-      this.#waiters.delete(waiter);
+      this.#remove(waiter);
+      this.#servedOldest = !this.#servedOldest;
       this.#usedBytes += waiter.bytes;
       waiter.granted();
     }
+    this.#scheduleGrants();
   }
 }

@@ -7,13 +7,16 @@ import {
   type IterationTask,
   instantAfter,
   type Offset,
+  type ResponseMemory,
   releaseAll,
   type TopicId,
   type WheelEntry,
 } from '@moldau/core';
+import { nothingAt } from '@moldau/storage';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 import type { PartitionEvent } from '../partition-watchers.ts';
 import { awaitAcknowledged } from './await-acknowledged.ts';
+import { FetchAllowance } from './fetch-allowance.ts';
 import type { Leadership } from './leadership.ts';
 import { needsLeadershipCheck, type PartitionFetch, type PartitionRead } from './read-partition.ts';
 
@@ -25,6 +28,8 @@ export interface FetchRequest {
   /** The size limit of the response. The first batch is returned even if it is larger. */
   readonly maxBytes: number;
   readonly partitions: readonly FetchTarget[];
+  /** Lowers the size limit while the broker is short of memory. The first batch may then have to wait. */
+  readonly memory?: ResponseMemory | undefined;
 }
 
 /** One partition of a fetch. A caller that repeats the same read passes the same object, which makes it cheaper. */
@@ -75,7 +80,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   #coalescing: 'none' | 'awaited' | 'over' = 'none';
   #timeout: WheelEntry | undefined;
   #mayWait: boolean;
-  /** The number of disk reads, leadership checks and flushes that must finish before the next read. */
+  /** The number of disk reads, leadership checks, flushes and waits for memory that must finish before the next read. */
   #loading = 0;
   /** The results of the leadership checks. Most fetches need none. */
   #leads: Map<Partition, boolean> | undefined;
@@ -83,6 +88,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
   #hasLoaded = false;
   #unreadable: Map<Partition, typeof UNREADABLE | typeof CORRUPT> | undefined;
   #isWatching = false;
+  readonly #allowance: FetchAllowance;
   isFinished = false;
 
   constructor(
@@ -98,6 +104,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     this.#broker = broker;
     this.#scheduler = scheduler;
     this.#done = done;
+    this.#allowance = new FetchAllowance(request.maxBytes, request.memory, scheduler);
     this.#coalescesUntil = instantAfter(scheduler.now(), Math.min(gatherMs, request.maxWaitMs));
     this.#mayWait = request.maxWaitMs > 0 && partitions.length > 0;
   }
@@ -115,6 +122,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     if (this.isFinished) return;
     this.isFinished = true;
     this.#done = undefined;
+    this.#allowance.release();
     if (this.#timeout !== undefined) this.#scheduler.cancel(this.#timeout);
     if (this.#isWatching) for (const partition of this.#partitions) partition?.unwatch(this);
   }
@@ -145,7 +153,8 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     let promisedBytes = 0;
     let isLeftOver = false;
     let isUrgent = !this.#mayWait;
-    const isCoalesced = this.#coalescing === 'over';
+    const allowance = this.#allowance;
+    allowance.begin();
     for (let i = 0; i < this.#partitions.length; i++) {
       const partition = this.#partitions[i];
       const requested = this.#request.partitions[i]!;
@@ -154,8 +163,8 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
         results.push(idle);
         continue;
       }
-      const maxBytes = Math.min(requested.maxBytes, this.#request.maxBytes - bytes - promisedBytes);
-      let read = partition?.read(partitionFetch(requested, maxBytes, bytes === 0, isCoalesced)) ?? UNKNOWN;
+      const maxBytes = Math.min(requested.maxBytes, allowance.limitFor(requested) - bytes - promisedBytes);
+      let read = partition === undefined ? UNKNOWN : this.#readPartition(partition, requested, maxBytes, bytes);
       if (needsLeadershipCheck(read) && this.#leads?.get(partition!) === false) read = NOT_LEADER;
       if (read.kind === 'cold') read = this.#unreadable?.get(partition!) ?? read;
       if (read.kind === 'cold') {
@@ -182,11 +191,40 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
       results.push(requested.idle ?? { read, highWatermark, lastStableOffset, logStartOffset });
     }
     // Whole batches seldom fill the limit exactly. If records are left over, waiting cannot enlarge the response.
-    if (isLeftOver && bytes > 0) isUrgent = true;
+    if ((isLeftOver && bytes > 0) || allowance.isExhausted) isUrgent = true;
+    if (this.#loading === 0 && allowance.mustWait) this.#awaitMemory();
     const isComplete = this.#loading === 0 && !this.#awaitsEnds(results);
     if (isComplete && (isUrgent || (bytes >= this.#request.minBytes && !this.#coalesces(results, bytes))))
       this.#respond(results, isLeftOver);
-    else if (bytes > 0) for (const { read } of results) if (hasRecords(read)) releaseAll(read.holds);
+    else this.#discard(results);
+  }
+
+  #discard(results: readonly PartitionFetchResult[]): void {
+    for (const { read } of results) if (hasRecords(read)) releaseAll(read.holds);
+    if (this.#loading === 0) this.#allowance.release();
+  }
+
+  /** Reads one partition for a response that has `bytes` so far, and reads less if the memory for it is lacking. */
+  #readPartition(partition: Partition, requested: FetchTarget, maxBytes: number, bytes: number): PartitionRead {
+    const allowance = this.#allowance;
+    const isCoalesced = this.#coalescing === 'over';
+    const read = partition.read(partitionFetch(requested, maxBytes, bytes === 0, isCoalesced));
+    if (!hasRecords(read) || allowance.admits(read, bytes)) return read;
+    releaseAll(read.holds);
+    const lowered = Math.min(maxBytes, allowance.limitFor(requested) - bytes);
+    const less = partition.read(partitionFetch(requested, lowered, bytes === 0, isCoalesced));
+    if (!hasRecords(less) || allowance.admits(less, bytes)) return less;
+    releaseAll(less.holds);
+    allowance.lacks(less.bytes);
+    return nothingAt(requested.fetchOffset);
+  }
+
+  #awaitMemory(): void {
+    this.#loading++;
+    this.#allowance.wait(() => {
+      this.#loading--;
+      this.#read();
+    });
   }
 
   /**

@@ -1,12 +1,16 @@
 import { status } from '@grpc/grpc-js';
-import type { StreamRejection } from '@moldau/core';
+import { handOver, type StreamHandler, type StreamRejection } from '@moldau/core';
+import type { GrpcIntake } from './grpc-intake.ts';
 import { statusOfFailure } from './grpc-status.ts';
 import { GrpcStream, type ServerCall } from './grpc-stream.ts';
 
 /** The server side of a gRPC stream. When it ends, the stream ends for both sides. */
 export class GrpcServerStream extends GrpcStream<ServerCall> {
-  constructor(call: ServerCall, creditBytes: number, isBroken: () => boolean) {
+  readonly #intake: GrpcIntake | undefined;
+
+  constructor(call: ServerCall, creditBytes: number, isBroken: () => boolean, intake?: GrpcIntake) {
     super(call, creditBytes);
+    this.#intake = intake;
     // grpc-js emits this at every end, even after the status has been sent.
     call.on('cancelled', () => {
       if (call.writableFinished) this.finish({ kind: 'ok' });
@@ -15,11 +19,29 @@ export class GrpcServerStream extends GrpcStream<ServerCall> {
     });
   }
 
+  override pause(): void {
+    super.pause();
+    this.#intake?.requests.pause();
+  }
+
+  override resume(): void {
+    super.resume();
+    this.#intake?.requests.resume();
+  }
+
+  protected override deliver(message: Buffer, handler: StreamHandler): void {
+    const intake = this.#intake;
+    handler.message(message, undefined, intake && handOver(intake.deliver(), intake.isProduce));
+  }
+
   protected override readAll(): void {
     this.notifyEnded();
   }
 
   protected override abort(reason?: string, rejection?: StreamRejection): void {
+    this.#intake?.requests.close();
+    // The status would wait behind the unread responses, and keep them in memory.
+    if (reason === undefined && this.call.writableLength > 0) this.#intake?.reset();
     const cancelled = { code: status.CANCELLED, details: 'cancelled by the server' };
     this.call.emit('error', reason === undefined ? cancelled : { code: statusOfFailure(rejection), details: reason });
   }

@@ -5,11 +5,19 @@ import {
   ServerCredentials,
   type ServerInterceptingCallInterface,
 } from '@grpc/grpc-js';
-import { type Identity, Secret, type Services, type StreamAcceptor } from '@moldau/core';
-import { Session } from '../methods.ts';
+import {
+  type Identity,
+  type Logger,
+  type MemoryBudget,
+  Secret,
+  type Services,
+  type StreamAcceptor,
+} from '@moldau/core';
+import { Data, Session } from '../methods.ts';
 import type { ConnectionGuard, PortGuard } from '../session/connection-guard.ts';
 import { CREDIT_BYTES, DECOMPRESSED_MESSAGE_BYTES_MAX } from '../stream-limits.ts';
 import { channelOptions, type GrpcOptions } from './channel-options.ts';
+import { GrpcIntake } from './grpc-intake.ts';
 import { GrpcServerStream } from './grpc-server-stream.ts';
 import type { ServerCall } from './grpc-stream.ts';
 import { passThrough } from './pass-through.ts';
@@ -22,6 +30,9 @@ export interface GrpcServerOptions extends GrpcOptions {
   readonly idleMs?: number;
   /** Set on a port that requires authentication. It admits or rejects each stream before any message is read. */
   readonly guard?: PortGuard | undefined;
+  /** Set on a port for clients, whose requests then wait for memory. */
+  readonly memory?: MemoryBudget | undefined;
+  readonly logger?: Pick<Logger, 'warn'>;
   /** Called with the connection of each call to one of the services. */
   readonly onCall?: (socket: Socket) => void;
 }
@@ -36,12 +47,12 @@ export class GrpcServer {
   readonly #identities = new WeakMap<Socket, Identity>();
   readonly #guard: PortGuard | undefined;
   readonly #guards = new WeakMap<Socket, ConnectionGuard>();
-  readonly #onCall: GrpcServerOptions['onCall'];
+  readonly #options: GrpcServerOptions;
   #closed = false;
 
   constructor(services: Services, options: GrpcServerOptions = {}) {
     this.#creditBytes = options.creditBytes ?? CREDIT_BYTES;
-    this.#onCall = options.onCall;
+    this.#options = options;
     const { idleMs = -1 } = options;
     this.#server = new Server({
       ...channelOptions(options),
@@ -118,8 +129,14 @@ export class GrpcServer {
     return (call: ServerCall) => {
       limitDecompression(call);
       const socket = this.#socketOf(call);
-      if (socket !== undefined) this.#onCall?.(socket);
-      const stream = new GrpcServerStream(call, this.#creditBytes, () => socket?.destroyed !== false);
+      const { onCall, memory, logger } = this.#options;
+      if (socket !== undefined) onCall?.(socket);
+      const evict = (reason: string) => {
+        logger?.warn(`client ${peer.address} ${reason}; stream closed`);
+        stream.cancel();
+      };
+      const intake = memory && new GrpcIntake(call, memory, call.getPath() === Data.Produce.path, evict);
+      const stream = new GrpcServerStream(call, this.#creditBytes, () => socket?.destroyed !== false, intake);
       const peer = {
         address: socketAddress(socket?.remoteAddress, socket?.remotePort) ?? 'unknown',
         localAddress: socketAddress(socket?.localAddress, socket?.localPort),

@@ -29,7 +29,7 @@ export abstract class GrpcStream<Call extends ClientCall | ServerCall> implement
 
   receive(handler: StreamHandler): void {
     this.#handler = handler;
-    this.call.on('data', (message: Buffer) => this.#end ?? handler.message(message));
+    this.call.on('data', (message: Buffer) => this.#end ?? this.deliver(message, handler));
     this.call.resume();
     if (this.#end) setImmediate(() => this.#notifyClosed());
   }
@@ -64,6 +64,10 @@ export abstract class GrpcStream<Call extends ClientCall | ServerCall> implement
 
   resume(): void {
     if (this.#handler) this.call.resume();
+  }
+
+  protected deliver(message: Buffer, handler: StreamHandler): void {
+    handler.message(message);
   }
 
   protected notifyEnded(): void {

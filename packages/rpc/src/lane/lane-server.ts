@@ -1,6 +1,7 @@
 import {
   type ByteStream,
   type Logger,
+  type MemoryBudget,
   type Metrics,
   type Peer,
   runAfter,
@@ -8,15 +9,17 @@ import {
   type StreamAcceptor,
 } from '@moldau/core';
 import { methodPath } from '../history-path.ts';
-import { Lanes } from '../methods.ts';
+import { Data, Lanes } from '../methods.ts';
 import { serveStream, type TypedHandler, type TypedStream } from '../typed-stream.ts';
 import { Greeting } from './greeting.ts';
-import { Lane, type LaneOptions } from './lane.ts';
+import { Lane, type LaneBudget, type LaneOptions } from './lane.ts';
 import { LANE_PREFACE, RECORD_METHODS, TICKET_BYTES } from './lane-format.ts';
 
 export interface LaneServerOptions extends LaneOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
+  /** Set on a port for clients, whose requests then wait for memory. */
+  readonly memory?: MemoryBudget | undefined;
   /** Returns cryptographically secure random bytes. */
   readonly secret: (length: number) => Buffer;
   /** The paths of the methods for which lanes are offered. The default is those that carry records. */
@@ -89,7 +92,7 @@ export class LaneServer {
         const accept = this.#acceptors.get(method);
         if (accept === undefined || this.#tickets.size >= TICKETS_MAX) return call.end();
         withdraw = this.#offer(call, (bytes) => {
-          lane = new Lane('server', bytes, call, this.#options);
+          lane = new Lane('server', bytes, call, this.#options, this.#budget(method, peer));
           bytes.write([Buffer.from(LANE_PREFACE)]);
           accept(lane, peer);
           return lane;
@@ -103,6 +106,12 @@ export class LaneServer {
         lane?.callClosed(end);
       },
     };
+  }
+
+  #budget(method: string, { address }: Peer): LaneBudget | undefined {
+    const { memory, logger } = this.#options;
+    const evicted = (reason: string) => logger.warn(`client ${address} ${reason}; connection closed`);
+    return memory && { memory, isProduce: method === Data.Produce.path, evicted };
   }
 
   /** Sends a ticket, and returns the function that withdraws it. */

@@ -5,8 +5,12 @@ import {
   type FrameMemory,
   FrameReader,
   type Hold,
+  handOver,
+  type MemoryBudget,
   type MessageStream,
   type Part,
+  RequestIntake,
+  type Reservation,
   runAfter,
   type StreamEnd,
   type StreamHandler,
@@ -23,6 +27,13 @@ export interface LaneOptions {
   readonly messageBytesMax?: number;
   /** The pool for large messages. Without it, they are left to the garbage collector. */
   readonly frames?: FrameMemory;
+}
+
+/** Subjects the messages of a client's lane to the memory budget. */
+export interface LaneBudget {
+  readonly memory: MemoryBudget;
+  readonly isProduce: boolean;
+  evicted(reason: string): void;
 }
 
 /** The gRPC call (`Lanes.Open`) that set up the lane. It stays open for as long as the lane does. */
@@ -47,9 +58,12 @@ export class Lane implements MessageStream, ByteReceiver {
   readonly #options: LaneOptions;
   readonly #messageBytesMax: number;
   readonly #reader: FrameReader;
+  /** Pauses the connection, in agreement with the memory budget if there is one. */
+  readonly #flow: Pick<ByteStream, 'pause' | 'resume'>;
+  readonly #isProduce: boolean;
   #handler: StreamHandler | undefined;
   /** Frames that arrived while delivery was paused, from at most one read. Those before `#delivered` are done. */
-  #waiting: [frame: Buffer, hold: Hold | undefined][] = [];
+  #waiting: [frame: Buffer, hold: Hold | undefined, reservation: Reservation | undefined][] = [];
   #delivered = 0;
   #isPaused = false;
   #hasEnded = false;
@@ -58,13 +72,22 @@ export class Lane implements MessageStream, ByteReceiver {
   /** Set once. Afterward the handler receives only `closed`. */
   #end: StreamEnd | undefined;
 
-  constructor(side: 'client' | 'server', bytes: ByteStream, call: Call, options: LaneOptions) {
+  constructor(side: 'client' | 'server', bytes: ByteStream, call: Call, options: LaneOptions, budget?: LaneBudget) {
     this.#side = side;
     this.#bytes = bytes;
     this.#call = call;
     this.#options = options;
     this.#messageBytesMax = options.messageBytesMax ?? MESSAGE_BYTES_MAX;
-    this.#reader = new FrameReader(KIND_BYTES + this.#messageBytesMax, options.frames);
+    this.#isProduce = budget?.isProduce ?? false;
+    const evict = (reason: string) => {
+      budget?.evicted(reason);
+      this.cancel();
+    };
+    const source = { pause: () => this.#end ?? bytes.pause(), resume: () => bytes.resume(), evict };
+    const intake = budget && new RequestIntake(budget.memory, source);
+    this.#flow = intake ?? bytes;
+    const admission = intake && { intake, isProduce: () => this.#isProduce };
+    this.#reader = new FrameReader(KIND_BYTES + this.#messageBytesMax, options.frames, admission);
   }
 
   receive(handler: StreamHandler): void {
@@ -105,7 +128,7 @@ export class Lane implements MessageStream, ByteReceiver {
 
   pause(): void {
     this.#isPaused = true;
-    if (!this.#end) this.#bytes.pause();
+    if (!this.#end) this.#flow.pause();
   }
 
   resume(): void {
@@ -143,10 +166,10 @@ export class Lane implements MessageStream, ByteReceiver {
     if (this.#linger === undefined) this.#finish(end.kind === 'ok' ? BROKEN : end);
   }
 
-  readonly #frame = (frame: Buffer, hold?: Hold): void => {
+  readonly #frame = (frame: Buffer, hold?: Hold, reservation?: Reservation): void => {
     if (this.#end) return;
-    if (this.#isDelivering && this.#waiting.length === 0) return this.#deliver(frame, hold);
-    if (this.#waiting.push([frame, hold]) === 1) this.#bytes.pause();
+    if (this.#isDelivering && this.#waiting.length === 0) return this.#deliver(frame, hold, reservation);
+    if (this.#waiting.push([frame, hold, reservation]) === 1) this.#flow.pause();
   };
 
   get #isDelivering(): boolean {
@@ -155,7 +178,7 @@ export class Lane implements MessageStream, ByteReceiver {
 
   #resumeDelivery(): void {
     if (!this.#isDelivering) return;
-    if (this.#waiting.length === 0) this.#bytes.resume();
+    if (this.#waiting.length === 0) this.#flow.resume();
     else runAfter(this.#options, 0, () => this.#deliverWaiting());
   }
 
@@ -168,9 +191,10 @@ export class Lane implements MessageStream, ByteReceiver {
     this.#resumeDelivery();
   }
 
-  #deliver(frame: Buffer, hold: Hold | undefined): void {
+  #deliver(frame: Buffer, hold: Hold | undefined, reservation: Reservation | undefined): void {
     if (this.#peerHasEnded) return this.#fail('received a frame after the end of the lane');
-    if (frame[0] === FrameKind.message) return this.#handler!.message(frame.subarray(KIND_BYTES), hold);
+    if (frame[0] === FrameKind.message)
+      return this.#handler!.message(frame.subarray(KIND_BYTES), hold, handOver(reservation, this.#isProduce));
     if (frame[0] !== FrameKind.end || frame.length > KIND_BYTES)
       return this.#fail('received a frame that is neither a message nor the end of a lane');
     this.#peerHasEnded = true;
@@ -192,6 +216,7 @@ export class Lane implements MessageStream, ByteReceiver {
   /** Ends the stream for the handler. The connection is still read, to detect when it closes. */
   #detach(end: StreamEnd): void {
     this.#end = end;
+    this.#reader.close();
     this.#bytes.resume();
     runAfter(this.#options, 0, () => this.#notifyClosed());
   }

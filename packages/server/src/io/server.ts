@@ -82,6 +82,8 @@ export interface ServerOptions {
 
 /** How long streams may take to finish at shutdown before they are aborted. */
 const GRACE_MS = 100;
+/** The unsent bytes of a client's gRPC stream that the memory budget does not count. */
+const CLIENT_CREDIT_BYTES = 64 * 1024;
 /** A connection to a SASL listener is closed if it sends nothing for this long. */
 const SASL_SILENCE_MS = 10_000;
 
@@ -239,7 +241,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const limited = limitedPorts(node, node.configuration, logger, shares.clientConnections);
   const secured = listeners.clients.map(({ name }, index) => security.listener(name, limited(name, clients[index]!)));
   servePeers(node.peerServices);
-  undo.push(serveClients(node, listeners, secured, forRpc, authentication, peerServer));
+  undo.push(serveClients(node, listeners, secured, { ...forRpc, memory }, authentication, peerServer));
   followLogLevel(logger, node.loader, configuration);
   if (security.hasCertificates) followSettings(security, node);
   warnAfterStart(options, listeners);
@@ -268,10 +270,10 @@ async function lockDirectories(
 }
 
 function openMemory(configuration: Configuration, ports: FramePoolOptions, undo: (() => unknown)[]) {
-  const frames = new FramePool(ports);
-  undo.push(() => frames.close());
   const memory = new MemoryBudget(ports, memoryShares(configuration, memoryLimit()));
   undo.push(() => memory.close());
+  const frames = new FramePool({ ...ports, freeBytesMax: memory.cacheBytes });
+  undo.push(() => frames.close());
   return { frames, memory };
 }
 
@@ -448,6 +450,7 @@ function serveClients(
       ...options,
       idleMs,
       silenceMs: 0,
+      creditBytes: CLIENT_CREDIT_BYTES,
       guard: authentication.grpcAt(name),
     });
     clients[index]!.serve((socket) => {

@@ -24,14 +24,14 @@ export function newestBrokerOf(image: ClusterImage): NewestBroker {
 export function dataService(clients: ClientMethods, newestBroker: () => NewestBroker): ServedMethod[] {
   const { Data } = methods;
   return [
-    clients.stream(Data.Produce, (request, client, reply, frame) => {
+    clients.stream(Data.Produce, (request, client, reply, frame, reservation) => {
       const respond = (response: ResponseInputOf<'produce'>) => {
         if (request.acks !== 0) reply(fromProduce(request, response, newestBroker()));
         else if (hasRetriableError(response)) client.abort();
         else reply();
       };
       client.setClientId(request.client);
-      client.callDirect('produce', toProduce(request), respond, frame);
+      client.callDirect('produce', toProduce(request), respond, frame, reservation);
     }),
     clients.stream(Data.Fetch, (request, client, reply) => {
       client.setClientId(request.client);

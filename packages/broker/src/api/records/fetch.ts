@@ -4,6 +4,7 @@ import {
   type Hold,
   type LeaderEpoch,
   type Offset,
+  type Part,
   pushAll,
   type TopicId,
   ZERO_UUID,
@@ -68,6 +69,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
     const respond = context.guard((reads: readonly PartitionFetchResult[]) => {
       const leaders = new LeaderHints(broker, context, LEADER_HINT_SINCE);
       const holds: Hold[] = [];
+      const records: Part[] = [];
       const all = fetchContext.partitions.map(({ topic, idleResult }, i): FetchedPartition | undefined => {
         const { topicId, partition, fetchOffset, idle } = partitions[i]!;
         const result = reads[i]!;
@@ -76,6 +78,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
         // The permission may have been revoked while the fetch waited (W16).
         const denial = denials?.[i] ?? (auth && !mayRead(request, topic, auth) && authorizeRead(request, topic, auth));
         if (denial) return { topic, response: deniedRead(partition, denial.errorCode), idleResult: undefined };
+        if (read.kind === 'served' && read.bytes > 0) pushAll(records, read.batches);
         if (read.kind === 'served') broker.traffic.fetched(topicId, read.bytes, read.next - fetchOffset);
         else if (read.kind === 'error') broker.traffic.fetchFailed(topicId, read.error);
         if (result === idleResult) return undefined;
@@ -89,9 +92,11 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
       const response = { throttleTimeMs: 0, errorCode, sessionId, responses: topicResponses(fetched) };
       const { nodeEndpoints } = leaders;
       if (holds.length > 0) context.releaseWhenSent?.(holds);
+      context.chargeResponse?.(records);
       reply(nodeEndpoints === undefined ? response : { ...response, nodeEndpoints });
     });
-    const waiting = broker.replicas.fetch({ maxWaitMs, minBytes, maxBytes, partitions }, respond);
+    const memory = context.responseMemory;
+    const waiting = broker.replicas.fetch({ maxWaitMs, minBytes, maxBytes, partitions, memory }, respond);
     context.whenAbandoned(() => waiting.cancel());
   });
 }

@@ -1,0 +1,58 @@
+import { constants, type ServerHttp2Stream } from 'node:http2';
+import { type MemoryBudget, RequestIntake, type Reservation } from '@moldau/core';
+import type { ServerCall } from './grpc-stream.ts';
+
+/** The fields of grpc-js that show how much of a message has arrived. It has no API for that, and a test checks them. */
+interface CallInternals {
+  readonly stream: ServerHttp2Stream;
+  readonly decoder: { write(data: Buffer): Buffer[]; readMessageSize: number; readMessageRemaining: number };
+}
+
+/**
+ * Subjects the messages of one gRPC call to the memory budget. grpc-js would read every message to its end, and sixteen
+ * more while the call is paused, so this pauses the HTTP/2 stream below it.
+ */
+export class GrpcIntake {
+  readonly requests: RequestIntake;
+  readonly isProduce: boolean;
+  readonly #stream: ServerHttp2Stream;
+  /** One entry for each message that grpc-js has decoded and not yet delivered. */
+  readonly #undelivered: (Reservation | undefined)[] = [];
+
+  constructor(call: ServerCall, memory: MemoryBudget, isProduce: boolean, evict: (reason: string) => void) {
+    const { stream, decoder } = (call as unknown as { call: CallInternals }).call;
+    const requests = new RequestIntake(memory, { pause: () => stream.pause(), resume: () => stream.resume(), evict });
+    this.requests = requests;
+    this.isProduce = isProduce;
+    this.#stream = stream;
+    let isOver = false;
+    stream.on('resume', () => isOver || requests.isReading || stream.pause());
+    call.once('cancelled', () => {
+      isOver = true;
+      requests.close();
+      stream.resume(); // An HTTP/2 stream is not freed before its data has been read.
+    });
+    const write = decoder.write.bind(decoder);
+    decoder.write = (data) => {
+      const messages = write(data);
+      for (const _ of messages) this.#undelivered.push(requests.complete());
+      const { readMessageSize: size, readMessageRemaining: lacking } = decoder;
+      if (lacking > 0) {
+        requests.admit(size, size - lacking, isProduce);
+        requests.received(size - lacking);
+      }
+      if (!requests.isReading) stream.pause();
+      return messages;
+    };
+  }
+
+  /** Cancels the call at once, and drops what has not been sent. */
+  reset(): void {
+    this.#stream.close(constants.NGHTTP2_CANCEL);
+  }
+
+  /** Returns the reservation of the next message, if it has one. */
+  deliver(): Reservation | undefined {
+    return this.#undelivered.shift();
+  }
+}
