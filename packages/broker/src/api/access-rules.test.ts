@@ -164,6 +164,68 @@ describe('in a group', () => {
     expect(groups).toMatchObject([{ errorCode: NONE, authorizedOperations: (1 << READ) | (1 << DESCRIBE) }]);
   });
 
+  /** A member that sends only what has changed, and everything after an error, as the Java client does. */
+  function memberWith(subscription: { subscribedTopicNames: string[] } | { subscribedTopicRegex: string }) {
+    const member = { epoch: 0, error: NONE as number, topics: [] as TopicId[], sendsAll: true };
+    const beat = () => {
+      cluster.run(2000);
+      const all = { ...subscription, rebalanceTimeoutMs: 9000, topicPartitions: [] };
+      const request = { groupId: 'mine', memberId: 'one', memberEpoch: member.epoch, ...(member.sendsAll && all) };
+      const { errorCode, memberEpoch, assignment } = client.call('consumerGroupHeartbeat', request);
+      [member.error, member.sendsAll] = [errorCode, errorCode !== NONE];
+      if (errorCode === NONE) member.epoch = memberEpoch;
+      if (assignment) member.topics = assignment.topicPartitions.map(({ topicId }) => topicId).sort();
+      return assignment;
+    };
+    return { member, beat };
+  }
+  const LATE = 'AAAAAAAAAAAAAAAAAAAAGA' as TopicId;
+
+  test('a member that may not describe a newly assigned topic of its subscription gets an error, and then the topic', () => {
+    const takeAway = cluster.allow(READ, TOPIC, 'late');
+    const { member, beat } = memberWith({ subscribedTopicNames: ['late'] });
+    beat();
+    takeAway();
+    cluster.createTopic({ id: LATE, name: 'late', replicas: [1] });
+    beat();
+    expect(member).toMatchObject({ error: DENIED, topics: [] });
+    cluster.allow(READ, TOPIC, 'late');
+    beat();
+    expect(member).toMatchObject({ error: NONE, topics: [LATE] });
+  });
+
+  test.each(['the same', 'a new'])(
+    'a match of a pattern is withheld until it may be described, by %s coordinator',
+    (which) => {
+      const takeAway = cluster.allow(READ, TOPIC, 'pay');
+      const { member, beat } = memberWith({ subscribedTopicRegex: 'web|pay' });
+      beat();
+      takeAway();
+      member.sendsAll = true;
+      beat();
+      expect([member.error, member.topics, beat()]).toEqual([NONE, [WEB], null]);
+      cluster.allow(READ, TOPIC, 'pay');
+      if (which === 'a new') for (const leader of [-1, 1]) cluster.elect(OFFSETS, 0, leader);
+      beat();
+      expect([member.error, member.topics, beat()]).toEqual([NONE, [WEB, PAY], null]);
+    },
+  );
+
+  test('an assignment that may no longer be described when it commits is not sent, and the member retries (W16)', () => {
+    const takeAway = cluster.allow(READ, TOPIC, 'pay');
+    const log = cluster.broker().log(OFFSETS);
+    log.held = true;
+    const join = { groupId: 'mine', memberId: 'one', memberEpoch: 0, rebalanceTimeoutMs: 9000, topicPartitions: [] };
+    client.send('consumerGroupHeartbeat', { ...join, subscribedTopicRegex: 'pay' });
+    takeAway();
+    log.release();
+    cluster.run(20);
+    expect(client.responses()[0]!.response).toMatchObject({
+      errorCode: Errors.COORDINATOR_LOAD_IN_PROGRESS,
+      assignment: null,
+    });
+  });
+
   test('the members are hidden from a client that may not describe all their topics', () => {
     expect(assignedTo(root, 'one').sort()).toEqual([WEB, PAY, OFFSETS]);
     const { groups } = client.call('consumerGroupDescribe', { groupIds: ['mine'], includeAuthorizedOperations: false });

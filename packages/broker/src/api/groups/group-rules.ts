@@ -78,20 +78,27 @@ const consumerGroupDescribe = filteringResponse<'consumerGroupDescribe'>(
 );
 
 /**
- * Requires Read on the group and Describe on the subscribed topics. It also removes topics that this member may not
- * describe from its assignment, because a pattern may have been resolved with another member's permissions.
+ * Requires Read on the group and Describe on the subscribed topics. The coordinator assigns only topics that the member
+ * may describe. If that permission ends while the response waits for its commit, the member must repeat its heartbeat.
  */
 const consumerGroupHeartbeat = filteringResponse<'consumerGroupHeartbeat'>(
   perRequest('consumerGroupHeartbeat', (request, auth) => {
     return authorizeGroupRead(request, auth) ?? authorizeTopics(request.subscribedTopicNames ?? [], auth);
   }),
   (response, auth) => {
-    if (!response.assignment) return response;
-    const topicPartitions = response.assignment.topicPartitions.filter(({ topicId }) => {
+    const isVisible = response.assignment?.topicPartitions.every(({ topicId }) => {
       const topic = auth.image.topics.get(topicId);
       return topic === undefined || mayDescribe(auth, topic.name);
     });
-    return { ...response, assignment: { topicPartitions } };
+    if (isVisible !== false) return response;
+    const errorMessage = 'The permissions of the member changed during its heartbeat.';
+    return {
+      throttleTimeMs: 0,
+      errorCode: Errors.COORDINATOR_LOAD_IN_PROGRESS,
+      errorMessage,
+      memberEpoch: 0,
+      heartbeatIntervalMs: 0,
+    };
   },
 );
 

@@ -130,7 +130,8 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     this.#softState.clear();
     for (const [groupId, group] of this.#groups) {
       const reconnectBy = instantAfter(at.now, this.#reconnectTimeoutMs(groupId));
-      for (const [memberId, { reconnectsPromptly }] of group.members) {
+      for (const [memberId, { reconnectsPromptly, subscribedTopicRegex }] of group.members) {
+        if (subscribedTopicRegex) this.#softStateOf(groupId).withheld.markUnknown(memberId);
         if (reconnectsPromptly) this.#softStateOf(groupId).deadlines.setSessionDeadline(memberId, reconnectBy);
         else this.#renewSession(group, memberId);
         this.#trackRevocation(group, memberId);
@@ -249,7 +250,12 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     const identityError = checkIdentity(group, request, this.#ports.configuration['group.consumer.max.size']);
     if (identityError !== undefined) return identityError;
     if (memberEpoch >= JOIN_EPOCH)
-      return handleHeartbeat(request, client, { group, image: this.#ports.image, assignors, at });
+      return handleHeartbeat(
+        request,
+        client,
+        { group, image: this.#ports.image, assignors, at },
+        () => this.#softStateOf(groupId).withheld,
+      );
     const records =
       memberEpoch === LEAVE_EPOCH ? removeMembers(group, new Set([memberId]), at) : leaveTemporarily(group, memberId);
     return { records, epoch: memberEpoch, assignment: undefined };
@@ -284,6 +290,7 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     if (type === 'ConsumerGroupCurrentMemberAssignment') this.#trackRevocation(group, key.memberId);
     if (type !== 'ConsumerGroupMemberMetadata') return;
     if (!value?.subscribedTopicRegex) this.#softStateOf(group.id).internalTopics.forget(key.memberId);
+    if (value === null) this.#softStateOf(group.id).withheld.forget(key.memberId);
     if (value === null) this.#softStateOf(group.id).deadlines.forget(key.memberId);
     else this.#renewSession(group, key.memberId);
   }

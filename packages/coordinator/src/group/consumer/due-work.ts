@@ -12,6 +12,7 @@ import { MemberDeadlines } from './member-deadlines.ts';
 import { PatternSearch } from './pattern-search.ts';
 import { assignTargets, hashTopics } from './target-assignment.ts';
 import { toClassicGroup } from './to-classic-group.ts';
+import { WithheldTopics } from './withheld-topics.ts';
 
 /** The minimum interval between two searches for the topics that match a group's subscription patterns. */
 const SEARCH_INTERVAL_MS = 10_000;
@@ -24,6 +25,7 @@ const LONG_AGO = Number.NEGATIVE_INFINITY as Instant;
 export class GroupSoftState {
   readonly deadlines = new MemberDeadlines();
   readonly internalTopics = new InternalTopicFilter();
+  readonly withheld = new WithheldTopics();
   assignedAt = LONG_AGO;
   searchedAt = LONG_AGO;
   search: PatternSearch | undefined;

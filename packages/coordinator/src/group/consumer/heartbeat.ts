@@ -17,6 +17,7 @@ import { areSame, NO_PARTITIONS, partitionsOf } from './partitions.ts';
 import { PatternSearch } from './pattern-search.ts';
 import type { AssignedPartitions } from './reconcile.ts';
 import { type StepContext, updateMember } from './update-member.ts';
+import type { WithheldTopics } from './withheld-topics.ts';
 
 /**
  * How many matching steps a heartbeat may spend on finding the topics of a pattern, while it blocks other requests.
@@ -40,6 +41,7 @@ export function handleHeartbeat(
   request: HeartbeatRequest,
   client: GroupClient,
   context: StepContext,
+  withheldTopics: () => WithheldTopics,
 ): HeartbeatOutcome | HeartbeatError {
   const { group } = context;
   const { memberId, memberEpoch, instanceId } = request;
@@ -58,11 +60,14 @@ export function handleHeartbeat(
   const report = { memberId, previousId, metadata, patterns, owned: joins ? NO_PARTITIONS : owned, knows } as const;
   const { records, before, after } = updateMember(report, context);
   const isKnown = knows === 'its state' && !isFullRequest(request) && areSame(after.assigned, before.assigned);
-  return {
-    records: [...resolved.records, ...records],
-    epoch: after.epoch,
-    assignment: isKnown ? undefined : after.assigned,
-  };
+  const outcome = { records: [...resolved.records, ...records], epoch: after.epoch };
+  const { sees } = client;
+  if (sees === undefined) return { ...outcome, assignment: isKnown ? undefined : after.assigned };
+  const withheld = withheldTopics();
+  if (isKnown && !withheld.owesAssignment(memberId, sees)) return { ...outcome, assignment: undefined };
+  const member = { memberId, subscribed: metadata.subscribedTopicNames };
+  const assignment = withheld.filter(member, after.assigned, context.image, sees);
+  return 'errorCode' in assignment ? assignment : { ...outcome, assignment };
 }
 
 function isFullRequest(request: HeartbeatRequest): boolean {
