@@ -55,7 +55,9 @@ export class RegistryApi {
       const staleAfterMs = route.staleAfterMs?.(context);
       if (staleAfterMs === undefined) await this.#log.catchUp(CATCH_UP_MS);
       else if (staleAfterMs > 0) await this.#log.catchUp(staleAfterMs).catch(() => {});
-      return { status: 200, body: bodyOf((await this.#carryOut(planner, request)).response) };
+      const { response } = await this.#carryOut(planner, request);
+      if (request.admitResponse !== undefined) await request.admitResponse();
+      return { status: 200, body: bodyOf(response) };
     } catch (error) {
       if (error instanceof RegistryError) return error.response;
       if (closing.aborted) return errorResponse(50301, `node ${nodeId} is shutting down`);

@@ -34,6 +34,8 @@ export interface RegistryRequest {
   readonly body: Buffer;
   /** Aborts when the client disconnects. A change that has begun is still completed. */
   readonly signal: AbortSignal;
+  /** Resolves when the node has the memory to encode a response. */
+  admitResponse?(): Promise<void>;
 }
 
 export interface RegistryResponse {

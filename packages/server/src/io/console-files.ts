@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { getOrCreate } from '@moldau/core';
 
 /** The directory with the console's web assets, which scripts/bundle-console.ts builds. */
 const built = new URL('../../../console/dist/', import.meta.url);
@@ -14,6 +15,8 @@ const encodings = [
   ['br', '.br'],
   ['gzip', '.gz'],
 ] as const;
+
+const assets = new Map<string, Promise<Buffer | undefined>>();
 
 const NOT_BUILT = 'The page of the console is not built. Build it: node scripts/bootstrap.js node scripts/bundle.ts\n';
 
@@ -32,7 +35,7 @@ export async function serveConsoleFile(
   const [, name, kind] = isPage ? ['', 'index.html', 'html'] : (HASHED_NAME.exec(path) ?? []);
   if (name === undefined || !['GET', 'HEAD'].includes(request.method ?? '')) return false;
   const [encoding, suffix = ''] = encodings.find(([encoding]) => accepts(request, encoding)) ?? [];
-  const contents = await contentsOf(new URL(name + suffix, folder));
+  const contents = await (isPage ? contentsOf : sharedContentsOf)(new URL(name + suffix, folder));
   if (contents === undefined) {
     if (isPage) response.writeHead(503, { ...headers, 'content-type': 'text/plain' }).end(NOT_BUILT);
     return isPage;
@@ -53,6 +56,16 @@ function accepts({ headers }: IncomingMessage, encoding: string): boolean {
   return (headers['accept-encoding'] ?? '').split(',').some((offer) => {
     const [name, weight = 'q=1'] = offer.split(';').map((part) => part.trim());
     return name === encoding && Number(weight.slice(2)) > 0;
+  });
+}
+
+/** An asset never changes, so all responses share one copy of it. */
+function sharedContentsOf(file: URL): Promise<Buffer | undefined> {
+  return getOrCreate(assets, file.href, () => {
+    const reading = contentsOf(file);
+    const forget = () => assets.delete(file.href);
+    reading.then((contents) => contents ?? forget(), forget);
+    return reading;
   });
 }
 

@@ -1,5 +1,4 @@
 // The entry point of the console's server side. It is a separate bundle, which the node loads with the first request.
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { join, resolve } from 'node:path';
@@ -17,7 +16,8 @@ import { type Identity, Secret } from '@moldau/core';
 import type { RegistryApi } from '@moldau/registry';
 import { serveConsoleFile } from '../console-files.ts';
 import { ownToken } from '../http/console-token.ts';
-import { originOf, readBody } from '../http/http-requests.ts';
+import type { HttpMemory } from '../http/http-memory.ts';
+import { originOf } from '../http/http-requests.ts';
 import { nextIteration } from '../process/next-iteration.ts';
 import { WorkerProcess, type WorkerPrograms } from '../worker/worker-process.ts';
 import { consoleWorker } from './console-tasks.ts';
@@ -25,6 +25,7 @@ import { consoleWorker } from './console-tasks.ts';
 export interface ConsoleOptions extends Omit<ConsoleNode, 'worker' | 'token' | 'clusterDirectory'> {
   /** The directory in which the node keeps its console token. */
   readonly directory: string;
+  readonly httpMemory: HttpMemory;
   readonly workerPrograms: WorkerPrograms;
   /** Loads the built-in schema registry. */
   readonly registry: () => Promise<RegistryApi>;
@@ -46,7 +47,7 @@ const NO_PAGE: HttpResponse = {
 };
 
 export async function openConsole(options: ConsoleOptions): Promise<ServeConsole> {
-  const { configuration, directory, closing } = options;
+  const { configuration, directory, httpMemory, closing } = options;
   const registryUrl = configuration['schema.registry.url']?.reveal();
   const worker = consoleWorker(new WorkerProcess(options.workerPrograms, closing), registryUrl, options.registry);
   const token = async () => new Secret(configuration['console.token']?.reveal() || (await ownToken(directory)));
@@ -65,21 +66,25 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
     const { method = '', url = '', headers, socket } = request;
     const remoteHost = socket.remoteAddress ?? '';
     const { address: remoteAddress, isEncrypted } = originOf(socket);
-    const reply = await api.handle({
-      method,
-      url,
-      headers,
-      remoteHost,
-      certificate,
-      remoteAddress,
-      isEncrypted,
-      signal: over.signal,
-      body: (bytesMax) => readBody(request, bytesMax).then((body) => body ?? Promise.reject(tooLarge(bytesMax))),
-    });
+    await httpMemory.admitResponse(request);
+    if (over.signal.aborted) return;
+    const reply = await httpMemory.handle(request, (readBody) =>
+      api.handle({
+        method,
+        url,
+        headers,
+        remoteHost,
+        certificate,
+        remoteAddress,
+        isEncrypted,
+        signal: over.signal,
+        body: (bytesMax) => readBody(bytesMax).then((body) => body ?? Promise.reject(tooLarge(bytesMax))),
+      }),
+    );
     if (!hasResponded) await nextIteration(); // the first request runs cold code, which is much slower
     hasResponded = true;
     if (reply === undefined && (await serveConsoleFile(request, response, SECURITY_HEADERS))) return;
-    await write(reply ?? NO_PAGE, request, response, over.signal);
+    await write(reply ?? NO_PAGE, request, response, over.signal, httpMemory);
   };
 }
 
@@ -89,6 +94,7 @@ async function write(
   request: IncomingMessage,
   response: ServerResponse,
   over: AbortSignal,
+  memory: HttpMemory,
 ): Promise<void> {
   const { status, body } = reply;
   const headers = { 'cache-control': 'no-store', ...reply.headers, ...SECURITY_HEADERS };
@@ -105,9 +111,9 @@ async function write(
   const outlet: Writable = gzip ?? response;
   gzip?.on('error', () => response.destroy()).pipe(response);
   over.addEventListener('abort', () => gzip?.destroy());
-  if (typeof body === 'string') return void outlet.end(body);
   try {
-    for await (const piece of body) if (!outlet.write(piece)) await once(outlet, 'drain', { signal: over });
+    if (typeof body === 'string') return await memory.end(request, outlet, body, over);
+    for await (const piece of body) await memory.write(request, outlet, piece, over);
     outlet.end();
   } catch (error) {
     if (!over.aborted) throw error;

@@ -10,6 +10,7 @@ import { loadLate } from '../load-late.ts';
 import { identityOf } from '../net/socket-identity.ts';
 import type { ProcessMetrics } from '../process/process-metrics.ts';
 import type { ServedRegistry } from '../registry/serve-registry.ts';
+import { HttpMemory } from './http-memory.ts';
 import { originOf } from './http-requests.ts';
 import { MetricsPages } from './metrics-pages.ts';
 import { serveRegistryListener } from './registry-listener.ts';
@@ -164,13 +165,15 @@ export class HttpPages {
   async #loadConsole(running: Running): Promise<ServeConsole> {
     const { program, workerPrograms } = await loadLate('console');
     const registry = async () => (await this.#loadRegistry(running)).api;
-    return await program.openConsole({ ...this.#viewOf(running), workerPrograms, registry });
+    const httpMemory = new HttpMemory('console', running.ports, this.#closing.signal);
+    return await program.openConsole({ ...this.#viewOf(running), httpMemory, workerPrograms, registry });
   }
 
   #loadRegistry(running: Running): Promise<ServedRegistry> {
     this.#registry ??= loadLate('registry').then(({ program, workerPrograms }) => {
       const checksHost = isLoopback(this.#options.listeners.schemaRegistry?.host ?? '');
-      return program.openRegistry({ ...this.#viewOf(running), workerPrograms, checksHost });
+      const httpMemory = new HttpMemory('registry', running.ports, this.#closing.signal);
+      return program.openRegistry({ ...this.#viewOf(running), httpMemory, workerPrograms, checksHost });
     });
     return this.#registry;
   }

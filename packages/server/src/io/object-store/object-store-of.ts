@@ -29,10 +29,16 @@ export function objectStoreOf(
   let loaded: S3Store | undefined;
   let loading: Promise<S3Store> | undefined;
   const store = () => {
-    loading ??= loadS3().then(({ S3Store }) => {
-      loaded = new S3Store(options);
-      return loaded;
-    });
+    loading ??= loadS3().then(
+      ({ S3Store }) => {
+        loaded = new S3Store(options);
+        return loaded;
+      },
+      (error) => {
+        loading = undefined; // The next request tries again, because a lack of file descriptors passes.
+        throw error;
+      },
+    );
     return loading;
   };
   undo.push(() => loading?.then((opened) => opened.close()).catch(() => {}));

@@ -1,5 +1,4 @@
 // The entry point of the schema registry's bundle.
-import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { type ConnectingNode, connectAs, warmUpSdk } from '@moldau/console/forwarding';
 import type { Logins } from '@moldau/console/node';
@@ -13,7 +12,8 @@ import {
   type RegistryResponse,
   SCHEMA_TASK_MS,
 } from '@moldau/registry';
-import { originOf, readBody } from '../http/http-requests.ts';
+import type { HttpMemory, ReadBody } from '../http/http-memory.ts';
+import { originOf } from '../http/http-requests.ts';
 import { nextIteration } from '../process/next-iteration.ts';
 import { WorkerProcess, type WorkerPrograms } from '../worker/worker-process.ts';
 import { cachedLogIn } from './login-cache.ts';
@@ -21,6 +21,7 @@ import { schemaWorker } from './schema-worker.ts';
 
 export interface RegistryOptions extends Omit<RegistryNode, 'worker' | 'connect'>, ConnectingNode {
   readonly logins: Logins;
+  readonly httpMemory: HttpMemory;
   readonly workerPrograms: WorkerPrograms;
   /** Set for a loopback listener, which a web page could reach by DNS rebinding. */
   readonly checksHost: boolean;
@@ -58,16 +59,19 @@ class ServedRegistry {
     const gone = new AbortController();
     const { signal } = gone;
     response.once('close', () => response.writableFinished || gone.abort());
-    const { status, body } = this.#check(request) ?? (await this.#handle(request, certificate, signal));
+    const { httpMemory } = this.#options;
+    const { status, body } =
+      this.#check(request) ??
+      (await httpMemory.handle(request, (readBody) => this.#handle(request, readBody, certificate, signal)));
     response.writeHead(status, {
       ...SECURITY_HEADERS,
       'cache-control': 'no-store',
       ...(status === 401 && { 'www-authenticate': [...this.#options.logins.challenges] }),
       ...(typeof body === 'string' && { 'content-length': Buffer.byteLength(body) }),
     });
-    if (typeof body === 'string') return void response.end(body);
+    if (typeof body === 'string') return await httpMemory.end(request, response, body, signal);
     for (const piece of body) {
-      if (!response.write(piece)) await once(response, 'drain', { signal });
+      await httpMemory.write(request, response, piece, signal);
       await nextIteration();
     }
     response.end();
@@ -90,6 +94,7 @@ class ServedRegistry {
 
   async #handle(
     request: IncomingMessage,
+    readBody: ReadBody,
     certificate: Identity | undefined,
     signal: AbortSignal,
   ): Promise<RegistryResponse> {
@@ -101,12 +106,13 @@ class ServedRegistry {
         ? this.#logIn({ ...(authorization && { authorization }), ...(certificate && { certificate }) }, from)
         : { login: { identity: certificate ?? ANONYMOUS } };
     let result = await logIn();
-    const body = 'login' in result && method !== 'GET' ? await readBody(request, REQUEST_BYTES_MAX) : Buffer.alloc(0);
+    const body = 'login' in result && method !== 'GET' ? await readBody(REQUEST_BYTES_MAX) : Buffer.alloc(0);
     if (body === undefined) return tooLarge();
     if (body.length > 0) result = await logIn(); // the credential may have been revoked while the body arrived
     if ('rejected' in result) return errorResponse(result.isRetriable ? 50301 : 40101, result.rejected);
     const client = { identity: result.login.identity, remoteAddress: from.address };
-    return await this.api.handle({ method, url, client, body, signal });
+    const admitResponse = () => this.#options.httpMemory.admitResponse(request);
+    return await this.api.handle({ method, url, client, body, signal, admitResponse });
   }
 }
 
