@@ -175,7 +175,7 @@ export class Broker implements ApiBroker {
       hasOffsets: () => this.stats.watchLag(),
       resumeDeadLetters: (groupId, partitions) => this.shares.resumeDeadLetters(groupId, partitions),
     });
-    this.shares = new ShareManager(shareHost(this, transport));
+    this.shares = new ShareManager(shareHost(this, transport, ports));
     const brokerEpoch = () => this.lifecycle.brokerEpoch;
     this.producerIds = new ProducerIds({ brokerId: nodeId, brokerEpoch, controller: this.controller, clock });
     const { groups, producerIds } = this;

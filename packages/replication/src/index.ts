@@ -2,6 +2,7 @@ export { divergence } from './divergence.ts';
 export type { AppendRequest } from './leader/delayed-append.ts';
 export { DelayedDeletion } from './leader/delayed-deletion.ts';
 export type { FetchRequest, FetchTarget, PartitionFetchResult } from './leader/delayed-fetch.ts';
+export { FetchAllowance } from './leader/fetch-allowance.ts';
 export type { IsrController } from './leader/isr-proposals.ts';
 export type { Acks, AppendWaiter } from './leader/parked-appends.ts';
 export { type PartitionRead, tieredDivergence } from './leader/read-partition.ts';

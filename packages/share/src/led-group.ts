@@ -1,5 +1,5 @@
 import type { ShareOperation, ShareResult } from '@moldau/coordinator';
-import { type Clock, type DeadlineScheduler, Errors, type Logger, type Random } from '@moldau/core';
+import { type Clock, type DeadlineScheduler, Errors, type Logger, type PartStatus, type Random } from '@moldau/core';
 import { type ShareGroupSettings, shareGroupSettings, sharesDisabledReason } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import type { DeadLetterSink } from './dead-letters/dead-letter-writer.ts';
@@ -14,7 +14,7 @@ import { StateWriter } from './state/state-writer.ts';
 export interface LedGroupOwner {
   readonly host: Pick<
     ShareHost,
-    'image' | 'configuration' | 'scheduler' | 'clock' | 'random' | 'logger' | 'whenMetadataIsCurrent'
+    'image' | 'configuration' | 'scheduler' | 'clock' | 'random' | 'logger' | 'stoppedParts' | 'whenMetadataIsCurrent'
   > & {
     readonly replicas: Pick<ShareHost['replicas'], 'partition' | 'confirmEnd'>;
   };
@@ -75,6 +75,10 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
 
   count(topicName: string, event: ShareEvent, records: number): void {
     this.#owner.observer()?.counted(this.groupId, topicName, event, records);
+  }
+
+  track(part: string, { topicName, partition }: Partition): PartStatus {
+    return this.#owner.host.stoppedParts.track(part, `${topicName}-${partition} in share group '${this.groupId}'`);
   }
 
   confirmEnd(partition: Partition, done: (leads: boolean) => void): void {

@@ -5,8 +5,10 @@ import type {
   DeadlineScheduler,
   ErrorCode,
   Logger,
+  MemoryBudget,
   NodeId,
   Random,
+  StoppedParts,
   Timers,
   TopicId,
   Transport,
@@ -28,6 +30,8 @@ export interface ShareHost {
   readonly timers: Timers;
   readonly transport: Transport;
   readonly logger: Logger;
+  readonly memory: Pick<MemoryBudget, 'responses'>;
+  readonly stoppedParts: StoppedParts;
   /** Calls `done` when `image` has all that is committed now, or when no controller can say what that is. */
   whenMetadataIsCurrent(done: () => void): void;
   /** Creates a topic that accepts dead letters. `done` receives why it failed, if it did. */

@@ -1,5 +1,5 @@
 // What the request handlers of both protocols use of share groups on a partition leader.
-import type { ErrorCode, Hold, Instant, LeaderEpoch, TopicId, Uuid } from '@moldau/core';
+import type { ErrorCode, Hold, Instant, LeaderEpoch, ResponseMemory, TopicId, Uuid } from '@moldau/core';
 
 export interface TopicIdPartition {
   readonly topicId: TopicId;
@@ -50,6 +50,8 @@ export interface ShareFetchRequest {
   readonly minBytes: number;
   /** The first batch may exceed it. */
   readonly maxBytes: number;
+  /** Lowers `maxBytes` while the broker is short of memory. The first batch may then have to wait. */
+  readonly memory?: ResponseMemory | undefined;
   readonly maxRecords: number;
   /** Whether `maxRecords` is exact. Otherwise the leader acquires up to the end of a batch. */
   readonly isRecordLimit: boolean;

@@ -171,6 +171,7 @@ export class BrokerCluster {
 export class TestedBroker {
   readonly broker: Broker;
   readonly stoppedParts: StoppedParts;
+  readonly memory: MemoryBudget;
   readonly node: ScenarioNode;
   readonly #cluster: BrokerCluster;
   readonly #logs = new MemoryLogs();
@@ -190,6 +191,7 @@ export class TestedBroker {
     const activeController = () => (cluster.hasController ? { id: 0 as NodeId, address: 'controller' } : undefined);
     const settings = defaultConfiguration({ 'node.id': nodeId, ...configuration });
     const audit = new AuditLog(settings['audit.log'], { ...node, logger: loggerInto(cluster.log) });
+    this.memory = new MemoryBudget({ ...node, metrics: cluster.metrics });
     this.stoppedParts = new StoppedParts({ ...node, logger: loggerInto(cluster.log), metrics: cluster.metrics });
     this.broker = new Broker(
       {
@@ -216,7 +218,7 @@ export class TestedBroker {
           readFile: async () => undefined,
         },
         frames: new FramePool({ ...node, metrics: cluster.metrics, frameBytesMin: 64, poisons: true }),
-        memory: new MemoryBudget({ ...node, metrics: cluster.metrics }),
+        memory: this.memory,
         stoppedParts: this.stoppedParts,
         random: sequence(),
         dial: () => {

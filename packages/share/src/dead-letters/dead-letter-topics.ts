@@ -24,7 +24,28 @@ export class DeadLetterTopics implements DeadLetterSink {
     this.#host = host;
   }
 
+  /** Dead letters are copies of records on their way out, so they share the memory of responses. */
+  whenMemoryAllows(bytes: number, write: () => void): void {
+    const { responses } = this.#host.memory;
+    const claimed = Math.min(bytes, responses.slow.limitBytes >> 2);
+    if (responses.slow.availableBytes >= claimed) return write();
+    const reservation = responses.reserve(responses.slow, claimed, () => {
+      reservation.release();
+      write();
+    });
+  }
+
   append(topicName: string, sourcePartition: number, batch: Buffer, done: Done): void {
+    const pool = this.#host.memory.responses.slow;
+    const { length } = batch;
+    pool.charge(length);
+    this.#send(topicName, sourcePartition, batch, (error) => {
+      pool.release(length);
+      done(error);
+    });
+  }
+
+  #send(topicName: string, sourcePartition: number, batch: Buffer, done: Done): void {
     const { image, nodeId, transport, clock, timers } = this.#host;
     const topic = image.topicNamed(topicName);
     const error = this.#check(topicName);

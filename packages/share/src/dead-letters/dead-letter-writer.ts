@@ -1,4 +1,13 @@
-import { type Clock, Errors, type Expiring, errorInfo, instantAfter, type Logger, type WheelEntry } from '@moldau/core';
+import {
+  type Clock,
+  Errors,
+  type Expiring,
+  errorInfo,
+  instantAfter,
+  type Logger,
+  type PartStatus,
+  type WheelEntry,
+} from '@moldau/core';
 import type { ShareGroupSettings } from '@moldau/metadata';
 import { encodeBatch, type RecordToEncode, recordBytes } from '@moldau/records';
 import type { Partition } from '@moldau/replication';
@@ -11,6 +20,8 @@ import { deadLetter, type FailedRecord } from './dead-letter.ts';
 import { CORRUPT, RecordLookup } from './record-lookup.ts';
 
 export interface DeadLetterSink {
+  /** Calls `write` when the broker has the memory for a batch of about this size, possibly at once. */
+  whenMemoryAllows(bytes: number, write: () => void): void;
   /** Appends a batch for a source partition. `done` has no error once it is committed. */
   append(topicName: string, sourcePartition: number, batch: Buffer, done: (error?: ShareError) => void): void;
 }
@@ -23,6 +34,7 @@ export interface DeadLetterOwner {
   readonly clock: Pick<Clock, 'wall'>;
   readonly logger: Logger;
   count(topicName: string, event: ShareEvent, records: number): void;
+  track(part: string, partition: Partition): PartStatus;
 }
 
 const LETTERS_MAX = 512;
@@ -45,6 +57,7 @@ export class DeadLetterWriter implements Expiring {
   readonly #lease: StateLease;
   readonly #owner: DeadLetterOwner;
   readonly #finished: () => void;
+  readonly #status: PartStatus;
   #isBusy = false;
   #isClosed = false;
   #awaitsDownload = false;
@@ -69,6 +82,7 @@ export class DeadLetterWriter implements Expiring {
     this.#lease = lease;
     this.#owner = owner;
     this.#finished = finished;
+    this.#status = owner.track('dead-letter writer', partition);
   }
 
   /** Begins the next batch unless one is under way. Call it again when the lease has been renewed. */
@@ -76,6 +90,7 @@ export class DeadLetterWriter implements Expiring {
     if (this.#isBusy || !this.#lease.use(this.#owner.scheduler.now())) return;
     const failed = this.#failedRecords();
     this.#isBusy = failed.length > 0;
+    if (!this.#isBusy) this.#status.clear();
     if (this.#isBusy) this.#lease.whenStored(() => this.#write(failed));
   }
 
@@ -95,6 +110,7 @@ export class DeadLetterWriter implements Expiring {
 
   close(): void {
     this.#isClosed = true;
+    this.#status.clear();
     if (this.#timer !== undefined) this.#owner.scheduler.cancel(this.#timer);
   }
 
@@ -119,10 +135,13 @@ export class DeadLetterWriter implements Expiring {
     if (deadLetterTopic === '') return this.#discard(failed);
     if (deadLetterTopic === this.#partition.topicName)
       return this.#retry(`the group reads its own dead-letter topic '${deadLetterTopic}'; configure another one`);
-    const { batch, count } = this.#encode(failed);
-    if (batch === undefined) return this.#load(failed);
-    deadLetters.append(deadLetterTopic, this.#partition.partition, batch, (error) => {
-      if (!this.#isClosed) this.#appended(failed.slice(0, count), error);
+    deadLetters.whenMemoryAllows(BATCH_BYTES, () => {
+      if (this.#isClosed) return;
+      const { batch, count } = this.#encode(failed);
+      if (batch === undefined) return this.#load(failed);
+      deadLetters.append(deadLetterTopic, this.#partition.partition, batch, (error) => {
+        if (!this.#isClosed) this.#appended(failed.slice(0, count), error);
+      });
     });
   }
 
@@ -192,6 +211,7 @@ export class DeadLetterWriter implements Expiring {
   #finish(records: readonly FailedRecord[]): void {
     for (const { offset } of records) this.#states.archived(offset);
     this.error = undefined;
+    this.#status.resumed();
     this.#lettersMax = Math.min(this.#lettersMax + 1, LETTERS_MAX);
     this.#retryMs = RETRY_MIN_MS;
     this.#isBusy = false;
@@ -204,6 +224,8 @@ export class DeadLetterWriter implements Expiring {
     if (error !== undefined && error !== this.error)
       logger.warn(`the dead letters of share group '${groupId}' for ${topicName}-${partition} must wait: ${error}`);
     this.error = error;
+    // The first attempts fail in normal operation, such as while the broker creates the topic.
+    if (error !== undefined && this.#retryMs === RETRY_MAX_MS) this.#status.stopped(error);
     this.#timer = scheduler.at(instantAfter(scheduler.now(), this.#retryMs), this);
     this.#retryMs = Math.min(this.#retryMs * 2, RETRY_MAX_MS);
   }

@@ -22,6 +22,8 @@ export interface Demand {
   readonly maxBytes: number;
   /** The response is still empty, so its first batch may exceed `maxBytes`. */
   readonly isFirst: boolean;
+  /** Whether the broker has the memory for such a batch. If not, it is not acquired. */
+  admitsOversized?(bytes: number): boolean;
 }
 
 const READ_BYTES = 128 * 1024;
@@ -118,10 +120,10 @@ export class Acquisition {
   }
 
   #take(piece: Buffer, at: number, first: number, last: number): void {
-    const { maxBytes, isFirst } = this.#demand;
+    const { maxBytes, isFirst, admitsOversized } = this.#demand;
     if ((this.#next(first) ?? Number.POSITIVE_INFINITY) > last) return;
     const size = batchBytes(piece, at);
-    this.#isFull = this.bytes + size > maxBytes && !(isFirst && this.bytes === 0);
+    this.#isFull = this.bytes + size > maxBytes && !(isFirst && this.bytes === 0 && (admitsOversized?.(size) ?? true));
     if (this.#isFull) return;
     const { records } = this;
     const batch = piece.subarray(at, at + size);

@@ -10,6 +10,7 @@ import {
   type LeaderEpoch,
   type Logger,
   NEVER,
+  type PartStatus,
   type Random,
   releaseAll,
   type Timestamp,
@@ -48,6 +49,7 @@ export interface SharePartitionOwner {
   readonly logger: Logger;
   nextNumber(floor?: number): number;
   count(topicName: string, event: ShareEvent, records: number): void;
+  track(part: string, partition: Partition): PartStatus;
   /** Checks with the in-sync replicas that this broker still leads. */
   confirmEnd(partition: Partition, done: (leads: boolean) => void): void;
   partitionClosed(partition: SharePartition): void;
@@ -93,6 +95,8 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
   #deadLetters: DeadLetterWriter | undefined;
   #phase: 'new' | 'opening' | 'open' | 'closed' = 'new';
   #isLoading = false;
+  /** Set once a read from the disk has failed. Each fetch tries again. */
+  #reader: PartStatus | undefined;
   #usedAt: Instant;
   #timer: WheelEntry | undefined;
   #timerAt = NEVER;
@@ -170,6 +174,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     this.#lease.changed();
     this.#arm();
     const next = this.#nextOffset();
+    if (ranges.length > 0 || next === undefined) this.#reader?.resumed();
     if (ranges.length > 0)
       return { stateId: this.#lease.stateId, batches, bytes, ranges, holds, isIsolated, hasMore: next !== undefined };
     // The pass has only skipped offsets, and continues in the next event-loop iteration.
@@ -247,6 +252,7 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     this.#states = undefined;
     this.#lease.close();
     this.#deadLetters?.close();
+    this.#reader?.clear();
     this.partition.unwatch(this);
     if (this.#timer !== undefined) this.#owner.scheduler.cancel(this.#timer);
     this.#owner.partitionClosed(this);
@@ -411,6 +417,11 @@ export class SharePartition implements PartitionWatcher, LeaseHolder, IterationT
     this.#log.load(offset, LOAD_BYTES, (error) => {
       this.#isLoading = false;
       if (this.#phase === 'closed') return;
+      // The log reports its own corruption.
+      if (error !== null && error.code !== 'EBADMSG') {
+        this.#reader ??= this.#owner.track('share partition', this.partition);
+        this.#reader.stopped(error);
+      }
       const failure = error && readError(error.code === 'EBADMSG');
       // Read at once, before the cache can evict the records.
       for (const waiter of [...this.waiters]) {

@@ -1,4 +1,5 @@
 import type { DeadlineScheduler, Expiring, IterationTask, WheelEntry } from '@moldau/core';
+import { FetchAllowance } from '@moldau/replication';
 import type { Holder } from '../partition/record-states.ts';
 import { type RecordWaiter, SharePartition } from '../partition/share-partition.ts';
 import type { ShareError, ShareFetchRequest, ShareFetchResult, TopicIdPartition } from '../share-interface.ts';
@@ -28,6 +29,8 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
   /** By the index of the partition. */
   readonly #opened: (SharePartition | ShareError | undefined)[] = [];
   readonly #awaited = new Set<SharePartition>();
+  readonly #allowance: FetchAllowance;
+  #awaitsMemory = false;
   #mayWait: boolean;
   #hasWaitedForDisk = false;
   #timeout: WheelEntry | undefined;
@@ -36,6 +39,8 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
     this.#request = request;
     this.#source = source;
     this.#done = done;
+    // The request's own limit is applied separately, because the first batch may exceed only that one.
+    this.#allowance = new FetchAllowance(UNLIMITED, request.memory, source.scheduler);
     this.#mayWait = request.maxWaitMs > 0;
   }
 
@@ -46,19 +51,21 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
   }
 
   retry(): void {
-    if (this.#done === undefined) return;
+    if (this.#done === undefined || this.#awaitsMemory) return;
+    const allowance = this.#allowance;
+    allowance.begin();
     const targets = this.#source.partitions.map((partition, index) => this.#targetOf(partition, index));
     const opened = targets.filter((target) => target instanceof SharePartition);
     const isUrgent = !this.#mayWait || opened.length < targets.length;
     const results = isUrgent || this.#hasMinBytes(opened) ? this.#acquire(targets) : [];
+    if (results.length === 0 && allowance.mustWait) return this.#awaitMemory(opened);
+    const isLoading = opened.some(({ isLoading }) => isLoading);
     // A fetch that may not wait for new records still waits once for those on the disk.
-    const waits = this.#mayWait || (!this.#hasWaitedForDisk && opened.some(({ isLoading }) => isLoading));
-    if (results.length > 0 || !waits) return this.complete(results);
+    const waits = this.#mayWait || (!this.#hasWaitedForDisk && isLoading);
+    if (results.length > 0 || !waits || allowance.isExhausted) return this.complete(results);
+    if (!isLoading) allowance.release();
     this.#hasWaitedForDisk = !this.#mayWait;
-    for (const partition of opened) {
-      this.#awaited.add(partition);
-      partition.wait(this);
-    }
+    this.#watch(opened);
   }
 
   interrupted(partition: SharePartition, error: ShareError | undefined): void {
@@ -84,11 +91,35 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
 
   cancel(): void {
     this.#done = undefined;
+    this.#allowance.release();
     if (this.#timeout !== undefined) this.#source.scheduler.cancel(this.#timeout);
     this.#timeout = undefined;
     for (const { waiters } of this.#awaited) waiters.delete(this);
     this.#awaited.clear();
   }
+
+  #watch(partitions: readonly SharePartition[]): void {
+    for (const partition of partitions) {
+      this.#awaited.add(partition);
+      partition.wait(this);
+    }
+  }
+
+  /** No record is locked meanwhile, so other members can take the batch. */
+  #awaitMemory(partitions: readonly SharePartition[]): void {
+    this.#watch(partitions);
+    this.#awaitsMemory = true;
+    this.#allowance.wait(() => {
+      this.#awaitsMemory = false;
+      this.retry();
+    });
+  }
+
+  readonly #admitsOversized = (bytes: number): boolean => {
+    const fits = bytes <= this.#allowance.limitFor({});
+    if (!fits) this.#allowance.lacks(bytes);
+    return fits;
+  };
 
   #targetOf(partition: TopicIdPartition, index: number): SharePartition | ShareError {
     const denial = this.#request.authorize?.(partition.topicId);
@@ -106,7 +137,8 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
   #acquire(targets: readonly (SharePartition | ShareError)[]): ShareFetchResult[] {
     const { holder, number, partitions } = this.#source;
     const { isRecordLimit } = this.#request;
-    let { maxRecords, maxBytes } = this.#request;
+    let { maxRecords } = this.#request;
+    let maxBytes = Math.min(this.#request.maxBytes, this.#allowance.limitFor({}));
     let isFirst = true;
     let gathersSuspects = false;
     const results: ShareFetchResult[] = [];
@@ -116,9 +148,10 @@ export class DelayedShareFetch implements RecordWaiter, Expiring, IterationTask 
         results.push({ topicId, partition, error: target });
         continue;
       }
-      if (maxRecords <= 0 || (gathersSuspects && target.setSize !== UNLIMITED)) continue;
+      if (maxRecords <= 0 || this.#allowance.mustWait || (gathersSuspects && target.setSize !== UNLIMITED)) continue;
       const setSize: number = gathersSuspects ? UNLIMITED : isFirst ? this.#setSizeFor(target, targets) : 0;
-      const acquired = target.acquire({ holder, maxRecords, isRecordLimit, maxBytes, isFirst }, number, setSize);
+      const demand = { holder, maxRecords, isRecordLimit, maxBytes, isFirst, admitsOversized: this.#admitsOversized };
+      const acquired = target.acquire(demand, number, setSize);
       if (acquired === undefined) continue;
       results.push(
         'errorCode' in acquired ? { topicId, partition, error: acquired } : { topicId, partition, acquired },

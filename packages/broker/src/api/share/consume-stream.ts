@@ -268,6 +268,7 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
       maxWaitMs: this.#more ? 0 : FETCH_WAIT_MS,
       minBytes: 1,
       maxBytes: Math.max(Math.min(bytesMax, DELIVERY_BYTES_MAX), 1),
+      memory: this.#client.responses,
       maxRecords,
       isRecordLimit: true,
       takesIsolated: !this.#holdsSuspect,
@@ -308,6 +309,7 @@ export class ConsumeStream implements StreamSession<ConsumeRequest> {
     // The fetch has not looked at the other partitions.
     this.#more ||= this.#delivered - before.delivered >= maxRecords && deliveries.length < this.#listed.size;
     const { waitMs } = quotas.delivered(this.#client.requester, bytes);
+    this.#client.responses.charge(results.flatMap((result) => ('acquired' in result ? result.acquired.batches : [])));
     if (results.length > 0 || before.more) this.#push({ deliveries, dropped });
     if (waitMs > 0) this.#pause(waitMs);
     else this.#queueFetch();

@@ -121,6 +121,7 @@ function fetchOf(broker: ApiBroker, request: Request, context: RequestContext, d
     maxWaitMs: deadline - broker.scheduler.now(),
     minBytes: request.minBytes,
     maxBytes: Math.min(request.maxBytes, broker.configuration['fetch.max.bytes'], bytesMax),
+    memory: context.responseMemory,
     maxRecords: request.maxRecords,
     isRecordLimit: request.shareAcquireMode === RECORD_LIMIT,
     takesIsolated: true,
@@ -161,6 +162,7 @@ function responseOf(
   for (const { topicId, partition, error } of listed)
     outcomes.set(`${topicId}${partition}`, { topicId, partition, acknowledgeError: error });
   const holds: Hold[] = [];
+  const batches: Buffer[] = [];
   for (const result of results) {
     const key = `${result.topicId}${result.partition}`;
     outcomes.set(key, { ...outcomes.get(key), ...result });
@@ -169,8 +171,10 @@ function responseOf(
     const records = ranges.reduce((sum, { firstOffset, lastOffset }) => sum + lastOffset - firstOffset + 1, 0);
     broker.traffic.fetched(result.topicId, bytes, records);
     pushAll(holds, result.acquired.holds);
+    pushAll(batches, result.acquired.batches);
   }
   if (holds.length > 0) context.releaseWhenSent?.(holds);
+  context.chargeResponse?.(batches);
   const leaders = new LeaderHints(broker, context, 0);
   const responses = groupedByTopic(outcomes.values(), (outcome) => partitionResponse(outcome, leaders));
   return { ...shareResponseHead(broker, turn.session, leaders), responses };

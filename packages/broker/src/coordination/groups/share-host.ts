@@ -1,4 +1,4 @@
-import { DEAD_LETTER_TOPIC_CONFIGS, Errors, errorInfo, NO_LEADER, type Transport } from '@moldau/core';
+import { DEAD_LETTER_TOPIC_CONFIGS, Errors, errorInfo, NO_LEADER, type Ports, type Transport } from '@moldau/core';
 import type { ShareHost } from '@moldau/share';
 import type { ApiBroker } from '../../api/api-broker.ts';
 import { forwardToController } from '../../api/forward-to-controller.ts';
@@ -9,7 +9,11 @@ const CALLER = { client: { clientId: '', host: '', connection: 0 }, version: 0 }
 const CREATION_TIMEOUT_MS = 5000;
 
 /** Connects the share groups of a broker to its replicas, its group coordinator and the controller. */
-export function shareHost(broker: ApiBroker, transport: Transport): ShareHost {
+export function shareHost(
+  broker: ApiBroker,
+  transport: Transport,
+  { memory, stoppedParts }: Pick<Ports, 'memory' | 'stoppedParts'>,
+): ShareHost {
   const { nodeId, image, configuration, replicas, groups, scheduler, clock, timers, random, logger } = broker;
   return {
     nodeId,
@@ -22,6 +26,8 @@ export function shareHost(broker: ApiBroker, transport: Transport): ShareHost {
     random,
     transport,
     logger,
+    memory,
+    stoppedParts,
     groups: {
       exist: () => image.topicNamed(OFFSETS_TOPIC) !== undefined,
       topicsOf: (groupId, done) =>

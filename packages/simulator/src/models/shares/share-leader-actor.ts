@@ -4,6 +4,7 @@ import {
   type Expiring,
   type Instant,
   type IterationTask,
+  StoppedParts,
   silentLogger,
   type Timestamp,
   type WheelEntry,
@@ -200,7 +201,8 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
       settings,
       commitTimeoutMs: 1000,
       writer,
-      deadLetters: { append },
+      deadLetters: { append, whenMemoryAllows: (_, write) => write() },
+      track: (part) => STOPPED_PARTS.track(part),
       logger: silentLogger,
       scheduler: { now, atIterationEnd, at: (_, target) => ({ target }) as WheelEntry, cancel() {} },
       clock: { wall: () => 0 as Timestamp },
@@ -215,6 +217,9 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
     };
   }
 }
+
+/** No read or append of the model fails, so no part stops, and the register needs no ports. */
+const STOPPED_PARTS = new StoppedParts({} as never);
 
 function holderOf(memberId: string) {
   return { memberId, reserveMs: 0 };

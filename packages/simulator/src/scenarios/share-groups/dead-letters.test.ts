@@ -221,3 +221,29 @@ test('the broker warns of a compacted dead-letter topic, and of waiting dead let
   changed.run(3000);
   expect(changed.log).toContainEqual(expect.stringContaining('discards 2 waiting dead letters'));
 });
+
+test('dead letters wait for memory, and return it', () => {
+  const cluster = withDeadLetters();
+  createTopic(cluster);
+  const pool = cluster.broker(1).memory.responses.slow;
+  pool.charge(pool.limitBytes);
+  reject(cluster);
+  expect(letters(cluster)).toEqual([]);
+  pool.release(pool.limitBytes);
+  cluster.run(500);
+  expect([letters(cluster).length, pool.usedBytes]).toEqual([1, 0]);
+});
+
+test('a dead-letter writer that keeps failing is a stopped part until it succeeds', () => {
+  const cluster = withDeadLetters();
+  const { stoppedParts } = cluster.broker(1);
+  reject(cluster);
+  expect(stoppedParts.list()).toEqual([]);
+  cluster.run(5000);
+  expect(stoppedParts.list()).toMatchObject([
+    { part: 'dead-letter writer', subject: `jobs-0 in share group '${GROUP}'` },
+  ]);
+  createTopic(cluster);
+  cluster.run(3000);
+  expect([letters(cluster).length, stoppedParts.list()]).toEqual([1, []]);
+});

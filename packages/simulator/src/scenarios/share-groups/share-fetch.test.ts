@@ -409,3 +409,76 @@ test('a session cannot collect invented partitions with requests that fetch noth
   expect(responses.at(-1)).toEqual([`error ${Errors.SHARE_SESSION_NOT_FOUND}`]);
   expect(cluster.broker(1).broker.shares.findSession(GROUP, 'a')).toBeUndefined();
 });
+
+describe('while the memory for responses is full', () => {
+  function fullCluster(partitions = 1) {
+    const cluster = new ShareCluster({}, {}, partitions);
+    const pool = cluster.broker(1).memory.responses.slow;
+    pool.charge(pool.limitBytes);
+    return { cluster, pool };
+  }
+
+  test('a fetch acquires only what a connection may always hold', () => {
+    const { cluster } = fullCluster();
+    for (let i = 0; i < 10; i++) cluster.produce(1, 0, 'x'.repeat(30_000));
+    expect(cluster.consumer('a').fetch()).toEqual(['0-1#1']);
+  });
+
+  test('a larger batch stays unlocked until there is memory, and smaller ones do not overtake it', () => {
+    const { cluster, pool } = fullCluster(2);
+    cluster.produce(1, 0, 'x'.repeat(200_000));
+    const a = cluster.consumer('a');
+    a.client.send('shareFetch', a.fetchRequest());
+    cluster.run(100);
+    cluster.produce(1, 1);
+    cluster.run(1000);
+    const locks = [...cluster.broker(1).broker.shares.statuses()].map(({ records }) => records.acquired);
+    expect([a.client.responses(), locks]).toEqual([[], [0, 0]]);
+    pool.release(pool.limitBytes);
+    cluster.run(10);
+    expect(acquiredIn(a.client.responses()[0]!.response)).toContain('0-0#1');
+  });
+
+  test('a fetch that waits in vain responds without records, and counts no delivery', () => {
+    const { cluster, pool } = fullCluster();
+    cluster.produce(1, 0, 'x'.repeat(200_000));
+    const a = cluster.consumer('a');
+    a.client.send('shareFetch', a.fetchRequest());
+    cluster.run(2500);
+    expect(acquiredIn(a.client.responses()[0]!.response)).toEqual([]);
+    expect([pool.hasWaiters, pool.usedBytes]).toEqual([false, pool.limitBytes]);
+    pool.release(pool.limitBytes);
+    expect(a.fetch()).toEqual(['0-0#1']);
+  });
+});
+
+test('a response counts against the memory until its client has read it', () => {
+  const cluster = new ShareCluster();
+  const pool = cluster.broker(1).memory.responses.slow;
+  cluster.produce(1, 0, 'x'.repeat(200_000));
+  const a = cluster.consumer('a');
+  a.client.connection.isBackpressured = true;
+  a.client.send('shareFetch', a.fetchRequest());
+  cluster.run(100);
+  expect(pool.usedBytes).toBeGreaterThan(200_000);
+  a.client.responses();
+  a.client.connection.drain();
+  expect(pool.usedBytes).toBe(0);
+});
+
+test('a share partition that cannot read its log is a stopped part until it delivers again', () => {
+  const cluster = new ShareCluster();
+  cluster.produce(1);
+  const { reader } = cluster.broker(1).broker.replicas.partition(JOBS, 0)!.log;
+  const read = vi.spyOn(reader, 'read').mockReturnValue({ kind: 'cold' });
+  vi.spyOn(reader, 'load').mockImplementation((_from, _bytes, done) => {
+    const { node } = cluster.broker(1);
+    node.world.after(1, node, () => done({ code: 'EMFILE', message: 'too many open files' }));
+  });
+  const a = cluster.consumer('a');
+  const { stoppedParts } = cluster.broker(1);
+  a.fetch();
+  expect(stoppedParts.list()).toMatchObject([{ part: 'share partition', reason: 'too many open files' }]);
+  read.mockRestore();
+  expect([a.fetch(), stoppedParts.list()]).toEqual([['0-0#1'], []]);
+});
