@@ -64,6 +64,8 @@ export interface QuorumPorts {
   readonly random: Random;
   readonly logger: Logger;
   readonly halt: Halt;
+  /** Called in place of `halt` when another process runs under this node's key. It may store that before it halts (R37). */
+  readonly haltAsDuplicate?: (reason: string) => void;
 }
 
 /** How the controller and the broker on this node observe the quorum. Callbacks come in the order of the events. */

@@ -50,7 +50,7 @@ import {
 } from './node-identity.ts';
 import type { NodeOptions } from './node-options.ts';
 import { openLogs } from './open-logs.ts';
-import { checkOriginalIsGone, withoutCallsOfCopy } from './original-process.ts';
+import { checkNotDuplicate, checkOriginalIsGone, duplicateHalt, withoutCallsOfCopy } from './original-process.ts';
 import { MetadataFollower } from './quorum/metadata-follower.ts';
 import { MetadataLog } from './quorum/metadata-log.ts';
 import { fetchFields, ownAnnouncement } from './quorum/node-announcement.ts';
@@ -190,6 +190,7 @@ export class MoldauNode {
    */
   static async start(given: NodeOptions, own: Ports): Promise<MoldauNode> {
     const stored = await establishIdentity(given, own);
+    await checkNotDuplicate(stored, own);
     const settings = resolveTopicConfiguration(stored.configuration, METADATA_LOG_SETTINGS);
     const loader = new MetadataLoader(given.partitionsPerTurn ?? PARTITIONS_PER_TURN);
     const isVoter = await rememberPossibleVoter(stored, own.state);
@@ -407,7 +408,7 @@ function openQuorum(
   ports: Ports,
 ): QuorumReplica {
   const { configuration, voters, identity, metadataPartBytes: partBytesMax } = options;
-  const { transport, clock, timers, random, logger, halt, state } = ports;
+  const { transport, clock, timers, random, state } = ports;
   const addresses = new Map(voters.map(({ id, address }) => [id, address]));
   const calls = new QuorumTransport({
     transport,
@@ -430,7 +431,7 @@ function openQuorum(
       electionBackoffMaxMs: configuration['controller.quorum.election.backoff.max.ms'],
       partBytesMax,
     },
-    { log, votes: new VoteTable(state), transport: calls, clock, timers, random, logger, halt },
+    { ...ports, log, votes: new VoteTable(state), transport: calls, haltAsDuplicate: duplicateHalt(options, ports) },
   );
 }
 

@@ -21,14 +21,14 @@ const REMEMBERED_MAX = 100;
 /** Acts on lasting rejections of a duplicate process: the rejecting node logs it, and the duplicate halts (R37). */
 export class DuplicateWatch {
   readonly #quorum: QuorumState;
-  readonly #ports: Pick<QuorumPorts, 'clock' | 'logger' | 'halt'>;
+  readonly #ports: Pick<QuorumPorts, 'clock' | 'logger' | 'halt' | 'haltAsDuplicate'>;
   readonly #others = new Map<string, Series>();
   #rejected: Series | undefined;
   #accepted: Series | undefined;
   /** A process that has been a member for a while is the original, even if a copy has displaced it. */
   #isEstablished = false;
 
-  constructor(quorum: QuorumState, ports: Pick<QuorumPorts, 'clock' | 'logger' | 'halt'>) {
+  constructor(quorum: QuorumState, ports: Pick<QuorumPorts, 'clock' | 'logger' | 'halt' | 'haltAsDuplicate'>) {
     this.#quorum = quorum;
     this.#ports = ports;
   }
@@ -69,10 +69,11 @@ export class DuplicateWatch {
     if (!counts || error !== Errors.DUPLICATE_VOTER) return;
     this.#rejected = this.#extended(this.#rejected);
     if (!this.#lasts(this.#rejected, TIMEOUTS_TO_HALT)) return;
-    const advice = isDeserted
-      ? 'the other nodes follow it; one directory is a copy of the other, so find out which has the newer records before you empty one'
-      : 'this directory is a copy of its directory; empty this one, or for a restore drill mark it with moldau storage mark-restored --drill';
-    this.#ports.halt(`another process runs as node ${this.#quorum.settings.nodeId}, and ${advice}`);
+    const { halt, haltAsDuplicate = halt } = this.#ports;
+    // The later process need not be the copy: a copy may have started while its original was down.
+    haltAsDuplicate(
+      `another process runs as node ${this.#quorum.settings.nodeId}, and the other nodes have accepted it; one directory is a copy of the other, so find out which has the newer records before you empty one`,
+    );
   }
 
   #extended(series: Series | undefined): Series {

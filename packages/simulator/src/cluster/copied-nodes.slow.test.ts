@@ -2,6 +2,7 @@ import { sleep } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { drillRows, QuorumRecovery, recoveryPeers, restoredRows, surveyNodes } from '@moldau/server';
 import { expect, test, vi } from 'vitest';
+import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { PEER_PORT } from './node-options.ts';
 import { ScriptedNodes, seeds } from './scripted-nodes.ts';
 
@@ -267,4 +268,49 @@ test('the only voter halts when it finds that the brokers follow its clone', asy
   await nodes.pass(15_000);
   expect(nodes.logged).toContainEqual(expect.stringMatching('^a: halted: another process runs.*newer records'));
   expect(nodes.node('x')!.quorum.status().leader).toBe(1);
+});
+
+/** Starts a node whose directory has met a duplicate, and expects the start to fail. */
+async function expectRejectedStart(nodes: ScriptedNodes, name: string, start: () => void): Promise<void> {
+  start();
+  await nodes.until('the process has ended', () => nodes.machine(name).incarnation === undefined);
+  expect(nodes.logged.at(-1)).toMatch(/was stopped because another process ran as node 2.*delete .*duplicate-node/s);
+}
+
+test.each(['b', 'y'])('a rejected copy at host %s does not start when its original is down', async (host) => {
+  const { nodes } = await copiedCluster();
+  const restart = () => nodes.start('y', listed('b'), host);
+  restart();
+  await nodes.until('the copy has ended', () => nodes.machine('y').incarnation === undefined);
+  nodes.machine('b').crash('process');
+  await expectRejectedStart(nodes, 'y', restart);
+});
+
+test('a displaced original gets no advice to empty itself, and returns once the operator has chosen it', async () => {
+  const { nodes } = await copiedCluster();
+  const start = () => nodes.start('b', listed('b'));
+  const partition = () =>
+    nodes
+      .node('a')!
+      .loader.image.topicNamed('orders')!
+      .partitions.find(({ replicas }) => replicas[0] === 2)!;
+  const endOffset = () => nodes.node('b')!.logs.get(partition().topicId, partition().partition)!.flushedOffset;
+  await nodes.pass(2000);
+  const written = endOffset();
+  nodes.machine('application').crash('process');
+  nodes.machine('b').crash('process');
+  nodes.start('y', listed('b'), 'b');
+  await nodes.pass(5000);
+  nodes.mayHalt.add('b');
+  start();
+  await nodes.until('the original has halted', () => nodes.machine('b').incarnation === undefined);
+  expect(nodes.logged).toContainEqual(expect.stringMatching('^b: halted: .*which has the newer records'));
+  expect(nodes.logged.join()).not.toContain('empty this one');
+
+  nodes.machine('y').crash('process');
+  await expectRejectedStart(nodes, 'b', start);
+  await nodes.onMachine('b', ({ files }) => files.remove(`${LOG_DIRECTORY}/duplicate-node`));
+  start();
+  await nodes.ready('b');
+  expect([written > 0, endOffset()]).toEqual([true, written]);
 });
