@@ -142,6 +142,17 @@ describe.skipIf(helm === undefined || !isWanted)('the settings of the Helm chart
     await pods.start(three!, 0, 1);
   });
 
+  test('with allowFounding=false, a pod that has its volume starts, and an empty one founds no cluster', async () => {
+    const [installed, upgraded] = await Promise.all([true, false].map((allowFounding) => render({ replicas: 1, allowFounding })));
+    expect(upgraded!.get('StatefulSet')).toEqual(installed!.get('StatefulSet'));
+    await using kept = await LocalPods.create();
+    await kept.start(installed!, 0);
+    await kept.start(upgraded!, 0);
+    await using emptied = await LocalPods.create();
+    await emptied.launch(upgraded!, 0);
+    await emptied.untilLogged(0, 'controller.quorum.founding=never forbids a new cluster');
+  });
+
   test('a reinstallation on the same volumes adds a pod, a volume and SASL, and keeps the records', async () => {
     await using pods = await LocalPods.create({ ...secrets, 'sasl/password': 'tea-for-two' });
     await pods.start(await render({ replicas: 1 }), 0);

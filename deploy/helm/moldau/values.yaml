@@ -4,6 +4,10 @@
 # Change it with `helm upgrade`, which moves the data off a pod before it removes the pod.
 replicas: 3
 
+# Whether pods with empty volumes may found a cluster. Set it to false once the cluster runs, so that pods which
+# have lost their volumes wait for the others. A change restarts no pod.
+allowFounding: true
+
 image:
   # If it names no registry, global.imageRegistry applies.
   repository: moldau/moldau

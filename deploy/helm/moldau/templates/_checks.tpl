@@ -38,7 +38,7 @@ broker.id: *index
 process.roles: every pod is a broker and a controller
 controller.quorum.voters: &founders the founders follow from replicas
 controller.quorum.bootstrap.servers: *founders
-controller.quorum.founding: *founders
+controller.quorum.founding: use allowFounding
 operations.version.enable: resizing needs it
 listeners: &listeners use the values tls, sasl and external
 advertised.listeners: *listeners

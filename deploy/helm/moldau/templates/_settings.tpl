@@ -87,7 +87,10 @@ of a seed that responds. Two pods are both seeds, so that each waits for the oth
   {{- $address := printf "%s-%d.%s:9093" (include "moldau.name" $) . (include "moldau.podDomain" $) -}}
   {{- if lt . $founders }}{{ $voters = append $voters (printf "%d@%s" . $address) }}{{ else }}{{ $seeds = append $seeds $address }}{{ end -}}
 {{- end -}}
-{{- toPrettyJson (dict "controller.quorum.voters" (join "," $voters) "controller.quorum.bootstrap.servers" (join "," $seeds)) -}}
+{{- $file := dict "controller.quorum.voters" (join "," $voters) "controller.quorum.bootstrap.servers" (join "," $seeds) -}}
+{{- /* An upgrade with --reuse-values may lack the value. */ -}}
+{{- if eq (toString .Values.allowFounding) "false" }}{{ $_ := set $file "controller.quorum.founding" "never" }}{{ end -}}
+{{- toPrettyJson $file -}}
 {{- end -}}
 
 {{/* The files in /etc/moldau/chart. */}}

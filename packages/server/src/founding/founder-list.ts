@@ -4,7 +4,7 @@ import { describeSettings } from './discovery-service.ts';
 import type { FoundingView, Seed } from './founding-view.ts';
 
 /** What the settings say about founding. The founder list is `controller.quorum.voters`, or else the seeds. */
-export interface FounderList extends Pick<FoundingView, 'staticVoters' | 'isFounder' | 'acceptsMajority'> {
+export interface FounderList extends Pick<FoundingView, 'staticVoters' | 'isFounder' | 'acceptsMajority' | 'isFoundingForbidden'> {
   /** The list in a form that is equal on all founders. Static voters may know each other by different addresses. */
   readonly founders: string[];
   /** The other nodes to query. */
@@ -23,6 +23,7 @@ export function founderList(options: NodeOptions): FounderList {
       staticVoters: [],
       isFounder: listed.length === 0 || others.length < listed.length,
       acceptsMajority: false,
+      isFoundingForbidden: founding === 'never',
       founders: listed.toSorted(),
       seeds: others.map((address) => ({ address, kind: 'founder' })),
     };
@@ -30,7 +31,8 @@ export function founderList(options: NodeOptions): FounderList {
   return {
     staticVoters,
     isFounder: staticVoters.includes(nodeId),
-    acceptsMajority: founding !== 'all',
+    acceptsMajority: founding === 'majority',
+    isFoundingForbidden: founding === 'never',
     founders: staticVoters.map(String),
     seeds: [
       ...voters.filter(({ id }) => id !== nodeId).map((voter) => ({ ...voter, kind: 'founder' as const })),

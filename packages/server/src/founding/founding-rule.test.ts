@@ -44,13 +44,20 @@ function step(states: readonly SeedState[], view: Partial<FoundingView> = {}) {
     state,
   }));
   const defaults = { own: empty(1), staticVoters: [], isFounder: true, isClusterIdGiven: false };
-  return foundingStep({ ...defaults, acceptsMajority: false, hasWaited: true, seeds, ...view });
+  return foundingStep({ ...defaults, acceptsMajority: false, isFoundingForbidden: false, hasWaited: true, seeds, ...view });
 }
 
 const waiting = (reason: string) => ({ kind: 'wait', reason: expect.stringContaining(reason) });
 const rejected = (what: string) => ({ kind: 'reject', what: expect.stringContaining(what) });
 
 describe('founders', () => {
+  test('that must never found a cluster wait for a member, and join it', () => {
+    const view = { isFoundingForbidden: true };
+    expect(step([], view)).toEqual(waiting('founding=never'));
+    expect(step([empty(2), empty(3), 'silent'], { ...view, staticVoters })).toEqual(waiting('founding=never'));
+    expect(step([empty(2), member(3, { leaderId: 3 })], view)).toMatchObject({ kind: 'join' });
+  });
+
   test('await the largest odd number of controllers, or all of a static list', () => {
     expect(step([])).toMatchObject({ kind: 'found', voters: 1 });
     expect(step([empty(2)])).toMatchObject({ kind: 'found', voters: 1 });

@@ -12,6 +12,9 @@ import {
 import { clientPortRejection, loopbackRejection, UNSUPPORTED_HINT } from './join-rejections.ts';
 import { joinStep } from './joining-rule.ts';
 
+const FORBIDDEN =
+  'this node is empty, no member of a cluster responds, and controller.quorum.founding=never forbids a new cluster; start the nodes that have the data, or change the setting to start afresh';
+
 /** Decides what a node with an empty directory does next. Silence is no reason to found a cluster (R25). */
 export function foundingStep(view: FoundingView): FoundingStep {
   const { own, seeds, staticVoters } = view;
@@ -26,7 +29,7 @@ export function foundingStep(view: FoundingView): FoundingStep {
   if (older.length > 0 && staticVoters.length > 0) return { kind: 'static' };
   if (older.length > 0)
     return { kind: 'reject', what: `${nameSeeds(older)} is no peer port that accepts joins`, hint: UNSUPPORTED_HINT };
-  if (view.isFounder) return founderStep(view);
+  if (view.isFounder) return view.isFoundingForbidden ? { kind: 'wait', reason: FORBIDDEN } : founderStep(view);
   return { kind: 'wait', reason: `waiting for a cluster to join: none of ${nameSeeds(seeds)} responds as its member` };
 }
 

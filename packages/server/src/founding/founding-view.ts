@@ -32,6 +32,8 @@ export interface FoundingView {
   readonly isClusterIdGiven: boolean;
   /** Whether `controller.quorum.founding` is `majority`. */
   readonly acceptsMajority: boolean;
+  /** Whether `controller.quorum.founding` is `never`. */
+  readonly isFoundingForbidden: boolean;
   /** Whether a majority of the founders has been responding for long enough to go on without the others. */
   readonly hasWaited: boolean;
   /** The other nodes. */
