@@ -143,7 +143,9 @@ describe.skipIf(helm === undefined || !isWanted)('the settings of the Helm chart
   });
 
   test('with allowFounding=false, a pod that has its volume starts, and an empty one founds no cluster', async () => {
-    const [installed, upgraded] = await Promise.all([true, false].map((allowFounding) => render({ replicas: 1, allowFounding })));
+    const [installed, upgraded] = await Promise.all(
+      [true, false].map((allowFounding) => render({ replicas: 1, allowFounding })),
+    );
     expect(upgraded!.get('StatefulSet')).toEqual(installed!.get('StatefulSet'));
     await using kept = await LocalPods.create();
     await kept.start(installed!, 0);

@@ -4,7 +4,8 @@ import { describeSettings } from './discovery-service.ts';
 import type { FoundingView, Seed } from './founding-view.ts';
 
 /** What the settings say about founding. The founder list is `controller.quorum.voters`, or else the seeds. */
-export interface FounderList extends Pick<FoundingView, 'staticVoters' | 'isFounder' | 'acceptsMajority' | 'isFoundingForbidden'> {
+export interface FounderList
+  extends Pick<FoundingView, 'staticVoters' | 'isFounder' | 'acceptsMajority' | 'isFoundingForbidden'> {
   /** The list in a form that is equal on all founders. Static voters may know each other by different addresses. */
   readonly founders: string[];
   /** The other nodes to query. */

@@ -44,7 +44,14 @@ function step(states: readonly SeedState[], view: Partial<FoundingView> = {}) {
     state,
   }));
   const defaults = { own: empty(1), staticVoters: [], isFounder: true, isClusterIdGiven: false };
-  return foundingStep({ ...defaults, acceptsMajority: false, isFoundingForbidden: false, hasWaited: true, seeds, ...view });
+  return foundingStep({
+    ...defaults,
+    acceptsMajority: false,
+    isFoundingForbidden: false,
+    hasWaited: true,
+    seeds,
+    ...view,
+  });
 }
 
 const waiting = (reason: string) => ({ kind: 'wait', reason: expect.stringContaining(reason) });

@@ -23,6 +23,8 @@ export interface Garbage {
 export interface Search {
   /** The pointer's manifest, if it has one. */
   readonly committed: StoredManifest | undefined;
+  /** The keys of the manifests in the topic's own prefix. */
+  readonly ownKeys: readonly string[];
   /** The folders and manifests that this leader is writing, or has already found. The set may grow meanwhile. */
   readonly known: ReadonlySet<string>;
   /** Whether to list the uploads of all leader epochs. */
@@ -37,10 +39,12 @@ const EPOCHS_MAX = 8;
  * it finds only what the restored manifest and its predecessors have named, so that objects which the restore never
  * saw are spared.
  */
-export async function findGarbage(context: LeaderContext, { committed, known, isFull }: Search): Promise<Garbage> {
+export async function findGarbage(
+  context: LeaderContext,
+  { committed, ownKeys, known, isFull }: Search,
+): Promise<Garbage> {
   const { store, replica, leaderEpoch } = context;
   const { topic } = replica;
-  const ownKeys = await manifestKeys(store, topic.remoteId, replica.partition.partition);
   const stale = ownKeys.filter((key) => key !== committed?.key && isUpTo(parseKey(key), leaderEpoch));
   const manifests = [...stale, ...(await inheritedManifests(context, committed))].filter((key) => !known.has(key));
   const folders = new Set<string>();

@@ -11,6 +11,7 @@ import { hasForeignManifest, newestManifest, readState } from '../store/stored-o
 import type { Tier } from '../tier.ts';
 import type { LeaderContext } from './leader-context.ts';
 import { ManifestWriter } from './manifest-writer.ts';
+import { PointerCheck } from './pointer-check.ts';
 import { PointerWriter } from './pointer-writer.ts';
 import { SegmentUpload } from './segment-upload.ts';
 import { Sweeper } from './sweeper.ts';
@@ -26,6 +27,7 @@ export class LeaderTask {
   readonly role: { readonly leaderEpoch: LeaderEpoch };
   readonly #context: LeaderContext;
   readonly #pointers: PointerWriter;
+  readonly #pointerCheck: PointerCheck;
   readonly #manifests: ManifestWriter;
   readonly #schedule: UploadSchedule;
   readonly #sweeper: Sweeper;
@@ -48,8 +50,9 @@ export class LeaderTask {
       putFailed: () => this.#sweeper.sweepSoon(),
     };
     this.#pointers = new PointerWriter(this.#context);
-    this.#sweeper = new Sweeper(this.#context);
-    this.#manifests = new ManifestWriter(this.#context, this.#pointers, this.#sweeper);
+    this.#pointerCheck = new PointerCheck(this.#context);
+    this.#sweeper = new Sweeper(this.#context, this.#pointerCheck);
+    this.#manifests = new ManifestWriter(this.#context, this.#pointers, this.#sweeper, this.#pointerCheck);
     this.#schedule = new UploadSchedule(this.#context);
   }
 
@@ -162,6 +165,8 @@ export class LeaderTask {
 
   /** Resolves to whether it has uploaded a segment, after which there may be another. */
   async #round(): Promise<boolean> {
+    // Retention would raise the pointer's version, until it no longer looks outdated.
+    if (this.#pointerCheck.hasFailed) await this.#pointerCheck.ensure();
     await this.#reachLocalStart();
     await this.raiseStartOffset(
       await retainedFrom(this.#context, this.#pointers.pointer, () => this.#manifests.current()),
@@ -181,6 +186,7 @@ export class LeaderTask {
     this.#schedule.observe(from);
     const upTo = this.#schedule.nextEnd(from);
     if (upTo === undefined) return false;
+    await this.#pointerCheck.ensure();
     const { startOffset, epochs, earlier } = this.#manifests.retained(manifest);
     const state = await this.#stateAt(from, earlier?.last);
     const pauseMs = (offset: Offset) => this.#schedule.pauseMs(offset);

@@ -6,6 +6,7 @@ import { drawNonce, manifestKey, parseKey } from '../format/object-keys.ts';
 import { isDamage } from '../remote-error.ts';
 import { hasForeignManifest, readManifest, type StoredManifest } from '../store/stored-objects.ts';
 import { type LeaderContext, putAsLeader } from './leader-context.ts';
+import type { PointerCheck } from './pointer-check.ts';
 import type { PointerWriter } from './pointer-writer.ts';
 import type { Sweeper } from './sweeper.ts';
 
@@ -19,11 +20,13 @@ export class ManifestWriter {
   readonly #context: LeaderContext;
   readonly #pointers: PointerWriter;
   readonly #sweeper: Sweeper;
+  readonly #pointerCheck: PointerCheck;
 
-  constructor(context: LeaderContext, pointers: PointerWriter, sweeper: Sweeper) {
+  constructor(context: LeaderContext, pointers: PointerWriter, sweeper: Sweeper, pointerCheck: PointerCheck) {
     this.#context = context;
     this.#pointers = pointers;
     this.#sweeper = sweeper;
+    this.#pointerCheck = pointerCheck;
   }
 
   /**
@@ -67,6 +70,7 @@ export class ManifestWriter {
 
   /** All objects of these segments must be in the store by now (TS2). What the manifest drops is deleted later. */
   async commit({ startOffset, epochs, segments, earlier }: Records): Promise<void> {
+    await this.#pointerCheck.ensure();
     const { tier, replica, leaderEpoch } = this.#context;
     const { clock, random } = tier.host;
     const { partition } = replica.partition;

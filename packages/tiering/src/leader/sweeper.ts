@@ -3,9 +3,10 @@ import type { RemotePointer } from '@moldau/metadata';
 import type { Manifest } from '../format/manifest.ts';
 import { deletionMarksPrefix, parseKey } from '../format/object-keys.ts';
 import { expected } from '../remote-error.ts';
-import type { StoredManifest } from '../store/stored-objects.ts';
+import { manifestKeys, type StoredManifest } from '../store/stored-objects.ts';
 import { droppedFolders, findGarbage, type Garbage } from './find-garbage.ts';
 import type { LeaderContext } from './leader-context.ts';
+import type { PointerCheck } from './pointer-check.ts';
 
 /**
  * Deletes the objects of one partition that the committed manifest does not name (TS4). It runs beside the uploads, so
@@ -15,6 +16,7 @@ export class Sweeper {
   /** Why the last run failed. */
   problem: string | undefined;
   readonly #context: LeaderContext;
+  readonly #pointerCheck: PointerCheck;
   /** It stays for a while, for readers that still have the old manifest. */
   readonly #garbage: (Garbage & { readonly since: Instant })[] = [];
   /** The keys that the running attempt has begun to write. */
@@ -33,9 +35,10 @@ export class Sweeper {
   #failures = 0;
   #retryAt = 0;
 
-  constructor(context: LeaderContext) {
+  constructor(context: LeaderContext, pointerCheck: PointerCheck) {
     const { host, limits } = context.tier;
     this.#context = context;
+    this.#pointerCheck = pointerCheck;
     this.sweepSoon();
     // The partitions of a broker that has restarted take their turns over the whole interval.
     this.#fullSweepAt = this.#settledAt + host.random.next() * limits.sweepIntervalMs;
@@ -125,6 +128,7 @@ export class Sweeper {
     const { host, sweepSlots } = tier;
     const delayMs = tier.settingsOf(replica.partition.topicName)['file.delete.delay.ms'];
     while (this.#garbage.length > 0 && host.clock.now() - this.#garbage[0]!.since >= delayMs) {
+      await this.#pointerCheck.ensure();
       const { folders, manifests, since } = this.#garbage[0]!;
       let done = 0;
       try {
@@ -150,7 +154,9 @@ export class Sweeper {
     const known = new Set([...this.#written.map(folderOrKey), ...found]);
     this.#known = known;
     try {
-      const { folders, manifests } = await findGarbage(this.#context, { committed, known, isFull });
+      const ownKeys = await manifestKeys(store, replica.topic.remoteId, replica.partition.partition);
+      await this.#pointerCheck.verify(ownKeys);
+      const { folders, manifests } = await findGarbage(this.#context, { committed, ownKeys, known, isFull });
       this.#add({ folders, manifests: [...new Set([...manifests, ...(this.#unswept ?? [])])] });
     } finally {
       this.#known = undefined;

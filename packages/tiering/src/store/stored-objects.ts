@@ -22,8 +22,9 @@ export interface StoredManifest {
   readonly manifest: Manifest;
 }
 
-const OUTDATED =
-  'the store has later records than the metadata; if the nodes were started from a backup, mark them as restored and run moldau quorum recover';
+export const RESTORE_ADVICE =
+  'if the nodes were started from a backup, mark them as restored and run moldau quorum recover';
+const OUTDATED = `the store has later records than the metadata; ${RESTORE_ADVICE}`;
 
 /** Whether the pointer still names a manifest from before a restore or a recovery. */
 export function hasForeignManifest({ manifestKey }: RemotePointer, remoteId: Uuid): boolean {

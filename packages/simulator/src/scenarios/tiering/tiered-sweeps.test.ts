@@ -91,8 +91,9 @@ test('a sweep takes only keys that a broker of this or an earlier epoch has writ
 test('a sweep spares the objects of an upload that is running', () =>
   runScenario({ settings: { 'remote.log.storage.request.timeout.ms': 20_000 } }, async (s) => {
     await s.create();
+    // Only a sweep lists the segments. A leader lists the manifests before its first write too.
     const isSweep = () =>
-      s.store.requests.some(({ operation, key }) => operation === 'list' && key.includes('topics/'));
+      s.store.requests.some(({ operation, key }) => operation === 'list' && /topics\/(?!.*manifests)/.test(key));
     await s.sleep(35_000);
     expect(isSweep()).toBe(false);
     s.store.inject(({ operation, key }) =>
@@ -209,3 +210,30 @@ test('the deletions in a full store do not wait for a failed mark of each topic'
     await s.until('the prefix is empty', () => s.keys().length === 0);
     expect(marks.size).toBe(2);
   }));
+
+test('a node that starts from an unmarked backup leaves the later objects alone, and says why', async () => {
+  const untilBackup = async (s: TieredScenario) => {
+    await s.create({ 'file.delete.delay.ms': '20000' });
+    await s.writeAndOffload(1);
+  };
+  const later = await runScenario({}, async (s) => {
+    await untilBackup(s);
+    for (let uploads = 0; uploads < 2; uploads++) await s.writeAndOffload(1);
+    return s.store.objects;
+  });
+  // The same seed leads to the same node, as a backup would.
+  await runScenario({}, async (s) => {
+    await untilBackup(s);
+    s.crash(1);
+    for (const [key, bytes] of later) s.store.objects.set(key, bytes);
+    const keys = s.keys();
+    s.start(1);
+    await s.sleep(60_000);
+    expect(s.keys()).toEqual(keys);
+    await s.write(1);
+    await s.sleep(60_000);
+    expect(s.keys()).toEqual(keys);
+    const { brokers } = await s.admin.storage.status();
+    expect(brokers[0]!.stalled).toMatchObject([{ reason: expect.stringContaining('is newer than the metadata') }]);
+  });
+});
