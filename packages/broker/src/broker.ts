@@ -215,7 +215,7 @@ export class Broker implements ApiBroker {
       transport,
       scheduler,
       logger,
-      lost: (replica) => this.lifecycle.reportLostReplica(replica),
+      corrupt: (replica) => this.lifecycle.reportCorruptReplica(replica),
       onLeadershipChange: (partition) => {
         this.groups.onLeadershipChange(partition);
         this.transactions.onLeadershipChange(partition);

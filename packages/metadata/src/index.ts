@@ -44,6 +44,7 @@ export {
 } from './features.ts';
 export { finalizedFeatures, KRAFT_VERSION } from './finalized-features.ts';
 export { groupSetting, groupSettingError } from './group-setting.ts';
+export { hasOtherCopy } from './has-other-copy.ts';
 export { imageContents } from './image-contents.ts';
 export { type Changed, ImageDelta } from './image-delta.ts';
 export { imageDifference } from './image-difference.ts';

@@ -28,12 +28,14 @@ import {
   type ClusterImage,
   type ConfigResource,
   effectiveMinInsyncReplicas,
+  hasOtherCopy,
   type ImageDelta,
   type PartitionRegistration,
   peerAddress,
   ResourceType,
 } from '@moldau/metadata';
 import { methods, serveStream } from '@moldau/rpc';
+import { CorruptReplicas } from './corrupt-replicas.ts';
 import { ReplicaFetchers } from './follower/replica-fetchers.ts';
 import { awaitAcknowledged } from './leader/await-acknowledged.ts';
 import { type AppendRequest, type AppendTarget, DelayedAppend } from './leader/delayed-append.ts';
@@ -67,7 +69,7 @@ export interface ReplicaManagerOptions {
   readonly scheduler: DeadlineScheduler;
   readonly logger: Logger;
   /** Called when a log is corrupt. The replica must leave the ISR and ELR before it is re-replicated. */
-  readonly lost: (replica: PartitionId) => void;
+  readonly corrupt: (replica: PartitionId) => void;
   /** Called when this broker gains or loses a leadership, so that coordinators can load or unload the partition. */
   readonly onLeadershipChange?: (partition: Partition) => void;
   /** Sets `partition.remote`. If it returns false, the replica stays offline until `reapply` is called. */
@@ -111,6 +113,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   readonly #settingsByTopic = new Map<string, TopicConfiguration>();
   /** Replicas that the current registration reported as lost. Their logs are replaced by empty ones. */
   #lostReplicas: PartitionId[] = [];
+  readonly #corrupt: CorruptReplicas;
   readonly offline: OfflineReplicas;
   readonly peers: PeerBrokers;
   readonly handovers: Handovers;
@@ -126,6 +129,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.#options = options;
     this.lagMaxMs = configuration['replica.lag.time.max.ms'];
     this.offline = new OfflineReplicas(options.logs.directories, options.image, options.nodeId);
+    this.#corrupt = new CorruptReplicas(options);
     this.rejectedBatches = new RejectedBatches(scheduler);
     // An idle follower proves its liveness by fetching again, so the wait must be well below the lag limit.
     const waitMaxMs = Math.min(configuration['replica.fetch.wait.max.ms'], this.lagMaxMs / LAG_CHECKS);
@@ -202,10 +206,11 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   // --- the cluster
 
   /** Called when the controller has registered this incarnation. Roles apply once the image has the registration. */
-  registered(brokerEpoch: BrokerEpoch, lost: readonly PartitionId[] = []): void {
+  registered(brokerEpoch: BrokerEpoch, lost: readonly PartitionId[] = [], corrupt: readonly PartitionId[] = []): void {
     if (brokerEpoch === this.#brokerEpoch) return;
     this.#brokerEpoch = brokerEpoch;
     pushAll(this.#lostReplicas, lost);
+    this.#corrupt.registered(corrupt);
     this.#isCurrent = false;
     this.#fetchers.restart();
     this.#applyRoles();
@@ -350,6 +355,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     for (const partition of this.#partitions) partition.configure(this.#settings(partition.topicName));
     for (const [id, broker] of image.brokers) this.#brokerChanged(id, broker, now);
     for (const id of this.#lostReplicas.splice(0)) this.#remove(id, image.partition(id.topicId, id.partition));
+    this.#corrupt.settle(now, (partition) => this.#fail(partition));
     for (const registration of image.partitionsOn(nodeId)) {
       if (registration.leader === nodeId && !this.offline.staysOffline(registration))
         this.#previousEpochs.set(this.#getOrCreate(registration), registration.leaderEpoch);
@@ -414,6 +420,10 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     onDiskFull: (log) => this.#partitionOf(log)?.onDiskFull(),
     onFailed: (log, error) => this.#logFailed(log, error),
     hasOtherCopy: (log) => this.#hasOtherCopy(log),
+    requestQuarantine: (log, quarantine) => {
+      const partition = this.#partitionOf(log);
+      if (partition !== undefined) this.#corrupt.report(partition, quarantine, this.#options.scheduler.now());
+    },
   };
 
   /** Whether another replica is known to have all committed records. One that shut down uncleanly may lack some. */
@@ -421,8 +431,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const { isr = [], elr = [], inDoubt = [] } = this.#options.image.partition(topicId, index) ?? {};
     const role = this.partition(topicId, index)?.role;
     // The leader may know a newer ISR than the image does.
-    const inSync = role?.kind === 'leader' ? role.isr.isr : isr;
-    return [...inSync, ...elr].some((id) => id !== this.nodeId && !inDoubt.includes(id));
+    return hasOtherCopy({ isr: role?.kind === 'leader' ? role.isr.isr : isr, elr, inDoubt }, this.nodeId);
   }
 
   #logAdvanced(log: ReplicaLog): void {
@@ -433,17 +442,29 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   }
 
   #logFailed(log: ReplicaLog, error: IoError): void {
-    const { topicId, topicName, partition: index } = log;
+    const { topicName, partition: index } = log;
     const partition = this.#partitionOf(log);
     if (partition === undefined) return;
+    if (error.code === CORRUPT) return this.#replaceQuarantined(partition);
     this.#options.logger.error('a replica is offline because its log cannot be written', {
       topic: topicName,
       partition: index,
       ...errorFields(error),
     });
+    this.#fail(partition);
+  }
+
+  #fail(partition: Partition): void {
     this.#fetchers.unfollow(partition);
     partition.fail();
-    if (error.code === CORRUPT) this.#options.lost({ topicId, partition: index });
+  }
+
+  /** The files of a corrupt replica have been set aside, so an empty one can take its place. */
+  #replaceQuarantined(partition: Partition): void {
+    const { image, scheduler } = this.#options;
+    const registration = image.partition(partition.topicId, partition.partition);
+    this.#remove(partition, registration);
+    if (this.#isCurrent && registration?.replicas.includes(this.nodeId)) this.#apply(registration, scheduler.now());
   }
 
   /** The partition that uses this log. Undefined for a log that is being deleted, even if a new one has replaced it. */
@@ -467,6 +488,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     if (partition === undefined) return;
     this.#partitions.delete(topicId, index);
     this.#previousEpochs.delete(partition);
+    this.#corrupt.forget(partition);
     this.#fetchers.unfollow(partition);
     partition.stop(partition.leaderEpoch, error);
   }

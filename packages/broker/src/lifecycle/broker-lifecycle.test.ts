@@ -1,4 +1,5 @@
 import { Errors, type NodeId, type TopicId, uuidFromBytes, uuidToBytes } from '@moldau/core';
+import { changeToRecord } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import { BrokerCluster, LAST_EPOCH } from '../testing/broker-cluster.ts';
@@ -103,15 +104,22 @@ describe('BrokerLifecycle', () => {
     const registered = () => cluster.controller.image.brokers.get(1 as NodeId)?.epoch;
     const accept = cluster.register;
     cluster.register = (request) => {
-      lost.push(request.lost.map(({ topicId, partitions }) => [uuidFromBytes(topicId), partitions]));
+      lost.push(request.corrupt.map(({ topicId, partitions }) => [uuidFromBytes(topicId), partitions]));
       // The broker has not restarted, so its other replicas are not in doubt (P14).
-      if (request.lost.length > 0) expect(request.previousBrokerEpoch).toBe(registered());
+      if (request.corrupt.length === 0) return accept(request);
+      expect(request.previousBrokerEpoch).toBe(registered());
+      cluster.controller.publish(
+        changeToRecord(cluster.controller.image.partition(WEB, 0)!, { leader: 2 as NodeId, isr: [2 as NodeId] }),
+      );
       return accept(request);
     };
     const damaged = cluster.broker(1).log(WEB);
-    damaged.owner.onFailed?.(damaged, { code: 'EBADMSG', message: 'the batch at offset 0 is damaged' });
+    const queued: (() => void)[] = [];
+    const error = { code: 'EBADMSG', message: 'the batch at offset 0 is damaged' };
+    damaged.owner.requestQuarantine?.(damaged, () => queued.push(() => damaged.owner.onFailed?.(damaged, error)));
+    expect(queued).toEqual([]);
     cluster.run(100);
-    cluster.elect(WEB, 0, 2);
+    queued[0]!();
     cluster.run(1000);
     const copy = cluster.broker(1).log(WEB);
     expect(copy).not.toBe(damaged);

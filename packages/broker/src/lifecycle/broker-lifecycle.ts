@@ -8,6 +8,7 @@ import {
   type Logger,
   type NodeId,
   type Offset,
+  partitionsByTopicId,
   type Random,
   runAfter,
   type Timer,
@@ -39,9 +40,10 @@ export interface LostReplica {
 export interface LifecycleReplicas {
   /**
    * Called when a new incarnation is registered. Leader and follower roles apply only once the metadata contains this
-   * registration (P6). The registration has removed the replicas in `lost` from the ISR and ELR.
+   * registration (P6). The registration has removed the replicas in `lost` from the ISR and ELR, and may have removed
+   * those in `corrupt`.
    */
-  registered(epoch: BrokerEpoch, lost: readonly LostReplica[]): void;
+  registered(epoch: BrokerEpoch, lost: readonly LostReplica[], corrupt: readonly LostReplica[]): void;
   flushedPosition(topicId: TopicId, partition: number): FlushedPosition | undefined;
   /** Whether a flush is stalled, so that the controller should move leadership to other brokers (L3). */
   isFlushStalled(): boolean;
@@ -112,6 +114,8 @@ export class BrokerLifecycle {
   #isMeasuring = false;
   /** The lost replicas that have not been reported to the controller yet. */
   #lost: readonly LostReplica[];
+  /** Likewise the corrupt replicas, which the broker still has. */
+  #corrupt: readonly LostReplica[] = [];
   #onLeft: (() => void) | undefined;
   #closed = false;
 
@@ -159,10 +163,11 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Reports a replica lost at runtime. Only a registration removes it from the ISR and ELR, so this registers again.
+   * Reports a replica that has turned out to be corrupt. Only a registration removes it from the ISR and ELR, so this
+   * registers again.
    */
-  reportLostReplica(replica: LostReplica): void {
-    this.#lost = [...this.#lost, replica];
+  reportCorruptReplica(replica: LostReplica): void {
+    this.#corrupt = [...this.#corrupt, replica];
     if (this.#state !== 'fenced' && this.#state !== 'active') return;
     this.#register();
     this.#dropStream();
@@ -211,7 +216,7 @@ export class BrokerLifecycle {
     const { identity, channel, random, replicas, logger, clock, sessionTimeoutMs } = this.#options;
     this.#state = 'registering';
     this.#timer?.cancel();
-    const lost = this.#lost;
+    const [lost, corrupt] = [this.#lost, this.#corrupt];
     const request = messages.peer.RegisterBrokerRequest.create({
       clusterId: identity.clusterId,
       quorumId: this.#options.quorumId?.() ?? '',
@@ -226,12 +231,8 @@ export class BrokerLifecycle {
       features: identity.features.map(({ name, min, max }) => ({ name, min, max })),
       // A broker that registers again without a restart still has all its data, except for the replicas in `lost`.
       previousBrokerEpoch: this.cleanShutdownEpoch ?? -1,
-      lost: lost.map((replica) =>
-        messages.peer.TopicPartitions.create({
-          topicId: uuidToBytes(replica.topicId),
-          partitions: [replica.partition],
-        }),
-      ),
+      lost: partitionsByTopicId(lost),
+      corrupt: partitionsByTopicId(corrupt),
     });
     let loggedError: number | undefined;
     // The session of a previous process that has ended expires by then.
@@ -257,10 +258,11 @@ export class BrokerLifecycle {
           this.#epoch = response!.brokerEpoch as BrokerEpoch;
           this.#cleanShutdownEpoch = undefined; // Only the first registration uses the previous run's epoch.
           this.#state = 'fenced';
-          this.#lost = this.#lost.filter((replica) => !lost.includes(replica));
-          replicas.registered(this.#epoch, lost);
+          this.#lost = [];
+          this.#corrupt = this.#corrupt.filter((replica) => !corrupt.includes(replica));
+          replicas.registered(this.#epoch, lost, corrupt);
           logger.info('this broker registered with the controller', { brokerEpoch: this.#epoch });
-          if (this.#lost.length > 0) this.#register();
+          if (this.#corrupt.length > 0) this.#register();
           else this.sendHeartbeat();
         },
       );

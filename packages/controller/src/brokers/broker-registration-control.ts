@@ -14,6 +14,7 @@ import {
   type ClusterImage,
   cannotRead,
   changeGoals,
+  hasOtherCopy,
   isBanned,
   isDrained,
   isSuperseded,
@@ -72,7 +73,7 @@ export class BrokerRegistrationControl {
    * Registers a new incarnation of a broker (KIP-631) and decides how far its replicas can be trusted (P14). A replica
    * leaves the ISR and ELR if the disk has changed or the broker reports it lost. After an unclean shutdown it stays in
    * the ELR but is marked "in doubt": it may lack records, so it is elected only if no better replica exists. Only
-   * the replicas that the request names are offline afterward.
+   * the replicas that the request names are offline afterward. A corrupt replica counts as lost unless it is the last copy.
    *
    * The broker epoch is the offset of the registration record, so it exceeds all earlier ones. The same decision fences
    * the previous incarnation and bumps the leader epoch of every partition it led, even if no other replica can lead.
@@ -112,10 +113,13 @@ export class BrokerRegistrationControl {
     const superseded = supersede(this.#image, id, replaces && previous ? previous.directoryIds : []);
     const registration = registrationOf(request, this.#image.endOffset + level.length + superseded.length);
     const [lost, offline] = [namedPartitions(request.lost), namedPartitions(request.offline)];
+    const corrupt = namedPartitions(request.corrupt);
     const mayMark = gate.isOpen || level.length > 0;
     const stoppedCleanly = request.previousBrokerEpoch === previous?.epoch;
-    const partitionChanges = this.#partitions.withdraw(id, now, ({ topicId, partition }) => {
-      if (!sameDisk || lost.get(topicId)?.has(partition)) return { lost: id, online: id };
+    const partitionChanges = this.#partitions.withdraw(id, now, (state) => {
+      const { topicId, partition } = state;
+      const isSpare = corrupt.get(topicId)?.has(partition) && hasOtherCopy(state, id);
+      if (!sameDisk || isSpare || lost.get(topicId)?.has(partition)) return { lost: id, online: id };
       if (offline.get(topicId)?.has(partition)) return mayMark ? { offline: id } : { doubtful: id };
       return stoppedCleanly ? { online: id } : { doubtful: id, online: id };
     });

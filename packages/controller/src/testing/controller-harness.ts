@@ -142,7 +142,8 @@ export class ControllerHarness {
       offline: offline.map((partition) => ({ topicId: uuidToBytes(topicId!), partitions: [partition] })),
       logDirs,
       previousBrokerEpoch: after === 'clean' ? (this.#epochs.get(id) ?? -1) : -1,
-      // A broker sends one entry for each replica.
+      corrupt: [],
+      // An older broker sends one entry for each replica.
       lost: lost.map((partition) => ({ topicId: uuidToBytes(topicId!), partitions: [partition] })),
       features: [
         ...(features ?? supportedFeatures(this.configuration).filter(({ name }) => name === OPERATIONS_VERSION)),

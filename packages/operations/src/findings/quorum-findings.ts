@@ -103,7 +103,7 @@ function corruptReplicas(members: readonly Member[]): string[] {
   return members.flatMap(({ nodeId, report }) =>
     (report?.corruptReplicas ?? []).map(
       ({ name, offset }) =>
-        `offset ${offset} of ${name} is corrupt on broker ${nodeId}, which found no other replica to repair it from, so consumers stop there; see "Corrupt replica" in the runbook`,
+        `offset ${offset} of ${name} is corrupt on broker ${nodeId}, which found no other replica to repair it from, or waits for the controller to confirm one, so consumers stop there; see "Corrupt replica" in the runbook`,
     ),
   );
 }

@@ -153,7 +153,7 @@ export class ScenarioBroker {
       transport: node.transport,
       scheduler: new DeadlineScheduler(node),
       logger: { ...silentLogger, warn: (message, fields) => void this.#cluster.warnings.push({ message, ...fields }) },
-      lost: () => {},
+      corrupt: () => {},
     });
     this.#cluster.world.listen(node, new Map([[methods.Replication.Fetch.path, this.manager.acceptFollower]]));
     this.manager.registered(

@@ -293,6 +293,8 @@ export interface RegisterBrokerRequest {
   logDirs: string[];
   /** it has remote.log.storage.url */
   hasObjectStore: boolean;
+  /** replicas that count as lost if another one has all committed records; an older controller ignores them */
+  corrupt: TopicPartitions[];
 }
 export const RegisterBrokerRequest = message<RegisterBrokerRequest>('RegisterBrokerRequest', [
   [1, 'clusterId', 'string'],
@@ -309,6 +311,7 @@ export const RegisterBrokerRequest = message<RegisterBrokerRequest>('RegisterBro
   [12, 'offline', TopicPartitions, 'repeated'],
   [13, 'logDirs', 'string', 'repeated'],
   [14, 'hasObjectStore', 'bool'],
+  [15, 'corrupt', TopicPartitions, 'repeated'],
 ]);
 
 export interface RegisterBrokerResponse {

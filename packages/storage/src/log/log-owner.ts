@@ -13,4 +13,6 @@ export interface LogOwner<OwnedLog> {
    * corrupt. The metadata quorum omits it, because Raft votes depend on its log.
    */
   hasOtherCopy?(log: OwnedLog): boolean;
+  /** Lets the owner decide when a corrupt log with another copy is quarantined. If omitted, that happens at once. */
+  requestQuarantine?(log: OwnedLog, quarantine: () => void): void;
 }

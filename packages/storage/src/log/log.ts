@@ -580,11 +580,13 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return new Promise((resolve, reject) => this.#writer.run(async () => resolve(await work()), reject));
   }
 
-  /** Quarantines a corrupt log. If it is the only copy, returns false, and its valid batches are still served. */
+  /** Quarantines a corrupt log. Returns false if it stays, at least for now. Its valid batches are then still served. */
   tryQuarantine(error: IoError, offset: Offset): boolean {
     if (this.owner.hasOtherCopy?.(this) === false) return false;
-    this.#directory.quarantine(this, this.files.path, error, offset);
-    return true;
+    const quarantine = () => this.#directory.quarantine(this, this.files.path, error, offset);
+    if (this.owner.requestQuarantine === undefined) quarantine();
+    else this.owner.requestQuarantine(this, quarantine);
+    return this.owner.requestQuarantine === undefined;
   }
 
   #flushCheckpoint(): Promise<void> {

@@ -18,7 +18,7 @@ export interface DiskReaderHost {
   epochAt(offset: Offset): LeaderEpoch;
   /** Runs `work` while no write, truncation or deletion is in progress. */
   runExclusive<Result>(work: () => Promise<Result>): Promise<Result>;
-  /** Quarantines the corrupt log so that it is re-replicated. Returns false if no other replica has its records. */
+  /** Quarantines the corrupt log so that it is re-replicated. Returns false if the log stays, at least for now. */
   tryQuarantine(error: IoError, offset: Offset): boolean;
 }
 
@@ -26,14 +26,14 @@ const UNWRITTEN: IoError = {
   code: 'ENOSPC',
   message: 'the disk is full, so the newest records are not in their segment yet',
 };
-const ONLY_COPY = 'log is corrupt, and no other replica has its records; its valid batches are still served';
+const KEPT = 'log is corrupt; its valid batches are still served, unless another replica can replace it';
 
 /** Reads batches that are not cached from a log's segments. Each truncation of the log replaces this object. */
 export class DiskReader {
   readonly #directory: LogDirectory;
   readonly #files: ReplicaFiles;
   readonly #log: DiskReaderHost;
-  /** The offsets of corrupt batches that no other replica has. Each is logged once and not read again. */
+  /** The offsets of corrupt batches in a log that stays. Each is logged once and not read again. */
   readonly #corruptOffsets = new Set<Offset>();
 
   constructor(directory: LogDirectory, files: ReplicaFiles, log: DiskReaderHost) {
@@ -102,7 +102,7 @@ export class DiskReader {
     this.#files.segmentAt(offset)?.file.verified.forget();
     const error = { code: 'EBADMSG', message: `${path}: the batch at offset ${offset} is corrupt` };
     if (this.#log.tryQuarantine(error, offset)) return error;
-    if (!this.#corruptOffsets.has(offset)) this.#directory.logger.error(ONLY_COPY, { path, offset });
+    if (!this.#corruptOffsets.has(offset)) this.#directory.logger.error(KEPT, { path, offset });
     this.#corruptOffsets.add(offset);
     return error;
   }

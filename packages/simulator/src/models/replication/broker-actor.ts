@@ -77,7 +77,7 @@ export class BrokerActor
       transport: this.#transport(),
       scheduler: new DeadlineScheduler({ clock: this.#clock, timers: this.#clock }),
       logger: silentLogger,
-      lost: () => {},
+      corrupt: () => {},
     });
   }
 

@@ -135,6 +135,7 @@ export class ControllerActor
       rack: '',
       cordoned: false,
       hasObjectStore: false,
+      corrupt: [],
       offline: [],
       logDirs: [],
       previousBrokerEpoch: -1,
