@@ -37,7 +37,7 @@ export const electionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'controller/src/brokers/broker-registration-control.ts',
-        from: 'if (!sameDisk || lost.get(topicId)?.has(partition)) return { lost: id, online: id };',
+        from: 'if (!sameDisk || isSpare || lost.get(topicId)?.has(partition)) return { lost: id, online: id };',
         to: '',
       },
     ],

@@ -7,7 +7,9 @@ export const foundingMutants: readonly Mutant[] = [
   {
     id: 170,
     name: 'a majority founds a cluster despite controller.quorum.founding=all',
-    edits: [{ file: 'server/src/founding/founder-list.ts', from: "founding !== 'all'", to: 'founding !== undefined' }],
+    edits: [
+      { file: 'server/src/founding/founder-list.ts', from: "founding === 'majority'", to: 'founding !== undefined' },
+    ],
     model: 'founding-all',
   },
   {
