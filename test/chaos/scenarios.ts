@@ -17,6 +17,7 @@ import { leadersMoved } from './scenarios/leaders-moved.ts';
 import { leftAlone } from './scenarios/left-alone.ts';
 import { logDirFailed } from './scenarios/log-dir-failed.ts';
 import { backupsRestored, majorityLost } from './scenarios/majority-lost.ts';
+import { manyReplicasKilled, manyReplicasStopped } from './scenarios/many-replicas.ts';
 import { mixedVersions } from './scenarios/mixed-versions.ts';
 import { nodeCutOff, peerPortBlocked } from './scenarios/node-cut-off.ts';
 import { nodeMoved } from './scenarios/node-moved.ts';
@@ -58,6 +59,8 @@ export const scenarios: readonly Scenario[] = [
   nodeMoved,
   nodesRestarted,
   restartedAtOnce,
+  manyReplicasStopped,
+  manyReplicasKilled,
   nodesDecommissioned,
   clusterGrown,
   joinedAcrossMachines,
