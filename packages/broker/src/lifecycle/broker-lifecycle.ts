@@ -47,6 +47,7 @@ export interface LifecycleReplicas {
   flushedPosition(topicId: TopicId, partition: number): FlushedPosition | undefined;
   /** Whether a flush is stalled, so that the controller should move leadership to other brokers (L3). */
   isFlushStalled(): boolean;
+  readonly handovers: { readonly progress: number };
 }
 
 export interface BrokerIdentity {
@@ -88,6 +89,8 @@ export type LifecycleState = 'registering' | 'fenced' | 'active' | 'leaving' | '
 
 const REGISTRATION_TIMEOUT_MS = 3000;
 const RETRY_MS = 100;
+/** The controller ends the handovers of a shutdown after two seconds without a report of progress. */
+const LEAVING_HEARTBEAT_MS = 500;
 /** Only an operator can lift these rejections: a decommissioned or superseded node, and one of another cluster or history. */
 const lastingRejections: readonly number[] = [Errors.POLICY_VIOLATION, Errors.INCONSISTENT_CLUSTER_ID];
 const LASTING_RETRY_MS = 1000;
@@ -117,6 +120,8 @@ export class BrokerLifecycle {
   /** Likewise the corrupt replicas, which the broker still has. */
   #corrupt: readonly LostReplica[] = [];
   #onLeft: (() => void) | undefined;
+  /** The progress of the handovers at the last heartbeat. */
+  #handoverProgress = 0;
   #closed = false;
 
   constructor(options: LifecycleOptions) {
@@ -206,8 +211,10 @@ export class BrokerLifecycle {
     if (this.#closed || this.#epoch < 0 || this.#state === 'left') return;
     this.#timer?.cancel();
     const stream = this.#openStream();
+    const { heartbeatMs } = this.#options;
+    const intervalMs = this.#state === 'leaving' ? Math.min(heartbeatMs, LEAVING_HEARTBEAT_MS) : heartbeatMs;
     // Retry quickly without a stream: a new controller soon fences the brokers that have not contacted it.
-    this.#timer = runAfter(this.#options, stream ? this.#options.heartbeatMs : RETRY_MS, () => this.sendHeartbeat());
+    this.#timer = runAfter(this.#options, stream ? intervalMs : RETRY_MS, () => this.sendHeartbeat());
     this.#stream?.sentAt.push(this.#options.clock.now());
     stream?.send(this.#heartbeat());
   }
@@ -276,11 +283,14 @@ export class BrokerLifecycle {
     if (positions.length > 0) this.#positionsWanted = undefined;
     const sizes = this.#sizes;
     this.#sizes = undefined;
+    const hasProgressed = replicas.handovers.progress !== this.#handoverProgress;
+    this.#handoverProgress = replicas.handovers.progress;
     return messages.peer.HeartbeatRequest.create({
       brokerId: identity.id,
       brokerEpoch: this.#epoch,
       metadataOffset: appliedMetadata(),
       wantShutDown: this.#state === 'leaving',
+      handoversProgress: this.#state === 'leaving' && hasProgressed,
       wantRelieved: replicas.isFlushStalled(),
       positions,
       ...(sizes && { sizes }),

@@ -60,6 +60,7 @@ export class BrokerControl {
 
     const applied = request.metadataOffset as Offset;
     this.#sessions.heartbeat(broker.id, broker.epoch, request.stream, applied, now);
+    if (request.handoversProgress) this.#partitions.handovers.progressed(broker.id, now);
     const caughtUp = applied > broker.epoch;
     const { broker: after, outcome } = this.#nextState(broker, request, caughtUp, now);
     const shouldShutDown = request.wantShutDown && outcome === NO_OUTCOME && this.#canShutDown(after);

@@ -1,4 +1,4 @@
-import { type Configuration, type Instant, instantAfter, type NodeId, SECOND, uuidToBytes } from '@moldau/core';
+import { type Configuration, type Instant, instantAfter, NEVER, type NodeId, SECOND, uuidToBytes } from '@moldau/core';
 import {
   avoidsLeadership,
   type Changed,
@@ -15,7 +15,7 @@ import { completedReassignment } from './reassignment.ts';
 
 /** How long an intent is pursued. The balancer renews its intents, and an operator's request fails by then. */
 const INTENT_MS = 10 * SECOND;
-/** After this time, the remaining leaderships of a broker that shuts down move without a handover. */
+/** After this time without progress, the remaining leaderships of a broker that shuts down move without a handover. */
 const SHUTDOWN_MS = 2 * SECOND;
 /** The time between two requests for one partition, as a multiple of the time for which one may hold its writes. */
 const RETRY_FACTOR = 4;
@@ -36,8 +36,8 @@ interface Wanted {
   intent: (Intent & { readonly until: Instant }) | undefined;
   /** When the leader gets the next request. */
   due: Instant;
-  /** Set once the leader is known to shut down. */
-  deadline: Instant | undefined;
+  /** Since when the leader is known to shut down. */
+  leavingSince: Instant | undefined;
   /** The requests so far for a reassignment that waits to remove the leader. */
   attempts: number;
 }
@@ -69,6 +69,8 @@ export class WantedHandovers {
   readonly #configuration: Configuration;
   readonly #available: (id: NodeId) => boolean;
   readonly #wanted = new Map<string, Wanted>();
+  /** When each broker last reported that the handovers of its shutdown make progress. */
+  readonly #progressedAt = new Map<NodeId, Instant>();
   #due: Instant | undefined;
 
   constructor(image: ClusterImage, configuration: Configuration, available: (id: NodeId) => boolean) {
@@ -110,7 +112,7 @@ export class WantedHandovers {
       partition,
       intent: undefined,
       due: now,
-      deadline: undefined,
+      leavingSince: undefined,
       attempts: 0,
     };
     this.#wanted.set(keyOf(partition), wanted);
@@ -122,6 +124,11 @@ export class WantedHandovers {
   hurry(partition: PartitionRegistration, now: Instant): void {
     this.#track(partition, now).due = now;
     this.#wakeAt(now);
+  }
+
+  /** Gives all handovers of a broker that shuts down more time, because they share its successors' disks and links. */
+  progressed(id: NodeId, now: Instant): void {
+    this.#progressedAt.set(id, now);
   }
 
   /** Applies a partition change. It has invalidated the leader's proposal, if there was one. */
@@ -171,8 +178,7 @@ export class WantedHandovers {
       const { topicId, partition: index, leader, leaderEpoch, partitionEpoch } = wanted.partition;
       const successors = [...this.successorsOf(wanted.partition, now)];
       const isLeaving = this.isLeaving(wanted.partition);
-      if (isLeaving) wanted.deadline ??= instantAfter(now, SHUTDOWN_MS);
-      const { deadline = Number.POSITIVE_INFINITY } = wanted;
+      const deadline = isLeaving ? this.#shutdownDeadline(wanted, now) : NEVER;
       if (successors.length === 0 || !this.isUsedBy(leader) || now >= deadline) {
         this.#wanted.delete(key);
         if (this.#isRequired(wanted.partition)) outcomes.push(moveAtOnce(wanted.partition));
@@ -201,6 +207,12 @@ export class WantedHandovers {
     }
     const { records, reports } = joinAll(outcomes);
     return { records, whenCommitted: [...reports, ...calls.values()] };
+  }
+
+  #shutdownDeadline(wanted: Wanted, now: Instant): Instant {
+    wanted.leavingSince ??= now;
+    const progressedAt = this.#progressedAt.get(wanted.partition.leader) ?? wanted.leavingSince;
+    return instantAfter(Math.max(wanted.leavingSince, progressedAt), SHUTDOWN_MS);
   }
 
   /** Whether the image alone calls for another leader: this one shuts down, or a reassignment waits to remove it. */

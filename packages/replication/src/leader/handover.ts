@@ -18,6 +18,8 @@ export interface HandoverHost {
   readonly replicas: Pick<PartitionHost, 'scheduleIsrProposal'>;
   /** Whether the metadata image still shows this leader epoch. */
   isInImage(partition: Partition, role: Leadership): boolean;
+  /** Called when a successor has come closer to the log end, or has taken over. */
+  progressed(): void;
   /** `hasTimedOut` means that no successor reached the log end in time. */
   ended(handover: Handover, hasTimedOut: boolean): void;
 }
@@ -43,6 +45,8 @@ export class Handover implements WriteHold, PartitionWatcher, IterationTask, Exp
   #phase: Phase = 'approaching';
   /** The offset that a successor must reach: the log end when the approach, and then the hold, began. */
   #goal: Offset;
+  /** How many offsets the successors together lacked of the goal when they were last looked at. */
+  #lag = 0;
   /** The preferred successor has had its time, so any other may take over. */
   #isLate = false;
   #isProposed = false;
@@ -114,6 +118,7 @@ export class Handover implements WriteHold, PartitionWatcher, IterationTask, Exp
   end(hasTimedOut = false): void {
     this.partition.unwatch(this);
     this.#release('ended');
+    if (this.partition.role !== this.#role) this.#host.progressed();
     this.#host.ended(this, hasTimedOut);
   }
 
@@ -121,6 +126,9 @@ export class Handover implements WriteHold, PartitionWatcher, IterationTask, Exp
     const role = this.#role;
     const inSync = this.#terms.successors.filter((id) => role.isr.isr.includes(id));
     if (inSync.length === 0) return this.end();
+    const lag = inSync.reduce((sum, id) => sum + Math.max(this.#goal - role.position(id), 0), 0);
+    if (lag < this.#lag) this.#host.progressed();
+    this.#lag = lag;
     const successor = (this.#isLate ? inSync : inSync.slice(0, 1)).find((id) => role.position(id) >= this.#goal);
     if (successor === undefined) return;
     if (this.#phase === 'approaching') {

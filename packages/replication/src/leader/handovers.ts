@@ -41,6 +41,8 @@ export class Handovers implements HandoverHost, IterationTask {
   readonly scheduler: DeadlineScheduler;
   readonly #options: HandoversOptions;
   readonly replicas: Replicas;
+  /** Rises whenever a handover makes progress. A shutdown waits as long as it does. */
+  progress = 0;
   /** The requests that wait for their turn, or for the metadata that they are based on. */
   readonly #queued = new Map<string, Requested>();
   readonly #running = new Map<Partition, Handover>();
@@ -83,6 +85,10 @@ export class Handovers implements HandoverHost, IterationTask {
 
   isInImage({ topicId, partition }: Partition, { leaderEpoch }: Leadership): boolean {
     return this.#options.image.partition(topicId, partition)?.leaderEpoch === leaderEpoch;
+  }
+
+  progressed(): void {
+    this.progress++;
   }
 
   ended(handover: Handover, hasTimedOut: boolean): void {

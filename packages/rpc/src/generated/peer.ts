@@ -390,6 +390,8 @@ export interface HeartbeatRequest {
   stalled: TopicPartitions[];
   /** it has several log directories, and needs log.dirs.version raised to use them */
   wantLogDirs: boolean;
+  /** with want_shut_down: a successor has come closer or taken over since the last heartbeat */
+  handoversProgress: boolean;
 }
 export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
   [1, 'brokerId', 'int32'],
@@ -403,6 +405,7 @@ export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
   [9, 'offline', TopicPartitions, 'repeated'],
   [10, 'stalled', TopicPartitions, 'repeated'],
   [11, 'wantLogDirs', 'bool'],
+  [12, 'handoversProgress', 'bool'],
 ]);
 
 export interface HeartbeatResponse {
