@@ -53,7 +53,7 @@ export { droppedPatterns, NameFilter } from './text/name-filter.ts';
 export { NamePattern } from './text/name-pattern.ts';
 export * from './text/pattern-mistakes.ts';
 export { PatternSyntaxError } from './text/pattern-syntax.ts';
-export { instantAfter, NEVER, runAfter, sleep, type TimePorts, within } from './time.ts';
+export { instantAfter, NEVER, runAfter, sleep, type TimePorts, watchProgress, within } from './time.ts';
 export { TimeHeap } from './time-heap.ts';
 export type { Expiring, WheelEntry } from './timing-wheel.ts';
 export * from './topic-partitions.ts';

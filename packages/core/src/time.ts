@@ -29,3 +29,20 @@ export function within<Result>(ports: TimePorts, ms: number, work: Promise<Resul
     work.then(resolve, reject).finally(() => timer.cancel());
   });
 }
+
+/** How often `watchProgress` looks at the progress within its time limit. */
+const PROGRESS_CHECKS = 10;
+
+/** Calls `onStall` once `progress` has returned the same value for `ms`. Cancel the result when the work has ended. */
+export function watchProgress(ports: TimePorts, ms: number, progress: () => unknown, onStall: () => void): Timer {
+  let [last, checksLeft] = [progress(), PROGRESS_CHECKS];
+  const check = () => {
+    const current = progress();
+    checksLeft = current === last ? checksLeft - 1 : PROGRESS_CHECKS;
+    last = current;
+    if (checksLeft === 0) onStall();
+    else timer = runAfter(ports, ms / PROGRESS_CHECKS, check);
+  };
+  let timer = runAfter(ports, ms / PROGRESS_CHECKS, check);
+  return { cancel: () => timer.cancel() };
+}

@@ -11,12 +11,11 @@ import {
   TemporaryStartFailure,
 } from '@moldau/core';
 import { configurationSources, parseArguments, pinoLogger, Server } from './io/index.ts';
+import { stopAndExit } from './io/process/stop-and-exit.ts';
 
 /** A retry cannot succeed, so a supervisor should not restart the node. */
 const EXIT_CONFIGURATION = 2;
 const EXIT_USAGE = 64;
-/** A controlled shutdown takes seconds. After this time the process exits anyway. */
-const STOP_TIMEOUT_MS = 14_000;
 
 await main();
 
@@ -80,9 +79,7 @@ function stopOnSignal(server: () => Server | undefined, configuration: Configura
     stopping = true;
     logger.info('stopping', { signal });
     if (signal === 'SIGTERM') await server()?.node.maintenance.waitUntilSafeToStop();
-    setTimeout(() => process.exit(1), STOP_TIMEOUT_MS).unref();
-    await server()?.stop(); // it is safe to exit during startup, as in a crash
-    process.exit(0);
+    await stopAndExit(server(), logger);
   };
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop);
 }

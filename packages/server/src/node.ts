@@ -6,13 +6,13 @@ import {
   NO_LEADER,
   type Ports,
   resolveTopicConfiguration,
-  runAfter,
   type Services,
   type StoppedPart,
   type StreamAcceptor,
   type TopicConfiguration,
   type TopicId,
   type Transport,
+  watchProgress,
 } from '@moldau/core';
 import { imageAuthorizer, isDrill, MetadataLoader, supportsOperations } from '@moldau/metadata';
 import { type MembershipOptions, QuorumReplica } from '@moldau/raft';
@@ -67,7 +67,7 @@ import { LogEndImage } from './recovery/log-contents.ts';
 import { type RecoveryStart, startRecovery } from './recovery/recovery-start.ts';
 import { type RepairedNode, type RepairServices, repairServices } from './repair-services.ts';
 import { ClusterStats } from './stats/cluster-stats.ts';
-import { waitForShutdowns } from './wait-for-shutdowns.ts';
+import { isrMembershipsOfLeaving, waitForShutdowns } from './wait-for-shutdowns.ts';
 import { watchService } from './watch/watch-service.ts';
 
 /** A broker applies this many partitions in a few milliseconds. Two such parts can share an event-loop iteration. */
@@ -99,6 +99,12 @@ interface Recovered {
   readonly logs: LogManager;
   readonly metadata: Log;
 }
+
+type StopStep =
+  | 'moving the leaderships'
+  | 'waiting for the shutdowns of other brokers'
+  | 'closing the logs'
+  | 'closing the state store and the ports';
 
 type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
@@ -134,6 +140,7 @@ export class MoldauNode {
   readonly #follower: MetadataFollower;
   readonly #repairForClients: RepairServices['forClients'];
   readonly #ports: Ports;
+  #stopStep: StopStep = 'moving the leaderships';
 
   private constructor(parts: Parts & Roles & PrivateParts, ports: Ports, options: Started) {
     this.configuration = options.configuration;
@@ -288,26 +295,49 @@ export class MoldauNode {
     else this.broker.accept(stream, listener, logins);
   }
 
+  /** What `stop` is doing. */
+  get stopStep(): StopStep {
+    return this.#stopStep;
+  }
+
+  /** A value that changes as long as `stop` makes progress. */
+  get stopProgress(): string {
+    const handovers = this.broker?.replicas.handovers.progress;
+    return [this.#stopStep, handovers, isrMembershipsOfLeaving(this.loader.image), this.logs.closeProgress].join();
+  }
+
   /**
-   * Controlled shutdown: moves the leaderships away, then closes the logs cleanly. After `timeoutMs` it continues
-   * without the controller's approval. Never rejects.
+   * Controlled shutdown: moves the leaderships away, then closes the logs cleanly. After `timeoutMs` without progress
+   * it continues without the controller's approval. Never rejects.
    */
   async stop(timeoutMs = 5000): Promise<void> {
     const { broker } = this;
-    if (broker !== undefined) {
-      await new Promise<void>((resolve) => {
-        const timer = runAfter(this.#ports, timeoutMs, resolve);
-        broker.leave(() => {
-          timer.cancel();
-          resolve();
-        });
-      });
-    }
+    const stoppingSince = this.#ports.clock.now();
+    if (broker !== undefined) await this.#leave(broker, timeoutMs);
+    this.#stopStep = 'waiting for the shutdowns of other brokers';
     if (this.quorum.own().mayLead) await waitForShutdowns(this.loader, this.#ports, timeoutMs);
     const brokerEpoch = broker?.state === 'left' ? broker.lifecycle.cleanShutdownEpoch : undefined;
     this.#closeRoles();
-    await this.logs.close(brokerEpoch === undefined ? {} : { brokerEpoch });
+    this.#stopStep = 'closing the logs';
+    await this.logs.close({ brokerEpoch, stoppingSince });
+    this.#stopStep = 'closing the state store and the ports';
     await this.#releaseDirectory();
+  }
+
+  #leave(broker: Broker, timeoutMs: number): Promise<void> {
+    const progress = () => `${broker.replicas.handovers.progress} ${isrMembershipsOfLeaving(this.loader.image)}`;
+    return new Promise((resolve) => {
+      const watch = watchProgress(this.#ports, timeoutMs, progress, () => {
+        this.#ports.logger.warn(
+          `the controlled shutdown has made no progress for ${timeoutMs} ms; stopping without the controller's approval`,
+        );
+        resolve();
+      });
+      broker.leave(() => {
+        watch.cancel();
+        resolve();
+      });
+    });
   }
 
   /** Flushes and closes the logs without a controlled shutdown, for `NodeOptions.restart`. Never rejects. */

@@ -1,20 +1,18 @@
-import { type Clock, runAfter, type Timers } from '@moldau/core';
-import type { MetadataLoader } from '@moldau/metadata';
+import { type Clock, runAfter, type Timers, watchProgress } from '@moldau/core';
+import type { BrokerRegistration, ClusterImage, MetadataLoader } from '@moldau/metadata';
 
 /** Other nodes may still be waiting for this node's last responses, and for the latest high watermark. */
 const LINGER_MS = 50;
 
 /**
- * Resolves when no broker is in controlled shutdown, or after `timeoutMs`. If all nodes stop together, the quorum must
- * stay up until the controller has approved each shutdown, or the last brokers would time out.
+ * Resolves when no broker is in controlled shutdown, or none has made progress for `timeoutMs`. If all nodes stop
+ * together, the quorum must stay up until the controller has approved each shutdown, or the last brokers would time out.
  */
 export function waitForShutdowns(
   loader: MetadataLoader,
   ports: { readonly clock: Clock; readonly timers: Timers },
   timeoutMs: number,
 ): Promise<void> {
-  const isLeaving = () =>
-    [...loader.image.brokers.values()].some(({ shuttingDown, fenced }) => shuttingDown && !fenced);
   if (timeoutMs <= 0) return Promise.resolve();
   return new Promise((resolve) => {
     const finish = () => {
@@ -23,10 +21,21 @@ export function waitForShutdowns(
       runAfter(ports, LINGER_MS, resolve);
     };
     const check = () => {
-      if (!isLeaving()) finish();
+      if (leavingBrokers(loader.image).length === 0) finish();
     };
     const detach = loader.listen(check);
-    const timer = runAfter(ports, timeoutMs, finish);
+    const timer = watchProgress(ports, timeoutMs, () => isrMembershipsOfLeaving(loader.image), finish);
     check();
   });
+}
+
+/** The ISRs that the brokers in controlled shutdown have yet to leave. Their number falls while those make progress. */
+export function isrMembershipsOfLeaving(image: ClusterImage): number {
+  let count = 0;
+  for (const { id } of leavingBrokers(image)) for (const { isr } of image.partitionsOn(id)) if (isr.includes(id)) count++;
+  return count;
+}
+
+function leavingBrokers(image: ClusterImage): BrokerRegistration[] {
+  return [...image.brokers.values()].filter(({ shuttingDown, fenced }) => shuttingDown && !fenced);
 }

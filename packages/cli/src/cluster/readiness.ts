@@ -28,11 +28,16 @@ export async function waitUntilReady(http: string, signal: AbortSignal, hasTls =
   return undefined;
 }
 
+/** Whether the node's event loop runs. A port with TLS also responds to plain HTTP. */
+export async function responds(http: string, timeoutMs: number): Promise<boolean> {
+  return (await probeReadiness(http, false, Math.max(timeoutMs, POLL_MS))) !== undefined;
+}
+
 /**
  * Returns the status of `/readyz`, or a key of IDLE. It uses a raw socket, because loading `node:http` would take CPU
  * time from the starting nodes. The request contains no secret, so the certificate need not be verified.
  */
-function probeReadiness(http: string, withTls: boolean): Promise<string | undefined> {
+function probeReadiness(http: string, withTls: boolean, timeoutMs = 0): Promise<string | undefined> {
   return new Promise((resolve) => {
     const socket = withTls
       ? process.getBuiltinModule('node:tls').connect({ ...splitAddress(http), rejectUnauthorized: false })
@@ -43,6 +48,7 @@ function probeReadiness(http: string, withTls: boolean): Promise<string | undefi
       resolve([...IDLE.keys()].find((note) => text.includes(note)) ?? /^HTTP\/1\.1 (\d+)/.exec(text)?.[1]);
       socket.destroy();
     });
+    socket.setTimeout(timeoutMs, () => socket.destroy());
     socket.on('error', () => resolve(undefined));
     socket.once('close', () => resolve(undefined));
   });

@@ -10,7 +10,7 @@ export interface Flushable {
  * arrive meanwhile share the next flush. At most `flushesMax` flushes run at once, in the order requested.
  */
 export class Flusher {
-  readonly #flushesMax: number;
+  #flushesMax: number;
   readonly #clock: Clock;
   readonly #metrics: Metrics;
   readonly #waiting = new Set<Flushable>();
@@ -24,6 +24,12 @@ export class Flusher {
 
   request(log: Flushable): void {
     this.#waiting.add(log);
+    this.#next();
+  }
+
+  /** Called once at shutdown. Flushes then also take the half of the directory's I/O threads that was left for reads. */
+  useAllThreads(): void {
+    this.#flushesMax *= 2;
     this.#next();
   }
 

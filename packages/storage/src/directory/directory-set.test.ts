@@ -223,7 +223,7 @@ test('a shutdown closes the logs of a healthy directory while another one is sta
   for (const log of stalled) appendBatches(log, machine, 1, { bytes: 300_000 });
   await machine.run();
   machine.held.clear();
-  const closing = vi.spyOn(healthy, 'close');
+  const closing = vi.spyOn(healthy, 'flushAndStop');
   const closed = manager.close();
   await machine.run();
   expect(closing).toHaveResolved();

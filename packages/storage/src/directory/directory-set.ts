@@ -134,7 +134,7 @@ export class DirectorySet {
     for (const log of logs) if (!log.isDeleting) this.takeOffline(log, directory);
     for (const log of logs) {
       log.fail(error);
-      void log.close(false).catch(() => {});
+      void log.abandon().catch(() => {});
     }
     void directory.journal?.stop();
     directory.removals.close();

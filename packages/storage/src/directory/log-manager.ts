@@ -26,6 +26,7 @@ import { Scrubber } from '../recovery/scrubber.ts';
 import { DirectorySet, type DirectorySetOptions } from './directory-set.ts';
 import { inParallel } from './in-parallel.ts';
 import { LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
+import { LogShutdown } from './log-shutdown.ts';
 import { failDirectory, type LostReplica, prepareDirectory, recoverReplica, reportLost } from './recover-directory.ts';
 import { flushed, type ReplicaCheckpoint } from './replica-checkpoints.ts';
 import { sharedName } from './replica-directories.ts';
@@ -59,6 +60,12 @@ export interface NewLog {
   readonly settings: TopicConfiguration;
 }
 
+export interface CloseOptions {
+  readonly brokerEpoch?: BrokerEpoch | undefined;
+  /** When the node began to stop. The default is now. */
+  readonly stoppingSince?: Instant;
+}
+
 type Positions = Pick<ReplicaCheckpoint, 'recoveryPoint' | 'highWatermark' | 'logStartOffset'>;
 
 const AT_ZERO = { recoveryPoint: 0, highWatermark: 0, logStartOffset: 0 } as Positions;
@@ -67,6 +74,8 @@ const CLEAN_SHUTDOWN = 'clean-shutdown';
 const TICK_MS = 1000;
 const SECOND = 1000;
 const FIRST_RETENTION_MS = 30 * SECOND;
+/** A node that has been stopping for this long saves no more indexes. Supervisors commonly kill it after 20 or 30 s. */
+const SAVE_UNTIL_MS = 10 * SECOND;
 const MINUTE = 60 * SECOND;
 const DAY = 24 * 60 * MINUTE;
 const MiB = 1024 * 1024;
@@ -93,6 +102,7 @@ export class LogManager {
   #cleanShutdownEpoch: BrokerEpoch | undefined;
   #waitingForTick: (() => void)[] = [];
   #closing = false;
+  #shutdown: LogShutdown | undefined;
   #timer: Timer | undefined;
   #nextCheckpoint: Instant;
   #nextRetention: Instant;
@@ -288,41 +298,39 @@ export class LogManager {
     });
   }
 
+  /** A value that changes as long as `close` makes progress. */
+  get closeProgress(): string {
+    return [this.#shutdown?.steps, ...this.#all.map(({ queuedBytes }) => queuedBytes)].join();
+  }
+
   /**
-   * Flushes and closes all logs. Only if all succeed does it record a clean shutdown with `brokerEpoch`. Never rejects.
+   * Flushes all logs. Only if all succeed does it record a clean shutdown with `brokerEpoch`. It then saves the files
+   * that recovery can rebuild, while time remains. Never rejects.
    */
-  async close(options: { readonly brokerEpoch?: BrokerEpoch } = {}): Promise<void> {
-    await this.#closeCleanly(options.brokerEpoch);
+  async close(options: CloseOptions = {}): Promise<void> {
+    const { clock, logger } = this.#options;
+    const { brokerEpoch, stoppingSince = clock.now() } = options;
+    const stopped = this.#stopBackgroundWork();
+    this.#shutdown = new LogShutdown(this.#logs);
+    const isFlushed = await this.#shutdown.flush();
+    await stopped;
+    if (isFlushed && this.#home.failure === undefined) await this.#recordCleanShutdown(brokerEpoch);
+    const replicas = await this.#shutdown.close(instantAfter(stoppingSince, SAVE_UNTIL_MS));
+    if (replicas > 0)
+      logger.info('no time was left to save the indexes of some replicas; the next start rebuilds them', { replicas });
     for (const directory of this.#all) directory.markClosed();
   }
 
-  async #closeCleanly(brokerEpoch: BrokerEpoch | undefined): Promise<void> {
-    const stopped = this.#stopBackgroundWork();
-    let clean = this.#home.failure === undefined;
-    const closeLog = async (log: Log) => {
-      if (log.hasDeferredWrite) await log.directory.journal?.ballast.release();
-      await log.close().catch((error: IoError) => {
-        clean = false;
-        this.#home.logger.warn('log was not closed cleanly at shutdown', {
-          topic: log.topicName,
-          partition: log.partition,
-          ...errorFields(error),
-        });
-      });
-    };
-    // A stalled disk must not keep the logs of the other directories open.
-    const byDirectory = Map.groupBy(this.#logs, ({ directory }) => directory);
-    await Promise.all(Array.from(byDirectory.values(), (logs) => inParallel(logs, closeLog)));
-    await stopped;
-    if (!clean || this.#home.failure !== undefined) return;
+  async #recordCleanShutdown(brokerEpoch: BrokerEpoch | undefined): Promise<void> {
     this.checkpoint();
     try {
       for (const { journal } of this.#online) await journal?.remove();
       // The controller may not know yet that the replicas of a failed directory can lack records.
       if (this.#online.length < this.#all.length) return;
       await this.#options.afterJournalRemoved?.();
-      // Write the clean-shutdown marker last, because it asserts that everything else is durable.
+      // Write the clean-shutdown marker last, because it asserts that all records and checkpoints are durable.
       await flushed(this.#state, [[CLEAN_SHUTDOWN, brokerEpoch]]);
+      if (brokerEpoch !== undefined) this.#home.logger.info('flushed all logs, and recorded the clean shutdown');
     } catch (error) {
       this.#home.logger.warn('cannot record the clean shutdown of the log directory', errorFields(error));
     }
@@ -331,7 +339,7 @@ export class LogManager {
   /** Closes the files without flushing, so that the next startup recovers as after a crash. Never rejects. */
   async abandon(): Promise<void> {
     const stopped = this.#stopBackgroundWork();
-    await inParallel([...this.#logs], (log) => log.close(false).catch(() => {}));
+    await inParallel([...this.#logs], (log) => log.abandon().catch(() => {}));
     await stopped;
     for (const directory of this.#all) directory.markClosed();
   }

@@ -51,6 +51,7 @@ export interface ProducerSeed {
 }
 
 const NO_OWNER: LogOwner<Log> = {};
+const CLOSED: IoError = { code: 'ECANCELED', message: 'the log is closed' };
 /** A crash before the seed is on disk leaves a log that is empty at offset 0, not one that lacks producers (TS5). */
 const UNSEEDED = { recoveryPoint: 0 as Offset, highWatermark: 0 as Offset, logStartOffset: 0 as Offset };
 
@@ -467,17 +468,41 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.#lazyWriter?.durability.request();
   }
 
-  /** Closes the log. With `save`, it first flushes all data and indexes; if that fails, it closes and rejects. */
-  async close(save = true): Promise<void> {
-    this.#failure ??= { code: 'ECANCELED', message: 'the log is closed' };
+  /** The bytes that recovery would scan, because no producer snapshot covers them. */
+  get unsavedBytes(): number {
+    return this.#lazyWriter?.unsavedBytes ?? 0;
+  }
+
+  /** Stops the log once all its records are flushed in its segments. If that fails, it stops and rejects. */
+  async flushAndStop(): Promise<void> {
+    this.#failure ??= CLOSED;
     try {
-      if (!save) return await this.#writer.finish(() => Promise.resolve());
       await this.#writer.drain();
       if (this.#writer.durability.hasEntries) await this.flushSegments();
-      if (this.#writer.unsavedBytes > 0 || this.files.hasNewIndexes) await this.#writer.save();
     } finally {
-      this.#writer.stop();
-      this.#lazyReader?.evictAll();
+      this.stop();
+    }
+  }
+
+  /** Stops the log at once. It drops the records that it has not written, none of which was acknowledged. */
+  stop(): void {
+    this.#failure ??= CLOSED;
+    this.#writer.stop();
+    this.#lazyReader?.evictAll();
+  }
+
+  /** Saves the files that recovery would otherwise rebuild (S7). Call it only after `flushAndStop` has succeeded. */
+  async saveSidecars(): Promise<void> {
+    if (this.unsavedBytes > 0 || this.files.hasNewIndexes) await this.#writer.save();
+  }
+
+  /** Closes the log after the file operation in progress, without a flush. */
+  async abandon(): Promise<void> {
+    this.#failure ??= CLOSED;
+    try {
+      await this.#writer.finish(() => Promise.resolve());
+    } finally {
+      this.stop();
       await this.files.close();
     }
   }

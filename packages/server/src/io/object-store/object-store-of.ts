@@ -7,7 +7,7 @@ import { DirectoryStore } from './directory-store.ts';
 import type { S3Route } from './s3-route.ts';
 import type { S3Options, S3Store } from './s3-store.ts';
 
-/** How long a node that stops waits for a mount that hangs. Its process still cannot exit before the calls return. */
+/** How long a node that stops waits for a mount that hangs. */
 const CLOSE_MS = 5000;
 
 /** The store of `remote.log.storage.url`, if any. It does no I/O until its first request. `undo` gets its cleanup. */
