@@ -10,6 +10,7 @@ import {
 import { attachDirectories, type DirectorySetOptions, hasAttachedDirectories, LogManager } from '@moldau/storage';
 import type { Established } from './founding/establish-identity.ts';
 import { markCompactedLogs, markJournal, markLogDirs, unmarkJournal } from './node-identity.ts';
+import { withPacedFlushes } from './paced-flushes.ts';
 
 /** Below this size a copy is cheaper than a separate `sendfile` call. */
 const REGION_BYTES_MIN = 32 * 1024;
@@ -29,7 +30,7 @@ export async function openLogs(
   return await LogManager.open({
     path: directory,
     directories: hasSeveral ? await attach(options, loader, ports) : undefined,
-    files,
+    files: withPacedFlushes(files, `${directory}/__cluster_metadata-0`),
     state,
     frames,
     cacheBytesMax: options.cacheBytesMax ?? ports.memory.cacheBytes,

@@ -1,6 +1,8 @@
 import type { Clock, Instant, Metrics } from '@moldau/core';
 
 export interface Flushable {
+  /** Set for the metadata log, whose flushes wait for no other log's. A late one would cost the quorum its leader. */
+  readonly isUrgent?: boolean;
   /** Flushes everything written so far. Calls `done` asynchronously, even after a failure. */
   flush(done: () => void): void;
 }
@@ -24,6 +26,7 @@ export class Flusher {
 
   request(log: Flushable): void {
     this.#waiting.add(log);
+    this.#startIfUrgent(log);
     this.#next();
   }
 
@@ -55,15 +58,23 @@ export class Flusher {
   #next(): void {
     for (const log of this.#waiting) {
       if (this.#running.size >= this.#flushesMax) return;
-      if (this.#running.has(log)) continue;
-      this.#waiting.delete(log);
-      const since = this.#clock.now();
-      this.#running.set(log, since);
-      log.flush(() => {
-        this.#running.delete(log);
-        this.#metrics.duration('log_flush_ms', this.#clock.now() - since);
-        this.#next();
-      });
+      if (!this.#running.has(log)) this.#start(log);
     }
+  }
+
+  #startIfUrgent(log: Flushable): void {
+    if (log.isUrgent && this.#waiting.has(log) && !this.#running.has(log)) this.#start(log);
+  }
+
+  #start(log: Flushable): void {
+    this.#waiting.delete(log);
+    const since = this.#clock.now();
+    this.#running.set(log, since);
+    log.flush(() => {
+      this.#running.delete(log);
+      this.#metrics.duration('log_flush_ms', this.#clock.now() - since);
+      this.#startIfUrgent(log);
+      this.#next();
+    });
   }
 }

@@ -82,6 +82,10 @@ export class LogDurability implements Flushable, JournalMember {
     this.segmentsFlushedOffset = writer.segmentsEndOffset;
   }
 
+  get isUrgent(): boolean {
+    return this.#directory.reserve.reservedFor === this.#log;
+  }
+
   /**
    * Called when batches were written to the end of a segment, before `segmentsEndOffset` rises to `upTo`. From then on the
    * cache may reuse their memory.
