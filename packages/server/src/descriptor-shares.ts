@@ -26,6 +26,8 @@ const PEER_CONNECTIONS = 4096;
 const HTTP_CONNECTIONS = 1024;
 const IDLE_FILES = 500;
 const JOURNALED_LOGS = 65_536;
+/** The descriptors that are never spare: the reserve, and as many again for other nodes and for new connections. */
+const NEVER_SPARE = 2 * RESERVE_MAX;
 
 /** Divides `limit`, which is `ulimit -n`. Throws if the settings leave no descriptors for clients. */
 export function descriptorShares(limit: number, configuration: Configuration): DescriptorShares {
@@ -47,4 +49,9 @@ export function descriptorShares(limit: number, configuration: Configuration): D
     idleFiles: share(8, IDLE_FILES),
     journaledLogs: share(8, JOURNALED_LOGS),
   };
+}
+
+/** How many descriptors the journal's logs may use, even beyond their share, beside this many client connections. */
+export function spareDescriptors(limit: number, clientConnections: number): number {
+  return Math.min(limit - NEVER_SPARE - clientConnections, JOURNALED_LOGS);
 }

@@ -18,7 +18,7 @@ import {
 } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import type { InProcessRegistry } from '@moldau/rpc';
-import { type DescriptorShares, descriptorShares } from '../descriptor-shares.ts';
+import { type DescriptorShares, descriptorShares, spareDescriptors } from '../descriptor-shares.ts';
 import {
   checkVotersConfigured,
   type Listeners,
@@ -234,9 +234,9 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   };
   const cluster = addresses(configuration, listeners, peers, clients);
   const founding = { ownSeeds, resolveSeed, serveWhileFounding: servePeers, signal: options.signal, restart };
-  const local = { configuration, directory, logDirs, ...ofProcess(options, metrics, shares, () => running?.node) };
+  const local = { directory, logDirs, ...ofProcess(options, metrics, shares, clients, () => running?.node) };
   const firstUsers = initialUsers(configuration, ports);
-  const node = await MoldauNode.start({ ...cluster, ...founding, ...local, firstUsers }, ports);
+  const node = await MoldauNode.start({ ...cluster, ...founding, ...local, configuration, firstUsers }, ports);
   running = { node, ports, directory, logins: authentication.open(node, ports, options.timeouts) };
   const limited = limitedPorts(node, node.configuration, logger, shares.clientConnections);
   const secured = listeners.clients.map(({ name }, index) => security.listener(name, limited(name, clients[index]!)));
@@ -289,12 +289,14 @@ function ofProcess(
   { logger }: ServerOptions,
   metrics: ProcessMetrics,
   shares: DescriptorShares,
+  clients: readonly Port[],
   node: () => MoldauNode | undefined,
 ) {
+  const connections = () => clients.reduce((sum, port) => sum + port.connections, 0);
   return {
     mountPointOf,
     idleFilesMax: shares.idleFiles,
-    journal: { logsMax: shares.journaledLogs },
+    journal: { logsMax: shares.journaledLogs, spareDescriptors: () => spareDescriptors(descriptorLimit(), connections()) },
     processStats: metrics.processStats,
     processDetails: () => processDetails(node(), metrics, logger),
   };

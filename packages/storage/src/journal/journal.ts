@@ -32,6 +32,8 @@ export interface JournalOptions {
   readonly fileMs?: number;
   /** The number of logs that may rely on the journal at once. Each keeps a segment file open until it is flushed. */
   readonly logsMax?: number | undefined;
+  /** Raises `logsMax` to the number of file descriptors that nothing else needs at present. */
+  readonly spareDescriptors?: () => number;
   /** Awaited before the first journal file is created, so that the node can lock out versions that would ignore it. */
   readonly beforeFirstFile?: () => Promise<void>;
 }
@@ -99,6 +101,8 @@ const FILE_BYTES_MAX = 256 * MiB;
 const COMMITS_PER_PADDING = 8;
 /** Trimming uses few of the flusher's slots, because acknowledgements wait for the others. */
 const TRIM_FLUSHES_MAX = 2;
+/** The journal is trimmed at once when connections have taken this many of the spare descriptors that its logs use. */
+const EXCESS_LOGS_MAX = 1024;
 /** The journal leaves this much of the disk to the logs, in addition to twice its own size. */
 const FREE_BYTES_MIN = 64 * MiB;
 /** After a failed write, the logs flush their own segments for this long. */
@@ -179,6 +183,7 @@ export class Journal {
   /** Call it about once a second. `isScarce` means that logs are waiting for disk space or file descriptors. */
   tick(isScarce: boolean): void {
     const now = this.#host.clock.now();
+    isScarce ||= this.#members.size > this.#logsMax + EXCESS_LOGS_MAX;
     if (isScarce) this.#suspendedUntil = now + SUSPENDED_MS;
     if (this.#bypassedFor !== undefined && now - this.#warnedAt >= WARNING_INTERVAL_MS) {
       const fields = { reason: this.#bypassedFor };
@@ -230,11 +235,16 @@ export class Journal {
   }
 
   #limitReached(member: JournalMember): string | undefined {
-    if (this.#members.size >= (this.#options.logsMax ?? 4096) && !this.#members.has(member))
+    if (!this.#members.has(member) && this.#members.size >= this.#logsMax)
       return 'too many partitions are active for the limit on open files; raise ulimit -n';
     // The journal stops growing, so that the replay after a crash stays short.
     if (this.#closed.length > 1) return 'the disk flushes segments more slowly than the journal grows';
     return this.#host.reserve.availableBytes < FREE_BYTES_MIN ? 'the disk is nearly full' : undefined;
+  }
+
+  get #logsMax(): number {
+    const { logsMax = 4096, spareDescriptors } = this.#options;
+    return Math.max(logsMax, spareDescriptors?.() ?? 0);
   }
 
   get #isSuspended(): boolean {
