@@ -13,7 +13,7 @@ export interface DescriptorShares {
   readonly idleFiles: number;
   /**
    * The number of logs that may keep a segment file open until the journal is trimmed. If descriptors run out, the
-   * journal is trimmed at once.
+   * journal is trimmed at once. As many logs with `log.durability=page-cache` may keep one open until their flush.
    */
   readonly journaledLogs: number;
 }

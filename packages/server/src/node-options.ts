@@ -45,6 +45,8 @@ export interface NodeOptions {
   readonly cacheBytesMax?: number | undefined;
   /** How many segment files may stay open while unused. It depends on the process's limit on file descriptors. */
   readonly idleFilesMax?: number | undefined;
+  /** How many logs may keep a segment file open because no flush is due. It depends on the same limit. */
+  readonly unflushedLogsMax?: number | undefined;
   /**
    * The smallest read that is sent straight from its file instead of copied. The simulator lowers it, because it has
    * small records.

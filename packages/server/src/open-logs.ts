@@ -36,6 +36,7 @@ export async function openLogs(
     cacheBytesMax: options.cacheBytesMax ?? ports.memory.cacheBytes,
     indexBytesMax: Math.max(ports.memory.cacheBytes, INDEX_BYTES_MIN),
     idleFilesMax: options.idleFilesMax,
+    unflushedLogsMax: options.unflushedLogsMax,
     clock,
     timers,
     logger,

@@ -296,6 +296,7 @@ function ofProcess(
   return {
     mountPointOf,
     idleFilesMax: shares.idleFiles,
+    unflushedLogsMax: shares.journaledLogs,
     journal: { logsMax: shares.journaledLogs, spareDescriptors: () => spareDescriptors(descriptorLimit(), connections()) },
     processStats: metrics.processStats,
     processDetails: () => processDetails(node(), metrics, logger),

@@ -162,7 +162,13 @@ export class LogDurability implements Flushable, JournalMember {
       segmentsEndOffset - this.flushedOffset >= settings['flush.messages'] ||
       this.#isOlderThan(settings['flush.ms']) ||
       this.#hasUnflushedClosedSegment;
-    if (due) this.#directory.flusher.request(this);
+    const { flusher, unflushedLogs } = this.#directory;
+    if (due) flusher.request(this);
+    else if (!flusher.isWaiting(this)) unflushedLogs.add(this);
+  }
+
+  flushSoon(): void {
+    if (this.#writer.isOpen) this.#directory.flusher.request(this);
   }
 
   async flushEntries(): Promise<void> {
@@ -193,6 +199,7 @@ export class LogDurability implements Flushable, JournalMember {
     const waiters = this.#waiters ?? [];
     this.#waiters = undefined;
     this.#unflushedSince = undefined;
+    directory.unflushedLogs.delete(this);
     this.#flushingTo = segmentsEndOffset;
     this.#lastDirectBytes = this.#directBytes;
     this.#directBytes = 0;
@@ -231,6 +238,7 @@ export class LogDurability implements Flushable, JournalMember {
   /** Starts no more flushes. After a failed flush, another could succeed although data is lost. */
   stop(error: IoError): void {
     this.#stopped = error;
+    this.#directory.unflushedLogs.delete(this);
     for (const { reject } of this.#waiters ?? []) reject(error);
     this.#waiters = undefined;
     this.withdraw();

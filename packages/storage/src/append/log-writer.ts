@@ -476,6 +476,7 @@ export class LogWriter implements DurabilityWriter {
     for (const { reject } of this.#drained.splice(0)) reject(error);
     this.deferred.rejectWaiters(error);
     this.#directory.journal?.makeRoom();
+    if (error.code === 'EMFILE' || error.code === 'ENFILE') this.#directory.unflushedLogs.flushAll();
     const { clock, timers } = this.#directory;
     const deadline = (clock.now() + DISK_FULL_RETRY_MS) as ReturnType<typeof clock.now>;
     this.#retry = timers.at(deadline, () => {

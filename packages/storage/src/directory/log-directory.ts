@@ -13,6 +13,7 @@ import type {
   Yield,
 } from '@moldau/core';
 import { Flusher } from '../append/flusher.ts';
+import { UnflushedLogs } from '../append/unflushed-logs.ts';
 import { Journal, type JournalOptions } from '../journal/journal.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import type { LogOwner } from '../log/log-owner.ts';
@@ -63,6 +64,8 @@ export interface LogDirectoryOptions {
   readonly verifiedRunsBytesMax?: number;
   /** The maximum number of idle segment files that stay open. */
   readonly idleFilesMax?: number | undefined;
+  /** The maximum number of logs that keep a segment file open because no flush is due. */
+  readonly unflushedLogsMax?: number | undefined;
   /** Awaited before a log gets compaction gaps, so that the node can lock out older versions that cannot read them. */
   readonly beforeGaps?: () => Promise<void>;
   /** If false, each log flushes its own segments. An existing journal is still replayed. */
@@ -90,6 +93,7 @@ export class LogDirectory {
   readonly flusher: Flusher;
   readonly journal: Journal | undefined;
   readonly openFiles: OpenFiles;
+  readonly unflushedLogs: UnflushedLogs;
   readonly loadedIndexes: LoadedIndexes;
   readonly loadedTransactionIndexes: LoadedIndexes;
   readonly snapshotIntervalBytes: number;
@@ -141,6 +145,7 @@ export class LogDirectory {
     this.journal = options.journal === false ? undefined : new Journal(this, options.journal ?? {});
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;
     this.openFiles = home?.openFiles.sharedWith(files) ?? openFilesOf(options);
+    this.unflushedLogs = home?.unflushedLogs ?? new UnflushedLogs(options.unflushedLogsMax ?? 4096);
     this.beforeGaps = options.beforeGaps ?? (() => Promise.resolve());
     const indexBytesMax = options.indexBytesMax ?? 32 * 1024 * 1024;
     this.loadedIndexes = home?.loadedIndexes ?? new LoadedIndexes(LOOKUP_INDEXES, indexBytesMax);
