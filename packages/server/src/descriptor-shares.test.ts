@@ -1,6 +1,6 @@
 import { defaultConfiguration } from '@moldau/core';
 import { expect, test } from 'vitest';
-import { descriptorShares } from './descriptor-shares.ts';
+import { descriptorShares, spareDescriptors } from './descriptor-shares.ts';
 
 test.each([
   [1024, 576, 128, 64, 128, 128],
@@ -29,4 +29,9 @@ test("a setting is honored at the cost of the clients' share, or the node fails 
 test("the schema registry's port gets as many descriptors as the HTTP port", () => {
   const shares = descriptorShares(1024, defaultConfiguration({ 'schema.registry.listener': ':8081' }));
   expect(shares).toMatchObject({ httpConnections: 64, clientConnections: 512 });
+});
+
+test('the journal may use only descriptors that connections leave spare', () => {
+  expect([spareDescriptors(20_000, 8), spareDescriptors(20_000, 11_000)]).toEqual([11_800, 808]);
+  expect(spareDescriptors(Number.POSITIVE_INFINITY, 8)).toBe(65_536);
 });

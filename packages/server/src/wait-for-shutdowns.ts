@@ -32,7 +32,8 @@ export function waitForShutdowns(
 /** The ISRs that the brokers in controlled shutdown have yet to leave. Their number falls while those make progress. */
 export function isrMembershipsOfLeaving(image: ClusterImage): number {
   let count = 0;
-  for (const { id } of leavingBrokers(image)) for (const { isr } of image.partitionsOn(id)) if (isr.includes(id)) count++;
+  for (const { id } of leavingBrokers(image))
+    for (const { isr } of image.partitionsOn(id)) if (isr.includes(id)) count++;
   return count;
 }
 

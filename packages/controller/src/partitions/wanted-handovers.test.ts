@@ -90,3 +90,16 @@ test('a leader that must go gets longer holds after repeated failures', () => {
   }
   expect(timeouts).toEqual([500, 500, 1000, 2000, 4000, 4000]);
 });
+
+test('a shutdown keeps its leaderships while it reports progress, and for two seconds more', () => {
+  const harness = started();
+  for (let second = 0; second < 8; second++) {
+    harness.heartbeat(1, { wantShutDown: true, handoversProgress: true });
+    harness.advance(1000);
+  }
+  harness.heartbeat(1, { wantShutDown: true });
+  harness.advance(999);
+  expect(harness.partition().leader).toBe(1);
+  harness.advance(1);
+  expect(harness.partition().leader).toBe(2);
+});

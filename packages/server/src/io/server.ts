@@ -297,7 +297,10 @@ function ofProcess(
     mountPointOf,
     idleFilesMax: shares.idleFiles,
     unflushedLogsMax: shares.journaledLogs,
-    journal: { logsMax: shares.journaledLogs, spareDescriptors: () => spareDescriptors(descriptorLimit(), connections()) },
+    journal: {
+      logsMax: shares.journaledLogs,
+      spareDescriptors: () => spareDescriptors(descriptorLimit(), connections()),
+    },
     processStats: metrics.processStats,
     processDetails: () => processDetails(node(), metrics, logger),
   };

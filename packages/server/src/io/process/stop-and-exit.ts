@@ -4,7 +4,7 @@ import { systemClock } from './clock.ts';
 import { SystemTimers } from './timers.ts';
 
 /** A shutdown takes as long as it needs. The process exits anyway once it has made no progress for this time. */
-export const STOP_STALL_MS = 14_000;
+const STOP_STALL_MS = 14_000;
 /** How long the last file operations may take before they count as hanging. */
 const FILE_CALLS_MS = 1000;
 const POLL_MS = 10;

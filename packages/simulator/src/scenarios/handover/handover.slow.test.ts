@@ -160,6 +160,20 @@ test('a shutdown ends at its deadline although no successor catches up', async (
   );
 });
 
+test('a shutdown waits for a successor that needs many seconds, but keeps catching up', async () => {
+  const catchUpSlowly = async (s: HandoverScenario) => {
+    s.lagMs.set(2, 800);
+    const producer = s.cluster.cluster.producer({ acks: '1' });
+    for (let count = 0; count < 12; count++) await producer.send({ ...WEB, value: Buffer.alloc(20_000) });
+    await producer.close();
+    expect(await s.restart(4)).toBeGreaterThan(6000);
+    s.lagMs.clear();
+  };
+  const settings = { 'replica.fetch.response.max.bytes': 20_000 };
+  const written = await runHandoverScenario([4, 2], (s) => s.whileWriting(() => catchUpSlowly(s)), { settings });
+  expect(written).toMatchObject({ lost: 0 });
+});
+
 test('two replicas that shut down together hand over to the third', async () => {
   const written = await runHandoverScenario([4, 2, 3], (s) =>
     s.whileWriting(async () => {
