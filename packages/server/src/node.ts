@@ -12,13 +12,13 @@ import {
   type TopicConfiguration,
   type TopicId,
   type Transport,
-  watchProgress,
 } from '@moldau/core';
 import { imageAuthorizer, isDrill, MetadataLoader, supportsOperations } from '@moldau/metadata';
 import { type MembershipOptions, QuorumReplica } from '@moldau/raft';
 import { methods, serveUnary } from '@moldau/rpc';
 import { Access, AuditLog, type ListenerAuthenticator } from '@moldau/security';
 import { type Log, type LogManager, LogTiering } from '@moldau/storage';
+import { ControlledShutdown } from './controlled-shutdown.ts';
 import { logIgnoredSettings } from './diagnostics/ignored-settings.ts';
 import {
   clientPortDiscovery,
@@ -67,7 +67,6 @@ import { LogEndImage } from './recovery/log-contents.ts';
 import { type RecoveryStart, startRecovery } from './recovery/recovery-start.ts';
 import { type RepairedNode, type RepairServices, repairServices } from './repair-services.ts';
 import { ClusterStats } from './stats/cluster-stats.ts';
-import { isrMembershipsOfLeaving, waitForShutdowns } from './wait-for-shutdowns.ts';
 import { watchService } from './watch/watch-service.ts';
 
 /** A broker applies this many partitions in a few milliseconds. Two such parts can share an event-loop iteration. */
@@ -100,12 +99,6 @@ interface Recovered {
   readonly metadata: Log;
 }
 
-type StopStep =
-  | 'moving the leaderships'
-  | 'waiting for the shutdowns of other brokers'
-  | 'closing the logs'
-  | 'closing the state store and the ports';
-
 type Roles = Pick<MoldauNode, 'broker' | 'controller' | 'access'>;
 
 /**
@@ -131,6 +124,7 @@ export class MoldauNode {
   readonly quorumChannel: QuorumChannelCounts;
   readonly stats: ClusterStats;
   readonly maintenance: NodeMaintenance;
+  readonly shutdown: ControlledShutdown;
   /** The services of the peer port. */
   readonly peerServices: Services;
   /** How a caller in this process, such as the console, reaches the other nodes of this history, and this one. */
@@ -140,7 +134,6 @@ export class MoldauNode {
   readonly #follower: MetadataFollower;
   readonly #repairForClients: RepairServices['forClients'];
   readonly #ports: Ports;
-  #stopStep: StopStep = 'moving the leaderships';
 
   private constructor(parts: Parts & Roles & PrivateParts, ports: Ports, options: Started) {
     this.configuration = options.configuration;
@@ -164,6 +157,7 @@ export class MoldauNode {
     const leaderOf = leaderFinder(options);
     const activeController = () => leaderOf(parts.quorum.status());
     this.maintenance = new NodeMaintenance(parts, { ...options, activeController }, ports);
+    this.shutdown = new ControlledShutdown(parts, ports);
     this.#ports = ports;
     const versions = new NodeVersions(this.loader.image, ports.logger, (id, levels) =>
       this.controller?.announced(id, levels),
@@ -295,49 +289,13 @@ export class MoldauNode {
     else this.broker.accept(stream, listener, logins);
   }
 
-  /** What `stop` is doing. */
-  get stopStep(): StopStep {
-    return this.#stopStep;
-  }
-
-  /** A value that changes as long as `stop` makes progress. */
-  get stopProgress(): string {
-    const handovers = this.broker?.replicas.handovers.progress;
-    return [this.#stopStep, handovers, isrMembershipsOfLeaving(this.loader.image), this.logs.closeProgress].join();
-  }
-
   /**
    * Controlled shutdown: moves the leaderships away, then closes the logs cleanly. After `timeoutMs` without progress
    * it continues without the controller's approval. Never rejects.
    */
   async stop(timeoutMs = 5000): Promise<void> {
-    const { broker } = this;
-    const stoppingSince = this.#ports.clock.now();
-    if (broker !== undefined) await this.#leave(broker, timeoutMs);
-    this.#stopStep = 'waiting for the shutdowns of other brokers';
-    if (this.quorum.own().mayLead) await waitForShutdowns(this.loader, this.#ports, timeoutMs);
-    const brokerEpoch = broker?.state === 'left' ? broker.lifecycle.cleanShutdownEpoch : undefined;
-    this.#closeRoles();
-    this.#stopStep = 'closing the logs';
-    await this.logs.close({ brokerEpoch, stoppingSince });
-    this.#stopStep = 'closing the state store and the ports';
+    await this.shutdown.run(timeoutMs, () => this.#closeRoles());
     await this.#releaseDirectory();
-  }
-
-  #leave(broker: Broker, timeoutMs: number): Promise<void> {
-    const progress = () => `${broker.replicas.handovers.progress} ${isrMembershipsOfLeaving(this.loader.image)}`;
-    return new Promise((resolve) => {
-      const watch = watchProgress(this.#ports, timeoutMs, progress, () => {
-        this.#ports.logger.warn(
-          `the controlled shutdown has made no progress for ${timeoutMs} ms; stopping without the controller's approval`,
-        );
-        resolve();
-      });
-      broker.leave(() => {
-        watch.cancel();
-        resolve();
-      });
-    });
   }
 
   /** Flushes and closes the logs without a controlled shutdown, for `NodeOptions.restart`. Never rejects. */

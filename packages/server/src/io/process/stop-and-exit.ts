@@ -10,7 +10,7 @@ const FILE_CALLS_MS = 1000;
 const POLL_MS = 10;
 
 interface Stoppable {
-  readonly node: Pick<MoldauNode, 'stopStep' | 'stopProgress'>;
+  readonly node: Pick<MoldauNode, 'shutdown'>;
   stop(): Promise<void>;
 }
 
@@ -21,10 +21,10 @@ export async function stopAndExit(server: Stoppable | undefined, logger: Logger)
   else {
     const onStall = () => {
       const message = `exiting because the shutdown has made no progress for ${STOP_STALL_MS} ms; check the node's disks`;
-      logger.error(message, { step: server.node.stopStep });
+      logger.error(message, { step: server.node.shutdown.step });
       exitWithoutThreads(1);
     };
-    const watch = watchProgress(time, STOP_STALL_MS, () => server.node.stopProgress, onStall);
+    const watch = watchProgress(time, STOP_STALL_MS, () => server.node.shutdown.progress, onStall);
     await server.stop();
     watch.cancel();
     logger.info('exiting because the node has stopped');
