@@ -11,7 +11,8 @@ export function findCorruption(file: Buffer, isRow?: RowCheck): string | undefin
 /**
  * Like `findCorruption`, for a large file. It yields undefined after each valid page, so that the caller can pause.
  * `isRow` makes the check strict, for a single database with binary keys: it then also covers whatever decides if a
- * lookup finds its row, which is the flags, the order of the keys and the number of rows.
+ * lookup finds its row, which is the flags, the order of the keys and the number of rows. It also rejects a file that
+ * would open at an earlier transaction, or in which a later write would overwrite a page that is in use.
  */
 export function* checkPages(file: FileBytes, isRow?: RowCheck): Generator<string | undefined> {
   const [older, newer] = metaPages(file);
@@ -22,6 +23,7 @@ export function* checkPages(file: FileBytes, isRow?: RowCheck): Generator<string
   const pages = new Pages(file, newer, isRow);
   for (const root of [FREE_ROOT, MAIN_ROOT])
     if (!(yield* pages.isDatabase(root))) yield `its page ${pages.last} is invalid or missing`;
+  if (!pages.isFreeListValid()) yield `its list of free pages wrongly contains page ${pages.last}`;
 }
 
 interface FileBytes {
@@ -55,10 +57,15 @@ const OVERFLOW = 4;
 
 /** The metadata in the first two pages, which transactions write alternately. */
 const META_BYTES = 168;
+const MAP_BYTES = 40;
+/** LMDB maps this size whatever the size of the file, and fails if the address space is too small. */
+const MAP_BYTES_MAX = 2n ** 40n;
 const PAGE_BYTES = 48;
 /** The offsets of the root page numbers of the free list and of the main database. */
 const FREE_ROOT = 88;
 const MAIN_ROOT = 136;
+/** The depth of a tree is stored this far before its root. */
+const DEPTH_BEFORE_ROOT = 34;
 const FREE_FLAGS = 52;
 const MAIN_FLAGS = 100;
 const MAIN_ROWS = 128;
@@ -73,12 +80,19 @@ const TRANSACTION = 152;
  */
 const NODE_BYTES = 8;
 const IS_OVERFLOW = 1;
+/** The size of a reference to overflow pages: the first page, the transaction id and the number of pages. */
+const OVERFLOW_BYTES = 24;
+/** The size of the keys and entries of the free list. */
+const ID_BYTES = 8;
 
 class Pages {
   readonly #file: FileBytes;
   readonly #meta: Buffer;
   readonly #isRow: RowCheck | undefined;
   readonly #seen = new Set<number>();
+  /** The runs of pages that the free list offers to later transactions. */
+  readonly #free: { readonly first: number; readonly count: number }[] = [];
+  #freedBy = 0n;
   #checksRows = false;
   #rows = 0;
   #previousKey: Span | undefined;
@@ -94,18 +108,37 @@ class Pages {
 
   *isDatabase(root: number): Generator<undefined, boolean> {
     this.#checksRows = root === MAIN_ROOT && this.#isRow !== undefined;
-    const isValid = this.#meta.readBigUInt64LE(root) === NO_PAGE || (yield* this.#isTree(pageNumber(this.#meta, root)));
+    const depth = this.#meta.readUInt16LE(root - DEPTH_BEFORE_ROOT);
+    const isEmpty = this.#meta.readBigUInt64LE(root) === NO_PAGE;
+    const isValid = isEmpty || (yield* this.#isTree(pageNumber(this.#meta, root), depth));
     return isValid && (!this.#checksRows || BigInt(this.#rows) === this.#meta.readBigUInt64LE(MAIN_ROWS));
   }
 
+  /**
+   * Call this after both databases. A changed page number can lead to an earlier version of the same page, which is
+   * well formed, and which only the free list shows to be obsolete.
+   */
+  isFreeListValid(): boolean {
+    const lastPage = pageNumber(this.#meta, LAST_PAGE);
+    for (const { first, count } of this.#free) {
+      for (this.last = first; this.last < first + count; this.last++) {
+        if (this.last < 2 || this.last > lastPage || this.#seen.has(this.last)) return false;
+        this.#seen.add(this.last);
+      }
+    }
+    return true;
+  }
+
   /** Whether this page and all pages below it exist and are well formed. */
-  *#isTree(number: number): Generator<undefined, boolean> {
+  *#isTree(number: number, depth: number): Generator<undefined, boolean> {
     const page = this.#find(number, BRANCH | LEAF);
     if (page === undefined) return false;
     const [lower, upper] = [page.readUInt16LE(LOWER), page.readUInt16LE(UPPER)];
     if (lower % 2 !== 0 || lower > upper || HEADER_BYTES + upper > page.length) return false;
     const isBranch = (page.readUInt16LE(FLAGS) & BRANCH) !== 0;
+    if (this.#isRow !== undefined && (isBranch ? depth <= 1 : depth !== 1)) return false;
     let lowest = page.length;
+    let usedBytes = 0;
     for (let at = HEADER_BYTES; at < HEADER_BYTES + lower; at += 2) {
       const node = HEADER_BYTES + page.readUInt16LE(at);
       if (node + NODE_BYTES > page.length) return false;
@@ -114,10 +147,12 @@ class Pages {
       if (key.start + key.length > page.length || key.length > page.length / 2) return false;
       // LMDB ignores the first key of a branch.
       if (this.#checksRows && !(isBranch && at === HEADER_BYTES) && !this.#isInOrder(key, isBranch)) return false;
-      if (!(isBranch ? yield* this.#isTree(page.readUIntLE(node, 6)) : this.#isLeafNode(node, key))) return false;
+      if (!(isBranch ? yield* this.#isTree(page.readUIntLE(node, 6), depth - 1) : this.#isLeafNode(node, key)))
+        return false;
+      usedBytes += nodeBytes(page, node, isBranch);
     }
     yield;
-    return this.#isRow === undefined || lowest === HEADER_BYTES + upper;
+    return this.#isRow === undefined || (lowest === HEADER_BYTES + upper && lowest + usedBytes === page.length);
   }
 
   #isLeafNode(node: number, key: Span): boolean {
@@ -126,14 +161,42 @@ class Pages {
     const length = page.readUInt32LE(node);
     const flags = page.readUInt16LE(node + 4);
     if ((flags & IS_OVERFLOW) !== 0) {
-      if (start + 24 > page.length) return false;
-      page = this.#find(pageNumber(page, start), OVERFLOW, pageNumber(page, start + 16));
-      if (page === undefined) return false;
+      if (start + OVERFLOW_BYTES > page.length) return false;
+      const count = pageNumber(page, start + 16);
+      page = this.#find(pageNumber(page, start), OVERFLOW, count);
+      if (page === undefined || HEADER_BYTES + length > count * page.length) return false;
+      if (this.#isRow !== undefined && page.readUInt32LE(LOWER) !== count) return false;
       start = HEADER_BYTES;
     } else if (start + length > page.length) return false;
-    if (!this.#checksRows) return true;
+    if (this.#isRow === undefined) return true;
+    if (flags > IS_OVERFLOW) return false;
+    if (!this.#checksRows) {
+      const from = pageNumber(page, 0) * page.length + start;
+      return this.#isFreeRecord(key, this.#file.subarray(from, from + length));
+    }
     this.#rows++;
-    return flags <= IS_OVERFLOW && this.#isRow!(key, { page, start, length });
+    return this.#isRow(key, { page, start, length });
+  }
+
+  /**
+   * The key is a transaction id. The value is a count, and that many entries: a page number, zero for nothing, or a
+   * negated length that the first page of a run follows.
+   */
+  #isFreeRecord(key: Span, value: Buffer): boolean {
+    if (key.length !== ID_BYTES || value.length < ID_BYTES || value.length % ID_BYTES !== 0) return false;
+    const freedBy = key.page.readBigUInt64LE(key.start);
+    if (freedBy <= this.#freedBy || freedBy > transaction(this.#meta)) return false;
+    this.#freedBy = freedBy;
+    const end = (pageNumber(value, 0) + 1) * ID_BYTES;
+    if (end > value.length) return false;
+    for (let at = ID_BYTES; at < end; at += ID_BYTES) {
+      const entry = Number(value.readBigInt64LE(at));
+      if (entry === 0) continue;
+      if (entry < 0) at += ID_BYTES;
+      if (at >= value.length || pageNumber(value, at) > pageNumber(this.#meta, LAST_PAGE)) return false;
+      this.#free.push({ first: pageNumber(value, at), count: Math.max(-entry, 1) });
+    }
+    return true;
   }
 
   /** Keys rise through the tree, except that a row may repeat the key of the branch that leads to it. */
@@ -153,7 +216,7 @@ class Pages {
     this.last = number;
     const pageBytes = this.#meta.length;
     if ((number + Math.max(1, count)) * pageBytes > this.#file.length || this.#seen.has(number)) return undefined;
-    this.#seen.add(number);
+    for (let each = number; each < number + Math.max(1, count); each++) this.#seen.add(each);
     const page = this.#file.subarray(number * pageBytes, (number + 1) * pageBytes);
     const flags = page.readUInt16LE(FLAGS);
     if (pageNumber(page, 0) !== number || (flags & kinds) === 0) return undefined;
@@ -163,6 +226,14 @@ class Pages {
       page.readBigUInt64LE(WRITER) <= transaction(this.#meta);
     return isCommitted && [BRANCH, LEAF, OVERFLOW].includes(flags) ? page : undefined;
   }
+}
+
+/** Nodes are aligned to two bytes. */
+function nodeBytes(page: Buffer, node: number, isBranch: boolean): number {
+  const isOverflow = (page.readUInt16LE(node + 4) & IS_OVERFLOW) !== 0;
+  const valueBytes = isBranch ? 0 : isOverflow ? OVERFLOW_BYTES : page.readUInt32LE(node);
+  const bytes = NODE_BYTES + page.readUInt16LE(node + 6) + valueBytes;
+  return bytes + (bytes % 2);
 }
 
 /** For short keys, this loop is cheaper than a call of `Buffer.compare`. */
@@ -187,9 +258,25 @@ function areConsistent(older: Buffer, newer: Buffer, file: FileBytes): boolean {
   const constants = [FLAGS, PAGE_BYTES, PAGE_BYTES + 2, FREE_FLAGS, MAIN_FLAGS];
   return (
     constants.every((at) => older.readUInt16LE(at) === newer.readUInt16LE(at)) &&
-    transaction(newer) - transaction(older) <= 1n &&
+    (transaction(newer) - transaction(older) === 1n || transaction(newer) === 0n) &&
+    isLatest(newer, older, file) &&
+    [older, newer].every((meta) => meta.readBigUInt64LE(MAP_BYTES) <= MAP_BYTES_MAX) &&
     pageNumber(newer, LAST_PAGE) * newer.length <= file.length + UNWRITTEN_BYTES_MAX
   );
+}
+
+/**
+ * LMDB opens the meta page with the higher transaction id, so a changed id can select the previous transaction. The
+ * root pages also name the transaction that wrote them, and those of the previous one are not reused yet.
+ */
+function isLatest(newer: Buffer, older: Buffer, file: FileBytes): boolean {
+  const writers = (meta: Buffer) =>
+    [FREE_ROOT, MAIN_ROOT]
+      .map((root) => pageNumber(meta, root) * meta.length + WRITER)
+      .filter((at) => at + ID_BYTES <= file.length)
+      .map((at) => file.subarray(at, at + ID_BYTES).readBigUInt64LE());
+  const id = transaction(newer);
+  return (writers(newer).length === 0 || writers(newer).includes(id)) && !writers(older).includes(id + 1n);
 }
 
 function isMetaPage(page: Buffer): boolean {

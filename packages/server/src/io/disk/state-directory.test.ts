@@ -70,9 +70,7 @@ test('the error names a row that cannot be parsed', async () => {
   await state.close();
   const file = join(directory, 'state.mdb');
   writeFileSync(file, readFileSync(file, 'latin1').replaceAll('"seven"', '\0seven\0'), 'latin1');
-  const again = await LmdbStateStore.open(directory);
-  expect(() => again.get('quorum/vote')).toThrow('is corrupt: its row quorum/vote cannot be read; while all other');
-  await again.close();
+  await expect(LmdbStateStore.open(directory)).rejects.toThrow('its row quorum/vote cannot be read; while all other');
 });
 
 test('a new directory is flushed with all its parents, even if another process created them', async () => {

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { type DiskSpace, StartRefused, TemporaryStartFailure } from '@moldau/core';
-import { findCorruption, LOCK_BYTES, writeLockFile } from '@moldau/core/lmdb';
+import { findCorruption, LOCK_BYTES, type RowCheck, writeLockFile } from '@moldau/core/lmdb';
 import { systemFiles } from './file-system.ts';
 import { usableDirectory } from './usable-directory.ts';
 
@@ -44,12 +44,16 @@ function diskFull(directory: string): StartRefused {
   );
 }
 
+/** Keys are text. LMDB's binding would decode other bytes as numbers or lists. The store verifies the values. */
+const isRow: RowCheck = ({ page, start, length }) =>
+  length > 0 && page.subarray(start, start + length).every((byte) => byte >= 0x20);
+
 async function checkStateFile(directory: string, names: readonly string[]): Promise<void> {
   const path = `${directory}/${STATE_FILE}`;
   const isFirst = !names.some((name) => /-\d+$/.test(name)); // no replica exists, so an empty file has lost nothing
   const inspect = async () => {
     const file = (await systemFiles.readFile(path)) ?? Buffer.alloc(0);
-    return { file, corruption: file.length > 0 ? findCorruption(file) : isFirst ? undefined : 'it is empty' };
+    return { file, corruption: file.length > 0 ? findCorruption(file, isRow) : isFirst ? undefined : 'it is empty' };
   };
   const { file, corruption } = await inspect();
   // Report corruption only if a second read finds the same bytes. Otherwise another process is writing the file, which
@@ -58,6 +62,8 @@ async function checkStateFile(directory: string, names: readonly string[]): Prom
 }
 
 export function corruptState(directory: string, corruption: string): StartRefused {
-  const hint = `while all other voters run, empty ${directory}, and this node will copy everything from them`;
+  const hint =
+    `while all other voters run, empty ${directory}, and this node will copy everything from them. ` +
+    'If it has the only replica of a partition, or is the only voter, restore the directory from a backup instead';
   return new StartRefused(`${directory}/${STATE_FILE} is corrupt: ${corruption}`, hint);
 }

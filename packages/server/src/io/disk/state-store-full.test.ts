@@ -10,7 +10,7 @@ const write = vi.fn();
 const put = vi.fn();
 vi.mock('lmdb', () => {
   const changes = { batch: (work: () => void) => write(work), put: (key: string) => put(key), remove() {} };
-  const database = { ...changes, get() {}, getKeysCount: () => 1, resetReadTxn() {}, close() {} };
+  const database = { ...changes, get() {}, getRange: () => [], getKeysCount: () => 1, resetReadTxn() {}, close() {} };
   return { open: () => ({ ...database, readerList: vi.fn(() => `  ${process.pid} reads`).mockReturnValueOnce('') }) };
 });
 

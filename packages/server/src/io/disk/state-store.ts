@@ -19,6 +19,7 @@ import {
   STATE_FILE,
   syncParents,
 } from './state-directory.ts';
+import { decodeRow, encodeRow, hasChecksum } from './state-rows.ts';
 
 /** Changes that become durable together. The changes of one `write` call are never split. */
 interface Transaction {
@@ -32,6 +33,8 @@ interface Transaction {
 /** Loaded with this module. A missing addon is reported only when a node starts. */
 const lmdb = import('lmdb').catch((cause) => new StartRefused(missingPart('lmdb'), INSTALL_PARTS, cause));
 const RETRY_MS = 1000;
+/** This row is not JSON. It remains if the first start is interrupted. */
+const RESERVE_KEY = 'reserve';
 /**
  * A transaction accepts no more changes once it has this many. Passing its changes to LMDB and calling its callbacks
  * block the event loop, and deleting a topic causes thousands of changes.
@@ -59,7 +62,7 @@ export class LmdbStateStore implements StateStore {
     this.#database = database;
   }
 
-  /** Throws if another process uses the directory, or if this process cannot use it. */
+  /** Throws if another process uses the directory, if this process cannot use it, or if a row is corrupt. */
   static async open(directory: string): Promise<LmdbStateStore> {
     const loaded = await lmdb;
     if (loaded instanceof StartRefused) throw loaded;
@@ -69,25 +72,26 @@ export class LmdbStateStore implements StateStore {
       encoding: 'string',
       ...FLUSHED_WRITES,
     });
+    let unprotected: [string, unknown][];
     try {
       lockDirectory(database, directory);
+      unprotected = verifyRows(database, directory);
     } catch (error) {
       await database.close();
       throw error;
     }
     if (database.getKeysCount({ limit: 1 }) === 0) await Promise.all([reserve(database), syncParents(directory)]);
-    return new LmdbStateStore(directory, database);
+    const store = new LmdbStateStore(directory, database);
+    // The rows grow, and must not take the space that a node with a full disk needs for its votes.
+    if (unprotected.length > 0 && (await hasSpace(directory, RESERVE_BYTES)))
+      for (const row of unprotected) store.write([row]);
+    return store;
   }
 
   get(key: string): unknown {
     const newest = this.#newest(key);
-    const json = newest === undefined ? this.#database.get(key) : newest.get(key);
-    if (json === undefined) return undefined;
-    try {
-      return JSON.parse(json);
-    } catch {
-      throw corruptState(this.#directory, `its row ${key} cannot be read`);
-    }
+    const row = newest === undefined ? this.#database.get(key) : newest.get(key);
+    return row === undefined ? undefined : valueIn(this.#directory, key, row);
   }
 
   *entries(prefix: string): Generator<[string, unknown]> {
@@ -156,7 +160,7 @@ export class LmdbStateStore implements StateStore {
       await this.#database.batch(() => {
         for (const [key, json] of changes) {
           if (json === undefined) void this.#database.remove(key);
-          else void this.#database.put(key, json);
+          else void this.#database.put(key, encodeRow(key, json));
         }
       });
       return undefined;
@@ -170,6 +174,23 @@ export class LmdbStateStore implements StateStore {
   }
 }
 
+function valueIn(directory: string, key: string, row: string): unknown {
+  const value = decodeRow(key, row);
+  if (value === undefined) throw corruptState(directory, `its row ${key} cannot be read`);
+  return value;
+}
+
+/** Reads every row, because a row whose key has changed would otherwise just be missing. Returns those without a checksum. */
+function verifyRows(database: RootDatabase<string, string>, directory: string): [string, unknown][] {
+  const unprotected: [string, unknown][] = [];
+  for (const { key, value: row } of database.getRange()) {
+    if (key === RESERVE_KEY) continue;
+    const value = valueIn(directory, key, row);
+    if (!hasChecksum(row)) unprotected.push([key, value]);
+  }
+  return unprotected;
+}
+
 /** Throws if another process has the store open. */
 function lockDirectory(database: RootDatabase<string, string>, directory: string): void {
   const owner = lockOrFindOwner(database);
@@ -179,6 +200,6 @@ function lockDirectory(database: RootDatabase<string, string>, directory: string
 }
 
 async function reserve(database: RootDatabase<string, string>): Promise<void> {
-  await database.put('reserve', 'x'.repeat(RESERVE_BYTES));
-  await database.remove('reserve');
+  await database.put(RESERVE_KEY, 'x'.repeat(RESERVE_BYTES));
+  await database.remove(RESERVE_KEY);
 }
