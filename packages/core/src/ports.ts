@@ -97,9 +97,9 @@ export interface FileSystem {
   readFile(path: string): Promise<Buffer | undefined>;
   /**
    * Replaces a file atomically and durably: it writes a temporary file, flushes it, renames it and flushes the
-   * directory.
+   * directory. With `syncsLater` the caller flushes the directory, and until then a crash can restore the previous file.
    */
-  replaceFile(path: string, contents: Uint8Array): Promise<void>;
+  replaceFile(path: string, contents: Uint8Array, syncsLater?: boolean): Promise<void>;
   /** Reports the space of the disk that contains `path`, or undefined if its file system does not provide it. */
   space(path: string, done: (error: IoError | null, space?: DiskSpace) => void): void;
   /**

@@ -101,7 +101,7 @@ export class SimulatedFileSystem implements FileSystem {
     );
   }
 
-  replaceFile(path: string, contents: Uint8Array): Promise<void> {
+  replaceFile(path: string, contents: Uint8Array, syncsLater = false): Promise<void> {
     return this.#call(
       path,
       () => {
@@ -111,7 +111,7 @@ export class SimulatedFileSystem implements FileSystem {
         file.write([contents], 0);
         file.flush(file.changes);
         this.#disk.tree.change([{ ...location, to: file }]);
-        this.#disk.tree.flush(location.directory);
+        if (!syncsLater) this.#disk.tree.flush(location.directory);
       },
       'fdatasync',
     );

@@ -26,8 +26,8 @@ export interface ClusterState {
  * The number of replicas that must stay intact. With fewer, even a correct cluster could lose data to the next fault.
  */
 const INTACT_MIN = 2;
-/** These files are never corrupted, because Kafka's formats for them have no checksum to detect it. */
-const UNPROTECTED = /leader-epoch-checkpoint$|partition\.metadata$/;
+/** This file is never corrupted, because a directory with another topic id is left in place as that topic's. */
+const UNPROTECTED = /partition\.metadata$/;
 
 /**
  * Decides where a disk can be corrupted without permanently losing acknowledged records, and tracks unrepaired

@@ -338,12 +338,14 @@ export class LogWriter implements DurabilityWriter {
   }
 
   get #needsRepair(): boolean {
-    return this.#files.hasUnfinishedSegment || !this.#host.isMaterialized;
+    const { hasUnfinishedSegment, unsavedStartSnapshot } = this.#files;
+    return hasUnfinishedSegment || unsavedStartSnapshot !== undefined || !this.#host.isMaterialized;
   }
 
-  /** Undoes or completes a roll that failed halfway, and that the next write no longer needs. */
+  /** Undoes or completes a roll that failed halfway, and that the next write no longer needs, and saves the start snapshot. */
   async #repairFailedRoll(): Promise<void> {
     await this.#files.removeUnfinishedSegment();
+    if (this.#files.unsavedStartSnapshot !== undefined) await this.#files.save(this.#host.sidecars());
     await this.#host.markMaterialized();
   }
 

@@ -2,6 +2,7 @@ import type { FileHandle, Offset } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { writeTransactionIndex } from '../producers/transaction-index-files.ts';
+import { indexFiles } from '../segment/checked-files.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
 import { CLEANED, fileName, SEGMENT_KINDS } from '../segment/segment-files.ts';
@@ -67,12 +68,7 @@ export class SegmentCopy {
     await this.#write();
     await fdatasync(this.#file);
     const { segment } = this;
-    segment.completeTimeIndex();
-    const indexes = { index: segment.offsets.encode(), timeindex: segment.times.encode() };
-    for (const [kind, bytes] of Object.entries(indexes)) {
-      const name = fileName(segment.baseOffset, kind);
-      await this.#directory.files.replaceFile(`${this.#path}/${name}${CLEANED}`, bytes);
-    }
+    await indexFiles(this.#directory.files, this.#path, segment.baseOffset, CLEANED).write(segment.encodeIndexes());
     if (this.#options.hasTransactions)
       await writeTransactionIndex(
         this.#directory.files,

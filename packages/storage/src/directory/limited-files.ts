@@ -66,7 +66,7 @@ export function limitedFiles(files: FileSystem, limit: CallLimit): FileSystem {
     remove: (path) => limit.promise(() => files.remove(path), true),
     syncDirectory: (path) => limit.promise(() => files.syncDirectory(path)),
     readFile: (path) => limit.promise(() => files.readFile(path)),
-    replaceFile: (path, contents) => limit.promise(() => files.replaceFile(path, contents)),
+    replaceFile: (...args) => limit.promise(() => files.replaceFile(...args)),
     space: (path, done) => limit.call((ended) => files.space(path, ended), done),
   };
 }

@@ -273,9 +273,9 @@ describe('indexes, snapshots and checkpoints are rebuilt with one warning (S7)',
   );
 
   test.each([
-    { what: 'time', byte: 1, warnings: 1 },
-    { what: 'offset', byte: 11, warnings: 0 }, // An offset beyond the log end is ignored.
-  ])('one bit of the $what of the newest batch', async ({ byte, warnings }) => {
+    { what: 'time', byte: 1 },
+    { what: 'offset', byte: 11 },
+  ])('one bit of the $what of the newest batch', async ({ byte }) => {
     const machine = await stopped();
     const newestOf = async () => {
       const { segments } = river(await machine.open())!;
@@ -287,7 +287,7 @@ describe('indexes, snapshots and checkpoints are rebuilt with one warning (S7)',
     const path = `${RIVER_PATH}/${machine.names(RIVER_PATH).findLast((name) => name.endsWith('timeindex'))}`;
     flip(machine, path, machine.file(path).length - 12 + byte);
     expect(await newestOf()).toEqual(newest);
-    expect(machine.warnings).toHaveLength(warnings);
+    expect(machine.warnings).toHaveLength(1);
   });
 
   test('a time index without its last entries, of a segment that ends with older records', async () => {

@@ -1,11 +1,15 @@
-import type { Offset, Timestamp } from '@moldau/core';
+import { type IoError, type Offset, pushAll, type Timestamp } from '@moldau/core';
 import { HEADER_BYTES, nextOffset } from '@moldau/records';
+import { isRetriable } from '../log/is-retriable.ts';
 import { LeaderEpochCache } from '../log/leader-epoch-cache.ts';
 import type { Sidecars } from '../log/sidecars.ts';
+import { type EncodedSnapshot, snapshotsToKeep } from '../producers/producer-snapshots.ts';
 import { TransactionIndex } from '../producers/transaction-index.ts';
 import { readTransactionIndex, writeTransactionIndex } from '../producers/transaction-index-files.ts';
 import { endsAt } from '../read/cold-read.ts';
 import { finishSwap } from '../recovery/finish-swap.ts';
+import { removeLeftovers } from '../recovery/remove-leftovers.ts';
+import { epochFiles, indexFiles } from '../segment/checked-files.ts';
 import { IndexSaves } from '../segment/index-saves.ts';
 import { LogSegment } from '../segment/log-segment.ts';
 import { OffsetIndex } from '../segment/offset-index.ts';
@@ -22,11 +26,8 @@ import { type Replica, sharedName } from './replica-directories.ts';
 /** One file operation. It can be retried after a failure. */
 type Step = () => Promise<void>;
 
-/** The previous snapshot is kept in case the latest is corrupt. */
-const SNAPSHOTS_KEPT = 2;
 /** `.snapshot` has Kafka's format. `.producers` is Moldau's own, and adds each producer's earlier batches. */
 const SNAPSHOT_KINDS = ['snapshot', 'producers'];
-const EPOCHS_FILE = 'leader-epoch-checkpoint';
 
 /**
  * The files of one replica, in Kafka's layout. Calls must not overlap. `LogWriter` writes the batches themselves. The
@@ -39,6 +40,10 @@ export class ReplicaFiles {
   exists = false;
   /** No transaction starts below this offset, if any does. Segments that end before it need no transaction index. */
   transactionsFrom: Offset | undefined;
+  /** The producer state at the end of the deleted segments, until it is saved. That must precede the next write (I4). */
+  unsavedStartSnapshot: EncodedSnapshot | undefined;
+  /** The contents of the leader epoch checkpoint, if it is known to be durable with its checksum. */
+  #savedEpochs: string | undefined;
   readonly #replica: Replica;
   #directory: LogDirectory;
   readonly #saves = new IndexSaves();
@@ -103,13 +108,14 @@ export class ReplicaFiles {
    */
   async find(swap: OffsetRange | undefined): Promise<boolean> {
     const { files } = this.#directory;
-    const names = await files.list(this.path);
-    if (names === undefined) return false;
+    const found = await files.list(this.path);
+    if (found === undefined) return false;
     this.exists = true;
-    for (const name of await finishSwap(files, this.path, names, swap)) {
+    const names = await finishSwap(files, this.path, found, swap);
+    await removeLeftovers(files, this.path, names);
+    for (const name of names) {
       const base = Number(name.slice(0, name.indexOf('.'))) as Offset;
-      if (name.endsWith('.deleted')) await files.remove(`${this.path}/${name}`);
-      else if (name.endsWith('.snapshot')) this.snapshots.push(base);
+      if (name.endsWith('.snapshot')) this.snapshots.push(base);
       else if (name.endsWith('.log')) this.segments.push(await this.#findSegment(base));
     }
     for (const offset of this.snapshots) this.#snapshotFiles.add(offset);
@@ -147,8 +153,8 @@ export class ReplicaFiles {
 
   /** Returns undefined if the leader epoch checkpoint is missing or corrupt. */
   async loadEpochs(): Promise<LeaderEpochCache | undefined> {
-    const bytes = await this.#directory.files.readFile(`${this.path}/${EPOCHS_FILE}`);
-    return bytes && LeaderEpochCache.decode(bytes);
+    const read = await epochFiles(this.#directory.files, this.path).read();
+    return read && LeaderEpochCache.decode(read.contents[0]!);
   }
 
   async createDirectory(): Promise<void> {
@@ -226,16 +232,14 @@ export class ReplicaFiles {
     segment.aborted = aborted;
     if (segment !== this.last) this.#directory.loadedTransactionIndexes.add(segment);
     await writeTransactionIndex(this.#directory.files, this.path, segment.baseOffset, aborted.encode());
+    await this.#directory.files.syncDirectory(this.path);
   }
 
   /** Rebuilds a segment's offset and time indexes because they do not match its batches. */
   async rebuildIndexes(segment: LogSegment, intervalBytes: number): Promise<void> {
     if (!this.segments.includes(segment)) return;
     const { pause, logger } = this.#directory;
-    const indexes = () => {
-      segment.completeTimeIndex();
-      return Buffer.concat([segment.offsets.encode(), segment.times.encode()]);
-    };
+    const indexes = () => Buffer.concat(segment.encodeIndexes());
     const previous = indexes();
     const range = { upTo: segment.nextOffset, fileBytes: segment.bytes };
     segment.adoptIndexes((await segment.scanIndexes(undefined, range, intervalBytes, pause)).segment);
@@ -271,8 +275,9 @@ export class ReplicaFiles {
     const fileBytes = segment.bytes;
     const path = this.#file(segment.baseOffset, 'index');
     await this.#saves.ended;
-    const read = (kind: 'index' | 'timeindex') => files.readFile(this.#file(segment.baseOffset, kind));
-    const [offsetBytes, timeBytes] = await Promise.all([read('index'), read('timeindex')]);
+    const stored = indexFiles(files, this.path, segment.baseOffset);
+    const read = await stored.read();
+    const [offsetBytes, timeBytes] = read?.contents ?? [];
     const offsets = offsetBytes && OffsetIndex.decode(offsetBytes, fileBytes);
     const times = timeBytes && TimeIndex.decode(timeBytes);
     const entries = times?.count;
@@ -284,6 +289,9 @@ export class ReplicaFiles {
     const found = await segment.scanIndexes(indexes, { upTo, fileBytes }, intervalBytes, pause);
     if (!found.isValid) logger.warn('segment index is missing, truncated or corrupt; rebuilt from the log', { path });
     segment.indexedBytesSaved = found.isValid ? segment.bytes : -1;
+    // No save rewrites the indexes of a segment that an older version has closed.
+    if (found.isValid && read?.isChecked === false && segment !== this.last)
+      await stored.writeChecksums(read.contents).catch((error: IoError) => isRetriable(error) || Promise.reject(error));
     return found.segment;
   }
 
@@ -293,27 +301,29 @@ export class ReplicaFiles {
   async save(sidecars: Sidecars): Promise<void> {
     const changed = this.segments.filter((segment) => segment.hasNewIndexes);
     const indexes = changed.map((segment) => {
-      segment.completeTimeIndex();
       const aborted = this.hasTransactions(segment) ? segment.aborted?.encode() : undefined;
-      return { base: segment.baseOffset, offsets: segment.offsets.encode(), times: segment.times.encode(), aborted };
+      return { base: segment.baseOffset, contents: segment.encodeIndexes(), aborted };
     });
+    const start = this.unsavedStartSnapshot;
     await this.#saves.run(changed, async () => {
       const { files } = this.#directory;
-      for (const { base, offsets, times, aborted } of indexes) {
-        await files.replaceFile(this.#file(base, 'index'), offsets);
-        await files.replaceFile(this.#file(base, 'timeindex'), times);
+      for (const { base, contents, aborted } of indexes) {
+        await indexFiles(files, this.path, base).write(contents);
         if (aborted !== undefined) await writeTransactionIndex(files, this.path, base, aborted);
       }
-      if (sidecars.epochs) await files.replaceFile(`${this.path}/${EPOCHS_FILE}`, sidecars.epochs);
+      const epochs = sidecars.epochs.toString();
+      if (epochs !== this.#savedEpochs) {
+        this.#savedEpochs = undefined;
+        await epochFiles(files, this.path).write([sidecars.epochs]);
+      }
+      // Write the snapshots last, because recovery rescans only the batches after the latest snapshot.
+      await files.syncDirectory(this.path);
+      this.#savedEpochs = epochs;
+      if (start !== undefined) await this.#writeSnapshot(start);
+      if (this.unsavedStartSnapshot === start) this.unsavedStartSnapshot = undefined;
       // After a crash, the high watermark can be below the loaded snapshot. The producer state is incomplete there.
       if (sidecars.offset < (this.snapshots.at(-1) ?? 0)) return;
-      this.#snapshotFiles.add(sidecars.offset);
-      if (sidecars.recentBatches) {
-        await files.replaceFile(this.#file(sidecars.offset, 'producers'), sidecars.recentBatches);
-      }
-      // Write the snapshot last, because recovery rescans only the batches after the latest snapshot.
-      await files.replaceFile(this.#file(sidecars.offset, 'snapshot'), sidecars.producers);
-      await this.#registerSnapshot(sidecars.offset);
+      await this.#writeSnapshot(sidecars);
     });
     // An eviction that found a segment unsaved has stopped tracking it.
     for (const segment of changed) if (segment !== this.last) this.#closed(segment);
@@ -330,6 +340,7 @@ export class ReplicaFiles {
     // Remove later snapshots first, because a snapshot asserts that the batches below it exist.
     const stale = [...this.#snapshotFiles].filter((snapshot) => snapshot > offset);
     while ((this.snapshots.at(-1) ?? offset) > offset) this.snapshots.pop();
+    if ((this.unsavedStartSnapshot?.offset ?? offset) > offset) this.unsavedStartSnapshot = undefined;
     const steps = stale.map((snapshot) => () => this.#removeSnapshot(snapshot));
     if (stale.length > 0) steps.push(flush);
     const leaving = this.segments.filter(({ baseOffset }) => baseOffset >= offset);
@@ -362,6 +373,7 @@ export class ReplicaFiles {
       ...paths.map((path, i) => () => files.rename(path, renamed[i]!)),
       () => files.syncDirectory(this.path),
       async () => removals.add(renamed, delayMs),
+      () => this.#saves.run([], () => this.#removeObsoleteSnapshots()),
     ]);
   }
 
@@ -454,21 +466,27 @@ export class ReplicaFiles {
     const indexes = { offsets, times, isTruncated: true };
     const cut = await segment.scanIndexes(indexes, { upTo: offset, fileBytes }, intervalBytes, pause);
     segment.adopt(cut.segment);
-    segment.completeTimeIndex();
-    await this.#perform([
-      () => files.replaceFile(this.#file(segment.baseOffset, 'index'), segment.offsets.encode()),
-      () => files.replaceFile(this.#file(segment.baseOffset, 'timeindex'), segment.times.encode()),
-    ]);
+    await this.#perform([() => indexFiles(files, this.path, segment.baseOffset).write(segment.encodeIndexes())]);
     // The next save must still write the transaction index.
     if (!this.hasTransactions(segment)) segment.indexedBytesSaved = segment.bytes;
   }
 
-  /** Records a written snapshot, and removes all but the newest ones. */
-  async #registerSnapshot(offset: Offset): Promise<void> {
+  async #writeSnapshot({ offset, producers, recentBatches }: EncodedSnapshot): Promise<void> {
+    const { files } = this.#directory;
+    this.#snapshotFiles.add(offset);
+    if (recentBatches) await files.replaceFile(this.#file(offset, 'producers'), recentBatches, true);
+    await files.replaceFile(this.#file(offset, 'snapshot'), producers);
     if (this.snapshots.includes(offset)) return;
-    this.snapshots.push(offset);
-    this.snapshots.splice(0, this.snapshots.length - SNAPSHOTS_KEPT);
-    for (const old of this.#snapshotFiles) if (old < this.snapshots[0]!) await this.#removeSnapshot(old);
+    this.snapshots.splice(this.snapshots.findLastIndex((each) => each < offset) + 1, 0, offset);
+    await this.#removeObsoleteSnapshots();
+  }
+
+  async #removeObsoleteSnapshots(): Promise<void> {
+    const baseOffsets = this.segments.map(({ baseOffset }) => baseOffset);
+    const kept = new Set(snapshotsToKeep(this.snapshots, baseOffsets));
+    this.snapshots.length = 0;
+    pushAll(this.snapshots, [...kept]);
+    for (const old of this.#snapshotFiles) if (!kept.has(old)) await this.#removeSnapshot(old);
   }
 
   #file(offset: Offset, kind: string): string {

@@ -1,12 +1,13 @@
 import { errorFields, type Offset } from '@moldau/core';
 import type { LogOffsets, ProducerState } from '../producers/producer-state.ts';
+import { hasProducerState } from '../producers/rebuild-producers.ts';
 import { type CutLog, producersAt } from './cut-log.ts';
 
 type TruncatedLog = CutLog & LogOffsets & { readonly generation: number; readonly corruptOffset: Offset | undefined };
 
-/** Whether a transaction may be open at `offset` that the producer state in memory cannot reopen. */
+/** Whether the producer state in memory may not reach back to `offset`. */
 export function needsProducerRebuild(log: CutLog, offset: Offset): boolean {
-  if (log.transactions === undefined) return false;
+  if (log.transactions === undefined && !hasProducerState(log)) return false;
   if (offset >= log.endOffset || offset < log.startOffset || offset < log.gapsBelow) return false;
   // After a crash, the high watermark can be lower than the snapshot that recovery has loaded.
   return offset < Math.max(log.producers.settledOffset, log.files.snapshots.at(-1) ?? 0);

@@ -1,10 +1,7 @@
 import { errorFields, type LeaderEpoch, type Offset } from '@moldau/core';
 import { baseOffset, nextOffset } from '@moldau/records';
-import { loadSnapshot } from '../directory/load-snapshot.ts';
-import type { LogDirectory } from '../directory/log-directory.ts';
-import type { ReplicaFiles } from '../directory/replica-files.ts';
-import { ProducerState } from '../producers/producer-state.ts';
-import { promotionBelow } from '../producers/promotion.ts';
+import type { ProducerState } from '../producers/producer-state.ts';
+import { hasProducerState, type RebuiltLog, stateBefore } from '../producers/rebuild-producers.ts';
 import { type ReadableLog, readBatches } from '../read/read-batches.ts';
 
 /** The controller's decision that a mirror partition discards its log from `offset` on, or restarts it there. */
@@ -15,14 +12,9 @@ export interface Cut {
 }
 
 /** The parts of `Log` that a cut uses. */
-export interface CutLog extends ReadableLog {
-  readonly directory: LogDirectory;
-  readonly files: ReplicaFiles;
-  readonly producers: ProducerState;
+export interface CutLog extends ReadableLog, RebuiltLog {
   /** Undefined if the log has never had a transaction. The producer state forgets that when their producers expire. */
   readonly transactions: object | undefined;
-  readonly startOffset: Offset;
-  readonly gapsBelow: Offset;
   readonly failure: unknown;
   readonly cutEpoch: LeaderEpoch | undefined;
   pinned: number;
@@ -51,7 +43,7 @@ async function truncate(log: CutLog, wanted: Offset): Promise<void> {
 
 /**
  * Finds the batch boundary at or below `wanted`, and the producer state there. The state in memory goes back only five
- * committed batches of each producer, so a plain truncation could forget a transaction that is open at the cut.
+ * committed batches of each producer, so a plain truncation could forget a producer, or its open transaction.
  */
 async function planTruncation(
   log: CutLog,
@@ -61,7 +53,7 @@ async function planTruncation(
   try {
     const [batch] = await readBatches(log, wanted, 1);
     if (batch !== undefined && baseOffset(batch) < wanted) offset = baseOffset(batch);
-    const isNeeded = log.transactions !== undefined && offset >= log.gapsBelow;
+    const isNeeded = (log.transactions !== undefined || hasProducerState(log)) && offset >= log.gapsBelow;
     return { offset, producers: isNeeded ? await producersAt(log, offset) : undefined };
   } catch (error) {
     if (log.failure !== undefined) throw error;
@@ -71,17 +63,11 @@ async function planTruncation(
   }
 }
 
-/** Replays the batches between the newest snapshot that is early enough, if any, and `endOffset`. */
+/** Replays the batches between the newest snapshot that is early enough and `endOffset`. */
 export async function producersAt(log: CutLog, endOffset: Offset): Promise<ProducerState> {
-  // An earlier truncation may not have removed its stale snapshots yet.
-  await log.runExclusive(() => Promise.resolve());
-  const { files, directory, startOffset } = log;
-  const snapshotOffset = files.snapshots.findLast((offset) => startOffset <= offset && offset <= endOffset);
-  const snapshot = snapshotOffset === undefined ? undefined : await loadSnapshot(directory, files.path, snapshotOffset);
-  const producers = snapshot?.producers ?? new ProducerState();
-  const from = snapshot?.offset ?? startOffset;
-  producers.promotion = promotionBelow(log.producers.promotion, from);
-  producers.pendingMarkers = log.producers.pendingMarkers;
+  // As a job, this follows any earlier truncation, which removes its stale snapshots.
+  const { offset: from, producers } = await log.runExclusive(() => stateBefore(log, endOffset));
+  const { directory, startOffset } = log;
   for (let next = from; next < endOffset; ) {
     const batches = await readBatches(log, next, READ_BYTES);
     for (const batch of batches) if (nextOffset(batch) <= endOffset) producers.replay(batch, 0, startOffset);

@@ -11,12 +11,12 @@ import {
   type ReplicaCheckpoint,
 } from '../directory/replica-checkpoints.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
+import { hasProducerState, type RebuiltLog, startSnapshot } from '../producers/rebuild-producers.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { retentionStartOffset, warnFutureTimestamp } from './retention.ts';
 
 /** The parts of `Log` that retention and compaction use. */
-export interface LogCleanupHost {
-  readonly directory: LogDirectory;
+export interface LogCleanupHost extends RebuiltLog {
   readonly settings: TopicConfiguration;
   readonly highWatermark: Offset;
   readonly flushedOffset: Offset;
@@ -50,6 +50,7 @@ export class LogCleanup {
   readonly #files: ReplicaFiles;
   readonly #writer: LogWriter;
   readonly #log: LogCleanupHost;
+  #isSaving = false;
 
   constructor(files: ReplicaFiles, writer: LogWriter, log: LogCleanupHost) {
     this.#files = files;
@@ -93,9 +94,33 @@ export class LogCleanup {
       if (last === undefined) return;
       // If a crash undoes the deletion, recovery needs these segments whole, and the journal may be trimmed by then.
       if (this.#files.segments.slice(0, count).some(isUnflushed)) await this.#writer.durability.flushSegments();
-      // Producer state must outlive the deleted records, so take a snapshot first.
-      if ((this.#files.snapshots.at(-1) ?? 0) < last.nextOffset) await this.#writer.save();
+      await this.#saveProducersAt(this.#files.segments[count]?.baseOffset ?? last.nextOffset);
       await this.#files.removeSegments(count, this.#log.settings['file.delete.delay.ms']);
+    });
+  }
+
+  /**
+   * Producer state must outlive the deleted records. If the disk is full, the snapshot stays in memory, because only the
+   * deletion makes room for it.
+   */
+  async #saveProducersAt(offset: Offset): Promise<void> {
+    const files = this.#files;
+    if (hasProducerState(this.#log) && !files.snapshots.includes(offset))
+      files.unsavedStartSnapshot = await startSnapshot(this.#log, offset);
+    else {
+      await files.saved();
+      files.unsavedStartSnapshot = undefined;
+    }
+    if (files.unsavedStartSnapshot !== undefined || (files.snapshots.at(-1) ?? 0) < offset) await this.#writer.save();
+  }
+
+  /** Called about once a second. Retries the start snapshot, which an idle log would otherwise lose in a crash. */
+  tick(): void {
+    if (this.#files.unsavedStartSnapshot === undefined || this.#isSaving) return;
+    this.#isSaving = true;
+    this.#writer.run(async () => {
+      await this.#writer.save();
+      this.#isSaving = false;
     });
   }
 

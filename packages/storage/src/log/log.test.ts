@@ -223,7 +223,7 @@ describe('on disk', () => {
     machine.calls.readFile = 0;
     for (let offset = 0; offset < 5; offset++)
       for (const partition of partitions) await load(machine, again.get(RIVER.topicId, partition)!, offset);
-    expect(machine.calls.readFile).toBe(2 * partitions.length);
+    expect(machine.calls.readFile).toBe(3 * partitions.length);
   });
 
   test('a small batch is found after a large one', async () => {

@@ -465,6 +465,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
 
   /** Called about once a second. Starts a flush if `flush.ms` has passed. */
   tick(): void {
+    this.#lazyCleanup?.tick();
     this.#lazyWriter?.durability.request();
   }
 

@@ -11,7 +11,7 @@ const BLOCK_BYTES = 1024 * 1024;
 const FLUSH_BYTES = 64 * BLOCK_BYTES;
 const INDEX_KINDS = SEGMENT_KINDS.filter((kind) => kind !== 'log');
 /** The files of a replica that belong to no segment. */
-const OTHER_FILES = /^(?:\d+\.(?:snapshot|producers)|leader-epoch-checkpoint|partition\.metadata)$/;
+const OTHER_FILES = /^(?:\d+\.(?:snapshot|producers)|leader-epoch-check(?:point|sum)|partition\.metadata)$/;
 const CANCELED: IoError = { code: 'ECANCELED', message: 'the move was canceled' };
 
 /** Called with the size of each block before it is copied. */

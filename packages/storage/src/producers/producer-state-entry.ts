@@ -12,6 +12,9 @@ import {
   producerEpochOf,
 } from '@moldau/records';
 
+/** The last sequence of a producer that may have written batches which no longer exist. */
+export const UNKNOWN_SEQUENCE = -2;
+
 /** The state of a producer after one of its batches. */
 export interface ProducerStateEntry {
   /** The last offset of the batch or transaction marker that led to this state. */

@@ -22,9 +22,9 @@ import {
 import { OpenTransactions } from './open-transactions.ts';
 import type { PendingMarker } from './pending-marker.ts';
 import { ProducerHistory } from './producer-history.ts';
-import { type ProducerStateEntry, producerAfter } from './producer-state-entry.ts';
+import { type ProducerStateEntry, producerAfter, UNKNOWN_SEQUENCE } from './producer-state-entry.ts';
 import { isOfLocalProducer, type Promotion, promotionBelow } from './promotion.ts';
-import { checkDataBatch, checkTransactionMarker, isMissingFirstBatch } from './transaction-checks.ts';
+import { checkAnySequence, checkDataBatch, checkTransactionMarker } from './transaction-checks.ts';
 
 /** Duplicates are detected among this many recent batches, the most that a producer has in flight (KIP-98). */
 const DUPLICATE_WINDOW = 5;
@@ -65,6 +65,11 @@ export class ProducerState {
     return this.#producers.size;
   }
 
+  /** Unlike `knows`, this includes the producers of a mirror's source. */
+  has(id: ProducerId): boolean {
+    return this.#producers.has(id);
+  }
+
   knows(id: ProducerId): boolean {
     return this.#local(id) !== undefined;
   }
@@ -92,9 +97,9 @@ export class ProducerState {
   /** Returns NONE if the batch is next in sequence, the original's entry if it is a duplicate, or else an error. */
   check(batch: Buffer, at: number, transactionVersion = 0): ErrorCode | ProducerStateEntry {
     const known = this.#local(producerIdOf(batch, at));
-    if (known === undefined)
-      return isMissingFirstBatch(batch, at, transactionVersion) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : Errors.NONE;
+    if (known === undefined) return checkAnySequence(undefined, batch, at, transactionVersion);
     const { last } = known;
+    if (last.lastSequence === UNKNOWN_SEQUENCE) return checkAnySequence(last, batch, at, transactionVersion);
     const epoch = producerEpochOf(batch, at);
     const first = baseSequenceOf(batch, at);
     const isNext = first === (epoch === last.epoch ? (last.lastSequence + 1) % SEQUENCES : 0);
@@ -181,6 +186,21 @@ export class ProducerState {
     return this.size < before;
   }
 
+  /**
+   * Called on the state of a snapshot after which batches are missing, up to `offset`. They may have continued any
+   * sequence and ended any transaction. Only the epochs remain, which still fence older producers. With `hasMarkers`, no
+   * marker is missing, and the producers with an open transaction stay as they are.
+   */
+  keepOnlyEpochs(offset: Offset, hasMarkers = false): void {
+    const sequences = { firstSequence: -1, lastSequence: UNKNOWN_SEQUENCE, lastOffset: NO_OFFSET, offsetDelta: 0 };
+    for (const [id, { last }] of this.#producers) {
+      if (hasMarkers && last.transactionStart !== NO_OFFSET) continue;
+      const entry = { ...last, ...sequences, at: (offset - 1) as Offset, transactionStart: NO_OFFSET };
+      this.#producers.set(id, new ProducerHistory([entry]));
+      this.#transactions?.forget(id);
+    }
+  }
+
   /** Lets the state drop history that no truncation or snapshot of the log can need any more. */
   settle(log: LogOffsets): void {
     this.#transactions?.committed(Math.min(log.highWatermark, log.segmentsEndOffset) as Offset);
@@ -240,6 +260,7 @@ export class ProducerState {
       const own = this.#producers.get(id)?.last;
       if (own === undefined || !reflectsDeletedBatches(own, history.last)) this.#producers.set(id, history);
     }
+    if (this.#transactions === undefined && rebuilt.#transactions === undefined) return;
     this.#transactions = rebuilt.#transactions ?? new OpenTransactions();
     this.#transactions.replaceAborted(unindexed);
     this.#transactions.truncateTo(NO_END as Offset, this.#openTransactions());
@@ -344,6 +365,7 @@ export class ProducerState {
 
 /** Whether `own` has a transaction start or a sequence from batches that the rebuild could no longer read. */
 function reflectsDeletedBatches(own: ProducerStateEntry, rebuilt: ProducerStateEntry): boolean {
+  if (rebuilt.lastSequence === UNKNOWN_SEQUENCE) return true;
   if (own.transactionStart !== NO_OFFSET)
     return own.at === rebuilt.at && own.transactionStart < rebuilt.transactionStart;
   const isMarkerOnly = rebuilt.lastSequence < 0 && rebuilt.transactionStart === NO_OFFSET;

@@ -15,8 +15,20 @@ export function checkDataBatch(last: ProducerStateEntry, batch: Buffer, at: numb
   return isTransactional(batch, at) ? Errors.NONE : Errors.INVALID_TXN_STATE;
 }
 
+/** Checks the batch of a producer whose last sequence is unknown. `last` is undefined if its epoch is unknown too. */
+export function checkAnySequence(
+  last: ProducerStateEntry | undefined,
+  batch: Buffer,
+  at: number,
+  transactionVersion: number,
+): ErrorCode {
+  const error = last === undefined ? Errors.NONE : checkDataBatch(last, batch, at);
+  if (error !== Errors.NONE) return error;
+  return isMissingFirstBatch(batch, at, transactionVersion) ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : Errors.NONE;
+}
+
 /** Whether an unknown producer's transactional batch has a sequence above 0, so that an earlier batch was lost. */
-export function isMissingFirstBatch(batch: Buffer, at: number, transactionVersion: number): boolean {
+function isMissingFirstBatch(batch: Buffer, at: number, transactionVersion: number): boolean {
   return transactionVersion >= EPOCH_BUMP_SINCE && isTransactional(batch, at) && baseSequenceOf(batch, at) !== 0;
 }
 

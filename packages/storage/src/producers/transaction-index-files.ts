@@ -1,5 +1,5 @@
 import type { FileSystem, Offset } from '@moldau/core';
-import { crc32c } from '@moldau/records';
+import { checksumsOf } from '../segment/checked-files.ts';
 import { fileName } from '../segment/segment-files.ts';
 import { TransactionIndex } from './transaction-index.ts';
 
@@ -8,7 +8,7 @@ const NOTHING = Buffer.alloc(0);
 /**
  * Writes a transaction index. Kafka's `.txnindex` has no checksum and may be absent if nothing was aborted, so Moldau
  * stores a checksum in a `.txncheck` file. `suffix` is appended to both file names while compaction is still writing
- * the segment.
+ * the segment. The caller flushes the directory.
  */
 export async function writeTransactionIndex(
   files: FileSystem,
@@ -17,10 +17,8 @@ export async function writeTransactionIndex(
   index: Buffer,
   suffix = '',
 ): Promise<void> {
-  const checksum = Buffer.alloc(4);
-  checksum.writeUInt32BE(crc32c(index));
-  await files.replaceFile(`${path}/${fileName(baseOffset, 'txnindex')}${suffix}`, index);
-  await files.replaceFile(`${path}/${fileName(baseOffset, 'txncheck')}${suffix}`, checksum);
+  await files.replaceFile(`${path}/${fileName(baseOffset, 'txnindex')}${suffix}`, index, true);
+  await files.replaceFile(`${path}/${fileName(baseOffset, 'txncheck')}${suffix}`, checksumsOf([index]), true);
 }
 
 /** Returns undefined if the index is missing, truncated or corrupt. */
@@ -30,7 +28,7 @@ export async function readTransactionIndex(
   baseOffset: Offset,
 ): Promise<TransactionIndex | undefined> {
   const checksum = await files.readFile(`${path}/${fileName(baseOffset, 'txncheck')}`);
-  if (checksum?.length !== 4) return undefined;
+  if (checksum === undefined) return undefined;
   const index = (await files.readFile(`${path}/${fileName(baseOffset, 'txnindex')}`)) ?? NOTHING;
-  return crc32c(index) === checksum.readUInt32BE() ? TransactionIndex.decode(index) : undefined;
+  return checksum.equals(checksumsOf([index])) ? TransactionIndex.decode(index) : undefined;
 }

@@ -12,6 +12,7 @@ import { TransactionIndex } from '../producers/transaction-index.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { fdatasync } from '../segment/open-files.ts';
 import { type BatchVisitor, readAt, scanBatches } from '../segment/scan-batches.ts';
+import { rebuildEpochs } from './rebuild-epochs.ts';
 import { repairReplica } from './repair-replica.ts';
 import { restoreRecentBatches } from './restore-recent-batches.ts';
 import { isTornWrite, validBatchFollows } from './torn-write.ts';
@@ -150,20 +151,23 @@ class Recovery {
     const { segments, path } = this.#files;
     const firstOffset = segments[0]?.baseOffset ?? this.#checkpoint.logStartOffset;
     const snapshot = await this.#files.loadProducers();
-    const epochs = await this.#files.loadEpochs();
+    let epochs = await this.#files.loadEpochs();
     this.#endOffset = firstOffset;
     if (snapshot === undefined) return 0;
-    // On a full disk, retention deletes segments without a newer snapshot. They may have had the transactions' markers.
-    if (snapshot.offset < firstOffset && snapshot.producers.transactions?.openCount) return 0;
+    // On a full disk, segments are deleted before a newer snapshot is saved.
+    const isOutdated = snapshot.offset < firstOffset;
+    if (isOutdated) snapshot.producers.keepOnlyEpochs(firstOffset);
     if (epochs === undefined) {
       this.#directory.logger.warn('leader epoch checkpoint is missing or corrupt; it will be rebuilt from the log', {
         path,
       });
-      return 0;
+      epochs = await rebuildEpochs(segments, snapshot.offset, this.#directory.pause);
+      if (epochs === undefined) return 0; // The scan of the whole log reports the corruption.
+      this.#scannedBytes++; // A clean shutdown then saves the checkpoint.
     }
     this.#snapshotOffset = snapshot.offset;
     this.#producers = snapshot.producers;
-    this.#knowsRecentBatches = snapshot.isWhole;
+    this.#knowsRecentBatches = snapshot.isWhole || isOutdated;
     this.#epochs = epochs;
     this.#epochs.truncateFromEnd(snapshot.offset);
     if (snapshot.offset > firstOffset) this.#endOffset = snapshot.offset;

@@ -171,6 +171,12 @@ export class LogSegment {
     if (this.maxTimestamp >= 0) this.times.add(this.maxTimestamp, this.#maxTimestampOffset);
   }
 
+  /** The contents of the `.index` and `.timeindex` files. */
+  encodeIndexes(): Buffer[] {
+    this.completeTimeIndex();
+    return [this.offsets.encode(), this.times.encode()];
+  }
+
   /**
    * Computes the state of this segment up to offset `upTo` in a file of `fileBytes`, and returns it as a new object.
    * The scan starts at the last entry of `indexes`. If they are missing or do not match the file, it rebuilds them from

@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/core';
 
 /** The suffixes of a segment's files. All but `log` may be missing, and can be rebuilt from it (S7). */
-export const SEGMENT_KINDS = ['log', 'index', 'timeindex', 'txnindex', 'txncheck'] as const;
+export const SEGMENT_KINDS = ['log', 'index', 'timeindex', 'indexcheck', 'txnindex', 'txncheck'] as const;
 
 export type SegmentKind = (typeof SEGMENT_KINDS)[number];
 
@@ -9,6 +9,9 @@ export type SegmentKind = (typeof SEGMENT_KINDS)[number];
 export function fileName(offset: Offset, kind: string): string {
   return `${String(offset).padStart(20, '0')}.${kind}`;
 }
+
+export const EPOCHS_FILE = 'leader-epoch-checkpoint';
+export const EPOCHS_CHECKSUM_FILE = 'leader-epoch-checksum';
 
 /** The suffixes of a cleaned segment: `.cleaned` while it is written, `.swap` while it replaces the old segments. */
 export const CLEANED = '.cleaned';

@@ -107,6 +107,8 @@ export class FakeMachine {
   freeBytes = Number.POSITIVE_INFINITY;
   /** Whether the removal of a file adds its size to `freeBytes`. Otherwise another program takes that space. */
   reclaimsSpace = false;
+  /** Whether `replaceFile` fails as on a full disk. */
+  rejectsNewFiles = false;
   /** After this many I/O calls, none completes until the next crash. */
   callsLeft = Number.POSITIVE_INFINITY;
   settings: TopicConfiguration;
@@ -345,10 +347,11 @@ export class FakeMachine {
           const file = this.#find(path);
           return file instanceof DiskFile ? Buffer.from(file.live) : undefined;
         }),
-      replaceFile: (path, contents) =>
+      replaceFile: (path, contents, syncsLater) =>
         this.#promise('replaceFile', path, () => {
+          if (this.rejectsNewFiles) throw { code: 'ENOSPC', message: path } satisfies IoError;
           this.replace(path, Buffer.from(contents));
-          this.#locate(path).directory.flush();
+          if (!syncsLater) this.#locate(path).directory.flush();
         }),
       space: (path, done) =>
         this.#later('space', path, (error) => done(error, { total: 1e9, usable: Math.min(1e9, this.freeBytes) })),

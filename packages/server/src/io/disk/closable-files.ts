@@ -39,7 +39,7 @@ export async function closableFiles(
     makeDirectory: (path) => calls.run(() => files.makeDirectory(path)),
     rename: (from, to) => calls.run(() => files.rename(from, to)),
     remove: (path) => calls.run(() => files.remove(path)),
-    replaceFile: (path, contents) => calls.run(() => files.replaceFile(path, contents)),
+    replaceFile: (...args) => calls.run(() => files.replaceFile(...args)),
     close() {
       closing ??= close();
       return closing;

@@ -36,14 +36,14 @@ export const systemFiles: FileSystem = {
 
   readFile: (path) => orMissing(readFile(path)),
 
-  async replaceFile(path, contents) {
+  async replaceFile(path, contents, syncsLater) {
     const temporary = `${path}.tmp`;
     await writeNewFile(temporary, contents).catch(async (error: NodeJS.ErrnoException) => {
       await systemFiles.remove(temporary);
       throw ioError(error);
     });
     await systemFiles.rename(temporary, path);
-    await syncDirectory(dirname(path));
+    if (!syncsLater) await syncDirectory(dirname(path));
   },
 
   // A file system of unknown size reports 0 blocks.

@@ -50,7 +50,10 @@ async function isRejected(file: Buffer, bit: number, rows: unknown): Promise<boo
   const found = [...state.entries('')];
   await state.close();
   expect(found, `bit ${bit}`).toEqual(rows);
-  expect(findCorruption(readFileSync(path), () => true), `bit ${bit}`).toBeUndefined();
+  expect(
+    findCorruption(readFileSync(path), () => true),
+    `bit ${bit}`,
+  ).toBeUndefined();
   return false;
 }
 
@@ -71,7 +74,7 @@ test('a changed bit in a meta page, a page header or a row is harmless or reject
   let rejected = 0;
   for (const candidates of [bytes.filter(isMeta), bytes.filter(isWritten)])
     for (let i = 0; i < 150 * SCALE; i++)
-      if (await isRejected(file, random.pick(candidates) * 8 + (i % 8), rows)) rejected++;
+      if (await isRejected(file, candidates[random.integer(candidates.length)]! * 8 + (i % 8), rows)) rejected++;
   expect(rejected).toBeGreaterThan(50);
 });
 
@@ -118,7 +121,10 @@ test('the check accepts every file that a random series of writes, removals and 
       state,
       Array.from({ length: count }, (_, row) => [`row/${(first + row) % 3000}`, value()]),
     );
-    expect(findCorruption(readFileSync(path), () => true), `round ${round}`).toBeUndefined();
+    expect(
+      findCorruption(readFileSync(path), () => true),
+      `round ${round}`,
+    ).toBeUndefined();
     if (below(30) > 0) continue;
     await state.close();
     state = await LmdbStateStore.open(directory);
