@@ -1,4 +1,5 @@
 import type { FileSystem } from '@moldau/core';
+import { ignoreRetriable } from '../log/is-retriable.ts';
 import type { ReplicaCheckpoint } from './replica-checkpoints.ts';
 
 export type Replica = Pick<ReplicaCheckpoint, 'topicId' | 'topicName' | 'partition'>;
@@ -60,9 +61,17 @@ export class ReplicaDirectories {
     return this.#unrecorded.has(nameById(replica));
   }
 
-  /** Whether this replica's directory belongs to another topic. */
+  /**
+   * Whether this replica's directory belongs to another topic. Topic IDs are random, so a `partition.metadata` that
+   * differs from the replica's in a single bit is corrupt, and is written again.
+   */
   async isOccupied(replica: Replica): Promise<boolean> {
-    return (await this.isOwn(replica)) === false;
+    const path = `${this.pathOf(replica)}/partition.metadata`;
+    const [found, own] = [await this.#files.readFile(path), metadataOf(replica)];
+    if (found === undefined || found.equals(own)) return false;
+    if (!differInOneBit(found, own)) return true;
+    await this.#files.replaceFile(path, own).catch(ignoreRetriable);
+    return false;
   }
 
   /** Whether the directory's `partition.metadata` has this replica's topic ID. Undefined if there is no such file. */
@@ -103,6 +112,11 @@ function nameOf({ topicName, partition }: Replica): string {
 function nameById({ topicId, topicName, partition }: Replica): string {
   const end = `.${topicId}-${partition}`;
   return topicName.slice(0, NAME_BYTES_MAX - end.length) + end;
+}
+
+function differInOneBit(one: Buffer, other: Buffer): boolean {
+  const [difference, second] = one.map((byte, i) => byte ^ other[i]!).filter((bits) => bits !== 0);
+  return one.length === other.length && second === undefined && Number.isInteger(Math.log2(difference!));
 }
 
 function metadataOf({ topicId }: Replica): Buffer {

@@ -1,6 +1,6 @@
-import { type IoError, type Offset, pushAll, type Timestamp } from '@moldau/core';
+import { type Offset, pushAll, type Timestamp } from '@moldau/core';
 import { HEADER_BYTES, nextOffset } from '@moldau/records';
-import { isRetriable } from '../log/is-retriable.ts';
+import { ignoreRetriable } from '../log/is-retriable.ts';
 import { LeaderEpochCache } from '../log/leader-epoch-cache.ts';
 import type { Sidecars } from '../log/sidecars.ts';
 import { type EncodedSnapshot, snapshotsToKeep } from '../producers/producer-snapshots.ts';
@@ -291,7 +291,7 @@ export class ReplicaFiles {
     segment.indexedBytesSaved = found.isValid ? segment.bytes : -1;
     // No save rewrites the indexes of a segment that an older version has closed.
     if (found.isValid && read?.isChecked === false && segment !== this.last)
-      await stored.writeChecksums(read.contents).catch((error: IoError) => isRetriable(error) || Promise.reject(error));
+      await stored.writeChecksums(read.contents).catch(ignoreRetriable);
     return found.segment;
   }
 
@@ -371,9 +371,9 @@ export class ReplicaFiles {
     await this.#perform([
       ...removed.map((segment) => () => this.retireSegment(segment)),
       ...paths.map((path, i) => () => files.rename(path, renamed[i]!)),
+      () => this.#saves.run([], () => this.#removeObsoleteSnapshots()),
       () => files.syncDirectory(this.path),
       async () => removals.add(renamed, delayMs),
-      () => this.#saves.run([], () => this.#removeObsoleteSnapshots()),
     ]);
   }
 

@@ -6,3 +6,8 @@ const codes = new Set(['ENOSPC', 'EDQUOT', 'EMFILE', 'ENFILE']);
 export function isRetriable({ code }: IoError): boolean {
   return codes.has(code);
 }
+
+/** For work that may be left undone, such as on a full disk. Throws any other error again. */
+export function ignoreRetriable(error: IoError): undefined {
+  if (!isRetriable(error)) throw error;
+}

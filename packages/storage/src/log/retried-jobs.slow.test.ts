@@ -89,8 +89,13 @@ describe('a job that is retried after an error', () => {
     const harness = await filled();
     const { machine } = harness;
     machine.failures.set('remove', 'EMFILE');
-    for (let i = 0; i < 10; i++) harness.append();
-    await machine.run();
+    // Of several snapshots within one segment, only the last is kept.
+    for (let i = 0; i < 10 && machine.failures.size > 0; i++) {
+      harness.append();
+      await machine.run();
+      harness.commit();
+      await machine.run(harness.log.files.save(harness.log.sidecars()).catch(() => {}));
+    }
     expect(machine.failures.size).toBe(0);
     truncate(harness, 0);
     await machine.run();

@@ -1,9 +1,9 @@
-import type { IoError, Offset } from '@moldau/core';
+import type { Offset } from '@moldau/core';
 import { baseOffset, checkBatch, isControl, nextOffset } from '@moldau/records';
 import { loadSnapshot } from '../directory/load-snapshot.ts';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
-import { isRetriable } from '../log/is-retriable.ts';
+import { ignoreRetriable } from '../log/is-retriable.ts';
 import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
 import { type EncodedSnapshot, encodeSnapshot } from './producer-snapshots.ts';
 import { ProducerState } from './producer-state.ts';
@@ -56,7 +56,7 @@ export async function startSnapshot(log: RebuiltLog, offset: Offset): Promise<En
     if (state === undefined || state.offset < Math.min(offset, log.gapsBelow)) return undefined;
     return (await replaySegments(log, state, offset, DELETION_SCAN_BYTES_MAX)) ? state.producers : undefined;
   };
-  const rebuilt = await rebuild().catch((error: IoError) => (isRetriable(error) ? undefined : Promise.reject(error)));
+  const rebuilt = await rebuild().catch(ignoreRetriable);
   rebuilt?.retain((id) => log.producers.has(id)); // Otherwise each start snapshot would pass expired producers on.
   // The state in memory lacks only the producers that have written several batches since, which the log still has.
   return encodeSnapshot(rebuilt ?? log.producers, offset);

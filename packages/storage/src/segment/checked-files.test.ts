@@ -64,6 +64,15 @@ test('a changed bit in the leader epoch checkpoint leads to a rebuild, which kee
   expect(machine.warnings).toHaveLength(length);
 });
 
+test('a changed bit in partition.metadata is repaired', async () => {
+  const machine = await stoppedMachine();
+  const path = `${RIVER_PATH}/partition.metadata`;
+  const expected = Buffer.from(machine.file(path));
+  machine.file(path)[30]! ^= 2;
+  expect(await whileOpen(machine, async (log) => log.endOffset)).toBe(BATCHES);
+  expect(machine.file(path)).toEqual(expected);
+});
+
 test('the files of an older version are used, and the indexes get their checksum when they are loaded', async () => {
   const machine = await stoppedMachine();
   const checksum = machine.file(firstSegment('indexcheck'));
