@@ -12,6 +12,7 @@ export const RELEASES = {
   10: '7074932',
   11: 'b52ac34',
   12: 'da25611',
+  16: 'e009f1e',
 } as const;
 
 export type ReleasedFormat = keyof typeof RELEASES;
