@@ -1,5 +1,6 @@
 import type { Scenario } from './scenario.ts';
 import { allKilled } from './scenarios/all-killed.ts';
+import { bitsChanged } from './scenarios/bits-changed.ts';
 import { brokerAdded } from './scenarios/broker-added.ts';
 import { brokerLost, brokersAbsent } from './scenarios/brokers-lost.ts';
 import { clusterGrown, joinedAcrossMachines, kafkaSamples } from './scenarios/cluster-grown.ts';
@@ -9,6 +10,7 @@ import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { fanOutLeaderKilled } from './scenarios/fan-out-leader-killed.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
 import { foundersWiped, voterAddressStale } from './scenarios/founders-wiped.ts';
+import { fullDiskFreed } from './scenarios/full-disk-freed.ts';
 import { history, historyOnKafka } from './scenarios/history.ts';
 import { journalDeleted, journalReplayed } from './scenarios/journal-replayed.ts';
 import { leaderKilled } from './scenarios/leader-killed.ts';
@@ -78,12 +80,14 @@ export const scenarios: readonly Scenario[] = [
   backupsRestored,
   indexesDamaged,
   recordDamaged,
+  bitsChanged,
   damagedUnderSendfile,
   deletedUnderSendfile,
   truncatedUnderSendfile,
   topicDeleted,
   diskFull,
   oneDiskFull,
+  fullDiskFreed,
   logDirFailed,
   nodeCutOff,
   peerPortBlocked,

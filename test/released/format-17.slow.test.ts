@@ -39,7 +39,7 @@ test('its checksums reveal a changed leader epoch and a changed row', async () =
   expect(await topic.observe()).toEqual(observed);
   await node.end('SIGTERM');
   replace('state.mdb', '"logStartOffset":30', '"logStartOffset":38');
-  expect(await node.launch().exited()).toEqual([1, null]);
+  expect(await node.launch().exited()).toEqual([2, null]);
   expect(node.output).toContain('state.mdb is corrupt');
 });
 
