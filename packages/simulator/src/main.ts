@@ -3,6 +3,7 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { knownBounds } from './io/known-bounds.ts';
 import { onThreads, type RunSeed } from './io/seed-threads.ts';
 import { RunRecorder } from './recording/run-recorder.ts';
 import { type Options, readOptions, USAGE } from './run/command-line.ts';
@@ -89,7 +90,7 @@ async function simulate(
     }
   };
   const took = seeds === 1 ? await work(runSeed) : await onThreads(Math.min(seeds, availableParallelism()), work);
-  if (!options.json) for (const line of summary.tables(took ?? [])) print(line);
+  if (!options.json) for (const line of summary.tables(took ?? [], knownBounds())) print(line);
   if (options.accept) writeFileSync(options.hashes!, `${JSON.stringify(hashes, null, 2)}\n`);
   print(summary.lastLine(performance.now() - begin));
   return summary.exitCode;

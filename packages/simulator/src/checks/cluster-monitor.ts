@@ -8,6 +8,7 @@ import type { Incarnation } from '../kernel/incarnation.ts';
 import type { ImageCheck } from './image/image-check.ts';
 import { ImageMonitor } from './image/image-monitor.ts';
 import { LogView } from './log-view.ts';
+import { checkPoolLimits } from './memory-pools.ts';
 import type { InspectedLog } from './observed-log.ts';
 import { AbandonedCommits, OffsetsNeverFall } from './partition/offsets-never-fall.ts';
 import type { PartitionCheck, Replica } from './partition/partition-check.ts';
@@ -38,6 +39,8 @@ interface MonitoredReplica {
 export class ClusterMonitor {
   /** A scenario that forces an unclean election turns this off. */
   checksPartitions = true;
+  /** Called once for each replica, after the event in which its node has opened it. */
+  onReplica: ((member: ClusterMember, partition: Partition) => void) | undefined;
   readonly abandonedCommits = new AbandonedCommits();
   readonly #quorum = new QuorumMonitor();
   readonly #image: ImageMonitor;
@@ -138,6 +141,7 @@ export class ClusterMonitor {
     const monitored = this.#incarnations.get(incarnation);
     if (monitored === undefined || !incarnation.alive) return;
     const { member, running, metadata, quorum, replicas } = monitored;
+    checkPoolLimits(running);
     this.#quorum.inspect(quorum);
     this.#image.inspect(running.node, metadata, () => storedBatches(member.machine, METADATA.directory));
     if (!this.checksPartitions) return;
@@ -181,6 +185,7 @@ export class ClusterMonitor {
         this.#addedChecks.flatMap((checksOf) => checksOf(partition)),
       );
     this.#partitions.set(key, monitor);
+    if (!this.#replicas.has(partition)) this.onReplica?.(member, partition);
     const joined = { monitor, replica: monitor.join(member, running, partition), cutEpoch };
     this.#replicas.set(partition, joined);
     return joined;

@@ -1,4 +1,4 @@
-import type { NodeId, Uuid } from '@moldau/core';
+import type { MemoryBudget, NodeId, Uuid } from '@moldau/core';
 import type { MoldauNode } from '@moldau/server';
 import type { Incarnation } from '../kernel/incarnation.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
@@ -6,6 +6,7 @@ import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 export interface RunningNode {
   readonly node: MoldauNode;
   readonly incarnation: Incarnation;
+  readonly memory: MemoryBudget;
 }
 
 /** One machine of the cluster and the node that runs on it, if one does. */

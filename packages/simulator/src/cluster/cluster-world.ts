@@ -1,4 +1,4 @@
-import { type LogFields, NO_LEADER, type NodeId, type Ports } from '@moldau/core';
+import { type LogFields, type MemoryShares, NO_LEADER, type NodeId, type Ports } from '@moldau/core';
 import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistration } from '@moldau/metadata';
 import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterMonitor } from '../checks/cluster-monitor.ts';
@@ -16,7 +16,7 @@ import type { Incarnation } from '../kernel/incarnation.ts';
 import { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedMachine } from '../machine/simulated-machine.ts';
-import { SimulatedNetwork } from '../network/simulated-network.ts';
+import { ORDINARY_NETWORK, SimulatedNetwork } from '../network/simulated-network.ts';
 import { SimulatedStore } from '../store/simulated-store.ts';
 import { notAtRest } from './at-rest.ts';
 import { clientServices } from './client-services.ts';
@@ -51,6 +51,8 @@ export class ClusterWorld implements FaultContext {
   readonly diskPolicy: DiskFaultPolicy;
   /** How often faults caused each of their intended states, such as a stale leader. */
   readonly effects = new Map<Effect, number>();
+  /** How often each queue or buffer of the nodes was full. */
+  readonly bounds = new Map<string, number>();
   /** Counts the bytes that all nodes together sent from file regions. */
   readonly regions = new RegionTraffic();
   readonly monitor = new ClusterMonitor((topic, { topicId, partition, ...state }) =>
@@ -66,14 +68,18 @@ export class ClusterWorld implements FaultContext {
   constructor(random: SeededRandom, options: ClusterOptions) {
     this.#random = random;
     this.options = options;
-    this.network = new SimulatedNetwork(this.scheduler, random.fork('network'));
+    this.network = new SimulatedNetwork(this.scheduler, random.fork('network'), {
+      ...ORDINARY_NETWORK,
+      ...options.network,
+    });
     this.store = new SimulatedStore(this.scheduler, random.fork('store'));
     const { membership, kafkaClients } = options;
     this.connect = kafkaClients
       ? overKafka(random.fork('kafka clients'), kafkaClients, (commit) => this.monitor.abandonedCommits.add(commit))
       : overGrpc;
     this.members = Array.from({ length: options.nodes }, (_, index) => {
-      const machine = this.#machine(`node-${index + 1}`);
+      const machine = this.#machine(`node-${index + 1}`, options.memory);
+      machine.disk.throughput.bytesPerSecond = options.diskBytesPerSecond ?? Number.POSITIVE_INFINITY;
       machine.disk.reportsPageCache = index + 1 !== options.withoutSendfile;
       return {
         id: (index + 1) as NodeId,
@@ -108,7 +114,7 @@ export class ClusterWorld implements FaultContext {
     return machine;
   }
 
-  #machine(name: string): SimulatedMachine {
+  #machine(name: string, memory?: MemoryShares): SimulatedMachine {
     const { scheduler, network } = this;
     const onHalted = (incarnation: Incarnation, what: string) => {
       // A node must halt when it cannot write its metadata log. The simulated operator repairs the disk and restarts
@@ -124,13 +130,15 @@ export class ClusterWorld implements FaultContext {
         throw new ViolationError(violation);
       });
     };
-    const machine = new SimulatedMachine(name, { scheduler, network, random: this.#random, onHalted, onError });
+    const onBoundReached = (bound: string) => void this.bounds.set(bound, (this.bounds.get(bound) ?? 0) + 1);
+    const listeners = { onHalted, onError, onBoundReached };
+    const machine = new SimulatedMachine(name, { scheduler, network, random: this.#random, memory, ...listeners });
     return machine;
   }
 
   #startLater(machine: SimulatedMachine): void {
     this.scheduler.after(1000, this.scheduler.world, 'check the disk', () => {
-      if (machine.disk.isFilled) this.#startLater(machine);
+      if (machine.disk.isFilled || machine.disk.lacksDescriptors) this.#startLater(machine);
       else this.start(machine);
     });
   }
@@ -199,7 +207,7 @@ export class ClusterWorld implements FaultContext {
     machine.start((ports, incarnation) => {
       this.#run(member, ports, incarnation).catch((error) => {
         if (!incarnation.alive) return;
-        if (error.code === 'EIO' || /cannot become a log directory: EIO/.test(error.message)) {
+        if (error.code === 'EIO' || /cannot become a log directory: EIO|EMFILE/.test(error.message)) {
           machine.crash('process'); // the node reports the error and exits, and is restarted later
           this.#startLater(machine);
         } else
@@ -355,7 +363,7 @@ export class ClusterWorld implements FaultContext {
       CLIENT_PORT,
       clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, this.regions),
     );
-    member.running = { node, incarnation };
+    member.running = { node, incarnation, memory: ports.memory };
     member.directoryId = node.identity.directoryId;
     this.monitor.started(member, member.running);
     this.besideNode?.(node, ports);

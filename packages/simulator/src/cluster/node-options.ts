@@ -1,7 +1,8 @@
-import { type Configuration, defaultConfiguration, type NodeId, type Uuid } from '@moldau/core';
+import { type Configuration, defaultConfiguration, type MemoryShares, type NodeId, type Uuid } from '@moldau/core';
 import type { NodeOptions } from '@moldau/server';
 import { LOG_DIRECTORY, OTHER_LOG_DIRECTORIES } from '../checks/stored-batches.ts';
 import type { KafkaClientsOptions } from '../client/sdk-clients.ts';
+import type { NetworkOptions } from '../network/simulated-network.ts';
 import type { ClusterMember } from './cluster-member.ts';
 
 export const CLIENT_PORT = 9092;
@@ -36,6 +37,11 @@ export interface ClusterOptions {
   readonly journal?: NodeOptions['journal'];
   /** The sizes and times of tiered storage. With the defaults every simulated segment would be one chunk. */
   readonly tieringLimits?: NodeOptions['tieringLimits'];
+  /** The sizes of a node's memory pools. No simulated load fills the defaults. */
+  readonly memory?: MemoryShares;
+  /** The speed of each node's disk. It is unlimited by default. */
+  readonly diskBytesPerSecond?: number;
+  readonly network?: Partial<NetworkOptions>;
   /** The id of the node that has no `sendfile`, and must copy file regions through memory. */
   readonly withoutSendfile?: number;
   /** Set if the nodes have several log directories. With `metadata`, the home directory gets no replicas. */

@@ -17,6 +17,7 @@ export interface DiskDevice {
   readonly capacity: number;
   readonly used: number;
   readonly reportsPageCache: boolean;
+  readonly lacksDescriptors: boolean;
   readonly wall: Pick<WallClock, 'read'>;
   excess(growth: number): number;
   submit(

@@ -3,6 +3,7 @@ import type { Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { WallClock } from '../kernel/simulated-clock.ts';
+import { Throughput } from '../kernel/throughput.ts';
 import { DirectoryTree } from './directory-tree.ts';
 import { type DiskDevice, type DiskOperation, ioError, type Perform } from './disk-device.ts';
 import type { SimulatedFile } from './simulated-file.ts';
@@ -44,6 +45,10 @@ export class SimulatedDisk implements DiskDevice {
   /** The space that other programs use. */
   foreignBytes = 0;
   speed: DiskSpeed;
+  /** Reads and writes share it, and a flush waits for those before it. */
+  readonly throughput = new Throughput();
+  /** Until this time no operation completes, not even one of the state store. */
+  frozenUntil = Number.NEGATIVE_INFINITY;
   /** False simulates a system that has no `sendfile` and does not report the contents of its page cache. */
   reportsPageCache = true;
   /** Every operation in these top-level directories fails with EIO, as if each were a broken disk of its own. */
@@ -59,7 +64,11 @@ export class SimulatedDisk implements DiskDevice {
   #size = Number.POSITIVE_INFINITY;
   /** How much more can be written before the files must be measured again, which is slow. */
   #unmeasuredRoom = 0;
-  #filledUntil = Number.NEGATIVE_INFINITY;
+  /** When an injected error last failed an operation. */
+  #failedAt = Number.NEGATIVE_INFINITY;
+  /** When the last shortage of space or descriptors ended. */
+  #shortUntil = Number.NEGATIVE_INFINITY;
+  #descriptorShortages = 0;
   #hangsUntil = Number.NEGATIVE_INFINITY;
   #writesHang = false;
 
@@ -102,7 +111,7 @@ export class SimulatedDisk implements DiskDevice {
     this.capacity = Math.min(this.#size, this.used + freeBytes);
     return () => {
       this.capacity = this.#size;
-      this.#filledUntil = this.#scheduler.now;
+      this.#shortUntil = this.#scheduler.now;
     };
   }
 
@@ -110,16 +119,41 @@ export class SimulatedDisk implements DiskDevice {
     return this.capacity < this.#size;
   }
 
+  /** Makes every call that needs a new file descriptor fail with EMFILE, until the returned function is called. */
+  exhaustDescriptors(): () => void {
+    this.#descriptorShortages++;
+    return () => {
+      this.#descriptorShortages--;
+      this.#shortUntil = this.#scheduler.now;
+    };
+  }
+
+  get lacksDescriptors(): boolean {
+    return this.#descriptorShortages > 0;
+  }
+
+  /** When the disk last failed an operation or was short of space or descriptors. Slowness does not count. */
+  get faultyUntil(): number {
+    const isShort = this.capacity < Number.POSITIVE_INFINITY || this.lacksDescriptors;
+    return isShort ? Number.POSITIVE_INFINITY : Math.max(this.#failedAt, this.#shortUntil);
+  }
+
   /** When the last fault of the disk has ended or will end. It is Infinity if that is not known yet. */
   get troubledUntil(): number {
-    const isFaulty = this.isFilled || this.#failures.length + this.brokenDirectories.size > 0;
-    return isFaulty ? Number.POSITIVE_INFINITY : Math.max(this.#hangsUntil, this.#filledUntil);
+    const isFaulty = this.isFilled || this.lacksDescriptors || this.#failures.length + this.brokenDirectories.size > 0;
+    if (isFaulty) return Number.POSITIVE_INFINITY;
+    return Math.max(this.#hangsUntil, this.frozenUntil, this.#shortUntil, this.throughput.limitedUntil);
   }
 
   /** Stalls reads, flushes and directory operations for this long. In 30% of the calls, writes stall too. */
   hang(forMs: number): void {
     this.#hangsUntil = Math.max(this.#hangsUntil, this.#scheduler.now + forMs);
     this.#writesHang = this.#random.chance(0.3);
+  }
+
+  /** Stalls all further operations until the given time. */
+  freeze(until: number): void {
+    this.frozenUntil = Math.max(this.frozenUntil, until);
   }
 
   /**
@@ -165,12 +199,16 @@ export class SimulatedDisk implements DiskDevice {
     this.#operations.add(perform);
     if (this.#trigger !== undefined) this.#advanceTrigger(path);
     const [shortest, longest] = this.speed[kind];
-    const begin = kind === 'write' && !this.#writesHang ? 0 : this.#hangsUntil;
-    const end = Math.max(this.#scheduler.now, begin) + this.#random.skewed(shortest, longest);
+    const begin = Math.max(this.#scheduler.now, this.frozenUntil);
+    const transferred = kind === 'metadata' ? begin : this.throughput.transfer(begin, bytes);
+    const end =
+      Math.max(transferred, kind === 'write' && !this.#writesHang ? 0 : this.#hangsUntil) +
+      this.#random.skewed(shortest, longest);
     const finish = () => {
       this.#operations.delete(perform);
       const failure = this.#failureOf(kind, path);
       if (failure === undefined) return done(perform(1, false));
+      this.#failedAt = this.#scheduler.now;
       perform(0, true);
       done(ioError(failure.code, `${kind} ${path}`));
     };

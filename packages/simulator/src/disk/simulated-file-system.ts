@@ -28,6 +28,7 @@ export class SimulatedFileSystem implements FileSystem {
 
   open(path: string, mode: 'read' | 'write'): Promise<FileHandle> {
     return this.#call(path, () => {
+      this.#needDescriptor(path);
       const location = this.#disk.tree.locate(path);
       const found = this.#disk.tree.find(path);
       if (found instanceof SimulatedFile) return new SimulatedFileHandle(this.#disk, this.#incarnation, path, found);
@@ -41,6 +42,7 @@ export class SimulatedFileSystem implements FileSystem {
 
   list(directory: string): Promise<string[] | undefined> {
     return this.#call(directory, () => {
+      this.#needDescriptor(directory);
       const found = this.#disk.tree.find(directory);
       return found instanceof Directory ? [...found.entries.keys()].sort() : undefined;
     });
@@ -84,6 +86,7 @@ export class SimulatedFileSystem implements FileSystem {
 
   syncDirectory(path: string): Promise<void> {
     return this.#call(path, () => {
+      this.#needDescriptor(path);
       const found = this.#disk.tree.find(path);
       if (!(found instanceof Directory)) throw ioError('ENOENT', path);
       this.#disk.tree.flush(found);
@@ -94,6 +97,7 @@ export class SimulatedFileSystem implements FileSystem {
     return this.#call(
       path,
       () => {
+        this.#needDescriptor(path);
         const found = this.#disk.tree.find(path);
         return found instanceof SimulatedFile ? found.contents() : undefined;
       },
@@ -105,6 +109,7 @@ export class SimulatedFileSystem implements FileSystem {
     return this.#call(
       path,
       () => {
+        this.#needDescriptor(path);
         const location = this.#disk.tree.locate(path);
         if (location === undefined) throw ioError('ENOENT', path);
         const file = new SimulatedFile();
@@ -122,6 +127,10 @@ export class SimulatedFileSystem implements FileSystem {
     const respond = (error: IoError | null) =>
       error === null ? done(null, { total, usable: Math.max(0, total - this.#disk.used) }) : done(error);
     this.#disk.submit(this.#incarnation, 'metadata', path, () => null, respond);
+  }
+
+  #needDescriptor(path: string): void {
+    if (this.#disk.lacksDescriptors) throw ioError('EMFILE', path);
   }
 
   /** Runs an atomic operation. If the process dies before its event, chance decides whether it takes effect. */

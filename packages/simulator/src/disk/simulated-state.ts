@@ -19,10 +19,12 @@ export class SimulatedState {
   #flushed = 0;
   readonly #scheduler: Scheduler;
   readonly #random: SeededRandom;
+  readonly #disk: { readonly frozenUntil: number };
   /** Whether the next flush fails. */
   failNext = false;
 
-  constructor(scheduler: Scheduler, random: SeededRandom) {
+  constructor(scheduler: Scheduler, random: SeededRandom, disk = { frozenUntil: 0 }) {
+    this.#disk = disk;
     this.#scheduler = scheduler;
     this.#random = random;
   }
@@ -72,7 +74,8 @@ export class SimulatedState {
     this.#unflushed.push(changes.map(([key]): [string, unknown] => [key, this.#values.get(key)]).reverse());
     this.#put(changes.map(([key, value]): [string, unknown] => [key, copy(value)]));
     const number = ++this.#written;
-    this.#scheduler.after(this.#random.skewed(0.2, 8), incarnation, 'state', () => {
+    const begin = Math.max(this.#scheduler.now, this.#disk.frozenUntil);
+    this.#scheduler.at(begin + this.#random.skewed(0.2, 8), incarnation, 'state', () => {
       if (this.failNext) {
         this.failNext = false;
         return flushed?.(ioError('EIO', 'state store'));

@@ -61,7 +61,7 @@ export interface FaultContext {
   /** The machines that vote in the metadata quorum, and those that are only brokers. `others` may be empty. */
   readonly voters: readonly SimulatedMachine[];
   readonly others: readonly SimulatedMachine[];
-  /** The client machines. Faults never crash them, but may pause them and cut their links. */
+  /** The client machines. Faults crash only those that they have added, but may pause them and cut their links. */
   readonly clients: readonly SimulatedMachine[];
   readonly network: SimulatedNetwork;
   readonly store: SimulatedStore;
@@ -69,6 +69,8 @@ export interface FaultContext {
   readonly diskPolicy: DiskFaultPolicy;
   /** The committed metadata. */
   readonly image: ClusterImage;
+  /** Adds a client machine to the network. */
+  addClient(): SimulatedMachine;
   /** The node that runs on a machine, if one does. */
   nodeOn(machine: SimulatedMachine): MoldauNode | undefined;
   /** Counts an effect for the summary of the run. */

@@ -35,6 +35,7 @@ test('every run has its required faults, also when nothing was running at their 
     terminate: start,
     keepDown: () => () => {},
     copyOf: world.copyOf,
+    addClient: world.addClient,
   };
   const plan = new FaultPlan(scheduler, context, new SeededRandom(1), { kinds: [], everyMs: 1000, lastsMs: 1000 });
   plan.schedule(60_000);

@@ -25,6 +25,8 @@ const LASTING: ReadonlyMap<FaultName, { readonly targetKind: Target; readonly la
   ['long directory failure', { targetKind: 'partition', lastsMs: 15_000 }],
   ['crashes in moves', { targetKind: 'partition', lastsMs: 12_000 }],
   ['client pause', { targetKind: 'anyone', lastsMs: 12_000 }],
+  ['long disk hang', { targetKind: 'partition', lastsMs: 20_000 }],
+  ['return far behind', { targetKind: 'anyone', lastsMs: 6000 }],
   // These need a healthy cluster, so they are tried again and again from an early start.
   ['clones start', { targetKind: 'anyone', lastsMs: 50_000 }],
   ['replaced machine returns', { targetKind: 'anyone', lastsMs: 50_000 }],

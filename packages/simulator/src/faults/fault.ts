@@ -30,6 +30,16 @@ import {
   slowLinks,
 } from './network-faults.ts';
 import {
+  halfRequests,
+  longDiskHang,
+  noDescriptors,
+  producerBurst,
+  returnFarBehind,
+  slowReaders,
+  throttledDisk,
+  throttledLinks,
+} from './pressure-faults.ts';
+import {
   damagedDownloads,
   fullStore,
   slowStore,
@@ -75,6 +85,18 @@ export const commonFaults = {
   'stale file': staleFile,
 } satisfies Record<string, Fault>;
 
+/** The faults that make one side faster or larger than another. */
+export const pressureFaults = {
+  'throttled disk': throttledDisk,
+  'long disk hang': longDiskHang,
+  'throttled links': throttledLinks,
+  'no descriptors': noDescriptors,
+  'producer burst': producerBurst,
+  'slow readers': slowReaders,
+  'half requests': halfRequests,
+  'return far behind': returnFarBehind,
+} satisfies Record<string, Fault>;
+
 /** The faults of a cluster whose members change. */
 const membershipFaults = {
   'node joins': nodeJoins,
@@ -106,6 +128,6 @@ export const storeFaults = {
   'stop in an upload': stopInUpload,
 } satisfies Record<string, Fault>;
 
-export const faults = { ...commonFaults, ...membershipFaults, ...directoryFaults, ...storeFaults };
+export const faults = { ...commonFaults, ...pressureFaults, ...membershipFaults, ...directoryFaults, ...storeFaults };
 
 export type FaultName = keyof typeof faults;

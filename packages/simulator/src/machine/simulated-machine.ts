@@ -4,6 +4,7 @@ import {
   type LogFields,
   type Logger,
   MemoryBudget,
+  type MemoryShares,
   type Metrics,
   type Offload,
   type Ports,
@@ -26,6 +27,10 @@ export interface MachineOptions {
   readonly network: SimulatedNetwork;
   readonly random: SeededRandom;
   readonly tasks?: OffloadTasks;
+  /** The sizes of the memory pools of its processes, if they are not the defaults. */
+  readonly memory?: MemoryShares | undefined;
+  /** Called when a queue or buffer of a process is full. */
+  readonly onBoundReached?: (bound: string) => void;
   /** Called when a process halts itself. */
   readonly onHalted: (incarnation: Incarnation, reason: string) => void;
   /** Called when a process logs an error. */
@@ -46,6 +51,8 @@ export class SimulatedMachine {
   readonly disk: SimulatedDisk;
   readonly state: SimulatedState;
   readonly wall: WallClock;
+  /** When its latest process started. */
+  startedAt = 0;
   #incarnation: Incarnation | undefined;
   readonly #options: MachineOptions;
   readonly #random: SeededRandom;
@@ -55,7 +62,7 @@ export class SimulatedMachine {
     this.#options = options;
     this.#random = options.random.fork(name);
     this.disk = new SimulatedDisk(options.scheduler, this.#random.fork('disk'), ORDINARY_DISK);
-    this.state = new SimulatedState(options.scheduler, this.#random.fork('state'));
+    this.state = new SimulatedState(options.scheduler, this.#random.fork('state'), this.disk);
     this.wall = new WallClock(options.scheduler, {
       offsetMs: this.#random.between(-200, 200),
       drift: this.#random.between(-1e-4, 1e-4),
@@ -73,6 +80,7 @@ export class SimulatedMachine {
     if (this.#incarnation !== undefined) throw new Error(`${this.name} is already running`);
     const incarnation = this.#options.scheduler.begin(this.name);
     this.#incarnation = incarnation;
+    this.startedAt = this.#options.scheduler.now;
     this.#options.scheduler.after(0, incarnation, 'start', () => main(this.#ports(incarnation), incarnation));
     return incarnation;
   }
@@ -115,7 +123,7 @@ export class SimulatedMachine {
     const { scheduler, network, tasks } = this.#options;
     const random = this.#random.fork(`life ${incarnation.number}`);
     const clock = new SimulatedClock(scheduler, incarnation, this.wall, random.integer(1e9));
-    const metrics = scrapedMetrics(scheduler, incarnation);
+    const metrics = scrapedMetrics(scheduler, incarnation, this.#options.onBoundReached);
     const log = logger(scheduler, incarnation, {}, this.#options.onError);
     return {
       clock,
@@ -126,7 +134,7 @@ export class SimulatedMachine {
       transport: network.transport(incarnation),
       dial: simulatedDial(network.transport(incarnation)),
       frames: new FramePool({ clock, timers: clock, metrics, frameBytesMin: FRAME_BYTES_MIN, poisons: true }),
-      memory: new MemoryBudget({ clock, timers: clock, metrics }),
+      memory: new MemoryBudget({ clock, timers: clock, metrics }, this.#options.memory),
       stoppedParts: new StoppedParts({ clock, timers: clock, logger: log, metrics }),
       logger: log,
       metrics,
@@ -149,7 +157,11 @@ export class SimulatedMachine {
 }
 
 /** Reads all gauges periodically, as a scraper would, whatever the state of the node. */
-function scrapedMetrics(scheduler: Scheduler, incarnation: Incarnation): Metrics {
+function scrapedMetrics(
+  scheduler: Scheduler,
+  incarnation: Incarnation,
+  onBoundReached?: (bound: string) => void,
+): Metrics {
   const gauges = new Map<() => number, string>();
   const scrape = () => {
     for (const [read, name] of gauges) if (Number.isNaN(read())) throw new Error(`${name} is not a number`);
@@ -157,7 +169,9 @@ function scrapedMetrics(scheduler: Scheduler, incarnation: Incarnation): Metrics
   };
   scheduler.after(SCRAPE_MS, incarnation, 'scrape', scrape);
   return {
-    count() {},
+    count(name, _by, labels) {
+      if (name === 'bound_reached_total') onBoundReached?.(String(labels?.bound));
+    },
     gauge(name, read) {
       gauges.set(read, name);
       return () => gauges.delete(read);

@@ -1,4 +1,5 @@
 import type { SeededRandom } from '../kernel/seeded-random.ts';
+import { Throughput } from '../kernel/throughput.ts';
 
 /** The probability of packet loss. A lost packet delays the rest of its stream until it is retransmitted. */
 const LOSS_RATE = 0.003;
@@ -25,6 +26,8 @@ export class Link {
   /** While this is true the link stays cut, even when another fault that also cut it ends. */
   staysCut = false;
   lossRate = LOSS_RATE;
+  /** All streams on the link share it. */
+  readonly throughput: Throughput;
   /**
    * The normal latency, followed by one for each active slowdown. The last applies, and slowdowns may end in any order.
    */
@@ -32,7 +35,8 @@ export class Link {
   readonly #random: SeededRandom;
   readonly #waiting = new Set<Waiting>();
 
-  constructor(from: string, to: string, latency: Latency, random: SeededRandom) {
+  constructor(from: string, to: string, latency: Latency, random: SeededRandom, bytesPerSecond?: number) {
+    this.throughput = new Throughput(bytesPerSecond);
     this.from = from;
     this.to = to;
     this.#latencies = [latency];

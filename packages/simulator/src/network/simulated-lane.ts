@@ -9,6 +9,7 @@ import { SimulatedOutlet } from './simulated-outlet.ts';
 export class SimulatedLane implements MessageStream {
   readonly takesRegions = true;
   readonly #stream: MessageStream;
+  readonly #outlet: SimulatedOutlet;
   readonly #sender: RegionSender;
   /** The lengths of the unsent messages, and the bytes gathered for them so far. */
   readonly #lengths: number[] = [];
@@ -18,15 +19,15 @@ export class SimulatedLane implements MessageStream {
   constructor(stream: MessageStream, traffic: RegionTraffic) {
     this.#stream = stream;
     // The reason is dropped, because a real client does not learn why its lane broke either.
-    const outlet = new SimulatedOutlet({ send: (bytes) => this.#gather(bytes), cancel: () => stream.cancel() });
-    this.#sender = new RegionSender(outlet, traffic, () => this.#handler?.drained?.());
+    this.#outlet = new SimulatedOutlet({ send: (bytes) => this.#gather(bytes), cancel: () => stream.cancel() });
+    this.#sender = new RegionSender(this.#outlet, traffic, () => this.#handler?.drained?.());
   }
 
   receive(handler: StreamHandler): void {
     this.#handler = handler;
     this.#stream.receive({
       ...handler,
-      drained: () => this.#sender.drained(),
+      drained: () => this.#outlet.drained() && this.#sender.drained(),
       closed: (end) => {
         this.#sender.close();
         handler.closed(end);
@@ -64,7 +65,7 @@ export class SimulatedLane implements MessageStream {
     let hasRoom = true;
     while (this.#lengths.length > 0 && this.#bytes.length >= this.#lengths[0]!) {
       const length = this.#lengths.shift()!;
-      hasRoom = this.#stream.send(this.#bytes.subarray(0, length));
+      if (!this.#stream.send(this.#bytes.subarray(0, length))) hasRoom = false;
       this.#bytes = this.#bytes.subarray(length);
     }
     return hasRoom;

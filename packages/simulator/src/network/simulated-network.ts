@@ -7,6 +7,8 @@ import { type Interceptor, SimulatedStream } from './simulated-stream.ts';
 
 export interface NetworkOptions {
   readonly latency: Latency;
+  /** The speed of each link. It is unlimited by default. */
+  readonly bytesPerSecond?: number;
   /** The bytes that a stream buffers before `send` returns false. */
   readonly creditBytes: number;
   /** How long a silent connection stays open. A shorter cut only delays messages. */
@@ -67,7 +69,8 @@ export class SimulatedNetwork {
   /** Returns undefined while a fault affects the traffic between these machines, and otherwise the resets so far. */
   resetsAmong(names: readonly string[]): number | undefined {
     const links = names.flatMap((from) => names.map((to) => this.link(from, to)));
-    if (this.#interceptors.length > 0 || links.some(({ whole, isSlowed }) => !whole || isSlowed)) return undefined;
+    const isFaulty = (link: Link) => !link.whole || link.isSlowed || link.throughput.limitedUntil > this.#scheduler.now;
+    if (this.#interceptors.length > 0 || links.some(isFaulty)) return undefined;
     return links.reduce((sum, link) => sum + link.resets, 0);
   }
 
@@ -77,8 +80,9 @@ export class SimulatedNetwork {
 
   link(from: string, to: string): Link {
     const key = `${from}>${to}`;
+    const { bytesPerSecond } = this.#options;
     const latency = from === to ? ([0.01, 0.1] as const) : this.#options.latency;
-    return getOrCreate(this.#links, key, () => new Link(from, to, latency, this.#random.fork(key)));
+    return getOrCreate(this.#links, key, () => new Link(from, to, latency, this.#random.fork(key), bytesPerSecond));
   }
 
   /** Cuts the link in one direction. */

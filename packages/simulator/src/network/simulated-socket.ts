@@ -1,6 +1,10 @@
 import { type ByteReceiver, type ByteStream, deliverBytes, type MessageStream, type Part } from '@moldau/core';
 import { RegionSender, RegionTraffic } from '@moldau/server';
 import { SimulatedOutlet } from './simulated-outlet.ts';
+import { SimulatedStream } from './simulated-stream.ts';
+
+/** Most Produce requests of a run are longer, so the broker needs several reads for them. */
+const READ_BYTES_MAX = 1024;
 
 /** Streams with this method name act as plain TCP connections for Kafka clients. */
 export const KAFKA_METHOD = 'kafka';
@@ -17,6 +21,7 @@ export class SimulatedSocket implements ByteStream {
   readonly identity: ByteStream['identity'];
   readonly takesRegions = true;
   readonly #stream: MessageStream;
+  readonly #outlet: SimulatedOutlet;
   readonly #sender: RegionSender;
   #receiver: ByteReceiver | undefined;
 
@@ -26,9 +31,11 @@ export class SimulatedSocket implements ByteStream {
     traffic = new RegionTraffic(),
   ) {
     this.#stream = stream;
+    if (stream instanceof SimulatedStream) stream.readBytesMax = READ_BYTES_MAX;
     // Like the kernel, the wire copies what it is given, so that the broker may reuse that memory.
     const wire = { send: (bytes: Uint8Array) => stream.send(Buffer.from(bytes)), cancel: stream.cancel.bind(stream) };
-    this.#sender = new RegionSender(new SimulatedOutlet(wire), traffic, () => this.#receiver?.drained());
+    this.#outlet = new SimulatedOutlet(wire);
+    this.#sender = new RegionSender(this.#outlet, traffic, () => this.#receiver?.drained());
     this.localAddress = addresses.localAddress;
     this.remoteAddress = addresses.remoteAddress;
     this.identity = addresses.identity;
@@ -41,7 +48,7 @@ export class SimulatedSocket implements ByteStream {
         deliverBytes(bytes, receiver);
         hold?.release();
       },
-      drained: () => this.#sender.drained(),
+      drained: () => this.#outlet.drained() && this.#sender.drained(),
       closed: () => {
         this.#sender.close();
         receiver.closed();

@@ -35,6 +35,8 @@ const BROKEN: StreamEnd = { kind: 'unavailable', message: 'the connection broke'
 /** One side of a stream between two simulated machines. */
 export class SimulatedStream implements MessageStream {
   readonly side: StreamSide;
+  /** A stream that stands for a plain connection delivers a longer message in pieces, and can pause between them. */
+  readBytesMax = Number.POSITIVE_INFINITY;
   readonly #scheduler: Scheduler;
   readonly #what: string;
   #peer: SimulatedStream | undefined;
@@ -110,12 +112,15 @@ export class SimulatedStream implements MessageStream {
     if (this.#inbox.length > 0) this.#scheduler.after(0, this.side.incarnation, 'resume', () => this.#takeInbox());
   }
 
-  /** Connects the two sides. `accept` attaches the peer's handler, and the messages sent so far are then delivered. */
+  /** Connects the two sides. `accept` attaches the peer's handler, and the messages that have crossed the link are then delivered. */
   connect(peer: SimulatedStream, accept: () => void): void {
     this.#peer = peer;
     peer.#peer = this;
     accept();
-    for (const packet of this.#inFlight.splice(0)) peer.#arrive(packet);
+    const { now } = this.#scheduler;
+    const sent = this.#inFlight.splice(0, this.#inFlight.findLastIndex(({ arrival }) => arrival <= now) + 1);
+    for (const packet of this.#inFlight) this.#dispatch(packet, packet.arrival);
+    for (const packet of sent) peer.#arrive(packet);
   }
 
   /**
@@ -152,10 +157,11 @@ export class SimulatedStream implements MessageStream {
 
   /** Sends the packets in flight again after the link has healed. */
   retransmit(): void {
+    const { link } = this.side;
     this.#lastArrival = this.#scheduler.now;
     for (const packet of this.#inFlight) {
       packet.event?.cancel();
-      this.#dispatch(packet, this.#scheduler.now + this.side.link.delay());
+      this.#dispatch(packet, link.throughput.transfer(this.#scheduler.now, packet.bytes?.length ?? 0) + link.delay());
     }
   }
 
@@ -163,7 +169,8 @@ export class SimulatedStream implements MessageStream {
     if (this.#severed) return;
     this.#inFlight.push(packet);
     const heldMs = packet.bytes === undefined ? 0 : this.side.intercept(this.side, packet.bytes);
-    if (this.#peer !== undefined) this.#dispatch(packet, this.#scheduler.now + this.side.link.delay() + heldMs);
+    packet.arrival = this.side.link.throughput.transfer(this.#scheduler.now, packet.bytes?.length ?? 0);
+    if (this.#peer !== undefined) this.#dispatch(packet, packet.arrival + this.side.link.delay() + heldMs);
   }
 
   #dispatch(packet: Packet, arrival: number): void {
@@ -191,7 +198,7 @@ export class SimulatedStream implements MessageStream {
 
   #takeInbox(): void {
     while (this.#handler !== undefined && !this.#paused && !this.#closed) {
-      const packet = this.#inbox.shift();
+      const packet = this.#nextRead();
       if (packet === undefined) return;
       if (packet.bytes !== undefined) {
         (this.#peer as SimulatedStream).#taken(packet.bytes.length);
@@ -201,6 +208,13 @@ export class SimulatedStream implements MessageStream {
       if (this.side.role === 'client') this.#close({ kind: 'ok' });
       else this.#handler.ended?.();
     }
+  }
+
+  #nextRead(): Packet | undefined {
+    const [first] = this.#inbox;
+    if (first?.bytes === undefined || first.bytes.length <= this.readBytesMax) return this.#inbox.shift();
+    this.#inbox[0] = { ...first, bytes: first.bytes.subarray(this.readBytesMax) };
+    return { ...first, bytes: first.bytes.subarray(0, this.readBytesMax), last: false };
   }
 
   /** Copies the bytes only on delivery, which exposes a sender that modifies or releases a buffer after sending it. */

@@ -3,6 +3,7 @@ import { withDirectories } from './directory-options.ts';
 import type { Draw } from './features.ts';
 import { withKafkaClients } from './kafka-options.ts';
 import { withMirror } from './mirror-options.ts';
+import { withPressure } from './pressure-options.ts';
 import { withProcessing } from './processing-options.ts';
 import { withQueue } from './queue-options.ts';
 import { withResizing } from './resizing-options.ts';
@@ -20,5 +21,5 @@ export function drawRunOptions(random: SeededRandom, draw: Draw): RunOptions {
   if (draw.features.has('queues')) run = withQueue(run, random.fork('queue options'));
   if (draw.features.has('processing')) run = withProcessing(run, random.fork('processing options'));
   if (draw.usesKafka) run = withKafkaClients(run, random.fork('kafka options'));
-  return run;
+  return withPressure(run, random.fork('pressure'));
 }

@@ -1,7 +1,9 @@
 import { unequalAtRest } from '../checks/equal-at-rest.ts';
 import { unequalByKey } from '../checks/equal-by-key.ts';
+import { checkPoolsAtRest } from '../checks/memory-pools.ts';
 import { ViolationError } from '../checks/violation.ts';
 import { BackgroundClients } from '../client/background-clients.ts';
+import { PressureWorkload } from '../client/pressure-workload.ts';
 import { Workload } from '../client/workload.ts';
 import { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { FaultName } from '../faults/fault.ts';
@@ -64,7 +66,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
   if (until !== undefined) run.world.scheduler.lastEvent = until;
   run.world.scheduler.trace.listener = onLine;
   seedOptions.onBegin?.(run.world, run.plan);
-  const { outcome, problem } = await run.execute();
+  const { outcome, problem } = await withoutBufferPool(() => run.execute());
   const { scheduler } = run.world;
   return {
     seed,
@@ -75,6 +77,7 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
     counts: run.counts(),
     faults: Object.fromEntries(run.plan?.counts ?? []),
     effects: Object.fromEntries(run.world.effects),
+    bounds: Object.fromEntries(run.world.bounds),
     planned: run.plan?.planned ?? 0,
     onlyFaults,
     compared: run.compared(),
@@ -83,6 +86,20 @@ export async function runSeed(seed: number, seedOptions: SeedOptions = {}): Prom
     options: JSON.stringify(options),
     trace: outcome === 'clean' ? [] : scheduler.trace.lines(),
   };
+}
+
+/**
+ * A node counts the whole buffers that its responses retain. Node.js cuts small buffers from a pool of the whole thread,
+ * so with that pool the count would depend on earlier runs.
+ */
+async function withoutBufferPool<Result>(run: () => Promise<Result>): Promise<Result> {
+  const { poolSize } = Buffer;
+  Buffer.poolSize = 0;
+  try {
+    return await run();
+  } finally {
+    Buffer.poolSize = poolSize;
+  }
 }
 
 type RunOutcome = Pick<SeedResult, 'outcome' | 'problem'>;
@@ -109,7 +126,8 @@ class Run {
     this.plan = faults && new FaultPlan(this.world.scheduler, this.world, random.fork('faults'), faults);
     this.workload = new Workload(this.world, workload, this.history);
     this.background = new BackgroundClients(this.world, options.neighbours, workload);
-    this.#parties = [this.workload, this.background, ...optionalParties(this.world, random, options)];
+    const pressure = new PressureWorkload(this.world);
+    this.#parties = [this.workload, this.background, pressure, ...optionalParties(this.world, random, options)];
   }
 
   async execute(): Promise<RunOutcome> {
@@ -119,6 +137,7 @@ class Run {
         return { outcome: 'stuck', problem: `no progress after everything healed: ${waitsFor}` };
       for (const party of this.#parties) await party.finish?.();
       this.#countPairs();
+      await checkPoolsAtRest(this.world);
     } catch (error) {
       if (error instanceof EventLimitReached) return { outcome: 'unknown', problem: error.message };
       const problem = error instanceof ViolationError ? error.message : `a node threw ${(error as Error).stack}`;

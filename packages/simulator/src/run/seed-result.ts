@@ -33,6 +33,8 @@ export interface SeedResult {
   readonly faults: Readonly<Record<string, number>>;
   /** How often faults caused each of their intended states, such as `stale leader`. */
   readonly effects: Readonly<Record<string, number>>;
+  /** How often each queue or buffer of the nodes was full, by the label of `bound_reached_total`. */
+  readonly bounds: Readonly<Record<string, number>>;
   /** The number of planned faults, whether or not they took effect. */
   readonly planned: number;
   /** The faults to which the run was restricted, if any. */

@@ -22,6 +22,7 @@ const clean: SeedResult = {
   counts,
   faults: { pause: 2 },
   effects: {},
+  bounds: {},
   features: [],
   pairs: [],
   planned: 2,
@@ -62,6 +63,15 @@ test('a pair that has not met in 500 clean seeds, counted over several runs, is 
   expect(summary.tables([])).toContain('pairs that have not met: 1');
   summary.add({ ...clean, seed: 3, pairs: [last!] });
   expect(summary.exitCode).toBe(0);
+});
+
+test('the summary counts the bounds that were reached, and names the others', () => {
+  const summary = new Summary();
+  summary.add({ ...clean, bounds: { writes: 3 } });
+  summary.add({ ...clean, bounds: { writes: 4, requests: 1 } });
+  const lines = summary.tables([], ['requests', 'transfers', 'writes']);
+  expect(lines).toContainEqual(expect.stringMatching(/^writes +7 +2$/));
+  expect(lines).toContain('bounds that no seed has reached: transfers');
 });
 
 test('the pairs of another draw, or another file, are not continued', () => {

@@ -17,6 +17,7 @@ export class Summary {
   /** For each fault, how often it took effect and in how many seeds. */
   readonly #faults = new Map<string, Tally>();
   readonly #effects = new Map<string, Tally>();
+  readonly #bounds = new Map<string, Tally>();
   #clean = 0;
   #events = 0;
   readonly #needsAllPairs: boolean;
@@ -29,7 +30,7 @@ export class Summary {
     this.pairs = earlierPairs;
   }
 
-  add({ seed, outcome, counts, faults, effects, events, pairs }: SeedResult): void {
+  add({ seed, outcome, counts, faults, effects, bounds, events, pairs }: SeedResult): void {
     this.#counts.push(counts);
     this.#outcomes.add(outcome);
     if (outcome === 'clean') this.#clean++;
@@ -37,6 +38,7 @@ export class Summary {
     this.#events += events;
     addSeed(this.#faults, faults);
     addSeed(this.#effects, effects);
+    addSeed(this.#bounds, bounds);
   }
 
   get exitCode(): number {
@@ -45,8 +47,9 @@ export class Summary {
     return worst === undefined || (worst === 'clean' && hasGap) ? exitCodes.unknown : exitCodes[worst];
   }
 
-  /** Returns tables of the activity per seed, the faults, their effects, the pairs and the CPU time per package. */
-  tables(took: readonly TimeShares[]): string[] {
+  /** Returns tables of the activity per seed, the faults, their effects, the bounds, the pairs and the CPU time per package. */
+  tables(took: readonly TimeShares[], knownBounds: readonly string[] = []): string[] {
+    const unreached = knownBounds.filter((bound) => !this.#bounds.has(bound));
     const counts = Object.keys(REQUIRED_COUNTS).map((name) => {
       const values = this.#counts.map((each) => each[name as keyof Counts]).sort((a, b) => a - b);
       const [minimum, median] = [values[0] ?? 0, values[values.length >> 1] ?? 0];
@@ -60,6 +63,9 @@ export class Summary {
       ...tallyRows(this.#faults),
       row('effect', 'observed', 'in seeds'),
       ...tallyRows(this.#effects),
+      row('bound', 'reached', 'in seeds'),
+      ...tallyRows(this.#bounds),
+      `bounds that no seed has reached: ${unreached.join(', ') || 'none'}`,
       ...pairTable(this.pairs),
       ...(shares.length === 0 ? [] : [row('package', 'CPU time'), ...shares]),
     ];

@@ -21,3 +21,11 @@ test('a candidate that is not in its own voter set does not count itself', () =>
   check.preVoted(id(1), epoch(5), id(4));
   expect(check.requestsVotes(id(4), epoch(6), [1, 2, 3].map(id))).toContain('only 1 of 3');
 });
+
+test('the pre-votes of the next epoch do not discard those of Vote requests that waited for the disk', () => {
+  const check = new WinnableElections();
+  for (const voter of [4, 5]) check.preVoted(id(voter), epoch(5), id(2));
+  check.preVoted(id(4), epoch(6), id(2));
+  expect(check.requestsVotes(id(2), epoch(6), five)).toBeUndefined();
+  expect(check.requestsVotes(id(2), epoch(7), five)).toContain('only 2 of 5');
+});

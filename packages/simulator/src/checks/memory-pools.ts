@@ -1,0 +1,47 @@
+import type { ClusterMember, RunningNode } from '../cluster/cluster-member.ts';
+import type { Scheduler } from '../kernel/scheduler.ts';
+import type { SimulatedMachine } from '../machine/simulated-machine.ts';
+import { fail } from './violation.ts';
+
+/**
+ * A pool admits one item that exceeds its limit, and counts bytes that are in memory already. This is the size of the
+ * largest such item in a run.
+ */
+const OVERSHOOT_BYTES = 256 * 1024;
+/** A response counts with the whole slabs of the batch cache that it refers to. */
+const RESPONSE_OVERSHOOT_BYTES = 2 << 20;
+/** Requests that wait at a broker outlive their client by less than this. */
+const RELEASE_MS = 35_000;
+const LOOK_MS = 50;
+
+interface Cluster {
+  readonly clients: readonly SimulatedMachine[];
+  readonly members: readonly ClusterMember[];
+  readonly scheduler: Scheduler;
+}
+
+function overshootOf(pool: string): number {
+  return pool.startsWith('responses') ? RESPONSE_OVERSHOOT_BYTES : OVERSHOOT_BYTES;
+}
+
+/** B1: no pool of the node exceeds its limit by more than one item. */
+export function checkPoolLimits({ memory, incarnation }: RunningNode): void {
+  for (const { name, usedBytes, limitBytes } of memory.pools)
+    if (usedBytes > limitBytes && usedBytes > limitBytes + overshootOf(name))
+      fail('B1 a pool keeps its limit', `${incarnation.name} has ${usedBytes} bytes of ${limitBytes} in '${name}'`);
+}
+
+/** B2: once the clients have gone, each pool of each node becomes empty. It ends the processes of the clients. */
+export async function checkPoolsAtRest({ clients, members, scheduler }: Cluster): Promise<void> {
+  for (const client of clients) client.crash('process');
+  let used = members.flatMap(({ running }) => running?.memory.pools.map((pool) => ({ pool, ...running })) ?? []);
+  for (const end = scheduler.now + RELEASE_MS; ; await scheduler.runUntil(scheduler.now + LOOK_MS)) {
+    used = used.filter(({ pool, incarnation }) => incarnation.alive && (pool.usedBytes > 0 || pool.hasWaiters));
+    if (used.length === 0) return;
+    if (scheduler.now < end) continue;
+    const leaks = used.map(
+      ({ pool, incarnation }) => `${incarnation.name} keeps ${pool.usedBytes} bytes of '${pool.name}'`,
+    );
+    fail('B2 the pools are empty at rest', leaks.join(', '));
+  }
+}

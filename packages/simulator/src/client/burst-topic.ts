@@ -1,0 +1,2 @@
+/** The topic that the clients of the pressure faults flood and read. */
+export const BURST_TOPIC = 'bursts';

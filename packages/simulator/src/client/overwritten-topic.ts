@@ -1,0 +1,2 @@
+/** A compacted topic whose records all have one key. */
+export const OVERWRITTEN_TOPIC = 'overwritten';
