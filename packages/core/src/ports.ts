@@ -55,7 +55,7 @@ export interface FileHandle {
   readonly pages?: FilePages | undefined;
   /**
    * Writes all buffers at `position`, or fails; a short write is continued, never reported as success. The call may
-   * block while the disk hangs, unless `mustNotBlock` is set.
+   * block while the disk hangs, unless `mustNotBlock` is set. The write then also waits for no other file's.
    */
   writev(buffers: readonly Uint8Array[], position: number, done: IoDone, mustNotBlock?: boolean): void;
   /** Fills `into` from `position`; `bytesRead` is smaller only at the end of the file. */

@@ -17,6 +17,7 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { BatchInspection } from '@moldau/storage';
 import { divergence } from './divergence.ts';
 import type { Durability } from './durability-codes.ts';
+import { admitsCoordinator } from './leader/coordinator-backlog.ts';
 import { FanOutDetector } from './leader/fan-out-detector.ts';
 import { type IsrProposal, type IsrResult, Leadership, type ReplicaPeers } from './leader/leadership.ts';
 import { type Acks, type AppendWaiter, ParkedAppends } from './leader/parked-appends.ts';
@@ -213,6 +214,7 @@ export class Partition {
     const role = this.#role;
     if (role.kind !== 'leader' || role.leaderEpoch !== leaderEpoch) return Errors.NOT_LEADER_OR_FOLLOWER;
     if (role.isr.isr.length < this.#minInsyncReplicas) return Errors.NOT_ENOUGH_REPLICAS;
+    if (!admitsCoordinator(this.log)) return Errors.NOT_ENOUGH_REPLICAS;
     const { error } = this.log.appendAsLeader(batches, leaderEpoch, wall, 'coordinator');
     if (error !== Errors.NONE) return error;
     this.producedBytes += batches.length;

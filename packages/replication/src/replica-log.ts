@@ -12,7 +12,15 @@ import type {
   TopicId,
 } from '@moldau/core';
 import type { DecompressionMeter } from '@moldau/records';
-import type { BatchInspection, DirectorySet, LogMirroring, LogOwner, LogTiering } from '@moldau/storage';
+import type {
+  BacklogKind,
+  BatchInspection,
+  DirectorySet,
+  LogBacklog,
+  LogMirroring,
+  LogOwner,
+  LogTiering,
+} from '@moldau/storage';
 
 /** The compaction progress of a log. */
 export interface CompactionState {
@@ -34,6 +42,8 @@ export interface ReplicaLog {
   readonly partition: number;
   /** The log directory that has the log. In-memory logs omit it. */
   readonly directory?: { readonly flushingSince: Instant | undefined };
+  /** The batches that wait for the disk. Without it, appends never wait. */
+  readonly backlog?: LogBacklog | undefined;
   readonly startOffset: Offset;
   /** The log end offset: the offset that the next record gets. */
   readonly endOffset: Offset;
@@ -104,7 +114,7 @@ export interface ReplicaLog {
   /** Allows offset gaps in the next appends, because the leader's log is compacted. Pass the leader's `cleaned`. */
   expectGaps(gapsBelow: Offset, goneTo: Offset): void;
   /** Appends the leader's batches unchanged. The first must begin at `endOffset`, or after an announced gap. */
-  appendAsFollower(batches: Buffer): { readonly error: ErrorCode; readonly message?: string };
+  appendAsFollower(batches: Buffer, kind?: BacklogKind): { readonly error: ErrorCode; readonly message?: string };
   readonly reader: ReplicaLogReader;
   /** The last stable offset: every transaction below it has a committed marker. It never exceeds the high watermark. */
   readonly lastStableOffset: Offset;

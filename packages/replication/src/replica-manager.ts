@@ -37,6 +37,7 @@ import {
 import { methods, serveStream } from '@moldau/rpc';
 import { CorruptReplicas } from './corrupt-replicas.ts';
 import { ReplicaFetchers } from './follower/replica-fetchers.ts';
+import { AppendAdmission } from './leader/append-admission.ts';
 import { awaitAcknowledged } from './leader/await-acknowledged.ts';
 import { type AppendRequest, type AppendTarget, DelayedAppend } from './leader/delayed-append.ts';
 import { DelayedFetch, type FetchRequest, type PartitionFetchResult } from './leader/delayed-fetch.ts';
@@ -117,6 +118,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
   readonly offline: OfflineReplicas;
   readonly peers: PeerBrokers;
   readonly handovers: Handovers;
+  readonly admission: AppendAdmission;
   readonly sessions = new Map<NodeId, FollowerStream>();
   readonly rejectedBatches: RejectedBatches;
   readonly finalRejections = new FinalRejections();
@@ -146,6 +148,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.#proposals = new IsrProposals(this, controller, scheduler, (partition, now) => partition.reviewIsr(now));
     this.#leadershipChecks = new LeadershipChecks(this, controller, scheduler);
     this.handovers = new Handovers(options, this);
+    this.admission = new AppendAdmission(this, scheduler);
     this.#fetchers = new ReplicaFetchers({
       broker: this,
       transport,
@@ -293,6 +296,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     this.#fetchers.close();
     for (const partition of this.#partitions) partition.stop(partition.leaderEpoch);
     this.handovers.close();
+    this.admission.close();
   }
 
   // --- callbacks for partitions and fetch sessions
@@ -439,6 +443,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     if (partition === undefined) return;
     partition.logAdvanced(this.#options.scheduler.now());
     this.#fetchers.advanced(partition);
+    this.admission.wake();
   }
 
   #logFailed(log: ReplicaLog, error: IoError): void {

@@ -33,6 +33,7 @@ export async function openLogs(
     files: withPacedFlushes(files, `${directory}/__cluster_metadata-0`),
     state,
     frames,
+    memory: ports.memory,
     cacheBytesMax: options.cacheBytesMax ?? ports.memory.cacheBytes,
     indexBytesMax: Math.max(ports.memory.cacheBytes, INDEX_BYTES_MIN),
     idleFilesMax: options.idleFilesMax,

@@ -1,3 +1,4 @@
+export { type BacklogKind, type BacklogShare, DirectoryBacklog, LogBacklog } from './append/backlog.ts';
 export type { AppendOrigin, LeaderAppend } from './append/leader-append.ts';
 export type { BatchInspection, RecordError } from './append/prepare-append.ts';
 export type { CleanerSettings } from './compaction/log-cleaner.ts';

@@ -15,6 +15,8 @@ export interface RequestContext {
   /** The Kafka API version of the request. gRPC requests use the latest version. */
   readonly apiVersion: number;
   readonly requester: Requester;
+  /** The same object for all requests of one connection or gRPC stream. */
+  readonly connection: object;
   /**
    * Lets the handler authorize what the API's access rule cannot, such as the topics of a fetch session. Undefined if
    * authorization is disabled.

@@ -167,6 +167,10 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     return this.#incoming.requester;
   }
 
+  get connection(): object {
+    return this.#incoming.queue;
+  }
+
   get frame(): Hold | undefined {
     return this.#incoming.frame;
   }

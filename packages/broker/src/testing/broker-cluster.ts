@@ -174,7 +174,7 @@ export class TestedBroker {
   readonly memory: MemoryBudget;
   readonly node: ScenarioNode;
   readonly #cluster: BrokerCluster;
-  readonly #logs = new MemoryLogs();
+  readonly logs = new MemoryLogs();
   /** The disk space that the broker reports. */
   readonly space = { total: 1000, usable: 300 };
   /** While it is true, the broker's image changes only through `loadMetadata`. */
@@ -185,7 +185,7 @@ export class TestedBroker {
     const node = new ScenarioNode(world, `broker:${nodeId}`);
     this.#cluster = cluster;
     this.node = node;
-    this.#logs.node = node;
+    this.logs.node = node;
     const image = new ClusterImage();
     const quorumLeader = () => (cluster.hasController ? (0 as NodeId) : NO_LEADER);
     const activeController = () => (cluster.hasController ? { id: 0 as NodeId, address: 'controller' } : undefined);
@@ -205,7 +205,7 @@ export class TestedBroker {
         ],
         cleanShutdownEpoch: LAST_EPOCH,
         lost: [],
-        logs: this.#logs,
+        logs: this.logs,
         image,
         access: new Access(audit, imageAuthorizer(image, settings)),
         appliedMetadata: () => image.endOffset,
@@ -239,7 +239,7 @@ export class TestedBroker {
   }
 
   log(topicId: TopicId, partition = 0): MemoryLog {
-    return this.#logs.get(topicId, partition)!;
+    return this.logs.get(topicId, partition)!;
   }
 
   /** Opens a Kafka protocol connection. */

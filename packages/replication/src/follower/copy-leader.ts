@@ -37,12 +37,17 @@ export function appendFromLeader(partition: Partition, response: LeaderResponse)
     // The log start goes first, because the batches may follow a deleted transaction that has no marker (MI5).
     if (partition.mirror !== undefined && response.logStartOffset <= log.endOffset)
       log.raiseStartOffset(response.logStartOffset);
-    const append = log.appendAsFollower(response.records);
+    const append = log.appendAsFollower(response.records, isCatchingUp(response) ? 'catchUp' : 'replication');
     if (append.error !== Errors.NONE) return append;
   }
   if (response.logStartOffset > log.startOffset) log.raiseStartOffset(response.logStartOffset);
   partition.leaderCommitted(response.highWatermark);
   return DONE;
+}
+
+/** Whether the follower lacks committed records, which no member of the ISR does. */
+export function isCatchingUp({ fetchOffset, highWatermark }: LeaderResponse): boolean {
+  return fetchOffset < highWatermark;
 }
 
 /** Truncates a log that diverges from the leader's before `fetchOffset` (KIP-101, KIP-279, KIP-595). */

@@ -10,6 +10,7 @@ import {
   instantAfter,
   type LeaderEpoch,
   type Logger,
+  type MemoryWait,
   NO_EPOCH,
   type NodeId,
   type Offset,
@@ -23,12 +24,14 @@ import type { Partition } from '../partition.ts';
 import type { ReplicationQuota } from '../replication-quota.ts';
 import {
   appendFromLeader,
+  isCatchingUp,
   type LeaderResponse,
   type ReplicationResult,
   restartFromLeader,
   skipToRemoteEnd,
   truncateToLeader,
 } from './copy-leader.ts';
+import type { FetchedRecords, FollowerBacklogs } from './follower-backlogs.ts';
 
 type Request = messages.peer.ReplicaFetchRequest;
 type Response = messages.peer.ReplicaFetchResponse;
@@ -45,6 +48,7 @@ export interface ReplicaFetcherOptions {
   readonly responseTimeoutMs: number;
   /** Limits the bytes that this broker fetches for throttled replicas. */
   readonly quota: ReplicationQuota;
+  readonly backlogs: FollowerBacklogs;
 }
 
 /** The fetch state of one partition. */
@@ -57,8 +61,8 @@ interface FetchState {
   writtenOffset: Offset;
   flushedOffset: Offset;
   failures: number;
-  /** The partition is not fetched until this deadline, after an error or while the quota is exceeded. */
-  pause: WheelEntry | undefined;
+  /** Set while the partition is not fetched: after an error, beyond the quota, or until its disk has caught up. */
+  pause: MemoryWait | undefined;
 }
 
 /**
@@ -131,7 +135,7 @@ export class ReplicaFetcher implements IterationTask {
     const fetched = this.#fetched.get(partition);
     if (fetched === undefined) return;
     this.#forget(fetched);
-    this.#cancel(fetched.pause);
+    fetched.pause?.cancel();
     this.#fetched.delete(partition);
     this.#changed.delete(fetched);
     this.#options.scheduler.atIterationEnd(this);
@@ -154,7 +158,7 @@ export class ReplicaFetcher implements IterationTask {
     this.#address = undefined;
     this.#drop();
     this.#cancel(this.#pause);
-    for (const { pause } of this.#fetched.values()) this.#cancel(pause);
+    for (const { pause } of this.#fetched.values()) pause?.cancel();
     this.#fetched.clear();
   }
 
@@ -249,8 +253,11 @@ export class ReplicaFetcher implements IterationTask {
 
   #handlePartition(fetched: FetchState, records: messages.peer.ReplicaRecords): void {
     const { partition } = fetched;
-    const response = records as unknown as LeaderResponse; // The same fields, with branded types.
+    let response = records as unknown as LeaderResponse; // The same fields, with branded types.
     const { startOffset: previousStart, endOffset: previousEnd } = partition.log;
+    const received = receivedRecords(partition, response);
+    const isDiscarded = received !== undefined && !this.#options.backlogs.accepts(received);
+    if (isDiscarded) response = { ...response, records: NO_BYTES };
     let result: ReplicationResult;
     if (records.error === Errors.OFFSET_OUT_OF_RANGE) result = restartFromLeader(partition, response);
     else if (records.error === Errors.OFFSET_MOVED_TO_TIERED_STORAGE) result = skipToRemoteEnd(partition, response);
@@ -272,6 +279,15 @@ export class ReplicaFetcher implements IterationTask {
     const { startOffset, endOffset } = partition.log;
     if (result === 'outdated' || endOffset !== previousEnd || startOffset !== previousStart) this.#changed.add(fetched);
     if (partition.isThrottled && endOffset < records.highWatermark) this.#throttle(fetched, records.records.length);
+    if (received !== undefined && fetched.pause === undefined) this.#awaitDisk(fetched, received, isDiscarded);
+  }
+
+  /** Stops fetching the partition while its disk is behind. The leader learns the offsets when the fetch resumes. */
+  #awaitDisk(fetched: FetchState, received: FetchedRecords, isDiscarded: boolean): void {
+    const { backlogs } = this.#options;
+    if (!isDiscarded && !backlogs.mustPause(received)) return;
+    this.#leaveSession(fetched);
+    fetched.pause = backlogs.pause(received, () => this.#resume(fetched));
   }
 
   /**
@@ -316,13 +332,19 @@ export class ReplicaFetcher implements IterationTask {
 
   /** Removes the partition from the leader's session until `until`. Otherwise the leader would resend immediately. */
   #suspend(fetched: FetchState, until: Instant, expired = () => this.#resume(fetched)): void {
+    this.#leaveSession(fetched);
+    const entry = this.#options.scheduler.at(until, { expired });
+    fetched.pause = { cancel: () => this.#cancel(entry) };
+  }
+
+  #leaveSession(fetched: FetchState): void {
     this.#forget(fetched);
     this.#changed.delete(fetched);
-    fetched.pause = this.#options.scheduler.at(until, { expired });
   }
 
   #resume(fetched: FetchState): void {
-    fetched.pause = this.#cancel(fetched.pause);
+    fetched.pause?.cancel();
+    fetched.pause = undefined;
     this.#changed.add(fetched);
     this.#options.scheduler.atIterationEnd(this);
   }
@@ -382,6 +404,13 @@ export class ReplicaFetcher implements IterationTask {
       to: partition.log.endOffset,
     });
   }
+}
+
+/** Returns undefined if the response adds nothing to a backlog. */
+function receivedRecords({ log }: Partition, response: LeaderResponse): FetchedRecords | undefined {
+  const bytes = response.records.length;
+  const backlog = bytes === 0 ? undefined : log.backlog;
+  return backlog && { backlog, bytes, isCatchingUp: isCatchingUp(response) };
 }
 
 const NO_BYTES = Buffer.alloc(0);

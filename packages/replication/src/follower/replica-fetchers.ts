@@ -1,5 +1,6 @@
 import { getOrCreate, type Instant, minOf, type NodeId } from '@moldau/core';
 import type { Partition } from '../partition.ts';
+import { FollowerBacklogs } from './follower-backlogs.ts';
 import { ReplicaFetcher, type ReplicaFetcherOptions } from './replica-fetcher.ts';
 
 /** One ReplicaFetcher for each leader broker that this broker follows. */
@@ -8,8 +9,8 @@ export class ReplicaFetchers {
   readonly #fetchers = new Map<NodeId, ReplicaFetcher>();
   readonly #following = new Map<Partition, ReplicaFetcher>();
 
-  constructor(options: Omit<ReplicaFetcherOptions, 'leader'>) {
-    this.#options = options;
+  constructor(options: Omit<ReplicaFetcherOptions, 'leader' | 'backlogs'>) {
+    this.#options = { ...options, backlogs: new FollowerBacklogs(options.scheduler) };
   }
 
   /** Starts to fetch the partition from `leader`. Also called when the same leader starts a new leader epoch. */
@@ -28,6 +29,7 @@ export class ReplicaFetchers {
   /** Called when the partition's written or flushed offset has advanced. */
   advanced(partition: Partition): void {
     this.#following.get(partition)?.advanced(partition);
+    this.#options.backlogs.advanced();
   }
 
   /** Sets a broker's peer address, or undefined if it is no longer registered. */

@@ -21,6 +21,8 @@ export interface AppendRequest {
    * it can be rejected. False for Kafka clients, which may send an identical batch for new records.
    */
   readonly rejectionsAreFinal?: boolean;
+  /** Called once no batch waits for its append. From then on the request's memory is not read again. */
+  readonly consumed?: () => void;
   readonly partitions: readonly (TopicIdPartition & {
     readonly batches: Buffer;
     readonly inspection?: BatchInspection | undefined;
@@ -50,6 +52,8 @@ export class DelayedAppend implements AppendWaiter, Expiring {
   readonly #reasons: (string | undefined)[] = [];
   /** The number of incomplete appends, plus one until `start` has issued them all. */
   #open = 1;
+  /** The number of batches that a handover holds, plus one until `start` has issued them all. */
+  #unappended = 1;
   #timeout: WheelEntry | undefined;
 
   constructor(scheduler: DeadlineScheduler, done: (results: LeaderAppend[]) => void) {
@@ -69,6 +73,7 @@ export class DelayedAppend implements AppendWaiter, Expiring {
       if (partition?.handover === undefined || !this.#hold(partition.handover, request, slot, target, wall))
         this.#append(partition, request, slot, target, wall);
     }
+    if (--this.#unappended === 0) request.consumed?.();
     if (this.#open > 1) this.#timeout = this.#scheduler.after(timeoutMs, this);
     this.#close();
   }
@@ -84,11 +89,14 @@ export class DelayedAppend implements AppendWaiter, Expiring {
     // After a timeout the request's memory is reused, so the header is copied for the producer's later batches.
     const header = Buffer.from(entry.batches.subarray(0, HEADER_BYTES));
     this.#results[slot] = rejectedAppend(Errors.REQUEST_TIMED_OUT);
-    return handover.hold(() => {
+    const isHeld = handover.hold(() => {
       if (this.#outcomes[slot] !== undefined) return target.rejectedBatches.add(header, entry);
       const later = (wall + Math.floor(this.#scheduler.now() - heldAt)) as Timestamp;
       this.#append(target.partition(entry.topicId, entry.partition), request, slot, target, later);
+      if (--this.#unappended === 0) request.consumed?.();
     });
+    if (isHeld) this.#unappended++;
+    return isHeld;
   }
 
   #append(

@@ -9,7 +9,14 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { baseOffset, decodeBatch, leaderEpochOf, nextOffset, splitBatches, stampBatch } from '@moldau/records';
-import { type BatchInspection, LeaderEpochCache, ProducerState } from '@moldau/storage';
+import {
+  type BacklogKind,
+  type BatchInspection,
+  type DirectoryBacklog,
+  LeaderEpochCache,
+  LogBacklog,
+  ProducerState,
+} from '@moldau/storage';
 import { rejectedAppend } from '../leader/rejected-append.ts';
 import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog, ReplicaLogs } from '../replica-log.ts';
 import type { ScenarioNode } from './scenario-world.ts';
@@ -56,6 +63,7 @@ export class MemoryLog implements ReplicaLog {
   readonly #epochs = new LeaderEpochCache();
   readonly #state = new ProducerState();
   #generation = 0;
+  #backlog: LogBacklog | undefined;
   readonly #logs: MemoryLogs;
 
   constructor(logs: MemoryLogs, replica: { topicId: TopicId; topicName: string; partition: number }) {
@@ -63,6 +71,12 @@ export class MemoryLog implements ReplicaLog {
     this.topicId = replica.topicId;
     this.topicName = replica.topicName;
     this.partition = replica.partition;
+  }
+
+  get backlog(): LogBacklog | undefined {
+    const directory = this.#logs.backlogOf(this);
+    this.#backlog ??= directory && new LogBacklog(directory);
+    return this.#backlog;
   }
 
   get reader(): this {
@@ -110,12 +124,14 @@ export class MemoryLog implements ReplicaLog {
     const error = this.checksSequences ? this.#state.check(batches, 0) : Errors.NONE;
     if (typeof error === 'number' && error !== Errors.NONE) return rejectedAppend(error);
     stampBatch(batches, 0, baseOffset, epoch);
+    this.backlog?.countAs('writes');
     this.#append(batches);
     const logAppendTime = -1 as Timestamp;
     return { error: Errors.NONE, baseOffset, nextOffset: this.endOffset, logAppendTime, duplicate: false };
   }
 
-  appendAsFollower(batches: Buffer): { readonly error: ErrorCode } {
+  appendAsFollower(batches: Buffer, kind: BacklogKind = 'replication'): { readonly error: ErrorCode } {
+    this.backlog?.countAs(kind);
     const isEmpty = this.startOffset === this.endOffset;
     if (!isEmpty && baseOffset(batches) !== this.endOffset) return { error: Errors.OFFSET_OUT_OF_RANGE };
     this.#epochs.truncateFromEnd(this.endOffset);
@@ -233,11 +249,20 @@ export class MemoryLog implements ReplicaLog {
     this.#persist();
   }
 
+  #countBacklog(): void {
+    const { backlog } = this;
+    if (backlog === undefined) return;
+    const stored = this.#flushes ? this.flushedOffset : this.writtenOffset;
+    backlog.set(this.#batches.reduce((sum, { next, bytes }) => (next > stored ? sum + bytes.length : sum), 0));
+  }
+
   #persist(): void {
+    this.#countBacklog();
     const [end, generation] = [this.endOffset, this.#generation];
     const reach = (position: 'writtenOffset' | 'flushedOffset') => () => {
       if (this.held || generation !== this.#generation || this[position] >= end) return;
       this[position] = end;
+      this.#countBacklog();
       this.owner.onAdvanced?.(this);
     };
     const { node } = this.#logs;
@@ -247,6 +272,8 @@ export class MemoryLog implements ReplicaLog {
 }
 
 export class MemoryLogs implements ReplicaLogs {
+  /** A test replaces this to count the backlogs of logs, so that appends wait. */
+  backlogOf: (log: MemoryLog) => DirectoryBacklog | undefined = () => undefined;
   flushingSince: Instant | undefined;
   readonly retentionTime = 0 as Timestamp;
   /** The node that has the logs open. */

@@ -10,8 +10,8 @@ export const frameMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'broker/src/api/records/produce.ts',
-        from: 'context, append);',
-        to: 'context, append);\n    context.frame?.release();',
+        from: 'context, verified);',
+        to: 'context, verified);\n    context.frame?.release();',
       },
     ],
     test: 'broker/src/coordination/transactions/transactions.test.ts',

@@ -20,6 +20,8 @@ export interface DurabilityWriter {
   readonly isDraining: boolean;
   /** Called when `flushedOffset` has advanced. */
   flushed(): void;
+  /** Called when `unflushedBytes` may have changed. */
+  countBacklog(): void;
   retryDeferred(): void;
   readonly deferred: DeferredWrite;
   /** Set while the disk is full. */
@@ -86,6 +88,14 @@ export class LogDurability implements Flushable, JournalMember {
     return this.#directory.reserve.reservedFor === this.#log;
   }
 
+  /** The bytes that have left the writer's queue, and that wait for a commit of the journal or for a flush that is due. */
+  get unflushedBytes(): number {
+    const awaitsFlush =
+      this.flushedOffset < this.#writer.segmentsEndOffset && this.#log.settings['log.durability'] === 'fsync';
+    if (!awaitsFlush) return this.#uncommittedBytes;
+    return this.#uncommittedBytes + this.#directBytes + (this.#flushingTo === NONE ? 0 : this.#lastDirectBytes);
+  }
+
   /**
    * Called when batches were written to the end of a segment, before `segmentsEndOffset` rises to `upTo`. From then on the
    * cache may reuse their memory.
@@ -127,6 +137,7 @@ export class LogDurability implements Flushable, JournalMember {
 
   committed({ bytes, upTo, generation }: JournaledWrite): void {
     this.#uncommittedBytes -= bytes;
+    this.#writer.countBacklog();
     if (generation !== this.#writer.generation) return;
     // After a move, the journal of the old directory may commit later than that of the new one.
     if (upTo > this.#committedTo) this.#committedTo = upTo;
@@ -150,6 +161,7 @@ export class LogDurability implements Flushable, JournalMember {
 
   /** Requests a flush if one is due: always in fsync mode, otherwise by the flush settings or after a roll. */
   request(): void {
+    this.#writer.countBacklog();
     const { segmentsEndOffset, isOpen, isDraining } = this.#writer;
     const needed =
       this.#journaledTo < segmentsEndOffset ? segmentsEndOffset : Math.min(this.#journaledFrom, segmentsEndOffset);

@@ -1,7 +1,6 @@
 import { Errors } from '@moldau/core';
 import { stampBatch } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
-import type { Log } from '../log/log.ts';
 import { FakeMachine } from '../testing/fake-machine.ts';
 import { batchOf, idempotent } from '../testing/sample-batches.ts';
 import { appendBatches, at, createRiver, inEpoch, RIVER, RIVER_PATH, readAll } from '../testing/sample-log.ts';
@@ -78,28 +77,6 @@ test('batches that span more offsets than a segment can index are split across s
   await machine.steps(100);
   expect(log.flushedOffset).toBe(3 * 2 ** 31);
   expect(machine.names(RIVER_PATH).filter((name) => name.endsWith('.log'))).toHaveLength(3);
-});
-
-test('a stalled disk queues at most 256 MiB for all partitions, and the metadata log still accepts appends', async () => {
-  const machine = new FakeMachine({ 'max.message.bytes': 2 ** 25 });
-  const manager = await machine.open();
-  const create = (partition: number) => manager.create({ ...RIVER, partition, settings: machine.settings });
-  const [metadata, ...logs] = [0, 1, 2, 3].map(create);
-  manager.reserveSpaceFor(metadata!);
-  machine.held.add('open');
-  const append = (log: Log, bytes: number) =>
-    log.appendAsLeader(batchOf(1, { bytes }), inEpoch(1), machine.clock.wall());
-  for (let i = 0; i < 4; i++) for (const log of logs) append(log, 2 ** 24 * 1.5);
-  expect(logs.map((log) => log.endOffset)).toEqual([4, 4, 3]);
-  expect([append(logs[0]!, 10).message, append(metadata!, 10).error]).toEqual([
-    'the disk cannot keep up with the writes to the log',
-    Errors.NONE,
-  ]);
-  manager.delete(logs[0]!);
-  machine.held.clear();
-  machine.release('open');
-  await machine.run();
-  expect(append(logs[1]!, 10).error).toBe(Errors.NONE);
 });
 
 test('a full disk rejects appends, and queued batches are written once there is space (S8)', async () => {

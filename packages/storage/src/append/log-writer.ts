@@ -5,6 +5,7 @@ import { isRetriable } from '../log/is-retriable.ts';
 import type { Sidecars } from '../log/sidecars.ts';
 import type { Chunk } from '../read/batch-cache.ts';
 import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts';
+import { type BacklogKind, LogBacklog } from './backlog.ts';
 import { DeferredWrite } from './deferred-write.ts';
 import type { AppendOrigin } from './leader-append.ts';
 import { type DurabilityLog, type DurabilityWriter, LogDurability } from './log-durability.ts';
@@ -33,9 +34,9 @@ interface Job {
 const WRITE_BYTES_MAX = 8 * 1024 * 1024;
 const WRITE_BUFFERS_MAX = 1024;
 const DISK_FULL_RETRY_MS = 1000;
-/** Appends are rejected while the logs of a directory together have this many bytes queued for the disk. */
-const QUEUED_BYTES_MAX = 256 * 1024 * 1024;
-const OVERLOAD: IoError = { code: 'EBUSY', message: 'the disk cannot keep up with the writes to the log' };
+/** The metadata log takes no share of the memory budget, so that no other log can delay it. It has this bound instead. */
+const METADATA_QUEUED_BYTES_MAX = 64 * 1024 * 1024;
+const METADATA_STALLED: IoError = { code: 'EBUSY', message: 'the disk has stopped completing its writes' };
 /** Shared by all idle writers. It is never modified. */
 const NO_CHUNKS: Chunk[] = [];
 const STOPPED: IoError = { code: 'ECANCELED', message: 'the log is closed' };
@@ -54,6 +55,7 @@ export class LogWriter implements DurabilityWriter {
   segmentsEndOffset: Offset;
   readonly durability: LogDurability;
   readonly deferred = new DeferredWrite(() => this.#advance());
+  readonly backlog: LogBacklog;
   truncations = 0;
   /** Bytes written since the last producer snapshot, which recovery would have to scan. */
   unsavedBytes = 0;
@@ -85,6 +87,7 @@ export class LogWriter implements DurabilityWriter {
     this.#host = host;
     this.#endOffset = endOffset;
     this.segmentsEndOffset = endOffset;
+    this.backlog = new LogBacklog(directory.backlog);
     this.durability = new LogDurability(directory, files, this, host);
   }
 
@@ -105,20 +108,25 @@ export class LogWriter implements DurabilityWriter {
    * batches are queued anyway, because they are small and no client would retry them.
    */
   appendError(origin: AppendOrigin): IoError | undefined {
-    return (origin === 'client' ? this.blocked : undefined) ?? this.#overload;
+    if (origin === 'client' && this.blocked !== undefined) return this.blocked;
+    return this.#queuedBytes >= METADATA_QUEUED_BYTES_MAX && this.#isMetadataLog ? METADATA_STALLED : undefined;
   }
 
-  /** An error if too much is queued. The metadata log counts only its own queue, so that other logs cannot block it. */
-  get #overload(): IoError | undefined {
-    const { reserve, queuedBytes } = this.#directory;
-    const bytes = reserve.reservedFor === this.#host ? this.#queuedBytes : queuedBytes;
-    return bytes < QUEUED_BYTES_MAX ? undefined : OVERLOAD;
+  get #isMetadataLog(): boolean {
+    return this.#directory.reserve.reservedFor === this.#host;
   }
 
-  write(chunk: Chunk): void {
+  write(chunk: Chunk, kind: BacklogKind): void {
+    this.backlog.countAs(kind);
     if (!this.#defer(chunk)) this.#enqueue(chunk);
     this.#endOffset = chunk.next;
+    this.countBacklog();
     this.#advance();
+  }
+
+  countBacklog(): void {
+    const isCounted = this.#state !== 'stopped' && !this.#isMetadataLog;
+    this.backlog.set(isCounted ? this.#queuedBytes + this.durability.unflushedBytes : 0);
   }
 
   #enqueue(chunk: Chunk): void {
@@ -229,8 +237,7 @@ export class LogWriter implements DurabilityWriter {
   /** Called in a job, when the log's files are flushed and have been copied to another log directory. */
   relocate(directory: LogDirectory): void {
     this.#unblock();
-    this.#directory.queuedBytes -= this.#queuedBytes;
-    directory.queuedBytes += this.#queuedBytes;
+    this.backlog.relocate(directory.backlog);
     this.#directory = directory;
     this.#torn = undefined;
     this.#files.relocate(directory);
@@ -302,7 +309,8 @@ export class LogWriter implements DurabilityWriter {
 
   #countQueued(bytes: number): void {
     this.#queuedBytes += bytes;
-    this.#directory.queuedBytes += bytes;
+    this.#directory.cache.unwrittenBytes += bytes;
+    this.countBacklog();
   }
 
   #advance(): void {
@@ -398,7 +406,7 @@ export class LogWriter implements DurabilityWriter {
     this.#busy = true;
     const { generation } = this;
     const { next } = queue[buffers.length - 1]!;
-    segment.unflushed!.writev(buffers, segment.bytes, (error) => {
+    const written = (error: IoError | null) => {
       this.#busy = false;
       if (error) {
         this.#queue = [...this.#inFlight, ...this.#queue];
@@ -416,7 +424,8 @@ export class LogWriter implements DurabilityWriter {
         this.#wrote(next);
       }
       this.#advance();
-    });
+    };
+    segment.unflushed!.writev(buffers, segment.bytes, written, this.#isMetadataLog);
   }
 
   #index(segment: LogSegment, buffers: readonly Buffer[]): void {
@@ -467,6 +476,7 @@ export class LogWriter implements DurabilityWriter {
     }
     const wasWritable = this.blocked === undefined;
     this.blocked = error;
+    this.backlog.isBlocked = true;
     if (wasWritable) {
       this.#directory.logger.warn('cannot write to the log; retrying every second', {
         path: this.#files.path,
@@ -490,6 +500,7 @@ export class LogWriter implements DurabilityWriter {
   #unblock(): void {
     if (this.blocked === undefined) return;
     this.blocked = undefined;
+    this.backlog.isBlocked = false;
     this.#directory.blocked.delete(this);
     this.#directory.logger.info('writes to the log have resumed', { path: this.#files.path });
   }

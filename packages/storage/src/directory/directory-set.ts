@@ -56,6 +56,7 @@ export class DirectorySet {
     this.others = options.attached.map(({ id, path }) => new LogDirectory({ ...shared, path }, { id, home }));
     this.all = [home, ...this.others];
     this.forReplicas = options.isHomeForReplicas ? this.all : this.others;
+    for (const { backlog } of this.forReplicas) backlog.isOneOfSeveral = this.forReplicas.length > 1;
     this.moves = new ReplicaMoves({ ...options, clock: home.clock, timers: home.timers });
     // Any of them may be on the disk of the metadata log.
     for (const directory of this.others) directory.reserve.reservedFor = this;

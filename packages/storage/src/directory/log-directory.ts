@@ -5,6 +5,7 @@ import type {
   Instant,
   IoError,
   Logger,
+  MemoryBudget,
   Metrics,
   Offset,
   Slots,
@@ -12,6 +13,7 @@ import type {
   Timers,
   Yield,
 } from '@moldau/core';
+import { DirectoryBacklog } from '../append/backlog.ts';
 import { Flusher } from '../append/flusher.ts';
 import { UnflushedLogs } from '../append/unflushed-logs.ts';
 import { Journal, type JournalOptions } from '../journal/journal.ts';
@@ -47,6 +49,8 @@ export interface LogDirectoryOptions {
   readonly pause: Yield;
   /** The pool of network and read buffers in which appended or loaded batches may be stored. */
   readonly frames: FrameMemory;
+  /** The pools that count the batches which wait for the disk. */
+  readonly memory: Pick<MemoryBudget, 'writes' | 'replication'>;
   /** The size of the batch cache that all logs share. */
   readonly cacheBytesMax?: number | undefined;
   /** The maximum number of concurrent fdatasync calls. They occupy threads that reads also need. */
@@ -103,8 +107,7 @@ export class LogDirectory {
   readonly replicas: ReplicaDirectories;
   readonly removals: DelayedRemovals;
   readonly beforeGaps: () => Promise<void>;
-  /** The size of the batches that exist only in memory and wait to be written. */
-  queuedBytes = 0;
+  readonly backlog: DirectoryBacklog;
   /** The number of logs in this directory. */
   replicaCount = 0;
   /** The writers that wait for disk space, and since when, oldest first. */
@@ -141,6 +144,7 @@ export class LogDirectory {
     this.regionBytesMin = options.regionBytesMin;
     this.reserve = new DiskReserve(files, options.path);
     this.cache = home?.cache ?? new BatchCache(cacheBytesMax, options.frames);
+    this.backlog = new DirectoryBacklog(options, this.blocked, home?.backlog);
     this.flusher = new Flusher(options, home ? CALLS_MAX / 2 : (options.flushesMax ?? 8));
     this.journal = options.journal === false ? undefined : new Journal(this, options.journal ?? {});
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;

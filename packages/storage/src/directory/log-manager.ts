@@ -300,7 +300,7 @@ export class LogManager {
 
   /** A value that changes as long as `close` makes progress. */
   get closeProgress(): string {
-    return [this.#shutdown?.steps, ...this.#all.map(({ queuedBytes }) => queuedBytes)].join();
+    return [this.#shutdown?.steps, this.#home.cache.unwrittenBytes].join();
   }
 
   /**

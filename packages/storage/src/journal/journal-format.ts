@@ -28,6 +28,7 @@ export const COMMIT_BYTES_MAX = 8 * 1024 * 1024;
 /** The most zeros that follow the last commit. */
 export const PADDING = Buffer.alloc(256 * 1024);
 const FIRST_BUFFER_BYTES = 16 * 1024;
+export const KEPT_BUFFER_BYTES = 1024 * 1024;
 const NAME = /^(\d+)\.journal$/;
 
 export function journalFileName(file: number): string {
@@ -77,9 +78,15 @@ export class CommitBuilder {
     this.#bytes = COMMIT_HEADER_BYTES;
   }
 
+  /** Frees the buffer that a large commit has left behind, unless it is in use. */
+  shrink(): void {
+    if (this.#bytes === COMMIT_HEADER_BYTES && this.#buffer.length > KEPT_BUFFER_BYTES) this.#buffer = Buffer.alloc(0);
+  }
+
   #reserve(bytes: number): void {
     if (bytes <= this.#buffer.length) return;
-    const grown = Buffer.allocUnsafeSlow(Math.max(FIRST_BUFFER_BYTES, bytes, 2 * this.#buffer.length));
+    const doubled = Math.min(2 * this.#buffer.length, COMMIT_BYTES_MAX);
+    const grown = Buffer.allocUnsafeSlow(Math.max(FIRST_BUFFER_BYTES, bytes, doubled));
     this.#buffer.copy(grown, 0, 0, this.#bytes);
     this.#buffer = grown;
   }

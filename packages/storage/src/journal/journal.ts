@@ -14,7 +14,14 @@ import type { DiskReserve } from '../directory/disk-reserve.ts';
 import { inParallel } from '../directory/in-parallel.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import { Ballast, BLOCK_BYTES } from './ballast.ts';
-import { COMMIT_BYTES_MAX, CommitBuilder, ENTRY_HEADER_BYTES, journalFileName, PADDING } from './journal-format.ts';
+import {
+  COMMIT_BYTES_MAX,
+  CommitBuilder,
+  ENTRY_HEADER_BYTES,
+  journalFileName,
+  KEPT_BUFFER_BYTES,
+  PADDING,
+} from './journal-format.ts';
 
 export interface JournalOptions {
   /**
@@ -193,6 +200,8 @@ export class Journal {
     this.#bypassedFor = undefined;
     if (isScarce) this.makeRoom();
     else if (!this.isActive && this.#closed.length === 0) void this.ballast.release();
+    if (this.#bytesSinceTick < KEPT_BUFFER_BYTES)
+      for (const { builder } of [this.#next, this.#running]) builder.shrink();
     this.#bytesBeforeTick = this.#bytesSinceTick;
     this.#bytesSinceTick = 0;
     if (this.#isBusy) return;

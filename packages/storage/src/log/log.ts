@@ -11,6 +11,7 @@ import {
   type TopicId,
 } from '@moldau/core';
 import { batchBytes, type DecompressionMeter } from '@moldau/records';
+import type { BacklogKind, LogBacklog } from '../append/backlog.ts';
 import { checkReplicatedBatches } from '../append/check-replicated-batches.ts';
 import {
   type AppendOrigin,
@@ -166,6 +167,10 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   get #writer(): LogWriter {
     this.#lazyWriter ??= new LogWriter(this.#directory, this.files, this, this.#endOffset);
     return this.#lazyWriter;
+  }
+
+  get backlog(): LogBacklog {
+    return this.#writer.backlog;
   }
 
   get reader(): LogReader {
@@ -335,7 +340,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
       return rejectAppend({ error: Errors.KAFKA_STORAGE_ERROR, message: appendError.message });
     const append = stampAppend(prepared, this.#endOffset, epoch, wall, this.#settings);
     this.#epochs.assign(epoch, this.#endOffset);
-    this.#append(prepared, append.nextOffset);
+    this.#append(prepared, append.nextOffset, 'writes');
     return append;
   }
 
@@ -349,7 +354,10 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   }
 
   /** Appends the leader's batches unchanged. The first must start at `endOffset`, unless `expectGaps` allows a gap. */
-  appendAsFollower(batches: Buffer): { readonly error: ErrorCode; readonly message?: string } {
+  appendAsFollower(
+    batches: Buffer,
+    kind: BacklogKind = 'replication',
+  ): { readonly error: ErrorCode; readonly message?: string } {
     const appendError = this.#failure ?? this.#writer.appendError('client');
     if (appendError !== undefined) return { error: Errors.KAFKA_STORAGE_ERROR, message: appendError.message };
     // Drop an epoch in which this replica led but appended nothing: other leaders may have written at that offset.
@@ -361,7 +369,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
       empty: this.#startOffset === this.#endOffset,
     });
     if (rejection !== undefined) return rejection;
-    this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset));
+    this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset), kind);
     return { error: Errors.NONE };
   }
 
@@ -619,7 +627,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return this.#directory.checkpoints.flush(this.checkpoint);
   }
 
-  #append(batches: Buffer, next: Offset): void {
+  #append(batches: Buffer, next: Offset, kind: BacklogKind): void {
     const chunk = this.reader.cache.append(this.#endOffset, next, batches);
     const { bytes } = chunk;
     const { promotion } = this.producers;
@@ -630,7 +638,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     if (this.producers.promotion !== promotion) this.#writer.run(() => this.#flushCheckpoint());
     const writer = this.#writer;
     this.#endOffset = next;
-    writer.write(chunk);
+    writer.write(chunk, kind);
   }
 
   /** Flushes the checkpoint with the offset of the first transaction before that transaction is written. */

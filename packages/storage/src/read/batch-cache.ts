@@ -85,6 +85,8 @@ export class BatchCache {
   readonly memory: CacheMemory;
   /** The most that a log reserves for its next small batches. */
   readonly growingBytesMax: number;
+  /** The batches that wait for their write count against other memory pools, and so displace no others. */
+  unwrittenBytes = 0;
   readonly #bytesMax: number;
   #bytes = 0;
   #oldest: Chunk | undefined;
@@ -101,12 +103,12 @@ export class BatchCache {
   }
 
   get isOverfull(): boolean {
-    return this.#bytes > this.#bytesMax;
+    return this.#bytes > this.#bytesMax + this.unwrittenBytes;
   }
 
   add(chunk: Chunk): void {
     this.#addNewest(chunk);
-    if (this.#bytes > this.#bytesMax) this.#evict(chunk);
+    if (this.isOverfull) this.#evict(chunk);
   }
 
   remove(chunk: Chunk): void {
@@ -129,7 +131,7 @@ export class BatchCache {
 
   #evict(added: Chunk): void {
     let next = this.#oldest!;
-    for (let tries = 0; tries < EVICTION_TRIES && next !== added && this.#bytes > this.#bytesMax; ) {
+    for (let tries = 0; tries < EVICTION_TRIES && next !== added && this.isOverfull; ) {
       const chunk = next;
       next = chunk.newer!;
       if (chunk.owner?.release(chunk)) {

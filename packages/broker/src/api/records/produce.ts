@@ -21,6 +21,10 @@ import { validateProducedRecords } from './validate-produced-records.ts';
 type Topic = RequestOf<'produce'>['topicData'][number];
 type PartitionResponse = ResponseInputOf<'produce'>['responses'][number]['partitionResponses'][number];
 
+interface ProducedBatches extends Produced {
+  readonly partitions: (Produced['partitions'][number] & ProducedBatch & { batches: Buffer; readonly bytes: number })[];
+}
+
 const NO_BYTES = Buffer.alloc(0);
 
 /** With these errors the response includes the log start offset, because deleted records may be the cause (KIP-360). */
@@ -38,6 +42,11 @@ const INTERNAL_TOPIC = {
 };
 const REGISTRY_TOPIC = { error: Errors.INVALID_TOPIC_EXCEPTION, reason: OWNED_BY_REGISTRY };
 
+const DISK_BEHIND = {
+  error: Errors.REQUEST_TIMED_OUT,
+  reason: "the broker's disk is slower than its producers, and had no room for the batch in time",
+};
+
 /** The first version whose errors include the current leader (KIP-951). */
 const LEADER_HINT_SINCE = 10;
 
@@ -48,7 +57,7 @@ export function produce(broker: ApiBroker): ApiHandler<'produce'> {
     const topics = request.topicData.filter(({ partitionData }) => partitionData.length > 0);
     const respond = (response: ResponseInputOf<'produce'>) => {
       reply(response);
-      context.frame?.release(); // Safe: the logs keep their own references to the request's pooled memory.
+      context.frame?.release(); // The request may have ended before its append.
     };
     if (acks !== 0 && acks !== 1 && acks !== -1) return respond(invalidAcksResponse(topics));
     const produced = batchesOf(broker, topics, context, request.transactionalId !== null);
@@ -65,8 +74,8 @@ function batchesOf(
   topics: readonly Topic[],
   { apiVersion, requester }: RequestContext,
   hasTransactionalId: boolean,
-): Produced {
-  const partitions: (Produced['partitions'][number] & ProducedBatch)[] = [];
+): ProducedBatches {
+  const partitions: ProducedBatches['partitions'] = [];
   const faults: Produced['faults'] = [];
   for (const topic of topics) {
     const known = resolveTopicId(image, topic);
@@ -76,39 +85,82 @@ function batchesOf(
     const reserved = isForRegistry ? REGISTRY_TOPIC : isInternalTopic(name) ? INTERNAL_TOPIC : undefined;
     for (const { index, records } of topic.partitionData) {
       const batches = records ?? NO_BYTES;
-      partitions.push({ topicId, topicName: topic.name, partition: index, batches, inspection: undefined });
+      partitions.push({
+        topicId,
+        topicName: topic.name,
+        partition: index,
+        batches,
+        bytes: batches.length,
+        inspection: undefined,
+      });
       faults.push(reserved ?? validateProducedRecords(batches, apiVersion, hasTransactionalId));
     }
   }
   return { partitions, faults };
 }
 
-/** Runs the remaining checks, then appends the batches that have no entry in `faults`, all in one synchronous step. */
+/**
+ * Runs the remaining checks and waits for room on the disk. Then appends the batches that have no entry in `faults`, all
+ * in one synchronous step.
+ */
 function appendBatches(
   broker: ApiBroker,
-  { acks, timeoutMs, transactionalId }: RequestOf<'produce'>,
-  { partitions, faults }: Produced,
+  { acks, timeoutMs, transactionalId, topicData }: RequestOf<'produce'>,
+  { partitions, faults }: ProducedBatches,
   context: RequestContext,
   done: (appends: readonly LeaderAppend[]) => void,
 ): void {
+  const { admission } = broker.replicas;
   const withoutFault = () =>
     faults.some(Boolean) ? partitions.filter((_, slot) => faults[slot] === undefined) : partitions;
-  const append = () => {
-    const transactionVersion = transactionVersionOf(context.apiVersion);
-    const rejectionsAreFinal = context.requester.protocol === 'grpc';
+  const consumed = () => releaseBatches(topicData, partitions, context);
+  const append = (remainingMs: number) => {
     const request = {
       acks: acks as Acks,
-      timeoutMs,
-      transactionVersion,
-      rejectionsAreFinal,
+      timeoutMs: remainingMs,
+      transactionVersion: transactionVersionOf(context.apiVersion),
+      rejectionsAreFinal: context.requester.protocol === 'grpc',
       partitions: withoutFault(),
+      consumed,
     };
     broker.replicas.append(request, broker.clock.wall(), done);
   };
+  const admitted = (remainingMs: number | undefined) => {
+    if (remainingMs === undefined) {
+      for (const slot of faults.keys()) faults[slot] ??= DISK_BEHIND;
+      consumed();
+      return done([]);
+    }
+    if (transactionalId === null) return append(remainingMs);
+    const release = admission.reserve(withoutFault());
+    const verified = () => {
+      release();
+      append(remainingMs);
+    };
+    verifyTransaction(broker, transactionalId, { partitions, faults }, context, verified);
+  };
   inspectBatches(broker, withoutFault(), context, () => {
-    if (transactionalId === null) append();
-    else verifyTransaction(broker, transactionalId, { partitions, faults }, context, append);
+    const { connection } = context;
+    if (admission.tryAdmit(connection, withoutFault())) return admitted(timeoutMs);
+    const claim = { connection, partitions: withoutFault(), timeoutMs, outlivesConnection: acks === 0 };
+    context.whenAbandoned(admission.wait(claim, context.guard(admitted)));
   });
+}
+
+/** Frees the request's memory while it waits for followers. The logs keep their own references to what they need. */
+function releaseBatches(
+  topics: readonly Topic[],
+  partitions: ProducedBatches['partitions'],
+  context: RequestContext,
+): void {
+  for (const partition of partitions) {
+    partition.batches = NO_BYTES;
+    partition.inspection = undefined;
+  }
+  for (const { partitionData } of topics)
+    for (const partition of partitionData as readonly { records: Buffer | null }[]) partition.records = null;
+  context.frame?.release();
+  context.consumed?.();
 }
 
 /** Builds the response, and counts the traffic. `appends` has one result for each batch without a fault. */
@@ -116,7 +168,7 @@ function responseOf(
   broker: ApiBroker,
   context: RequestContext,
   topics: readonly Topic[],
-  { partitions, faults }: Produced,
+  { partitions, faults }: ProducedBatches,
   appends: readonly LeaderAppend[],
 ): ResponseInputOf<'produce'> {
   const { traffic, replicas } = broker;
@@ -127,7 +179,7 @@ function responseOf(
   for (const topic of topics) {
     const partitionResponses: PartitionResponse[] = [];
     for (const end = slot + topic.partitionData.length; slot < end; slot++) {
-      const { topicId, partition: index, batches } = partitions[slot]!;
+      const { topicId, partition: index, bytes } = partitions[slot]!;
       const fault = faults[slot];
       if (fault !== undefined) {
         traffic.produceFailed(topicId, fault.error);
@@ -136,7 +188,7 @@ function responseOf(
       }
       const append = appends[nextAppend++]!;
       if (append.error === Errors.NONE) {
-        traffic.produced(topicId, batches.length, append.nextOffset - append.baseOffset);
+        traffic.produced(topicId, bytes, append.nextOffset - append.baseOffset);
         partitionResponses.push(appended(index, append, logStartOffset(replicas, topicId, index)));
       } else {
         traffic.produceFailed(topicId, append.error);

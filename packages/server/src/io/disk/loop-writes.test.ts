@@ -25,6 +25,7 @@ test('a write that is slow now and then changes nothing', () => {
   const { writes } = loop();
   for (let now = 1000; now < 60_000; now += 1000) {
     writes.wrote(now - 15, now);
+    writes.iterationEnded();
     expect(writes.takes(SMALL, now)).toBe(true);
   }
 });
@@ -38,6 +39,7 @@ test.each([6, 30, 200])(
       idle();
       if (!writes.takes(BATCH, now)) continue;
       writes.wrote(now, now + tookMs);
+      writes.iterationEnded();
       now += tookMs;
       heldMs += tookMs;
     }
@@ -45,3 +47,12 @@ test.each([6, 30, 200])(
     expect(heldMs).toBeLessThanOrEqual(2000 + 20 + tookMs);
   },
 );
+
+test('many writes that are each quick do not block one event-loop iteration for long', () => {
+  const { writes } = loop();
+  let now = 1000;
+  for (; now < 9000 && writes.takes(SMALL, now); now += 2) writes.wrote(now, now + 2);
+  expect(now).toBe(1050);
+  writes.iterationEnded();
+  expect(writes.takes(SMALL, now)).toBe(true);
+});

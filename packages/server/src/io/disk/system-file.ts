@@ -3,9 +3,11 @@ import { promisify } from 'node:util';
 import { type FileHandle, type FilePages, type IoDone, type IoError, type Timestamp, totalLength } from '@moldau/core';
 import { ioError, withIoError } from './io-error.ts';
 import { LoopWrites } from './loop-writes.ts';
+import { PoolWrites } from './pool-writes.ts';
 import { type PageCache, SystemPages } from './system-pages.ts';
 
 const loopWrites = new LoopWrites(() => performance.nodeTiming.idleTime);
+const poolWrites = new PoolWrites();
 const [openFile, statFile, closeFile] = [promisify(open), promisify(fstat), promisify(close)];
 
 export async function openSystemFile(path: string, flags: number, pageCache?: PageCache): Promise<FileHandle> {
@@ -28,8 +30,14 @@ class SystemFile implements FileHandle {
     if (mustNotBlock) return this.#writeInPool(buffers, position, done);
     const bytes = totalLength(buffers);
     const start = performance.now();
-    if (loopWrites.takes(bytes, start)) completeSoon(done, this.#writeSync(buffers, bytes, position, start));
-    else this.#writeInPool(buffers, position, done);
+    if (!poolWrites.isBehind && loopWrites.takes(bytes, start))
+      return completeSoon(done, this.#writeSync(buffers, bytes, position, start));
+    poolWrites.add(bytes, (ended) =>
+      this.#writeInPool(buffers, position, (error) => {
+        ended();
+        done(error);
+      }),
+    );
   }
 
   #writeSync(buffers: readonly Uint8Array[], length: number, position: number, start: number): IoError | null {
@@ -99,18 +107,18 @@ class SystemFile implements FileHandle {
   }
 }
 
-/** The callbacks of the successful synchronous writes of this turn. */
+/** The callbacks of the synchronous writes of this turn. */
 let completed: IoDone[] = [];
 
 /** A request can write to hundreds of partitions, so their callbacks share one `setImmediate`. */
 function completeSoon(done: IoDone, error: IoError | null): void {
-  if (error !== null) setImmediate(done, error);
-  else if (completed.push(done) === 1) setImmediate(completeAll);
+  if (completed.push(error === null ? done : () => done(error)) === 1) setImmediate(completeAll);
 }
 
 function completeAll(): void {
   const callbacks = completed;
   completed = [];
+  loopWrites.iterationEnded();
   for (const done of callbacks) done(null);
 }
 
