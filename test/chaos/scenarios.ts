@@ -37,6 +37,7 @@ import { quorumMigrated, quorumMigratedKraft1 } from './scenarios/quorum-migrate
 import { restartedAtOnce } from './scenarios/restarted-at-once.ts';
 import { rounds, roundsAcksOne, roundsUnflushed } from './scenarios/rounds.ts';
 import { schemasRegistered } from './scenarios/schemas-registered.ts';
+import { slowDiskCatchUp, slowDiskOverload } from './scenarios/slow-disks.ts';
 import { soak } from './scenarios/soak.ts';
 import { topicDeleted } from './scenarios/topic-deleted.ts';
 import { lastBrokerRejects, lastBrokerServes } from './scenarios/two-brokers-killed.ts';
@@ -88,6 +89,8 @@ export const scenarios: readonly Scenario[] = [
   diskFull,
   oneDiskFull,
   fullDiskFreed,
+  slowDiskCatchUp,
+  slowDiskOverload,
   logDirFailed,
   nodeCutOff,
   peerPortBlocked,

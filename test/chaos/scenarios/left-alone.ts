@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Cluster } from '@moldau/client';
+import { describeEpochs } from '../kit/describe-epochs.ts';
 import type { Scenario } from '../scenario.ts';
 
 const PARTITIONS = 6;
@@ -15,7 +15,7 @@ export const leftAlone: Scenario = {
     await cluster.up();
     const client = await cluster.connect();
     await client.admin.createTopic({ name: 'web', partitions: PARTITIONS });
-    const before = await describeEpochs(client);
+    const before = await describeEpochs(client, 'web');
     const producer = client.producer();
     producer.on('error', () => {}); // counted below
     const end = performance.now() + context.rounds * ROUND_MS;
@@ -26,17 +26,8 @@ export const leftAlone: Scenario = {
     await producer.flush();
     const { acknowledged, failed, longestGapMs } = producer.metrics;
     if (failed > 0) throw new Error(`${failed} records failed`);
-    const after = await describeEpochs(client);
+    const after = await describeEpochs(client, 'web');
     if (after !== before) throw new Error(`elections or fencings: ${before} became ${after}`);
     return `${acknowledged} records in ${(context.rounds * ROUND_MS) / 60_000} min, longest gap ${Math.round(longestGapMs)} ms`;
   },
 };
-
-/** Returns a description that changes with every election and broker registration. */
-async function describeEpochs(client: Cluster): Promise<string> {
-  const { leaderEpoch } = await client.admin.describeQuorum();
-  const { brokers, topics } = await client.admin.metadata({ topics: ['web'] });
-  const partitions = topics[0]!.partitions.map(({ leader, leaderEpoch }) => `${leader}@${leaderEpoch}`);
-  const epochs = brokers.map(({ id, epoch, state }) => `${id}@${epoch} ${state}`).sort();
-  return `quorum ${leaderEpoch}, brokers ${epochs}, leaders ${partitions}`;
-}

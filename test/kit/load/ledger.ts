@@ -3,6 +3,9 @@ import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
 /** The size of a typical log line. */
 const VALUE_BYTES = 100;
 
+/** The value may be cut off after the record's number. */
+export type LedgerRecord = Pick<ConsumerRecord, 'partition' | 'offset'> & { readonly value: unknown };
+
 /** Tracks which numbered records of a topic were acknowledged, and checks what consumers receive. */
 export class Ledger {
   readonly topic: string;
@@ -39,7 +42,7 @@ export class Ledger {
    * Every acknowledged record must be present once, and unacknowledged ones may be. All must be in send order, at
    * consecutive offsets.
    */
-  check(records: Iterable<ConsumerRecord>): LedgerCheck {
+  check(records: Iterable<LedgerRecord>): LedgerCheck {
     const missing = new Set(this.#acknowledged);
     const last = new Map<number, { number: number; offset: number }>();
     const wrong: string[] = [];

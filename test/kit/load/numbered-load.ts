@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, Producer, ProducerOptions, ProducerRecord } from '@moldau/client';
 import type { MoldauError } from '@moldau/core';
 import { within } from '../until.ts';
@@ -11,6 +11,12 @@ const AT_ONCE = 100;
 const DELIVERY_MS = 180_000;
 
 type Numbered = ProducerRecord & { readonly number: number };
+
+interface LoadOptions extends ProducerOptions {
+  readonly count?: number;
+  /** The rate that the load offers. It is unlimited by default. */
+  readonly recordsPerSecond?: number;
+}
 
 /** Sends numbered records as fast as the producer accepts them, and records the acknowledgements in a ledger. */
 export class NumberedLoad {
@@ -25,12 +31,12 @@ export class NumberedLoad {
   constructor(
     client: Cluster,
     ledger: Ledger,
-    { count = Number.POSITIVE_INFINITY, ...options }: ProducerOptions & { readonly count?: number } = {},
+    { count = Number.POSITIVE_INFINITY, recordsPerSecond = Number.POSITIVE_INFINITY, ...options }: LoadOptions = {},
   ) {
     this.producer = client.producer({ acks: 'all', bufferMemory: BUFFER_BYTES, ...options });
     this.producer.on('error', () => {}); // each record reports its own error
     this.#ledger = ledger;
-    this.#sending = this.#send(count);
+    this.#sending = this.#send(count, recordsPerSecond);
     this.#sending.catch(() => {}); // `done` throws it, unless the scenario fails earlier
   }
 
@@ -66,12 +72,15 @@ export class NumberedLoad {
     await this.#sending;
   }
 
-  async #send(count: number): Promise<void> {
+  async #send(count: number, recordsPerSecond: number): Promise<void> {
     const delivery = (error: MoldauError | undefined, _at: unknown, { number }: Numbered) => {
       if (error === undefined) this.#ledger.acknowledge(number);
       else this.failures.set(error.error, (this.failures.get(error.error) ?? 0) + 1);
     };
+    const start = performance.now();
     for (let sent = 0; sent < count && !this.#stopped; sent++) {
+      const earlyMs = start + (1000 * sent) / recordsPerSecond - performance.now();
+      if (earlyMs > 0) await sleep(earlyMs);
       if (!this.producer.enqueue(this.#ledger.next(), delivery)) await this.producer.room();
       else if (sent % AT_ONCE === 0) await setImmediate();
     }
