@@ -1,4 +1,4 @@
-import { errorFields, type IoError, type Offset, type Timer, type Timestamp } from '@moldau/core';
+import { errorFields, type IoError, type Offset, type Timer, type Timestamp, totalLength } from '@moldau/core';
 import type { LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaFiles } from '../directory/replica-files.ts';
 import { isRetriable } from '../log/is-retriable.ts';
@@ -9,7 +9,7 @@ import { type BacklogKind, LogBacklog } from './backlog.ts';
 import { DeferredWrite } from './deferred-write.ts';
 import type { AppendOrigin } from './leader-append.ts';
 import { type DurabilityLog, type DurabilityWriter, LogDurability } from './log-durability.ts';
-import { bytesOf, firstOffset, partsBySegment, truncateChunks } from './queued-chunks.ts';
+import { bytesOf, firstOffset, nextWrite, partsBySegment, truncateChunks } from './queued-chunks.ts';
 
 /** The parts of `Log` that the writer uses. */
 export interface LogWriterHost extends DurabilityLog {
@@ -30,9 +30,6 @@ interface Job {
   readonly dropped: ((error: IoError) => void) | undefined;
 }
 
-/** Limits the size of one writev, so that `segmentsEndOffset` advances regularly. */
-const WRITE_BYTES_MAX = 8 * 1024 * 1024;
-const WRITE_BUFFERS_MAX = 1024;
 const DISK_FULL_RETRY_MS = 1000;
 /** The metadata log takes no share of the memory budget, so that no other log can delay it. It has this bound instead. */
 const METADATA_QUEUED_BYTES_MAX = 64 * 1024 * 1024;
@@ -384,17 +381,10 @@ export class LogWriter implements DurabilityWriter {
     await this.#host.markMaterialized();
   }
 
-  /** Writes the first queued chunk, which must fit, and as many of the following as fit too. */
   #writeTo(segment: LogSegment, now: Timestamp): void {
     const queue = this.#queue;
-    const buffers = [queue[0]!.bytes];
-    let bytes = buffers[0]!.length;
-    while (buffers.length < queue.length && buffers.length < WRITE_BUFFERS_MAX && bytes <= WRITE_BYTES_MAX) {
-      const chunk = queue[buffers.length]!;
-      if (!segment.hasRoomFor(chunk.bytes, chunk.next, bytes, this.#host.settings, now)) break;
-      buffers.push(chunk.bytes);
-      bytes += chunk.bytes.length;
-    }
+    const buffers = nextWrite(queue, segment, this.#host.settings, now);
+    const bytes = totalLength(buffers);
     const noSpace = this.#directory.reserve.take(bytes, this.#host);
     if (noSpace !== undefined) {
       this.#perform(() => Promise.reject(noSpace)); // Fail asynchronously, after the append has returned.
