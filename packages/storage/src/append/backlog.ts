@@ -1,13 +1,13 @@
 import { countBoundReached, type MemoryBudget, type MemoryPool, type Metrics } from '@moldau/core';
 
 /**
- * Who appended a log's backlog: the batches that are not written yet or, with `log.durability=fsync`, not flushed.
+ * The source of a log's backlog: the batches that are not written yet or, with `log.durability=fsync`, not flushed.
  * `writes` are those of a leader, `catchUp` those of a follower that lacks committed records, and `replication` those of
  * other followers and of mirrors.
  */
 export type BacklogKind = 'writes' | 'replication' | 'catchUp';
 
-/** The backlog of one kind in one log directory. It never rejects bytes: whoever appends checks `room` first. */
+/** The backlog of one kind in one log directory. It never rejects bytes: the caller checks `room` first. */
 export class BacklogShare {
   bytes = 0;
   readonly #kind: BacklogKind;
