@@ -15,8 +15,8 @@ export const producerMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'storage/src/log/log.ts',
-        from: 'this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset));',
-        to: 'this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset));\n    this.producers.clear();',
+        from: 'this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset), kind);',
+        to: 'this.#append(batches, this.#epochs.assignBatches(batches, this.#endOffset), kind);\n    this.producers.clear();',
       },
     ],
   },
