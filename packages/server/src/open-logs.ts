@@ -44,6 +44,7 @@ export async function openLogs(
     metrics,
     pause,
     random: ports.random,
+    stoppedParts: ports.stoppedParts,
     settings,
     checkpointIntervalMs: configuration['replica.high.watermark.checkpoint.interval.ms'],
     retentionIntervalMs: configuration['log.retention.check.interval.ms'],

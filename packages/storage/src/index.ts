@@ -10,6 +10,7 @@ export { LogManager, type LogManagerOptions, type NewLog } from './directory/log
 export type { LostReplica } from './directory/recover-directory.ts';
 export type { ReplicaCheckpoint } from './directory/replica-checkpoints.ts';
 export type { JournalOptions } from './journal/journal.ts';
+export { isRetriable } from './log/is-retriable.ts';
 export { type EpochEnd, type EpochStart, LeaderEpochCache } from './log/leader-epoch-cache.ts';
 export { Log, type ProducerSeed } from './log/log.ts';
 export type { LogMirroring } from './log/log-mirroring.ts';

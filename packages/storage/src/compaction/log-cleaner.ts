@@ -8,12 +8,13 @@ import {
   type Metrics,
   type Random,
   runAfter,
+  type StoppedParts,
   type Timer,
   type Timers,
   type Timestamp,
   type Yield,
 } from '@moldau/core';
-import { isRetriable } from '../log/is-retriable.ts';
+import { FailingLogs, hasLogChanged } from '../log/failing-logs.ts';
 import type { Log } from '../log/log.ts';
 import { type CleanableRange, cleanableRange, rollOverdueSegment } from './cleanable-range.ts';
 import { CleaningPass } from './cleaning-pass.ts';
@@ -37,6 +38,7 @@ export interface CleanerOptions {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  readonly stoppedParts: StoppedParts;
   readonly pause: Yield;
   readonly random: Pick<Random, 'bytes'>;
   /** Returns a cleaner setting's current value, which can change at runtime. If undefined, no log is compacted. */
@@ -53,8 +55,6 @@ interface Candidate {
 }
 
 const SECOND = 1000;
-/** The delay before the cleaner retries a log that it failed to compact. */
-const RETRY_MS = 600 * SECOND;
 
 /**
  * Compacts the logs of topics with `cleanup.policy=compact`, the dirtiest first. It works in slices and sleeps at least
@@ -64,8 +64,7 @@ export class LogCleaner {
   readonly #options: CleanerOptions;
   readonly #logs: () => Iterable<Log>;
   readonly #busy = new Set<Log>();
-  /** When each log that failed may be tried again. */
-  readonly #retryAt = new WeakMap<Log, Instant>();
+  readonly #failing: FailingLogs;
   #isSearching = false;
   #isStopped = false;
   #nextSearchAt = 0 as Instant;
@@ -77,6 +76,7 @@ export class LogCleaner {
   constructor(logs: () => Iterable<Log>, options: CleanerOptions) {
     this.#logs = logs;
     this.#options = options;
+    this.#failing = new FailingLogs('log cleaner', options);
     this.#lastAt = options.clock.now();
     this.#gauges = [
       options.metrics.gauge('log_dirty_ratio_max', () => this.#dirtyRatioMax()),
@@ -87,6 +87,7 @@ export class LogCleaner {
   /** Called about once a second. Starts a cleaning pass if a log needs one. */
   tick(): void {
     const { clock, setting } = this.#options;
+    this.#failing.keepOnly(this.#logs(), (log) => isCompacted(log) && setting?.('log.cleaner.enable') === true);
     if (this.#isStopped || this.#isSearching || clock.now() < this.#nextSearchAt) return;
     if (!setting?.('log.cleaner.enable') || this.#busy.size >= setting('log.cleaner.threads')) return;
     this.#isSearching = true;
@@ -122,23 +123,26 @@ export class LogCleaner {
     let dirtiest: Candidate | undefined;
     for (const log of this.#logs()) {
       if (!isCompacted(log) || log.segments.length === 0) continue;
-      if (this.#busy.has(log) || (this.#retryAt.get(log) ?? 0) > this.#options.clock.now()) continue;
+      if (this.#busy.has(log) || this.#failing.isBackingOff(log)) continue;
       if (log.failure !== undefined || this.#options.isMoving?.(log)) continue;
       const part = await this.#findCleanable(log, now);
-      if (part === undefined || !(part.isOverdue || part.dirtyRatio > log.settings['min.cleanable.dirty.ratio']))
-        continue;
+      if (part === undefined) continue;
       if (dirtiest === undefined || part.dirtyRatio > dirtiest.part.dirtyRatio) dirtiest = { log, part };
     }
     return dirtiest;
   }
 
+  /** Returns undefined unless the log needs a pass. */
   async #findCleanable(log: Log, now: Timestamp): Promise<CleanableRange | undefined> {
     try {
       await rollOverdueSegment(log, now);
-      return await cleanableRange(log, now);
-    } catch {
-      return undefined; // The log is being deleted, or it is corrupt and the next read will report that.
+      const part = await cleanableRange(log, now);
+      if (part && (part.isOverdue || part.dirtyRatio > log.settings['min.cleanable.dirty.ratio'])) return part;
+      this.#failing.succeeded(log);
+    } catch (error) {
+      if (log.failure === undefined) this.#failed(log, error as IoError);
     }
+    return undefined;
   }
 
   async #clean({ log, part }: Candidate, setting: CleanerSetting): Promise<void> {
@@ -157,6 +161,7 @@ export class LogCleaner {
     });
     try {
       const { bytesBefore, bytesAfter } = await pass.run();
+      this.#failing.succeeded(log);
       const ms = clock.now() - since;
       metrics.duration('log_cleaning_ms', ms);
       metrics.count('log_cleaned_bytes', bytesBefore);
@@ -183,13 +188,12 @@ export class LogCleaner {
   }
 
   #failed(log: Log, error: IoError): void {
-    if (this.#isStopped || LOG_CHANGED_CODES.includes(error.code)) return;
+    if (this.#isStopped || hasLogChanged(error)) return;
     const { topicName: topic, partition } = log;
     this.#options.logger.warn('log compaction failed', { topic, partition, ...errorFields(error) });
     this.#options.metrics.count('log_cleaning_errors', 1);
     log.cleanup.history = { ...log.cleanup.history, error: error.message };
-    const pauseMs = isRetriable(error) ? 60 * SECOND : RETRY_MS;
-    this.#retryAt.set(log, instantAfter(this.#options.clock.now(), pauseMs));
+    this.#failing.failed(log, error);
     if (error.code === 'EBADMSG') log.markVerified(undefined); // Makes the background verification find and handle it.
   }
 
@@ -215,6 +219,3 @@ export class LogCleaner {
     });
   }
 }
-
-/** These errors mean that the log was truncated, closed or deleted, or that retention deleted segments. */
-const LOG_CHANGED_CODES = ['ECANCELED', 'ENOENT'];

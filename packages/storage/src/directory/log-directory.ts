@@ -1,17 +1,20 @@
-import type {
-  Clock,
-  FileSystem,
-  FrameMemory,
-  Instant,
-  IoError,
-  Logger,
-  MemoryBudget,
-  Metrics,
-  Offset,
-  Slots,
-  StateStore,
-  Timers,
-  Yield,
+import {
+  type Clock,
+  counted,
+  type FileSystem,
+  type FrameMemory,
+  type Instant,
+  type IoError,
+  type Logger,
+  type MemoryBudget,
+  type Metrics,
+  type Offset,
+  type PartStatus,
+  type Slots,
+  type StateStore,
+  type StoppedParts,
+  type Timers,
+  type Yield,
 } from '@moldau/core';
 import { DirectoryBacklog } from '../append/backlog.ts';
 import { Flusher } from '../append/flusher.ts';
@@ -46,6 +49,7 @@ export interface LogDirectoryOptions {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  readonly stoppedParts: StoppedParts;
   readonly pause: Yield;
   /** The pool of network and read buffers in which appended or loaded batches may be stored. */
   readonly frames: FrameMemory;
@@ -90,6 +94,7 @@ export class LogDirectory {
   readonly timers: Timers;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  readonly stoppedParts: StoppedParts;
   readonly pause: Yield;
   readonly frames: FrameMemory;
   readonly cache: BatchCache;
@@ -111,11 +116,12 @@ export class LogDirectory {
   /** The number of logs in this directory. */
   replicaCount = 0;
   /** The writers that wait for disk space, and since when, oldest first. */
-  readonly blocked = new Map<object, Instant>();
+  readonly blocked = new Map<{ readonly blocked?: IoError | undefined }, Instant>();
   /** Called when the directory fails. The `LogManager` sets it to a function that takes every log offline. */
   onFailure: (error: IoError) => void = () => {};
   /** Undefined for the home directory. */
   readonly #calls: CallLimit | undefined;
+  readonly #writerStatus: PartStatus;
   #failure: IoError | undefined;
   #isClosed = false;
   #lastRetiredAt = 0;
@@ -136,6 +142,8 @@ export class LogDirectory {
     this.timers = options.timers;
     this.logger = options.logger;
     this.metrics = options.metrics;
+    this.stoppedParts = options.stoppedParts;
+    this.#writerStatus = options.stoppedParts.track('log writer', options.path);
     this.pause = options.pause;
     const { cacheBytesMax = 32 * 1024 * 1024 } = options;
     this.readSlots = readSlots(cacheBytesMax, options.metrics);
@@ -190,6 +198,14 @@ export class LogDirectory {
     return since === Number.POSITIVE_INFINITY ? undefined : (since as Instant);
   }
 
+  /** Call it about once a second. Reports the logs whose writes, flushes or retention wait for space or descriptors. */
+  reportBlockedLogs(): void {
+    const [first] = this.blocked.keys();
+    if (first === undefined) this.#writerStatus.resumed();
+    else
+      this.#writerStatus.stopped(`${counted(this.blocked.size, 'log')} cannot be written: ${first.blocked?.message}`);
+  }
+
   /** A unique path with this suffix for a replica's directory. A long topic name is shortened to fit. */
   retiredPath(path: string, why: 'delete' | 'stray' | 'future'): string {
     const name = path.slice(path.lastIndexOf('/') + 1);
@@ -227,6 +243,8 @@ export class LogDirectory {
       code: error.code,
       reason: error.message,
     });
+    this.#writerStatus.clear();
+    this.removals.close();
     this.onFailure(error);
   }
 

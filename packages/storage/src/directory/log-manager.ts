@@ -6,6 +6,7 @@ import {
   type IoError,
   instantAfter,
   minOf,
+  type PartStatus,
   type Random,
   ReplicaMap,
   runAfter,
@@ -99,6 +100,7 @@ export class LogManager {
   readonly #scrubber: Scrubber;
   readonly #cleaner: LogCleaner;
   readonly #retentionClock: RetentionClock;
+  readonly #checkpointStatus: PartStatus;
   #cleanShutdownEpoch: BrokerEpoch | undefined;
   #waitingForTick: (() => void)[] = [];
   #closing = false;
@@ -121,6 +123,7 @@ export class LogManager {
       intervalMs: options.scrubIntervalMs ?? 7 * DAY,
       bytesPerSecondMax: options.scrubBytesPerSecondMax ?? 32 * MiB,
     });
+    this.#checkpointStatus = options.stoppedParts.track('checkpoint writer');
     this.#retentionClock = new RetentionClock(options);
     this.#cleaner = new LogCleaner(() => this.#logs, {
       ...options,
@@ -293,9 +296,14 @@ export class LogManager {
       return !same;
     });
     // A failed state store accepts no more checkpoints, so the node must not go on as if it did (S2).
-    this.checkpointLogs(moved, (error) => {
-      if (error !== null && !isRetriable(error)) this.#home.fail(error);
-    });
+    const done: IoDone = (error) => {
+      if (error === null) this.#checkpointStatus.resumed();
+      else if (isRetriable(error)) this.#checkpointStatus.stopped(error);
+      else this.#home.fail(error);
+    };
+    this.checkpointLogs(moved, done);
+    // The store repeats a failed write by itself. An empty write completes when that one has.
+    if (moved.length === 0 && this.#checkpointStatus.isStopped) this.#state.write([], done);
   }
 
   /** A value that changes as long as `close` makes progress. */
@@ -453,6 +461,7 @@ export class LogManager {
     for (const resume of this.#waitingForTick.splice(0)) resume();
     for (const log of this.#logs) log.tick();
     for (const { journal, blocked } of this.#online) journal?.tick(blocked.size > 0);
+    for (const directory of this.#online) directory.reportBlockedLogs();
     void limitProducerHistory(this.#logs, this.#options.unflushedBatchesMax ?? 250_000);
     this.#scrubber.tick();
     this.#home.reserve.refresh();

@@ -8,6 +8,8 @@ import {
   type Logger,
   type Metrics,
   type Offset,
+  type PartStatus,
+  type StoppedParts,
   type Yield,
 } from '@moldau/core';
 import type { DiskReserve } from '../directory/disk-reserve.ts';
@@ -76,6 +78,7 @@ interface JournalHost {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  readonly stoppedParts: StoppedParts;
   readonly pause: Yield;
   readonly reserve: DiskReserve;
   readonly failure: IoError | undefined;
@@ -130,6 +133,7 @@ export class Journal {
   busySince: Instant | undefined;
   readonly #host: JournalHost;
   readonly #options: JournalOptions;
+  readonly #status: PartStatus;
   #next: Commit = { builder: new CommitBuilder(), writes: [] };
   #running: Commit = { builder: new CommitBuilder(), writes: [] };
   /** Set from the first entry until no commit is running or waiting. */
@@ -154,6 +158,7 @@ export class Journal {
 
   constructor(host: JournalHost, options: JournalOptions) {
     this.#host = host;
+    this.#status = host.stoppedParts.track('journal', host.path);
     this.#options = options;
     this.logBytesMax = options.logBytesMax ?? 256 * KiB;
     this.deferMs = options.deferMs ?? 250;
@@ -198,6 +203,7 @@ export class Journal {
       this.#warnedAt = now;
     }
     this.#bypassedFor = undefined;
+    if (!this.#isSuspended && this.#closed.length === 0) this.#status.resumed();
     if (isScarce) this.makeRoom();
     else if (!this.isActive && this.#closed.length === 0) void this.ballast.release();
     if (this.#bytesSinceTick < KEPT_BUFFER_BYTES)
@@ -222,6 +228,7 @@ export class Journal {
   /** Stops accepting entries and trimming. Resolves when the accepted entries are committed and the file is closed. */
   async stop(): Promise<void> {
     this.#isStopped = true;
+    this.#status.clear();
     await this.ballast.release();
     if (this.#isBusy) await new Promise<void>((resolve) => this.#onIdle.push(resolve));
     this.#closeFile();
@@ -321,6 +328,7 @@ export class Journal {
   #failed(error: IoError): void {
     if (isRetriable(error)) {
       this.#host.logger.warn('cannot write to the journal; each log is flushed separately for now', errorFields(error));
+      this.#status.stopped(error);
       this.#suspendedUntil = this.#host.clock.now() + SUSPENDED_MS;
       for (const write of this.#running.writes) write.member.notCommitted(write);
     } else this.#host.fail(error);
@@ -372,11 +380,13 @@ export class Journal {
     this.#trimming = this.#trimOldest().then(
       () => {
         this.#trimming = undefined;
+        if (!this.#isSuspended) this.#status.resumed();
         this.#trim();
       },
       (error: IoError) => {
         this.#trimming = undefined; // The next tick tries again.
         if (!isRetriable(error)) this.#host.fail(error);
+        else if (this.#mayTrim) this.#status.stopped(error);
       },
     );
   }

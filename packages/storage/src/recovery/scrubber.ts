@@ -6,15 +6,18 @@ import {
   instantAfter,
   type Logger,
   type Offset,
+  type StoppedParts,
   type Timer,
   type Timers,
 } from '@moldau/core';
+import { FailingLogs, hasLogChanged } from '../log/failing-logs.ts';
 import type { Log } from '../log/log.ts';
 
 export interface ScrubberOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger: Logger;
+  readonly stoppedParts: StoppedParts;
   /** The time between two verifications of a log. */
   readonly intervalMs: number;
   readonly bytesPerSecondMax: number;
@@ -31,6 +34,7 @@ const RETRY_MS = 600 * SECOND;
 export class Scrubber {
   readonly #options: ScrubberOptions;
   readonly #logs: () => Iterable<Log>;
+  readonly #failing: FailingLogs;
   #isBusy = false;
   #isStopped = false;
   #timer: Timer | undefined;
@@ -38,18 +42,21 @@ export class Scrubber {
   constructor(logs: () => Iterable<Log>, options: ScrubberOptions) {
     this.#logs = logs;
     this.#options = options;
+    this.#failing = new FailingLogs('background verification', options);
   }
 
   /** Called about once a second. Starts verifying a log that is due. */
   tick(): void {
+    this.#failing.keepOnly(this.#logs(), hasRecordsToVerify);
     if (this.#isBusy || this.#isStopped) return;
     const log = this.#nextDue();
     if (log === undefined) return;
     this.#isBusy = true;
     const { clock, intervalMs } = this.#options;
     log.markVerified(clock.now());
-    void this.#verify(log).then((isDone) => {
-      if (!isDone) log.markVerified((clock.now() - intervalMs + Math.min(intervalMs, RETRY_MS)) as Instant);
+    void this.#verify(log).then((retryMs) => {
+      if (retryMs !== undefined)
+        log.markVerified((clock.now() - intervalMs + Math.min(intervalMs, retryMs)) as Instant);
       this.#isBusy = false;
       this.tick();
     });
@@ -67,32 +74,32 @@ export class Scrubber {
   #nextDue(): Log | undefined {
     const dueBefore = this.#options.clock.now() - this.#options.intervalMs;
     for (const log of this.#logs()) {
-      if (log.owner.hasOtherCopy === undefined || log.flushedOffset <= log.startOffset) continue;
+      if (!hasRecordsToVerify(log)) continue;
       if ((log.verifiedAt ?? Number.NEGATIVE_INFINITY) <= dueBefore) return log;
     }
     return undefined;
   }
 
-  /** Returns false if the log could not be read to its end. */
-  async #verify(log: Log): Promise<boolean> {
+  /** Returns the time until the next attempt if the log could not be read to its end. */
+  async #verify(log: Log): Promise<number | undefined> {
     const end = Math.min(log.flushedOffset, log.segmentsEndOffset);
-    for (let next = log.startOffset; next < end && !this.#isStopped; ) {
-      const chunk = await log.reader
-        .readFromDisk(Math.max(next, log.startOffset) as Offset, 1)
-        .catch((error: IoError) => {
-          const { topicName: topic, partition } = log;
-          this.#options.logger.warn('background verification cannot read the log', {
-            topic,
-            partition,
-            offset: next,
-            ...errorFields(error),
-          });
-        });
-      if (chunk === undefined) return false;
-      next = chunk.next;
-      await this.#pause(chunk.bytes.length);
+    let next = log.startOffset;
+    try {
+      while (next < end && !this.#isStopped) {
+        const chunk = await log.reader.readFromDisk(Math.max(next, log.startOffset) as Offset, 1);
+        if (chunk === undefined) break;
+        next = chunk.next;
+        await this.#pause(chunk.bytes.length);
+      }
+    } catch (thrown) {
+      const error = thrown as IoError;
+      const fields = { topic: log.topicName, partition: log.partition, offset: next, ...errorFields(error) };
+      this.#options.logger.warn('background verification cannot read the log', fields);
+      // Corruption is what the verification looks for, and the reader reports it.
+      if (error.code !== 'EBADMSG' && !hasLogChanged(error)) return this.#failing.failed(log, error);
     }
-    return true;
+    this.#failing.succeeded(log);
+    return next < end ? RETRY_MS : undefined;
   }
 
   #pause(bytes: number): Promise<void> {
@@ -102,4 +109,8 @@ export class Scrubber {
       this.#timer = timers.at(until, resolve);
     });
   }
+}
+
+function hasRecordsToVerify(log: Log): boolean {
+  return log.owner.hasOtherCopy !== undefined && log.flushedOffset > log.startOffset;
 }

@@ -1,10 +1,10 @@
 import {
   type Clock,
-  errorFields,
   type FileSystem,
   type IoError,
-  type Logger,
+  type PartStatus,
   runAfter,
+  type StoppedParts,
   type Timer,
   type Timers,
 } from '@moldau/core';
@@ -13,7 +13,8 @@ interface Ports {
   readonly files: FileSystem;
   readonly clock: Clock;
   readonly timers: Timers;
-  readonly logger: Logger;
+  readonly path: string;
+  readonly stoppedParts: StoppedParts;
 }
 
 /**
@@ -25,12 +26,17 @@ export class DelayedRemovals {
   readonly #waiting = new Set<Timer>();
   /** Resolves when all earlier removals have finished. */
   #removed: Promise<void> = Promise.resolve();
+  /** The files whose removal has failed, and is retried with a backoff. */
+  readonly #failed = new Set<string>();
+  readonly #status: PartStatus;
+  #isRetryScheduled = false;
   #isClosed = false;
   /** The sum of `bytes` over the removals that have not finished. */
   pendingBytes = 0;
 
   constructor(ports: Ports) {
     this.#ports = ports;
+    this.#status = ports.stoppedParts.track('file removal', ports.path);
   }
 
   add(paths: readonly string[], delayMs: number, bytes = 0): void {
@@ -49,16 +55,35 @@ export class DelayedRemovals {
 
   close(): void {
     this.#isClosed = true;
+    this.#status.clear();
     for (const timer of this.#waiting) timer.cancel();
   }
 
   /** Removes files one at a time, because a topic may have thousands and each takes several system calls. */
   #remove(path: string): void {
-    const { files, logger } = this.#ports;
-    this.#removed = this.#removed
-      .then(() => (this.#isClosed ? undefined : files.remove(path)))
-      .catch((error: IoError) =>
-        logger.warn('cannot remove a deleted log file from the disk', { path, ...errorFields(error) }),
-      );
+    this.#removed = this.#removed.then(async () => {
+      if (this.#isClosed) return;
+      try {
+        await this.#ports.files.remove(path);
+        if (this.#failed.delete(path) && this.#failed.size === 0) this.#resumed();
+      } catch (error) {
+        this.#retryLater(path, error as IoError);
+      }
+    });
+  }
+
+  #resumed(): void {
+    this.#isRetryScheduled = false;
+    this.#status.resumed();
+  }
+
+  #retryLater(path: string, error: IoError): void {
+    this.#failed.add(path);
+    if (this.#isClosed || this.#isRetryScheduled) return;
+    this.#isRetryScheduled = true;
+    this.#status.restartLater(`cannot remove ${path}: ${error.message}`, () => {
+      this.#isRetryScheduled = false;
+      for (const each of this.#failed) this.#remove(each);
+    });
   }
 }

@@ -15,6 +15,8 @@ import {
   pushAll,
   resolveTopicConfiguration,
   type StateStore,
+  StoppedParts,
+  silentLogger,
   type Timestamp,
   type TopicConfiguration,
 } from '@moldau/core';
@@ -98,6 +100,8 @@ export class FakeMachine {
   readonly infos: { readonly message: string; readonly fields: object | undefined }[] = [];
   /** Maps the name of an I/O call to the error code with which its next call fails. */
   readonly failures = new Map<string, string>();
+  /** Like `failures`, but each call fails until its entry is deleted. */
+  readonly lastingFailures = new Map<string, string>();
   /** Every I/O call on a path below one of these directories fails with EIO. */
   readonly brokenDisks = new Set<string>();
   /** New I/O calls with these names do not complete until `release` is called. */
@@ -138,7 +142,16 @@ export class FakeMachine {
     return await this.run(LogManager.open({ ...this.ports(), ...options }));
   }
 
+  /** The register of the process that was opened last. */
+  stoppedParts!: StoppedParts;
+
   ports(): LogManagerOptions {
+    this.stoppedParts = new StoppedParts({
+      clock: this.clock,
+      timers: this.#time,
+      logger: silentLogger,
+      metrics: this.#metrics,
+    });
     return {
       path: '/data',
       files: this.#files(),
@@ -149,6 +162,7 @@ export class FakeMachine {
       timers: this.#time,
       logger: this.#logger,
       metrics: this.#metrics,
+      stoppedParts: this.stoppedParts,
       pause: () => Promise.resolve(),
       random: { bytes: (length) => Buffer.alloc(length, this.#incarnation + 1) },
       settings: this.settings,
@@ -287,7 +301,7 @@ export class FakeMachine {
   #later(call: string, path: string, callback: (error: IoError | null) => void): void {
     this.calls[call] = (this.calls[call] ?? 0) + 1;
     const isBroken = this.brokenDisks.has(path.split('/', 2).join('/'));
-    const code = this.failures.get(call) ?? (isBroken ? 'EIO' : undefined);
+    const code = this.failures.get(call) ?? this.lastingFailures.get(call) ?? (isBroken ? 'EIO' : undefined);
     this.failures.delete(call);
     const complete = () => callback(code === undefined ? null : { code, message: `${call} failed` });
     if (this.held.has(call)) this.#onHold.set(call, [...(this.#onHold.get(call) ?? []), complete]);
