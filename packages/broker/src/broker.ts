@@ -202,7 +202,7 @@ export class Broker implements ApiBroker {
 
   #replicaManager(
     { nodeId, configuration, image, logs }: BrokerOptions,
-    { transport, logger }: BrokerPorts,
+    { transport, logger, stoppedParts }: BrokerPorts,
   ): ReplicaManager {
     const { scheduler } = this;
     const controller = { alterPartition: this.controller.alterPartition.bind(this.controller) };
@@ -216,6 +216,7 @@ export class Broker implements ApiBroker {
       scheduler,
       logger,
       corrupt: (replica) => this.lifecycle.reportCorruptReplica(replica),
+      stoppedParts,
       onLeadershipChange: (partition) => {
         this.groups.onLeadershipChange(partition);
         this.transactions.onLeadershipChange(partition);

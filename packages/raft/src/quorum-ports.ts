@@ -1,4 +1,4 @@
-import type { Clock, Halt, LeaderEpoch, Logger, NodeId, Offset, Random, Timers, Uuid } from '@moldau/core';
+import type { Clock, Halt, LeaderEpoch, Logger, NodeId, Offset, PartStatus, Random, Timers, Uuid } from '@moldau/core';
 import type { Voter } from './membership/voter-set.ts';
 import type { SnapshotId } from './messages.ts';
 import type { RaftLog } from './raft-log.ts';
@@ -66,6 +66,8 @@ export interface QuorumPorts {
   readonly halt: Halt;
   /** Called in place of `halt` when another process runs under this node's key. It may store that before it halts (R37). */
   readonly haltAsDuplicate?: (reason: string) => void;
+  /** Reports that the log rejects the leader's records. */
+  readonly fetchStatus?: Pick<PartStatus, 'stopped' | 'resumed'>;
 }
 
 /** How the controller and the broker on this node observe the quorum. Callbacks come in the order of the events. */

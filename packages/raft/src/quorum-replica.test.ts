@@ -1,5 +1,5 @@
 import { Errors, type LeaderEpoch, NO_LEADER, type NodeId, type Offset, type Uuid, ZERO_UUID } from '@moldau/core';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { RaftRequest, RaftResponse } from './messages.ts';
 import { ABSENCE_MS, type HarnessNode, QuorumHarness } from './testing/quorum-harness.ts';
 
@@ -436,4 +436,16 @@ test('replicas count appended and fetched records, and the leader measures commi
   expect(activity.commitMs).toBeGreaterThan(0);
   const follower = quorum.nodes.find((node) => node !== quorum.leader)!.replica!.activity;
   expect([follower.appendedRecords, follower.fetchedRecords, follower.logEnd]).toEqual([0, offset + 1, offset + 1]);
+});
+
+test('a follower whose log rejects the fetched records reports that until it has appended them', () => {
+  const quorum = running({ voters: 3 });
+  const follower = quorum.nodes.find((node) => node !== quorum.leader)!;
+  const append = vi.spyOn(follower.log, 'appendFetched').mockReturnValue('the disk is full' as never);
+  const offset = quorum.leader.append(7)!;
+  quorum.run(200);
+  expect(follower.fetchStoppedBy).toBe('the disk is full');
+  append.mockRestore();
+  quorum.until(() => follower.highWatermark > offset, 2_000);
+  expect(follower.fetchStoppedBy).toBeUndefined();
 });

@@ -221,6 +221,7 @@ export class QuorumReplica {
         this.#replyWithSnapshot(effect);
         break;
       case 'appendLeaderChange':
+        this.#ports.fetchStatus?.resumed();
         log.appendLeaderChange(effect.epoch, this.#nodeId, effect.voters, effect.granting);
         break;
       case 'storeSnapshot':
@@ -301,7 +302,7 @@ export class QuorumReplica {
   }
 
   #changeLog(effect: EffectOf<'appendFetched' | 'truncate' | 'installSnapshot'>): void {
-    const { log, logger } = this.#ports;
+    const { log, logger, fetchStatus } = this.#ports;
     let rejected: string | undefined;
     if (effect.type === 'appendFetched') {
       const first = log.endOffset;
@@ -310,6 +311,8 @@ export class QuorumReplica {
       if (rejected !== undefined && rejected !== this.#rejected)
         logger.warn('cannot append the records fetched from the metadata leader; retrying', { reason: rejected });
       this.#rejected = rejected;
+      if (rejected === undefined) fetchStatus?.resumed();
+      else fetchStatus?.stopped(rejected);
     } else if (effect.type === 'truncate') {
       logger.info('metadata log truncated to agree with the leader', { from: log.endOffset, to: effect.offset });
       log.truncateTo(effect.offset);

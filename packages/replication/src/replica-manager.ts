@@ -17,6 +17,7 @@ import {
   type Offset,
   pushAll,
   ReplicaMap,
+  type StoppedParts,
   type StreamAcceptor,
   type Timestamp,
   type TopicConfiguration,
@@ -69,6 +70,7 @@ export interface ReplicaManagerOptions {
   readonly transport: Transport;
   readonly scheduler: DeadlineScheduler;
   readonly logger: Logger;
+  readonly stoppedParts?: StoppedParts;
   /** Called when a log is corrupt. The replica must leave the ISR and ELR before it is re-replicated. */
   readonly corrupt: (replica: PartitionId) => void;
   /** Called when this broker gains or loses a leadership, so that coordinators can load or unload the partition. */
@@ -154,6 +156,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
       transport,
       scheduler,
       logger,
+      stoppedParts: options.stoppedParts,
       maxBytes: configuration['replica.fetch.response.max.bytes'],
       quota: this.throttle.follower,
       responseTimeoutMs: Math.min(

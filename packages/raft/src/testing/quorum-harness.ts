@@ -141,6 +141,7 @@ export class HarnessNode implements NodeView {
   replica: QuorumReplica | undefined;
   leads: LeaderEpoch | undefined;
   highWatermark = 0 as Offset;
+  fetchStoppedBy: unknown;
   readonly warnings: string[] = [];
 
   /** Takes effect at the next start. */
@@ -195,6 +196,10 @@ export class HarnessNode implements NodeView {
         timers: { at: (deadline, callback) => time.at(deadline, () => this.#awake(replica, callback)) },
         random,
         logger: { ...silentLogger, warn: (message) => this.warnings.push(message) },
+        fetchStatus: {
+          stopped: (reason) => (this.fetchStoppedBy = reason),
+          resumed: () => (this.fetchStoppedBy = undefined),
+        },
         halt: (reason) => {
           throw new Error(`node ${this.id} halted: ${reason}`);
         },

@@ -14,6 +14,8 @@ import {
   NO_EPOCH,
   type NodeId,
   type Offset,
+  type PartStatus,
+  type StoppedParts,
   type Transport,
   uuidToBytes,
   type WheelEntry,
@@ -42,6 +44,7 @@ export interface ReplicaFetcherOptions {
   readonly transport: Transport;
   readonly scheduler: DeadlineScheduler;
   readonly logger: Logger;
+  readonly stoppedParts?: StoppedParts | undefined;
   /** The size limit of one response. */
   readonly maxBytes: number;
   /** If the leader sends nothing for this long, not even an empty response, the fetcher opens a new stream. */
@@ -63,6 +66,8 @@ interface FetchState {
   failures: number;
   /** Set while the partition is not fetched: after an error, beyond the quota, or until its disk has caught up. */
   pause: MemoryWait | undefined;
+  /** Set once the partition's errors have lasted long enough to report them. */
+  status?: PartStatus | undefined;
 }
 
 /**
@@ -136,6 +141,7 @@ export class ReplicaFetcher implements IterationTask {
     if (fetched === undefined) return;
     this.#forget(fetched);
     fetched.pause?.cancel();
+    fetched.status?.clear();
     this.#fetched.delete(partition);
     this.#changed.delete(fetched);
     this.#options.scheduler.atIterationEnd(this);
@@ -159,6 +165,7 @@ export class ReplicaFetcher implements IterationTask {
     this.#drop();
     this.#cancel(this.#pause);
     for (const { pause } of this.#fetched.values()) pause?.cancel();
+    for (const { status } of this.#fetched.values()) status?.clear();
     this.#fetched.clear();
   }
 
@@ -272,6 +279,7 @@ export class ReplicaFetcher implements IterationTask {
       return;
     }
     fetched.failures = 0;
+    fetched.status?.resumed();
     this.#adoptDurability(partition, durabilityOf(records.durability));
     if (partition.log.endOffset < previousEnd)
       this.#logTruncation("truncated the replica's log to match the leader", fetched, previousEnd);
@@ -327,7 +335,14 @@ export class ReplicaFetcher implements IterationTask {
     // Errors are normal while the brokers learn of a new leader at different times. Repeated ones are not logged again.
     if (message === undefined || fetched.failures > 0) logger.debug('replica fetch failed; retrying', fields);
     else logger.warn('cannot append the records fetched from the leader; retrying', fields);
+    if (fetched.failures >= FAILURES_REPORTED) this.#reportStopped(fetched, message ?? errorInfo(error).name);
     this.#suspend(fetched, this.#backoff(fetched.failures++));
+  }
+
+  #reportStopped(fetched: FetchState, cause: string): void {
+    const { topicName, partition } = fetched.partition;
+    fetched.status ??= this.#options.stoppedParts?.track('replica fetcher', `${topicName}-${partition}`);
+    fetched.status?.stopped(`fetching from broker ${this.#options.leader} fails: ${cause}`);
   }
 
   /** Removes the partition from the leader's session until `until`. Otherwise the leader would resend immediately. */
@@ -417,3 +432,5 @@ const NO_BYTES = Buffer.alloc(0);
 /** The backoff after a failed stream or a partition error. It doubles up to the maximum. */
 const BACKOFF_FIRST_MS = 20;
 const BACKOFF_MAX_MS = 250;
+/** Errors are normal for a moment after a leader change. This many in a row take about ten seconds. */
+const FAILURES_REPORTED = 40;
