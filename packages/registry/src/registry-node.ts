@@ -1,5 +1,5 @@
 import type { Cluster, ClusterOptions } from '@moldau/client';
-import type { Clock, Configuration, Identity, Logger, NodeId, Random, Timers } from '@moldau/core';
+import type { Clock, Configuration, Identity, Logger, NodeId, Random, StoppedParts, Timers } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Access, AccessSubject } from '@moldau/security';
 import type { SchemaWorker } from './schema-tasks.ts';
@@ -20,6 +20,7 @@ export interface RegistryNode {
   readonly timers: Timers;
   readonly random: Random;
   readonly logger: Logger;
+  readonly stoppedParts: StoppedParts;
   /** Aborts when the node shuts down. */
   readonly closing: AbortSignal;
 }

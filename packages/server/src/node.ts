@@ -205,14 +205,14 @@ export class MoldauNode {
   static async #join(given: NodeOptions, recovered: Recovered, own: Ports): Promise<MoldauNode> {
     const { stored, loader, logs, metadata } = recovered;
     const { configuration, directory } = stored;
-    const { files, state, clock, timers, metrics, halt } = own;
+    const { files, state, clock, metrics, halt } = own;
     const snapshots = await SnapshotFiles.open(files, `${directory}/${METADATA_TOPIC.topicName}-0`);
     const log = new MetadataLog(metadata, snapshots, clock, halt);
     const settled = await settleIdentity(given, stored, log, logs, own);
     const { identity } = settled;
     const snapshotBytes = configuration['metadata.log.max.record.bytes.between.snapshots'];
     const checkpoint = () => logs.checkpointLogs([metadata]);
-    const following = { log, snapshots, loader, clock, timers, halt, snapshotBytes, checkpoint };
+    const following = { ...own, log, snapshots, loader, snapshotBytes, checkpoint };
     const follower = new MetadataFollower(following);
     markSecurityRecords(state, loader);
     markMirrors(state, loader);
@@ -419,7 +419,14 @@ function openQuorum(
       electionBackoffMaxMs: configuration['controller.quorum.election.backoff.max.ms'],
       partBytesMax,
     },
-    { ...ports, log, votes: new VoteTable(state), transport: calls, haltAsDuplicate: duplicateHalt(options, ports) },
+    {
+      ...ports,
+      log,
+      votes: new VoteTable(state),
+      transport: calls,
+      haltAsDuplicate: duplicateHalt(options, ports),
+      fetchStatus: ports.stoppedParts.track('metadata fetcher'),
+    },
   );
 }
 

@@ -3,8 +3,9 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect as connectPlain } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
-import { afterAll, beforeAll, test } from 'vitest';
+import { afterAll, beforeAll, test, vi } from 'vitest';
 import type { SecurityTimeouts } from '../../../packages/server/src/io/authentication/security-timeouts.ts';
+import { TlsListener } from '../../../packages/server/src/io/authentication/tls-listener.ts';
 import type { NodeCluster } from '../../kit/clusters/node-cluster.ts';
 import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
 import { RawClient } from '../../kit/protocol/raw-client.ts';
@@ -21,6 +22,17 @@ export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: num
     nodes = await startNode(timeouts);
   });
   afterAll(() => nodes[Symbol.asyncDispose]());
+
+  test('a node repeats a reload that has failed, although the files do not change again', async ({ expect }) => {
+    const reload = vi.spyOn(TlsListener.prototype, 'reload').mockImplementation(() => {
+      throw new Error('EMFILE');
+    });
+    const { certificate } = authorityOf(nodes).issue({ name: 'node-1' });
+    const { serialNumber } = new X509Certificate(readFileSync(certificate));
+    await expect.poll(() => reload.mock.contexts.length > new Set(reload.mock.contexts).size).toBe(true);
+    reload.mockRestore();
+    await expect.poll(() => presentedSerial(nodes), { interval: 250 }).toBe(serialNumber);
+  });
 
   test.concurrent('a node loads a new certificate by itself', async ({ expect }) => {
     const { certificate } = authorityOf(nodes).issue({ name: 'node-1' });

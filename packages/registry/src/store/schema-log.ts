@@ -1,5 +1,5 @@
 import type { Cluster, Consumer } from '@moldau/client';
-import { type MoldauError, SCHEMA_REGISTRY, SCHEMAS_TOPIC, sleep, within } from '@moldau/core';
+import { type MoldauError, type PartStatus, SCHEMA_REGISTRY, SCHEMAS_TOPIC, sleep, within } from '@moldau/core';
 import { isReadOnly, type MirrorPartition, namesSchemasTopic, schemasTopicSpec } from '@moldau/metadata';
 import { reject } from '../registry-error.ts';
 import type { RegistryNode } from '../registry-node.ts';
@@ -22,6 +22,7 @@ export class SchemaLog {
   state = new RegistryState();
   readonly #node: RegistryNode;
   readonly #onPromoted: () => void;
+  readonly #status: PartStatus;
   #client: Cluster | undefined;
   /** The offset up to which `state` is complete, in the log that `#generation` described. Undefined during a load. */
   #read: { readonly generation: string; readonly offset: number } | undefined;
@@ -37,8 +38,10 @@ export class SchemaLog {
   constructor(node: RegistryNode, onPromoted: () => void) {
     this.#node = node;
     this.#onPromoted = onPromoted;
+    this.#status = node.stoppedParts.track('schema registry');
     node.closing.addEventListener('abort', () => {
       this.#wake.abort();
+      this.#status.clear();
       void this.#client?.close({ timeoutMs: 0 });
     });
     void this.#follow();
@@ -173,12 +176,13 @@ export class SchemaLog {
           const options = { isolation: 'read_committed', autoOffsetReset: 'none', fetchMaxWaitMs: IDLE_MS } as const;
           consumer = this.client.consumer({ assignments, ...options });
           await this.#load(consumer, generation);
-        }
+        } else this.#status.clear();
       } catch (error) {
         const message = (error as MoldauError).error === 'CORRUPT_MESSAGE' ? CORRUPT : (error as Error).message;
         if (message !== this.#failure && !node.closing.aborted)
           node.logger.warn(`the schema registry loads ${SCHEMAS_TOPIC} again: ${message}`);
         this.#failure = message;
+        if (!node.closing.aborted) this.#status.stopped(`it cannot load ${SCHEMAS_TOPIC}: ${message}`);
       }
       this.#read = undefined;
       void consumer?.close({ timeoutMs: 0 });
@@ -208,6 +212,7 @@ export class SchemaLog {
         for (const sized of pending.splice(0)) state.apply(sized);
         if (!isShown) this.#replaceState(state);
         [this.#read, this.#failure] = [{ generation, offset }, undefined];
+        this.#status.resumed();
         this.#progress.resolve();
         this.#progress = Promise.withResolvers();
       } else if (records.length > 0) await sleep(this.#node, 0);

@@ -117,7 +117,11 @@ test('a snapshot holds the set at its end offset, not a newer one that may be tr
     writeSnapshot: (id: SnapshotId, chunks: Iterable<Buffer>) => written.push(writeSnapshot(id, chunks)),
   };
   const options = { log, snapshots, loader: new MetadataLoader(), clock: { wall: () => 0 }, snapshotBytes: 1 };
-  new MetadataFollower({ ...options, checkpoint() {} } as never).follow(quorum as never);
+  new MetadataFollower({
+    ...options,
+    stoppedParts: { track: () => ({ clear() {} }) },
+    checkpoint() {},
+  } as never).follow(quorum as never);
   await Promise.all(written);
   log.truncateTo(1 as Offset);
   await restart();

@@ -1,6 +1,7 @@
-import type { Clock, Halt, Offset, Timers } from '@moldau/core';
+import type { Clock, Halt, IoDone, Offset, PartStatus, StoppedParts, Timers } from '@moldau/core';
 import { encodeSnapshot, type MetadataLoader } from '@moldau/metadata';
 import type { QuorumReplica, SnapshotId } from '@moldau/raft';
+import { isRetriable } from '@moldau/storage';
 import type { MetadataLog } from './metadata-log.ts';
 import type { SnapshotFiles } from './snapshot-files.ts';
 
@@ -11,6 +12,7 @@ export interface MetadataFollowerOptions {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly halt: Halt;
+  readonly stoppedParts: StoppedParts;
   /** `metadata.log.max.record.bytes.between.snapshots` */
   readonly snapshotBytes: number;
   /** Checkpoints the high watermark of the metadata log for the next start. */
@@ -23,12 +25,14 @@ export interface MetadataFollowerOptions {
  */
 export class MetadataFollower {
   readonly #options: MetadataFollowerOptions;
+  readonly #snapshotStatus: PartStatus;
   #quorum: QuorumReplica | undefined;
   #highWatermark = 0 as Offset;
   /** The number of pending reads. A snapshot may arrive while older batches are being loaded. */
   #reading = 0;
   /** Set while the follower yields to the event loop. */
   #pausing = false;
+  /** Set while a snapshot is written, and during the backoff after a failed one. */
   #writing = false;
   #closed = false;
   /** The end offset of the last applied change that no checkpoint marks as committed yet. */
@@ -36,6 +40,7 @@ export class MetadataFollower {
 
   constructor(options: MetadataFollowerOptions) {
     this.#options = options;
+    this.#snapshotStatus = options.stoppedParts.track('metadata snapshot writer');
   }
 
   /** Loads the latest snapshot from the previous run. Call it before the quorum starts. */
@@ -102,27 +107,28 @@ export class MetadataFollower {
   }
 
   #readFromDisk(from: Offset): void {
-    this.#reading++;
-    this.#options.log.load(from, (error) => {
-      if (error) return this.#halt(`the metadata log cannot be read: ${error.message}`);
-      this.#reading--;
-      this.#advance();
-    });
+    this.#read('log', (done) => this.#options.log.load(from, done));
   }
 
   #install(id: SnapshotId): void {
-    this.#reading++;
-    this.#loadSnapshot(id).then(
-      () => {
-        this.#reading--;
-        this.#advance();
-      },
-      (error: Error) => this.#halt(`the metadata snapshot cannot be read: ${error.message}`),
-    );
+    this.#read('snapshot', (done) => void this.#loadSnapshot(id).then(() => done(null), done));
   }
 
-  #halt(reason: string): void {
-    if (!this.#closed) this.#options.halt(reason);
+  /** Repeats a read while file descriptors are scarce. After any other error the node cannot know the metadata. */
+  #read(what: 'log' | 'snapshot', read: (done: IoDone) => void): void {
+    const status = this.#options.stoppedParts.track('metadata loader');
+    const done: IoDone = (error) => {
+      if (this.#closed) return;
+      if (error) {
+        const reason = `the metadata ${what} cannot be read: ${error.message}`;
+        return isRetriable(error) ? status.restartLater(reason, () => read(done)) : this.#options.halt(reason);
+      }
+      status.resumed();
+      this.#reading--;
+      this.#advance();
+    };
+    this.#reading++;
+    read(done);
   }
 
   async #loadSnapshot(id: SnapshotId): Promise<void> {
@@ -132,13 +138,21 @@ export class MetadataFollower {
 
   #snapshotIfDue(): void {
     const { loader, clock, snapshotBytes } = this.#options;
-    if (this.#writing || loader.inTransaction || loader.bytesSinceSnapshot < snapshotBytes) return;
+    if (this.#writing || loader.inTransaction) return;
+    if (loader.bytesSinceSnapshot < snapshotBytes) return this.#snapshotStatus.clear(); // The leader may have sent one.
     this.#writing = true;
     const id = { endOffset: loader.loadedOffset, epoch: loader.loadedEpoch };
     // Encode a copy, because the image keeps changing while the snapshot is written.
     this.#quorum!.writeSnapshot(id, encodeSnapshot(loader.image.copy(), clock.wall()), (error) => {
+      if (this.#closed) return;
+      if (error !== null)
+        return this.#snapshotStatus.restartLater(error, () => {
+          this.#writing = false;
+          this.#advance();
+        });
       this.#writing = false;
-      if (error === null) loader.snapshotTaken();
+      this.#snapshotStatus.resumed();
+      loader.snapshotTaken();
     });
   }
 }

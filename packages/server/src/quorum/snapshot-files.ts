@@ -10,6 +10,7 @@ const PART = '.part';
 export class SnapshotFiles {
   readonly #files: FileSystem;
   readonly #directory: string;
+  readonly #obsolete: SnapshotId[] = [];
   /** The complete snapshots, oldest first. */
   readonly #snapshots: SnapshotId[];
 
@@ -70,10 +71,10 @@ export class SnapshotFiles {
 
   /** Keeps the snapshot that ends at `offset`, and all newer ones. */
   deleteBefore(offset: Offset): void {
-    while (this.#snapshots.length > 1 && this.#snapshots[0]!.endOffset < offset) {
-      // A file that cannot be removed wastes space until the next start.
-      this.#files.remove(this.#path(this.#snapshots.shift()!)).catch(() => {});
-    }
+    while (this.#snapshots.length > 1 && this.#snapshots[0]!.endOffset < offset)
+      this.#obsolete.push(this.#snapshots.shift()!);
+    // A file that cannot be removed waits for the next call.
+    for (const id of this.#obsolete.splice(0)) this.#files.remove(this.#path(id)).catch(() => this.#obsolete.push(id));
   }
 
   #path({ endOffset, epoch }: SnapshotId): string {

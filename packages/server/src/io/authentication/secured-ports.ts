@@ -42,6 +42,7 @@ export class SecuredPorts {
   /** Authenticates outgoing connections to other nodes. */
   readonly secure: Secure;
   readonly #options: SecuredPortsOptions;
+  readonly #failedReloads = new Set<string>();
   /** Keyed by listener name. */
   readonly #tls = new Map<string, TlsListener>();
   readonly #peers: PeerAuthenticator;
@@ -101,14 +102,18 @@ export class SecuredPorts {
   async reload({ force = false } = {}): Promise<void> {
     const { logger } = this.#options;
     for (const [listener, tls] of this.#tls) {
-      if (!(await tls.keys.haveChanged(this.#dynamic)) && !force) continue;
+      const isNew = (await tls.keys.haveChanged(this.#dynamic)) || force;
+      // A failed reload is repeated in silence, because its cause may pass, such as a lack of file descriptors.
+      if (!this.#failedReloads.delete(listener) && !isNew) continue;
       try {
         if (tls.reload(this.#dynamic))
           logger.info('certificates reloaded', { listener, expires: tls.keys.certificate.validTo });
       } catch (error) {
-        logger.error(
-          `listener ${listener}: reloading the TLS certificates failed, so the previous ones remain in use: ${(error as Error).message}`,
-        );
+        this.#failedReloads.add(listener);
+        if (isNew)
+          logger.error(
+            `listener ${listener}: reloading the TLS certificates failed, so the previous ones remain in use: ${(error as Error).message}`,
+          );
       }
     }
   }

@@ -98,7 +98,10 @@ export class HttpPages {
     if (configuration['console.access'] === 'off')
       return [404, 'not found; this port serves /livez, /readyz, /metrics, /metrics/cluster\n'];
     if (running === undefined || this.#closing.signal.aborted) return STARTING;
-    this.#console ??= this.#loadConsole(running);
+    this.#console ??= this.#loadConsole(running).catch((error: unknown) => {
+      this.#console = undefined; // The next request tries again.
+      throw error;
+    });
     const serve = await this.#console;
     if (this.#closing.signal.aborted) return STARTING; // the node may have stopped while the console was loading
     await serve(request, response, identityOf(request.socket));
@@ -170,12 +173,29 @@ export class HttpPages {
   }
 
   #loadRegistry(running: Running): Promise<ServedRegistry> {
-    this.#registry ??= loadLate('registry').then(({ program, workerPrograms }) => {
+    this.#registry ??= this.#openRegistry(running);
+    return this.#registry;
+  }
+
+  /** After a failure, as for lack of file descriptors, it loads the registry again with a backoff. */
+  async #openRegistry(
+    running: Running,
+    status = running.ports.stoppedParts.track('schema registry'),
+  ): Promise<ServedRegistry> {
+    try {
+      const { program, workerPrograms } = await loadLate('registry');
       const checksHost = isLoopback(this.#options.listeners.schemaRegistry?.host ?? '');
       const httpMemory = new HttpMemory('registry', running.ports, this.#closing.signal);
-      return program.openRegistry({ ...this.#viewOf(running), httpMemory, workerPrograms, checksHost });
-    });
-    return this.#registry;
+      const registry = await program.openRegistry({ ...this.#viewOf(running), httpMemory, workerPrograms, checksHost });
+      status.resumed();
+      return registry;
+    } catch (error) {
+      status.restartLater(error, () => {
+        this.#registry = this.#openRegistry(running, status);
+        this.#registry.catch(() => {}); // It has been reported, and requests get the error too.
+      });
+      throw error;
+    }
   }
 
   /** What the console and the schema registry use of the node. */
@@ -201,6 +221,7 @@ export class HttpPages {
       timers,
       random,
       logger,
+      stoppedParts: ports.stoppedParts,
       metadataLog,
       offload,
       leader: () => node.quorum.status().leader,

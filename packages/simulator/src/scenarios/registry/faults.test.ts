@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { Consumer } from '@moldau/client';
+import { expect, test, vi } from 'vitest';
 import { avro, ScriptedRegistry } from '../../testing/scripted-registry.ts';
 
 const IDS = [1, 2, 3];
@@ -68,4 +69,18 @@ test('writers on all nodes take turns, even if a transaction is slow', async () 
     return own;
   });
   expect(statuses.flat()).toEqual(Array(24).fill(200));
+});
+
+test('a store that fails to read its topic is named until it has loaded it again', async () => {
+  const registry = await ScriptedRegistry.start();
+  const [call, node] = [registry.client(), registry.nodes.node('n1')!];
+  await call('POST /subjects/a/versions', avro('R'));
+  const poll = vi.spyOn(Consumer.prototype, 'poll').mockRejectedValue(new Error('injected'));
+  await registry.nodes.pass(3000);
+  expect(node.stoppedParts).toMatchObject([
+    { part: 'schema registry', reason: 'it cannot load _moldau-schemas: injected' },
+  ]);
+  poll.mockRestore();
+  expect(await call('POST /subjects/b/versions', avro('S'))).toMatchObject({ id: 2 });
+  expect(node.stoppedParts).toEqual([]);
 });
