@@ -1,4 +1,4 @@
-import type { IoError, Offset, TopicId } from '@moldau/core';
+import type { IoError, Offset, ResponseMemory, TopicId } from '@moldau/core';
 import { DeadlineScheduler } from '@moldau/core';
 import { collectGarbage } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
@@ -34,7 +34,11 @@ function coldPartitions(count: number) {
   return { loads, partitions: partitions as unknown as Partition[] };
 }
 
-function fetch(partitions: Partition[], maxBytes: number): () => PartitionFetchResult[] | undefined {
+function fetch(
+  partitions: Partition[],
+  maxBytes: number,
+  memory?: ResponseMemory,
+): () => PartitionFetchResult[] | undefined {
   const clock = { now: () => 0, wall: () => 0 } as never;
   const scheduler = new DeadlineScheduler({ clock, timers: { at: () => ({ cancel() {} }) } });
   const requested = partitions.map((_, partition) => ({
@@ -43,7 +47,7 @@ function fetch(partitions: Partition[], maxBytes: number): () => PartitionFetchR
     fetchOffset: 0 as Offset,
     maxBytes: 1000,
   }));
-  const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: requested };
+  const request = { maxWaitMs: 0, minBytes: 1, maxBytes, partitions: requested, memory };
   let results: PartitionFetchResult[] | undefined;
   new DelayedFetch(request as never, partitions, SOLE_LEADER, scheduler, 0, (all) => (results = all)).start();
   return () => results;
@@ -53,6 +57,17 @@ test('a fetch completes even if the records loaded for it do not fit into the ca
   const { loads, partitions } = coldPartitions(3);
   const results = fetch(partitions, 1_000_000);
   while (loads.length > 0) loads.shift()!();
+  expect(results()?.map(({ read }) => read.kind === 'served' && read.bytes)).toContain(1000);
+});
+
+test('a fetch that lacks the memory for a loaded batch waits for it, and does not evict the batch by another load', () => {
+  const { loads, partitions } = coldPartitions(2);
+  const reserve = (_bytes: number, granted: () => void) => {
+    loads.push(granted);
+    return { release() {} };
+  };
+  const results = fetch(partitions, 1_000_000, { freeBytes: 10, allowanceBytes: 10, reserve });
+  for (let steps = 0; steps < 20; steps++) loads.shift()?.();
   expect(results()?.map(({ read }) => read.kind === 'served' && read.bytes)).toContain(1000);
 });
 

@@ -168,8 +168,9 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
       if (needsLeadershipCheck(read) && this.#leads?.get(partition!) === false) read = NOT_LEADER;
       if (read.kind === 'cold') read = this.#unreadable?.get(partition!) ?? read;
       if (read.kind === 'cold') {
-        // Records loaded for this fetch may have been evicted again. Do not load twice if other partitions have data.
-        if (bytes + promisedBytes === 0 || (!this.#hasLoaded && maxBytes > 0)) {
+        // Records loaded for this fetch may have been evicted again. Do not load twice if other partitions have data,
+        // even if it still waits for memory: the load could evict it.
+        if ((bytes + promisedBytes === 0 && !allowance.isLacking) || (!this.#hasLoaded && maxBytes > 0)) {
           this.#load(partition!, read.from ?? requested.fetchOffset, maxBytes);
           promisedBytes += maxBytes;
         }

@@ -32,6 +32,10 @@ export class FetchAllowance {
     this.#scheduler = scheduler;
   }
 
+  get isLacking(): boolean {
+    return this.#lackingBytes > 0;
+  }
+
   /** A fetch waits at most once, and also if other partitions have records, so that those cannot starve a large batch. */
   get mustWait(): boolean {
     return this.#lackingBytes > 0 && !this.#hasWaited;
