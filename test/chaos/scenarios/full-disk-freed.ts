@@ -1,4 +1,4 @@
-import { appendFileSync, rmSync } from 'node:fs';
+import { appendFileSync, rmSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Errors } from '@moldau/core';
 import { moldau, type NodeProcess } from '../../kit/clusters/node-process.ts';
@@ -11,6 +11,8 @@ import type { Scenario } from '../scenario.ts';
 const DISK_MB = 64;
 /** The batches before and after each producer snapshot. Together they exceed the reserve for the metadata log. */
 const BATCHES = 100;
+/** Nearly the size of the deleted batches. */
+const FREED_BYTES_MIN = 7_000_000;
 const FILL_INTERVAL_MS = 5;
 
 /**
@@ -30,7 +32,7 @@ export const fullDiskFreed: Scenario = {
 
       let end = await deleteOnFullDisk(node, disk, 0);
       const deletedAt = performance.now();
-      await until('the deletion frees the disk', () => !disk.isFull);
+      await until('the deletion frees the disk', () => freeBytes(node) >= FREED_BYTES_MIN);
       const seconds = Math.round((performance.now() - deletedAt) / 1000);
       await topic.write(end, end + 1);
       await restart(node, 'SIGKILL');
@@ -77,6 +79,11 @@ function fill(node: NodeProcess): void {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOSPC') throw error;
   }
+}
+
+function freeBytes(node: NodeProcess): number {
+  const { bavail, bsize } = statfsSync(node.dir);
+  return bavail * bsize;
 }
 
 function fillerOf(node: NodeProcess): string {
