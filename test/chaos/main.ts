@@ -18,7 +18,7 @@ const { only, quick, rounds, seconds, minutes, scale, seed, port } = commandLine
   rounds: { type: 'number', describe: 'number of rounds in scenarios that have them (20; 2 when quick; history: 1)' },
   seconds: { type: 'number', default: 60, describe: 'length of a round in seconds' },
   minutes: { type: 'number', default: 120, describe: 'length of the soak in minutes' },
-  scale: { type: 'number', default: 1, describe: 'fraction of the full size of the postgres-… scenarios' },
+  scale: { type: 'number', default: 1, describe: 'fraction of the full size of the scenarios that can be scaled' },
   seed: { type: 'number', default: Math.floor(Math.random() * SEEDS), describe: 'seed of the first round' },
   port: { type: 'number', default: 22_000, describe: 'first port that the nodes use' },
 });
