@@ -190,7 +190,8 @@ class SimulatedFileHandle implements FileHandle {
       if (share === 1) bytesRead = this.#file.read(into, position);
       return null;
     };
-    this.#disk.submit(this.#incarnation, 'read', this.path, perform, (error) => done(error, bytesRead), into.length);
+    const bytes = Math.max(0, Math.min(into.length, this.#file.size - position));
+    this.#disk.submit(this.#incarnation, 'read', this.path, perform, (error) => done(error, bytesRead), bytes);
   }
 
   fdatasync(done: IoDone): void {

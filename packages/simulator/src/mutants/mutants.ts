@@ -20,6 +20,7 @@ import { mirrorSyncMutants } from './mirror-sync-mutants.ts';
 import type { Mutant } from './mutant.ts';
 import { nodeGoalMutants } from './node-goal-mutants.ts';
 import { nodeProcedureMutants } from './node-procedure-mutants.ts';
+import { pressureMutants } from './pressure-mutants.ts';
 import { processingMutants } from './processing-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { queueWorkerMutants } from './queue-worker-mutants.ts';
@@ -76,4 +77,5 @@ export const mutants: readonly Mutant[] = [
   ...processingMutants,
   ...registryMutants,
   ...connectorMutants,
+  ...pressureMutants,
 ].sort((a, b) => a.id - b.id);

@@ -7,7 +7,9 @@ import type { RunOptions } from './run-options.ts';
 const POOL_BYTES = [400, 4000, 30_000];
 /** The probability that a pool keeps its default size, which no run fills. */
 const DEFAULT_POOL_ODDS = 0.25;
-const BYTES_PER_SECOND = [2e6, 20e6, 200e6];
+/** No read of the simulated disk comes from a page cache, so the slowest disk is faster than the slowest link. */
+const DISK_BYTES_PER_SECOND = [10e6, 50e6, 200e6];
+const LINK_BYTES_PER_SECOND = [2e6, 20e6, 200e6];
 /** The bytes that a stream buffers before its sender must wait. */
 const CREDIT_BYTES = [1000, 8000, 256 * 1024];
 /** It takes up to half of the time of the faults, so it is rarer than the others. */
@@ -32,8 +34,8 @@ export function withPressure(run: RunOptions, random: SeededRandom): RunOptions 
     cluster: {
       ...run.cluster,
       memory: drawShares(random.fork('memory')),
-      diskBytesPerSecond: random.pick(BYTES_PER_SECOND),
-      network: { bytesPerSecond: random.pick(BYTES_PER_SECOND), creditBytes: random.pick(CREDIT_BYTES) },
+      diskBytesPerSecond: random.pick(DISK_BYTES_PER_SECOND),
+      network: { bytesPerSecond: random.pick(LINK_BYTES_PER_SECOND), creditBytes: random.pick(CREDIT_BYTES) },
     },
     faults: run.faults && { ...run.faults, kinds: [...run.faults.kinds, ...kinds] },
   };
