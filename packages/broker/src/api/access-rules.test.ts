@@ -1,5 +1,6 @@
 import { Errors, type TopicId, uuidToBytes, ZERO_UUID } from '@moldau/core';
-import { apis, type ResponseOf } from '@moldau/kafka-protocol';
+import { apis, metadataRecord, type ResponseOf } from '@moldau/kafka-protocol';
+import { SHARE_STATE_VERSION, SHARE_VERSION } from '@moldau/metadata';
 import { messages, methods } from '@moldau/rpc';
 import { AclResource, CLUSTER_NAME, Operation, Permission } from '@moldau/security';
 import { beforeEach, describe, expect, test } from 'vitest';
@@ -224,6 +225,23 @@ describe('in a group', () => {
       errorCode: Errors.COORDINATOR_LOAD_IN_PROGRESS,
       assignment: null,
     });
+  });
+
+  test('a member of a share group does not miss an assignment that changes during a denial', () => {
+    const takeAway = cluster.allow(READ, TOPIC, 'late');
+    for (const [name, featureLevel] of [
+      [SHARE_STATE_VERSION, 1],
+      [SHARE_VERSION, 2],
+    ] as const)
+      cluster.controller.publish(metadataRecord('FeatureLevelRecord', { name, featureLevel }));
+    cluster.run(5);
+    const member = { groupId: 'mine', memberId: 'one' };
+    const joined = client.call('shareGroupHeartbeat', { ...member, memberEpoch: 0, subscribedTopicNames: ['late'] });
+    takeAway();
+    cluster.createTopic({ id: LATE, name: 'late', replicas: [1] });
+    cluster.run(2000);
+    const { assignment } = client.call('shareGroupHeartbeat', { ...member, memberEpoch: joined.memberEpoch });
+    expect(assignment?.topicPartitions).toEqual([{ topicId: LATE, partitions: [0] }]);
   });
 
   test('the members are hidden from a client that may not describe all their topics', () => {
