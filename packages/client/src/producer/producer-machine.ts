@@ -58,6 +58,8 @@ export interface ProducerMachineOptions {
 const ACKS = { all: -1, '1': 1, '0': 0 } as const;
 /** After this much silence from a leader, the producer refreshes its metadata. */
 const SILENCE_MS = 1000;
+/** A drain visits every partition that has records. Beyond this number, the new batches of one tick share a drain. */
+const DRAIN_AT_ONCE_MAX = 1000;
 const BACKLOG_GROWTH = 16;
 /** The backoff before retrying at a broker that responded that it is not the leader. Its metadata may be behind. */
 const NOT_LEADER_BACKOFF_MS = 20;
@@ -193,6 +195,7 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
 
   handle(input: ProducerInput, now: Instant): void {
     this.#now = now;
+    if (input.type === 'ready' && this.#accumulator.busy.size > DRAIN_AT_ONCE_MAX) return this.#wakeAt(now);
     this.#deadline = undefined;
     this.#apply(input);
     this.#drain();
