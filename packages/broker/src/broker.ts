@@ -244,7 +244,7 @@ export class Broker implements ApiBroker {
     });
   }
 
-  #mirrorFetchers(sources: MirrorSources, { metrics }: BrokerPorts): MirrorFetchers {
+  #mirrorFetchers(sources: MirrorSources, { metrics, memory }: BrokerPorts): MirrorFetchers {
     const { nodeId, configuration, image, scheduler, clock, timers, logger } = this;
     return new MirrorFetchers({
       nodeId,
@@ -255,6 +255,7 @@ export class Broker implements ApiBroker {
       timers,
       logger,
       metrics,
+      memory,
       openSource: (mirror) => sources.open(mirror),
       alterMirrorPartitions: (request, done) =>
         this.controller.call(methods.Controller.AlterMirrorPartitions, request, MIRROR_UPDATE, (_, response) =>

@@ -1,8 +1,10 @@
 import { type Clock, Errors, type Instant, NO_EPOCH, type Offset } from '@moldau/core';
 import { type KafkaClient, KafkaClientError, LATEST } from '@moldau/kafka-client';
 import { MirrorStart } from '@moldau/metadata';
+import { batchBytes, HEADER_BYTES } from '@moldau/records';
 import type { ReplicationQuota } from '@moldau/replication';
 import { withinBacklogLimits } from './backlog-limits.ts';
+import type { FetchMemory } from './fetch-memory.ts';
 import type { FetchOutcome, PartitionCopy } from './partition-copy.ts';
 import { fault } from './source-batches.ts';
 import { SourceBroker } from './source-broker.ts';
@@ -11,6 +13,7 @@ import { causeOfOutOfRange, checkSource, epochToCheck, partitionError } from './
 export interface BrokerFetcherHost {
   readonly clock: Clock;
   readonly quota: ReplicationQuota;
+  readonly fetchMemory: FetchMemory;
   /** The mirror's rate limit, or infinity. */
   readonly bytesPerSecond: number;
   /** Takes back a partition whose leader must be looked up again. */
@@ -20,8 +23,6 @@ export interface BrokerFetcherHost {
 const WAIT_MS = 500;
 /** How soon a partition that rests is looked at again. */
 const REST_MS = 20;
-/** Leaves room for the fields around the records, so that a full response fits a pooled frame of 4 MiB. */
-const RESPONSE_BYTES = 4 * 1024 * 1024 - 128 * 1024;
 const PARTITION_BYTES = 2 * 1024 * 1024;
 /**
  * Without topic ids or epochs, a source's log may have been replaced unnoticed if more time than this has passed between
@@ -29,6 +30,7 @@ const PARTITION_BYTES = 2 * 1024 * 1024;
  */
 const UNFENCED_MS = 2 * WAIT_MS + 1000;
 const NO_BYTES = Buffer.alloc(0);
+const NOTHING_FETCHED = { bytes: 0, batchBytes: 0 };
 
 /**
  * Copies the partitions that one broker of the source leads, over one connection. A partition is fetched only after
@@ -43,6 +45,8 @@ export class BrokerFetcher {
   /** When the last request was sent that showed that the source continues the partition's log. Unchecked partitions have no entry. */
   readonly #confirmedAt = new Map<PartitionCopy, Instant>();
   #isRunning = false;
+  /** The size of the records in the last round's largest response, and of the first batch in it. */
+  #last = NOTHING_FETCHED;
 
   constructor(client: KafkaClient, address: string, host: BrokerFetcherHost) {
     this.#client = client;
@@ -65,6 +69,7 @@ export class BrokerFetcher {
       for (const copy of this.#copies) this.#giveBack(copy, error as Error);
     }
     source?.connection.close();
+    this.#last = NOTHING_FETCHED;
     this.#isRunning = false;
   }
 
@@ -78,7 +83,7 @@ export class BrokerFetcher {
     const { clock, quota } = this.#host;
     const pausedUntil = quota.pausedUntil(clock.now());
     if (pausedUntil !== undefined) return await this.#client.sleep(pausedUntil - clock.now());
-    const allowed = withinBacklogLimits(this.#copies);
+    const allowed = withinBacklogLimits(this.#copies).filter((copy) => copy.mayAppend());
     const awake = () => allowed.filter((copy) => this.#copies.has(copy) && copy.isActive && !copy.isResting);
     await this.#check(
       source,
@@ -88,7 +93,13 @@ export class BrokerFetcher {
     if (ready.length === 0) return await this.#client.sleep(REST_MS);
     const requests = [...Map.groupBy(ready, (copy) => requestKey(source, copy)).values()];
     const isAll = ready.length === this.#copies.size && requests.length === 1;
-    for (const copies of requests) await this.#fetch(source, copies, isAll ? WAIT_MS : REST_MS);
+    const reservation = await this.#host.fetchMemory.reserve(this.#last.bytes, this.#last.batchBytes);
+    this.#last = NOTHING_FETCHED;
+    try {
+      for (const copies of requests) await this.#fetch(source, copies, isAll ? WAIT_MS : REST_MS, reservation.maxBytes);
+    } finally {
+      reservation.release();
+    }
   }
 
   /** Whether a response that arrives now may come from another history of the source. */
@@ -119,10 +130,15 @@ export class BrokerFetcher {
     }
   }
 
-  async #fetch(source: SourceBroker, copies: readonly PartitionCopy[], maxWaitMs: number): Promise<void> {
+  async #fetch(
+    source: SourceBroker,
+    copies: readonly PartitionCopy[],
+    maxWaitMs: number,
+    reservedBytes: number,
+  ): Promise<void> {
     const { clock, quota, bytesPerSecond } = this.#host;
     const offsets = new Map(copies.map((copy) => [copy, copy.log.endOffset]));
-    const maxBytes = Math.min(RESPONSE_BYTES, Math.ceil(bytesPerSecond / 2));
+    const maxBytes = Math.min(reservedBytes, Math.ceil(bytesPerSecond / 2));
     const [requestedAt, sentAt] = [clock.wall(), clock.now()];
     const { results, throttleMs, recycle } = await source
       .fetch(offsets, { maxWaitMs, maxBytes, partitionMaxBytes: PARTITION_BYTES })
@@ -134,6 +150,7 @@ export class BrokerFetcher {
     const isUndisplaced = copies.length === 1 && throttleMs === 0;
     const attempts: Promise<boolean>[] = [];
     let bytes = 0;
+    let firstBytes = 0;
     for (const [copy, result] of results) {
       const fetchOffset = offsets.get(copy)!;
       const records = (result.records as Buffer | null) ?? NO_BYTES;
@@ -144,6 +161,7 @@ export class BrokerFetcher {
         result.errorCode === Errors.NONE
           ? copy.accept({ ...fetched, isFirst })
           : fetchFailed(source, copy, result.errorCode, fetchOffset);
+      if (isFirst && records.length >= HEADER_BYTES) firstBytes = Math.min(batchBytes(records), records.length);
       bytes += records.length;
       const confirmedAt = this.#confirmedAt.get(copy);
       if (confirmedAt === undefined) continue;
@@ -152,6 +170,7 @@ export class BrokerFetcher {
       attempts.push(this.#attempt(source, copy, step));
     }
     quota.charge(bytes, clock.now());
+    if (bytes > this.#last.bytes) this.#last = { bytes, batchBytes: firstBytes };
     await Promise.all(attempts);
     recycle(); // The logs keep their own references to the memory of what they have appended.
     if (!source.connection.isOpen) throw await source.connection.closed;

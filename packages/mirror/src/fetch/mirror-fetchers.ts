@@ -2,6 +2,7 @@ import {
   type Configuration,
   type DeadlineScheduler,
   getOrCreate,
+  type MemoryBudget,
   type Metrics,
   NO_OFFSET,
   type NodeId,
@@ -11,6 +12,7 @@ import {
 } from '@moldau/core';
 import type { ClusterImage, ImageDelta } from '@moldau/metadata';
 import { type Partition, topicConfiguration } from '@moldau/replication';
+import { FetchMemory } from './fetch-memory.ts';
 import type { MirrorStatus } from './mirror-status.ts';
 import { PartitionCopy, type PartitionCopyHost } from './partition-copy.ts';
 import { type AlterMirrorPartitions, PartitionUpdates } from './partition-updates.ts';
@@ -21,6 +23,7 @@ export interface MirrorFetchersOptions extends SourceFetcherPorts {
   readonly configuration: Configuration;
   readonly image: ClusterImage;
   readonly metrics: Metrics;
+  readonly memory: Pick<MemoryBudget, 'replication'>;
   readonly scheduler: DeadlineScheduler;
   readonly alterMirrorPartitions: AlterMirrorPartitions;
 }
@@ -32,6 +35,7 @@ export interface MirrorFetchersOptions extends SourceFetcherPorts {
 export class MirrorFetchers {
   readonly #options: MirrorFetchersOptions;
   readonly #host: PartitionCopyHost;
+  #fetchMemory: FetchMemory | undefined;
   readonly #copies = new ReplicaMap<PartitionCopy>();
   /** By the mirror's name. */
   readonly #sources = new Map<string, SourceFetcher>();
@@ -85,6 +89,7 @@ export class MirrorFetchers {
 
   close(): void {
     for (const name of this.#sources.keys()) this.#forget(name);
+    this.#fetchMemory?.close();
   }
 
   #add(partition: Partition): void {
@@ -95,7 +100,10 @@ export class MirrorFetchers {
     this.#copies.set(partition.topicId, partition.partition, copy);
     if (!copy.replica.isReadOnly) copy.reportPromotion();
     if (!copy.isActive) return;
-    const source = this.#sources.get(topic.mirror) ?? new SourceFetcher(mirrors.all.get(topic.mirror)!, this.#options);
+    this.#fetchMemory ??= new FetchMemory(this.#options);
+    const source =
+      this.#sources.get(topic.mirror) ??
+      new SourceFetcher(mirrors.all.get(topic.mirror)!, this.#options, this.#fetchMemory);
     this.#sources.set(topic.mirror, source);
     source.add(copy);
   }

@@ -144,6 +144,14 @@ export class PartitionCopy {
     return { bytes, waitedMs: this.#host.clock.now() - uncommittedSince, replicas, lagging };
   }
 
+  /** Whether the log directory has written enough of its backlog. Mirrors leave a quarter of the memory to followers. */
+  mayAppend(): boolean {
+    const share = this.log.backlog?.directory.replication;
+    if (share === undefined || share.room(3 / 4) > 0) return true;
+    share.countWait();
+    return false;
+  }
+
   get #lacksReplicas(): boolean {
     const { role, minInsyncReplicas } = this.local;
     return role.kind === 'leader' && role.isr.isr.length < minInsyncReplicas;

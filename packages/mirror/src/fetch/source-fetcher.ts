@@ -17,6 +17,7 @@ import { type ClusterMetadata, type KafkaClient, KafkaClientError } from '@molda
 import type { Mirror } from '@moldau/metadata';
 import { ReplicationQuota } from '@moldau/replication';
 import { BrokerFetcher, type BrokerFetcherHost } from './broker-fetcher.ts';
+import type { FetchMemory } from './fetch-memory.ts';
 import type { PartitionCopy } from './partition-copy.ts';
 import { fault } from './source-batches.ts';
 import { partitionError } from './source-check.ts';
@@ -46,6 +47,7 @@ const LOG_INTERVAL_MS = 60_000;
 export class SourceFetcher implements BrokerFetcherHost {
   readonly clock: Clock;
   readonly quota = new ReplicationQuota();
+  readonly fetchMemory: FetchMemory;
   readonly #ports: SourceFetcherPorts;
   readonly #copies = new Set<PartitionCopy>();
   /** The partitions that no fetcher has. */
@@ -60,7 +62,8 @@ export class SourceFetcher implements BrokerFetcherHost {
   #routedAt = Number.NEGATIVE_INFINITY;
   #loggedAt = Number.NEGATIVE_INFINITY;
 
-  constructor(mirror: Mirror, ports: SourceFetcherPorts) {
+  constructor(mirror: Mirror, ports: SourceFetcherPorts, fetchMemory: FetchMemory) {
+    this.fetchMemory = fetchMemory;
     this.clock = ports.clock;
     this.#ports = ports;
     this.#mirror = mirror;

@@ -197,3 +197,21 @@ test("the source's open transaction is not reported as hanging", () =>
     expect(open).toMatchObject([{ topic: PLAIN, producerId: WRITER.producerId }]);
     expect(await s.admin.hangingTransactions(open)).toEqual([]);
   }));
+
+test('a mirror does not fetch while its log directory has a full backlog, and continues afterward', () =>
+  runScenario('ids', async (s) => {
+    const log = s.createSource(PLAIN);
+    await s.createMirror();
+    s.write(log, ['first']);
+    await s.caughtUp(PLAIN);
+    const copy = s.copyOf(PLAIN)!;
+    const share = copy.backlog.directory.replication;
+    share.add(share.limitBytes);
+    await s.sleep(1000); // The fetch that waits at the source ends.
+    s.write(log, ['second']);
+    await s.sleep(3000);
+    expect(copy.endOffset).toBe(1);
+    share.add(-share.limitBytes);
+    await s.caughtUp(PLAIN);
+    expect(await s.read(PLAIN)).toEqual(['0:first', '1:second']);
+  }));
