@@ -148,7 +148,11 @@ test('an index whose file is lost after its eviction is rebuilt', async () => {
 });
 
 test('a slow save does not overwrite the indexes of a compacted segment', async () => {
-  const cleaner: Record<string, unknown> = { 'log.cleaner.enable': true, 'log.cleaner.backoff.ms': 500 };
+  const cleaner: Record<string, unknown> = {
+    'log.cleaner.enable': true,
+    'log.cleaner.threads': 1,
+    'log.cleaner.backoff.ms': 500,
+  };
   const { machine, log } = await withUnsavedAbort(new FakeMachine({ 'cleanup.policy': ['compact'] }), {
     cleanerSetting: ((name: string) => cleaner[name] ?? 1 << 20) as never,
   });
