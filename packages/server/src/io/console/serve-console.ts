@@ -17,7 +17,7 @@ import type { RegistryApi } from '@moldau/registry';
 import { serveConsoleFile } from '../console-files.ts';
 import { ownToken } from '../http/console-token.ts';
 import type { HttpMemory } from '../http/http-memory.ts';
-import { originOf } from '../http/http-requests.ts';
+import { originOf, whenClosed } from '../http/http-requests.ts';
 import { nextIteration } from '../process/next-iteration.ts';
 import { WorkerProcess, type WorkerPrograms } from '../worker/worker-process.ts';
 import { consoleWorker } from './console-tasks.ts';
@@ -62,7 +62,7 @@ export async function openConsole(options: ConsoleOptions): Promise<ServeConsole
   return async (request, response, certificate) => {
     const over = new AbortController();
     if (response.closed || response.destroyed) return;
-    response.once('close', () => over.abort());
+    whenClosed(request, response, () => over.abort());
     const { method = '', url = '', headers, socket } = request;
     const remoteHost = socket.remoteAddress ?? '';
     const { address: remoteAddress, isEncrypted } = originOf(socket);

@@ -95,7 +95,6 @@ export class SocketClaims {
         if (++transfer.checks <= CHECKS_MAX) continue;
         countBoundReached(this.#host.metrics, 'stalled-http-transfers');
         transfer.socket.destroy();
-        // A pipelined response gets no event when its connection closes.
         transfer.release();
       }
       this.#checkLater();

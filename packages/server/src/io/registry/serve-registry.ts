@@ -13,7 +13,7 @@ import {
   SCHEMA_TASK_MS,
 } from '@moldau/registry';
 import type { HttpMemory, ReadBody } from '../http/http-memory.ts';
-import { originOf } from '../http/http-requests.ts';
+import { originOf, whenClosed } from '../http/http-requests.ts';
 import { nextIteration } from '../process/next-iteration.ts';
 import { WorkerProcess, type WorkerPrograms } from '../worker/worker-process.ts';
 import { cachedLogIn } from './login-cache.ts';
@@ -58,7 +58,7 @@ class ServedRegistry {
     if (response.closed || response.destroyed) return;
     const gone = new AbortController();
     const { signal } = gone;
-    response.once('close', () => response.writableFinished || gone.abort());
+    whenClosed(request, response, () => response.writableFinished || gone.abort());
     const { httpMemory } = this.#options;
     const { status, body } =
       this.#check(request) ??
@@ -111,7 +111,10 @@ class ServedRegistry {
     if (body.length > 0) result = await logIn(); // the credential may have been revoked while the body arrived
     if ('rejected' in result) return errorResponse(result.isRetriable ? 50301 : 40101, result.rejected);
     const client = { identity: result.login.identity, remoteAddress: from.address };
-    const admitResponse = () => this.#options.httpMemory.admitResponse(request);
+    const admitResponse = async () => {
+      await this.#options.httpMemory.admitResponse(request);
+      signal.throwIfAborted();
+    };
     return await this.api.handle({ method, url, client, body, signal, admitResponse });
   }
 }
