@@ -98,6 +98,20 @@ describe('the journal is not used', () => {
     expect(new Set(await losePower())).toEqual(new Set([2]));
   });
 
+  test('once connections have taken the spare descriptors', async () => {
+    let spare = 20;
+    const { machine, logs, write } = await sharedLogs(20, { journal: { logsMax: 5, spareDescriptors: () => spare } });
+    const openFiles = () => logs.filter((log) => log.segments[0]!.unflushed !== undefined).length;
+    await write();
+    await machine.advance(1000);
+    expect([openFiles(), machine.warnings]).toEqual([20, []]);
+    spare = 0;
+    await machine.advance(61_000);
+    await write();
+    await machine.advance(1000);
+    expect(openFiles()).toBe(5);
+  });
+
   test('before older versions are locked out', async () => {
     const { promise, resolve } = Promise.withResolvers<void>();
     const { machine, logs, journalFiles } = await sharedLogs(2, { journal: { beforeFirstFile: () => promise } });
