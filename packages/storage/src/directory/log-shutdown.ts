@@ -52,7 +52,9 @@ export class LogShutdown {
     let unsaved = 0;
     const closeLog = async (log: Log) => {
       const { clock, failure } = log.directory;
-      if (clock.now() >= saveUntil) unsaved += Math.sign(log.unsavedBytes);
+      // Recovery cannot rebuild the producers of segments that were deleted on a full disk.
+      const isOptional = log.files.unsavedStartSnapshot === undefined;
+      if (isOptional && clock.now() >= saveUntil) unsaved += Math.sign(log.unsavedBytes);
       else if (this.#flushed.has(log) && failure === undefined) await log.saveSidecars();
       await log.files.close();
       this.steps++;

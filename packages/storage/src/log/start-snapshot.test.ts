@@ -1,4 +1,4 @@
-import { Errors, type ProducerId } from '@moldau/core';
+import { Errors, instantAfter, type ProducerId } from '@moldau/core';
 import { encodeControlBatch } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { fileName } from '../segment/segment-files.ts';
@@ -31,9 +31,12 @@ async function replicaWith(...batches: Buffer[]) {
       this.log.raiseStartOffset(at(offset));
       await machine.run();
     },
-    async restart(after: 'shutdown' | 'crash'): Promise<void> {
+    async restart(after: 'shutdown' | 'late shutdown' | 'crash'): Promise<void> {
       if (after === 'crash') machine.crash(() => 'lost');
-      else await machine.run(logs.close());
+      else
+        await machine.run(
+          logs.close({ stoppingSince: instantAfter(machine.clock.now(), after === 'shutdown' ? 0 : -60_000) }),
+        );
       logs = await machine.open();
       this.log = reopened(logs, machine);
     },
@@ -96,6 +99,13 @@ test('a snapshot that did not fit on the disk is saved once there is space', asy
   replica.machine.rejectsNewFiles = false;
   await replica.machine.advance(2000);
   await replica.restart('crash');
+  expect(replica.log.producers.check(batchAt(7), 0)).toMatchObject({ lastOffset: 7 });
+});
+
+test('a shutdown saves that snapshot even if it has no time for others', async () => {
+  const replica = await deletedOnFullDisk();
+  replica.machine.rejectsNewFiles = false;
+  await replica.restart('late shutdown');
   expect(replica.log.producers.check(batchAt(7), 0)).toMatchObject({ lastOffset: 7 });
 });
 
