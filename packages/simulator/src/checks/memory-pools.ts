@@ -3,11 +3,10 @@ import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { fail } from './violation.ts';
 
-/**
- * A pool admits one item that exceeds its limit, and counts bytes that are in memory already. This is the size of the
- * largest such item in a run.
- */
-const OVERSHOOT_BYTES = 256 * 1024;
+/** A pool admits one message beyond its limit for each log directory. */
+const MESSAGES_BEYOND = 3;
+/** It also counts what the node writes itself, such as markers, and the parts of uploads. */
+const OWN_BYTES = 64 * 1024;
 /** A response counts with the whole slabs of the batch cache that it refers to. */
 const RESPONSE_OVERSHOOT_BYTES = 2 << 20;
 /** Requests that wait at a broker outlive their client by less than this. */
@@ -20,15 +19,19 @@ interface Cluster {
   readonly scheduler: Scheduler;
 }
 
-function overshootOf(pool: string): number {
-  return pool.startsWith('responses') ? RESPONSE_OVERSHOOT_BYTES : OVERSHOOT_BYTES;
-}
-
-/** B1: no pool of the node exceeds its limit by more than one item. */
+/** B1: no pool of the node exceeds its limit by more than the items that it admits one at a time. */
 export function checkPoolLimits({ memory, incarnation }: RunningNode): void {
-  for (const { name, usedBytes, limitBytes } of memory.pools)
-    if (usedBytes > limitBytes && usedBytes > limitBytes + overshootOf(name))
+  const { writes, replication } = memory;
+  for (const pool of memory.pools) {
+    const { name, usedBytes, limitBytes } = pool;
+    if (usedBytes <= limitBytes) continue;
+    // The backlog of a log changes its pool with the role of the replica, so these two keep their limits together.
+    const together = pool === writes || pool === replication ? [writes, replication] : [pool];
+    const ownBytes = name.startsWith('responses') ? RESPONSE_OVERSHOOT_BYTES : OWN_BYTES;
+    const allowed = ownBytes + MESSAGES_BEYOND * incarnation.largestMessageBytes;
+    if (together.reduce((excess, each) => excess + each.usedBytes - each.limitBytes - allowed, 0) > 0)
       fail('B1 a pool keeps its limit', `${incarnation.name} has ${usedBytes} bytes of ${limitBytes} in '${name}'`);
+  }
 }
 
 /** B2: once the clients have gone, each pool of each node becomes empty. It ends the processes of the clients. */

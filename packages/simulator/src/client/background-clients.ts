@@ -1,3 +1,4 @@
+import { watchForEviction } from '../checks/rightful-eviction.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import type { Party } from '../run/party.ts';
 import { CHECKED_TOPIC } from './checked-topic.ts';
@@ -37,13 +38,20 @@ export class BackgroundClients implements Party {
     const workload = this.#workload;
     const { choreMs, questionMs, needsThreeReplicas = false } = this.#options;
     const busy = { name: CHECKED_TOPIC, partitions: workload.partitions, replicas: workload.replicationFactor };
-    this.#world.addClient().start((ports) => {
+    const machine = this.#world.addClient();
+    machine.start((ports) => {
       this.#operator = new Operator(ports, { brokers, brokerIds, topics, busy, needsThreeReplicas, pauseMs: choreMs });
       const topic = { name: busy.name, partitions: busy.partitions };
       this.#groups = (['classic', 'consumer'] as const).map((protocol) => {
         return new GroupMembers(ports, { group: protocol, protocol, members: GROUP_MEMBERS, brokers, topic });
       });
-      this.#kafkaApis = new KafkaApiWorkload(ports, { brokers, topics, busy: busy.name, pauseMs: questionMs });
+      this.#kafkaApis = new KafkaApiWorkload(ports, {
+        brokers,
+        topics,
+        busy: busy.name,
+        pauseMs: questionMs,
+        watchForEviction: (broker) => watchForEviction(this.#world, machine, broker),
+      });
     });
   }
 

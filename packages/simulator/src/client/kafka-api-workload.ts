@@ -22,6 +22,8 @@ export interface KafkaApiWorkloadOptions {
   readonly busy: string;
   /** The mean pause between requests. */
   readonly pauseMs: number;
+  /** Called for each new connection. The result says whether the broker may have closed it for stalling. */
+  readonly watchForEviction: (broker: string) => () => boolean;
 }
 
 interface InFlightRequest {
@@ -48,7 +50,7 @@ const names = [...(Object.keys(kafkaRequests) as ApiName[]), ...frequent];
 
 /**
  * Sends pipelined requests of many Kafka APIs and versions. Under any fault, each must get a decodable response in
- * request order unless the connection breaks, and no broker may close the connection.
+ * request order unless the connection breaks, and no broker may close a connection that no fault has stalled.
  */
 export class KafkaApiWorkload {
   readonly name = 'K1 whoever speaks the Kafka protocol is answered';
@@ -139,6 +141,7 @@ export class KafkaApiWorkload {
     this.#broker = 1 + this.#ports.random.integer(brokers.length);
     const broker = brokers[this.#broker - 1]!;
     const stream = this.#ports.transport.open(broker, KAFKA_METHOD, 'data');
+    const mayBeEvicted = this.#options.watchForEviction(broker);
     this.#bytes = Buffer.alloc(0);
     stream.receive({
       message: (bytes) => {
@@ -148,7 +151,7 @@ export class KafkaApiWorkload {
         if (stream !== this.#stream) return;
         const [oldest] = this.#pending.splice(0);
         this.#stream = undefined;
-        if (kind === 'cancelled')
+        if (kind === 'cancelled' && !mayBeEvicted())
           fail(this, `${broker} closed the connection during ${oldest?.name} version ${oldest?.version}`);
       },
     });

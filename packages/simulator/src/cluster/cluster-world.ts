@@ -3,6 +3,7 @@ import { type ClusterImage, effectiveMinInsyncReplicas, type PartitionRegistrati
 import { MoldauNode, type NodeOptions, RegionTraffic } from '@moldau/server';
 import { ClusterMonitor } from '../checks/cluster-monitor.ts';
 import { falseCorruption } from '../checks/false-corruption.ts';
+import { falseStall } from '../checks/false-stall.ts';
 import { FeaturePairs } from '../checks/feature-pairs.ts';
 import { isWithoutCopy } from '../checks/image/clean-elections.ts';
 import { checkPlannedChanges } from '../checks/partition/planned-changes.ts';
@@ -123,7 +124,11 @@ export class ClusterWorld implements FaultContext {
       fail('R a node never stops itself', `${incarnation.name}: ${what}`);
     };
     const onError = (message: string, fields?: LogFields) => {
-      const violation = falseCorruption(machine, message, fields);
+      const hasHung = message.startsWith('log directory failed') && fields?.code === 'ETIMEDOUT';
+      if (hasHung) this.#restartAfterHang(machine);
+      const violation = hasHung
+        ? falseStall(machine, String(fields.directory), scheduler.now)
+        : falseCorruption(machine, message, fields);
       if (violation === undefined) return;
       // The code that logs the error might catch an exception.
       scheduler.after(0, scheduler.world, 'report a violation', () => {
@@ -134,6 +139,19 @@ export class ClusterWorld implements FaultContext {
     const listeners = { onHalted, onError, onBoundReached };
     const machine = new SimulatedMachine(name, { scheduler, network, random: this.#random, memory, ...listeners });
     return machine;
+  }
+
+  /** A directory that went offline returns with a restart, which the operator does once the disk responds again. */
+  #restartAfterHang(machine: SimulatedMachine): void {
+    const { disk, incarnation } = machine;
+    disk.timedOut();
+    this.observed('hung directory offline');
+    const look = () => {
+      if (disk.troubledUntil > this.scheduler.now)
+        this.scheduler.after(POLL_MS, this.scheduler.world, 'check the disk', look);
+      else if (incarnation?.alive) this.restart(machine);
+    };
+    look();
   }
 
   #startLater(machine: SimulatedMachine): void {

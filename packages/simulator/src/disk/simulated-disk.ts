@@ -64,13 +64,14 @@ export class SimulatedDisk implements DiskDevice {
   #size = Number.POSITIVE_INFINITY;
   /** How much more can be written before the files must be measured again, which is slow. */
   #unmeasuredRoom = 0;
-  /** When an injected error last failed an operation. */
+  /** When an operation last failed. */
   #failedAt = Number.NEGATIVE_INFINITY;
   /** When the last shortage of space or descriptors ended. */
   #shortUntil = Number.NEGATIVE_INFINITY;
   #descriptorShortages = 0;
   #hangsUntil = Number.NEGATIVE_INFINITY;
   #writesHang = false;
+  #frozenDirectory = { path: '', until: Number.NEGATIVE_INFINITY };
 
   constructor(scheduler: Scheduler, random: SeededRandom, speed: DiskSpeed = ORDINARY_DISK) {
     this.#scheduler = scheduler;
@@ -142,7 +143,8 @@ export class SimulatedDisk implements DiskDevice {
   get troubledUntil(): number {
     const isFaulty = this.isFilled || this.lacksDescriptors || this.#failures.length + this.brokenDirectories.size > 0;
     if (isFaulty) return Number.POSITIVE_INFINITY;
-    return Math.max(this.#hangsUntil, this.frozenUntil, this.#shortUntil, this.throughput.limitedUntil);
+    const frozenUntil = Math.max(this.frozenUntil, this.#frozenDirectory.until);
+    return Math.max(this.#hangsUntil, frozenUntil, this.#shortUntil, this.throughput.limitedUntil);
   }
 
   /** Stalls reads, flushes and directory operations for this long. In 30% of the calls, writes stall too. */
@@ -154,6 +156,16 @@ export class SimulatedDisk implements DiskDevice {
   /** Stalls all further operations until the given time. */
   freeze(until: number): void {
     this.frozenUntil = Math.max(this.frozenUntil, until);
+  }
+
+  /** Stalls the further operations in one top-level directory, as if it were a disk of its own. */
+  freezeDirectory(path: string, until: number): void {
+    this.#frozenDirectory = { path, until };
+  }
+
+  /** Records that the node has given up a directory that hung, which makes its appends fail. */
+  timedOut(): void {
+    this.#failedAt = this.#scheduler.now;
   }
 
   /**
@@ -200,9 +212,10 @@ export class SimulatedDisk implements DiskDevice {
     if (this.#trigger !== undefined) this.#advanceTrigger(path);
     const [shortest, longest] = this.speed[kind];
     const begin = Math.max(this.#scheduler.now, this.frozenUntil);
+    const thawed = path.startsWith(this.#frozenDirectory.path) ? this.#frozenDirectory.until : 0;
     const transferred = kind === 'metadata' ? begin : this.throughput.transfer(begin, bytes);
     const end =
-      Math.max(transferred, kind === 'write' && !this.#writesHang ? 0 : this.#hangsUntil) +
+      Math.max(transferred, thawed, kind === 'write' && !this.#writesHang ? 0 : this.#hangsUntil) +
       this.#random.skewed(shortest, longest);
     const finish = () => {
       this.#operations.delete(perform);

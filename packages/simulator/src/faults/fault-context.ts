@@ -28,6 +28,7 @@ export type Effect =
   | 'replica moved'
   | 'directory replaced'
   | 'replica offline'
+  | 'hung directory offline'
   | 'stop in an upload'
   | 'start at the remote end'
   | 'deletions in a full store'

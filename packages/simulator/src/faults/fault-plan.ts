@@ -26,6 +26,7 @@ const LASTING: ReadonlyMap<FaultName, { readonly targetKind: Target; readonly la
   ['crashes in moves', { targetKind: 'partition', lastsMs: 12_000 }],
   ['client pause', { targetKind: 'anyone', lastsMs: 12_000 }],
   ['long disk hang', { targetKind: 'partition', lastsMs: 20_000 }],
+  ['directory hang', { targetKind: 'anyone', lastsMs: 20_000 }],
   ['slow readers', { targetKind: 'anyone', lastsMs: 12_000 }],
   ['half requests', { targetKind: 'anyone', lastsMs: 8000 }],
   ['return far behind', { targetKind: 'anyone', lastsMs: 6000 }],

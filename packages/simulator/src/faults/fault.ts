@@ -30,6 +30,7 @@ import {
   slowLinks,
 } from './network-faults.ts';
 import {
+  directoryHang,
   halfRequests,
   longDiskHang,
   noDescriptors,
@@ -112,6 +113,7 @@ export const directoryFaults = {
   'directory failure': directoryFailure,
   'long directory failure': directoryFailure,
   'directory replaced': directoryReplaced,
+  'directory hang': directoryHang,
   'crash in a move': crashInMove,
   'crashes in moves': crashesInMoves,
   'failure in a move': failureInMove,

@@ -1,4 +1,5 @@
 import { NO_LEADER, type Ports } from '@moldau/core';
+import { OTHER_LOG_DIRECTORIES } from '../checks/stored-batches.ts';
 import { BURST_TOPIC } from '../client/burst-topic.ts';
 import { type BurstTarget, readSlowly, sendBurst, sendHalfRequest } from '../client/pressure-clients.ts';
 import { CLIENT_PORT } from '../cluster/node-options.ts';
@@ -31,6 +32,13 @@ export const throttledDisk: Fault = (context, random, target) => {
 export const longDiskHang: Fault = (context, random, target) => {
   const until = drawEnd(context, random, 15_000, 30_000);
   for (const { disk } of random.chance(0.4) ? context.machines : [target]) disk.freeze(until);
+  return () => {};
+};
+
+/** Stalls one log directory besides the home directory, for long enough that the broker may take it offline. */
+export const directoryHang: Fault = (context, random, target) => {
+  if (context.nodeOn(target)?.broker === undefined) return undefined;
+  target.disk.freezeDirectory(random.pick(OTHER_LOG_DIRECTORIES), drawEnd(context, random, 15_000, 25_000));
   return () => {};
 };
 

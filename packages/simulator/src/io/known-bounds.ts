@@ -1,14 +1,18 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { MemoryBudget, type Ports } from '@moldau/core';
 
 const PACKAGES = join(import.meta.dirname, '../../..');
-const BOUND = /(?:countBoundReached\([\w.#]+, |new MemoryPool\()'([^']+)'/g;
+const COUNTED_BOUND = /countBoundReached\(.*'([^']+)'/g;
+const NOT_SIMULATED = /^simulator\/|\/(io|testing)\/|\.test\.ts$/;
 
-/** The names of the bounds in the sources that the simulator runs, which are those outside the `io` folders. */
+/** The pools of the memory budget, and the other bounds that the simulated sources count. */
 export function knownBounds(): string[] {
-  const paths = globSync('*/src/**/*.ts', { cwd: PACKAGES }).filter(
-    (path) => !/\/(io|testing|mutants)\/|\.test\.ts$/.test(path),
-  );
-  const sources = paths.map((path) => readFileSync(join(PACKAGES, path), 'utf8'));
-  return [...new Set(sources.flatMap((source) => Array.from(source.matchAll(BOUND), ([, name]) => name!)))].sort();
+  const { pools } = new MemoryBudget({ metrics: { gauge() {} } } as unknown as Ports);
+  const counted = globSync('*/src/**/*.ts', { cwd: PACKAGES })
+    .filter((path) => !NOT_SIMULATED.test(path))
+    .flatMap((path) =>
+      Array.from(readFileSync(join(PACKAGES, path), 'utf8').matchAll(COUNTED_BOUND), ([, name]) => name!),
+    );
+  return [...new Set([...pools.map(({ name }) => name), ...counted])].sort();
 }

@@ -9,6 +9,8 @@ export class Incarnation {
   alive = true;
   /** The process is paused, and its events are held, until this time. */
   heldUntil = 0;
+  /** The size of the largest message that has reached it. */
+  largestMessageBytes = 0;
   /** The memory into which its incoming messages are copied. */
   frames: FrameMemory | undefined;
 

@@ -21,6 +21,8 @@ export class Link {
   cutAt = Number.POSITIVE_INFINITY;
   /** The number of cuts so far, which lets a timeout from an earlier cut be ignored. */
   cuts = 0;
+  /** The number of slowdowns so far. */
+  slowdowns = 0;
   /** How often a fault has reset the connections that use it. */
   resets = 0;
   /** While this is true the link stays cut, even when another fault that also cut it ends. */
@@ -59,6 +61,7 @@ export class Link {
   /** Slows the link down until the returned function is called. */
   slowDown(latency: Latency): () => void {
     this.#latencies.push(latency);
+    this.slowdowns++;
     return () => void this.#latencies.splice(this.#latencies.indexOf(latency), 1);
   }
 

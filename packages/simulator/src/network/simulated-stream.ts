@@ -192,6 +192,8 @@ export class SimulatedStream implements MessageStream {
 
   #arrive(packet: Packet): void {
     if (this.#closed) return;
+    const { incarnation } = this.side;
+    incarnation.largestMessageBytes = Math.max(incarnation.largestMessageBytes, packet.bytes?.length ?? 0);
     this.#inbox.push(packet);
     this.#takeInbox();
   }

@@ -24,11 +24,13 @@ const FRAME_MS = 100;
 const UNTARGETED: readonly FaultName[] = [
   ...(['power cut of all', 'rolling restart', 'ring'] as const),
   ...(['controllers cut off', 'controllers apart', 'brokers apart'] as const),
+  ...(['producer burst', 'slow readers', 'half requests'] as const),
 ];
 /** These faults have no end event, because they are instantaneous or end by themselves. */
 const WITHOUT_END_EVENT: readonly FaultName[] = [
   ...(['pause', 'clock jump', 'connection reset', 'orderly restart'] as const),
   ...(['slow disk', 'disk lost', 'flipped bit'] as const),
+  ...(['throttled disk', 'throttled links', 'long disk hang', 'directory hang'] as const),
 ];
 
 /**
