@@ -9,7 +9,7 @@ import { spread } from '../kit/statistics.ts';
 import { Load } from './load/load.ts';
 import { measureThroughput, type Throughput } from './measure.ts';
 import { table } from './report.ts';
-import { tlsSettings } from './systems/tls-settings.ts';
+import { tlsSettings } from '../kit/clusters/tls-settings.ts';
 
 const WARM_UPS = 4;
 const RUNS = 5;

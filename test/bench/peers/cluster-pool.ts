@@ -8,7 +8,7 @@ import { onOwnCore } from '../systems/cores.ts';
 import { startInstalled } from '../systems/installed-moldau.ts';
 import { SlowFlush } from '../systems/slow-flush.ts';
 import { startBareServer } from '../systems/start-bare-server.ts';
-import { tlsSettings } from '../systems/tls-settings.ts';
+import { tlsSettings } from '../../kit/clusters/tls-settings.ts';
 import { MOLDAU } from './compare-peers.ts';
 
 /** A cluster whose flushes can be slowed down. */

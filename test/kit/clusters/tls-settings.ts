@@ -1,5 +1,5 @@
-import type { Authority } from '../../kit/certificates.ts';
-import type { Settings } from '../../kit/clusters/system.ts';
+import type { Authority } from '../certificates.ts';
+import type { Settings } from './system.ts';
 
 /** The settings that put the client listener of one node of either system under TLS. */
 export function tlsSettings(authority: Authority): Settings {
