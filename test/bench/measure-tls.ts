@@ -5,11 +5,11 @@ import { makeAuthority } from '../kit/certificates.ts';
 import { startKafkaCluster } from '../kit/clusters/apache-kafka.ts';
 import { startMoldau } from '../kit/clusters/start-moldau.ts';
 import { QUICK_DELETION, type System } from '../kit/clusters/system.ts';
+import { tlsSettings } from '../kit/clusters/tls-settings.ts';
 import { spread } from '../kit/statistics.ts';
 import { Load } from './load/load.ts';
 import { measureThroughput, type Throughput } from './measure.ts';
 import { table } from './report.ts';
-import { tlsSettings } from '../kit/clusters/tls-settings.ts';
 
 const WARM_UPS = 4;
 const RUNS = 5;

@@ -6,6 +6,7 @@ import { brokerLost, brokersAbsent } from './scenarios/brokers-lost.ts';
 import { clusterGrown, joinedAcrossMachines, kafkaSamples } from './scenarios/cluster-grown.ts';
 import { controllerKilled } from './scenarios/controller-killed.ts';
 import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
+import { burstAgainstKafka, halfRequests, producerBurst, producerFlood, slowConsumers } from './scenarios/crowds.ts';
 import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { fanOutLeaderKilled } from './scenarios/fan-out-leader-killed.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
@@ -95,6 +96,11 @@ export const scenarios: readonly Scenario[] = [
   nodeCutOff,
   peerPortBlocked,
   schemasRegistered,
+  producerBurst,
+  producerFlood,
+  slowConsumers,
+  halfRequests,
+  burstAgainstKafka,
   leftAlone,
   rounds,
   roundsAcksOne,

@@ -29,7 +29,7 @@ export { isLoopback } from './loopback.ts';
 export * from './machine.ts';
 export { mapConcurrently } from './map-concurrently.ts';
 export { fitToMemory } from './memory/fit-to-memory.ts';
-export { MemoryBudget, type MemoryShares, memoryShares } from './memory/memory-budget.ts';
+export { MemoryBudget, type MemoryShares, memoryBudgetBytes, memoryShares } from './memory/memory-budget.ts';
 export { countBoundReached, MemoryPool, type MemoryWait } from './memory/memory-pool.ts';
 export { handOver, RequestIntake } from './memory/request-intake.ts';
 export { ResponseAccount, type ResponseMemory } from './memory/response-account.ts';

@@ -10,7 +10,7 @@ import {
   StartRefused,
   TemporaryStartFailure,
 } from '@moldau/core';
-import { configurationSources, parseArguments, pinoLogger, Server } from './io/index.ts';
+import { configurationSources, parseArguments, pinoLogger, reclaimMemory, Server } from './io/index.ts';
 import { stopAndExit } from './io/process/stop-and-exit.ts';
 
 /** A retry cannot succeed, so a supervisor should not restart the node. */
@@ -30,6 +30,7 @@ async function main(): Promise<void> {
   stopOnSignal(() => server, resolved.configuration, logger);
   for (const note of resolved.notes) logger.warn(note);
   server = await start(resolved.configuration, logger);
+  reclaimMemory(resolved.configuration);
 }
 
 /** If the settings are invalid, prints the errors, sets the exit code and returns undefined. */

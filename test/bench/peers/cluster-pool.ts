@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { type Authority, makeAuthority } from '../../kit/certificates.ts';
 import { startKafkaCluster } from '../../kit/clusters/apache-kafka.ts';
 import { PARTITIONS, QUICK_DELETION, type Settings, type System } from '../../kit/clusters/system.ts';
+import { tlsSettings } from '../../kit/clusters/tls-settings.ts';
 import { onOwnCore } from '../systems/cores.ts';
 import { startInstalled } from '../systems/installed-moldau.ts';
 import { SlowFlush } from '../systems/slow-flush.ts';
 import { startBareServer } from '../systems/start-bare-server.ts';
-import { tlsSettings } from '../../kit/clusters/tls-settings.ts';
 import { MOLDAU } from './compare-peers.ts';
 
 /** A cluster whose flushes can be slowed down. */

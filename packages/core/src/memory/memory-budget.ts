@@ -27,13 +27,16 @@ const DEFAULT_BYTES_MAX = 256 * MiB;
 /** The rest of a container is for the JavaScript heap, for garbage and for the page cache. */
 export const CONTAINER_SHARE = 1 / 4;
 
-/** Divides `memory.budget.bytes`, whose default depends on the memory that the process may use. */
-export function memoryShares(
-  configuration: Pick<Configuration, 'memory.budget.bytes' | 'queued.max.request.bytes'>,
-  processLimitBytes = Number.POSITIVE_INFINITY,
-): MemoryShares {
+type MemorySettings = Pick<Configuration, 'memory.budget.bytes' | 'queued.max.request.bytes'>;
+
+/** The value of `memory.budget.bytes`, whose default depends on the memory that the process may use. */
+export function memoryBudgetBytes(configuration: MemorySettings, processLimitBytes = Number.POSITIVE_INFINITY): number {
   const derived = Math.min(Math.max(processLimitBytes * CONTAINER_SHARE, DEFAULT_BYTES_MIN), DEFAULT_BYTES_MAX);
-  const unit = Math.floor((configuration['memory.budget.bytes'] ?? derived) / 32);
+  return configuration['memory.budget.bytes'] ?? derived;
+}
+
+export function memoryShares(configuration: MemorySettings, processLimitBytes?: number): MemoryShares {
+  const unit = Math.floor(memoryBudgetBytes(configuration, processLimitBytes) / 32);
   const queuedMax = configuration['queued.max.request.bytes'];
   const requestBytes = queuedMax > 0 ? Math.min(queuedMax, 8 * unit) : 8 * unit;
   return {

@@ -14,8 +14,8 @@ export interface IntakeSource {
   evict(reason: string): void;
 }
 
-/** A client must send a tenth of its request in this time. A slower one would exceed the usual request timeout. */
-const STALL_MS = 3000;
+/** A client must send a tenth of its request in this time. A slower one would exceed the usual request timeout anyway. */
+const STALL_MS = 5000;
 const PROGRESS_SHARE = 1 / 10;
 /** The limit while the request waits for its client's quota, earlier requests or unread responses. */
 const BLOCKED_MS = 30_000;
@@ -109,7 +109,9 @@ export class RequestIntake {
   }
 
   #reserve(pools: ClientPools, size: number): void {
-    const own = this.#isFast ? pools.fast : pools.slow;
+    const { fast, slow } = pools;
+    // A fast client may borrow, because other fast clients may have stalled, as in a network partition.
+    const own = this.#isFast && (fast.availableBytes >= size || slow.availableBytes < size) ? fast : slow;
     const pool = size > own.limitBytes / 2 ? this.#memory.oversizedRequest : own;
     const reservation: RequestReservation = new RequestReservation(pools, pool, size, {
       granted: () => this.#updateFlow(),

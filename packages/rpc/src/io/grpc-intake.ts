@@ -5,7 +5,12 @@ import type { ServerCall } from './grpc-stream.ts';
 /** The fields of grpc-js that show how much of a message has arrived. It has no API for that, and a test checks them. */
 interface CallInternals {
   readonly stream: ServerHttp2Stream;
-  readonly decoder: { write(data: Buffer): Buffer[]; readMessageSize: number; readMessageRemaining: number };
+  readonly decoder: {
+    write(data: Buffer): Buffer[];
+    readMessageSize: number;
+    readMessageRemaining: number;
+    readPartialMessage: Buffer[];
+  };
 }
 
 /**
@@ -40,7 +45,7 @@ export class GrpcIntake {
       if (lacking > 0) {
         requests.admit(size, size - lacking, isProduce);
         requests.received(size - lacking);
-      }
+      } else decoder.readPartialMessage.length = 0; // grpc-js would keep the pieces until the next message begins.
       if (!requests.isReading) stream.pause();
       return messages;
     };

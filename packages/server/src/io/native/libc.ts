@@ -16,6 +16,8 @@ export interface Libc {
   munmap(address: Address, length: number): number;
   accept4(socket: number, address: null, addressBytes: null, flags: number): number;
   flock(file: number, operation: number): number;
+  /** Returns the free pages of the C heap to the kernel. Undefined with musl, which does that by itself. */
+  readonly trimAllocator: (() => void) | undefined;
   /** The errno of the last call. */
   errno(): number;
 }
@@ -63,6 +65,16 @@ function load(): Libc {
     munmap: own.func('int munmap(intptr_t, size_t)'),
     accept4: own.func('int accept4(int, void *, void *, int)'),
     flock: own.func('int flock(int, int)'),
+    trimAllocator: mallocTrim(own),
     errno: () => koffi.errno(),
   };
+}
+
+function mallocTrim(own: ReturnType<Koffi['load']>): (() => void) | undefined {
+  try {
+    const trim = own.func<(keptBytes: number) => number>('int malloc_trim(size_t)');
+    return () => void trim(0);
+  } catch {
+    return undefined;
+  }
 }

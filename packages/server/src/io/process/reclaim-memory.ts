@@ -1,0 +1,77 @@
+import { performance } from 'node:perf_hooks';
+import { type Configuration, memoryBudgetBytes } from '@moldau/core';
+import { collectGarbage } from '@moldau/core/collect-garbage';
+import { libc } from '../native/libc.ts';
+import { memoryLimit } from './memory-limit.ts';
+
+const CHECK_INTERVAL_MS = 5000;
+/** The share of its time that the event loop of a quiet node works at most. */
+const QUIET_UTILIZATION = 0.2;
+/** By then the frame pool has dropped the blocks that the load left behind. */
+const QUIET_CHECKS = 3;
+/** Less is not worth the pause of a full collection. */
+const GROWTH_BYTES_MIN = 64 * 1024 * 1024;
+/** V8 frees the memory of collected buffers on another thread. */
+const SWEEP_MS = 500;
+/** How often the buffers are measured, when they are near their ceiling and otherwise. */
+const NEAR_INTERVAL_MS = 20;
+const FAR_INTERVAL_MS = 100;
+
+/** Keeps the garbage of this process within the memory budget. Call it only in a process that is just a node. */
+export function reclaimMemory(configuration: Configuration): void {
+  limitGarbage(memoryBudgetBytes(configuration, memoryLimit()));
+  shrinkWhenQuiet(configuration);
+}
+
+/**
+ * V8 collects when heap and buffers together have doubled, which is too late if the buffers fill the budget. The ceiling
+ * rises with the heap, because a forced collection pauses the node for longer the larger that is.
+ */
+function limitGarbage(budgetBytes: number): void {
+  /** The least that the buffers have taken since the last forced collection. */
+  let liveBytes = 0;
+  const check = () => {
+    const { arrayBuffers, heapUsed } = process.memoryUsage();
+    liveBytes = Math.min(liveBytes, arrayBuffers);
+    const ceiling = Math.max(budgetBytes * 0.625, liveBytes + budgetBytes * 0.25) + heapUsed;
+    if (arrayBuffers > ceiling) {
+      collectGarbage();
+      liveBytes = arrayBuffers;
+    }
+    setTimeout(check, arrayBuffers > ceiling / 2 ? NEAR_INTERVAL_MS : FAR_INTERVAL_MS).unref();
+  };
+  check();
+}
+
+/**
+ * Returns memory to the operating system when a load has ended. A quiet process allocates too little for V8 to collect
+ * its buffers, and glibc keeps what is freed in the middle of its heap.
+ */
+function shrinkWhenQuiet(configuration: Configuration): void {
+  let before = performance.eventLoopUtilization();
+  let quietChecks = 0;
+  let lowestBytes = process.memoryUsage.rss();
+  const trim = () => {
+    if (configuration['native.calls.enable']) trimAllocator();
+    lowestBytes = process.memoryUsage.rss();
+  };
+  const check = () => {
+    const isQuiet = performance.eventLoopUtilization(before).utilization < QUIET_UTILIZATION;
+    before = performance.eventLoopUtilization();
+    quietChecks = isQuiet ? quietChecks + 1 : 0;
+    const bytes = process.memoryUsage.rss();
+    lowestBytes = Math.min(lowestBytes, bytes);
+    if (quietChecks < QUIET_CHECKS || bytes < lowestBytes + GROWTH_BYTES_MIN) return;
+    collectGarbage();
+    setTimeout(trim, SWEEP_MS).unref();
+  };
+  setInterval(check, CHECK_INTERVAL_MS).unref();
+}
+
+function trimAllocator(): void {
+  try {
+    libc().trimAllocator?.();
+  } catch {
+    // This platform has no native calls, which the node has logged at its start.
+  }
+}
