@@ -264,6 +264,8 @@ export interface FileRegion {
    * it was verified before and has stayed in the page cache since.
    */
   isSound(skipped: number): boolean;
+  /** The memory that `copy` needs for the next piece. */
+  copyBytes(skipped: number): number;
   /**
    * Reads and verifies the next piece of the region after its first `skipped` bytes. The piece has at least one byte.
    * `memory` must return a buffer of at least the given size.

@@ -1,4 +1,13 @@
-import { type FilePages, type FileRegion, isRegion, type Part, totalLength } from '@moldau/core';
+import {
+  type FilePages,
+  type FileRegion,
+  type Hold,
+  isRegion,
+  type MemoryBudget,
+  type Part,
+  ResponseAccount,
+  totalLength,
+} from '@moldau/core';
 
 /** The sending side of a connection. */
 export interface Outlet {
@@ -35,18 +44,31 @@ const NOTHING = Buffer.alloc(0);
 const SPARE_BYTES_MIN = 256 * 1024;
 const SPARE_BYTES_MAX = 2 * 1024 * 1024;
 const SPARES_MAX = 4;
+/**
+ * A TLS connection keeps a buffer of the size of its largest piece for as long as it is open. So the connections divide
+ * these bytes among them, down to the size of one TLS record.
+ */
+const ENCRYPTED_BYTES = 16 * 1024 * 1024;
+const TLS_RECORD_BYTES = 16 * 1024;
 
 /** State that all senders share: the counts of region bytes, and reusable buffers for copies. */
 export class RegionTraffic {
   sendfileBytes = 0;
   copiedBytes = 0;
+  /** The number of open connections that encrypt. */
+  encryptingSenders = 0;
   readonly #spares: Buffer[] = [];
+
+  get encryptedPieceBytes(): number {
+    const records = Math.floor(ENCRYPTED_BYTES / TLS_RECORD_BYTES / this.encryptingSenders);
+    return Math.min(Math.max(records, 1) * TLS_RECORD_BYTES, SPARE_BYTES_MIN);
+  }
 
   take(bytes: number): Buffer {
     const spare = this.#spares.pop();
-    return spare !== undefined && spare.length >= bytes
-      ? spare
-      : Buffer.allocUnsafeSlow(Math.max(bytes, SPARE_BYTES_MIN));
+    // A slow client keeps its buffer for long, so it must not get a much larger one than it needs.
+    const fits = spare !== undefined && spare.length >= bytes && spare.length <= 2 * bytes;
+    return fits ? spare : Buffer.allocUnsafeSlow(bytes);
   }
 
   giveBack(memory: Buffer): void {
@@ -77,8 +99,13 @@ export class RegionSender {
   #whenSent: (() => void) | undefined;
   /** The callbacks of `whenWritten` that wait for the queue to empty. */
   readonly #awaitingQueue: (() => void)[] = [];
+  /** Counts the piece of a region that has been read and is not sent yet. */
+  readonly #copies: ResponseAccount | undefined;
+  #copyReservation: Hold | undefined;
 
-  constructor(outlet: Outlet, traffic: RegionTraffic, onDrained: () => void) {
+  constructor(outlet: Outlet, traffic: RegionTraffic, onDrained: () => void, memory?: MemoryBudget) {
+    this.#copies = memory && new ResponseAccount(memory.regionCopies, (reason) => outlet.break(reason));
+    if (outlet.encrypts) traffic.encryptingSenders++;
     this.#outlet = outlet;
     this.#traffic = traffic;
     this.#onDrained = onDrained;
@@ -136,7 +163,11 @@ export class RegionSender {
 
   /** Discards the queue, because the connection has closed. */
   close(): void {
+    if (this.#isClosed) return;
     this.#isClosed = true;
+    if (this.#outlet.encrypts) this.#traffic.encryptingSenders--;
+    this.#copyReservation?.release();
+    this.#copies?.close();
     for (const part of this.#queue.splice(0).slice(this.#first)) if (isRegion(part)) part.release();
   }
 
@@ -209,10 +240,11 @@ export class RegionSender {
    * disk read.
    */
   #copyParts(): void {
-    const memory = this.#traffic.take(SPARE_BYTES_MIN);
+    const pieceBytes = this.#traffic.encryptedPieceBytes;
+    const memory = this.#traffic.take(pieceBytes);
     let filled = 0;
-    for (let part = this.#queue[this.#first]; part && filled < SPARE_BYTES_MIN; part = this.#queue[this.#first]) {
-      const into = memory.subarray(filled, Math.min(filled + part.length - this.#skipped, SPARE_BYTES_MIN));
+    for (let part = this.#queue[this.#first]; part && filled < pieceBytes; part = this.#queue[this.#first]) {
+      const into = memory.subarray(filled, Math.min(filled + part.length - this.#skipped, pieceBytes));
       if (!isRegion(part)) into.set(part.subarray(this.#skipped, this.#skipped + into.length));
       else if (into.length > 0 && !this.#readCached(part, into)) break;
       filled += into.length;
@@ -232,10 +264,24 @@ export class RegionSender {
     return true;
   }
 
+  /** Waits for the memory of the region's next piece. */
   #copy(region: FileRegion): void {
+    const bytes = region.copyBytes(this.#skipped);
+    const copies = this.#copies;
+    if (copies === undefined || bytes <= copies.allowanceBytes) this.#read(region);
+    else {
+      this.#copyReservation = copies.reserve(bytes, () => {
+        this.#copyReservation!.release();
+        this.#read(region);
+      });
+    }
+  }
+
+  #read(region: FileRegion): void {
     let memory: Buffer;
     const take = (bytes: number) => {
       memory = this.#traffic.take(bytes);
+      this.#copies?.charge([memory]);
       return memory;
     };
     region.copy(this.#skipped, take, (error, bytes) => {
@@ -244,14 +290,23 @@ export class RegionSender {
         this.close();
         return this.#outlet.break(error.message);
       }
-      this.#writeCopy(bytes!, this.#resumeAfter(memory));
+      this.#writePieces(bytes!, this.#resumeAfter(memory));
     });
+  }
+
+  #writePieces(bytes: Buffer, written: () => void): void {
+    const pieceBytes = this.#outlet.encrypts ? this.#traffic.encryptedPieceBytes : bytes.length;
+    if (bytes.length <= pieceBytes) this.#writeCopy(bytes, written);
+    else this.#writeCopy(bytes.subarray(0, pieceBytes), () => this.#writePieces(bytes.subarray(pieceBytes), written));
   }
 
   #resumeAfter(spare: Buffer): () => void {
     return () => {
       this.#traffic.giveBack(spare);
-      this.#resume();
+      this.#copies?.sent();
+      // TLS reports a write within the same iteration, so all senders would go on until their sockets are full.
+      if (this.#outlet.encrypts && this.#first < this.#queue.length) this.#outlet.yieldThen(this.#resume);
+      else this.#resume();
     };
   }
 

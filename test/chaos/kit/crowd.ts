@@ -70,7 +70,7 @@ export function produceRequests(protocol: Protocol, topic: CrowdTopic, recordByt
     if (protocol === 'kafka')
       return frameOf('produce', { ...common, transactionalId: null, topicData }, PRODUCE_VERSION);
     const partitions = [{ topicId: uuidToBytes(topic.id), partition, records }];
-    return Buffer.from(Produce.request.encode({ ...common, partitions }));
+    return Buffer.from(Produce.request.encode({ ...common, correlation: 1, transactionalId: '', partitions }));
   });
 }
 
@@ -117,7 +117,7 @@ export function fetchRequest(
   }
   const position = { topicId: uuidToBytes(topic.id), fetchOffset, maxBytes, leaderEpoch: -1, lastFetchedEpoch: -1 };
   return Buffer.from(
-    Fetch.request.encode({ ...common, partitions: indexes.map((partition) => ({ ...position, partition })) }),
+    Fetch.request.encode({ ...common, correlation: 1, readCommitted: false, rack: '', partitions: indexes.map((partition) => ({ ...position, partition })) }),
   );
 }
 

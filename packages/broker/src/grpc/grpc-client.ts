@@ -1,4 +1,4 @@
-import { type Hold, type MessageStream, MoldauError, type Reservation, ResponseAccount } from '@moldau/core';
+import { type MessageStream, MoldauError, ResponseAccount } from '@moldau/core';
 import {
   type ApiName,
   apis,
@@ -9,7 +9,7 @@ import {
   type ResponseInputOf,
   type ResponseOf,
 } from '@moldau/kafka-protocol';
-import type { RequestPipeline } from '../requests/request-pipeline.ts';
+import type { RequestMemory, RequestPipeline } from '../requests/request-pipeline.ts';
 import { RequestQueue } from '../requests/request-queue.ts';
 import type { Requester } from '../requests/requester.ts';
 
@@ -94,8 +94,7 @@ export class GrpcClient {
     name: Name,
     request: RequestOf<Name>,
     reply: (response: ResponseInputOf<Name>) => void,
-    frame?: Hold,
-    reservation?: Reservation,
+    { frame, bytes, reservation }: RequestMemory = {},
   ): void {
     const { takesRegions = false } = this.#stream;
     const incoming = {
@@ -105,6 +104,7 @@ export class GrpcClient {
       requester: this.requester,
       queue: this.#queue,
       frame,
+      bytes,
       reservation,
       responses: this.responses,
       takesRegions,

@@ -33,7 +33,7 @@ import {
 import type { ListenerAuthenticator } from '@moldau/security';
 import { type ApiHandler, failedResponse } from '../requests/api-handler.ts';
 import type { ConnectedClient } from '../requests/list-clients.ts';
-import type { RequestPipeline } from '../requests/request-pipeline.ts';
+import type { RequestMemory, RequestPipeline } from '../requests/request-pipeline.ts';
 import { RequestQueue } from '../requests/request-queue.ts';
 import type { Requester } from '../requests/requester.ts';
 import { joinSteps, runInSteps } from '../requests/run-in-steps.ts';
@@ -188,15 +188,14 @@ export class KafkaConnection {
       return this.#closeOnError(`reading ${api.name} v${apiVersion}`, error);
     }
     if (api === apis.fetch) hold?.release(); // A decoded Fetch request has no field that points into its frame.
-    this.#handle(handler, this.#order.reserve(api, header), request, hold, reservation);
+    this.#handle(handler, this.#order.reserve(api, header), request, { frame: hold, bytes: frame.length, reservation });
   }
 
   #handle(
     handler: ApiHandler,
     slot: ResponseSlot,
     request: AnyRequest,
-    frame: Hold | undefined,
-    reservation: Reservation | undefined,
+    { frame, bytes, reservation }: RequestMemory,
   ): void {
     const { api, header } = slot;
     if (api === apis.apiVersions) this.#software = softwareOf(request as unknown as RequestOf<'apiVersions'>);
@@ -207,6 +206,7 @@ export class KafkaConnection {
       requester: this.#requesterFor(header.clientId),
       queue: this.#queue,
       frame,
+      bytes,
       reservation,
       responses: this.#responses,
       outgoing: slot,

@@ -18,16 +18,23 @@ import type { RequestQueue } from './request-queue.ts';
 import type { RequestScheduler } from './request-scheduler.ts';
 import type { Requester } from './requester.ts';
 
-export interface IncomingRequest<Name extends ApiName> {
+/** The memory that a request occupies. */
+export interface RequestMemory {
+  /** It is dropped when the request is consumed, because it references the request's memory even after its release. */
+  frame?: Hold | undefined;
+  /** The size of the request, if it may be large. */
+  readonly bytes?: number | undefined;
+  /** It is released when the handler has consumed the request, and at the latest with the response. */
+  readonly reservation?: Reservation | undefined;
+}
+
+export interface IncomingRequest<Name extends ApiName> extends RequestMemory {
   readonly name: Name;
   /** A version that the API's handler supports. gRPC requests use the latest one. */
   readonly version: number;
   readonly request: RequestOf<Name>;
   readonly requester: Requester;
   readonly queue: RequestQueue;
-  readonly frame?: Hold | undefined;
-  /** It is released when the handler has consumed the request, and at the latest with the response. */
-  readonly reservation?: Reservation | undefined;
   /** The account of the connection, which settles it when the responses are sent. */
   readonly responses: ResponseAccount;
   /** Receives the holds on the memory of the response, if the connection can release them after sending it, and its charge. */
@@ -145,6 +152,7 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
   /** The completion callback. Undefined once it has been called or the request was canceled. */
   #done: Done<Name> | undefined;
   #abandon: (() => void) | undefined;
+  #retainedBytes: number;
 
   constructor(
     pipeline: RequestPipeline,
@@ -157,6 +165,8 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     this.#incoming = incoming;
     this.#done = done;
     this.#began = pipeline.now();
+    this.#retainedBytes = incoming.reservation === undefined ? (incoming.bytes ?? 0) : 0;
+    incoming.queue.retain(this.#retainedBytes);
   }
 
   get apiVersion(): number {
@@ -211,7 +221,15 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
   }
 
   consumed(): void {
-    this.#incoming.reservation?.release();
+    this.#incoming.frame = undefined;
+    this.#returnMemory();
+  }
+
+  #returnMemory(): void {
+    const { reservation, queue } = this.#incoming;
+    reservation?.release();
+    if (this.#retainedBytes > 0) queue.retain(-this.#retainedBytes);
+    this.#retainedBytes = 0;
   }
 
   chargeResponse(records: readonly Part[]): void {
@@ -262,7 +280,7 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     const done = this.#done;
     if (done === undefined) return;
     this.#done = undefined;
-    this.consumed();
+    this.#returnMemory();
     this.#pipeline.recordLatency(this.#incoming, this.#began);
     if (this.#charge === undefined) done(error, response);
     else this.#settle(this.#charge, () => done(error, response && this.#charge!.settle(response)));

@@ -3,6 +3,8 @@ import type { RequestScheduler, Runnable } from './request-scheduler.ts';
 
 /** The limit on one client's concurrent requests. Further requests wait in its socket. */
 const IN_FLIGHT_MAX = 64;
+/** No further request starts while those in progress keep this many bytes that the memory budget does not count. */
+const RETAINED_BYTES_MAX = 32 * 1024;
 
 type Step = () => void;
 
@@ -22,6 +24,7 @@ export class RequestQueue implements Runnable {
   /** The remaining steps of started requests. They run before any new request. */
   readonly #continuations: Step[] = [];
   #closeListeners: Set<() => void> | undefined;
+  #retainedBytes = 0;
   #isBackpressured = false;
   #paused = false;
   #closed = false;
@@ -83,6 +86,13 @@ export class RequestQueue implements Runnable {
     this.#updateFlowControl();
   }
 
+  /** Counts the bytes that a started request keeps in memory, or with a negative number, that it has freed. */
+  retain(bytes: number): void {
+    const wasFull = this.#retainedBytes >= RETAINED_BYTES_MAX;
+    this.#retainedBytes += bytes;
+    if (wasFull && !this.#working && !this.#closed) this.#requestScheduler.schedule(this);
+  }
+
   /** Stops reading and starting requests for `ms`. Started requests still complete. */
   throttle(ms: number): void {
     if (ms <= 0 || this.#closed) return;
@@ -127,7 +137,7 @@ export class RequestQueue implements Runnable {
   }
 
   get #canStartRequest(): boolean {
-    return this.#throttle === undefined && this.#inFlight() < IN_FLIGHT_MAX;
+    return this.#throttle === undefined && this.#inFlight() < IN_FLIGHT_MAX && this.#retainedBytes < RETAINED_BYTES_MAX;
   }
 
   #updateFlowControl(): void {

@@ -57,6 +57,8 @@ export class MemoryBudget {
   /** Requests that would take most of their pool are read one at a time, beside the others. */
   readonly oversizedRequest: MemoryPool;
   readonly responses: ClientPools;
+  /** The part of the responses' share for file regions that cannot be sent with `sendfile`, and are read in pieces. */
+  readonly regionCopies: ClientPools;
   readonly writes: MemoryPool;
   readonly replication: MemoryPool;
   readonly transfers: MemoryPool;
@@ -69,7 +71,8 @@ export class MemoryBudget {
     this.requests = new ClientPools('requests', shares.requests, ports);
     this.controlRequests = new ClientPools('control-requests', shares.controlRequests, ports);
     this.oversizedRequest = new MemoryPool('oversized-request', 0, ports, 'alternating');
-    this.responses = new ClientPools('responses', shares.responses, ports);
+    this.responses = new ClientPools('responses', shares.responses * 0.75, ports);
+    this.regionCopies = new ClientPools('region-copies', shares.responses * 0.25, ports);
     this.writes = new MemoryPool('writes', shares.writes, ports);
     this.replication = new MemoryPool('replication', shares.replication, ports);
     this.transfers = new MemoryPool('transfers', shares.transfers, ports);
@@ -77,12 +80,16 @@ export class MemoryBudget {
   }
 
   get pools(): readonly MemoryPool[] {
-    const ofClients = [this.requests, this.controlRequests, this.responses].flatMap(({ fast, slow }) => [fast, slow]);
+    const ofClients = this.#clientPools.flatMap(({ fast, slow }) => [fast, slow]);
     return [...ofClients, this.oversizedRequest, this.writes, this.replication, this.transfers];
   }
 
+  get #clientPools(): readonly ClientPools[] {
+    return [this.requests, this.controlRequests, this.responses, this.regionCopies];
+  }
+
   close(): void {
-    for (const pools of [this.requests, this.controlRequests, this.responses]) pools.close();
+    for (const pools of this.#clientPools) pools.close();
     for (const pool of this.pools) pool.close();
   }
 }

@@ -40,15 +40,16 @@ export class SegmentRegion implements FileRegion {
     return this.#source.verified.covers(position, end) && this.file.pages?.has(position, end - position) === true;
   }
 
+  copyBytes(skipped: number): number {
+    return this.#nextPiece(skipped).length;
+  }
+
   copy(
     skipped: number,
     memory: (bytes: number) => Buffer,
     done: (error: IoError | null, bytes?: Buffer) => void,
   ): void {
-    const left = this.#runs.filter(({ end }) => end > this.position + skipped);
-    const { position } = left[0]!;
-    const runs = left.filter(({ end }, index) => index === 0 || end - position <= COPY_BYTES);
-    const length = runs.at(-1)!.end - position;
+    const { runs, position, length } = this.#nextPiece(skipped);
     const bytes = memory(length).subarray(0, length);
     this.hold();
     this.file.read(bytes, position, (failure, bytesRead) => {
@@ -59,6 +60,13 @@ export class SegmentRegion implements FileRegion {
       this.#source.verified.forget(position, position + length);
       done(error);
     });
+  }
+
+  #nextPiece(skipped: number): { runs: readonly VerifiedRun[]; position: number; length: number } {
+    const left = this.#runs.filter(({ end }) => end > this.position + skipped);
+    const { position } = left[0]!;
+    const runs = left.filter(({ end }, index) => index === 0 || end - position <= COPY_BYTES);
+    return { runs, position, length: runs.at(-1)!.end - position };
   }
 
   #findCorruption(runs: readonly VerifiedRun[], bytes: Buffer): IoError | undefined {

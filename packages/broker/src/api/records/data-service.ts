@@ -25,13 +25,15 @@ export function dataService(clients: ClientMethods, newestBroker: () => NewestBr
   const { Data } = methods;
   return [
     clients.stream(Data.Produce, (request, client, reply, frame, reservation) => {
+      const { acks, correlation } = request; // The records must not stay referenced until the response.
       const respond = (response: ResponseInputOf<'produce'>) => {
-        if (request.acks !== 0) reply(fromProduce(request, response, newestBroker()));
+        if (acks !== 0) reply(fromProduce(correlation, response, newestBroker()));
         else if (hasRetriableError(response)) client.abort();
         else reply();
       };
       client.setClientId(request.client);
-      client.callDirect('produce', toProduce(request), respond, frame, reservation);
+      const bytes = request.partitions.reduce((sum, { records }) => sum + records.length, 0);
+      client.callDirect('produce', toProduce(request), respond, { frame, bytes, reservation });
     }),
     clients.stream(Data.Fetch, (request, client, reply) => {
       client.setClientId(request.client);
@@ -63,12 +65,12 @@ function hasRetriableError({ responses }: ResponseInputOf<'produce'>): boolean {
 }
 
 function fromProduce(
-  request: ProduceRequest,
+  correlation: number,
   { responses, throttleTimeMs }: ResponseInputOf<'produce'>,
   newestBroker: NewestBroker,
 ) {
   const partitions = responses.flatMap(({ partitionResponses }) => partitionResponses.map(partitionAck));
-  return { correlation: request.correlation, partitions, throttle: throttleOf(throttleTimeMs), newestBroker };
+  return { correlation, partitions, throttle: throttleOf(throttleTimeMs), newestBroker };
 }
 
 function toFetch(request: FetchRequest): RequestOf<'fetch'> {

@@ -74,8 +74,12 @@ class PlainRegion implements FileRegion {
     return this.isChecked;
   }
 
+  copyBytes(skipped: number): number {
+    return Math.min(this.length - skipped, 200_000);
+  }
+
   copy(...[skipped, memory, done]: Parameters<FileRegion['copy']>): void {
-    const length = Math.min(this.length - skipped, 200_000);
+    const length = this.copyBytes(skipped);
     const bytes = memory(length).subarray(0, length);
     this.file.read(bytes, this.position + skipped, (_, bytesRead) =>
       done(bytesRead < length ? { code: 'EBADMSG', message: 'too short' } : this.failure, bytes),

@@ -12,17 +12,18 @@ export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secr
 export class RpcServer {
   readonly #lanes: LaneServer;
   readonly #grpc: GrpcServer;
-  readonly #onCall: RpcServerOptions['onCall'];
+  readonly #options: RpcServerOptions;
 
   constructor(services: Services, options: RpcServerOptions) {
-    this.#onCall = options.onCall;
+    this.#options = options;
     this.#lanes = new LaneServer(services, { ...options, secret: randomBytes });
     this.#grpc = new GrpcServer(this.#lanes.services, options);
   }
 
   readonly grpc = (socket: Socket): void => this.#grpc.accept(socket, identityOf(socket));
 
-  readonly lane = (socket: Socket): void => this.#lanes.accept(byteStreamOf(socket), () => this.#onCall?.(socket));
+  readonly lane = (socket: Socket): void =>
+    this.#lanes.accept(byteStreamOf(socket, this.#options.memory), () => this.#options.onCall?.(socket));
 
   /** Lets streams finish for `graceMs`, then aborts them. A lane closes with the gRPC call that opened it. */
   close(graceMs: number): Promise<void> {

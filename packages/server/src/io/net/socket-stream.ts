@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { type ByteReceiver, type ByteStream, joinAddress, type Part } from '@moldau/core';
+import { type ByteReceiver, type ByteStream, joinAddress, type MemoryBudget, type Part } from '@moldau/core';
 import { deliver, readBuffered } from '@moldau/rpc/grpc';
 import { RegionSender } from '../../region-sender.ts';
 import { directReads, readPlaintextInto } from '../native/direct-reads.ts';
@@ -10,8 +10,8 @@ import { TlsStream } from './tls-stream.ts';
 const UNREAD_MS = 10_000;
 
 /** Wraps a socket in the broker's interface for connections. */
-export function byteStreamOf(socket: Socket): ByteStream {
-  return 'encrypted' in socket ? new TlsStream(socket) : new SocketStream(socket);
+export function byteStreamOf(socket: Socket, memory?: MemoryBudget): ByteStream {
+  return 'encrypted' in socket ? new TlsStream(socket, memory) : new SocketStream(socket, memory);
 }
 
 /** A connection without TLS. Nothing is read from the socket until there is a receiver. */
@@ -23,9 +23,9 @@ export class SocketStream implements ByteStream {
   readonly #sender: RegionSender;
   #receiver: ByteReceiver | undefined;
 
-  constructor(socket: Socket) {
+  constructor(socket: Socket, memory?: MemoryBudget) {
     this.#outlet = new SocketOutlet(socket);
-    this.#sender = new RegionSender(this.#outlet, regionTraffic, () => this.#receiver?.drained());
+    this.#sender = new RegionSender(this.#outlet, regionTraffic, () => this.#receiver?.drained(), memory);
     this.localAddress = address(socket.localAddress, socket.localPort);
     this.remoteAddress = address(socket.remoteAddress, socket.remotePort);
   }

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { ByteReceiver, Part } from '@moldau/core';
+import type { ByteReceiver, MemoryBudget, Part } from '@moldau/core';
 import { SecuredStream } from '@moldau/rpc/grpc';
 import { type Outlet, RegionSender } from '../../region-sender.ts';
 import { directReads, readTlsInto } from '../native/direct-reads.ts';
@@ -15,7 +15,7 @@ export class TlsStream extends SecuredStream {
   readonly #sender: RegionSender;
   #receiver: ByteReceiver | undefined;
 
-  constructor(socket: Socket) {
+  constructor(socket: Socket, memory?: MemoryBudget) {
     super(socket, identityOf(socket));
     const plain = new SocketOutlet(socket);
     const outlet: Outlet = {
@@ -27,7 +27,7 @@ export class TlsStream extends SecuredStream {
       yieldThen: setImmediate,
       break: () => plain.break(),
     };
-    this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained());
+    this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained(), memory);
   }
 
   override receive(receiver: ByteReceiver): void {
