@@ -211,6 +211,8 @@ export interface MessageStream {
   send(bytes: Uint8Array): boolean;
   /** Sends one message from several parts without joining them. The parts must stay valid until they are written. */
   sendParts?(parts: readonly Part[]): boolean;
+  /** Calls `sent` when the stream no longer reads the parts sent so far. It may never be called if the stream breaks. */
+  whenSent?(sent: () => void): void;
   /** Whether `sendParts` accepts file regions. It holds them for as long as it needs them. */
   readonly takesRegions?: boolean;
   /** Half-closes the stream. On the server side this ends the stream. */

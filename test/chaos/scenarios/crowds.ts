@@ -4,9 +4,6 @@ import { makeAuthority } from '../../kit/certificates.ts';
 import { startKafkaCluster } from '../../kit/clusters/apache-kafka.ts';
 import { nodeUsage, takePeakBytes } from '../../kit/clusters/node-usage.ts';
 import { tlsSettings } from '../../kit/clusters/tls-settings.ts';
-import { runProgram } from '../../kit/run-program.ts';
-import { percentile } from '../../kit/statistics.ts';
-import { until, within } from '../../kit/until.ts';
 import {
   burst,
   type CrowdTopic,
@@ -17,8 +14,11 @@ import {
   PARTITIONS,
   produceRequests,
   withCrowd,
-} from '../kit/crowd.ts';
-import type { FramedChannel, Protocol, Target } from '../kit/framed-channel.ts';
+} from '../../kit/load/crowd.ts';
+import type { FramedChannel, Protocol, Target } from '../../kit/load/framed-channel.ts';
+import { runProgram } from '../../kit/run-program.ts';
+import { percentile } from '../../kit/statistics.ts';
+import { until, within } from '../../kit/until.ts';
 import type { Scenario, ScenarioContext } from '../scenario.ts';
 
 const MB = 1_000_000;

@@ -1,4 +1,4 @@
-import { type MessageStream, MoldauError, ResponseAccount } from '@moldau/core';
+import { type Hold, type MessageStream, MoldauError, ResponseAccount, releaseAll } from '@moldau/core';
 import {
   type ApiName,
   apis,
@@ -97,6 +97,7 @@ export class GrpcClient {
     { frame, bytes, reservation }: RequestMemory = {},
   ): void {
     const { takesRegions = false } = this.#stream;
+    const outgoing = { holds: undefined as readonly Hold[] | undefined, chargedBytes: 0 };
     const incoming = {
       name,
       version: apis[name].versions.max,
@@ -107,12 +108,14 @@ export class GrpcClient {
       bytes,
       reservation,
       responses: this.responses,
+      outgoing,
       takesRegions,
     };
     const work = this.#pipeline.handle(incoming, (error, response) => {
       this.#inFlight.delete(work);
       if (error === undefined) this.#abortOnError(() => reply(response!));
       else this.abort(error.message);
+      if (outgoing.holds !== undefined) this.#releaseWhenSent(outgoing.holds);
     });
     this.#inFlight.add(work);
   }
@@ -146,6 +149,13 @@ export class GrpcClient {
   /** Cancels the stream. Without a reason, the client treats that as retriable. */
   abort(reason?: string): void {
     this.#stream.cancel(reason);
+  }
+
+  #releaseWhenSent(holds: readonly Hold[]): void {
+    const stream = this.#stream;
+    // A stream without `sendParts` has been given a copy of the records.
+    if (stream.sendParts === undefined) releaseAll(holds);
+    else stream.whenSent?.(() => releaseAll(holds));
   }
 
   #endWhenDone(): void {

@@ -37,6 +37,20 @@ test('a claim that is larger than the pool is granted when the pool is empty', (
   expect([granted, pool.usedBytes]).toEqual([['huge'], 500]);
 });
 
+test('the alternating order serves the oldest and the newest caller in turn', () => {
+  const time = new VirtualTime();
+  const pool = new MemoryPool('test', 1, { clock: time, timers: time, metrics: noMetrics }, 'alternating');
+  const granted: number[] = [];
+  pool.charge(1);
+  const waits = [1, 2, 3, 4, 5, 6].map((name) => pool.wait(1, () => granted.push(name)));
+  waits[4]!.cancel();
+  while (pool.hasWaiters) {
+    pool.release(1);
+    time.advance(0);
+  }
+  expect(granted).toEqual([1, 6, 2, 4, 3]);
+});
+
 test('a canceled wait lets the next caller through', () => {
   const { time, pool, granted, wait } = poolOf(100);
   pool.charge(50);

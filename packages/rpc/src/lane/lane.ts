@@ -111,6 +111,10 @@ export class Lane implements MessageStream, ByteReceiver {
     return this.#bytes.write([frameHeader(FrameKind.message, length), ...parts]);
   }
 
+  whenSent(sent: () => void): void {
+    this.#bytes.whenSent?.(sent);
+  }
+
   /**
    * Sends the end frame, but leaves the connection open. The client closes it after it has read everything, because a
    * close by the server could make the kernel drop unread data.

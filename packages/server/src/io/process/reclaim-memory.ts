@@ -14,7 +14,7 @@ const GROWTH_BYTES_MIN = 64 * 1024 * 1024;
 /** V8 frees the memory of collected buffers on another thread. */
 const SWEEP_MS = 500;
 /** How often the buffers are measured, when they are near their ceiling and otherwise. */
-const NEAR_INTERVAL_MS = 20;
+const NEAR_INTERVAL_MS = 10;
 const FAR_INTERVAL_MS = 100;
 
 /** Keeps the garbage of this process within the memory budget. Call it only in a process that is just a node. */
@@ -33,7 +33,7 @@ function limitGarbage(budgetBytes: number): void {
   const check = () => {
     const { arrayBuffers, heapUsed } = process.memoryUsage();
     liveBytes = Math.min(liveBytes, arrayBuffers);
-    const ceiling = Math.max(budgetBytes * 0.625, liveBytes + budgetBytes * 0.25) + heapUsed;
+    const ceiling = Math.max(budgetBytes / 2, liveBytes + budgetBytes / 8) + heapUsed;
     if (arrayBuffers > ceiling) {
       collectGarbage();
       liveBytes = arrayBuffers;

@@ -4,8 +4,8 @@ import { setImmediate as nextIteration } from 'node:timers/promises';
 import { errorInfo, mapConcurrently, type Timestamp, type TopicId, uuidToBytes } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import { methods } from '@moldau/rpc';
-import { frameOf, responseOf } from '../../kit/protocol/raw-client.ts';
-import { until } from '../../kit/until.ts';
+import { frameOf, responseOf } from '../protocol/raw-client.ts';
+import { until } from '../until.ts';
 import { type FramedChannel, openChannel, type Protocol, type Received, type Target } from './framed-channel.ts';
 
 export const RECORD_BYTES = 900_000;
@@ -117,7 +117,13 @@ export function fetchRequest(
   }
   const position = { topicId: uuidToBytes(topic.id), fetchOffset, maxBytes, leaderEpoch: -1, lastFetchedEpoch: -1 };
   return Buffer.from(
-    Fetch.request.encode({ ...common, correlation: 1, readCommitted: false, rack: '', partitions: indexes.map((partition) => ({ ...position, partition })) }),
+    Fetch.request.encode({
+      ...common,
+      correlation: 1,
+      readCommitted: false,
+      rack: '',
+      partitions: indexes.map((partition) => ({ ...position, partition })),
+    }),
   );
 }
 

@@ -7,7 +7,7 @@ import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { splitAddress } from '@moldau/core';
 import { LANE_PREFACE, methods } from '@moldau/rpc';
-import { frameOf } from '../../kit/protocol/raw-client.ts';
+import { frameOf } from '../protocol/raw-client.ts';
 
 export type Protocol = 'kafka' | 'lane' | 'grpc';
 

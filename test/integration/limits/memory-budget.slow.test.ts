@@ -1,0 +1,79 @@
+// The short form of the chaos scenarios with crowds of clients. A small budget lets a few clients reach every bound.
+import { describe, expect, test } from 'vitest';
+import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
+import {
+  burst,
+  checkProduced,
+  createCrowdTopic,
+  fetchedBytes,
+  fetchRequest,
+  produceRequests,
+  RECORD_BYTES,
+  withCrowd,
+} from '../../kit/load/crowd.ts';
+import { until } from '../../kit/until.ts';
+
+const CLIENTS = 24;
+const FETCH_BYTES = 50_000_000;
+
+async function startNode(cluster: ProcessCluster) {
+  // Without regions, the responses of every protocol are in memory.
+  const node = await cluster.add(1, { 'memory.budget.bytes': 64 << 20, 'log.regions.enable': false });
+  await node.launch().ready();
+  const target = { bootstrap: node.client };
+  return { node, target, topic: await createCrowdTopic(target, 'crowd') };
+}
+
+/** Adds up the series of a metric whose labels contain `label`. */
+async function sumOf({ http }: NodeProcess, name: string, label: string): Promise<number> {
+  const lines = (await (await fetch(`http://${http}/metrics`)).text()).split('\n');
+  const series = lines.filter((line) => line.startsWith(`${name}{`) && line.includes(`="${label}`));
+  return series.reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);
+}
+
+describe.concurrent.each(['kafka', 'lane', 'grpc'] as const)('over %s', (protocol) => {
+  test('producers wait for memory, and half requests are disconnected to let them through', async () => {
+    await using cluster = new ProcessCluster();
+    const { node, target, topic } = await startNode(cluster);
+    const [request] = produceRequests(protocol, topic);
+    const crowd = { target, protocol, role: 'producer', count: CLIENTS } as const;
+    await withCrowd(crowd, async ([producer, ...stalled]) => {
+      for (const client of stalled) client.send(request!, RECORD_BYTES / 2);
+      await until('requests wait', () => sumOf(node, 'moldau_bound_reached_total', 'requests-of-other'));
+      expect(await sumOf(node, 'moldau_memory_pool_used_bytes', 'requests')).toBeLessThanOrEqual(6 << 20);
+      producer!.send(request!);
+      checkProduced(protocol, await producer!.response());
+      await until('a stalled client is disconnected', () => stalled.some(({ isClosed }) => isClosed));
+      expect(node.output).toMatch(/stalled in a request of \d+ bytes while other clients waited for memory/);
+    });
+    await withCrowd(crowd, (producers) => burst(protocol, topic, producers, 3));
+    await until('all memory is returned', async () => (await sumOf(node, 'moldau_memory_pool_used_bytes', '')) === 0);
+  });
+
+  test('consumers that do not read fill only their share, and are served when they do', async () => {
+    await using cluster = new ProcessCluster();
+    const { node, target, topic } = await startNode(cluster);
+    const producers = { target, protocol, role: 'producer', count: CLIENTS } as const;
+    await withCrowd(producers, (all) => burst(protocol, topic, all, 6));
+    const request = fetchRequest(protocol, topic, 0, 1, FETCH_BYTES);
+    await withCrowd({ ...producers, role: 'consumer' }, async (consumers) => {
+      for (const consumer of consumers) {
+        consumer.bytesPerSecond = 100_000;
+        for (let sent = 0; sent < 8; sent++) consumer.send(request); // More than the socket buffers take.
+      }
+      await until('fetches wait', () => sumOf(node, 'moldau_bound_reached_total', 'responses'));
+      // The 9 MiB of the share, and for each half the frames of one more response.
+      expect(await sumOf(node, 'moldau_memory_pool_used_bytes', 'responses')).toBeLessThanOrEqual(17 << 20);
+      for (const consumer of consumers) consumer.bytesPerSecond = Number.POSITIVE_INFINITY;
+      for (const consumer of consumers) {
+        for (let read = 0; read < 8; read++) fetchedBytes(protocol, await consumer.response());
+      }
+      for (const consumer of consumers) {
+        consumer.send(request);
+        expect(fetchedBytes(protocol, await consumer.response())).toBeGreaterThan(RECORD_BYTES);
+      }
+    });
+    await until('all memory is returned', async () => (await sumOf(node, 'moldau_memory_pool_used_bytes', '')) === 0);
+  });
+});
