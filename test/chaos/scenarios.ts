@@ -6,7 +6,6 @@ import { brokerLost, brokersAbsent } from './scenarios/brokers-lost.ts';
 import { clusterGrown, joinedAcrossMachines, kafkaSamples } from './scenarios/cluster-grown.ts';
 import { controllerKilled } from './scenarios/controller-killed.ts';
 import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
-import { burstAgainstKafka, halfRequests, producerBurst, producerFlood, slowConsumers } from './scenarios/crowds.ts';
 import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
 import { fanOutLeaderKilled } from './scenarios/fan-out-leader-killed.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
@@ -20,6 +19,13 @@ import { leadersMoved } from './scenarios/leaders-moved.ts';
 import { leftAlone } from './scenarios/left-alone.ts';
 import { logDirFailed } from './scenarios/log-dir-failed.ts';
 import { backupsRestored, majorityLost } from './scenarios/majority-lost.ts';
+import {
+  burstAgainstKafka,
+  halfRequests,
+  producerBurst,
+  producerFlood,
+  slowConsumers,
+} from './scenarios/many-clients.ts';
 import { manyReplicasKilled, manyReplicasStopped } from './scenarios/many-replicas.ts';
 import { mixedVersions } from './scenarios/mixed-versions.ts';
 import { nodeCutOff, peerPortBlocked } from './scenarios/node-cut-off.ts';

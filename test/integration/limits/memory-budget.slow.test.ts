@@ -1,17 +1,17 @@
-// The short form of the chaos scenarios with crowds of clients. A small budget lets a few clients reach every bound.
+// The short form of the chaos scenarios with many clients. A small budget lets a few clients reach every bound.
 import { describe, expect, test } from 'vitest';
 import type { NodeProcess } from '../../kit/clusters/node-process.ts';
 import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import {
   burst,
   checkProduced,
-  createCrowdTopic,
+  createBurstTopic,
   fetchedBytes,
   fetchRequest,
   produceRequests,
   RECORD_BYTES,
-  withCrowd,
-} from '../../kit/load/crowd.ts';
+  withClients,
+} from '../../kit/load/many-clients.ts';
 import { until } from '../../kit/until.ts';
 
 const CLIENTS = 24;
@@ -22,7 +22,7 @@ async function startNode(cluster: ProcessCluster) {
   const node = await cluster.add(1, { 'memory.budget.bytes': 64 << 20, 'log.regions.enable': false });
   await node.launch().ready();
   const target = { bootstrap: node.client };
-  return { node, target, topic: await createCrowdTopic(target, 'crowd') };
+  return { node, target, topic: await createBurstTopic(target, 'burst') };
 }
 
 /** Adds up the series of a metric whose labels contain `label`. */
@@ -37,8 +37,8 @@ describe.concurrent.each(['kafka', 'lane', 'grpc'] as const)('over %s', (protoco
     await using cluster = new ProcessCluster();
     const { node, target, topic } = await startNode(cluster);
     const [request] = produceRequests(protocol, topic);
-    const crowd = { target, protocol, role: 'producer', count: CLIENTS } as const;
-    await withCrowd(crowd, async ([producer, ...stalled]) => {
+    const options = { target, protocol, role: 'producer', count: CLIENTS } as const;
+    await withClients(options, async ([producer, ...stalled]) => {
       for (const client of stalled) client.send(request!, RECORD_BYTES / 2);
       await until('requests wait', () => sumOf(node, 'moldau_bound_reached_total', 'requests-of-other'));
       expect(await sumOf(node, 'moldau_memory_pool_used_bytes', 'requests')).toBeLessThanOrEqual(6 << 20);
@@ -47,7 +47,7 @@ describe.concurrent.each(['kafka', 'lane', 'grpc'] as const)('over %s', (protoco
       await until('a stalled client is disconnected', () => stalled.some(({ isClosed }) => isClosed));
       expect(node.output).toMatch(/stalled in a request of \d+ bytes while other clients waited for memory/);
     });
-    await withCrowd(crowd, (producers) => burst(protocol, topic, producers, 3));
+    await withClients(options, (producers) => burst(protocol, topic, producers, 3));
     await until('all memory is returned', async () => (await sumOf(node, 'moldau_memory_pool_used_bytes', '')) === 0);
   });
 
@@ -55,9 +55,9 @@ describe.concurrent.each(['kafka', 'lane', 'grpc'] as const)('over %s', (protoco
     await using cluster = new ProcessCluster();
     const { node, target, topic } = await startNode(cluster);
     const producers = { target, protocol, role: 'producer', count: CLIENTS } as const;
-    await withCrowd(producers, (all) => burst(protocol, topic, all, 6));
+    await withClients(producers, (all) => burst(protocol, topic, all, 6));
     const request = fetchRequest(protocol, topic, 0, 1, FETCH_BYTES);
-    await withCrowd({ ...producers, role: 'consumer' }, async (consumers) => {
+    await withClients({ ...producers, role: 'consumer' }, async (consumers) => {
       for (const consumer of consumers) {
         consumer.bytesPerSecond = 100_000;
         for (let sent = 0; sent < 8; sent++) consumer.send(request); // More than the socket buffers take.

@@ -109,7 +109,7 @@ export async function openChannel(target: Target, protocol: Protocol, path: stri
   if (protocol === 'grpc') return await openGrpc(target, path);
   if (protocol === 'lane') return await openLane(target, path);
   const channel = new FramedChannel('kafka', await openSocket(target));
-  channel.send(frameOf('apiVersions', { clientSoftwareName: 'crowd', clientSoftwareVersion: '1' }, 3));
+  channel.send(frameOf('apiVersions', { clientSoftwareName: 'burst', clientSoftwareVersion: '1' }, 3));
   await channel.response();
   return channel;
 }

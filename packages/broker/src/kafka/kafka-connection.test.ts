@@ -25,7 +25,7 @@ describe('KafkaConnection', () => {
     expect(client.responses().map(({ correlationId }) => correlationId)).toEqual([slow, quick]);
   });
 
-  test('reuses the frame memory of a completed produce', () => {
+  test('reuses the frame memory of a produce whose batches are appended', () => {
     const frames: unknown[] = [];
     const count: Metrics['count'] = (name, _, labels) => name === 'frames' && frames.push(labels!.memory);
     const cluster = new BrokerCluster({ metrics: { count, gauge: () => () => {}, duration() {} } });
@@ -35,7 +35,7 @@ describe('KafkaConnection', () => {
     cluster.run(50);
     client.send('produce', produceRequest(WEB, ['c']));
     cluster.run(50);
-    expect(frames).toEqual(['fresh', 'fresh', 'pool']);
+    expect(frames).toEqual(['fresh', 'pool', 'pool']);
     expect(cluster.broker().log(WEB).values).toEqual(['a@1', 'b@1', 'c@1']);
   });
 

@@ -61,12 +61,25 @@ function errorsOf(client: KafkaClient): number[] {
 }
 
 describe('a leader whose disk is behind', () => {
+  test('stops reading from a connection whose waiting requests have 32 KiB', () => {
+    const { cluster, leader, send, names, fill } = slowCluster();
+    fill();
+    const client = leader.connect();
+    for (const name of ['a', 'b', 'c']) send(client, name, { partition: 1, bytes: 10_000 });
+    expect(client.connection.isPaused).toBe(false);
+    for (const name of ['d', 'e']) send(client, name, { partition: 1, bytes: 10_000 });
+    expect(client.connection.isPaused).toBe(true);
+    leader.log(WEB).release();
+    cluster.run(50);
+    expect([names(1), client.connection.isPaused]).toEqual([['a', 'b', 'c', 'd', 'e'], false]);
+  });
+
   test('makes producers wait, and lets their connections take turns', () => {
     const { cluster, leader, send, names, fill } = slowCluster();
     fill();
     const [first, second] = [leader.connect(), leader.connect()];
-    for (const name of ['a1', 'a2', 'a3']) send(first, name, { partition: 1 });
-    for (const name of ['b1', 'b2']) send(second, name, { partition: 1, acks: 1 });
+    for (const name of ['a1', 'a2', 'a3']) send(first, name, { partition: 1, bytes: 10_000 });
+    for (const name of ['b1', 'b2']) send(second, name, { partition: 1, bytes: 10_000, acks: 1 });
     cluster.run(5000);
     expect([names(1), errorsOf(first)]).toEqual([[], []]);
     leader.log(WEB).release();

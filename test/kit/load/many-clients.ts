@@ -15,13 +15,13 @@ const PRODUCE_VERSION = 9;
 const FETCH_VERSION = 12;
 const { Produce, Fetch } = methods.Data;
 
-export interface CrowdTopic {
+export interface BurstTopic {
   readonly name: string;
   readonly id: TopicId;
 }
 
 /** Creates a topic on one node of Moldau or Apache Kafka, and resolves when all its partitions take writes. */
-export async function createCrowdTopic(target: Target, name: string): Promise<CrowdTopic> {
+export async function createBurstTopic(target: Target, name: string): Promise<BurstTopic> {
   const channel = await until('the node accepts clients', () => openChannel(target, 'kafka', ''));
   const topics = [{ name, numPartitions: PARTITIONS, replicationFactor: 1, assignments: [], configs: [] }];
   channel.send(frameOf('createTopics', { topics, timeoutMs: TIMEOUT_MS, validateOnly: false }, 7));
@@ -40,7 +40,7 @@ export async function createCrowdTopic(target: Target, name: string): Promise<Cr
 }
 
 /** Connects `count` clients, runs `work`, and disconnects them. */
-export async function withCrowd<Result>(
+export async function withClients<Result>(
   {
     target,
     protocol,
@@ -62,7 +62,7 @@ export async function withCrowd<Result>(
 }
 
 /** One request with `acks=all` and one record for each partition. */
-export function produceRequests(protocol: Protocol, topic: CrowdTopic, recordBytes = RECORD_BYTES): Buffer[] {
+export function produceRequests(protocol: Protocol, topic: BurstTopic, recordBytes = RECORD_BYTES): Buffer[] {
   const records = encodeBatch({ records: [{ timestamp: Date.now() as Timestamp, value: randomBytes(recordBytes) }] });
   const common = { acks: -1, timeoutMs: TIMEOUT_MS };
   return Array.from({ length: PARTITIONS }, (_, partition) => {
@@ -82,7 +82,7 @@ export function checkProduced(protocol: Protocol, { bytes }: Received): void {
 /** All producers send all their records at once. Resolves to the records a second, and rejects if one fails. */
 export async function burst(
   protocol: Protocol,
-  topic: CrowdTopic,
+  topic: BurstTopic,
   producers: readonly FramedChannel[],
   recordsEach: number,
 ): Promise<number> {
@@ -104,7 +104,7 @@ export async function burst(
 /** A request for up to `maxBytes` of all partitions, from `fetchOffset` on. `first` is the partition that it names first. */
 export function fetchRequest(
   protocol: Protocol,
-  topic: CrowdTopic,
+  topic: BurstTopic,
   first: number,
   fetchOffset: number,
   maxBytes: number,

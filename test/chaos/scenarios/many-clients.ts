@@ -4,18 +4,18 @@ import { makeAuthority } from '../../kit/certificates.ts';
 import { startKafkaCluster } from '../../kit/clusters/apache-kafka.ts';
 import { nodeUsage, takePeakBytes } from '../../kit/clusters/node-usage.ts';
 import { tlsSettings } from '../../kit/clusters/tls-settings.ts';
+import type { FramedChannel, Protocol, Target } from '../../kit/load/framed-channel.ts';
 import {
+  type BurstTopic,
   burst,
-  type CrowdTopic,
   checkProduced,
-  createCrowdTopic,
+  createBurstTopic,
   fetchedBytes,
   fetchRequest,
   PARTITIONS,
   produceRequests,
-  withCrowd,
-} from '../../kit/load/crowd.ts';
-import type { FramedChannel, Protocol, Target } from '../../kit/load/framed-channel.ts';
+  withClients,
+} from '../../kit/load/many-clients.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { percentile } from '../../kit/statistics.ts';
 import { until, within } from '../../kit/until.ts';
@@ -33,7 +33,7 @@ const FETCH_BYTES = 50 * MB;
 const SLOW_BYTES_PER_SECOND = 250_000;
 const SLOW_MS = 20_000;
 const KAFKA_RATIO_MIN = 0.9;
-const CROWD_MS = 900_000;
+const LOAD_MS = 900_000;
 /** Twice the time that a stalled request may hold memory, and some more for a busy machine. */
 const NEW_CLIENT_MS_MAX = 12_000;
 
@@ -42,9 +42,9 @@ const transports = (['kafka', 'lane', 'grpc'] as const).flatMap((protocol) =>
 );
 
 /** One node with default settings and a topic. */
-interface CrowdNode {
+interface LoadedNode {
   readonly target: Target;
-  readonly topic: CrowdTopic;
+  readonly topic: BurstTopic;
   readonly pid: number;
 }
 
@@ -72,9 +72,9 @@ export const slowConsumers: Scenario = {
       const fill = Math.max(clients(context), 4 * PARTITIONS);
       await sendBurst(node, 'kafka', fill);
       const offsets = (fill * RECORDS_EACH) / PARTITIONS - 10;
-      const crowd = { ...node, protocol, role: 'consumer', count: clients(context) } as const;
+      const options = { ...node, protocol, role: 'consumer', count: clients(context) } as const;
       const began = performance.now();
-      await withCrowd(crowd, async (consumers) => {
+      await withClients(options, async (consumers) => {
         for (const consumer of consumers) consumer.bytesPerSecond = SLOW_BYTES_PER_SECOND;
         const speedUp = async () => {
           await sleep(SLOW_MS * context.scale);
@@ -86,7 +86,7 @@ export const slowConsumers: Scenario = {
             bytes += fetchedBytes(protocol, await consumer.response());
           }
         };
-        await within('the consumers', Promise.all([speedUp(), ...consumers.map(consume)]), CROWD_MS);
+        await within('the consumers', Promise.all([speedUp(), ...consumers.map(consume)]), LOAD_MS);
       });
       return `read in ${Math.round((performance.now() - began) / 1000)} s`;
     }),
@@ -97,7 +97,7 @@ export const halfRequests: Scenario = {
   name: 'half-requests',
   run: (context) =>
     onEachTransport(context, (node, protocol) => {
-      const crowd = { ...node, protocol, role: 'producer' } as const;
+      const options = { ...node, protocol, role: 'producer' } as const;
       const [request] = produceRequests(protocol, node.topic);
       const [huge] = produceRequests(protocol, node.topic, 80 * MB);
       const sendOne = async (producer: FramedChannel) => {
@@ -106,7 +106,7 @@ export const halfRequests: Scenario = {
         checkProduced(protocol, await within('a producer beside stalled ones', producer.response(), NEW_CLIENT_MS_MAX));
         return Math.round(performance.now() - began);
       };
-      return withCrowd({ ...crowd, count: CLIENTS + 2 }, async ([known, newcomer, ...stalled]) => {
+      return withClients({ ...options, count: CLIENTS + 2 }, async ([known, newcomer, ...stalled]) => {
         await sendOne(known!);
         for (const [index, client] of stalled.entries()) {
           const message = index % 30 === 0 ? huge! : request!;
@@ -127,15 +127,15 @@ export const burstAgainstKafka: Scenario = {
   async run(context) {
     const kafka = await startKafkaCluster(1);
     try {
-      const ofKafka = { target: kafka, topic: await createCrowdTopic(kafka, 'burst') };
+      const ofKafka = { target: kafka, topic: await createBurstTopic(kafka, 'burst') };
       const systems = [await startNode(context, false), ofKafka].map((system) => ({
         ...system,
         rates: [] as number[],
       }));
       for (let round = 0; round <= context.rounds; round++) {
         for (const { target, topic, rates } of systems) {
-          const crowd = { target, protocol: 'kafka', role: 'producer', count: clients(context) } as const;
-          const rate = await withCrowd(crowd, (producers) => burst('kafka', topic, producers, RECORDS_EACH));
+          const options = { target, protocol: 'kafka', role: 'producer', count: clients(context) } as const;
+          const rate = await withClients(options, (producers) => burst('kafka', topic, producers, RECORDS_EACH));
           if (round > 0) rates.push(Math.round(rate));
           await runProgram('sync', []); // Kafka's unflushed writes would otherwise compete with the next burst.
         }
@@ -154,9 +154,9 @@ function clients({ scale }: ScenarioContext): number {
   return Math.ceil(CLIENTS * scale);
 }
 
-async function sendBurst(node: CrowdNode, protocol: Protocol, count: number): Promise<string> {
-  const rate = await withCrowd({ ...node, protocol, role: 'producer', count }, (producers) =>
-    within('the burst', burst(protocol, node.topic, producers, RECORDS_EACH), CROWD_MS),
+async function sendBurst(node: LoadedNode, protocol: Protocol, count: number): Promise<string> {
+  const rate = await withClients({ ...node, protocol, role: 'producer', count }, (producers) =>
+    within('the burst', burst(protocol, node.topic, producers, RECORDS_EACH), LOAD_MS),
   );
   return `${Math.round(rate)} records a second`;
 }
@@ -164,7 +164,7 @@ async function sendBurst(node: CrowdNode, protocol: Protocol, count: number): Pr
 /** Puts the load on a new node for each transport, and checks its memory during the load and after it. */
 async function onEachTransport(
   context: ScenarioContext,
-  load: (node: CrowdNode, protocol: Protocol) => Promise<string>,
+  load: (node: LoadedNode, protocol: Protocol) => Promise<string>,
   peakBytesMax = PEAK_BYTES_MAX,
 ): Promise<string> {
   const peaks: number[] = [];
@@ -190,5 +190,5 @@ async function startNode(context: ScenarioContext, hasTls: boolean) {
   if (authority !== undefined) node.configure(tlsSettings(authority));
   await node.start();
   const target = { bootstrap: node.client, authority: authority?.file };
-  return { cluster, target, pid: node.pid!, topic: await createCrowdTopic(target, 'burst') };
+  return { cluster, target, pid: node.pid!, topic: await createBurstTopic(target, 'burst') };
 }
