@@ -56,6 +56,7 @@ import { type BrokerIdentity, BrokerLifecycle, type LifecycleState } from './lif
 import { ControllerChannel } from './lifecycle/controller-channel.ts';
 import { DirectoryReport } from './lifecycle/directory-report.ts';
 import { measureDisks, measureSizes } from './lifecycle/size-report.ts';
+import { StalledDirectories } from './lifecycle/stalled-directories.ts';
 import type { QuorumView } from './quorum-view.ts';
 import { ClientQuotas } from './requests/client-quotas.ts';
 import { listClients } from './requests/list-clients.ts';
@@ -301,6 +302,7 @@ export class Broker implements ApiBroker {
       sessionTimeoutMs: configuration['broker.session.timeout.ms'],
       replicas,
       directories: directories && new DirectoryReport({ directories, replicas, clock, logger, timeoutMs }),
+      stalls: directories && new StalledDirectories(this, directories),
       appliedMetadata: options.appliedMetadata,
       measureSizes: (done) => measureSizes(this, options.logs, done),
     });

@@ -134,6 +134,7 @@ test('protobufjs reads what we write and we read what it writes', () => {
     shouldShutDown: true,
     sizesWanted: true,
     logDirsWait: '',
+    isOnlyStalled: true,
     metadataOffset: 12,
     positionsWanted: [{ topicId: Buffer.alloc(16, 1), partitions: [0, 1, 300] }],
   };

@@ -22,10 +22,12 @@ import {
 import type { FeatureRange } from '@moldau/metadata';
 import type { FlushedPosition } from '@moldau/replication';
 import { messages, methods, openStream, type TypedStream } from '@moldau/rpc';
+import { STALL_MS } from '@moldau/storage';
 import type { ActiveController } from './controller-call.ts';
 import type { ControllerChannel } from './controller-channel.ts';
 import type { DirectoryReport } from './directory-report.ts';
 import { MetadataBarrier } from './metadata-barrier.ts';
+import type { StalledDirectories } from './stalled-directories.ts';
 
 type HeartbeatRequest = messages.peer.HeartbeatRequest;
 type HeartbeatResponse = messages.peer.HeartbeatResponse;
@@ -48,6 +50,7 @@ export interface LifecycleReplicas {
   /** Whether a flush is stalled, so that the controller should move leadership to other brokers (L3). */
   isFlushStalled(): boolean;
   readonly handovers: { readonly progress: number };
+  stallTimes(): { readonly flushRunningMs: number };
 }
 
 export interface BrokerIdentity {
@@ -80,6 +83,7 @@ export interface LifecycleOptions {
   readonly replicas: LifecycleReplicas;
   /** Undefined if the broker has only one log directory. */
   readonly directories?: DirectoryReport | undefined;
+  readonly stalls?: StalledDirectories | undefined;
   readonly appliedMetadata: () => Offset;
   readonly measureSizes: (done: (report: messages.peer.SizeReport | undefined) => void) => void;
 }
@@ -292,6 +296,7 @@ export class BrokerLifecycle {
       wantShutDown: this.#state === 'leaving',
       handoversProgress: this.#state === 'leaving' && hasProgressed,
       wantRelieved: replicas.isFlushStalled(),
+      hasStalledDisk: replicas.stallTimes().flushRunningMs > STALL_MS,
       positions,
       ...(sizes && { sizes }),
       ...this.#options.directories?.heartbeat(this.#state !== 'active' && this.#state !== 'leaving'),
@@ -366,6 +371,7 @@ export class BrokerLifecycle {
     const partitions = response.positionsWanted;
     this.#positionsWanted = partitions.length === 0 ? undefined : { partitions, asOf };
     if (this.#duePositions().length > 0) this.sendHeartbeat();
+    this.#options.stalls?.review(response.isOnlyStalled);
   }
 
   #measureSizes(): void {

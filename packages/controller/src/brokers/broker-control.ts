@@ -61,6 +61,8 @@ export class BrokerControl {
     const applied = request.metadataOffset as Offset;
     this.#sessions.heartbeat(broker.id, broker.epoch, request.stream, applied, now);
     if (request.handoversProgress) this.#partitions.handovers.progressed(broker.id, now);
+    // An older broker reports a stall only by its request to be relieved.
+    const isOnlyStalled = this.#sessions.recordStall(broker.id, request.hasStalledDisk || request.wantRelieved);
     const caughtUp = applied > broker.epoch;
     const { broker: after, outcome } = this.#nextState(broker, request, caughtUp, now);
     const shouldShutDown = request.wantShutDown && outcome === NO_OUTCOME && this.#canShutDown(after);
@@ -71,6 +73,7 @@ export class BrokerControl {
         metadataOffset: this.#image.endOffset,
         fenced: shouldShutDown || after.fenced,
         shouldShutDown,
+        isOnlyStalled,
         positionsWanted: partitionsByTopicId(wanted),
         sizesWanted: this.#balancer.heartbeat(request, now),
         logDirsWait: (request.wantLogDirs && this.#logDirsGate.unsupportedReason()) || '',

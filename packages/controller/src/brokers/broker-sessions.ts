@@ -12,6 +12,8 @@ interface Session {
   lastHeartbeatAt: Instant;
   /** How long the broker has sent heartbeats without responding to a ping on its peer port. */
   unreachableMs: number;
+  /** Whether the broker's last heartbeat has reported a stalled disk. */
+  hasStall: boolean;
 }
 
 /** Once one broker has sent a heartbeat to a new controller, the others have this long to send theirs. */
@@ -85,6 +87,12 @@ export class BrokerSessions {
     let unreached = 0;
     for (const { unreachableMs } of this.#sessions.values()) if (unreachableMs >= this.#timeoutMs / 2) unreached++;
     return unreached * 2 < this.#sessions.size;
+  }
+
+  /** Records whether a broker has a stalled disk. Returns true if it is the only one that has. */
+  recordStall(id: NodeId, hasStall: boolean): boolean {
+    this.#sessions.get(id)!.hasStall = hasStall;
+    return hasStall && this.#sessions.entries().every(([other, session]) => other === id || !session.hasStall);
   }
 
   /** Called when a heartbeat stream breaks. Its broker has `NEW_STREAM_MS` to open a new one, unless it already has. */
@@ -175,5 +183,6 @@ function newSession(epoch: BrokerEpoch, stream: number | undefined, deadline: In
     shutdownOffset: undefined,
     lastHeartbeatAt: now,
     unreachableMs: 0,
+    hasStall: false,
   };
 }

@@ -66,6 +66,8 @@ export const logSettings = {
     meaning: 'Number of logs per data directory that are recovered concurrently after a crash.' },
   'log.dir.failure.timeout.ms': { type: 'long', default: 30 * SECOND, min: 1,
     meaning: 'Time after which a broker requests to be fenced if the controller has not confirmed the replicas of a failed log directory as offline.' },
+  'log.dir.stall.timeout.ms': { type: 'long', default: 5 * MINUTE, min: 1, moldauOnly: true,
+    meaning: 'Time after which a log directory goes offline if its disk hangs, no other disk of the cluster does, and its partitions have enough other in-sync replicas. The home directory never does.' },
   'replica.alter.log.dirs.io.max.bytes.per.second': { type: 'long', default: UNBOUNDED, min: 0, scope: 'per-broker',
     meaning: 'Maximum bytes per second that a broker copies between its log directories. Records that arrive during a move are exempt.' },
 

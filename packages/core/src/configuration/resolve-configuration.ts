@@ -33,6 +33,7 @@ const operationsNames =
 /** Why these settings have no effect on a node with one log directory. */
 const withOneDirectory: Readonly<Record<string, string>> = {
   'log.dir.failure.timeout.ms': 'a node stops immediately when its directory fails',
+  'log.dir.stall.timeout.ms': 'a stall never takes the home directory offline',
   'replica.alter.log.dirs.io.max.bytes.per.second': 'replicas are not moved between log directories',
 };
 

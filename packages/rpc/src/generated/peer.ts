@@ -392,6 +392,8 @@ export interface HeartbeatRequest {
   wantLogDirs: boolean;
   /** with want_shut_down: a successor has come closer or taken over since the last heartbeat */
   handoversProgress: boolean;
+  /** a call to one of its disks, or a wait for space, has lasted for 10 s */
+  hasStalledDisk: boolean;
 }
 export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
   [1, 'brokerId', 'int32'],
@@ -406,6 +408,7 @@ export const HeartbeatRequest = message<HeartbeatRequest>('HeartbeatRequest', [
   [10, 'stalled', TopicPartitions, 'repeated'],
   [11, 'wantLogDirs', 'bool'],
   [12, 'handoversProgress', 'bool'],
+  [13, 'hasStalledDisk', 'bool'],
 ]);
 
 export interface HeartbeatResponse {
@@ -423,6 +426,8 @@ export interface HeartbeatResponse {
   logDirsWait: string;
   /** the end offset of the metadata that is committed; 0 from an older controller */
   metadataOffset: number;
+  /** the response to has_stalled_disk: no other broker reports a stall; false from an older controller */
+  isOnlyStalled: boolean;
 }
 export const HeartbeatResponse = message<HeartbeatResponse>('HeartbeatResponse', [
   [1, 'error', 'int32'],
@@ -434,6 +439,7 @@ export const HeartbeatResponse = message<HeartbeatResponse>('HeartbeatResponse',
   [7, 'sizesWanted', 'bool'],
   [8, 'logDirsWait', 'string'],
   [9, 'metadataOffset', 'int64'],
+  [10, 'isOnlyStalled', 'bool'],
 ]);
 
 export interface IsrMember {

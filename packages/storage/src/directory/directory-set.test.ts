@@ -243,3 +243,44 @@ test('no write to a directory besides the home directory may block the event loo
   (await limited.open('/log', 'write')).writev([Buffer.from('small')], 0, () => {});
   expect(writev.mock.calls.map(([, , , mustNotBlock]) => mustNotBlock)).toEqual([true]);
 });
+
+test('hanging disks share a limit, and a healthy one can still make calls', async () => {
+  const machine = new FakeMachine();
+  const shared = { available: 3 };
+  const limited = () => limitedFiles(machine.ports().files, new CallLimit(3, machine.clock, () => {}, shared));
+  machine.held.add('list');
+  const listed = Promise.all(
+    [limited(), limited(), limited()].flatMap((files) => [1, 2, 3, 4].map(() => files.list('/b'))),
+  );
+  const healthy = limited();
+  await machine.run(Promise.all([healthy.readFile('/c/one'), healthy.readFile('/c/two')]));
+  expect(machine.calls.list).toBe(6);
+  machine.held.clear();
+  machine.release('list');
+  expect([(await machine.run(listed)).length, shared.available]).toEqual([12, 3]);
+});
+
+test('a hanging home directory leaves I/O threads to the other directories, and is reported', async () => {
+  const { machine, directories } = await open(new FakeMachine());
+  const before = machine.calls.list!;
+  machine.held.add('list');
+  for (let calls = 0; calls < 40; calls++) void directories.home.files.list('/data');
+  await machine.advance(15_000);
+  expect(machine.calls.list! - before).toBe(10);
+  expect(directories.home.stoppedParts.list()).toMatchObject([{ part: 'disk', subject: '/data' }]);
+  machine.held.clear();
+  machine.release('list');
+  await machine.advance(2000);
+  expect(directories.home.stoppedParts.list()).toEqual([]);
+});
+
+test('a full disk does not count as stalled', async () => {
+  const { machine, directories, logs } = await filled();
+  machine.freeBytes = 0;
+  for (const log of logs) appendBatches(log, machine, 1, { bytes: 300_000 });
+  await machine.advance(30_000);
+  expect(directories.others.map(({ blocked, stall }) => [blocked.size, stall.since])).toEqual([
+    [1, undefined],
+    [1, undefined],
+  ]);
+});

@@ -3,6 +3,7 @@ import type { Log } from '../log/log.ts';
 import type { ReplicaMove } from '../move/replica-move.ts';
 import { type MoveOptions, ReplicaMoves } from '../move/replica-moves.ts';
 import type { AttachedDirectory } from './attach-directories.ts';
+import { STALL_MS } from './disk-stall.ts';
 import { LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
 import type { Replica } from './replica-directories.ts';
 
@@ -28,8 +29,6 @@ interface LogSource extends Pick<MoveOptions, 'isCleaning'> {
 
 /** Stands in for the free space of a file system that does not report it. */
 const UNKNOWN_FREE_BYTES = 2 ** 40;
-/** A directory with an I/O call this old gets no new replicas. */
-const STALL_MS = 10_000;
 
 /** The log directories of a node that has more than one: the placement of replicas, failures and moves. */
 export class DirectorySet {

@@ -3,16 +3,28 @@ import type { Clock, FileHandle, FileSystem, Instant, IoError } from '@moldau/co
 /** These errors come from the device or its file system, whichever call reports them. */
 const DEVICE_ERRORS = new Set(['EIO', 'ENODEV', 'ENXIO', 'EROFS', 'ESTALE', 'EUCLEAN']);
 
+/** The calls that several limits may run beyond the first of each, which every limit can always start. */
+export interface SharedCalls {
+  available: number;
+}
+
 /** Runs a limited number of calls at once, in the order of their arrival. */
 export class CallLimit {
   readonly #callsMax: number;
   readonly #clock: Clock;
   readonly #onDeviceError: (error: IoError) => void;
+  readonly #shared: SharedCalls;
   readonly #waiting = new Set<() => void>();
   /** When each running call began, oldest first. Undefined for a call that may take long on a healthy disk. */
   readonly #running = new Map<() => void, Instant | undefined>();
 
-  constructor(callsMax: number, clock: Clock, onDeviceError: (error: IoError) => void) {
+  constructor(
+    callsMax: number,
+    clock: Clock,
+    onDeviceError: (error: IoError) => void,
+    shared: SharedCalls = { available: callsMax },
+  ) {
+    this.#shared = shared;
     this.#callsMax = callsMax;
     this.#clock = clock;
     this.#onDeviceError = onDeviceError;
@@ -29,17 +41,31 @@ export class CallLimit {
     mayTakeLong = false,
   ): void {
     const run = () => {
+      if (this.#running.size > 0) this.#shared.available--;
       this.#running.set(run, mayTakeLong ? undefined : this.#clock.now());
       start((error, ...results) => {
         this.#running.delete(run);
-        const [next] = this.#waiting;
-        if (next !== undefined && this.#waiting.delete(next)) next();
+        if (this.#running.size > 0) this.#shared.available++;
+        this.#startWaiting();
         if (error !== null && DEVICE_ERRORS.has(error.code)) this.#onDeviceError(error);
         done(error, ...results);
       });
     };
-    if (this.#running.size < this.#callsMax) run();
+    if (this.#waiting.size === 0 && this.#hasRoom) run();
     else this.#waiting.add(run);
+  }
+
+  get #hasRoom(): boolean {
+    const { size } = this.#running;
+    return size === 0 || (size < this.#callsMax && this.#shared.available > 0);
+  }
+
+  #startWaiting(): void {
+    for (const next of this.#waiting) {
+      if (!this.#hasRoom) return;
+      this.#waiting.delete(next);
+      next();
+    }
   }
 
   promise<Result>(start: () => Promise<Result>, mayTakeLong = false): Promise<Result> {

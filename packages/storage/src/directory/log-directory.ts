@@ -31,7 +31,8 @@ import { OpenFiles } from '../segment/open-files.ts';
 import { VerifiedRunsPool } from '../segment/verified-runs.ts';
 import { MARKER_FILE, readMarker } from './directory-marker.ts';
 import { DiskReserve } from './disk-reserve.ts';
-import { CallLimit, limitedFiles } from './limited-files.ts';
+import { DiskStall } from './disk-stall.ts';
+import { CallLimit, limitedFiles, type SharedCalls } from './limited-files.ts';
 import { ReplicaCheckpoints } from './replica-checkpoints.ts';
 import { NAME_BYTES_MAX, ReplicaDirectories } from './replica-directories.ts';
 
@@ -78,10 +79,16 @@ export interface LogDirectoryOptions {
   readonly beforeGaps?: () => Promise<void>;
   /** If false, each log flushes its own segments. An existing journal is still replayed. */
   readonly journal?: JournalOptions | false;
+  /** Set for a home directory that shares the I/O threads with other directories. */
+  readonly hasOthers?: boolean;
 }
 
 /** The calls that a directory besides the home directory has in flight. A node has 16 I/O threads. */
 const CALLS_MAX = 6;
+/** The calls that those directories have in flight together, beyond one each. So several hung disks leave threads too. */
+const SHARED_CALLS_MAX = 8;
+/** The calls that the home directory has in flight, if the node has other directories. */
+const HOME_CALLS_MAX = 10;
 
 /** The resources that all logs in one directory share. If the directory fails, all of its logs fail. */
 export class LogDirectory {
@@ -119,8 +126,10 @@ export class LogDirectory {
   readonly blocked = new Map<{ readonly blocked?: IoError | undefined }, Instant>();
   /** Called when the directory fails. The `LogManager` sets it to a function that takes every log offline. */
   onFailure: (error: IoError) => void = () => {};
-  /** Undefined for the home directory. */
+  readonly stall: DiskStall;
+  /** Undefined if the node has only this directory. */
   readonly #calls: CallLimit | undefined;
+  readonly #callsOfOthers: SharedCalls = { available: SHARED_CALLS_MAX };
   readonly #writerStatus: PartStatus;
   #failure: IoError | undefined;
   #isClosed = false;
@@ -129,8 +138,11 @@ export class LogDirectory {
   /** `other` is given for every directory except the home directory, whose memory budgets they all share (O14). */
   constructor(options: LogDirectoryOptions, other?: { readonly id: string; readonly home: LogDirectory }) {
     const home = other?.home;
-    this.#calls = home && new CallLimit(CALLS_MAX, options.clock, (error) => this.fail(error));
-    const files = this.#calls ? this.#guarded(limitedFiles(options.files, this.#calls)) : options.files;
+    if (home) this.#calls = new CallLimit(CALLS_MAX, options.clock, (error) => this.fail(error), home.#callsOfOthers);
+    else if (options.hasOthers) this.#calls = new CallLimit(HOME_CALLS_MAX, options.clock, () => {});
+    const limited = this.#calls ? limitedFiles(options.files, this.#calls) : options.files;
+    const files = home ? this.#guarded(limited) : limited;
+    this.stall = new DiskStall(options.stoppedParts.track('disk', options.path));
     this.id = other?.id;
     this.path = options.path;
     this.files = files;
@@ -153,7 +165,10 @@ export class LogDirectory {
     this.reserve = new DiskReserve(files, options.path);
     this.cache = home?.cache ?? new BatchCache(cacheBytesMax, options.frames);
     this.backlog = new DirectoryBacklog(options, this.blocked, home?.backlog);
-    this.flusher = new Flusher(options, home ? CALLS_MAX / 2 : (options.flushesMax ?? 8));
+    this.flusher = new Flusher(
+      options,
+      home ? CALLS_MAX / 2 : (options.flushesMax ?? (this.#calls ? HOME_CALLS_MAX / 2 : 8)),
+    );
     this.journal = options.journal === false ? undefined : new Journal(this, options.journal ?? {});
     this.snapshotIntervalBytes = options.snapshotIntervalBytes ?? 64 * 1024 * 1024;
     this.openFiles = home?.openFiles.sharedWith(files) ?? openFilesOf(options);
@@ -192,10 +207,18 @@ export class LogDirectory {
 
   /** When the oldest running flush, limited call or wait for disk space began. Used to detect a stalled disk (L3). */
   get flushingSince(): Instant | undefined {
-    const [fullSince = Number.POSITIVE_INFINITY] = this.blocked.values();
-    const busy = [this.flusher, this.journal, this.#calls].map((each) => each?.busySince ?? fullSince);
-    const since = busy.reduce((oldest, next) => Math.min(oldest, next), fullSince);
-    return since === Number.POSITIVE_INFINITY ? undefined : (since as Instant);
+    const [fullSince] = this.blocked.values();
+    return oldest([fullSince, this.#busySince]);
+  }
+
+  /** Like `flushingSince`, without the waits for disk space. */
+  get #busySince(): Instant | undefined {
+    return oldest([this.flusher, this.journal, this.#calls].map((each) => each?.busySince));
+  }
+
+  /** Call it about once a second. */
+  watchForStall(): void {
+    if (this.#failure === undefined) this.stall.observe(this.#busySince, this.clock.now());
   }
 
   /** Call it about once a second. Reports the logs whose writes, flushes or retention wait for space or descriptors. */
@@ -238,6 +261,7 @@ export class LogDirectory {
   fail(error: IoError): void {
     if (this.#failure !== undefined || this.#isClosed) return;
     this.#failure = error;
+    this.stall.clear();
     this.logger.error('log directory failed; its replicas are offline until the node is restarted', {
       directory: this.path,
       code: error.code,
@@ -252,6 +276,10 @@ export class LogDirectory {
   markClosed(): void {
     this.#isClosed = true;
   }
+}
+
+function oldest(times: readonly (Instant | undefined)[]): Instant | undefined {
+  return times.reduce((first, next) => (first === undefined || (next !== undefined && next < first) ? next : first));
 }
 
 function openFilesOf(options: LogDirectoryOptions): OpenFiles {

@@ -112,7 +112,7 @@ export class LogManager {
   private constructor(options: LogManagerOptions) {
     this.#options = options;
     this.#state = options.state;
-    this.#home = new LogDirectory(options);
+    this.#home = new LogDirectory({ ...options, hasOthers: options.directories !== undefined });
     const logs = { isCleaning: (log: Log) => this.#cleaner.isCleaning(log), get: this.get.bind(this) };
     this.directories =
       options.directories && new DirectorySet(this.#home, options, { ...options.directories, ...logs });
@@ -466,6 +466,7 @@ export class LogManager {
     this.#scrubber.tick();
     this.#home.reserve.refresh();
     this.directories?.probe();
+    for (const directory of this.#all) directory.watchForStall();
     this.#retentionClock.refresh();
     this.#cleaner.tick();
     if (now >= this.#nextCheckpoint) {
