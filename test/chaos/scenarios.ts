@@ -7,6 +7,7 @@ import { clusterGrown, joinedAcrossMachines, kafkaSamples } from './scenarios/cl
 import { controllerKilled } from './scenarios/controller-killed.ts';
 import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
 import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
+import { disksHung, flushesHung, logDirHung, logDirsHung, sharedStorageHung } from './scenarios/disks-hung.ts';
 import { fanOutLeaderKilled } from './scenarios/fan-out-leader-killed.ts';
 import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
 import { foundersWiped, voterAddressStale } from './scenarios/founders-wiped.ts';
@@ -99,6 +100,11 @@ export const scenarios: readonly Scenario[] = [
   slowDiskCatchUp,
   slowDiskOverload,
   logDirFailed,
+  logDirHung,
+  disksHung,
+  flushesHung,
+  logDirsHung,
+  sharedStorageHung,
   nodeCutOff,
   peerPortBlocked,
   schemasRegistered,

@@ -11,6 +11,8 @@ export class Ledger {
   readonly topic: string;
   readonly #partitions: number;
   readonly valueBytes: number;
+  /** Set for a topic with transactions, whose markers leave gaps between the offsets. */
+  hasMarkers = false;
   readonly #acknowledged = new Set<number>();
   #count = 0;
 
@@ -52,7 +54,7 @@ export class Ledger {
       if (this.#partitionOf(number) !== partition) wrong.push(`record ${number} in partition ${partition}`);
       if (previous !== undefined && number <= previous.number)
         wrong.push(`record ${number} at ${partition}:${offset} after record ${previous.number}`);
-      if (previous !== undefined && offset !== previous.offset + 1)
+      if (previous !== undefined && !this.hasMarkers && offset !== previous.offset + 1)
         wrong.push(`offset ${offset} after ${previous.offset} in partition ${partition}`);
       last.set(partition, { number, offset });
       missing.delete(number);
