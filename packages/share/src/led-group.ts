@@ -1,6 +1,6 @@
 import type { ShareOperation, ShareResult } from '@moldau/coordinator';
 import { type Clock, type DeadlineScheduler, Errors, type Logger, type PartStatus, type Random } from '@moldau/core';
-import { type ShareGroupSettings, shareGroupSettings, sharesDisabledReason } from '@moldau/metadata';
+import { ResourceType, type ShareGroupSettings, shareGroupSettings, sharesDisabledReason } from '@moldau/metadata';
 import type { Partition } from '@moldau/replication';
 import type { DeadLetterSink } from './dead-letters/dead-letter-writer.ts';
 import { SharePartition, type SharePartitionOwner } from './partition/share-partition.ts';
@@ -9,6 +9,9 @@ import { shareError } from './share-error.ts';
 import type { ShareHost } from './share-host.ts';
 import type { ShareError, ShareEvent, ShareObserver, TopicIdPartition } from './share-interface.ts';
 import { StateWriter } from './state/state-writer.ts';
+
+const UNKNOWN_CONFIGS =
+  'this broker knows no configs of the group and reaches no controller, and the defaults could skip or discard records';
 
 /** What the groups on one broker have in common. */
 export interface LedGroupOwner {
@@ -42,6 +45,7 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
   settings: ShareGroupSettings;
   readonly #owner: LedGroupOwner;
   #metadata: 'unchecked' | 'awaited' | 'current' = 'unchecked';
+  #cancelWait: (() => void) | undefined;
 
   constructor(groupId: string, owner: LedGroupOwner) {
     const { image, configuration, scheduler, clock, logger } = owner.host;
@@ -117,6 +121,11 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
     return this.partitions.values().some((partition) => partition.holdsIsolated(memberId));
   }
 
+  /** Called when the broker drops the group. */
+  close(): void {
+    this.#cancelWait?.();
+  }
+
   /** Reads the settings again, and stops if share groups are disabled. */
   reconfigure(): void {
     const { image, configuration } = this.#owner.host;
@@ -132,10 +141,23 @@ export class LedGroup implements SharePartitionOwner, SessionOwner {
   #awaitMetadata(): void {
     if (this.#metadata !== 'unchecked') return;
     this.#metadata = 'awaited';
-    this.#owner.host.whenMetadataIsCurrent(() => {
+    const { host } = this.#owner;
+    const status = host.stoppedParts.track('share group', `id '${this.groupId}'`);
+    const mayGiveUp = () => {
+      const hasConfigs = host.image.configs.of(ResourceType.GROUP, this.groupId).size > 0;
+      if (!hasConfigs) status.stopped(UNKNOWN_CONFIGS);
+      return hasConfigs;
+    };
+    const done = () => {
+      status.resumed();
       this.#metadata = 'current';
       this.reconfigure();
-    });
+    };
+    const wait = host.whenMetadataIsCurrent(done, mayGiveUp);
+    this.#cancelWait = () => {
+      wait.cancel();
+      status.clear();
+    };
   }
 
   #open({ topicId, partition: index }: TopicIdPartition): SharePartition | ShareError {

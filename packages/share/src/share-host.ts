@@ -32,8 +32,8 @@ export interface ShareHost {
   readonly logger: Logger;
   readonly memory: Pick<MemoryBudget, 'responses'>;
   readonly stoppedParts: StoppedParts;
-  /** Calls `done` when `image` has all that is committed now, or when no controller can say what that is. */
-  whenMetadataIsCurrent(done: () => void): void;
+  /** Calls `done` when `image` has all that is committed now, or if no controller responds and `mayGiveUp` agrees. */
+  whenMetadataIsCurrent(done: () => void, mayGiveUp: () => boolean): { cancel(): void };
   /** Creates a topic that accepts dead letters. `done` receives why it failed, if it did. */
   createDeadLetterTopic(name: string, done: (failure?: string) => void): void;
 }

@@ -138,6 +138,7 @@ export class ShareManager implements Shares {
   #dropIfEmpty(group: LedGroup): void {
     if (!group.isEmpty || this.#groups.get(group.groupId) !== group) return;
     this.#groups.delete(group.groupId);
+    group.close();
     if (this.#groups.size === 0) this.#link.disconnect();
   }
 }

@@ -136,7 +136,7 @@ export class BrokerLifecycle {
       ...options,
       sendHeartbeat: () => this.sendHeartbeat(),
       // By then a controller has moved this broker's leaderships, even if it had to be elected first.
-      giveUpAt: () => instantAfter(this.#confirmedAt, 2 * options.sessionTimeoutMs),
+      overdueAt: () => instantAfter(this.#confirmedAt, 2 * options.sessionTimeoutMs),
     });
   }
 

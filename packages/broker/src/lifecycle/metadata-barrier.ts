@@ -5,8 +5,8 @@ export interface MetadataBarrierOptions {
   readonly timers: Timers;
   readonly appliedMetadata: () => Offset;
   readonly sendHeartbeat: () => void;
-  /** When the broker stops waiting, unless a controller confirms its session again. */
-  readonly giveUpAt: () => Instant;
+  /** When the waits become overdue, unless a controller confirms the broker's session again. */
+  readonly overdueAt: () => Instant;
 }
 
 interface Waiter {
@@ -14,6 +14,7 @@ interface Waiter {
   /** The metadata offset to reach. It is infinite until the controller has reported one. */
   offset: number;
   readonly done: () => void;
+  readonly mayGiveUp: () => boolean;
 }
 
 /** Lets a task wait until the broker has applied all metadata that was committed when the task began. */
@@ -28,11 +29,16 @@ export class MetadataBarrier {
     this.#options = options;
   }
 
-  /** It also calls `done`, possibly at once, if no controller responds, because partitions are served without a quorum. */
-  wait(done: () => void): void {
-    this.#waiters.add({ since: this.#options.clock.now(), offset: Number.POSITIVE_INFINITY, done });
+  /**
+   * Partitions are served without a quorum. So if no controller responds and `mayGiveUp` returns true, it calls `done`
+   * too, possibly at once.
+   */
+  wait(done: () => void, mayGiveUp: () => boolean): { cancel(): void } {
+    const waiter = { since: this.#options.clock.now(), offset: Number.POSITIVE_INFINITY, done, mayGiveUp };
+    this.#waiters.add(waiter);
     this.#query();
     if (this.#timer === undefined) this.release();
+    return { cancel: () => void this.#waiters.delete(waiter) };
   }
 
   /** The controller has responded to the heartbeat of `sentAt` with the end of the committed metadata. */
@@ -46,13 +52,15 @@ export class MetadataBarrier {
 
   /** Ends the waits that are over. Call it when the broker has applied metadata. */
   release(): void {
-    if (this.#waiters.size === 0) return;
-    const { clock, timers, appliedMetadata, giveUpAt } = this.#options;
-    const hasGivenUp = clock.now() >= giveUpAt();
-    const released = [...this.#waiters].filter(({ offset }) => hasGivenUp || offset <= appliedMetadata());
+    if (this.#waiters.size === 0 && this.#timer === undefined) return;
+    const { clock, timers, appliedMetadata, overdueAt } = this.#options;
+    const isOverdue = clock.now() >= overdueAt();
+    const released = [...this.#waiters].filter(
+      ({ offset, mayGiveUp }) => offset <= appliedMetadata() || (isOverdue && mayGiveUp()),
+    );
     for (const waiter of released) this.#waiters.delete(waiter);
     this.#timer?.cancel();
-    this.#timer = this.#waiters.size === 0 ? undefined : timers.at(giveUpAt(), () => this.release());
+    this.#timer = this.#waiters.size === 0 || isOverdue ? undefined : timers.at(overdueAt(), () => this.release());
     for (const { done } of released) done();
   }
 

@@ -38,7 +38,7 @@ export function shareHost(
         image.topicNamed(OFFSETS_TOPIC)?.partitions[groups.shards.partitionOf(groupId)!]?.leader ?? NO_LEADER,
       storeState: (groupId, operations, done) => groups.submit('shareState', { groupId, operations }, CALLER, done),
     },
-    whenMetadataIsCurrent: (done) => broker.lifecycle.metadataBarrier.wait(done),
+    whenMetadataIsCurrent: (done, mayGiveUp) => broker.lifecycle.metadataBarrier.wait(done, mayGiveUp),
     createDeadLetterTopic: (name, done) => createDeadLetterTopic(broker, name, done),
   };
 }

@@ -24,7 +24,23 @@ describe('a leader that has not served the group yet', () => {
     expect(a.fetch()).toEqual(['0-2#1']);
   });
 
-  test('serves it although no controller responds', () => {
+  test('waits for a controller if it knows no configs of the group, and reports that', () => {
+    const cluster = new ShareCluster();
+    cluster.configure({ 'share.auto.offset.reset': null });
+    cluster.produce(3);
+    cluster.broker(1).metadataLags = true;
+    cluster.hasController = false;
+    cluster.configure({ 'share.auto.offset.reset': 'earliest' });
+    const a = cluster.consumer('a');
+    expect(a.fetch({ maxWaitMs: 20_000 })).toEqual([]);
+    expect(cluster.broker(1).stoppedParts.list()).toMatchObject([{ part: 'share group' }]);
+    cluster.hasController = true;
+    cluster.broker(1).loadMetadata();
+    expect(a.fetch({ maxWaitMs: 5000 })).toEqual(['0-2#1']);
+    expect(cluster.broker(1).stoppedParts.list()).toEqual([]);
+  });
+
+  test('serves it by its known configs although no controller responds', () => {
     const cluster = new ShareCluster();
     cluster.produce(3);
     cluster.hasController = false;
