@@ -215,7 +215,11 @@ export const logDirMutants: readonly Mutant[] = [
     id: 229,
     name: 'a hanging disk may occupy all I/O threads',
     edits: [
-      { file: 'storage/src/directory/limited-files.ts', from: 'this.#running.size < this.#callsMax', to: 'true' },
+      {
+        file: 'storage/src/directory/limited-files.ts',
+        from: 'size < this.#callsMax && this.#shared.available > 0',
+        to: 'true',
+      },
     ],
     test: DIRECTORY_TEST,
   },
