@@ -1,6 +1,10 @@
 // The short form of the chaos scenarios with many clients. A small budget lets a few clients reach every bound.
+import { gzipSync } from 'node:zlib';
+import { splitAddress } from '@moldau/core';
+import { methods } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import type { NodeProcess } from '../../kit/clusters/node-process.ts';
+import { peakBytes } from '../../kit/clusters/node-usage.ts';
 import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import {
   burst,
@@ -13,6 +17,7 @@ import {
   withClients,
 } from '../../kit/load/many-clients.ts';
 import { until } from '../../kit/until.ts';
+import { grpc } from './requests.ts';
 
 const CLIENTS = 24;
 const FETCH_BYTES = 50_000_000;
@@ -76,4 +81,13 @@ describe.concurrent.each(['kafka', 'lane', 'grpc'] as const)('over %s', (protoco
     });
     await until('all memory is returned', async () => (await sumOf(node, 'moldau_memory_pool_used_bytes', '')) === 0);
   });
+});
+
+test('compressed gRPC requests are not all decompressed at once', async () => {
+  await using cluster = new ProcessCluster();
+  const { node } = await startNode(cluster);
+  const message = gzipSync(Buffer.alloc(33 << 20));
+  const send = () => grpc(splitAddress(node.client).port, methods.Data.Produce.path, message, 'gzip');
+  for (const status of await Promise.all(Array.from({ length: 40 }, send))) expect(status).toMatch(/^status 8: /);
+  expect(peakBytes(node.pid!)).toBeLessThan(500_000_000);
 });

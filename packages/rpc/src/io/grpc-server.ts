@@ -11,6 +11,7 @@ import {
   type MemoryBudget,
   Secret,
   type Services,
+  Slots,
   type StreamAcceptor,
 } from '@moldau/core';
 import { Data, Session } from '../methods.ts';
@@ -48,6 +49,8 @@ export class GrpcServer {
   readonly #guard: PortGuard | undefined;
   readonly #guards = new WeakMap<Socket, ConnectionGuard>();
   readonly #options: GrpcServerOptions;
+  /** A small message can become the largest one, so only one is decompressed at a time. */
+  readonly #decompressions = new Slots(1);
   #closed = false;
 
   constructor(services: Services, options: GrpcServerOptions = {}) {
@@ -127,7 +130,7 @@ export class GrpcServer {
 
   #handler(acceptor: StreamAcceptor) {
     return (call: ServerCall) => {
-      limitDecompression(call);
+      limitDecompression(call, this.#decompressions);
       const socket = this.#socketOf(call);
       const { onCall, memory, logger } = this.#options;
       if (socket !== undefined) onCall?.(socket);
@@ -181,11 +184,21 @@ function limitUnauthenticated(call: ServerCall, bytesMax: number): void {
   inner.incomingEncoding = 'any, before authentication';
 }
 
+interface DecompressingCall {
+  maxReceiveMessageSize: number;
+  decompressMessage(message: Buffer, encoding: string): Buffer | Promise<Buffer>;
+}
+
 /**
- * Limits the size of a message after decompression. grpc-js has no option for this, so an internal field is set that it
- * reads only while it decompresses. A test checks that the field still works.
+ * Limits the size of a message after decompression, and how many are decompressed at once. grpc-js has no options for
+ * this, so internal members are set that it uses only while it decompresses. A test checks that they still work.
  */
-function limitDecompression(call: ServerCall): void {
-  const inner = (call as unknown as { call: { maxReceiveMessageSize: number } }).call;
+function limitDecompression(call: ServerCall, slots: Slots): void {
+  const inner = (call as unknown as { call: DecompressingCall }).call;
+  const decompress = inner.decompressMessage.bind(inner);
+  inner.decompressMessage = (message, encoding) => {
+    if (encoding === 'identity') return decompress(message, encoding);
+    return slots.run(async () => (call.cancelled ? message : await decompress(message, encoding)));
+  };
   inner.maxReceiveMessageSize = Math.min(inner.maxReceiveMessageSize, DECOMPRESSED_MESSAGE_BYTES_MAX);
 }
