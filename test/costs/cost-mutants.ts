@@ -15,7 +15,7 @@ function before(file: string, from: string, statement: string): Edit[] {
 }
 
 const REGIONS = 'if (fetch.takesRegions && log.reader.readParts)';
-const FOLLOWER = 'const response = records as unknown as LeaderResponse;';
+const FOLLOWER = 'let response = records as unknown as LeaderResponse;';
 
 export const costMutants: readonly CostMutant[] = [
   {
@@ -31,7 +31,11 @@ export const costMutants: readonly CostMutant[] = [
   },
   {
     name: 'produce makes one more system call',
-    edits: before('broker/src/api/records/produce.ts', 'if (transactionalId === null) append();', ONE_CALL),
+    edits: before(
+      'broker/src/api/records/produce.ts',
+      'if (transactionalId === null) return append(remainingMs);',
+      ONE_CALL,
+    ),
     test: /of produce .* in system calls/,
   },
   {
