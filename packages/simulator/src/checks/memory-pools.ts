@@ -7,7 +7,7 @@ import { fail } from './violation.ts';
 const MESSAGES_BEYOND = 3;
 /** It also counts what the node writes itself, such as markers, and the parts of uploads. */
 const OWN_BYTES = 64 * 1024;
-/** A response counts with the whole slabs of the batch cache that it refers to. */
+/** A response counts with the whole buffers that it refers to, such as the slabs of the batch cache. */
 const RESPONSE_OVERSHOOT_BYTES = 2 << 20;
 /** Requests that wait at a broker outlive their client by less than this. */
 const RELEASE_MS = 35_000;
@@ -27,7 +27,7 @@ export function checkPoolLimits({ memory, incarnation }: RunningNode): void {
     if (usedBytes <= limitBytes) continue;
     // The backlog of a log changes its pool with the role of the replica, so these two keep their limits together.
     const together = pool === writes || pool === replication ? [writes, replication] : [pool];
-    const ownBytes = name.startsWith('responses') ? RESPONSE_OVERSHOOT_BYTES : OWN_BYTES;
+    const ownBytes = /^(responses|region-copies)/.test(name) ? RESPONSE_OVERSHOOT_BYTES : OWN_BYTES;
     const allowed = ownBytes + MESSAGES_BEYOND * incarnation.largestMessageBytes;
     if (together.reduce((excess, each) => excess + each.usedBytes - each.limitBytes - allowed, 0) > 0)
       fail('B1 a pool keeps its limit', `${incarnation.name} has ${usedBytes} bytes of ${limitBytes} in '${name}'`);

@@ -1,4 +1,4 @@
-import type { Identity, Services, StreamAcceptor, Transport } from '@moldau/core';
+import type { Identity, MemoryBudget, Services, StreamAcceptor, Transport } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import type { MoldauNode, RegionTraffic } from '@moldau/server';
 import { ACL_USERS } from '../checks/acl-history.ts';
@@ -18,11 +18,16 @@ export function asRestrictedUser(transport: Transport): Transport {
  * Serves Moldau's RPCs and the Kafka protocol on one port. Two of every three fetch streams simulate a lane, the
  * alternative to gRPC that can send file regions with `sendfile`.
  */
-export function clientServices(node: MoldauNode, localAddress: string, regions: RegionTraffic): Services {
+export function clientServices(
+  node: MoldauNode,
+  localAddress: string,
+  regions: RegionTraffic,
+  memory?: MemoryBudget,
+): Services {
   const acceptKafka =
     (identity?: Identity): StreamAcceptor =>
     (stream, { address: remoteAddress }) =>
-      node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress, identity }, regions), 'PLAINTEXT');
+      node.accept(new SimulatedSocket(stream, { localAddress, remoteAddress, identity }, regions, memory), 'PLAINTEXT');
   const authenticated = Object.entries(ACL_USERS).map(
     ([user, identity]) => [kafkaMethodFor(user), acceptKafka(identity)] as const,
   );
@@ -31,7 +36,7 @@ export function clientServices(node: MoldauNode, localAddress: string, regions: 
   const fetch = services.get(path);
   let streams = 0;
   const acceptFetch: StreamAcceptor = (stream, peer) =>
-    fetch!(++streams % 3 === 0 ? stream : new SimulatedLane(stream, regions), peer);
+    fetch!(++streams % 3 === 0 ? stream : new SimulatedLane(stream, regions, memory), peer);
   const ofRestricted = Array.from(services, ([method, accept]): [string, StreamAcceptor] => [
     method + AS_RESTRICTED,
     (stream, peer) => accept(stream, { ...peer, identity: RESTRICTED_USER }),

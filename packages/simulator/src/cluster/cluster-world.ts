@@ -379,7 +379,7 @@ export class ClusterWorld implements FaultContext {
     this.network.listen(
       incarnation,
       CLIENT_PORT,
-      clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, this.regions),
+      clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, this.regions, ports.memory),
     );
     member.running = { node, incarnation, memory: ports.memory };
     member.directoryId = node.identity.directoryId;

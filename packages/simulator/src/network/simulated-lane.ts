@@ -1,4 +1,4 @@
-import { type MessageStream, type Part, type StreamHandler, totalLength } from '@moldau/core';
+import { type MemoryBudget, type MessageStream, type Part, type StreamHandler, totalLength } from '@moldau/core';
 import { RegionSender, type RegionTraffic } from '@moldau/server';
 import { SimulatedOutlet } from './simulated-outlet.ts';
 
@@ -16,11 +16,11 @@ export class SimulatedLane implements MessageStream {
   #bytes = Buffer.alloc(0);
   #handler: StreamHandler | undefined;
 
-  constructor(stream: MessageStream, traffic: RegionTraffic) {
+  constructor(stream: MessageStream, traffic: RegionTraffic, memory?: MemoryBudget) {
     this.#stream = stream;
     // The reason is dropped, because a real client does not learn why its lane broke either.
     this.#outlet = new SimulatedOutlet({ send: (bytes) => this.#gather(bytes), cancel: () => stream.cancel() });
-    this.#sender = new RegionSender(this.#outlet, traffic, () => this.#handler?.drained?.());
+    this.#sender = new RegionSender(this.#outlet, traffic, () => this.#handler?.drained?.(), memory);
   }
 
   receive(handler: StreamHandler): void {
@@ -42,6 +42,10 @@ export class SimulatedLane implements MessageStream {
   sendParts(parts: readonly Part[]): boolean {
     this.#lengths.push(totalLength(parts));
     return this.#sender.write(parts.length === 0 ? [Buffer.alloc(0)] : parts);
+  }
+
+  whenSent(sent: () => void): void {
+    this.#sender.whenWritten(sent);
   }
 
   end(): void {

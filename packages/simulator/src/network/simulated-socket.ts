@@ -1,4 +1,11 @@
-import { type ByteReceiver, type ByteStream, deliverBytes, type MessageStream, type Part } from '@moldau/core';
+import {
+  type ByteReceiver,
+  type ByteStream,
+  deliverBytes,
+  type MemoryBudget,
+  type MessageStream,
+  type Part,
+} from '@moldau/core';
 import { RegionSender, RegionTraffic } from '@moldau/server';
 import { SimulatedOutlet } from './simulated-outlet.ts';
 import { SimulatedStream } from './simulated-stream.ts';
@@ -29,13 +36,14 @@ export class SimulatedSocket implements ByteStream {
     stream: MessageStream,
     addresses: Pick<ByteStream, 'localAddress' | 'remoteAddress' | 'identity'>,
     traffic = new RegionTraffic(),
+    memory?: MemoryBudget,
   ) {
     this.#stream = stream;
     if (stream instanceof SimulatedStream) stream.readBytesMax = READ_BYTES_MAX;
     // Like the kernel, the wire copies what it is given, so that the broker may reuse that memory.
     const wire = { send: (bytes: Uint8Array) => stream.send(Buffer.from(bytes)), cancel: stream.cancel.bind(stream) };
     this.#outlet = new SimulatedOutlet(wire);
-    this.#sender = new RegionSender(this.#outlet, traffic, () => this.#receiver?.drained());
+    this.#sender = new RegionSender(this.#outlet, traffic, () => this.#receiver?.drained(), memory);
     this.localAddress = addresses.localAddress;
     this.remoteAddress = addresses.remoteAddress;
     this.identity = addresses.identity;

@@ -22,6 +22,7 @@ export function withDirectories(run: RunOptions, random: SeededRandom): RunOptio
         ...(run.resizing && { 'balancer.node.lost.ms': random.pick([2000, 6000]) }),
         'log.dir.failure.timeout.ms': random.pick([1000, 30_000]),
         'replica.alter.log.dirs.io.max.bytes.per.second': random.pick([100_000, Number.MAX_SAFE_INTEGER]),
+        'log.dir.stall.timeout.ms': random.fork('stall').pick([1000, 1000, 300_000]),
       },
     },
     movePauseMs: random.pick([100, 300]),
