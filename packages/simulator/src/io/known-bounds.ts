@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { MemoryBudget, type Ports } from '@moldau/core';
 
 const PACKAGES = join(import.meta.dirname, '../../..');
-const COUNTED_BOUND = /countBoundReached\(.*'([^']+)'/g;
+const COUNTED_BOUND = /countBoundReached\(.*'([a-z-]+)'/g;
 const NOT_SIMULATED = /^simulator\/|\/(io|testing)\/|\.test\.ts$/;
 
 /** The pools of the memory budget, and the other bounds that the simulated sources count. */
