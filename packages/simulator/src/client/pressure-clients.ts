@@ -1,5 +1,5 @@
 import { type Ports, runAfter } from '@moldau/core';
-import { type Api, apis, type RequestInputOf, requestFrame } from '@moldau/kafka-protocol';
+import { type Api, type ApiName, apis, type RequestInputOf, requestFrame } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
 import { KAFKA_METHOD } from '../network/simulated-socket.ts';
 import { BURST_TOPIC } from './burst-topic.ts';
@@ -8,6 +8,7 @@ import { KafkaConnection } from './kafka-connection.ts';
 /** The last versions that have topic names. */
 export const PRODUCE_VERSION = 12;
 const FETCH_VERSION = 12;
+const METADATA_VERSION = 9;
 const TIMEOUT_MS = 30_000;
 const FETCH_BYTES = 50 << 20;
 
@@ -35,11 +36,14 @@ export function sendBurst(ports: Ports, target: BurstTarget, requests: number, b
     connection.send('produce', produceRequest(ports, target, bytes), () => {}, PRODUCE_VERSION);
 }
 
-/** Sends the first part of a Produce request, and then nothing. */
-export function sendHalfRequest(ports: Ports, target: BurstTarget, bytes: number): void {
+/** Sends the first part of a request, and then nothing. */
+export function sendHalfRequest(ports: Ports, target: BurstTarget, api: 'produce' | 'metadata', bytes: number): void {
   const stream = ports.transport.open(target.address, KAFKA_METHOD, 'data');
   stream.receive({ message() {}, closed() {} });
-  const frame = frameOf('produce', PRODUCE_VERSION, produceRequest(ports, target, bytes));
+  const frame =
+    api === 'produce'
+      ? frameOf(api, PRODUCE_VERSION, produceRequest(ports, target, bytes))
+      : frameOf(api, METADATA_VERSION, { topics: [{ name: 'x'.repeat(bytes) }] });
   stream.send(frame.subarray(0, 1 + ports.random.integer(frame.length - 1)));
 }
 
@@ -57,7 +61,7 @@ export function readSlowly(ports: Ports, { partition, address }: BurstTarget, fe
   for (let left = fetches; left > 0; left--) stream.send(frameOf('fetch', FETCH_VERSION, request));
 }
 
-function frameOf(name: 'produce' | 'fetch', apiVersion: number, request: object): Buffer {
+function frameOf(name: ApiName, apiVersion: number, request: object): Buffer {
   const header = { apiVersion, correlationId: 1, clientId: 'pressure' };
   return requestFrame(apis[name] as unknown as Api, header, request as Record<string, never>);
 }

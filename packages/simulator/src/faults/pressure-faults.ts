@@ -91,8 +91,12 @@ export const slowReaders: Fault = (context, random) => {
   });
 };
 
-export const halfRequests: Fault = (context, random) =>
-  startClients(context, 8, (ports, target) => sendHalfRequest(ports, target, random.pick([10, ...RECORD_BYTES])));
+/** Produce requests have a pool of their own, so the clients stall either in those or in another API. */
+export const halfRequests: Fault = (context, random) => {
+  const api = random.pick(['produce', 'metadata'] as const);
+  const bytes = random.pick([40, ...RECORD_BYTES]);
+  return startClients(context, 8, (ports, target) => sendHalfRequest(ports, target, api, bytes));
+};
 
 /** A broker misses a burst, and returns with a disk that is slower than its links. */
 export const returnFarBehind: Fault = (context, random, target) => {
