@@ -91,7 +91,11 @@ describe.each(Array.from({ length: 20 }, (_, seed) => seed))('a compacted log (%
   test('has the same newest values for readers of committed transactions', async () => {
     const compacted = { 'cleanup.policy': ['compact'], 'delete.retention.ms': 0 } as const;
     const machine = new FakeMachine({ ...SMALL, 'segment.bytes': 400, ...compacted }, seed);
-    const cleaner: Record<string, unknown> = { 'log.cleaner.enable': true, 'log.cleaner.backoff.ms': 500 };
+    const cleaner: Record<string, unknown> = {
+      'log.cleaner.enable': true,
+      'log.cleaner.threads': 1,
+      'log.cleaner.backoff.ms': 500,
+    };
     const open = () => machine.open({ cleanerSetting: ((name: string) => cleaner[name] ?? 1 << 20) as never });
     let log = createRiver(await open(), machine);
     const history = new TransactionHistory(machine);
