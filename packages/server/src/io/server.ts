@@ -87,6 +87,9 @@ const CLIENT_CREDIT_BYTES = 64 * 1024;
 /** A connection to a SASL listener is closed if it sends nothing for this long. */
 const SASL_SILENCE_MS = 10_000;
 
+/** Each pipelined HTTP request and response buffers this much outside the memory budget. */
+const HTTP_HIGH_WATER_BYTES = 16 * 1024;
+
 /** One node with real sockets, files and timers. */
 export class Server {
   readonly #options: ServerOptions;
@@ -347,8 +350,10 @@ async function servePages(
 ): Promise<{ readonly http: Port; readonly registry: Port | undefined }> {
   const { configuration, listeners, logger } = options;
   const bind = binder(configuration, undo);
-  const http = await bind(listeners.http, 'http.listener');
-  const registry = listeners.schemaRegistry && (await bind(listeners.schemaRegistry, 'schema.registry.listener'));
+  const http = await bind(listeners.http, 'http.listener', HTTP_HIGH_WATER_BYTES);
+  const registry =
+    listeners.schemaRegistry &&
+    (await bind(listeners.schemaRegistry, 'schema.registry.listener', HTTP_HIGH_WATER_BYTES));
   const httpPort = (port: Port): HttpPort => {
     const capped = new CappedPort(port, { connectionsMax, setting: 'http.max.connections', evictsUsed: true, logger });
     const secured = security.listener('HTTP', capped);
@@ -371,8 +376,8 @@ function peerPort(
 }
 
 function binder(configuration: Configuration, undo: (() => unknown)[]) {
-  return async (where: { readonly host: string; readonly port: number }, setting: string) => {
-    const port = await Port.bind(where, setting, configuration['socket.listen.backlog.size']);
+  return async (where: { readonly host: string; readonly port: number }, setting: string, highWaterBytes?: number) => {
+    const port = await Port.bind(where, setting, configuration['socket.listen.backlog.size'], highWaterBytes);
     undo.push(() => port.destroy());
     return port;
   };

@@ -33,7 +33,8 @@ export class SocketClaims {
   #timer: Timer | undefined;
 
   constructor(name: string, limitBytes: number, host: Host, closing: AbortSignal) {
-    this.#pool = new MemoryPool(name, limitBytes, host);
+    // In the order of arrival, a new client would wait until every stalled one before it has had its turn.
+    this.#pool = new MemoryPool(name, limitBytes, host, 'alternating');
     this.#host = host;
     closing.addEventListener('abort', () => {
       this.#pool.close();

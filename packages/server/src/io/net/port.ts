@@ -28,13 +28,21 @@ export class Port {
     });
   }
 
-  /** Port 0 selects a free port. Throws if the port cannot be bound. */
-  static async bind({ host, port }: HostAndPort, setting: string, backlog: number): Promise<Port> {
+  /**
+   * Port 0 selects a free port. Throws if the port cannot be bound. `highWaterBytes` is what each socket buffers in either
+   * direction before it applies backpressure.
+   */
+  static async bind(
+    { host, port }: HostAndPort,
+    setting: string,
+    backlog: number,
+    highWaterBytes = HIGH_WATER_BYTES,
+  ): Promise<Port> {
     const server = createServer({
       noDelay: true,
       keepAlive: true, // TCP keepalive detects clients that have vanished
       keepAliveInitialDelay: KEEP_ALIVE_MS,
-      highWaterMark: HIGH_WATER_BYTES,
+      highWaterMark: highWaterBytes,
       allowHalfOpen: false,
     });
     await new Promise<void>((resolve, reject) => {
