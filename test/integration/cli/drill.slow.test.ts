@@ -140,7 +140,8 @@ test('the drill of the runbook, and unmarked copies, leave a live cluster alone'
   await until('its objects are gone', () => objectsIn(store).every((key) => objects.includes(key)));
   for (const line of [`storage restore web --id ${prefix} --take-over`, `storage purge ${prefix} --yes`])
     expect((await inDrill(line)).stderr).toContain('restore drill');
-  await Promise.all(drill.map((node) => node.end('SIGINT')));
+  // In a controlled shutdown, the next broker would take over the deletion and mark the prefix again.
+  await Promise.all(drill.map((node) => node.end('SIGKILL')));
 
   const acknowledged = await load.stop();
   expect(acknowledged.length).toBeGreaterThan(3);
