@@ -14,11 +14,13 @@ const KEEP_ALIVE_MS = 15_000;
 export class Port {
   readonly port: number;
   readonly #server: Server;
+  readonly #highWaterBytes: number;
   readonly #sockets = new Set<Socket>();
   #batcher: AcceptBatcher | undefined;
   #serve: ((socket: Socket) => void) | undefined;
 
-  private constructor(server: Server) {
+  private constructor(server: Server, highWaterBytes: number) {
+    this.#highWaterBytes = highWaterBytes;
     this.#server = server;
     this.port = (server.address() as { port: number }).port;
     server.on('connection', (socket) => {
@@ -49,7 +51,7 @@ export class Port {
       server.once('error', (error) => reject(unusable(error, { host, port }, setting)));
       server.listen({ port, backlog, ...(host === '' ? {} : { host }) }, resolve);
     });
-    return new Port(server);
+    return new Port(server, highWaterBytes);
   }
 
   get connections(): number {
@@ -58,7 +60,7 @@ export class Port {
 
   /** Without this call the port accepts one connection per event-loop iteration, as Node does. */
   acceptInBatches(libc: Libc): void {
-    this.#batcher = new AcceptBatcher(libc, this.#server, HIGH_WATER_BYTES);
+    this.#batcher = new AcceptBatcher(libc, this.#server, this.#highWaterBytes);
   }
 
   serve(accept: (socket: Socket) => void): void {
