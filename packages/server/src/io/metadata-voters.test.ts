@@ -6,6 +6,7 @@ import {
   defaultConfiguration,
   FramePool,
   type LeaderEpoch,
+  MemoryBudget,
   type NodeId,
   type Offset,
   resolveTopicConfiguration,
@@ -46,7 +47,13 @@ async function open(): Promise<void> {
     transport: undefined as never,
   });
   const settings = resolveTopicConfiguration(defaultConfiguration(), new Map());
-  const logs = await LogManager.open({ ...ports, frames: new FramePool(ports), path, settings });
+  const logs = await LogManager.open({
+    ...ports,
+    frames: new FramePool(ports),
+    memory: new MemoryBudget(ports),
+    path,
+    settings,
+  });
   const replica = { topicId: 'AAAAAAAAAAAAAAAAAAAAAQ' as TopicId, topicName: '__cluster_metadata', partition: 0 };
   snapshots = await SnapshotFiles.open(ports.files, join(path, '__cluster_metadata-0'));
   log = new MetadataLog(logs.restore({ ...replica, settings }), snapshots, ports.clock, halt);
