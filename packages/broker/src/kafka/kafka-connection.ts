@@ -299,7 +299,9 @@ export class KafkaConnection {
   }
 
   #settleResponses(): void {
-    if (this.#isWritable && this.#responses.chargedBytes > 0) this.#responses.sent(this.#order.unwrittenBytes);
+    if (this.#responses.chargedBytes === 0) return;
+    if (this.#isWritable) this.#responses.sent(this.#order.unwrittenBytes);
+    else this.#responses.written();
   }
 
   /** Reuses the `Requester`, because most clients send the same client id in every request. */

@@ -71,3 +71,17 @@ test('a response that waits behind an earlier one stays charged', () => {
   account.close();
   expect(pools.slow.usedBytes).toBe(0);
 });
+
+test("the client's time begins when its response is written", () => {
+  const { time, evicted, connect, fill } = startNode();
+  const account = connect();
+  account.sent(account.charge([Buffer.allocUnsafeSlow(MiB)]));
+  fill();
+  connect().reserve(16 * MiB, () => {});
+  time.advance(60_000);
+  account.written();
+  time.advance(25_000);
+  expect(evicted).not.toContain(account);
+  time.advance(2000);
+  expect(evicted).toContain(account);
+});

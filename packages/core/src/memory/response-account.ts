@@ -21,6 +21,8 @@ export interface ResponseMemory {
 
 /** A client must read its responses in this time, and at this rate beyond it. */
 const UNREAD_MS = 10_000;
+/** The limit for a response that waits behind an earlier one. It is above the timeouts that clients give their requests. */
+const UNWRITTEN_MS = 120_000;
 const READ_BYTES_PER_MS = (64 * KiB) / 1000;
 
 /** Counts the memory of the responses of one connection or gRPC stream, until its socket has taken them. */
@@ -31,7 +33,10 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
   readonly #pools: ClientPools;
   readonly #evict: (reason: string) => void;
   #chargedBytes = 0;
-  #chargedAt = 0 as Instant;
+  /** The size of the charged responses, including their file regions. */
+  #totalBytes = 0;
+  /** Since when the client could read them. Undefined while they all wait behind an earlier response. */
+  #writtenAt: Instant | undefined;
   #isClosed = false;
 
   /** `evict` closes the connection. Its argument continues a sentence that begins with the client. */
@@ -69,31 +74,41 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
     }
     if (bufferBytes <= this.freeBytes || this.#isClosed) return 0;
     const bytes = retainedBytes(parts);
-    const now = this.#pools.now();
     if (this.#chargedBytes === 0) {
-      this.#chargedAt = now;
+      this.#totalBytes = 0;
+      this.#writtenAt = undefined;
       this.#pools.watch(this);
     }
-    const from = this.#chargedBytes === 0 ? instantAfter(now, UNREAD_MS) : this.deadline;
-    this.deadline = instantAfter(from, totalBytes / READ_BYTES_PER_MS);
     this.#chargedBytes += bytes;
+    this.#totalBytes += totalBytes;
     this.pool.charge(bytes);
+    this.written();
     return bytes;
+  }
+
+  /** Called when responses that had waited behind an earlier one fill the socket. The client's time begins then. */
+  written(): void {
+    if (this.#chargedBytes === 0) return;
+    this.#writtenAt ??= this.#pools.now();
+    this.deadline = instantAfter(this.#writtenAt, UNREAD_MS + this.#totalBytes / READ_BYTES_PER_MS);
   }
 
   /** Called when the socket has taken what was written to it. `unwrittenBytes` wait behind an earlier response. */
   sent(unwrittenBytes = 0): void {
-    if (this.#chargedBytes <= unwrittenBytes) return;
-    this.pool.release(this.#chargedBytes - unwrittenBytes);
-    this.#chargedBytes = unwrittenBytes;
+    if (this.#chargedBytes === 0) return;
     const pools = this.#pools;
     const now = pools.now();
-    if (unwrittenBytes > 0) {
-      this.deadline = instantAfter(now, UNREAD_MS + unwrittenBytes / READ_BYTES_PER_MS);
-      return;
+    const tookMs = now - (this.#writtenAt ?? now);
+    const keptBytes = Math.min(unwrittenBytes, this.#chargedBytes);
+    this.pool.release(this.#chargedBytes - keptBytes);
+    this.#chargedBytes = keptBytes;
+    if (keptBytes === 0) {
+      pools.unwatch(this);
+      this.pool = tookMs <= FAST_CLIENT_MS ? pools.fast : pools.slow;
+    } else if (this.#writtenAt !== undefined) {
+      this.#writtenAt = undefined;
+      this.deadline = instantAfter(now, UNWRITTEN_MS);
     }
-    pools.unwatch(this);
-    this.pool = now - this.#chargedAt <= FAST_CLIENT_MS ? pools.fast : pools.slow;
   }
 
   evict(): void {
