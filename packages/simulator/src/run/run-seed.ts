@@ -172,9 +172,10 @@ class Run {
     const unequal = unequalAtRest(members, monitor.image, workload.topic!.id) ?? unequalByKey(members, monitor.image);
     if (unequal !== undefined) throw new ViolationError(unequal);
     for (const party of parties) party.readAll?.();
-    const allRead = () => parties.every((party) => party.allRead !== false);
-    await scheduler.runUntil(scheduler.now + READING_MS[this.#options.remote ? 'remote' : 'local'], allRead);
-    return allRead() ? undefined : 'the final reads have not finished';
+    const reading = () => parties.find((party) => party.allRead === false);
+    await scheduler.runUntil(scheduler.now + READING_MS[this.#options.remote ? 'remote' : 'local'], () => !reading());
+    const unfinished = reading();
+    return unfinished && `the final reads of ${unfinished.constructor.name} have not finished`;
   }
 
   #countPairs(): void {
