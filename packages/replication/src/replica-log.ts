@@ -219,6 +219,8 @@ export type LogRead<Piece = Buffer> =
       readonly aborted?: readonly AbortedTransaction[];
       /** References that keep the pooled memory of `batches` from being reused until they are released. */
       readonly holds?: readonly Hold[] | undefined;
+      /** Keeps downloaded batches in the cache for a reader that cannot use them yet, and will read them again soon. */
+      readonly putBack?: () => void;
     }
   /** The records must be loaded from disk: at `from` if it is set, and otherwise where the read began. */
   | { readonly kind: 'cold'; readonly from?: Offset }

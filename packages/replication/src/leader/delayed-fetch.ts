@@ -212,10 +212,12 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
     const read = partition.read(partitionFetch(requested, maxBytes, bytes === 0, isCoalesced));
     if (!hasRecords(read) || allowance.admits(read, bytes)) return read;
     releaseAll(read.holds);
+    read.putBack?.();
     const lowered = Math.min(maxBytes, allowance.limitFor(requested) - bytes);
     const less = partition.read(partitionFetch(requested, lowered, bytes === 0, isCoalesced));
     if (!hasRecords(less) || allowance.admits(less, bytes)) return less;
     releaseAll(less.holds);
+    less.putBack?.();
     allowance.lacks(less.bytes);
     return nothingAt(requested.fetchOffset);
   }

@@ -89,6 +89,8 @@ export class Acquisition {
       const reached = this.#walk(read, from, Math.min(read.next, end));
       if (this.bytes > bytes) pushAll(this.holds, read.holds ?? []);
       else releaseAll(read.holds);
+      // Only a lack of memory keeps the first batch out of a response. The fetch waits for it, and reads again.
+      if (this.#isFull && this.#demand.isFirst && this.bytes === 0) read.putBack?.();
       from = reached > from ? this.#next(reached) : undefined;
     }
   }

@@ -27,6 +27,7 @@ export interface ScenarioOptions {
   readonly limits?: Partial<typeof tieringLimits>;
   /** Set for a scenario that changes the voters. */
   readonly membership?: ClusterOptions['membership'];
+  readonly memory?: ClusterOptions['memory'];
 }
 
 const SCENARIO_MS = 600_000;
@@ -54,7 +55,7 @@ export async function runScenario<Result>(
   options: ScenarioOptions,
   steps: (scenario: TieredScenario) => Promise<Result>,
 ): Promise<Result> {
-  const { nodes = 1, objects = [], isUnchecked = false, seed = 1, membership } = options;
+  const { nodes = 1, objects = [], isUnchecked = false, seed = 1, membership, memory } = options;
   const voters = Math.min(nodes, 3);
   const internal = { 'offsets.topic.replication.factor': voters, 'transaction.state.log.replication.factor': voters };
   const minimums = nodes < 3 && { 'min.insync.replicas': 1, 'transaction.state.log.min.isr': 1 };
@@ -65,6 +66,7 @@ export async function runScenario<Result>(
     settings,
     tieringLimits: { ...tieringLimits, ...options.limits },
     ...(membership && { membership }),
+    ...(memory && { memory }),
   });
   for (const [key, bytes] of objects) world.store.objects.set(key, bytes);
   const checks = new RemoteChecks(world, (topic) => topic === TOPIC);

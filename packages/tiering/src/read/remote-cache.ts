@@ -79,10 +79,11 @@ export class RemoteCache {
     this.#grant();
   }
 
-  /** Adds an entry that is not cached. An index or manifest needs no reservation, because its size is unknown before. */
+  /** Adds an entry, which counts as unread. An index or manifest needs no reservation, because its size is unknown before. */
   add(key: string, value: unknown, bytes: number, reservedBytes: number, isReadAhead = false): void {
     const keptMs = isReadAhead || this.#expired.has(key) ? KEPT_MS.again : KEPT_MS.first;
     const entry = { value, bytes, keptUntil: instantAfter(this.#ports.clock.now(), keptMs) };
+    this.#remove(key);
     this.#unread.set(key, entry);
     if (isReadAhead) this.#ahead.set(key, entry);
     this.#hold(bytes - reservedBytes);
@@ -99,6 +100,12 @@ export class RemoteCache {
   close(): void {
     this.#timer?.cancel();
     this.#queue.clear();
+  }
+
+  #remove(key: string): void {
+    this.#heldBytes -= this.#unread.get(key)?.bytes ?? 0;
+    this.#readBytes -= this.#read.get(key)?.bytes ?? 0;
+    for (const entries of [this.#unread, this.#ahead, this.#read]) entries.delete(key);
   }
 
   #markRead(key: string, entry: Entry): void {

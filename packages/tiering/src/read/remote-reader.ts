@@ -51,7 +51,14 @@ export class RemoteReader {
     if (bytes instanceof Miss) return missed(bytes, from);
     const { batches, next } = takeBatches(bytes, fetch);
     if (batches.length === 0) return nothingAt(from);
-    const served = { kind: 'served' as const, batches: [batches], bytes: batches.length, next };
+    const putBack = () => {
+      const { cache } = this.#tier.downloads;
+      const { manifestKey } = pointer;
+      if (this.held?.key !== manifestKey) cache.add(this.#cacheKey(manifestKey), manifest, manifest.encoded.length, 0);
+      cache.add(indexKey(segment), index, indexBytes(index), 0);
+      cache.add(chunkKey(segment, index.chunks[position]!), bytes, bytes.length, 0);
+    };
+    const served = { kind: 'served' as const, batches: [batches], bytes: batches.length, next, putBack };
     if (!fetch.isCommitted) return served;
     const aborted = index.aborted.filter(({ firstOffset, lastOffset }) => lastOffset >= from && firstOffset < next);
     return { ...served, aborted };
@@ -73,8 +80,7 @@ export class RemoteReader {
 
   index(segment: RemoteSegment, wake: Wake): SegmentIndex | Miss {
     const { downloads, store } = this.#tier;
-    const bytesOf = ({ chunks, aborted }: SegmentIndex) => (chunks.length + aborted.length) * INDEX_ENTRY_BYTES;
-    return downloads.pollObject(indexKey(segment), wake, () => readIndex(store, segment), bytesOf);
+    return downloads.pollObject(indexKey(segment), wake, () => readIndex(store, segment), indexBytes);
   }
 
   chunk(segment: RemoteSegment, chunk: Chunk, wake: Wake): Buffer | Miss {
@@ -116,6 +122,10 @@ export class RemoteReader {
 
 function missed({ error }: Miss, from: Offset): LogRead {
   return error === Errors.OFFSET_NOT_AVAILABLE ? nothingAt(from) : { kind: 'error', error };
+}
+
+function indexBytes({ chunks, aborted }: SegmentIndex): number {
+  return (chunks.length + aborted.length) * INDEX_ENTRY_BYTES;
 }
 
 function chunkKey(segment: RemoteSegment, { partOffset, position }: Chunk): string {

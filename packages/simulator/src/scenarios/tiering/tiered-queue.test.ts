@@ -1,4 +1,5 @@
 import type { Job, Queue } from '@moldau/client';
+import { defaultConfiguration, memoryShares } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { QueueClient } from '../../client/queue/queue-client.ts';
 import { type AcquiredRecord, QueueSession } from '../../client/queue/queue-session.ts';
@@ -103,6 +104,17 @@ test('a dead letter is written as soon as its record is downloaded, also behind 
     resume();
     await s.sleep(500);
     expect(await described(s)).toMatchObject({ deadLetters: 2, partitions: [{ lag: 0 }] });
+  }));
+
+test('a queue gets the records of a full cache after it has waited for the memory of the response', () =>
+  runScenario({ ...FULL_CACHE, memory: { ...memoryShares(defaultConfiguration()), responses: 400 } }, async (s) => {
+    await s.create({ 'local.retention.bytes': '-2' });
+    await s.admin.createQueue(QUEUE);
+    await s.write(6);
+    await s.set({ 'local.retention.bytes': '0' });
+    await s.offloaded();
+    await using queue = s.cluster.queue(QUEUE);
+    expect(deliveries(await take(queue, 6))).toEqual(['0#1', '1#1', '2#1', '3#1', '4#1', '5#1']);
   }));
 
 test('a fetch with minBytes gets a retry and a later isolated record, which do not fit into the cache together', () =>

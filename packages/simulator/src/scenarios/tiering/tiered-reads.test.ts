@@ -1,4 +1,4 @@
-import { Errors } from '@moldau/core';
+import { defaultConfiguration, Errors, memoryShares } from '@moldau/core';
 import { baseOffset, nextOffset } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
@@ -187,6 +187,20 @@ test('a missing object is a storage error, never a missing offset', () =>
     s.store.objects.set(part!, bytes);
     expect((await s.client.read(WEB, 0, 1)).map((batch) => nextOffset(batch))).toEqual([1]);
   }));
+
+test('a download stays in a full cache while its fetch waits for the memory of the response', () => {
+  const memory = { ...memoryShares(defaultConfiguration()), responses: 400 };
+  return runScenario({ memory, settings: { 'remote.log.cache.bytes': 400 } }, async (s) => {
+    await s.create({ 'local.retention.bytes': '-2' });
+    await s.write(30);
+    await s.set({ 'local.retention.bytes': '0' });
+    await s.offloaded();
+    const before = gets(s, '.log');
+    const reads = await Promise.all([0, 10, 20].map((from) => s.newClient().read(WEB, from, from + 10)));
+    expect(reads.flat()).toEqual(s.history.batches);
+    expect(gets(s, '.log') - before).toBeLessThan(40);
+  });
+});
 
 test('downloads keep to their rate', () =>
   runScenario({ settings: { 'remote.log.manager.fetch.max.bytes.per.second': 1000 } }, async (s) => {
