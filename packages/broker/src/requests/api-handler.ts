@@ -40,6 +40,8 @@ export interface RequestContext {
   readonly responseMemory?: ResponseMemory;
   /** Charges the records of the response to the memory budget, until they are sent. Call it just before the reply. */
   chargeResponse?(records: readonly Part[]): void;
+  /** Stops reading from the connection until the request is consumed. */
+  pauseUntilConsumed?(): void;
   /** Returns the memory of a Produce request to the budget before the response, because the logs now count its batches. */
   consumed?(): void;
   /** Hands over the holds on pooled memory that the response refers to. Call it at most once, before the reply. */

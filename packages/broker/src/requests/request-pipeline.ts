@@ -14,7 +14,7 @@ import type { AccessRule, AccessRules, AuthorizationContext } from '@moldau/meta
 import type { Access } from '@moldau/security';
 import type { ApiHandler, RequestContext } from './api-handler.ts';
 import type { ClientQuotas, QuotaCharge } from './client-quotas.ts';
-import type { RequestQueue } from './request-queue.ts';
+import { RETAINED_BYTES_MAX, type RequestQueue } from './request-queue.ts';
 import type { RequestScheduler } from './request-scheduler.ts';
 import type { Requester } from './requester.ts';
 
@@ -218,6 +218,11 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
     } catch (error) {
       this.failed(error);
     }
+  }
+
+  pauseUntilConsumed(): void {
+    this.#retainedBytes += RETAINED_BYTES_MAX;
+    this.#incoming.queue.retain(RETAINED_BYTES_MAX);
   }
 
   consumed(): void {

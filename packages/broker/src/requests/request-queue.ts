@@ -4,7 +4,7 @@ import type { RequestScheduler, Runnable } from './request-scheduler.ts';
 /** The limit on one client's concurrent requests. Further requests wait in its socket. */
 const IN_FLIGHT_MAX = 64;
 /** No further request starts while those in progress keep this many bytes that the memory budget does not count. */
-const RETAINED_BYTES_MAX = 32 * 1024;
+export const RETAINED_BYTES_MAX = 32 * 1024;
 
 type Step = () => void;
 

@@ -60,6 +60,10 @@ export class ClientPools {
     };
   }
 
+  after(ms: number, callback: () => void): Timer {
+    return runAfter(this.#ports, ms, callback);
+  }
+
   watch(holder: MemoryHolder): void {
     this.#holders.add(holder);
     this.#scheduleSweep();
@@ -83,7 +87,9 @@ export class ClientPools {
     const now = this.now();
     for (const holder of this.#holders) {
       const { pool, deadline } = holder;
-      if (deadline > now || !(pool.hasWaiters || pool.isOverLimit)) continue;
+      // Responses without records never wait, and show the shortage by exceeding the limit instead.
+      const isShort = pool.hasWaiters || (pool.isOverLimit && (pool === this.fast || pool === this.slow));
+      if (deadline > now || !isShort) continue;
       this.#holders.delete(holder);
       countBoundReached(this.#ports.metrics, 'stalled-client');
       holder.evict();

@@ -54,8 +54,9 @@ export function memoryShares(configuration: MemorySettings, processLimitBytes?: 
 export class MemoryBudget {
   readonly requests: ClientPools;
   readonly controlRequests: ClientPools;
-  /** Requests that would take most of their pool are read one at a time, beside the others. */
+  /** Requests that do not fit into their pool are read one at a time, beside the others. */
   readonly oversizedRequest: MemoryPool;
+  readonly oversizedControlRequest: MemoryPool;
   readonly responses: ClientPools;
   /** The part of the responses' share for file regions that cannot be sent with `sendfile`, and are read in pieces. */
   readonly regionCopies: ClientPools;
@@ -71,6 +72,7 @@ export class MemoryBudget {
     this.requests = new ClientPools('requests', shares.requests, ports);
     this.controlRequests = new ClientPools('control-requests', shares.controlRequests, ports);
     this.oversizedRequest = new MemoryPool('oversized-request', 0, ports, 'alternating');
+    this.oversizedControlRequest = new MemoryPool('oversized-control-request', 0, ports, 'alternating');
     this.responses = new ClientPools('responses', shares.responses * 0.75, ports);
     this.regionCopies = new ClientPools('region-copies', shares.responses * 0.25, ports);
     this.writes = new MemoryPool('writes', shares.writes, ports);
@@ -81,7 +83,14 @@ export class MemoryBudget {
 
   get pools(): readonly MemoryPool[] {
     const ofClients = this.#clientPools.flatMap(({ fast, slow }) => [fast, slow]);
-    return [...ofClients, this.oversizedRequest, this.writes, this.replication, this.transfers];
+    return [
+      ...ofClients,
+      this.oversizedRequest,
+      this.oversizedControlRequest,
+      this.writes,
+      this.replication,
+      this.transfers,
+    ];
   }
 
   get #clientPools(): readonly ClientPools[] {

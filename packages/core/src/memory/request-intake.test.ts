@@ -106,6 +106,13 @@ test('a stalled client is disconnected only when another waits', () => {
   expect(waiting.requests).toHaveLength(1);
 });
 
+test('a lone client may take its time with a request that is larger than its share', () => {
+  const { time, connect } = startNode();
+  const client = connect().send(10 * MiB, MiB);
+  time.advance(600_000);
+  expect(client.more(9 * MiB).requests).toHaveLength(1);
+});
+
 test('a slow client keeps its memory, and one that only trickles loses it', () => {
   const { time, connect } = startNode();
   const [slow, trickling] = [connect(), connect(), connect()].map((client) => client.send(REQUEST_BYTES, 100 * KiB));
@@ -139,6 +146,15 @@ test('requests that are larger than their share are read one at a time', () => {
   first.handle();
   time.advance(0);
   expect(second.requests).toHaveLength(1);
+});
+
+test('a slow client with a large request blocks neither a fast one, nor a large request of another API', () => {
+  const { connect } = startNode();
+  const known = connect().send();
+  known.handle();
+  for (const size of [2 * MiB, 2 * MiB, 10 * MiB]) connect().send(size, 100 * KiB);
+  expect(known.send(2 * MiB).requests).toHaveLength(1);
+  expect(connect(false).send(10 * MiB).requests).toHaveLength(1);
 });
 
 test('a connection that its owner has paused reserves nothing, and a closed one returns everything', () => {

@@ -109,10 +109,7 @@ export class RequestIntake {
   }
 
   #reserve(pools: ClientPools, size: number): void {
-    const { fast, slow } = pools;
-    // A fast client may borrow, because other fast clients may have stalled, as in a network partition.
-    const own = this.#isFast && (fast.availableBytes >= size || slow.availableBytes < size) ? fast : slow;
-    const pool = size > own.limitBytes / 2 ? this.#memory.oversizedRequest : own;
+    const pool = this.#poolFor(pools, size);
     const reservation: RequestReservation = new RequestReservation(pools, pool, size, {
       granted: () => this.#updateFlow(),
       deadline: (progressAt) =>
@@ -128,6 +125,17 @@ export class RequestIntake {
     this.#reservations.add(reservation);
     this.#current = reservation;
     this.#updateFlow();
+  }
+
+  #poolFor(pools: ClientPools, size: number): MemoryPool {
+    const { fast, slow } = pools;
+    if (this.#isFast && fast.availableBytes >= size) return fast;
+    // A fast client may borrow, because other fast clients may have stalled, as in a network partition.
+    if (slow.availableBytes >= size) return slow;
+    if (this.#isFast && size <= fast.limitBytes) return fast;
+    // A larger request would make all others wait until the slow clients have emptied their pool.
+    if (size <= slow.limitBytes / 2) return slow;
+    return pools === this.#memory.requests ? this.#memory.oversizedRequest : this.#memory.oversizedControlRequest;
   }
 
   #updateFlow(): void {

@@ -85,3 +85,38 @@ test("the client's time begins when its response is written", () => {
   time.advance(2000);
   expect(evicted).toContain(account);
 });
+
+test.each([
+  [14, 0],
+  [300, 6250],
+])('when %d fast clients stop reading, another waits %d ms', (count, waitMs) => {
+  const { time, connect } = startNode();
+  const [healthy, ...stalled] = Array.from({ length: count + 1 }, connect);
+  for (const account of [healthy!, ...stalled]) {
+    account.charge([Buffer.allocUnsafeSlow(MiB)]);
+    account.sent();
+  }
+  for (const account of stalled) account.charge([Buffer.allocUnsafeSlow(account.allowanceBytes)]);
+  let isGranted = false;
+  healthy!.reserve(MiB, () => (isGranted = true));
+  time.advance(waitMs);
+  expect(isGranted).toBe(true);
+});
+
+test('a fetch that gives up waiting keeps the place of its connection for the next one', () => {
+  const { time, pools, connect } = startNode();
+  pools.slow.charge(16 * MiB);
+  const [large, other] = [connect(), connect()];
+  const granted: string[] = [];
+  large.reserve(8 * MiB, () => granted.push('first')).release();
+  other.reserve(MiB, () => granted.push('other'));
+  pools.slow.release(8 * MiB);
+  time.advance(100);
+  const second = large.reserve(8 * MiB, () => granted.push('second'));
+  time.advance(0);
+  expect(granted).toEqual(['second']);
+  second.release();
+  large.reserve(16 * MiB, () => granted.push('abandoned')).release();
+  time.advance(2000);
+  expect([granted, pools.slow.usedBytes, pools.slow.hasWaiters]).toEqual([['second', 'other'], 9 * MiB, false]);
+});

@@ -1,6 +1,6 @@
 import { KiB, MiB } from '../configuration/setting.ts';
 import type { Instant } from '../ids.ts';
-import type { Hold, Part } from '../ports.ts';
+import type { Hold, Part, Timer } from '../ports.ts';
 import { isRegion } from '../regions.ts';
 import { instantAfter } from '../time.ts';
 import { type ClientPools, FAST_CLIENT_MS, type MemoryHolder } from './client-pools.ts';
@@ -19,31 +19,54 @@ export interface ResponseMemory {
   reserve(bytes: number, granted: () => void): Hold;
 }
 
-/** A client must read its responses in this time, and at this rate beyond it. */
-const UNREAD_MS = 10_000;
+/** The time in which a client must read its responses. It is shorter in the pool that other fast clients depend on. */
+const SLOW_READ = { baseMs: 10_000, bytesPerMs: (64 * KiB) / 1000 };
+const FAST_READ = { baseMs: 4000, bytesPerMs: (512 * KiB) / 1000 };
 /** The limit for a response that waits behind an earlier one. It is above the timeouts that clients give their requests. */
 const UNWRITTEN_MS = 120_000;
-const READ_BYTES_PER_MS = (64 * KiB) / 1000;
+
+/** A client whose fetch has given up waiting keeps its place in the line for this long. */
+const PLACE_KEPT_MS = 2000;
+
+interface Claim {
+  readonly bytes: number;
+  hold: Hold | undefined;
+  isGranted: boolean;
+  /** Undefined while no fetch waits for the claim. */
+  granted: (() => void) | undefined;
+  timer: Timer | undefined;
+}
 
 /** Counts the memory of the responses of one connection or gRPC stream, until its socket has taken them. */
 export class ResponseAccount implements ResponseMemory, MemoryHolder {
-  /** It changes only while nothing is charged. */
-  pool: MemoryPool;
   deadline = 0 as Instant;
   readonly #pools: ClientPools;
   readonly #evict: (reason: string) => void;
+  #isFast = false;
+  #chargedPool: MemoryPool;
   #chargedBytes = 0;
   /** The size of the charged responses, including their file regions. */
   #totalBytes = 0;
   /** Since when the client could read them. Undefined while they all wait behind an earlier response. */
   #writtenAt: Instant | undefined;
+  /** Without it, a batch that needs more than the pool frees during one fetch would never be sent. */
+  #keptClaim: Claim | undefined;
   #isClosed = false;
 
   /** `evict` closes the connection. Its argument continues a sentence that begins with the client. */
   constructor(pools: ClientPools, evict: (reason: string) => void) {
     this.#pools = pools;
-    this.pool = pools.slow;
+    this.#chargedPool = pools.slow;
     this.#evict = evict;
+  }
+
+  /** A fast client may borrow half of the other pool, because other fast clients may have stopped reading. */
+  get pool(): MemoryPool {
+    if (this.#chargedBytes > 0) return this.#chargedPool;
+    const { fast, slow } = this.#pools;
+    const borrows =
+      fast.availableBytes < Math.min(MiB, fast.limitBytes / 4) && slow.availableBytes > slow.limitBytes / 2;
+    return this.#isFast && !borrows ? fast : slow;
   }
 
   get freeBytes(): number {
@@ -62,7 +85,50 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
   }
 
   reserve(bytes: number, granted: () => void): Hold {
-    return this.#pools.reserve(this.pool, bytes, granted);
+    const claim = this.#takeKeptClaim(bytes) ?? this.#newClaim(bytes);
+    let state: 'waiting' | 'granted' | 'released' = 'waiting';
+    claim.granted = () => {
+      state = 'granted';
+      granted();
+    };
+    if (claim.isGranted) claim.timer = this.#pools.after(0, claim.granted);
+    return {
+      release: () => {
+        if (state === 'granted') claim.hold!.release();
+        else if (state === 'waiting') this.#keep(claim);
+        state = 'released';
+      },
+    };
+  }
+
+  #newClaim(bytes: number): Claim {
+    const claim: Claim = { bytes, hold: undefined, isGranted: false, granted: undefined, timer: undefined };
+    claim.hold = this.#pools.reserve(this.pool, bytes, () => {
+      claim.isGranted = true;
+      claim.granted?.();
+    });
+    return claim;
+  }
+
+  #keep(claim: Claim): void {
+    this.#dropKeptClaim();
+    claim.granted = undefined;
+    claim.timer?.cancel();
+    this.#keptClaim = claim;
+    if (this.#isClosed) this.#dropKeptClaim();
+    else claim.timer = this.#pools.after(PLACE_KEPT_MS, () => this.#dropKeptClaim());
+  }
+
+  #takeKeptClaim(bytes: number): Claim | undefined {
+    const claim = this.#keptClaim;
+    if (claim === undefined || claim.bytes < bytes) return undefined;
+    claim.timer?.cancel();
+    this.#keptClaim = undefined;
+    return claim;
+  }
+
+  #dropKeptClaim(): void {
+    this.#takeKeptClaim(0)?.hold?.release();
   }
 
   /** Charges the parts of a response. Returns the charged bytes, which are 0 for a small one. */
@@ -75,6 +141,7 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
     if (bufferBytes <= this.freeBytes || this.#isClosed) return 0;
     const bytes = retainedBytes(parts);
     if (this.#chargedBytes === 0) {
+      this.#chargedPool = this.pool;
       this.#totalBytes = 0;
       this.#writtenAt = undefined;
       this.#pools.watch(this);
@@ -90,7 +157,8 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
   written(): void {
     if (this.#chargedBytes === 0) return;
     this.#writtenAt ??= this.#pools.now();
-    this.deadline = instantAfter(this.#writtenAt, UNREAD_MS + this.#totalBytes / READ_BYTES_PER_MS);
+    const { baseMs, bytesPerMs } = this.#chargedPool === this.#pools.fast ? FAST_READ : SLOW_READ;
+    this.deadline = instantAfter(this.#writtenAt, baseMs + this.#totalBytes / bytesPerMs);
   }
 
   /** Called when the socket has taken what was written to it. `unwrittenBytes` wait behind an earlier response. */
@@ -104,7 +172,7 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
     this.#chargedBytes = keptBytes;
     if (keptBytes === 0) {
       pools.unwatch(this);
-      this.pool = tookMs <= FAST_CLIENT_MS ? pools.fast : pools.slow;
+      this.#isFast = tookMs <= FAST_CLIENT_MS;
     } else if (this.#writtenAt !== undefined) {
       this.#writtenAt = undefined;
       this.deadline = instantAfter(now, UNWRITTEN_MS);
@@ -117,6 +185,7 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
 
   close(): void {
     this.#isClosed = true;
+    this.#dropKeptClaim();
     this.sent();
   }
 }

@@ -143,6 +143,8 @@ function appendBatches(
     const { connection } = context;
     if (admission.tryAdmit(connection, withoutFault())) return admitted(timeoutMs);
     const claim = { connection, partitions: withoutFault(), timeoutMs, outlivesConnection: acks === 0 };
+    // Such a producer disconnects once it has sent everything. The end is then read only after its last records.
+    if (acks === 0) context.pauseUntilConsumed?.();
     context.whenAbandoned(admission.wait(claim, context.guard(admitted)));
   });
 }

@@ -130,6 +130,16 @@ describe('a leader whose disk is behind', () => {
     expect(names(1)).toEqual(['unacknowledged']);
   });
 
+  test('does not read on, and so cannot see the end of the connection, while a request with acks=0 waits', () => {
+    const { cluster, leader, send, names, fill } = slowCluster();
+    fill();
+    const client = send(leader.connect(), 'last', { partition: 1, acks: 0, bytes: 2000 });
+    expect(client.connection.isPaused).toBe(true);
+    leader.log(WEB).release();
+    cluster.run(50);
+    expect([names(1), client.connection.isPaused]).toEqual([['last'], false]);
+  });
+
   test('stops waiting when the partition gets another leader', () => {
     const { cluster, leader, send, fill } = slowCluster({ replicas: [1, 2] });
     fill();
