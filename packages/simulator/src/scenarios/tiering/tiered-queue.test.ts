@@ -110,11 +110,20 @@ test('a queue gets the records of a full cache after it has waited for the memor
   runScenario({ ...FULL_CACHE, memory: { ...memoryShares(defaultConfiguration()), responses: 400 } }, async (s) => {
     await s.create({ 'local.retention.bytes': '-2' });
     await s.admin.createQueue(QUEUE);
-    await s.write(6);
+    await s.write(14);
     await s.set({ 'local.retention.bytes': '0' });
     await s.offloaded();
     await using queue = s.cluster.queue(QUEUE);
-    expect(deliveries(await take(queue, 6))).toEqual(['0#1', '1#1', '2#1', '3#1', '4#1', '5#1']);
+    let jobs: Job[] | undefined;
+    void take(queue, 2).then((taken) => (jobs = taken));
+    // The downloads of these consumers wait for the room of the queue's chunk.
+    const consume = async (from: number) => {
+      const client = s.newClient();
+      for (let left = 20; left > 0 && jobs === undefined; left--) await client.read(WEB, from, from + 4);
+      return deliveries(jobs ?? []);
+    };
+    const seen = await Promise.all([2, 6, 10].map(consume));
+    expect(seen).toEqual(Array(3).fill(['0#1', '1#1']));
   }));
 
 test('a fetch with minBytes gets a retry and a later isolated record, which do not fit into the cache together', () =>
