@@ -34,7 +34,8 @@ export class Tier {
     this.lifetime = new Lifetime(host);
     this.store = new RemoteStore(new StoreRequests(host, this.lifetime), this.lifetime);
     this.marker = new StoreMarker(host, this.store, this.lifetime);
-    this.downloads = new Downloads(host, this.lifetime, host.configuration['remote.log.cache.bytes'], this.store);
+    const cacheBytes = host.configuration['remote.log.cache.bytes'];
+    this.downloads = new Downloads(host, this.lifetime, cacheBytes, this.store, this.limits.downloadsMax);
     this.uploadThrottle = new Throttle(host, 'remote.log.manager.copy.max.bytes.per.second');
     this.downloadThrottle = new Throttle(host, 'remote.log.manager.fetch.max.bytes.per.second');
   }

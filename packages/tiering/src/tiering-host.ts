@@ -15,6 +15,8 @@ export interface TieringLimits {
   readonly deleteAgainMs: number;
   /** How often a leader sweeps its partition when nothing has failed. */
   readonly sweepIntervalMs: number;
+  /** Lowers the number of downloads that run at once. */
+  readonly downloadsMax?: number;
 }
 
 export const DEFAULT_LIMITS: TieringLimits = {

@@ -94,8 +94,12 @@ export const slowReaders: Fault = (context, random) => {
 /** Produce requests have a pool of their own, so the clients stall either in those or in another API. */
 export const halfRequests: Fault = (context, random) => {
   const api = random.pick(['produce', 'metadata'] as const);
-  const bytes = random.pick([40, ...RECORD_BYTES]);
-  return startClients(context, 8, (ports, target) => sendHalfRequest(ports, target, api, bytes));
+  const memory = context.members.find(({ running }) => running)?.running?.memory;
+  const pool = memory?.[api === 'produce' ? 'requests' : 'controlRequests'].slow;
+  // A few requests of this size fill the pool. Those above half of it wait in the line for oversized requests instead.
+  const filling = Math.min(Math.floor((pool?.limitBytes ?? 0) / 3), Math.max(...RECORD_BYTES));
+  const bytes = random.chance(0.5) ? filling : random.pick([40, ...RECORD_BYTES]);
+  return startClients(context, 12, (ports, target) => sendHalfRequest(ports, target, api, bytes));
 };
 
 /** A broker misses a burst, and returns with a disk that is slower than its links. */

@@ -18,6 +18,7 @@ function withObjectStore(common: RunOptions, random: SeededRandom): RunOptions {
         partBytes: random.pick([2, 5]) * chunkBytes,
         deleteAgainMs: 15_000,
         sweepIntervalMs: 20_000,
+        ...(random.fork('downloads').chance(0.5) && { downloadsMax: 4 }),
       },
       settings: {
         ...common.cluster.settings,

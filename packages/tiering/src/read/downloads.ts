@@ -59,9 +59,16 @@ export class Downloads {
   readonly #lifetime: Lifetime;
   readonly #store: StoreHealth;
   readonly #misses = new Map<string, Miss>();
-  readonly #slots = new Slots(RUNNING_MAX, () => countBoundReached(this.#host.metrics, 'downloads'));
+  readonly #slots: Slots;
 
-  constructor(host: Host, lifetime: Lifetime, cacheBytes: number, store: StoreHealth = { isFailing: false }) {
+  constructor(
+    host: Host,
+    lifetime: Lifetime,
+    cacheBytes: number,
+    store: StoreHealth = { isFailing: false },
+    runningMax = RUNNING_MAX,
+  ) {
+    this.#slots = new Slots(runningMax, () => countBoundReached(host.metrics, 'downloads'));
     this.#store = store;
     this.#host = host;
     this.#lifetime = lifetime;
