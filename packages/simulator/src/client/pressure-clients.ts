@@ -11,6 +11,8 @@ const FETCH_VERSION = 12;
 const METADATA_VERSION = 9;
 const TIMEOUT_MS = 30_000;
 const FETCH_BYTES = 50 << 20;
+/** The other clients of the same fault have sent their whole request by then. */
+const FAST_CLIENT_PAUSE_MS = 500;
 
 /** A partition of the burst topic, with the client address of its leader. */
 export interface BurstTarget {
@@ -36,15 +38,26 @@ export function sendBurst(ports: Ports, target: BurstTarget, requests: number, b
     connection.send('produce', produceRequest(ports, target, bytes), () => {}, PRODUCE_VERSION);
 }
 
+export interface HalfRequest {
+  readonly api: 'produce' | 'metadata';
+  readonly bytes: number;
+  /** The client first sends a whole request in two parts, so that the broker counts it as fast. */
+  readonly beginsFast: boolean;
+}
+
 /** Sends the first part of a request, and then nothing. */
-export function sendHalfRequest(ports: Ports, target: BurstTarget, api: 'produce' | 'metadata', bytes: number): void {
+export function sendHalfRequest(ports: Ports, target: BurstTarget, { api, bytes, beginsFast }: HalfRequest): void {
   const stream = ports.transport.open(target.address, KAFKA_METHOD, 'data');
   stream.receive({ message() {}, closed() {} });
   const frame =
     api === 'produce'
       ? frameOf(api, PRODUCE_VERSION, produceRequest(ports, target, bytes))
       : frameOf(api, METADATA_VERSION, { topics: [{ name: 'x'.repeat(bytes) }] });
-  stream.send(frame.subarray(0, 1 + ports.random.integer(frame.length - 1)));
+  const half = frame.subarray(0, 1 + ports.random.integer(frame.length - 1));
+  stream.send(half);
+  if (!beginsFast) return;
+  stream.send(frame.subarray(half.length));
+  runAfter(ports, FAST_CLIENT_PAUSE_MS, () => stream.send(half));
 }
 
 /** Fetches the whole partition several times at once, and pauses after each part of the responses. */

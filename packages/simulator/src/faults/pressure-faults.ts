@@ -99,7 +99,13 @@ export const halfRequests: Fault = (context, random) => {
   // A few requests of this size fill the pool. Those above half of it wait in the line for oversized requests instead.
   const filling = Math.min(Math.floor((pool?.limitBytes ?? 0) / 3), Math.max(...RECORD_BYTES));
   const bytes = random.chance(0.5) ? filling : random.pick([40, ...RECORD_BYTES]);
-  return startClients(context, 12, (ports, target) => sendHalfRequest(ports, target, api, bytes));
+  const request = { api, bytes, beginsFast: random.chance(0.5) };
+  let first: BurstTarget | undefined;
+  return startClients(context, 8, (ports, target) => {
+    first ??= target;
+    // Fast clients borrow from the other pool, so it takes all of them to fill both pools of one broker.
+    sendHalfRequest(ports, request.beginsFast ? first : target, request);
+  });
 };
 
 /** A broker misses a burst, and returns with a disk that is slower than its links. */
