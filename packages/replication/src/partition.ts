@@ -68,6 +68,8 @@ export class Partition {
   #role: ReplicaRole = { kind: 'offline', leaderEpoch: NO_EPOCH };
   #minInsyncReplicas = 1;
   #failed = false;
+  /** Whether a DeleteRecords request may wait until the log start offset is durable. */
+  #awaitsStartFlush = false;
   /** The offset after the last append with acks=1 since this broker became the leader. */
   #acksOneEnd = NO_OFFSET;
   /** Which offset of a replica advances the high watermark: flushed or written, depending on `log.durability` (P2). */
@@ -288,6 +290,7 @@ export class Partition {
   deleteRecords(offset: Offset): ErrorCode {
     if (this.#role.kind !== 'leader') return Errors.NOT_LEADER_OR_FOLLOWER;
     if (offset < 0 || offset > this.highWatermark) return Errors.OFFSET_OUT_OF_RANGE;
+    this.#awaitsStartFlush = true;
     if (offset > this.logStartOffset) {
       (this.remote ?? this.log).raiseStartOffset(offset);
       this.#notifyWatchers('log-start');
@@ -295,9 +298,10 @@ export class Partition {
     return Errors.NONE;
   }
 
-  /** The smallest log start offset in the ISR. */
+  /** The smallest log start offset in the ISR. The leader's own counts once it is durable. */
   get lowWatermark(): Offset {
-    return this.#role.kind === 'leader' ? this.#role.lowWatermark(this.logStartOffset) : NO_OFFSET;
+    const own = this.remote?.startOffset ?? this.log.flushedStartOffset ?? this.log.startOffset;
+    return this.#role.kind === 'leader' ? this.#role.lowWatermark(own) : NO_OFFSET;
   }
 
   // --- followers of this leader
@@ -348,6 +352,10 @@ export class Partition {
   logAdvanced(now: Instant): void {
     const role = this.#role;
     if (role.kind !== 'leader') return;
+    if (this.#awaitsStartFlush) {
+      this.#awaitsStartFlush = (this.log.flushedStartOffset ?? this.log.startOffset) < this.log.startOffset;
+      this.#notifyWatchers('log-start');
+    }
     const before = role.position(this.#host.nodeId);
     this.#reportSelf(role, now);
     // A write that must still be flushed cannot move the high watermark.

@@ -45,6 +45,8 @@ export interface ReplicaLog {
   /** The batches that wait for the disk. Without it, appends never wait. */
   readonly backlog?: LogBacklog | undefined;
   readonly startOffset: Offset;
+  /** The start offset that survives a crash. In-memory logs omit it. */
+  readonly flushedStartOffset?: Offset;
   /** The log end offset: the offset that the next record gets. */
   readonly endOffset: Offset;
   /** Records below this offset survive a crash of the process. */

@@ -43,6 +43,8 @@ export interface NodeOptions {
   readonly metadataPartBytes?: number | undefined;
   /** The size limit of the cache of record batches. The simulator lowers it, because it has few records. */
   readonly cacheBytesMax?: number | undefined;
+  /** The disk space that a file keeps for the metadata log. The simulator lowers it, because its files are in memory. */
+  readonly metadataBallastBytes?: number | undefined;
   /** How many segment files may stay open while unused. It depends on the process's limit on file descriptors. */
   readonly idleFilesMax?: number | undefined;
   /** How many logs may keep a segment file open because no flush is due. It depends on the same limit. */

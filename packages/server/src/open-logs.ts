@@ -16,6 +16,8 @@ import { withPacedFlushes } from './paced-flushes.ts';
 const REGION_BYTES_MIN = 32 * 1024;
 /** A read needs the transaction indexes of several segments at once. */
 const INDEX_BYTES_MIN = 4 * 1024 * 1024;
+/** A restart changes each partition of the broker twice. This is enough for tens of thousands. */
+const METADATA_BALLAST_BYTES = 4 * 1024 * 1024;
 
 /** Opens and recovers the node's log directories. */
 export async function openLogs(
@@ -36,6 +38,7 @@ export async function openLogs(
     memory: ports.memory,
     cacheBytesMax: options.cacheBytesMax ?? ports.memory.cacheBytes,
     indexBytesMax: Math.max(ports.memory.cacheBytes, INDEX_BYTES_MIN),
+    metadataBallastBytes: options.metadataBallastBytes ?? METADATA_BALLAST_BYTES,
     idleFilesMax: options.idleFilesMax,
     unflushedLogsMax: options.unflushedLogsMax,
     clock,

@@ -17,7 +17,7 @@ const FILL_INTERVAL_MS = 5;
 
 /**
  * Another program takes every byte of the only node's disk, and keeps it. DeleteRecords must make room, and an
- * idempotent producer must continue, whether the node is killed before or after that.
+ * idempotent producer must continue, whether the node is killed before or after that, and if it starts on the full disk.
  */
 export const fullDiskFreed: Scenario = {
   name: 'full-disk-freed',
@@ -44,7 +44,10 @@ export const fullDiskFreed: Scenario = {
       await topic.write(end, end + 3);
       const { byTime } = await topic.observe();
       if (String(byTime) !== String([end, end + 1, end + 2])) throw new Error(`the log has the offsets ${byTime}`);
-      return `the disk had room ${seconds} s after DeleteRecords, and the producer continued through two kills`;
+
+      rmSync(fillerOf(node));
+      await deleteAfterRestartOnFullDisk(node, disk, end + 3);
+      return `the disk had room ${seconds} s after DeleteRecords, and after a restart too; the producer continued through the kills`;
     } finally {
       disk.remove();
     }
@@ -63,7 +66,6 @@ async function deleteOnFullDisk(node: NodeProcess, disk: SmallDisk, from: number
   try {
     if ((await topic.send(end)).errorCode === Errors.NONE) throw new Error('the full disk accepted a batch');
     await topic.deleteBelow(end);
-    // As in Kafka, the response does not wait until the new log start offset is durable.
     const isKept = (name: string) => Number.parseInt(name, 10) >= end;
     const replica = join(node.dir, `${ProbedTopic.NAME}-0`);
     await until('the segments are deleted on a full disk', () => segmentNames(replica).every(isKept) && disk.isFull);
@@ -71,6 +73,21 @@ async function deleteOnFullDisk(node: NodeProcess, disk: SmallDisk, from: number
     clearInterval(filling);
   }
   return end;
+}
+
+/** The node is killed as soon as it has responded. Its next start removes the deleted segments at once. */
+async function deleteAfterRestartOnFullDisk(node: NodeProcess, disk: SmallDisk, from: number): Promise<void> {
+  const topic = new ProbedTopic(node);
+  const end = from + 2 * BATCHES;
+  await topic.write(from, end);
+  await node.end('SIGTERM');
+  fill(node);
+  if (!disk.isFull) throw new Error('the disk is not full');
+  await node.launch().ready();
+  await topic.deleteBelow(end);
+  await restart(node, 'SIGKILL');
+  await until('the deletion frees the disk', () => freeBytes(node) >= FREED_BYTES_MIN);
+  await topic.write(end, end + 1);
 }
 
 function fill(node: NodeProcess): void {

@@ -113,6 +113,7 @@ export function nodeOptions(
     partitionsPerTurn: PARTITIONS_PER_TURN,
     metadataPartBytes,
     cacheBytesMax,
+    metadataBallastBytes: 256 * 1024,
     regionBytesMin,
     journal,
     tieringLimits: options.tieringLimits,

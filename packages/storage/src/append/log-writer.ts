@@ -440,10 +440,11 @@ export class LogWriter implements DurabilityWriter {
   }
 
   /** Writes the indexes, the leader epoch checkpoint and a producer snapshot. */
-  async save(): Promise<void> {
+  async save(failed?: (error: IoError) => void): Promise<void> {
     if (this.isResetting || !this.#files.exists) return;
     this.unsavedBytes = 0;
     await this.#files.save(this.#host.sidecars()).catch((error: IoError) => {
+      failed?.(error);
       this.unsavedBytes++; // A clean shutdown then tries again.
       if (!isRetriable(error)) this.#directory.fail(error);
     });
@@ -478,6 +479,7 @@ export class LogWriter implements DurabilityWriter {
     for (const { reject } of this.#drained.splice(0)) reject(error);
     this.deferred.rejectWaiters(error);
     this.#directory.journal?.makeRoom();
+    if (error.code === 'ENOSPC' && this.#isMetadataLog) this.#directory.metadataBallast?.release();
     if (error.code === 'EMFILE' || error.code === 'ENFILE') this.#directory.unflushedLogs.flushAll();
     const { clock, timers } = this.#directory;
     const deadline = (clock.now() + DISK_FULL_RETRY_MS) as ReturnType<typeof clock.now>;

@@ -40,6 +40,11 @@ export class DiskReserve {
     });
   }
 
+  /** Called when the disk has turned out to be full. The other logs then write nothing until the next `refresh`. */
+  exhaust(): void {
+    if (this.space !== undefined) this.#availableBytes = Math.min(this.#availableBytes, 0);
+  }
+
   /** Claims space before a write. Returns an `ENOSPC` error if the write would use the reserve. */
   take(bytes: number, log: object): IoError | undefined {
     if (log === this.reservedFor) return undefined;

@@ -33,6 +33,7 @@ import { MARKER_FILE, readMarker } from './directory-marker.ts';
 import { DiskReserve } from './disk-reserve.ts';
 import { DiskStall } from './disk-stall.ts';
 import { CallLimit, limitedFiles, type SharedCalls } from './limited-files.ts';
+import { MetadataBallast } from './metadata-ballast.ts';
 import { ReplicaCheckpoints } from './replica-checkpoints.ts';
 import { NAME_BYTES_MAX, ReplicaDirectories } from './replica-directories.ts';
 
@@ -79,6 +80,8 @@ export interface LogDirectoryOptions {
   readonly beforeGaps?: () => Promise<void>;
   /** If false, each log flushes its own segments. An existing journal is still replayed. */
   readonly journal?: JournalOptions | false;
+  /** The size of the file that keeps space for the metadata log in the home directory. If omitted, there is none. */
+  readonly metadataBallastBytes?: number;
   /** Set for a home directory that shares the I/O threads with other directories. */
   readonly hasOthers?: boolean;
 }
@@ -114,6 +117,7 @@ export class LogDirectory {
   readonly loadedTransactionIndexes: LoadedIndexes;
   readonly snapshotIntervalBytes: number;
   readonly reserve: DiskReserve;
+  readonly metadataBallast: MetadataBallast | undefined;
   readonly readSlots: Slots;
   readonly searches: TimestampSearches;
   readonly replicas: ReplicaDirectories;
@@ -163,6 +167,8 @@ export class LogDirectory {
     this.frames = options.frames;
     this.regionBytesMin = options.regionBytesMin;
     this.reserve = new DiskReserve(files, options.path);
+    const ballastBytes = home ? undefined : options.metadataBallastBytes;
+    this.metadataBallast = ballastBytes === undefined ? undefined : new MetadataBallast(this, ballastBytes);
     this.cache = home?.cache ?? new BatchCache(cacheBytesMax, options.frames);
     this.backlog = new DirectoryBacklog(options, this.blocked, home?.backlog);
     this.flusher = new Flusher(

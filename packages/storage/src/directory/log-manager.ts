@@ -139,6 +139,7 @@ export class LogManager {
   static async open(options: LogManagerOptions): Promise<LogManager> {
     const manager = new LogManager(options);
     await options.files.makeDirectory(options.path);
+    await manager.#home.metadataBallast?.open();
     manager.#cleanShutdownEpoch = options.state.get(CLEAN_SHUTDOWN) as BrokerEpoch | undefined;
     const checkpoints = manager.#home.checkpoints.all();
     // Remove the clean-shutdown marker before any append, or a crash would look like a clean shutdown. This flush also
@@ -300,6 +301,7 @@ export class LogManager {
       if (error === null) this.#checkpointStatus.resumed();
       else if (isRetriable(error)) this.#checkpointStatus.stopped(error);
       else this.#home.fail(error);
+      if (error?.code === 'ENOSPC') this.#home.metadataBallast?.release();
     };
     this.checkpointLogs(moved, done);
     // The store repeats a failed write by itself. An empty write completes when that one has.
@@ -360,7 +362,9 @@ export class LogManager {
     this.#scrubber.stop();
     this.#cleaner.stop();
     for (const { removals } of this.#all) removals.close();
-    return Promise.all([this.directories?.moves.stop(), ...this.#online.map(({ journal }) => journal?.stop())]);
+    const moves = this.directories?.moves.stop();
+    const journals = this.#online.map(({ journal }) => journal?.stop());
+    return Promise.all([moves, ...journals, this.#home.metadataBallast?.settled()]);
   }
 
   /** Replays the journal of a directory, and recovers its replicas. */
@@ -464,6 +468,7 @@ export class LogManager {
     for (const directory of this.#online) directory.reportBlockedLogs();
     void limitProducerHistory(this.#logs, this.#options.unflushedBatchesMax ?? 250_000);
     this.#scrubber.tick();
+    this.#home.metadataBallast?.tick();
     this.#home.reserve.refresh();
     this.directories?.probe();
     for (const directory of this.#all) directory.watchForStall();

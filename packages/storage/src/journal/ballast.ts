@@ -6,10 +6,16 @@ export const BALLAST_FILE = 'journal.ballast';
 export const BLOCK_BYTES = 4096;
 const BYTES_MAX = 32 * 1024 * 1024;
 
+interface BallastHost {
+  readonly files: FileSystem;
+  readonly logger: Logger;
+  readonly path: string;
+}
+
 /**
- * A file of zeros that keeps disk space for deferred writes. If another program filled the disk, they could not be written
- * until the journal is removed, and the journal could not be removed until they are written. An error only causes a
- * warning, because no record depends on this file.
+ * A file of zeros that keeps disk space from other programs. The journal has one for deferred writes: on a full disk, they
+ * could not be written until the journal is removed, and the journal could not be removed until they are written. An error
+ * only causes a warning, because no record depends on this file.
  */
 export class Ballast {
   /** The space that the deferred writes need at present. */
@@ -24,14 +30,24 @@ export class Ballast {
   /** The changes of the file run in order. */
   #changed: Promise<void> = Promise.resolve();
 
-  constructor({ files, logger, path }: { readonly files: FileSystem; readonly logger: Logger; readonly path: string }) {
+  constructor({ files, logger, path }: BallastHost, name = BALLAST_FILE) {
     this.#files = files;
     this.#logger = logger;
-    this.#path = `${path}/${BALLAST_FILE}`;
+    this.#path = `${path}/${name}`;
   }
 
   get exists(): boolean {
     return this.#exists;
+  }
+
+  /** Resolves when the changes of the file so far have ended. */
+  get settled(): Promise<void> {
+    return this.#changed;
+  }
+
+  /** Called if an earlier process has left the file. */
+  adopt(): void {
+    this.#exists = true;
   }
 
   /** Whether the file has the space for one more deferred write of this size. */
@@ -77,7 +93,7 @@ export class Ballast {
       },
       (error) => {
         if (!this.#isFailing)
-          this.#logger.warn('cannot resize the file that keeps disk space for the journal; retrying', {
+          this.#logger.warn('cannot resize a file that reserves disk space; retrying', {
             file: this.#path,
             ...errorFields(error),
           });

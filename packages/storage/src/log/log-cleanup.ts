@@ -1,4 +1,4 @@
-import type { Offset, Timestamp, TopicConfiguration } from '@moldau/core';
+import type { Offset, PartStatus, Timestamp, TopicConfiguration } from '@moldau/core';
 import type { LogWriter } from '../append/log-writer.ts';
 import { type CleaningHistory, isCompacted, NOTHING_CLEANED } from '../compaction/compaction-state.ts';
 import { SegmentCopy } from '../compaction/segment-copy.ts';
@@ -40,6 +40,8 @@ export interface LogCleanupHost extends RebuiltLog {
  */
 export type Replacement = 'done' | 'pinned' | 'stale';
 
+const SNAPSHOT_PART = 'producer snapshot writer';
+
 /** Deletes a log's segments by age and size, and replaces segments with their compacted copies. */
 export class LogCleanup {
   cleaned: CompactionOffsets = NEVER_CLEANED;
@@ -51,6 +53,7 @@ export class LogCleanup {
   readonly #writer: LogWriter;
   readonly #log: LogCleanupHost;
   #isSaving = false;
+  #snapshotStatus: PartStatus | undefined;
 
   constructor(files: ReplicaFiles, writer: LogWriter, log: LogCleanupHost) {
     this.#files = files;
@@ -116,12 +119,22 @@ export class LogCleanup {
 
   /** Called about once a second. Retries the start snapshot, which an idle log would otherwise lose in a crash. */
   tick(): void {
-    if (this.#files.unsavedStartSnapshot === undefined || this.#isSaving) return;
+    if (this.#files.unsavedStartSnapshot === undefined) return this.#snapshotStatus?.resumed();
+    if (this.#isSaving) return;
     this.#isSaving = true;
+    const { topicName, partition } = this.#log.checkpoint;
+    const status =
+      this.#snapshotStatus ?? this.#directory.stoppedParts.track(SNAPSHOT_PART, `${topicName}-${partition}`);
+    this.#snapshotStatus = status;
     this.#writer.run(async () => {
-      await this.#writer.save();
+      await this.#writer.save((error) => this.#writer.isOpen && status.stopped(error));
       this.#isSaving = false;
     });
+  }
+
+  /** Called when the log stops. */
+  stop(): void {
+    this.#snapshotStatus?.clear();
   }
 
   /** Prepares for batches from a compacted leader log. The checkpoint is flushed before any of them is written. */

@@ -89,6 +89,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   readonly producers: ProducerState;
   #startOffset: Offset;
   #durableStartOffset: Offset;
+  #flushedStartOffset: Offset;
   #endOffset: Offset;
   #highWatermark: Offset;
   #failure: IoError | undefined;
@@ -108,6 +109,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     this.producers = state.producers;
     this.#startOffset = checkpoint.logStartOffset;
     this.#durableStartOffset = checkpoint.logStartOffset;
+    this.#flushedStartOffset = checkpoint.logStartOffset;
     this.#endOffset = endOffset;
     this.#highWatermark = checkpoint.highWatermark;
     this.#isMaterialized = checkpoint.materialised;
@@ -215,6 +217,11 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** The log start offset in the state store. Segments above it must not be deleted. */
   get durableStartOffset(): Offset {
     return this.#durableStartOffset;
+  }
+
+  /** The log start offset without the raises that a crash would still undo. A reset counts at once. */
+  get flushedStartOffset(): Offset {
+    return this.#flushedStartOffset;
   }
 
   /** The log end offset. The last records may be in memory only. */
@@ -424,6 +431,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     const resetFiles = this.#plantSeed(offset, seed);
     this.#startOffset = offset;
     this.#durableStartOffset = 0 as Offset;
+    this.#flushedStartOffset = offset;
     this.#endOffset = offset;
     this.#highWatermark = offset;
     if (this.#lazyCleanup !== undefined) this.#lazyCleanup.cleaned = NEVER_CLEANED;
@@ -442,6 +450,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
       if (offset > this.#startOffset) return;
       // Drop older segments and epochs only after the flush: until then, a crash restores the old start offset.
       this.#durableStartOffset = offset;
+      if (offset > this.#flushedStartOffset) this.#flushedStartOffset = offset;
       this.#epochs.truncateFromStart(offset);
       this.advanced();
     });
@@ -497,6 +506,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   stop(): void {
     this.#failure ??= CLOSED;
     this.#writer.stop();
+    this.#lazyCleanup?.stop();
     this.#lazyReader?.evictAll();
   }
 
@@ -519,6 +529,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   /** Stops the log at once and renames its directory to `path`. Only the first call has an effect. */
   closeAndRename(path: string): Promise<void> {
     this.#failure ??= { code: 'ECANCELED', message: 'the log is deleted' };
+    this.#lazyCleanup?.stop();
     this.#lazyReader?.evictAll();
     this.#moved ??= this.#writer.finish(async () => {
       // A quarantined directory is kept, and a replay of the journal does not reach it.

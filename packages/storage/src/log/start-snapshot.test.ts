@@ -102,6 +102,23 @@ test('a snapshot that did not fit on the disk is saved once there is space', asy
   expect(replica.log.producers.check(batchAt(7), 0)).toMatchObject({ lastOffset: 7 });
 });
 
+test('that snapshot is reported as a stopped part until it is saved', async () => {
+  const { machine } = await deletedOnFullDisk();
+  await machine.advance(3000);
+  expect(machine.stoppedParts.list()).toMatchObject([{ part: 'producer snapshot writer', subject: 'river-0' }]);
+  machine.rejectsNewFiles = false;
+  await machine.advance(3000);
+  expect(machine.stoppedParts.list()).toEqual([]);
+});
+
+test('that report ends with the replica', async () => {
+  const { machine, log } = await deletedOnFullDisk();
+  await machine.advance(3000);
+  await machine.run(log.closeAndRename('/data/river-0.1-stray'));
+  await machine.advance(3000);
+  expect(machine.stoppedParts.list()).toEqual([]);
+});
+
 test('a shutdown saves that snapshot even if it has no time for others', async () => {
   const replica = await deletedOnFullDisk();
   replica.machine.rejectsNewFiles = false;
