@@ -20,13 +20,13 @@ async function restartedAfter(change: (machine: FakeMachine) => void) {
   appendBatches(first.create({ ...RIVER, partition: 0, settings: machine.settings }, false, disk), machine, 3);
   await machine.run(first.close());
   change(machine);
-  const directories = (await open()).directories!;
-  const replicas = new OfflineReplicas(directories, new ClusterImage(), 1 as NodeId);
+  const logs = await open();
+  const replicas = new OfflineReplicas(logs, new ClusterImage(), 1 as NodeId);
   const initial = { topicId: RIVER.topicId, partition: 0, partitionEpoch: 0, isr: [], elr: [], offline: [] };
   return async (state: State): Promise<'kept' | 'given up'> => {
     const stays = replicas.staysOffline({ ...initial, ...state } as unknown as PartitionRegistration);
     await machine.run();
-    expect(directories.home.checkpoints.all()).toHaveLength(stays ? 1 : 0);
+    expect(logs.directories!.home.checkpoints.all()).toHaveLength(stays ? 1 : 0);
     return stays ? 'kept' : 'given up';
   };
 }

@@ -1,25 +1,25 @@
 import { NO_LEADER, type NodeId, type PartitionEpoch, type TopicId } from '@moldau/core';
 import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
-import type { DirectorySet, OfflineReplica } from '@moldau/storage';
-
-type ReplacedReplicas = DirectorySet['replaced'];
-
-export type OfflineSource = Pick<DirectorySet, 'offline' | 'discard' | 'replaced' | 'discardReplaced'>;
+import type { DirectorySet, MissingReplicas, OfflineReplica } from '@moldau/storage';
+import type { ReplicaLogs } from './replica-log.ts';
 
 /**
  * Follows the replicas whose log directory has failed through the metadata. The controller marks such a replica as
  * offline, and removes the mark when the broker may create it again (O11, O12).
  */
 export class OfflineReplicas {
-  readonly #directories: OfflineSource | undefined;
+  /** The replicas that were lost at startup, and are not created again yet. They count as empty. */
+  readonly missing: MissingReplicas | undefined;
+  readonly #directories: DirectorySet | undefined;
   readonly #image: ClusterImage;
   readonly #nodeId: NodeId;
   /** The last partition epoch in which each replica had the mark. */
   readonly #markedAt = new WeakMap<OfflineReplica, PartitionEpoch>();
 
   /** A broker with one log directory has no `directories`, and never has an offline replica. */
-  constructor(directories: OfflineSource | undefined, image: ClusterImage, nodeId: NodeId) {
-    this.#directories = directories;
+  constructor(logs: Pick<ReplicaLogs, 'directories' | 'missing'>, image: ClusterImage, nodeId: NodeId) {
+    this.missing = logs.missing;
+    this.#directories = logs.directories;
     this.#image = image;
     this.#nodeId = nodeId;
   }
@@ -36,20 +36,18 @@ export class OfflineReplicas {
     });
   }
 
-  /** The replicas of a replaced directory that are not created again yet. They count as empty. */
-  get replaced(): ReplacedReplicas | undefined {
-    return this.#directories?.replaced;
-  }
-
   /**
    * Whether the replica stays offline in this state of its partition. Otherwise the caller may create it. An empty
    * replica in the ISR or ELR could be elected, so this does not rely on the controller alone.
    */
   staysOffline({ topicId, partition, partitionEpoch, offline, leader, isr, elr }: PartitionRegistration): boolean {
-    if (this.replaced?.get(topicId, partition) !== undefined) {
-      // Without a leader there is nothing to copy, and the old disk may have the only copy.
-      if (leader === NO_LEADER) return true;
-      this.discardReplaced(topicId, partition);
+    if (this.missing?.has(topicId, partition)) {
+      // Without a leader there is nothing to copy, and the old disk or the corrupt files may have the only copy.
+      if (leader === NO_LEADER) {
+        this.missing.reportLeaderless(topicId, partition);
+        return true;
+      }
+      this.missing.discard(topicId, partition);
     }
     const replica = this.#directories?.offline.get(topicId, partition);
     if (replica === undefined) return false;
@@ -66,9 +64,5 @@ export class OfflineReplicas {
 
   discard(topicId: TopicId, partition: number): void {
     this.#directories?.discard(topicId, partition);
-  }
-
-  discardReplaced(topicId: TopicId, partition: number): void {
-    this.#directories?.discardReplaced(topicId, partition);
   }
 }

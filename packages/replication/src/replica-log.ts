@@ -20,6 +20,7 @@ import type {
   LogMirroring,
   LogOwner,
   LogTiering,
+  MissingReplicas,
 } from '@moldau/storage';
 
 /** The compaction progress of a log. */
@@ -166,6 +167,8 @@ export interface ReplicaLogs {
   readonly flushingSince: Instant | undefined;
   /** Undefined if the broker has only one log directory. */
   readonly directories?: DirectorySet | undefined;
+  /** The replicas that were lost at startup, until they are created again. In-memory logs omit it. */
+  readonly missing?: MissingReplicas;
   /** The size of the deleted replicas whose files are still on the disk. */
   readonly deletedBytes?: number;
   create(replica: {

@@ -132,7 +132,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const { scheduler, configuration, controller, logger, transport } = options;
     this.#options = options;
     this.lagMaxMs = configuration['replica.lag.time.max.ms'];
-    this.offline = new OfflineReplicas(options.logs.directories, options.image, options.nodeId);
+    this.offline = new OfflineReplicas(options.logs, options.image, options.nodeId);
     this.#corrupt = new CorruptReplicas(options);
     this.rejectedBatches = new RejectedBatches(scheduler);
     // An idle follower proves its liveness by fetching again, so the wait must be well below the lag limit.
@@ -267,7 +267,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
 
   /** The end of a replica's flushed log, for an election among replicas that shut down uncleanly (P14). */
   flushedPosition(topicId: TopicId, partition: number): FlushedPosition | undefined {
-    if (this.offline.replaced?.get(topicId, partition) !== undefined)
+    if (this.offline.missing?.has(topicId, partition))
       return { topicId, partition, lastEpoch: NO_EPOCH, flushedOffset: 0 as Offset };
     const log = this.partition(topicId, partition)?.log;
     if (log === undefined) return undefined;
@@ -368,7 +368,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
         this.#previousEpochs.set(this.#getOrCreate(registration), registration.leaderEpoch);
       this.#apply(registration, now);
     }
-    for (const log of [...logs.logs(), ...this.offline.all, ...(this.offline.replaced ?? [])]) {
+    for (const log of [...logs.logs(), ...this.offline.all, ...(this.offline.missing ?? [])]) {
       const registration = image.partition(log.topicId, log.partition);
       if (!registration?.replicas.includes(nodeId)) this.#remove(log, registration);
     }
@@ -486,7 +486,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const { logs } = this.#options;
     this.#drop(topicId, index, elsewhere ? Errors.NOT_LEADER_OR_FOLLOWER : Errors.UNKNOWN_TOPIC_OR_PARTITION);
     this.offline.discard(topicId, index);
-    if (!elsewhere?.replicas.includes(this.nodeId)) this.offline.discardReplaced(topicId, index);
+    if (!elsewhere?.replicas.includes(this.nodeId)) this.offline.missing?.discard(topicId, index);
     const log = logs.get(topicId, index);
     if (log !== undefined) logs.delete(log);
   }

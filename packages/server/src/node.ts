@@ -465,6 +465,7 @@ function openRoles(
         get: (topicId, partition) => logs.get(topicId, partition),
         logs: () => [...logs.logs()].filter(isPartition),
         directories: logs.directories,
+        missing: logs.missing,
         create: (replica) => logs.place(replica),
         delete: (log) => logs.delete(log as ReturnType<LogManager['create']>),
         tieringOf: (log) => new LogTiering(log as Log),

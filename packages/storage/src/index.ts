@@ -8,7 +8,7 @@ export type { DirectorySet, DirectorySetOptions, OfflineReplica } from './direct
 export { STALL_MS } from './directory/disk-stall.ts';
 export type { LogDirectory, LogDirectoryOptions } from './directory/log-directory.ts';
 export { LogManager, type LogManagerOptions, type NewLog } from './directory/log-manager.ts';
-export type { LostReplica } from './directory/recover-directory.ts';
+export type { LostReplica, MissingReplicas } from './directory/missing-replicas.ts';
 export type { ReplicaCheckpoint } from './directory/replica-checkpoints.ts';
 export type { JournalOptions } from './journal/journal.ts';
 export { isRetriable } from './log/is-retriable.ts';

@@ -1,16 +1,17 @@
 import { expect, test } from 'vitest';
+import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { PEER_PORT } from './node-options.ts';
 import { ScriptedNodes } from './scripted-nodes.ts';
 
 const REPLICAS = ['b', 'c'];
+const SETTINGS = { 'controller.quorum.voters': `1@a:${PEER_PORT}`, 'log.scrub.interval.ms': 1000 };
 
 /** Machine `a` is the only voter, and `b` and `c` have the replicas of a partition with five records. */
 async function twoReplicas(minIsr: number): Promise<ScriptedNodes> {
   const nodes = new ScriptedNodes();
-  const settings = { 'controller.quorum.voters': `1@a:${PEER_PORT}`, 'log.scrub.interval.ms': 1000 };
-  nodes.start('a', { ...settings, 'node.id': 1 });
+  nodes.start('a', { ...SETTINGS, 'node.id': 1 });
   for (const [index, name] of REPLICAS.entries())
-    nodes.start(name, { ...settings, 'node.id': index + 2, 'process.roles': 'broker' });
+    nodes.start(name, { ...SETTINGS, 'node.id': index + 2, 'process.roles': 'broker' });
   await nodes.ready('a', ...REPLICAS);
   await nodes.asClient('a', async (cluster) => {
     const configs = { 'min.insync.replicas': String(minIsr) };
@@ -60,4 +61,55 @@ test.each([1, 2])('with min.insync.replicas=%i, one of two corrupt replicas stay
   expect(setAside(nodes)).toHaveLength(1);
   const leader = REPLICAS[stateOf(nodes).leader - 2]!;
   expect([setAside(nodes).includes(leader), corruptOffset(leader)]).toEqual([false, 4]);
+});
+
+/** Stops both brokers, the leader last. Its log then cannot be opened, because its segment has lost its end. */
+async function lastCopyCutShort() {
+  const nodes = await twoReplicas(1);
+  nodes.machine('c').crash('process');
+  await nodes.until('the follower has left the ISR', () => stateOf(nodes).isr.length === 1);
+  await nodes.pass(6000);
+  nodes.machine('b').crash('process');
+  const path = `${LOG_DIRECTORY}/orders-0/${'0'.repeat(20)}.log`;
+  const whole = Buffer.from(segmentOf(nodes, 'b')!.contents());
+  await nodes.onMachine('b', ({ files }) => files.replaceFile(path, whole.subarray(0, -1)));
+  const restart = async () => {
+    nodes.machine('b').crash('process');
+    nodes.start('b', { ...SETTINGS, 'node.id': 2, 'process.roles': 'broker' });
+    await nodes.ready('b');
+    await nodes.pass(2000);
+  };
+  await restart();
+  return { nodes, path, whole, restart };
+}
+
+const electUnclean = (nodes: ScriptedNodes) =>
+  nodes.asClient('a', ({ admin }) =>
+    admin.electLeaders({ partitions: [{ topic: 'orders', partition: 0 }], unclean: true }),
+  );
+
+test('a last copy that cannot be opened is reported with its files, until an unclean election gives it up', async () => {
+  const { nodes, restart } = await lastCopyCutShort();
+  const reported = () => [...nodes.node('b')!.logs.logs()][0]!.directory.stoppedParts.list();
+  const report = { part: 'replica', subject: 'orders-0', reason: expect.stringMatching(/orders-0\.\d+-stray/) };
+  expect(reported()).toMatchObject([report]);
+  await restart();
+  expect(reported()).toMatchObject([report]);
+  await electUnclean(nodes);
+  await nodes.pass(2000);
+  expect([stateOf(nodes).leader, reported(), setAside(nodes)]).toEqual([2, [], ['b']]);
+});
+
+test('a last copy that was set aside at startup is used again when its files are restored', async () => {
+  const { nodes, path, whole, restart } = await lastCopyCutShort();
+  nodes.machine('b').crash('process');
+  await nodes.onMachine('b', async ({ files }) => {
+    const stray = (await files.list(LOG_DIRECTORY))!.find((name) => name.endsWith('-stray'));
+    await files.rename(`${LOG_DIRECTORY}/${stray}`, `${LOG_DIRECTORY}/orders-0`);
+    await files.replaceFile(path, whole);
+  });
+  await restart();
+  await electUnclean(nodes);
+  await nodes.pass(2000);
+  expect(nodes.node('b')!.logs.get(stateOf(nodes).topicId, 0)!.highWatermark).toBe(5);
 });

@@ -226,7 +226,7 @@ export const logDirMutants: readonly Mutant[] = [
   {
     id: 230,
     name: 'a replica of a replaced directory is created again although its partition has no leader',
-    edits: [{ file: 'replication/src/offline-replicas.ts', from: 'if (leader === NO_LEADER) return true;', to: '' }],
+    edits: [{ file: 'replication/src/offline-replicas.ts', from: 'if (leader === NO_LEADER) {', to: 'if (false) {' }],
     test: 'replication/src/offline-replicas.test.ts',
   },
   {

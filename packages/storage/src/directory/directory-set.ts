@@ -38,11 +38,6 @@ export class DirectorySet {
   /** The directories that are meant for the replicas of topics. */
   readonly forReplicas: readonly LogDirectory[];
   readonly offline = new ReplicaMap<OfflineReplica>();
-  /**
-   * The lost replicas of a directory in whose place an empty one was found. Their checkpoints remain until they are
-   * created again, so that recovery finds them if the old disk returns first.
-   */
-  readonly replaced = new ReplicaMap<Replica>();
   readonly moves: ReplicaMoves;
   /** Called when a directory has failed, and its replicas are in `offline`. */
   onFailure: () => void = () => {};
@@ -122,11 +117,6 @@ export class DirectorySet {
   /** Gives up an offline replica, if there is one. If its disk returns, recovery sets its files aside. */
   discard(topicId: TopicId, partition: number): void {
     if (this.offline.delete(topicId, partition)) this.home.checkpoints.forget({ topicId, partition });
-  }
-
-  /** Gives up a replica of a replaced directory, if there is one. */
-  discardReplaced(topicId: TopicId, partition: number): void {
-    if (this.replaced.delete(topicId, partition)) this.home.checkpoints.forget({ topicId, partition });
   }
 
   /** Closes the logs of a failed directory, so that its disk can be unmounted. */

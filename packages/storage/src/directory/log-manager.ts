@@ -28,7 +28,8 @@ import { DirectorySet, type DirectorySetOptions } from './directory-set.ts';
 import { inParallel } from './in-parallel.ts';
 import { LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
 import { LogShutdown } from './log-shutdown.ts';
-import { failDirectory, type LostReplica, prepareDirectory, recoverReplica, reportLost } from './recover-directory.ts';
+import { type LostReplica, MissingReplicas } from './missing-replicas.ts';
+import { failDirectory, lastStray, prepareDirectory, recoverReplica } from './recover-directory.ts';
 import { flushed, type ReplicaCheckpoint } from './replica-checkpoints.ts';
 import { sharedName } from './replica-directories.ts';
 
@@ -83,8 +84,7 @@ const MiB = 1024 * 1024;
 
 /** Manages the logs of a node: recovery, checkpoints, retention, compaction and clean shutdown. */
 export class LogManager {
-  /** Replicas whose data is missing or corrupt. They must leave the ISR and ELR before they are created again. */
-  readonly lost: LostReplica[] = [];
+  readonly missing: MissingReplicas;
   /** Undefined if the node has only one log directory. */
   readonly directories: DirectorySet | undefined;
   readonly #options: LogManagerOptions;
@@ -113,6 +113,7 @@ export class LogManager {
     this.#options = options;
     this.#state = options.state;
     this.#home = new LogDirectory({ ...options, hasOthers: options.directories !== undefined });
+    this.missing = new MissingReplicas(this.#home);
     const logs = { isCleaning: (log: Log) => this.#cleaner.isCleaning(log), get: this.get.bind(this) };
     this.directories =
       options.directories && new DirectorySet(this.#home, options, { ...options.directories, ...logs });
@@ -152,6 +153,11 @@ export class LogManager {
     manager.#names = (await options.files.list(options.path)) ?? [];
     manager.#schedule();
     return manager;
+  }
+
+  /** Replicas whose data is missing or corrupt. They must leave the ISR and ELR before they are created again. */
+  get lost(): readonly LostReplica[] {
+    return this.missing.lost;
   }
 
   /** The broker epoch of the previous run, if that run shut down cleanly with everything flushed. */
@@ -227,7 +233,7 @@ export class LogManager {
     const existing = this.get(topicId, partition);
     if (existing !== undefined && (existing.startOffset === 0 || this.#names.includes(name))) return existing;
     const lost = this.lost.find((each) => each.topicId === topicId && each.partition === partition);
-    const stray = this.#names.findLast((each) => each.startsWith(`${name}.`) && each.endsWith('-stray'));
+    const stray = lastStray(this.#names, name);
     if (existing === undefined && lost === undefined && stray === undefined) return this.create(replica, true);
     const { path } = this.#home;
     const reason = lost?.reason ?? (existing ? 'its directory is missing' : 'the state store has no checkpoint for it');
@@ -377,7 +383,7 @@ export class LogManager {
     const keepAll = { 'retention.ms': -1, 'retention.bytes': -1, 'cleanup.policy': [] };
     const recover = (checkpoint: ReplicaCheckpoint) =>
       recoverReplica(directory, checkpoint, settings['index.interval.bytes'], {
-        lost: (replica) => this.lost.push(replica),
+        lost: (reason, stray) => this.missing.add(checkpoint, reason, stray),
         recovered: (state) => {
           if (directory !== this.#home && directory.failure !== undefined) return void state.files?.close();
           this.#remember(this.#add(new Log(directory, { ...settings, ...keepAll }, state)), checkpoint);
@@ -398,16 +404,12 @@ export class LogManager {
       await this.#recover(directory, checkpoints).catch((error) => failDirectory(directory, error));
     };
     await Promise.all(set.others.map(recover));
-    const lost = new ReplicaMap<LostReplica>();
-    for (const replica of this.lost) lost.set(replica.topicId, replica.partition, replica);
     for (const checkpoint of checkpoints) {
       const directory = this.#all.find(({ id }) => id === checkpoint.directoryId);
       if (directory === this.#home || (directory !== undefined && directory.failure === undefined)) continue;
       if (checkpoint.deleting) this.#home.checkpoints.forget(checkpoint);
-      else if (directory === undefined) {
-        this.lost.push(reportLost(this.#home.logger, checkpoint, REPLACED));
-        set.replaced.set(checkpoint.topicId, checkpoint.partition, checkpoint);
-      } else if (!lost.get(checkpoint.topicId, checkpoint.partition)) set.takeOffline(checkpoint, directory);
+      else if (directory === undefined) this.missing.add(checkpoint, REPLACED);
+      else if (!this.missing.has(checkpoint.topicId, checkpoint.partition)) set.takeOffline(checkpoint, directory);
     }
   }
 

@@ -1,7 +1,11 @@
 import type { DiskSpace } from '@moldau/core';
-import { Ballast } from '../journal/ballast.ts';
+import { Ballast, type BallastHost } from '../journal/ballast.ts';
 import { PADDING } from '../journal/journal-format.ts';
-import type { LogDirectory } from './log-directory.ts';
+import type { DiskReserve } from './disk-reserve.ts';
+
+interface Directory extends BallastHost {
+  readonly reserve: DiskReserve;
+}
 
 const FILE = 'metadata.ballast';
 /** On a small disk, the file is limited to this share. */
@@ -12,11 +16,11 @@ const DISK_SHARE = 0.02;
  * node could not register after a restart, and so could serve no request that frees the disk (S8).
  */
 export class MetadataBallast {
-  readonly #directory: LogDirectory;
+  readonly #directory: Directory;
   readonly #bytesMax: number;
   readonly #file: Ballast;
 
-  constructor(directory: LogDirectory, bytesMax: number) {
+  constructor(directory: Directory, bytesMax: number) {
     this.#directory = directory;
     this.#bytesMax = bytesMax;
     this.#file = new Ballast(directory, FILE);

@@ -1,20 +1,15 @@
-import type { IoError, TopicId } from '@moldau/core';
+import type { IoError } from '@moldau/core';
 import { replayJournal } from '../journal/replay-journal.ts';
 import type { LogState } from '../log/log-state.ts';
 import { recoverLog } from '../recovery/recover-log.ts';
 import type { LogDirectory } from './log-directory.ts';
 import type { ReplicaCheckpoint } from './replica-checkpoints.ts';
 
-export interface LostReplica {
-  readonly topicId: TopicId;
-  readonly partition: number;
-  readonly reason: string;
-}
-
 /** Receives the result of a replica's recovery. */
 export interface RecoveredReplicas {
   recovered(state: LogState): void;
-  lost(replica: LostReplica): void;
+  /** `stray` is the path to which its files were moved, now or at an earlier start. */
+  lost(reason: string, stray: string | undefined): void;
 }
 
 const OCCUPIED = { corruption: 'its directory belongs to a topic with another id' };
@@ -52,7 +47,7 @@ export async function recoverReplica(
   indexIntervalBytes: number,
   results: RecoveredReplicas,
 ): Promise<void> {
-  const { files, path, logger, replicas, checkpoints } = directory;
+  const { files, path, replicas, checkpoints } = directory;
   const isOccupied =
     (checkpoint.materialised || checkpoint.deleting === true) && (await replicas.isOccupied(checkpoint));
   if (checkpoint.deleting) {
@@ -62,17 +57,18 @@ export async function recoverReplica(
   }
   const recovered = isOccupied ? OCCUPIED : await recoverLog(directory, checkpoint, indexIntervalBytes);
   if (!('corruption' in recovered)) return results.recovered(recovered);
-  results.lost(reportLost(logger, checkpoint, recovered.corruption));
-  const present = isOccupied ? undefined : await files.list(replicas.pathOf(checkpoint));
-  if (present !== undefined)
-    await files.rename(replicas.pathOf(checkpoint), directory.retiredPath(replicas.pathOf(checkpoint), 'stray'));
+  const own = replicas.pathOf(checkpoint);
+  const isPresent = !isOccupied && (await files.list(own)) !== undefined;
+  const earlier = isPresent ? undefined : lastStray((await files.list(path)) ?? [], own.slice(path.length + 1));
+  const stray = isPresent ? directory.retiredPath(own, 'stray') : earlier && `${path}/${earlier}`;
+  results.lost(recovered.corruption, stray);
+  if (isPresent) await files.rename(own, stray!);
   await files.syncDirectory(path);
 }
 
-export function reportLost(logger: LogDirectory['logger'], checkpoint: ReplicaCheckpoint, reason: string): LostReplica {
-  const { topicId, topicName: topic, partition } = checkpoint;
-  logger.error('replica lost on this broker; it will be copied from the other replicas', { topic, partition, reason });
-  return { topicId, partition, reason };
+/** The newest of the `names` that the directory `name` got when it was set aside. */
+export function lastStray(names: readonly string[], name: string): string | undefined {
+  return names.findLast((each) => each.startsWith(`${name}.`) && each.endsWith('-stray'));
 }
 
 /** Takes a directory offline for an I/O error during its recovery. Any other error is a bug, and is thrown again. */

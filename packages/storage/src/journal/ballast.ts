@@ -6,7 +6,7 @@ export const BALLAST_FILE = 'journal.ballast';
 export const BLOCK_BYTES = 4096;
 const BYTES_MAX = 32 * 1024 * 1024;
 
-interface BallastHost {
+export interface BallastHost {
   readonly files: FileSystem;
   readonly logger: Logger;
   readonly path: string;
