@@ -1,3 +1,4 @@
+import type { Offset } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { LOG_DIRECTORY } from '../checks/stored-batches.ts';
 import { PEER_PORT } from './node-options.ts';
@@ -7,11 +8,11 @@ const REPLICAS = ['b', 'c'];
 const SETTINGS = { 'controller.quorum.voters': `1@a:${PEER_PORT}`, 'log.scrub.interval.ms': 1000 };
 
 /** Machine `a` is the only voter, and `b` and `c` have the replicas of a partition with five records. */
-async function twoReplicas(minIsr: number): Promise<ScriptedNodes> {
+async function twoReplicas(minIsr: number, settings = {}): Promise<ScriptedNodes> {
   const nodes = new ScriptedNodes();
   nodes.start('a', { ...SETTINGS, 'node.id': 1 });
   for (const [index, name] of REPLICAS.entries())
-    nodes.start(name, { ...SETTINGS, 'node.id': index + 2, 'process.roles': 'broker' });
+    nodes.start(name, { ...SETTINGS, ...settings, 'node.id': index + 2, 'process.roles': 'broker' });
   await nodes.ready('a', ...REPLICAS);
   await nodes.asClient('a', async (cluster) => {
     const configs = { 'min.insync.replicas': String(minIsr) };
@@ -61,6 +62,35 @@ test.each([1, 2])('with min.insync.replicas=%i, one of two corrupt replicas stay
   expect(setAside(nodes)).toHaveLength(1);
   const leader = REPLICAS[stateOf(nodes).leader - 2]!;
   expect([setAside(nodes).includes(leader), corruptOffset(leader)]).toEqual([false, 4]);
+});
+
+test('a read that meets a corrupt batch is retriable while another replica has it, and fails on the last copy', async () => {
+  const nodes = await twoReplicas(1);
+  const readError = async (name: string) => {
+    let code: string | undefined;
+    const { reader } = nodes.node(name)!.logs.get(stateOf(nodes).topicId, 0)!;
+    reader.load(4 as Offset, 1, (error) => (code = error?.code ?? 'none'));
+    await nodes.until('the read ends', () => code !== undefined);
+    return code;
+  };
+  nodes.network.cut('b', 'a');
+  corrupt(nodes, 'b');
+  expect([await readError('b'), await readError('b')]).toEqual(['EAGAIN', 'EAGAIN']);
+  await nodes.pass(20_000);
+  corrupt(nodes, 'c');
+  expect([stateOf(nodes).isr, await readError('c')]).toEqual([[3], 'EBADMSG']);
+});
+
+test('a consumer reads past a batch that is corrupt only on the leader', async () => {
+  const nodes = await twoReplicas(1, { 'log.scrub.interval.ms': 3_600_000 });
+  corrupt(nodes, 'b');
+  const offsets = await nodes.asClient('a', async (cluster) => {
+    const read: number[] = [];
+    for await (const { offset } of cluster.consumer({ topics: ['orders'], from: 'beginning' }))
+      if (read.push(offset) === 5) break;
+    return read;
+  });
+  expect(offsets).toEqual([0, 1, 2, 3, 4]);
 });
 
 /** Stops both brokers, the leader last. Its log then cannot be opened, because its segment has lost its end. */

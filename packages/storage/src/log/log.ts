@@ -34,6 +34,7 @@ import {
 import { ReplicaFiles } from '../directory/replica-files.ts';
 import type { PendingMarker } from '../producers/pending-marker.ts';
 import type { ProducerState } from '../producers/producer-state.ts';
+import type { Quarantine } from '../read/disk-reader.ts';
 import { LogReader, type LogReaderHost } from '../read/log-reader.ts';
 import type { LogSegment } from '../segment/log-segment.ts';
 import { CommittedTruncation, needsProducerRebuild } from './committed-truncation.ts';
@@ -625,13 +626,13 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     return new Promise((resolve, reject) => this.#writer.run(async () => resolve(await work()), reject));
   }
 
-  /** Quarantines a corrupt log. Returns false if it stays, at least for now. Its valid batches are then still served. */
-  tryQuarantine(error: IoError, offset: Offset): boolean {
-    if (this.owner.hasOtherCopy?.(this) === false) return false;
+  /** Quarantines a corrupt log, unless it is the last copy or its owner defers that. Its valid batches are then served. */
+  tryQuarantine(error: IoError, offset: Offset): Quarantine {
+    if (this.owner.hasOtherCopy?.(this) === false) return 'last-copy';
     const quarantine = () => this.#directory.quarantine(this, this.files.path, error, offset);
     if (this.owner.requestQuarantine === undefined) quarantine();
     else this.owner.requestQuarantine(this, quarantine);
-    return this.owner.requestQuarantine === undefined;
+    return this.owner.requestQuarantine === undefined ? 'begun' : 'requested';
   }
 
   #flushCheckpoint(): Promise<void> {

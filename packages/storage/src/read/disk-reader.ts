@@ -7,6 +7,11 @@ import type { ReadOptions, TimestampFound } from './cold-read.ts';
 import { consistentPrefix } from './consistent-prefix.ts';
 import { searchByTime } from './search-by-time.ts';
 
+export type Quarantine = 'begun' | 'requested' | 'last-copy';
+
+/** The error of a read that meets a corrupt batch which another replica has. The reader should retry there. */
+export const CORRUPT_HERE = 'EAGAIN';
+
 /** The parts of `Log` that the reader uses. */
 export interface DiskReaderHost {
   readonly settings: TopicConfiguration;
@@ -18,8 +23,8 @@ export interface DiskReaderHost {
   epochAt(offset: Offset): LeaderEpoch;
   /** Runs `work` while no write, truncation or deletion is in progress. */
   runExclusive<Result>(work: () => Promise<Result>): Promise<Result>;
-  /** Quarantines the corrupt log so that it is re-replicated. Returns false if the log stays, at least for now. */
-  tryQuarantine(error: IoError, offset: Offset): boolean;
+  /** Quarantines the corrupt log so that it is re-replicated. */
+  tryQuarantine(error: IoError, offset: Offset): Quarantine;
 }
 
 const UNWRITTEN: IoError = {
@@ -51,7 +56,7 @@ export class DiskReader {
 
   /**
    * Reads at least one batch starting at `from`. Returns undefined if the log was truncated or the offset deleted
-   * meanwhile. Rejects with an `IoError`, which is `EBADMSG` if the batch is corrupt.
+   * meanwhile. Rejects with an `IoError`, which is `EBADMSG` or `CORRUPT_HERE` if the batch is corrupt.
    */
   async read(from: Offset, wanted: Omit<ReadOptions, 'slots'>): Promise<Chunk | undefined> {
     const log = this.#log;
@@ -101,9 +106,11 @@ export class DiskReader {
     const { path } = this.#files;
     this.#files.segmentAt(offset)?.file.verified.forget();
     const error = { code: 'EBADMSG', message: `${path}: the batch at offset ${offset} is corrupt` };
-    if (this.#log.tryQuarantine(error, offset)) return error;
+    const quarantine = this.#log.tryQuarantine(error, offset);
+    if (quarantine === 'begun') return error;
     if (!this.#corruptOffsets.has(offset)) this.#directory.logger.error(KEPT, { path, offset });
     this.#corruptOffsets.add(offset);
-    return error;
+    // `EBADMSG` tells readers that the records are lost, so they would skip them.
+    return quarantine === 'last-copy' ? error : { ...error, code: CORRUPT_HERE };
   }
 }

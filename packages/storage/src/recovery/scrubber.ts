@@ -12,6 +12,7 @@ import {
 } from '@moldau/core';
 import { FailingLogs, hasLogChanged } from '../log/failing-logs.ts';
 import type { Log } from '../log/log.ts';
+import { CORRUPT_HERE } from '../read/disk-reader.ts';
 
 export interface ScrubberOptions {
   readonly clock: Clock;
@@ -96,7 +97,8 @@ export class Scrubber {
       const fields = { topic: log.topicName, partition: log.partition, offset: next, ...errorFields(error) };
       this.#options.logger.warn('background verification cannot read the log', fields);
       // Corruption is what the verification looks for, and the reader reports it.
-      if (error.code !== 'EBADMSG' && !hasLogChanged(error)) return this.#failing.failed(log, error);
+      const isCorrupt = error.code === 'EBADMSG' || error.code === CORRUPT_HERE;
+      if (!isCorrupt && !hasLogChanged(error)) return this.#failing.failed(log, error);
     }
     this.#failing.succeeded(log);
     return next < end ? RETRY_MS : undefined;
