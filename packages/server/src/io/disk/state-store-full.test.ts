@@ -8,14 +8,26 @@ import { LmdbStateStore } from './state-store.ts';
 /** The error of lmdb on a full disk, because a test cannot fill a real one. EIO means a partial write. */
 const write = vi.fn();
 const put = vi.fn();
+const PAGES = { pageSize: 4096, treeBranchPageCount: 0, treeLeafPageCount: 1, overflowPages: 0 };
+const getStats = vi.fn();
 vi.mock('lmdb', () => {
   const changes = { batch: (work: () => void) => write(work), put: (key: string) => put(key), remove() {} };
-  const database = { ...changes, get() {}, getRange: () => [], getKeysCount: () => 1, resetReadTxn() {}, close() {} };
+  const stats = { getStats: () => getStats() };
+  const database = {
+    ...changes,
+    ...stats,
+    get() {},
+    getRange: () => [],
+    getKeysCount: () => 1,
+    resetReadTxn() {},
+    close() {},
+  };
   return { open: () => ({ ...database, readerList: vi.fn(() => `  ${process.pid} reads`).mockReturnValueOnce('') }) };
 });
 
 let directory: string;
 beforeEach(() => {
+  getStats.mockReturnValue({ ...PAGES, lastPageNumber: 1000 });
   directory = mkdtempSync(join(tmpdir(), 'moldau-full-'));
 });
 afterEach(() => {
@@ -41,6 +53,16 @@ test('retries on a full disk do not grow the queue', async () => {
   expect(await results(state)).toEqual(new Set([undefined]));
   expect(put).toHaveBeenCalledTimes(1200);
   await state.close();
+});
+
+test('a commit that fits neither in the file nor on the disk is not attempted', async () => {
+  write.mockReset();
+  getStats.mockReturnValue({ ...PAGES, lastPageNumber: 3 });
+  const state = await LmdbStateStore.open(directory);
+  vi.spyOn(systemFiles, 'space').mockImplementation((_, done) => done(null, { total: 1e9, usable: 0 }));
+  expect(await results(state)).toEqual(new Set(['ENOSPC']));
+  await state.close();
+  expect(write).not.toHaveBeenCalled();
 });
 
 /** To the writes of 1,200 rows. */

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
@@ -94,4 +94,16 @@ test('a failed write is reported to its caller, and the process continues', () =
   const node = [process.execPath, '--input-type=module', '-e', writes, directory];
   const { stdout, status } = spawnSync('sh', ['-c', 'ulimit -f 4000; exec "$@"', 'sh', ...node], { encoding: 'utf8' });
   expect([stdout, status]).toEqual(['EIO', 0]);
+});
+
+test('a store with many rows can rewrite them all without growing, as it must on a full disk', async () => {
+  const state = await LmdbStateStore.open(directory);
+  const rows = (end: number) =>
+    Array.from({ length: 8000 }, (_, i): [string, unknown] => [`replica/${i}`, { end, name: 'x'.repeat(200) }]);
+  await write(state, ...rows(0));
+  await write(state, ['vote', 1]);
+  const { size } = statSync(join(directory, 'state.mdb'));
+  for (let end = 1; end < 6; end++) await write(state, ...rows(end));
+  await state.close();
+  expect(statSync(join(directory, 'state.mdb')).size).toBe(size);
 });

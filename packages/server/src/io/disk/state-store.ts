@@ -33,13 +33,26 @@ interface Transaction {
 /** Loaded with this module. A missing addon is reported only when a node starts. */
 const lmdb = import('lmdb').catch((cause) => new StartRefused(missingPart('lmdb'), INSTALL_PARTS, cause));
 const RETRY_MS = 1000;
-/** This row is not JSON. It remains if the first start is interrupted. */
+/** The file grows ahead of need only if the disk keeps this much room. */
+const SPARE_BYTES = 4 * RESERVE_BYTES;
+const NO_SPACE: IoError = { code: 'ENOSPC', message: `the disk has no space for a change of ${STATE_FILE}` };
+/** This row is not JSON. It remains if the process ends while it reserves space. */
 const RESERVE_KEY = 'reserve';
 /**
  * A transaction accepts no more changes once it has this many. Passing its changes to LMDB and calling its callbacks
  * block the event loop, and deleting a topic causes thousands of changes.
  */
 const CHANGES_PER_TRANSACTION = 500;
+/** The branch pages and the list of free pages that a commit writes besides its rows. */
+const OVERHEAD_PAGES = 16;
+
+interface LmdbStatistics {
+  readonly pageSize: number;
+  readonly treeBranchPageCount: number;
+  readonly treeLeafPageCount: number;
+  readonly overflowPages: number;
+  readonly lastPageNumber: number;
+}
 
 /**
  * The StateStore in an LMDB file. Changes that are written during one flush are committed together in the next. Until
@@ -80,7 +93,8 @@ export class LmdbStateStore implements StateStore {
       await database.close();
       throw error;
     }
-    if (database.getKeysCount({ limit: 1 }) === 0) await Promise.all([reserve(database), syncParents(directory)]);
+    if (database.getKeysCount({ limit: 1 }) === 0)
+      await Promise.all([reserve(database, RESERVE_BYTES), syncParents(directory)]);
     const store = new LmdbStateStore(directory, database);
     // The rows grow, and must not take the space that a node with a full disk needs for its votes.
     if (unprotected.length > 0 && (await hasSpace(directory, RESERVE_BYTES)))
@@ -151,18 +165,55 @@ export class LmdbStateStore implements StateStore {
       this.#database.resetReadTxn(); // otherwise the next read might see the old snapshot
       this.#unflushed.shift();
       for (const flushed of next.waiting) flushed(error ?? null);
+      if (error === undefined && !this.#closing) await this.#growReserve();
     }
     this.#committing = undefined;
   }
 
+  get #usage(): { readonly pageBytes: number; readonly usedBytes: number; readonly freeBytes: number } {
+    const statistics = this.#database.getStats() as LmdbStatistics;
+    const { pageSize, treeBranchPageCount, treeLeafPageCount, overflowPages, lastPageNumber } = statistics;
+    const usedBytes = (treeBranchPageCount + treeLeafPageCount + overflowPages) * pageSize;
+    return { pageBytes: pageSize, usedBytes, freeBytes: lastPageNumber * pageSize - usedBytes };
+  }
+
+  /**
+   * Keeps enough free pages in the file to rewrite all rows on a full disk. That takes twice their size, because the pages
+   * that one commit frees are not available to the next.
+   */
+  async #growReserve(): Promise<void> {
+    const { usedBytes, freeBytes } = this.#usage;
+    if (freeBytes >= 2 * usedBytes + RESERVE_BYTES / 2) return;
+    const bytes = 2 * usedBytes + RESERVE_BYTES;
+    if (!(await hasSpace(this.#directory, bytes + SPARE_BYTES))) return;
+    // After a crash, the row of an earlier attempt may still be there, and count as used.
+    const isLeftOver = this.#database.doesExist(RESERVE_KEY);
+    const error = await this.#attempt(() =>
+      isLeftOver ? this.#database.remove(RESERVE_KEY) : reserve(this.#database, bytes),
+    );
+    if (error?.code !== 'ENOSPC') this.#failure = error;
+    this.#database.resetReadTxn();
+  }
+
+  /** LMDB overruns a buffer when it reports a failed write, so it must not attempt a commit that cannot succeed. */
   async #flush(changes: ReadonlyMap<string, string | undefined>): Promise<IoError | undefined> {
-    try {
-      await this.#database.batch(() => {
+    const { pageBytes, usedBytes, freeBytes } = this.#usage;
+    let bytes = Math.min(changes.size * pageBytes, usedBytes) + OVERHEAD_PAGES * pageBytes;
+    for (const [key, json] of changes) bytes += key.length + (json?.length ?? 0);
+    if ((this.#isFull || freeBytes < bytes) && !(await hasSpace(this.#directory, bytes))) return NO_SPACE;
+    return await this.#attempt(() =>
+      this.#database.batch(() => {
         for (const [key, json] of changes) {
           if (json === undefined) void this.#database.remove(key);
           else void this.#database.put(key, encodeRow(key, json));
         }
-      });
+      }),
+    );
+  }
+
+  async #attempt(commit: () => Promise<unknown>): Promise<IoError | undefined> {
+    try {
+      await commit();
       return undefined;
     } catch (error) {
       const cause = ioError(await commitFailure(error as Error));
@@ -199,7 +250,8 @@ function lockDirectory(database: RootDatabase<string, string>, directory: string
   throw new TemporaryStartFailure(`${directory} is in use by process ${owner}`, hint);
 }
 
-async function reserve(database: RootDatabase<string, string>): Promise<void> {
-  await database.put(RESERVE_KEY, 'x'.repeat(RESERVE_BYTES));
+/** Leaves this many bytes of free pages in the file. */
+async function reserve(database: RootDatabase<string, string>, bytes: number): Promise<void> {
+  await database.put(RESERVE_KEY, 'x'.repeat(bytes));
   await database.remove(RESERVE_KEY);
 }
