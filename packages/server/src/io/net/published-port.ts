@@ -11,9 +11,13 @@ const isOnDesktop = /linuxkit|microsoft/i.test(release()) && existsSync('/.docke
  */
 export function correctLocalAddress(socket: Socket): void {
   if (!isOnDesktop) return;
-  const networks = Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap(({ cidr }) => cidr ?? []));
-  if (isOutside(socket.remoteAddress ?? '', networks, readFileSync('/proc/net/route', 'utf8')))
-    Object.defineProperty(socket, 'localAddress', { value: 'localhost' });
+  try {
+    const networks = Object.values(networkInterfaces()).flatMap((all = []) => all.flatMap(({ cidr }) => cidr ?? []));
+    if (isOutside(socket.remoteAddress ?? '', networks, readFileSync('/proc/net/route', 'utf8')))
+      Object.defineProperty(socket, 'localAddress', { value: 'localhost' });
+  } catch {
+    // Both lookups need a file descriptor. Without one, this connection keeps its address.
+  }
 }
 
 /**

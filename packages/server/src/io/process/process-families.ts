@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { getHeapSpaceStatistics } from 'node:v8';
 import { type Family, family, samplesOf } from '../../metrics/family.ts';
+import { memoryUsage } from './memory-usage.ts';
 import type { ProcessMetrics } from './process-metrics.ts';
 
 export function* processFamilies(metrics: ProcessMetrics): Generator<Family> {
@@ -10,7 +11,7 @@ export function* processFamilies(metrics: ProcessMetrics): Generator<Family> {
   yield family('process_cpu_seconds_total', (user + system) / 1e6);
   yield family('process_cpu_user_seconds_total', user / 1e6);
   yield family('process_cpu_system_seconds_total', system / 1e6);
-  yield family('process_resident_memory_bytes', process.memoryUsage.rss());
+  yield family('process_resident_memory_bytes', memoryUsage().rss);
   yield family('process_start_time_seconds', Math.round(performance.timeOrigin) / 1000);
   yield family(
     'process_open_fds',
@@ -34,7 +35,7 @@ function* loopFamilies(metrics: ProcessMetrics): Generator<Family> {
 }
 
 function* heapFamilies(): Generator<Family> {
-  const { heapTotal, heapUsed, external } = process.memoryUsage();
+  const { heapTotal, heapUsed, external } = memoryUsage();
   const [major = '', minor = '', patch = ''] = process.versions.node.split('.');
   yield family('nodejs_version_info', [[1, { version: process.version, major, minor, patch }]]);
   yield family('nodejs_heap_size_total_bytes', heapTotal);

@@ -8,6 +8,7 @@ import { RecentWindow } from '../../metrics/recent-window.ts';
 import type { ProcessStats } from '../../stats/node-stats.ts';
 import { regionTraffic } from '../net/socket-outlet.ts';
 import { systemClock } from './clock.ts';
+import { memoryUsage } from './memory-usage.ts';
 
 const NS_PER_MS = 1e6;
 /** The interval of the timer that measures the event-loop delay. */
@@ -42,7 +43,7 @@ export class ProcessMetrics extends MetricsRegistry {
       },
     );
     this.gauge('event_loop_delay_p99_ms', () => this.loop.read().p99 + RESOLUTION_MS);
-    this.gauge('resident_memory_bytes', () => process.memoryUsage.rss());
+    this.gauge('resident_memory_bytes', () => memoryUsage().rss);
     this.gauge('cpu_seconds', cpuSeconds);
     this.gauge('open_files', openFiles);
     this.gauge('region_bytes_sendfile', () => regionTraffic.sendfileBytes);
@@ -67,7 +68,7 @@ export class ProcessMetrics extends MetricsRegistry {
       version: this.#build,
       uptimeMs: Math.round(performance.now() - this.#since),
       cpuMs: Math.round(cpuSeconds() * 1000),
-      memoryBytes: process.memoryUsage.rss(),
+      memoryBytes: memoryUsage().rss,
       loopDelayP99Micros: micros(this.loop.read().p99),
       flushP99Micros: micros(quantileOf(this.recent('log_flush_ms'), 0.99)),
       produceP99Micros: micros(quantileOf(this.recent('request_ms', { api: 'Produce' }), 0.99)),

@@ -3,6 +3,7 @@ import { type Configuration, memoryBudgetBytes } from '@moldau/core';
 import { collectGarbage } from '@moldau/core/collect-garbage';
 import { libc } from '../native/libc.ts';
 import { memoryLimit } from './memory-limit.ts';
+import { memoryUsage } from './memory-usage.ts';
 
 const CHECK_INTERVAL_MS = 5000;
 /** The share of its time that the event loop of a quiet node works at most. */
@@ -31,7 +32,7 @@ function limitGarbage(budgetBytes: number): void {
   /** The least that the buffers have taken since the last forced collection. */
   let liveBytes = 0;
   const check = () => {
-    const { arrayBuffers, heapUsed } = process.memoryUsage();
+    const { arrayBuffers, heapUsed } = memoryUsage();
     liveBytes = Math.min(liveBytes, arrayBuffers);
     const ceiling = Math.max(budgetBytes / 2, liveBytes + budgetBytes / 8) + heapUsed;
     if (arrayBuffers > ceiling) {
@@ -50,16 +51,16 @@ function limitGarbage(budgetBytes: number): void {
 function shrinkWhenQuiet(configuration: Configuration): void {
   let before = performance.eventLoopUtilization();
   let quietChecks = 0;
-  let lowestBytes = process.memoryUsage.rss();
+  let lowestBytes = memoryUsage().rss;
   const trim = () => {
     if (configuration['native.calls.enable']) trimAllocator();
-    lowestBytes = process.memoryUsage.rss();
+    lowestBytes = memoryUsage().rss;
   };
   const check = () => {
     const isQuiet = performance.eventLoopUtilization(before).utilization < QUIET_UTILIZATION;
     before = performance.eventLoopUtilization();
     quietChecks = isQuiet ? quietChecks + 1 : 0;
-    const bytes = process.memoryUsage.rss();
+    const bytes = memoryUsage().rss;
     lowestBytes = Math.min(lowestBytes, bytes);
     if (quietChecks < QUIET_CHECKS || bytes < lowestBytes + GROWTH_BYTES_MIN) return;
     collectGarbage();
