@@ -70,7 +70,7 @@ async function attach(options: Established, loader: MetadataLoader, ports: Ports
   const paths = logDirs.filter((path) => path !== directory);
   const beforeFirstWrite = () => markLogDirs(state);
   const { nodeId, clusterId } = identity;
-  const attaching = { paths, nodeId, clusterId, files, state, random, mountPointOf, beforeFirstWrite };
+  const attaching = { paths, nodeId, clusterId, files, state, random, mountPointOf, beforeFirstWrite, ports };
   return {
     attached: await attachDirectories(attaching),
     stoppedParts: ports.stoppedParts,

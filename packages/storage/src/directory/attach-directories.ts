@@ -1,5 +1,6 @@
-import { type FileSystem, type IoError, type Random, StartRefused, type StateStore } from '@moldau/core';
+import { type FileSystem, type IoError, type Ports, type Random, StartRefused, type StateStore } from '@moldau/core';
 import { type DirectoryMarker, MARKER_FILE, readMarker, writeMarker } from './directory-marker.ts';
+import { DiskStall } from './disk-stall.ts';
 import { flushed, ReplicaCheckpoints } from './replica-checkpoints.ts';
 
 /** A log directory besides the home directory. */
@@ -11,6 +12,8 @@ export interface AttachedDirectory {
 }
 
 export interface AttachOptions extends Pick<DirectoryMarker, 'nodeId' | 'clusterId'> {
+  /** Without them, a disk that hangs is not reported. */
+  readonly ports?: Pick<Ports, 'clock' | 'timers' | 'stoppedParts'>;
   /** The absolute paths of the configured log directories, without the home directory. */
   readonly paths: readonly string[];
   readonly files: FileSystem;
@@ -59,7 +62,7 @@ export function hasAttachedDirectories(state: StateStore): boolean {
 export async function attachDirectories(options: AttachOptions): Promise<AttachedDirectory[]> {
   const { files, state, random, nodeId, clusterId } = options;
   const stored = state.get(KEY) as StoredDirectories | undefined;
-  const found = await Promise.all(options.paths.map((path) => inspect(path, options)));
+  const found = await Promise.all(options.paths.map((path) => watched(path, inspect(path, options), options)));
   checkMarkers(found, stored, options);
   const missing = (stored?.directories ?? []).filter(({ id }) => !found.some(({ marker }) => marker?.id === id));
   const vacated = vacatedPlaces(stored?.directories ?? [], found).map((place) => ({ ...place, id: random.uuid() }));
@@ -100,6 +103,13 @@ function withUniquePath(directory: AttachedDirectory, before: readonly KnownDire
   if (!before.some((other) => other.path === path)) return directory;
   const failure = { code: 'ENOENT', message: 'another log directory of this node has taken its path' };
   return { id, path: `${path} (former directory ${id})`, failure };
+}
+
+/** Reports a disk that does not respond to the first calls. */
+function watched(path: string, found: Promise<Found>, { ports }: AttachOptions): Promise<Found> {
+  if (ports === undefined) return found;
+  const since = ports.clock.now();
+  return new DiskStall(ports.stoppedParts.track('disk', path)).watchStart(ports, () => since, found);
 }
 
 async function inspect(path: string, { files, mountPointOf }: AttachOptions): Promise<Found> {

@@ -1,11 +1,12 @@
-import type { BrokerEpoch } from '@moldau/core';
+import type { BrokerEpoch, Uuid } from '@moldau/core';
 import { expect, test, vi } from 'vitest';
 import { FakeMachine } from '../testing/fake-machine.ts';
-import { severalDirectories } from '../testing/sample-directories.ts';
+import { OTHER_PATHS, severalDirectories } from '../testing/sample-directories.ts';
 import { appendBatches, RIVER, readAll } from '../testing/sample-log.ts';
-import { hasAttachedDirectories } from './attach-directories.ts';
+import { attachDirectories, hasAttachedDirectories } from './attach-directories.ts';
 import { MARKER_FILE } from './directory-marker.ts';
 import { CallLimit, limitedFiles } from './limited-files.ts';
+import { LogManager } from './log-manager.ts';
 
 type Options = Parameters<typeof severalDirectories>[1];
 
@@ -283,4 +284,26 @@ test('a full disk does not count as stalled', async () => {
     [1, undefined],
     [1, undefined],
   ]);
+});
+
+test.each(['list', 'syncDirectory'] as const)('a start names a disk on which %s hangs', async (call) => {
+  const { machine, manager } = await filled();
+  await machine.run(manager.close());
+  const directories = await severalDirectories(machine);
+  const own = machine.ports();
+  const hung = Promise.withResolvers<void>();
+  const hanging = async (path: string) => {
+    if (path === '/b') await hung.promise;
+    return await own.files[call](path);
+  };
+  const ports = { ...own, files: { ...own.files, [call]: hanging } };
+  const node = { nodeId: 1, clusterId: 'one', beforeFirstWrite: () => Promise.resolve() };
+  const attaching = { ...ports, ...node, ports, paths: OTHER_PATHS, random: { uuid: () => 'unused' as Uuid } };
+  const opened = attachDirectories(attaching).then(() => LogManager.open({ ...ports, directories }));
+  for (let second = 0; second < 14; second++) await machine.advance(1000);
+  const reason = expect.stringContaining('unmount the disk');
+  expect(machine.stoppedParts.list()).toMatchObject([{ part: 'disk', subject: '/b', reason }]);
+  hung.resolve();
+  await machine.run(opened);
+  expect(machine.stoppedParts.list()).toEqual([]);
 });

@@ -227,6 +227,11 @@ export class LogDirectory {
     if (this.#failure === undefined) this.stall.observe(this.#busySince, this.clock.now());
   }
 
+  /** Reports a stall until the directory's `recovery` has ended. */
+  watchRecovery(recovery: Promise<void>): Promise<void> {
+    return this.stall.watchStart(this, () => this.#busySince, recovery);
+  }
+
   /** Call it about once a second. Reports the logs whose writes, flushes or retention wait for space or descriptors. */
   reportBlockedLogs(): void {
     const [first] = this.blocked.keys();

@@ -401,7 +401,7 @@ export class LogManager {
       const { failure } = this.#options.directories!.attached[index]!;
       if (failure !== undefined) return directory.fail(failure);
       directory.reserve.refresh();
-      await this.#recover(directory, checkpoints).catch((error) => failDirectory(directory, error));
+      await directory.watchRecovery(this.#recover(directory, checkpoints)).catch((e) => failDirectory(directory, e));
     };
     await Promise.all(set.others.map(recover));
     for (const checkpoint of checkpoints) {
