@@ -110,7 +110,7 @@ export class DiskReader {
     if (quarantine === 'begun') return error;
     if (!this.#corruptOffsets.has(offset)) this.#directory.logger.error(KEPT, { path, offset });
     this.#corruptOffsets.add(offset);
-    // `EBADMSG` tells readers that the records are lost, so they would skip them.
+    // To readers, `EBADMSG` means that the records are lost, so they would skip them.
     return quarantine === 'last-copy' ? error : { ...error, code: CORRUPT_HERE };
   }
 }
