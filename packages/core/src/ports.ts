@@ -164,6 +164,8 @@ export interface Hold {
 
 /** A request's share of the memory budget. Unlike a `Hold` it must be released, unless its connection has closed. */
 export interface Reservation {
+  /** Whether the request is too large for its pool. The next such request must then wait until this one has its response. */
+  readonly isOversized: boolean;
   /** Reports that the broker handles the request, so that its client is no longer to blame for the time it takes. */
   started(): void;
   /** Idempotent. */

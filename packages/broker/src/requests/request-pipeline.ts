@@ -227,12 +227,12 @@ class InFlightRequest<Name extends ApiName> implements RequestContext {
 
   consumed(): void {
     this.#incoming.frame = undefined;
-    this.#returnMemory();
+    this.#returnMemory(this.#incoming.reservation?.isOversized);
   }
 
-  #returnMemory(): void {
+  #returnMemory(keepsReservation = false): void {
     const { reservation, queue } = this.#incoming;
-    reservation?.release();
+    if (!keepsReservation) reservation?.release();
     if (this.#retainedBytes > 0) queue.retain(-this.#retainedBytes);
     this.#retainedBytes = 0;
   }

@@ -22,7 +22,7 @@ export const networkSettings = {
   'schema.registry.listener': { type: 'string', default: null, moldauOnly: true,
     meaning: 'Address at which this node serves the built-in schema registry, as host:port. It has the TLS and the authentication of http.listener. Any node can serve it, including one that is only a controller. If unset, the node does not.' },
   'socket.request.max.bytes': { type: 'int', default: 100 * MiB, min: 1,
-    meaning: 'Maximum size of a request. A larger request closes the connection.' },
+    meaning: 'Maximum size of a request. A larger request closes the connection. With less than 512 MiB of memory, the default is lower.' },
   'memory.budget.bytes': { type: 'long', default: null, min: 8 * MiB, moldauOnly: true,
     meaning: 'Memory for all queues and buffers of a node together. At the budget, the node slows its clients down. If unset, it is a quarter of the memory of the container or machine, from 32 to 256 MiB.' },
   'queued.max.request.bytes': { type: 'long', default: -1, min: -1,

@@ -18,3 +18,11 @@ test.each<[number, Partial<Configuration>, number, number]>([
     keys,
   ]);
 });
+
+test.each([
+  [512, 100],
+  [256, 21],
+  [128, 8],
+])('with %d MiB, the largest request has %d MiB', (limit, largest) => {
+  expect(fitToMemory(defaultConfiguration(), limit * MiB)['socket.request.max.bytes'] / MiB).toBe(largest);
+});

@@ -157,6 +157,17 @@ test('a slow client with a large request blocks neither a fast one, nor a large 
   expect(connect(false).send(10 * MiB).requests).toHaveLength(1);
 });
 
+test('a decompressed request that exceeds the pool holds up the next decompression', () => {
+  const { connect, usedBytes } = startNode();
+  const continued: string[] = [];
+  const [first, second] = [connect(), connect()];
+  first.intake.charge(2 * MiB, () => continued.push('first'));
+  second.intake.charge(2 * MiB, () => continued.push('second'));
+  expect([continued, usedBytes()]).toEqual([['first'], 4 * MiB]);
+  second.reader.close();
+  expect([continued, usedBytes()]).toEqual([['first', 'second'], 2 * MiB]);
+});
+
 test('a connection that its owner has paused reserves nothing, and a closed one returns everything', () => {
   const { time, connect, usedBytes } = startNode();
   const throttled = connect();

@@ -108,9 +108,32 @@ export class RequestIntake {
     for (const reservation of this.#reservations) reservation.release();
   }
 
+  /**
+   * Counts a complete Produce request that has grown to `size` by decompression. `mayContinue` is called when the next one
+   * may be decompressed: at once, or if this one has exceeded the pool, when it is released.
+   */
+  charge(size: number, mayContinue: () => void): Reservation | undefined {
+    const pools = this.#memory.requests;
+    const isCounted = size > pools.freeBytes && !this.#isClosed;
+    const exceeds = isCounted && pools.slow.usedBytes + size > pools.slow.limitBytes;
+    if (!exceeds) mayContinue();
+    return isCounted ? this.#open(pools, pools.slow, size, true, exceeds ? mayContinue : undefined) : undefined;
+  }
+
   #reserve(pools: ClientPools, size: number): void {
-    const pool = this.#poolFor(pools, size);
+    this.#current = this.#open(pools, this.#poolFor(pools, size), size, false);
+    this.#updateFlow();
+  }
+
+  #open(
+    pools: ClientPools,
+    pool: MemoryPool,
+    size: number,
+    isInMemory: boolean,
+    released?: () => void,
+  ): RequestReservation {
     const reservation: RequestReservation = new RequestReservation(pools, pool, size, {
+      isInMemory,
       granted: () => this.#updateFlow(),
       deadline: (progressAt) =>
         this.#isPaused || this.#current !== reservation
@@ -120,11 +143,10 @@ export class RequestIntake {
       started: (tookMs) => {
         this.#isFast = tookMs <= FAST_CLIENT_MS;
       },
-      released: () => this.#reservations.delete(reservation),
+      released: () => this.#reservations.delete(reservation) && released?.(),
     });
     this.#reservations.add(reservation);
-    this.#current = reservation;
-    this.#updateFlow();
+    return reservation;
   }
 
   #poolFor(pools: ClientPools, size: number): MemoryPool {
@@ -159,6 +181,8 @@ export function handOver(reservation: Reservation | undefined, isProduce: boolea
 }
 
 interface ReservationOwner {
+  /** The bytes are counted at once, even beyond the limit. */
+  readonly isInMemory: boolean;
   granted(): void;
   deadline(progressAt: Instant): Instant;
   evict(): void;
@@ -183,7 +207,8 @@ class RequestReservation implements Reservation, MemoryHolder {
     this.pool = pool;
     this.#size = size;
     this.#owner = owner;
-    if (pool.tryAcquire(size)) {
+    if (owner.isInMemory) pool.charge(size);
+    if (owner.isInMemory || pool.tryAcquire(size)) {
       this.#hold = { release: () => pool.release(size) };
       this.#begin();
     } else {
@@ -192,6 +217,10 @@ class RequestReservation implements Reservation, MemoryHolder {
         owner.granted();
       });
     }
+  }
+
+  get isOversized(): boolean {
+    return this.pool.limitBytes === 0;
   }
 
   get deadline(): Instant {

@@ -236,7 +236,7 @@ export class AppendAdmission implements IterationTask, Expiring {
   /** Returns undefined if the append will fail, and so needs no room. */
   #logOf({ topicId, partition: index }: Batches[number]): ReplicaLog | undefined {
     const partition = this.#target.partition(topicId, index);
-    return partition?.role.kind === 'leader' && !partition.log.backlog?.isBlocked ? partition.log : undefined;
+    return partition?.role.kind === 'leader' && !partition.log.backlog?.rejectsProducers ? partition.log : undefined;
   }
 }
 

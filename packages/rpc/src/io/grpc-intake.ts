@@ -1,5 +1,5 @@
 import { constants, type ServerHttp2Stream } from 'node:http2';
-import { type MemoryBudget, RequestIntake, type Reservation } from '@moldau/core';
+import { type MemoryBudget, RequestIntake, type Reservation, type Slots } from '@moldau/core';
 import type { ServerCall } from './grpc-stream.ts';
 
 /** The fields of grpc-js that show how much of a message has arrived. It has no API for that, and a test checks them. */
@@ -11,6 +11,19 @@ interface CallInternals {
     readMessageRemaining: number;
     readPartialMessage: Buffer[];
   };
+  decompressMessage(message: Buffer, encoding: string): Buffer | Promise<Buffer>;
+}
+
+export interface GrpcIntakeOptions {
+  readonly memory: MemoryBudget;
+  readonly isProduce: boolean;
+  /** Shared by all calls of this kind. */
+  readonly decompressions: Slots;
+  evict(reason: string): void;
+}
+
+interface DecodedMessage {
+  reservation: Reservation | undefined;
 }
 
 /**
@@ -22,10 +35,13 @@ export class GrpcIntake {
   readonly isProduce: boolean;
   readonly #stream: ServerHttp2Stream;
   /** One entry for each message that grpc-js has decoded and not yet delivered. */
-  readonly #undelivered: (Reservation | undefined)[] = [];
+  readonly #undelivered: DecodedMessage[] = [];
+  /** grpc-js passes each message to `decompressMessage` at once, and in order. */
+  readonly #undecompressed: DecodedMessage[] = [];
 
-  constructor(call: ServerCall, memory: MemoryBudget, isProduce: boolean, evict: (reason: string) => void) {
-    const { stream, decoder } = (call as unknown as { call: CallInternals }).call;
+  constructor(call: ServerCall, { memory, isProduce, decompressions, evict }: GrpcIntakeOptions) {
+    const internals = (call as unknown as { call: CallInternals }).call;
+    const { stream, decoder } = internals;
     const requests = new RequestIntake(memory, { pause: () => stream.pause(), resume: () => stream.resume(), evict });
     this.requests = requests;
     this.isProduce = isProduce;
@@ -40,7 +56,11 @@ export class GrpcIntake {
     const write = decoder.write.bind(decoder);
     decoder.write = (data) => {
       const messages = write(data);
-      for (const _ of messages) this.#undelivered.push(requests.complete());
+      for (const _ of messages) {
+        const message = { reservation: requests.complete() };
+        this.#undelivered.push(message);
+        this.#undecompressed.push(message);
+      }
       const { readMessageSize: size, readMessageRemaining: lacking } = decoder;
       if (lacking > 0) {
         requests.admit(size, size - lacking, isProduce);
@@ -49,6 +69,31 @@ export class GrpcIntake {
       if (!requests.isReading) stream.pause();
       return messages;
     };
+    const decompress = internals.decompressMessage.bind(internals);
+    internals.decompressMessage = (bytes, encoding) => {
+      const message = this.#undecompressed.shift()!;
+      if (encoding === 'identity') return decompress(bytes, encoding);
+      return this.#decompress(message, decompressions, () => (isOver ? bytes : decompress(bytes, encoding)));
+    };
+  }
+
+  async #decompress(
+    message: DecodedMessage,
+    slots: Slots,
+    decompress: () => Buffer | Promise<Buffer>,
+  ): Promise<Buffer> {
+    await slots.acquire();
+    let bytes: Buffer | undefined;
+    try {
+      bytes = await decompress();
+      return bytes;
+    } finally {
+      if (bytes === undefined || !this.isProduce) slots.release();
+      else {
+        message.reservation?.release();
+        message.reservation = this.requests.charge(bytes.length, () => slots.release());
+      }
+    }
   }
 
   /** Cancels the call at once, and drops what has not been sent. */
@@ -58,6 +103,6 @@ export class GrpcIntake {
 
   /** Returns the reservation of the next message, if it has one. */
   deliver(): Reservation | undefined {
-    return this.#undelivered.shift();
+    return this.#undelivered.shift()?.reservation;
   }
 }

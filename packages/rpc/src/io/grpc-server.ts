@@ -49,8 +49,8 @@ export class GrpcServer {
   readonly #guard: PortGuard | undefined;
   readonly #guards = new WeakMap<Socket, ConnectionGuard>();
   readonly #options: GrpcServerOptions;
-  /** A small message can become the largest one, so only one is decompressed at a time. */
-  readonly #decompressions = new Slots(1);
+  /** A small message can become the largest one, so only one of each kind is decompressed at a time. */
+  readonly #decompressions = { produce: new Slots(1), other: new Slots(1) };
   #closed = false;
 
   constructor(services: Services, options: GrpcServerOptions = {}) {
@@ -130,7 +130,7 @@ export class GrpcServer {
 
   #handler(acceptor: StreamAcceptor) {
     return (call: ServerCall) => {
-      limitDecompression(call, this.#decompressions);
+      limitDecompression(call);
       const socket = this.#socketOf(call);
       const { onCall, memory, logger } = this.#options;
       if (socket !== undefined) onCall?.(socket);
@@ -138,7 +138,9 @@ export class GrpcServer {
         logger?.warn(`client ${peer.address} ${reason}; stream closed`);
         stream.cancel();
       };
-      const intake = memory && new GrpcIntake(call, memory, call.getPath() === Data.Produce.path, evict);
+      const isProduce = call.getPath() === Data.Produce.path;
+      const decompressions = this.#decompressions[isProduce ? 'produce' : 'other'];
+      const intake = memory && new GrpcIntake(call, { memory, isProduce, decompressions, evict });
       const stream = new GrpcServerStream(call, this.#creditBytes, () => socket?.destroyed !== false, intake);
       const peer = {
         address: socketAddress(socket?.remoteAddress, socket?.remotePort) ?? 'unknown',
@@ -184,21 +186,11 @@ function limitUnauthenticated(call: ServerCall, bytesMax: number): void {
   inner.incomingEncoding = 'any, before authentication';
 }
 
-interface DecompressingCall {
-  maxReceiveMessageSize: number;
-  decompressMessage(message: Buffer, encoding: string): Buffer | Promise<Buffer>;
-}
-
 /**
- * Limits the size of a message after decompression, and how many are decompressed at once. grpc-js has no options for
- * this, so internal members are set that it uses only while it decompresses. A test checks that they still work.
+ * Limits the size of a message after decompression. grpc-js has no option for this, so an internal field is set that it
+ * reads only while it decompresses. A test checks that the field still works.
  */
-function limitDecompression(call: ServerCall, slots: Slots): void {
-  const inner = (call as unknown as { call: DecompressingCall }).call;
-  const decompress = inner.decompressMessage.bind(inner);
-  inner.decompressMessage = (message, encoding) => {
-    if (encoding === 'identity') return decompress(message, encoding);
-    return slots.run(async () => (call.cancelled ? message : await decompress(message, encoding)));
-  };
+function limitDecompression(call: ServerCall): void {
+  const inner = (call as unknown as { call: { maxReceiveMessageSize: number } }).call;
   inner.maxReceiveMessageSize = Math.min(inner.maxReceiveMessageSize, DECOMPRESSED_MESSAGE_BYTES_MAX);
 }

@@ -99,3 +99,16 @@ test('all directories share one pool, of which a hanging one takes about half', 
   expect(logs.map(({ endOffset }) => endOffset)).toEqual([5, 3, 1]);
   expect(writes.usedBytes).toBe(9 * BYTES);
 });
+
+test('when the logs of a full disk hold the share, the other logs reject producers too, with the same cause', async () => {
+  const { machine, create, append } = await node();
+  const [blocked, other] = [create(0), create(1)];
+  append(other);
+  await machine.run();
+  machine.freeBytes = 0;
+  append(blocked, 8);
+  await machine.run();
+  const { error, message } = other.appendAsLeader(batchOf(1), inEpoch(1), machine.clock.wall(), 'client');
+  expect([other.backlog.rejectsProducers, error]).toEqual([true, Errors.KAFKA_STORAGE_ERROR]);
+  expect(message).toMatch(/space|full/);
+});

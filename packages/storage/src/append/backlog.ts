@@ -1,4 +1,4 @@
-import { countBoundReached, type MemoryBudget, type MemoryPool, type Metrics } from '@moldau/core';
+import { countBoundReached, type IoError, type MemoryBudget, type MemoryPool, type Metrics } from '@moldau/core';
 
 /**
  * The source of a log's backlog: the batches that are not written yet or, with `log.durability=fsync`, not flushed.
@@ -57,6 +57,11 @@ export class BacklogShare {
   }
 }
 
+interface BlockedWriters {
+  readonly size: number;
+  keys(): Iterable<{ readonly blocked?: IoError | undefined }>;
+}
+
 /** The backlogs of the logs in one directory. All directories of a node share the same memory pools. */
 export class DirectoryBacklog implements Record<BacklogKind, BacklogShare> {
   readonly writes: BacklogShare;
@@ -65,12 +70,12 @@ export class DirectoryBacklog implements Record<BacklogKind, BacklogShare> {
   readonly metrics: Metrics;
   /** Whether other directories have replicas too. */
   isOneOfSeveral = false;
-  readonly #blocked: { readonly size: number };
+  readonly #blocked: BlockedWriters;
 
   /** `blocked` are the directory's writers that wait for disk space. */
   constructor(
     { memory, metrics }: { readonly memory: Pick<MemoryBudget, 'writes' | 'replication'>; readonly metrics: Metrics },
-    blocked: { readonly size: number },
+    blocked: BlockedWriters,
     home?: DirectoryBacklog,
   ) {
     this.metrics = metrics;
@@ -83,6 +88,11 @@ export class DirectoryBacklog implements Record<BacklogKind, BacklogShare> {
   /** Whether the disk is full. The backlog then does not shrink until something is deleted. */
   get isDiskFull(): boolean {
     return this.#blocked.size > 0;
+  }
+
+  get diskFullError(): IoError | undefined {
+    const [first] = this.#blocked.keys();
+    return first?.blocked;
   }
 }
 
@@ -98,6 +108,11 @@ export class LogBacklog {
   constructor(directory: DirectoryBacklog) {
     this.directory = directory;
     this.#share = directory.writes;
+  }
+
+  /** Whether producers must not wait for this log. On a full disk, other logs may hold the share until space is freed. */
+  get rejectsProducers(): boolean {
+    return this.isBlocked || (this.directory.isDiskFull && this.directory.writes.room(1 / 2) <= 0);
   }
 
   set(bytes: number): void {

@@ -343,7 +343,9 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     const prepared = prepareLeaderAppend(batches, origin, wall, this, transactionVersion, inspection);
     if (!Buffer.isBuffer(prepared)) return prepared;
     // Check the disk only now: a duplicate needs no space, and must not be reported as unwritten.
-    const appendError = this.#failure ?? this.#writer.appendError(origin);
+    const { backlog } = this.#writer;
+    const ofOtherLogs = origin === 'client' && backlog.rejectsProducers ? backlog.directory.diskFullError : undefined;
+    const appendError = this.#failure ?? this.#writer.appendError(origin) ?? ofOtherLogs;
     if (appendError !== undefined)
       return rejectAppend({ error: Errors.KAFKA_STORAGE_ERROR, message: appendError.message });
     const append = stampAppend(prepared, this.#endOffset, epoch, wall, this.#settings);

@@ -142,11 +142,19 @@ function appendBatches(
   inspectBatches(broker, withoutFault(), context, () => {
     const { connection } = context;
     if (admission.tryAdmit(connection, withoutFault())) return admitted(timeoutMs);
+    for (const partition of partitions) dropRecompressed(partition);
     const claim = { connection, partitions: withoutFault(), timeoutMs, outlivesConnection: acks === 0 };
     // Such a producer disconnects once it has sent everything. The end is then read only after its last records.
     if (acks === 0) context.pauseUntilConsumed?.();
     context.whenAbandoned(admission.wait(claim, context.guard(admitted)));
   });
+}
+
+/** The budget counts a waiting batch at the size in which it arrived. So the append must recompress it again. */
+function dropRecompressed(partition: ProducedBatches['partitions'][number]): void {
+  const { inspection, batches } = partition;
+  const stored = inspection !== undefined && 'stored' in inspection ? inspection.stored : undefined;
+  if (Buffer.isBuffer(stored) && stored !== batches) partition.inspection = undefined;
 }
 
 /** Frees the request's memory while it waits for followers. The logs keep their own references to what they need. */
