@@ -27,6 +27,8 @@ export interface Outlet {
   yieldThen(resume: () => void): void;
   /** Destroys the connection, because a partly sent response cannot be completed. The client must retry. */
   break(reason: string): void;
+  /** Logs why the connection is about to be destroyed. `reason` continues a sentence that begins with the client. */
+  logEviction?(reason: string): void;
 }
 
 /**
@@ -104,7 +106,11 @@ export class RegionSender {
   #copyReservation: Hold | undefined;
 
   constructor(outlet: Outlet, traffic: RegionTraffic, onDrained: () => void, memory?: MemoryBudget) {
-    this.#copies = memory && new ResponseAccount(memory.regionCopies, (reason) => outlet.break(reason));
+    const evict = (reason: string) => {
+      outlet.logEviction?.(reason);
+      outlet.break(reason);
+    };
+    this.#copies = memory && new ResponseAccount(memory.regionCopies, evict, { countsPieces: true });
     if (outlet.encrypts) traffic.encryptingSenders++;
     this.#outlet = outlet;
     this.#traffic = traffic;

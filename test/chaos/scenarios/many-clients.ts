@@ -169,7 +169,6 @@ async function onEachTransport(
 ): Promise<string> {
   const peaks: number[] = [];
   for (const { protocol, hasTls, label } of transports) {
-    if (process.env.ONLY && !process.env.ONLY.split(',').includes(label)) continue;
     const node = await startNode(context, hasTls);
     const result = await load(node, protocol);
     const peakBytes = takePeakBytes({ pids: [node.pid] });

@@ -157,7 +157,7 @@ export class KafkaConnection {
     if (error !== undefined)
       this.#queue.add(() =>
         this.#reject(
-          `sent ${describeInvalidFrame(error.start)} (read as ${error.size} bytes) instead of a Kafka request`,
+          `sent ${describeInvalidFrame(error.start)} (read as ${error.size} bytes) instead of a Kafka request, which socket.request.max.bytes limits to ${this.#options.maxRequestBytes} bytes`,
         ),
       );
     this.#queue.work();

@@ -60,6 +60,10 @@ export class RequestIntake {
     return this.#isReading;
   }
 
+  get isPaused(): boolean {
+    return this.#isPaused;
+  }
+
   /** The owner's flow control. The source is read only while neither the owner nor the budget has paused it. */
   pause(): void {
     this.#isPaused = true;

@@ -120,3 +120,12 @@ test('a fetch that gives up waiting keeps the place of its connection for the ne
   time.advance(2000);
   expect([granted, pools.slow.usedBytes, pools.slow.hasWaiters]).toEqual([['second', 'other'], 9 * MiB, false]);
 });
+
+test('the pieces of a response always have the time of a slow client', () => {
+  const { time, pools } = startNode();
+  const account = new ResponseAccount(pools, () => {}, { countsPieces: true });
+  account.charge([Buffer.allocUnsafeSlow(MiB)]);
+  account.sent();
+  account.charge([Buffer.allocUnsafeSlow(MiB)]);
+  expect([account.pool, account.deadline - time.now()]).toEqual([pools.fast, 26_000]);
+});

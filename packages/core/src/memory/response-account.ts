@@ -42,6 +42,7 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
   deadline = 0 as Instant;
   readonly #pools: ClientPools;
   readonly #evict: (reason: string) => void;
+  readonly #fastRead: typeof FAST_READ;
   #isFast = false;
   #chargedPool: MemoryPool;
   #chargedBytes = 0;
@@ -53,8 +54,12 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
   #keptClaim: Claim | undefined;
   #isClosed = false;
 
-  /** `evict` closes the connection. Its argument continues a sentence that begins with the client. */
-  constructor(pools: ClientPools, evict: (reason: string) => void) {
+  /**
+   * `evict` closes the connection. Its argument continues a sentence that begins with the client. An account that
+   * `countsPieces` of a response cannot distinguish a fast client from a socket buffer that still had room.
+   */
+  constructor(pools: ClientPools, evict: (reason: string) => void, { countsPieces = false } = {}) {
+    this.#fastRead = countsPieces ? SLOW_READ : FAST_READ;
     this.#pools = pools;
     this.#chargedPool = pools.slow;
     this.#evict = evict;
@@ -157,7 +162,7 @@ export class ResponseAccount implements ResponseMemory, MemoryHolder {
   written(): void {
     if (this.#chargedBytes === 0) return;
     this.#writtenAt ??= this.#pools.now();
-    const { baseMs, bytesPerMs } = this.#chargedPool === this.#pools.fast ? FAST_READ : SLOW_READ;
+    const { baseMs, bytesPerMs } = this.#chargedPool === this.#pools.fast ? this.#fastRead : SLOW_READ;
     this.deadline = instantAfter(this.#writtenAt, baseMs + this.#totalBytes / bytesPerMs);
   }
 

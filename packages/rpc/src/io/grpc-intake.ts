@@ -24,6 +24,8 @@ export interface GrpcIntakeOptions {
 
 interface DecodedMessage {
   reservation: Reservation | undefined;
+  /** Set while the message waits for its turn to be decompressed. */
+  wake?: () => void;
 }
 
 /**
@@ -38,6 +40,7 @@ export class GrpcIntake {
   readonly #undelivered: DecodedMessage[] = [];
   /** grpc-js passes each message to `decompressMessage` at once, and in order. */
   readonly #undecompressed: DecodedMessage[] = [];
+  #isOver = false;
 
   constructor(call: ServerCall, { memory, isProduce, decompressions, evict }: GrpcIntakeOptions) {
     const internals = (call as unknown as { call: CallInternals }).call;
@@ -46,11 +49,11 @@ export class GrpcIntake {
     this.requests = requests;
     this.isProduce = isProduce;
     this.#stream = stream;
-    let isOver = false;
-    stream.on('resume', () => isOver || requests.isReading || stream.pause());
+    stream.on('resume', () => this.#isOver || requests.isReading || stream.pause());
     call.once('cancelled', () => {
-      isOver = true;
+      this.#isOver = true;
       requests.close();
+      for (const { wake } of this.#undelivered) wake?.();
       stream.resume(); // An HTTP/2 stream is not freed before its data has been read.
     });
     const write = decoder.write.bind(decoder);
@@ -73,7 +76,7 @@ export class GrpcIntake {
     internals.decompressMessage = (bytes, encoding) => {
       const message = this.#undecompressed.shift()!;
       if (encoding === 'identity') return decompress(bytes, encoding);
-      return this.#decompress(message, decompressions, () => (isOver ? bytes : decompress(bytes, encoding)));
+      return this.#decompress(message, decompressions, () => (this.#isOver ? bytes : decompress(bytes, encoding)));
     };
   }
 
@@ -82,6 +85,12 @@ export class GrpcIntake {
     slots: Slots,
     decompress: () => Buffer | Promise<Buffer>,
   ): Promise<Buffer> {
+    // A message that cannot be delivered yet stays compressed, so that a throttled client does not fill the pool.
+    while (!this.#isOver && (this.#undelivered[0] !== message || this.requests.isPaused)) {
+      await new Promise<void>((resolve) => {
+        message.wake = resolve;
+      });
+    }
     await slots.acquire();
     let bytes: Buffer | undefined;
     try {
@@ -96,6 +105,11 @@ export class GrpcIntake {
     }
   }
 
+  resume(): void {
+    this.requests.resume();
+    this.#undelivered[0]?.wake?.();
+  }
+
   /** Cancels the call at once, and drops what has not been sent. */
   reset(): void {
     this.#stream.close(constants.NGHTTP2_CANCEL);
@@ -103,6 +117,8 @@ export class GrpcIntake {
 
   /** Returns the reservation of the next message, if it has one. */
   deliver(): Reservation | undefined {
-    return this.#undelivered.shift()?.reservation;
+    const message = this.#undelivered.shift();
+    this.#undelivered[0]?.wake?.();
+    return message?.reservation;
   }
 }

@@ -26,7 +26,7 @@ export class GrpcServerStream extends GrpcStream<ServerCall> {
 
   override resume(): void {
     super.resume();
-    this.#intake?.requests.resume();
+    this.#intake?.resume();
   }
 
   protected override deliver(message: Buffer, handler: StreamHandler): void {

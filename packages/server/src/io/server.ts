@@ -469,8 +469,7 @@ function serveClients(
       // node.
       if (node.broker?.lifecycle.wasActive === false) return socket.destroy();
       correctLocalAddress(socket);
-      const kafka = (socket: Socket) =>
-        node.accept(byteStreamOf(socket, options.memory), name, authentication.at(name));
+      const kafka = (socket: Socket) => node.accept(byteStreamOf(socket, options), name, authentication.at(name));
       detectProtocol(
         socket,
         { grpc: server.grpc, lane: server.lane, kafka },

@@ -23,7 +23,7 @@ export class RpcServer {
   readonly grpc = (socket: Socket): void => this.#grpc.accept(socket, identityOf(socket));
 
   readonly lane = (socket: Socket): void =>
-    this.#lanes.accept(byteStreamOf(socket, this.#options.memory), () => this.#options.onCall?.(socket));
+    this.#lanes.accept(byteStreamOf(socket, this.#options), () => this.#options.onCall?.(socket));
 
   /** Lets streams finish for `graceMs`, then aborts them. A lane closes with the gRPC call that opened it. */
   close(graceMs: number): Promise<void> {

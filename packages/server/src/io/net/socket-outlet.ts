@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { FilePages } from '@moldau/core';
+import { type FilePages, joinAddress, type Logger, type MemoryBudget } from '@moldau/core';
 import { type Outlet, RegionTraffic } from '../../region-sender.ts';
 import { SystemPages } from '../disk/system-pages.ts';
 import { descriptorOf } from './descriptor.ts';
@@ -7,11 +7,19 @@ import { descriptorOf } from './descriptor.ts';
 /** Shared by all sockets of this process. */
 export const regionTraffic = new RegionTraffic();
 
+/** What the connections of a port share. A port for nodes has no budget. */
+export interface PortResources {
+  readonly memory?: MemoryBudget | undefined;
+  readonly logger?: Pick<Logger, 'warn'>;
+}
+
 /** Writes to a Node socket, and calls `sendfile` on its descriptor. */
 export class SocketOutlet implements Outlet {
   socket: Socket;
+  readonly #logger: PortResources['logger'];
 
-  constructor(socket: Socket) {
+  constructor(socket: Socket, logger?: PortResources['logger']) {
+    this.#logger = logger;
     this.socket = socket;
   }
 
@@ -44,6 +52,11 @@ export class SocketOutlet implements Outlet {
 
   yieldThen(resume: () => void): void {
     setImmediate(resume);
+  }
+
+  logEviction(reason: string): void {
+    const { remoteAddress = '', remotePort = 0 } = this.socket;
+    this.#logger?.warn(`client ${joinAddress(remoteAddress, remotePort)} ${reason}; connection closed`);
   }
 
   break(): void {

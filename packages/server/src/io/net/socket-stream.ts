@@ -1,17 +1,17 @@
 import type { Socket } from 'node:net';
-import { type ByteReceiver, type ByteStream, joinAddress, type MemoryBudget, type Part } from '@moldau/core';
+import { type ByteReceiver, type ByteStream, joinAddress, type Part } from '@moldau/core';
 import { deliver, readBuffered } from '@moldau/rpc/grpc';
 import { RegionSender } from '../../region-sender.ts';
 import { directReads, readPlaintextInto } from '../native/direct-reads.ts';
-import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
+import { type PortResources, regionTraffic, SocketOutlet } from './socket-outlet.ts';
 import { TlsStream } from './tls-stream.ts';
 
 /** A connection that is being closed is destroyed if the client reads none of its pending responses for this long. */
 const UNREAD_MS = 10_000;
 
 /** Wraps a socket in the broker's interface for connections. */
-export function byteStreamOf(socket: Socket, memory?: MemoryBudget): ByteStream {
-  return 'encrypted' in socket ? new TlsStream(socket, memory) : new SocketStream(socket, memory);
+export function byteStreamOf(socket: Socket, resources?: PortResources): ByteStream {
+  return 'encrypted' in socket ? new TlsStream(socket, resources) : new SocketStream(socket, resources);
 }
 
 /** A connection without TLS. Nothing is read from the socket until there is a receiver. */
@@ -23,8 +23,8 @@ export class SocketStream implements ByteStream {
   readonly #sender: RegionSender;
   #receiver: ByteReceiver | undefined;
 
-  constructor(socket: Socket, memory?: MemoryBudget) {
-    this.#outlet = new SocketOutlet(socket);
+  constructor(socket: Socket, { memory, logger }: PortResources = {}) {
+    this.#outlet = new SocketOutlet(socket, logger);
     this.#sender = new RegionSender(this.#outlet, regionTraffic, () => this.#receiver?.drained(), memory);
     this.localAddress = address(socket.localAddress, socket.localPort);
     this.remoteAddress = address(socket.remoteAddress, socket.remotePort);

@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net';
-import type { ByteReceiver, MemoryBudget, Part } from '@moldau/core';
+import type { ByteReceiver, Part } from '@moldau/core';
 import { SecuredStream } from '@moldau/rpc/grpc';
 import { type Outlet, RegionSender } from '../../region-sender.ts';
 import { directReads, readTlsInto } from '../native/direct-reads.ts';
 import { identityOf } from './socket-identity.ts';
-import { regionTraffic, SocketOutlet } from './socket-outlet.ts';
+import { type PortResources, regionTraffic, SocketOutlet } from './socket-outlet.ts';
 
 /**
  * The node's side of a TLS connection. A large response is copied and encrypted in pieces, so the client decrypts one
@@ -15,9 +15,9 @@ export class TlsStream extends SecuredStream {
   readonly #sender: RegionSender;
   #receiver: ByteReceiver | undefined;
 
-  constructor(socket: Socket, memory?: MemoryBudget) {
+  constructor(socket: Socket, { memory, logger }: PortResources = {}) {
     super(socket, identityOf(socket));
-    const plain = new SocketOutlet(socket);
+    const plain = new SocketOutlet(socket, logger);
     const outlet: Outlet = {
       isIdle: true, // Nothing bypasses `write`, and the socket gets only copies.
       encrypts: true,
@@ -25,6 +25,7 @@ export class TlsStream extends SecuredStream {
       writeThen: (bytes, written) => plain.writeThen(bytes, written),
       sendPages: () => undefined,
       yieldThen: setImmediate,
+      logEviction: (reason) => plain.logEviction(reason),
       break: () => plain.break(),
     };
     this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained(), memory);
