@@ -81,6 +81,7 @@ export class LeaderTask {
 
   end(): void {
     this.#context.lifetime.end();
+    this.#pointerCheck.end();
   }
 
   pointerChanged(): void {
@@ -168,9 +169,10 @@ export class LeaderTask {
     // Retention would raise the pointer's version, until it no longer looks outdated.
     if (this.#pointerCheck.hasFailed) await this.#pointerCheck.ensure();
     await this.#reachLocalStart();
-    await this.raiseStartOffset(
-      await retainedFrom(this.#context, this.#pointers.pointer, () => this.#manifests.current()),
-    );
+    const retained = await retainedFrom(this.#context, this.#pointers.pointer, () => this.#manifests.current());
+    const isRaised = retained > this.#pointers.pointer.startOffset;
+    if (isRaised && !this.#context.tier.store.isFailing) await this.#pointerCheck.ensure();
+    await this.raiseStartOffset(retained);
     await this.#context.tier.marker.ensure();
     // An upload that keeps failing must neither delay the manifest, nor take the room that a full store has gained.
     if (this.isRetrying || this.#lacksOwnManifest) await this.#sweeper.attempt(() => this.#manifests.refresh());

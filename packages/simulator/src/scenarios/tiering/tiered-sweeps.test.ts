@@ -1,3 +1,4 @@
+import type { Log } from '@moldau/storage';
 import { expect, test } from 'vitest';
 import { runScenario, type TieredScenario, TOPIC, WEB } from '../../testing/tiered-scenario.ts';
 
@@ -211,29 +212,36 @@ test('the deletions in a full store do not wait for a failed mark of each topic'
     expect(marks.size).toBe(2);
   }));
 
-test('a node that starts from an unmarked backup leaves the later objects alone, and says why', async () => {
-  const untilBackup = async (s: TieredScenario) => {
-    await s.create({ 'file.delete.delay.ms': '20000' });
-    await s.writeAndOffload(1);
-  };
-  const later = await runScenario({}, async (s) => {
-    await untilBackup(s);
-    for (let uploads = 0; uploads < 2; uploads++) await s.writeAndOffload(1);
-    return s.store.objects;
-  });
-  // The same seed leads to the same node, as a backup would.
-  await runScenario({}, async (s) => {
-    await untilBackup(s);
-    s.crash(1);
-    for (const [key, bytes] of later) s.store.objects.set(key, bytes);
-    const keys = s.keys();
-    s.start(1);
-    await s.sleep(60_000);
-    expect(s.keys()).toEqual(keys);
-    await s.write(1);
-    await s.sleep(60_000);
-    expect(s.keys()).toEqual(keys);
-    const { brokers } = await s.admin.storage.status();
-    expect(brokers[0]!.stalled).toMatchObject([{ reason: expect.stringContaining('is newer than the metadata') }]);
-  });
-});
+const RETENTIONS = [-1, 300_000];
+
+test.each(RETENTIONS)(
+  'a node that starts from an unmarked backup spares the later objects (retention.ms=%i)',
+  async (ms) => {
+    const untilBackup = async (s: TieredScenario) => {
+      await s.create({ 'file.delete.delay.ms': '20000', 'retention.ms': String(ms) });
+      await s.writeAndOffload(1);
+    };
+    const later = await runScenario({}, async (s) => {
+      await untilBackup(s);
+      for (let uploads = 0; uploads < 2; uploads++) await s.writeAndOffload(1);
+      return s.store.objects;
+    });
+    // The same seed leads to the same node, as a backup would.
+    await runScenario({}, async (s) => {
+      await untilBackup(s);
+      s.crash(1);
+      for (const [key, bytes] of later) s.store.objects.set(key, bytes);
+      const keys = s.keys();
+      await s.sleep(400_000);
+      s.start(1);
+      await s.sleep(60_000);
+      expect(s.keys()).toEqual(keys);
+      await s.write(1);
+      await s.sleep(60_000);
+      expect(s.keys()).toEqual(keys);
+      expect((s.leader.log as Log).directory.stoppedParts.list()).toMatchObject([{ part: 'uploader' }]);
+      const { brokers } = await s.admin.storage.status();
+      expect(brokers[0]!.stalled).toMatchObject([{ reason: expect.stringContaining('is newer than the metadata') }]);
+    });
+  },
+);
