@@ -93,7 +93,7 @@ export type LifecycleState = 'registering' | 'fenced' | 'active' | 'leaving' | '
 
 const REGISTRATION_TIMEOUT_MS = 3000;
 const RETRY_MS = 100;
-/** The controller ends the handovers of a shutdown after two seconds without a report of progress. */
+/** The controller ends the handovers of a shutdown after four seconds without a report of progress. */
 const LEAVING_HEARTBEAT_MS = 500;
 /** Only an operator can lift these rejections: a decommissioned or superseded node, and one of another cluster or history. */
 const lastingRejections: readonly number[] = [Errors.POLICY_VIOLATION, Errors.INCONSISTENT_CLUSTER_ID];

@@ -74,7 +74,11 @@ test('a shutdown requests the handover of many partitions in parts, and moves th
   const harness = started(2500);
   harness.heartbeat(1, { wantShutDown: true });
   expect(requests(harness).map(({ request }) => request.partitions.length)).toEqual([1000, 1000, 500]);
-  harness.advance(1999);
+  for (let second = 0; second < 3; second++) {
+    harness.advance(1000);
+    harness.heartbeat(1, { wantShutDown: true });
+  }
+  harness.advance(999);
   expect(harness.partition().leader).toBe(1);
   harness.advance(1);
   expect(new Set(harness.image.topicNamed('web')!.partitions.map(({ leader }) => leader))).toEqual(new Set([2]));
@@ -91,14 +95,16 @@ test('a leader that must go gets longer holds after repeated failures', () => {
   expect(timeouts).toEqual([500, 500, 1000, 2000, 4000, 4000]);
 });
 
-test('a shutdown keeps its leaderships while it reports progress, and for two seconds more', () => {
+test('a shutdown keeps its leaderships while it reports progress, and for four seconds more', () => {
   const harness = started();
   for (let second = 0; second < 8; second++) {
     harness.heartbeat(1, { wantShutDown: true, handoversProgress: true });
     harness.advance(1000);
   }
-  harness.heartbeat(1, { wantShutDown: true });
-  harness.advance(999);
+  for (const ms of [1000, 1000, 999]) {
+    harness.heartbeat(1, { wantShutDown: true });
+    harness.advance(ms);
+  }
   expect(harness.partition().leader).toBe(1);
   harness.advance(1);
   expect(harness.partition().leader).toBe(2);

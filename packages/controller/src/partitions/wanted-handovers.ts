@@ -15,8 +15,11 @@ import { completedReassignment } from './reassignment.ts';
 
 /** How long an intent is pursued. The balancer renews its intents, and an operator's request fails by then. */
 const INTENT_MS = 10 * SECOND;
-/** After this time without progress, the remaining leaderships of a broker that shuts down move without a handover. */
-const SHUTDOWN_MS = 2 * SECOND;
+/**
+ * After this time without progress, the remaining leaderships of a broker that shuts down move without a handover. It
+ * covers a slow flush of a successor, and is below the time after which the broker stops without approval.
+ */
+const SHUTDOWN_MS = 4 * SECOND;
 /** The time between two requests for one partition, as a multiple of the time for which one may hold its writes. */
 const RETRY_FACTOR = 4;
 /** The multiples of `leader.handover.timeout.ms` for the attempts of a reassignment. The last one is repeated. */

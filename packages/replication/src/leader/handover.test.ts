@@ -10,12 +10,12 @@ type Attempt = { readonly request: messages.peer.AlterPartitionRequest; readonly
 
 const TIMEOUT_MS = 300;
 
-function requestHandover(cluster: ScenarioCluster, fields: Partial<messages.peer.WantedHandover> = {}): void {
+function requestHandover(cluster: ScenarioCluster, fields: Partial<messages.peer.WantedHandover> = {}, ms = 10): void {
   const { topicId, partition, leaderEpoch, partitionEpoch } = cluster.registration;
   const wanted = { topicId: uuidToBytes(topicId), partition, leaderEpoch, partitionEpoch, successors: [2] };
   const partitions = [{ ...wanted, isLeaving: false, ...fields }];
   cluster.one.manager.handovers.request({ partitions, timeoutMs: TIMEOUT_MS });
-  cluster.run(10);
+  cluster.run(ms);
 }
 
 /** Broker 1 leads, and the test decides the outcome of each of its proposals. */
@@ -179,4 +179,15 @@ test('a shutdown holds writes at once, also behind requests that wait for their 
   const sent = cluster.one.send('second', 1);
   cluster.run(50);
   expect(sent).toEqual({});
+});
+
+test('a successor that has fetched more makes progress, although its flush still runs', () => {
+  const { cluster } = leading();
+  cluster.broker(2).log.held = true;
+  cluster.one.send('second', 1);
+  requestHandover(cluster, { isLeaving: true }, 0);
+  const { handovers } = cluster.one.manager;
+  const before = handovers.progress;
+  cluster.run(100);
+  expect([cluster.broker(2).log.values.length, handovers.progress > before]).toEqual([2, true]);
 });

@@ -45,7 +45,7 @@ export class Handover implements WriteHold, PartitionWatcher, IterationTask, Exp
   #phase: Phase = 'approaching';
   /** The offset that a successor must reach: the log end when the approach, and then the hold, began. */
   #goal: Offset;
-  /** How many offsets the successors together lacked of the goal when they were last looked at. */
+  /** How many offsets the successors together lacked of the goal, in memory and on disk, at the last look. */
   #lag = 0;
   /** The preferred successor has had its time, so any other may take over. */
   #isLate = false;
@@ -126,7 +126,8 @@ export class Handover implements WriteHold, PartitionWatcher, IterationTask, Exp
     const role = this.#role;
     const inSync = this.#terms.successors.filter((id) => role.isr.isr.includes(id));
     if (inSync.length === 0) return this.end();
-    const lag = inSync.reduce((sum, id) => sum + Math.max(this.#goal - role.position(id), 0), 0);
+    const lacks = (offset = 0) => Math.max(this.#goal - offset, 0);
+    const lag = inSync.reduce((sum, id) => sum + lacks(role.position(id)) + lacks(role.replica(id)?.logEndOffset), 0);
     if (lag < this.#lag) this.#host.progressed();
     this.#lag = lag;
     const successor = (this.#isLate ? inSync : inSync.slice(0, 1)).find((id) => role.position(id) >= this.#goal);

@@ -153,7 +153,7 @@ test('a shutdown ends at its deadline although no successor catches up', async (
     s.whileWriting(async () => {
       s.lagMs.set(2, 20_000);
       await s.cluster.sleep(100);
-      expect(await s.restart(4)).toBeLessThan(3100);
+      expect(await s.restart(4)).toBeLessThan(5100);
       expect(s.cluster.registration.leader).toBe(2);
       s.lagMs.clear();
     }),
