@@ -1,4 +1,5 @@
 import { errorFields, type Ports, runAfter, StartRefused } from '@moldau/core';
+import { supportsOperations } from '@moldau/metadata';
 import type { QuorumReplica } from '@moldau/raft';
 import { messages, methods } from '@moldau/rpc';
 import { describeSettings } from './founding/discovery-service.ts';
@@ -10,7 +11,7 @@ import { storedRecovery } from './recovery/stored-recovery.ts';
 import { restrictedTransport } from './restricted-transport.ts';
 
 const KEY = 'node/peer-address';
-const DRILL_HINT = 'for a restore drill, first run: moldau storage mark-restored FILE --drill';
+const DRILL_HINT = 'for a restore drill, first run: moldau node mark-restored FILE --drill';
 /** It is a file, so that an operator can delete it while the node does not start. It holds the directory id. */
 const DUPLICATE_FILE = 'duplicate-node';
 
@@ -55,8 +56,11 @@ function duplicatePath({ directory }: Established): string {
   return `${directory}/${DUPLICATE_FILE}`;
 }
 
+/** The directory lacks the votes and records that the other process has acknowledged, as a restored backup does. */
 function waysToStart(node: Established): string {
-  return `to use this directory, stop the other process and delete ${duplicatePath(node)}; ${DRILL_HINT}`;
+  if (!supportsOperations(node.configuration))
+    return `stop the other process, and empty this directory if it is one of several voters; otherwise delete ${duplicatePath(node)}`;
+  return `to use this directory, stop the other process, and run: moldau node mark-restored FILE; see "Two nodes with one id" in the runbook; ${DRILL_HINT}`;
 }
 
 /**

@@ -274,7 +274,9 @@ test('the only voter halts when it finds that the brokers follow its clone', asy
 async function expectRejectedStart(nodes: ScriptedNodes, name: string, start: () => void): Promise<void> {
   start();
   await nodes.until('the process has ended', () => nodes.machine(name).incarnation === undefined);
-  expect(nodes.logged.at(-1)).toMatch(/was stopped because another process ran as node 2.*delete .*duplicate-node/s);
+  expect(nodes.logged.at(-1)).toMatch(
+    /was stopped because another process ran as node 2.*stop the other process, and run: moldau node mark-restored/s,
+  );
 }
 
 test.each(['b', 'y'])('a rejected copy at host %s does not start when its original is down', async (host) => {

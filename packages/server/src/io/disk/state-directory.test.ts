@@ -57,7 +57,7 @@ test('a truncated or overwritten file is rejected with a remedy, unless all rows
 
   const { status, signal, lines } = openDamaged([...cuts, ...overwritten]);
   expect([status, signal, lines.length]).toEqual([0, null, 3 * used.length]);
-  const rejection = /^StartRefused \d+\/state.mdb is corrupt: .*; while all other voters run, empty \d+, and /;
+  const rejection = /^StartRefused \d+\/state.mdb is corrupt: .*; while all other voters run, empty \d+ and any other /;
   for (const line of lines) expect(line).toMatch(line.startsWith('S') ? rejection : `${ROWS + 1} rows`);
   const rejected = (some: string[]) => some.filter((line) => rejection.test(line)).length;
   expect(rejected(lines.slice(0, cuts.length))).toBeGreaterThan(40);

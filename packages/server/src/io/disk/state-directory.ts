@@ -63,7 +63,7 @@ async function checkStateFile(directory: string, names: readonly string[]): Prom
 
 export function corruptState(directory: string, corruption: string): StartRefused {
   const hint =
-    `while all other voters run, empty ${directory}, and this node will copy everything from them. ` +
+    `while all other voters run, empty ${directory} and any other log directory of this node, and it will copy everything from them. ` +
     'If it has the only replica of a partition, or is the only voter, restore the directory from a backup instead';
   return new StartRefused(`${directory}/${STATE_FILE} is corrupt: ${corruption}`, hint);
 }
