@@ -218,7 +218,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   for (const listener of listeners.clients) clients.push(await bind(listener, 'listeners'));
   metrics.watchConnections(listeners.clients, clients);
 
-  const { state, locks } = await lockDirectories(configuration, directory, logDirs, undo);
+  const { state, locks } = await lockDirectories({ configuration, logger }, directory, logDirs, undo);
   const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
   const bound = [http, registry ?? [], peers, clients].flat();
   const files = await ownFiles(options, await useNativeCalls(options, directory, security, bound), directory, undo);
@@ -260,14 +260,14 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
 
 /** Opening the state store locks the home directory. */
 async function lockDirectories(
-  configuration: Configuration,
+  { configuration, logger }: { readonly configuration: Configuration; readonly logger: Logger },
   directory: string,
   logDirs: readonly string[],
   undo: (() => unknown)[],
 ) {
   const state = await LmdbStateStore.open(directory);
   undo.push(() => state.close());
-  const locks = await DirectoryLocks.take(configuration, directory, logDirs);
+  const locks = await DirectoryLocks.take(configuration, directory, logDirs, logger);
   undo.push(() => locks.release());
   return { state, locks };
 }

@@ -5,7 +5,26 @@ import { defaultConfiguration, silentLogger } from '@moldau/core';
 import { WAIT } from '@moldau/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Server } from '../server.ts';
+import { DirectoryLocks } from './directory-locks.ts';
 import { markRestored } from './mark-restored.ts';
+
+vi.mock('node:fs/promises', async (original) => {
+  const actual = await original<typeof import('node:fs/promises')>();
+  const open: typeof actual.open = (path, ...rest) =>
+    path === '/hung' ? new Promise(() => {}) : actual.open(path, ...rest);
+  return { ...actual, open };
+});
+
+test.runIf(process.platform === 'linux')('a disk that hangs while it is locked is named', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const warn = vi.fn();
+  void DirectoryLocks.take(defaultConfiguration(), '/home', ['/hung'], { ...silentLogger, warn });
+  await vi.waitFor(() => {
+    vi.advanceTimersByTime(10_000);
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('the disk of /hung does not respond'));
+  }, WAIT);
+});
 
 test.runIf(process.platform === 'linux')('a copy cannot use a log directory that its original has online', async () => {
   const root = mkdtempSync(join(tmpdir(), 'moldau-locks-'));

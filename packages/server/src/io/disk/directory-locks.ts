@@ -8,6 +8,7 @@ import { type Libc, libc } from '../native/libc.ts';
 /** LOCK_EX | LOCK_NB */
 const EXCLUSIVE_WITHOUT_WAITING = 6;
 const FAILURE_CHECK_MS = 250;
+const HUNG_MS = 10_000;
 
 /**
  * Keeps other nodes out of the log directories besides the home directory, which `state.mdb` locks. Their markers cannot,
@@ -24,12 +25,19 @@ export class DirectoryLocks {
   }
 
   /** Throws if another node holds one of the locks. It skips a directory that is missing or cannot be locked. */
-  static async take(configuration: Configuration, home: string, logDirs: readonly string[]): Promise<DirectoryLocks> {
+  static async take(
+    configuration: Configuration,
+    home: string,
+    logDirs: readonly string[],
+    logger?: Logger,
+  ): Promise<DirectoryLocks> {
     const paths = logDirs.filter((path) => path !== home);
     const isWanted = paths.length > 0 && configuration['native.calls.enable'];
     const locks = new DirectoryLocks(isWanted ? await libcWithFlock().catch(() => undefined) : undefined);
     for (const path of paths) {
-      if ((await locks.#lock(path)) !== 'in use') continue;
+      const hung = `the disk of ${path} does not respond; unmount it to start without it`;
+      const timer = setTimeout(() => logger?.warn(hung), HUNG_MS);
+      if ((await locks.#lock(path).finally(() => clearTimeout(timer))) !== 'in use') continue;
       await locks.release();
       const hint = 'stop that node first, or give this node a directory of its own (log.dirs)';
       throw new TemporaryStartFailure(`${path} is in use by another node`, hint);
