@@ -41,6 +41,8 @@ export interface ReplicaCheckpoint extends Partial<CompactionOffsets> {
   readonly repaired?: true;
   /** A reset is in progress: recovery discards the files, and the log is empty at `logStartOffset`. */
   readonly resetting?: boolean;
+  /** A truncation of the last segment may be only in the page cache. Older versions ignore this. */
+  readonly truncating?: true;
   /** The replica's directory is being deleted. */
   readonly deleting?: boolean;
   /** A cleaned segment is replacing the segments that start in this range. See `SegmentSwap`. */

@@ -20,3 +20,6 @@ test.each([0, 10, 20, 30])(
     expect(records).toBeGreaterThan(0);
   },
 );
+
+test('a truncation that a kill has interrupted survives a later power failure', () =>
+  new DirectoryHistory(715).run(RESTARTS));

@@ -75,6 +75,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
   #journalTag: number | undefined;
   #isMaterialized: boolean;
   #isDeleting = false;
+  #isTruncating = false;
   #cutEpoch: LeaderEpoch | undefined;
   #directory: LogDirectory;
   /** The following parts are created on first use, so that an unused replica takes little memory and has no files. */
@@ -311,6 +312,7 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
       logStartOffset: this.#startOffset,
       ...(transactionsFrom !== undefined && { transactionsFrom }),
       resetting,
+      ...(this.#isTruncating && { truncating: true }),
       ...(this.#isDeleting && { deleting: true }),
       ...(swap !== undefined && { swap }),
       ...(this.#journalTag !== undefined && { journalTag: this.#journalTag }),
@@ -408,12 +410,14 @@ export class Log implements LogWriterHost, LogReaderHost, LogCleanupHost, LogTra
     const writer = this.#writer;
     this.#truncateInMemory(offset);
     writer.truncateTo(offset, async () => {
+      this.#isTruncating = true;
       await this.leaveJournal();
       // Lower the recovery point first: recovery treats files that end below it as corrupt.
       await this.#flushCheckpoint();
       await this.files.truncateTo(offset, this.#settings['index.interval.bytes']);
       this.#fileChanges++;
       if (this.files.transactionsFrom === offset) await this.#flushCheckpoint();
+      this.#isTruncating = false;
     });
   }
 

@@ -99,6 +99,8 @@ class Recovery {
       return { corruption: `it ends at offset ${this.#endOffset}, below flushed offset ${this.#flushedOffset}` };
     }
     await this.#files.truncateTo(this.#endOffset, this.#intervalBytes);
+    // Otherwise a power failure could bring back the records that a killed process had truncated.
+    if (this.#checkpoint.truncating) await this.#files.last?.file.use(fdatasync);
     this.#epochs.truncateFromStart(logStartOffset);
     if (!this.#knowsRecentBatches && this.#producers.size > 0) {
       const { pause } = this.#directory;
