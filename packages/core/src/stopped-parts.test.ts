@@ -24,6 +24,7 @@ function setUp() {
 
 test('names a part from its first error until it works again, and logs both once', () => {
   const { clock, lines, gauges, parts } = setUp();
+  expect(gauges.get('log writer')!()).toBe(0);
   const status = parts.track('log cleaner', 'orders-0');
   status.resumed();
   status.stopped(new Error('EMFILE'));

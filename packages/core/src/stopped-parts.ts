@@ -46,6 +46,7 @@ export class StoppedParts {
 
   constructor(ports: StoppedPartsPorts) {
     this.#register = { ports, stops: new Map(), added: (part) => this.#addGauge(part), isClosed: false };
+    this.#addGauge('log writer'); // Every node has this part, so a healthy node has a series too.
   }
 
   /** Returns the handle with which a part reports its state. The register refers to it only while the part is stopped. */
