@@ -144,12 +144,14 @@ export class FrameReader {
     const { length } = start;
     const whole = length < SIZE_BYTES ? SIZE_BYTES : SIZE_BYTES + start.readInt32BE(0);
     const admission = this.#admission?.intake.admit(whole, length, this.#admission.isProduce(start)) ?? 'small';
-    let bytes = admission === 'reserved' ? whole : Math.max(length * GROWTH_FACTOR, SIZE_BYTES);
+    let bytes = whole;
+    // Counting down from the whole size keeps the last step large, so the last two buffers are never both nearly whole.
+    while (length >= SIZE_BYTES && bytes > length * GROWTH_FACTOR) bytes = Math.ceil(bytes / GROWTH_FACTOR);
     if (admission === 'waiting' && !this.#admission!.intake.isReading)
       bytes = Math.min(bytes, isFirstRead ? length + WAITING_ROOM_BYTES : Math.ceil(length * WAITING_GROWTH_FACTOR));
-    const isSmallEnough = admission === 'small' && length >= SIZE_BYTES && whole <= length * POOLED_GROWTH_FACTOR;
-    this.#pooled = admission === 'reserved' || isSmallEnough ? this.#memory?.take(whole) : undefined;
-    this.#partial = this.#pooled?.bytes ?? Buffer.allocUnsafeSlow(Math.min(whole, bytes));
+    const mayPool = admission !== 'waiting' && length >= SIZE_BYTES && whole <= length * POOLED_GROWTH_FACTOR;
+    this.#pooled = mayPool ? this.#memory?.take(whole) : undefined;
+    this.#partial = this.#pooled?.bytes ?? Buffer.allocUnsafeSlow(bytes);
     this.#length = start.copy(this.#partial);
   }
 
