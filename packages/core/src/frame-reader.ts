@@ -144,9 +144,9 @@ export class FrameReader {
     const { length } = start;
     const whole = length < SIZE_BYTES ? SIZE_BYTES : SIZE_BYTES + start.readInt32BE(0);
     const admission = this.#admission?.intake.admit(whole, length, this.#admission.isProduce(start)) ?? 'small';
-    let bytes = whole;
-    // Counting down from the whole size keeps the last step large, so the last two buffers are never both nearly whole.
-    while (length >= SIZE_BYTES && bytes > length * GROWTH_FACTOR) bytes = Math.ceil(bytes / GROWTH_FACTOR);
+    let bytes = Math.min(Math.max(length * GROWTH_FACTOR, SIZE_BYTES), whole);
+    // The last step stays large, because both of its buffers are in memory at once.
+    if (bytes < whole) bytes = Math.min(bytes, Math.ceil(whole / GROWTH_FACTOR));
     if (admission === 'waiting' && !this.#admission!.intake.isReading)
       bytes = Math.min(bytes, isFirstRead ? length + WAITING_ROOM_BYTES : Math.ceil(length * WAITING_GROWTH_FACTOR));
     const mayPool = admission !== 'waiting' && length >= SIZE_BYTES && whole <= length * POOLED_GROWTH_FACTOR;
