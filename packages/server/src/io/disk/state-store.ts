@@ -173,7 +173,9 @@ export class LmdbStateStore implements StateStore {
   get #usage(): { readonly pageBytes: number; readonly usedBytes: number; readonly freeBytes: number } {
     const statistics = this.#database.getStats() as LmdbStatistics;
     const { pageSize, treeBranchPageCount, treeLeafPageCount, overflowPages, lastPageNumber } = statistics;
-    const usedBytes = (treeBranchPageCount + treeLeafPageCount + overflowPages) * pageSize;
+    const usedPages = treeBranchPageCount + treeLeafPageCount + overflowPages;
+    // No check covers these counters, so a changed bit can make them exceed the file.
+    const usedBytes = usedPages > lastPageNumber ? 0 : usedPages * pageSize;
     return { pageBytes: pageSize, usedBytes, freeBytes: lastPageNumber * pageSize - usedBytes };
   }
 
