@@ -287,6 +287,26 @@ describe('another incarnation of a broker', () => {
     expect(cluster.broker(1).partition.role.kind).toBe('offline'); // Its followers reported the new epoch.
   });
 
+  test.each(['lost', 'corrupt'])('reports no offset of a replica that its registration names as %s', (kind) => {
+    const cluster = new ScenarioCluster();
+    cluster.elect(1);
+    const { partition } = cluster.broker(1);
+    const position = () => partition.role.kind === 'leader' && partition.role.position(2 as NodeId);
+    cluster.broker(1).send('a');
+    cluster.run(50);
+    expect(position()).toBe(1);
+    const follower = cluster.broker(2);
+    follower.deaf = true; // It discards the log only when its image has the registration.
+    const epoch = cluster.controller.register(2, [{ name: 'PEER', host: 'broker', port: 2 }]);
+    const named = [follower.partition];
+    follower.manager.registered(epoch, kind === 'lost' ? named : [], kind === 'corrupt' ? named : []);
+    cluster.run(50);
+    expect(position()).toBe(-1);
+    follower.manager.imageChanged(follower.load());
+    cluster.run(50);
+    expect(position()).toBe(1);
+  });
+
   test('applies configs that changed before its registration', () => {
     const cluster = new ScenarioCluster();
     cluster.elect(1);

@@ -218,6 +218,11 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     pushAll(this.#lostReplicas, lost);
     this.#corrupt.registered(corrupt);
     this.#isCurrent = false;
+    // A leader would take the offsets of a log that is about to be discarded for those of its empty successor (P16).
+    for (const { topicId, partition: index } of [...lost, ...corrupt]) {
+      const partition = this.partition(topicId, index);
+      if (partition !== undefined) this.#takeOffline(partition, partition.leaderEpoch);
+    }
     this.#fetchers.restart();
     this.#applyRoles();
   }
@@ -389,8 +394,7 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     const partition = this.#getOrCreate(registration);
     const isPrepared = this.#mirrors.prepare(partition, registration);
     if (!isPrepared || this.#options.prepareRemote?.(partition, leader === this.nodeId) === false) {
-      this.#fetchers.unfollow(partition);
-      partition.stop(leaderEpoch);
+      this.#takeOffline(partition, leaderEpoch);
     } else if (leader === this.nodeId) {
       this.#fetchers.unfollow(partition);
       const { image } = this.#options;
@@ -398,12 +402,16 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
       if (leaderEpoch > (this.#previousEpochs.get(partition) ?? NO_EPOCH)) partition.lead(registration, minimum, now);
       else partition.stop(leaderEpoch);
     } else if (leader === NO_LEADER) {
-      this.#fetchers.unfollow(partition);
-      partition.stop(leaderEpoch);
+      this.#takeOffline(partition, leaderEpoch);
     } else if (partition.role.kind !== 'follower' || partition.leaderEpoch !== leaderEpoch) {
       partition.follow(leader, leaderEpoch);
       if (partition.role.kind === 'follower') this.#fetchers.follow(partition, leader);
     }
+  }
+
+  #takeOffline(partition: Partition, leaderEpoch: LeaderEpoch): void {
+    this.#fetchers.unfollow(partition);
+    partition.stop(leaderEpoch);
   }
 
   #getOrCreate(registration: PartitionRegistration): Partition {
