@@ -315,6 +315,8 @@ export interface ByteStream {
   whenSent?(sent: () => void): void;
   pause(): void;
   resume(): void;
+  /** Limits what the peer can send beyond the bytes that were read. `undefined` lifts the limit. */
+  limitReceiveWindow?(bytes: number | undefined): void;
   /** Closes the connection once all writes are sent. Bytes may still arrive until then. */
   end(): void;
   destroy(): void;

@@ -7,6 +7,8 @@ import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import { splitAddress } from '@moldau/core';
 import { LANE_PREFACE, methods } from '@moldau/rpc';
+import { libc } from '../../../packages/server/src/io/native/libc.ts';
+import { descriptorOf } from '../../../packages/server/src/io/net/descriptor.ts';
 import { frameOf } from '../protocol/raw-client.ts';
 
 export type Protocol = 'kafka' | 'lane' | 'grpc';
@@ -24,6 +26,9 @@ export interface Received {
 }
 
 const KEPT_BYTES_MAX = 32 * 1024;
+const SEND_BUFFER_BYTES = 128 * 1024;
+const SOL_SOCKET = 1;
+const SO_SNDBUF = 7;
 
 /** A stream of messages that each follow their size. */
 export class FramedChannel {
@@ -118,7 +123,17 @@ async function openSocket({ bootstrap, authority }: Target, ALPNProtocols?: stri
   const address = splitAddress(bootstrap);
   const socket = authority ? connectTls({ ...address, ca: readFileSync(authority), ALPNProtocols }) : connect(address);
   await once(socket, authority ? 'secureConnect' : 'connect');
+  limitSendBuffer(socket);
   return socket.setNoDelay();
+}
+
+/**
+ * Sets the Java client's default `send.buffer.bytes`. With autotuning, thousands of clients would exhaust the TCP memory
+ * of the one kernel that they share with the node.
+ */
+function limitSendBuffer(socket: Socket): void {
+  if (process.platform !== 'linux') return;
+  libc().setsockopt(descriptorOf(socket), SOL_SOCKET, SO_SNDBUF, Int32Array.of(SEND_BUFFER_BYTES), 4);
 }
 
 async function openGrpc(target: Target, path: string): Promise<FramedChannel> {

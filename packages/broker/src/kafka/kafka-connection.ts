@@ -85,6 +85,7 @@ export class KafkaConnection {
     const intake = new RequestIntake(pipeline.memory, {
       pause: () => stream.pause(),
       resume: () => stream.resume(),
+      limitReceiveWindow: (bytes) => stream.limitReceiveWindow?.(bytes),
       evict,
     });
     this.#responses = new ResponseAccount(pipeline.memory.responses, evict);

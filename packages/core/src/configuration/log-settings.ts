@@ -81,7 +81,7 @@ export const logSettings = {
   'log.regions.enable': { type: 'boolean', default: true, moldauOnly: true,
     meaning: 'Whether verified records that have stayed in the page cache are sent to consumers with sendfile. If false, every read from a file is copied and verified.' },
   'native.calls.enable': { type: 'boolean', default: true, moldauOnly: true,
-    meaning: 'Whether the node uses the Linux system calls that Node.js lacks (sendfile, cachestat, mincore, accept4, flock) if a probe at startup finds them working. If false, the node never loads koffi, locks only its home directory, and copies and verifies everything that it sends.' },
+    meaning: 'Whether the node uses the Linux system calls that Node.js lacks (sendfile, cachestat, mincore, accept4, setsockopt, flock) if a probe at startup finds them working. If false, the node never loads koffi, locks only its home directory, and copies and verifies everything that it sends.' },
 
   'log.cleaner.enable': { type: 'boolean', default: true,
     meaning: 'Whether the log cleaner compacts topics with cleanup.policy=compact.' },

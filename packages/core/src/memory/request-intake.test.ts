@@ -23,6 +23,7 @@ class Connection {
   readonly reader: FrameReader;
   readonly requests: { size: number; reservation: Reservation | undefined }[] = [];
   evicted: string | undefined;
+  windowBytes: number | undefined;
   #socket = Buffer.alloc(0);
 
   constructor(memory: MemoryBudget, isProduce: boolean) {
@@ -30,7 +31,10 @@ class Connection {
       this.evicted = reason;
       this.reader.close();
     };
-    this.intake = new RequestIntake(memory, { pause() {}, resume: () => this.#read(), evict });
+    const limitReceiveWindow = (bytes: number | undefined) => {
+      this.windowBytes = bytes;
+    };
+    this.intake = new RequestIntake(memory, { pause() {}, resume: () => this.#read(), limitReceiveWindow, evict });
     this.reader = new FrameReader(100 * MiB, undefined, { intake: this.intake, isProduce: () => isProduce });
   }
 
@@ -182,4 +186,20 @@ test('a connection that its owner has paused reserves nothing, and a closed one 
   for (const { reader } of clients) reader.close();
   time.advance(0);
   expect(usedBytes()).toBe(0);
+});
+
+test('a connection has a small receive window from its first wait until memory has been plentiful for a while', () => {
+  const { time, connect } = startNode();
+  const producers = Array.from({ length: 100 }, () => connect());
+  const active = producers.slice(0, 4).map((producer) => producer.send());
+  expect(active.map(({ windowBytes }) => windowBytes)).toEqual([undefined, undefined, undefined, 128 * KiB]);
+  for (const producer of active) producer.handle();
+  time.advance(0);
+  const waited = active[3]!;
+  waited.handle();
+  waited.send().handle();
+  expect(waited.windowBytes).toBe(128 * KiB);
+  time.advance(11_000);
+  waited.send().handle();
+  expect(waited.windowBytes).toBeUndefined();
 });

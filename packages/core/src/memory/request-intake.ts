@@ -10,6 +10,8 @@ import type { MemoryPool } from './memory-pool.ts';
 export interface IntakeSource {
   pause(): void;
   resume(): void;
+  /** As in `ByteStream`. A gRPC stream lacks it, because HTTP/2 has a window of its own. */
+  limitReceiveWindow?(bytes: number | undefined): void;
   /** Closes it. `reason` continues a sentence that begins with the client. */
   evict(reason: string): void;
 }
@@ -24,6 +26,10 @@ const PROOF_BYTES = 16 * KiB;
 const PROOF_SHARE = 1 / 64;
 /** One read takes a request with a full batch of the Java client's default size. */
 const READ_BYTES_MIN = 17 * KiB;
+/** About Kafka's default `socket.receive.buffer.bytes`. It holds two segments also on loopback. */
+const WINDOW_BYTES_MIN = 128 * KiB;
+/** A connection keeps its small receive window until it has not waited for memory for this long. */
+const WINDOW_LIMIT_MS = 10_000;
 
 /**
  * Admits the large requests of one connection or gRPC stream. It reserves a request's whole size before the rest is read,
@@ -40,6 +46,8 @@ export class RequestIntake {
   #isReading = true;
   #isClosed = false;
   #resumedAt = Number.NEGATIVE_INFINITY as Instant;
+  /** Set while the receive window is limited. */
+  #waitedAt: Instant | undefined;
 
   constructor(memory: MemoryBudget, source: IntakeSource) {
     this.#memory = memory;
@@ -126,7 +134,23 @@ export class RequestIntake {
 
   #reserve(pools: ClientPools, size: number): void {
     this.#current = this.#open(pools, this.#poolFor(pools, size), size, false);
+    this.#updateWindow(this.#current.isGranted);
     this.#updateFlow();
+  }
+
+  /**
+   * The kernel grows a receive buffer to megabytes, which a waiting producer fills. Thousands of them would exhaust the
+   * host's TCP memory, and the kernel would then drop the packets of all connections.
+   */
+  #updateWindow(isGranted: boolean): void {
+    const { requests, connections } = this.#memory;
+    if (!isGranted) {
+      this.#waitedAt = requests.now();
+      this.#source.limitReceiveWindow?.(Math.max(Math.floor(requests.fast.limitBytes / connections), WINDOW_BYTES_MIN));
+    } else if (this.#waitedAt !== undefined && requests.now() - this.#waitedAt > WINDOW_LIMIT_MS) {
+      this.#waitedAt = undefined;
+      this.#source.limitReceiveWindow?.(undefined);
+    }
   }
 
   #open(

@@ -83,7 +83,12 @@ export class Lane implements MessageStream, ByteReceiver {
       budget?.evicted(reason);
       this.cancel();
     };
-    const source = { pause: () => this.#end ?? bytes.pause(), resume: () => bytes.resume(), evict };
+    const source = {
+      pause: () => this.#end ?? bytes.pause(),
+      resume: () => bytes.resume(),
+      limitReceiveWindow: (size: number | undefined) => bytes.limitReceiveWindow?.(size),
+      evict,
+    };
     const intake = budget && new RequestIntake(budget.memory, source);
     this.#flow = intake ?? bytes;
     const admission = intake && { intake, isProduce: () => this.#isProduce };

@@ -221,7 +221,8 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const { state, locks } = await lockDirectories({ configuration, logger }, directory, logDirs, undo);
   const objectStore = await openObjectStore(options, await checkDirectory(options, state, directory), undo);
   const bound = [http, registry ?? [], peers, clients].flat();
-  const files = await ownFiles(options, await useNativeCalls(options, directory, security, bound), directory, undo);
+  const { system, socketOptions } = await useNativeCalls(options, directory, security, bound);
+  const files = await ownFiles(options, system, directory, undo);
   const { frames, memory } = openMemory(configuration, { ...time, metrics }, undo);
   const transport = new NodeTransport({ ...time, frames, logger, configuration, secure: security.secure }, inProcess);
   undo.push(() => transport.close());
@@ -244,7 +245,7 @@ async function open(options: ServerOptions, undo: (() => unknown)[], restart: ()
   const limited = limitedPorts(node, node.configuration, logger, shares.clientConnections);
   const secured = listeners.clients.map(({ name }, index) => security.listener(name, limited(name, clients[index]!)));
   servePeers(node.peerServices);
-  undo.push(serveClients(node, listeners, secured, { ...forRpc, memory }, authentication, peerServer));
+  undo.push(serveClients(node, listeners, secured, { ...forRpc, memory, socketOptions }, authentication, peerServer));
   followLogLevel(logger, node.loader, configuration);
   if (security.hasCertificates) followSettings(security, node);
   warnAfterStart(options, listeners);
@@ -336,9 +337,9 @@ async function useNativeCalls(
   security: PortSecurity,
   ports: readonly Port[],
 ) {
-  const { pageCache, accepting } = await probePlatform(options, directory, security.hasCertificates);
+  const { pageCache, accepting, socketOptions } = await probePlatform(options, directory, security.hasCertificates);
   if (accepting) for (const port of ports) port.acceptInBatches(accepting);
-  return systemFilesWith(pageCache);
+  return { system: systemFilesWith(pageCache), socketOptions };
 }
 
 /** Binds and serves the HTTP port and the schema registry's. */

@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { CACHESTAT, koffiPath } from './libc.ts';
 
-export const NATIVE_CALLS = ['sendfile', 'cachestat', 'mincore', 'accept4'] as const;
+export const NATIVE_CALLS = ['sendfile', 'cachestat', 'mincore', 'accept4', 'setsockopt'] as const;
 export type NativeCall = (typeof NATIVE_CALLS)[number];
 
 /** The child's timeout. It hangs if the filter kills only the calling thread instead of the process. */

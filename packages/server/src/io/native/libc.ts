@@ -15,6 +15,8 @@ export interface Libc {
   mincore(address: Address, length: number, present: Uint8Array): number;
   munmap(address: Address, length: number): number;
   accept4(socket: number, address: null, addressBytes: null, flags: number): number;
+  getsockopt(socket: number, level: number, option: number, value: Int32Array, valueBytes: Int32Array): number;
+  setsockopt(socket: number, level: number, option: number, value: Int32Array, valueBytes: number): number;
   flock(file: number, operation: number): number;
   /** Returns the free pages of the C heap to the kernel. Undefined with musl, which does that by itself. */
   readonly trimAllocator: (() => void) | undefined;
@@ -64,6 +66,8 @@ function load(): Libc {
     mincore: own.func('int mincore(intptr_t, size_t, void *)'),
     munmap: own.func('int munmap(intptr_t, size_t)'),
     accept4: own.func('int accept4(int, void *, void *, int)'),
+    getsockopt: own.func('int getsockopt(int, int, int, void *, void *)'),
+    setsockopt: own.func('int setsockopt(int, int, int, void *, unsigned int)'),
     flock: own.func('int flock(int, int)'),
     trimAllocator: mallocTrim(own),
     errno: () => koffi.errno(),

@@ -13,6 +13,8 @@ export interface NativeCalls {
   readonly pageCache?: PageCache | undefined;
   /** Undefined when `accept4` is not in use. */
   readonly accepting?: Libc | undefined;
+  /** Undefined when `setsockopt` is not in use. */
+  readonly socketOptions?: Libc | undefined;
   /** The reason for each call that is not in use. */
   readonly notInUse: Readonly<Reasons>;
 }
@@ -35,6 +37,7 @@ const INVALID_CALLS: Record<NativeCall, readonly [call: (calls: Libc) => number,
   ],
   mincore: [(calls) => calls.mincore(1, 0, new Uint8Array(1)), constants.errno.EINVAL],
   accept4: [(calls) => calls.accept4(-1, null, null, 0), constants.errno.EBADF],
+  setsockopt: [(calls) => calls.setsockopt(-1, 0, 0, new Int32Array(1), 0), constants.errno.EBADF],
 };
 
 /** Never rejects. The node must hold the lock of `directory`, where this creates a file and removes it at once. */
@@ -50,7 +53,8 @@ export async function probeNativeCalls(configuration: Configuration, directory: 
     }
     if (!configuration['log.regions.enable']) notInUse.sendfile = 'log.regions.enable is false';
     const pageCache = choosePageCache(calls, directory, notInUse);
-    return { pageCache, accepting: notInUse.accept4 === undefined ? calls : undefined, notInUse };
+    const ifInUse = (name: NativeCall) => (notInUse[name] === undefined ? calls : undefined);
+    return { pageCache, accepting: ifInUse('accept4'), socketOptions: ifInUse('setsockopt'), notInUse };
   } catch (error) {
     return none((error as Error).message);
   }

@@ -4,9 +4,10 @@ import type { Services } from '@moldau/core';
 import { LaneServer, type LaneServerOptions } from '@moldau/rpc';
 import { GrpcServer, type GrpcServerOptions } from '@moldau/rpc/grpc';
 import { identityOf } from './socket-identity.ts';
+import type { PortResources } from './socket-outlet.ts';
 import { byteStreamOf } from './socket-stream.ts';
 
-export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secret'>;
+export type RpcServerOptions = GrpcServerOptions & Omit<LaneServerOptions, 'secret'> & PortResources;
 
 /** Serves the services of one port over gRPC and over lanes (dedicated TCP connections for streams of records). */
 export class RpcServer {

@@ -2,7 +2,9 @@ import type { Socket } from 'node:net';
 import { type FilePages, joinAddress, type Logger, type MemoryBudget } from '@moldau/core';
 import { type Outlet, RegionTraffic } from '../../region-sender.ts';
 import { SystemPages } from '../disk/system-pages.ts';
+import type { Libc } from '../native/libc.ts';
 import { descriptorOf } from './descriptor.ts';
+import { limitReceiveWindow } from './receive-window.ts';
 
 /** Shared by all sockets of this process. */
 export const regionTraffic = new RegionTraffic();
@@ -11,15 +13,19 @@ export const regionTraffic = new RegionTraffic();
 export interface PortResources {
   readonly memory?: MemoryBudget | undefined;
   readonly logger?: Pick<Logger, 'warn'>;
+  /** Without it the receive window of a connection cannot be limited. */
+  readonly socketOptions?: Libc | undefined;
 }
 
-/** Writes to a Node socket, and calls `sendfile` on its descriptor. */
+/** Writes to a Node socket, and makes the native calls on its descriptor. */
 export class SocketOutlet implements Outlet {
   socket: Socket;
   readonly #logger: PortResources['logger'];
+  readonly #socketOptions: Libc | undefined;
 
-  constructor(socket: Socket, logger?: PortResources['logger']) {
+  constructor(socket: Socket, { logger, socketOptions }: PortResources = {}) {
     this.#logger = logger;
+    this.#socketOptions = socketOptions;
     this.socket = socket;
   }
 
@@ -42,6 +48,10 @@ export class SocketOutlet implements Outlet {
     this.socket.write(bytes, (error) => {
       if (!error && !this.socket.destroyed) written();
     });
+  }
+
+  limitReceiveWindow(bytes: number | undefined): void {
+    if (this.#socketOptions !== undefined) limitReceiveWindow(this.#socketOptions, this.socket, bytes);
   }
 
   sendPages(pages: FilePages, position: number, length: number): number | undefined {

@@ -23,9 +23,9 @@ export class SocketStream implements ByteStream {
   readonly #sender: RegionSender;
   #receiver: ByteReceiver | undefined;
 
-  constructor(socket: Socket, { memory, logger }: PortResources = {}) {
-    this.#outlet = new SocketOutlet(socket, logger);
-    this.#sender = new RegionSender(this.#outlet, regionTraffic, () => this.#receiver?.drained(), memory);
+  constructor(socket: Socket, resources: PortResources = {}) {
+    this.#outlet = new SocketOutlet(socket, resources);
+    this.#sender = new RegionSender(this.#outlet, regionTraffic, () => this.#receiver?.drained(), resources.memory);
     this.localAddress = address(socket.localAddress, socket.localPort);
     this.remoteAddress = address(socket.remoteAddress, socket.remotePort);
   }
@@ -68,6 +68,10 @@ export class SocketStream implements ByteStream {
 
   resume(): void {
     this.#socket.resume();
+  }
+
+  limitReceiveWindow(bytes: number | undefined): void {
+    this.#outlet.limitReceiveWindow(bytes);
   }
 
   end(): void {

@@ -12,12 +12,14 @@ import { type PortResources, regionTraffic, SocketOutlet } from './socket-outlet
  */
 export class TlsStream extends SecuredStream {
   override readonly takesRegions = true;
+  readonly #plain: SocketOutlet;
   readonly #sender: RegionSender;
   #receiver: ByteReceiver | undefined;
 
-  constructor(socket: Socket, { memory, logger }: PortResources = {}) {
+  constructor(socket: Socket, resources: PortResources = {}) {
     super(socket, identityOf(socket));
-    const plain = new SocketOutlet(socket, logger);
+    const plain = new SocketOutlet(socket, resources);
+    this.#plain = plain;
     const outlet: Outlet = {
       isIdle: true, // Nothing bypasses `write`, and the socket gets only copies.
       encrypts: true,
@@ -28,7 +30,7 @@ export class TlsStream extends SecuredStream {
       logEviction: (reason) => plain.logEviction(reason),
       break: () => plain.break(),
     };
-    this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained(), memory);
+    this.#sender = new RegionSender(outlet, regionTraffic, () => this.#receiver?.drained(), resources.memory);
   }
 
   override receive(receiver: ByteReceiver): void {
@@ -57,6 +59,10 @@ export class TlsStream extends SecuredStream {
 
   whenSent(sent: () => void): void {
     this.#sender.whenWritten(sent);
+  }
+
+  limitReceiveWindow(bytes: number | undefined): void {
+    this.#plain.limitReceiveWindow(bytes);
   }
 
   override end(): void {
