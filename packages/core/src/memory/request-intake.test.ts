@@ -193,6 +193,8 @@ test('a connection has a small receive window from its first wait until memory h
   const producers = Array.from({ length: 100 }, () => connect());
   const active = producers.slice(0, 4).map((producer) => producer.send());
   expect(active.map(({ windowBytes }) => windowBytes)).toEqual([undefined, undefined, undefined, 128 * KiB]);
+  for (const { requests } of active) requests[0]?.reservation?.started();
+  time.advance(11_000);
   for (const producer of active) producer.handle();
   time.advance(0);
   const waited = active[3]!;

@@ -46,7 +46,7 @@ export class RequestIntake {
   #isReading = true;
   #isClosed = false;
   #resumedAt = Number.NEGATIVE_INFINITY as Instant;
-  /** Set while the receive window is limited. */
+  /** When the last wait for memory began or ended. Set while the receive window is limited. */
   #waitedAt: Instant | undefined;
 
   constructor(memory: MemoryBudget, source: IntakeSource) {
@@ -162,7 +162,10 @@ export class RequestIntake {
   ): RequestReservation {
     const reservation: RequestReservation = new RequestReservation(pools, pool, size, {
       isInMemory,
-      granted: () => this.#updateFlow(),
+      granted: () => {
+        this.#waitedAt = pools.now();
+        this.#updateFlow();
+      },
       deadline: (progressAt) =>
         this.#isPaused || this.#current !== reservation
           ? instantAfter(progressAt, BLOCKED_MS)

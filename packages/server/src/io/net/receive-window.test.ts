@@ -10,8 +10,6 @@ import { limitReceiveWindow } from './receive-window.ts';
 const KiB = 1024;
 const MiB = 1024 * KiB;
 const WINDOW_BYTES = 128 * KiB;
-/** The kernel resets the clamp when the overhead of packets changes. The locked buffer still holds. */
-const BUFFERED_BYTES_MAX = 4 * WINDOW_BYTES;
 const PERSIST_TIMER = '04';
 
 /** The kernel's view of one end of a connection on loopback. */
@@ -40,7 +38,7 @@ test.runIf(process.platform === 'linux')('a limited window does not grow with th
   }
 
   limitReceiveWindow(libc(), socket, WINDOW_BYTES);
-  expect(await bufferedAfterReading()).toBeLessThanOrEqual(BUFFERED_BYTES_MAX);
+  expect(await bufferedAfterReading()).toBeLessThanOrEqual(2 * WINDOW_BYTES);
   limitReceiveWindow(libc(), socket, undefined);
-  await vi.waitUntil(async () => (await bufferedAfterReading()) > BUFFERED_BYTES_MAX, WAIT);
+  await vi.waitUntil(async () => (await bufferedAfterReading()) > 4 * WINDOW_BYTES, WAIT);
 });
