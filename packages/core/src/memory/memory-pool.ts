@@ -69,6 +69,10 @@ export class MemoryPool {
     return this.#usedBytes > this.limitBytes;
   }
 
+  get waiterCount(): number {
+    return this.#waiters.size;
+  }
+
   get hasWaiters(): boolean {
     return this.#waiters.size > 0;
   }

@@ -188,20 +188,18 @@ test('a connection that its owner has paused reserves nothing, and a closed one 
   expect(usedBytes()).toBe(0);
 });
 
-test('a connection has a small receive window from its first wait until memory has been plentiful for a while', () => {
+test('receive windows are limited only while many requests wait for memory', () => {
   const { time, connect } = startNode();
-  const producers = Array.from({ length: 100 }, () => connect());
-  const active = producers.slice(0, 4).map((producer) => producer.send());
-  expect(active.map(({ windowBytes }) => windowBytes)).toEqual([undefined, undefined, undefined, 128 * KiB]);
-  for (const { requests } of active) requests[0]?.reservation?.started();
-  time.advance(11_000);
-  for (const producer of active) producer.handle();
-  time.advance(0);
-  const waited = active[3]!;
-  waited.handle();
-  waited.send().handle();
-  expect(waited.windowBytes).toBe(128 * KiB);
-  time.advance(11_000);
-  waited.send().handle();
-  expect(waited.windowBytes).toBeUndefined();
+  const producers = Array.from({ length: 300 }, () => connect().send());
+  const windows = producers.map(({ windowBytes }) => windowBytes);
+  expect(windows.findIndex((bytes) => bytes !== undefined)).toBe(3 + 64);
+  expect(windows[3 + 95]).toBe(256 * KiB);
+  expect(windows.at(-1)).toBe(128 * KiB);
+  for (let round = 0; round < 100; round++) {
+    for (const producer of producers) producer.handle();
+    time.advance(0);
+  }
+  expect(producers.at(-1)!.windowBytes).toBe(128 * KiB);
+  for (const producer of producers) producer.send(32 * KiB, KiB);
+  expect(new Set(producers.map(({ windowBytes }) => windowBytes))).toEqual(new Set([undefined]));
 });

@@ -26,10 +26,12 @@ const PROOF_BYTES = 16 * KiB;
 const PROOF_SHARE = 1 / 64;
 /** One read takes a request with a full batch of the Java client's default size. */
 const READ_BYTES_MIN = 17 * KiB;
+/** While no more requests wait, receive windows are not limited, because that slows down the clients on long links. */
+const WAITERS_WITHOUT_WINDOW_LIMIT = 64;
+/** The windows of the waiting connections add up to this multiple of the share for requests. */
+const WINDOWS_PER_SHARE = 4;
 /** About Kafka's default `socket.receive.buffer.bytes`. It holds two segments also on loopback. */
 const WINDOW_BYTES_MIN = 128 * KiB;
-/** A connection keeps its small receive window until it has not waited for memory for this long. */
-const WINDOW_LIMIT_MS = 10_000;
 
 /**
  * Admits the large requests of one connection or gRPC stream. It reserves a request's whole size before the rest is read,
@@ -45,9 +47,8 @@ export class RequestIntake {
   #isPaused = false;
   #isReading = true;
   #isClosed = false;
+  #isWindowLimited = false;
   #resumedAt = Number.NEGATIVE_INFINITY as Instant;
-  /** When the last wait for memory began or ended. Set while the receive window is limited. */
-  #waitedAt: Instant | undefined;
 
   constructor(memory: MemoryBudget, source: IntakeSource) {
     this.#memory = memory;
@@ -88,6 +89,7 @@ export class RequestIntake {
   admit(size: number, receivedBytes: number, isProduce: boolean): 'small' | 'reserved' | 'waiting' {
     const pools = isProduce ? this.#memory.requests : this.#memory.controlRequests;
     if (this.#current === undefined) {
+      this.#updateWindow(false);
       if (size <= pools.freeBytes) return 'small';
       const isProven = receivedBytes >= Math.min(PROOF_BYTES, size * PROOF_SHARE);
       if (!isProven || this.#isPaused || this.#isClosed) return 'waiting';
@@ -134,7 +136,7 @@ export class RequestIntake {
 
   #reserve(pools: ClientPools, size: number): void {
     this.#current = this.#open(pools, this.#poolFor(pools, size), size, false);
-    this.#updateWindow(this.#current.isGranted);
+    this.#updateWindow(!this.#current.isGranted);
     this.#updateFlow();
   }
 
@@ -142,15 +144,16 @@ export class RequestIntake {
    * The kernel grows a receive buffer to megabytes, which a waiting producer fills. Thousands of them would exhaust the
    * host's TCP memory, and the kernel would then drop the packets of all connections.
    */
-  #updateWindow(isGranted: boolean): void {
-    const { requests, connections } = this.#memory;
-    if (!isGranted) {
-      this.#waitedAt = requests.now();
-      this.#source.limitReceiveWindow?.(Math.max(Math.floor(requests.fast.limitBytes / connections), WINDOW_BYTES_MIN));
-    } else if (this.#waitedAt !== undefined && requests.now() - this.#waitedAt > WINDOW_LIMIT_MS) {
-      this.#waitedAt = undefined;
-      this.#source.limitReceiveWindow?.(undefined);
-    }
+  #updateWindow(isWaiting: boolean): void {
+    if (!isWaiting && !this.#isWindowLimited) return;
+    const { fast, slow } = this.#memory.requests;
+    const waiters = fast.waiterCount + slow.waiterCount + this.#memory.oversizedRequest.waiterCount;
+    const isLimited = waiters > WAITERS_WITHOUT_WINDOW_LIMIT;
+    if (isLimited && isWaiting) {
+      const bytes = Math.floor((WINDOWS_PER_SHARE * (fast.limitBytes + slow.limitBytes)) / waiters);
+      this.#source.limitReceiveWindow?.(Math.max(bytes, WINDOW_BYTES_MIN));
+    } else if (!isLimited && this.#isWindowLimited) this.#source.limitReceiveWindow?.(undefined);
+    this.#isWindowLimited = isLimited;
   }
 
   #open(
@@ -163,7 +166,7 @@ export class RequestIntake {
     const reservation: RequestReservation = new RequestReservation(pools, pool, size, {
       isInMemory,
       granted: () => {
-        this.#waitedAt = pools.now();
+        this.#updateWindow(false);
         this.#updateFlow();
       },
       deadline: (progressAt) =>
