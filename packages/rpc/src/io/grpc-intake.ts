@@ -4,7 +4,7 @@ import type { ServerCall } from './grpc-stream.ts';
 
 /** The fields of grpc-js that show how much of a message has arrived. It has no API for that, and a test checks them. */
 interface CallInternals {
-  readonly stream: ServerHttp2Stream;
+  readonly stream: ServerHttp2Stream & { readonly _readableState: { highWaterMark: number } };
   readonly decoder: {
     write(data: Buffer): Buffer[];
     readMessageSize: number;
@@ -49,6 +49,8 @@ export class GrpcIntake {
     this.requests = requests;
     this.isProduce = isProduce;
     this.#stream = stream;
+    // A paused stream would otherwise read 64 KiB ahead, and give the client a new HTTP/2 window for them.
+    stream._readableState.highWaterMark = 1;
     stream.on('resume', () => this.#isOver || requests.isReading || stream.pause());
     call.once('cancelled', () => {
       this.#isOver = true;
