@@ -8,8 +8,11 @@ import { memoryUsage } from './memory-usage.ts';
 const CHECK_INTERVAL_MS = 5000;
 /** The share of its time that the event loop of a quiet node works at most. */
 const QUIET_UTILIZATION = 0.2;
-/** By then the frame pool has dropped the blocks that the load left behind. */
-const QUIET_CHECKS = 3;
+/**
+ * A collection after the clients have left discards the optimized code of their requests, which takes about a second of
+ * CPU time to compile again. So a pause between two bursts must not start one.
+ */
+const QUIET_CHECKS = 8;
 /** Less is not worth the pause of a full collection. */
 const GROWTH_BYTES_MIN = 64 * 1024 * 1024;
 /** V8 frees the memory of collected buffers on another thread. */
