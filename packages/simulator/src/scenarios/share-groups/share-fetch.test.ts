@@ -446,6 +446,9 @@ describe('while the memory for responses is full', () => {
     a.client.send('shareFetch', a.fetchRequest());
     cluster.run(2500);
     expect(acquiredIn(a.client.responses()[0]!.response)).toEqual([]);
+    // The client keeps its place in the line for two seconds, in case it fetches again.
+    expect(pool.hasWaiters).toBe(true);
+    cluster.run(2000);
     expect([pool.hasWaiters, pool.usedBytes]).toEqual([false, pool.limitBytes]);
     pool.release(pool.limitBytes);
     expect(a.fetch()).toEqual(['0-0#1']);
