@@ -218,8 +218,8 @@ export class ShareLeaderActor implements Actor<LeaderInput, LeaderOutput, Leader
   }
 }
 
-/** No read or append of the model fails, so no part stops, and the register needs no ports. */
-const STOPPED_PARTS = new StoppedParts({} as never);
+/** No read or append of the model fails, so no part stops, and the register needs neither a clock nor a logger. */
+const STOPPED_PARTS = new StoppedParts({ metrics: { gauge() {} } } as never);
 
 function holderOf(memberId: string) {
   return { memberId, reserveMs: 0 };
