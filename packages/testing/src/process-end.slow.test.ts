@@ -20,9 +20,12 @@ test('a stopped cluster does not keep its process alive', async () => {
     stdio: ['ignore', 'pipe', 'inherit'],
     timeout: WAIT.timeout,
   });
-  const [text] = await once(child.stdout, 'data');
-  const stopped = performance.now();
-  const [code] = await once(child, 'exit');
-  expect([String(text), code]).toEqual(['stopped', 0]);
+  let [text, stopped] = ['', 0];
+  child.stdout.on('data', (chunk) => {
+    text += chunk;
+    stopped = performance.now();
+  });
+  const [code] = await once(child, 'close');
+  expect([text, code]).toEqual(['stopped', 0]);
   expect(performance.now() - stopped).toBeLessThan(5000);
 });

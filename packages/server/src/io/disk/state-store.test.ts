@@ -33,6 +33,12 @@ test('writes are visible at once, in key order, and survive a restart', async ()
   await again.close();
 });
 
+test('a write after the store has closed fails, and throws nothing', async () => {
+  const state = await LmdbStateStore.open(directory);
+  await state.close();
+  await expect(write(state, ['vote', 7])).rejects.toMatchObject({ code: 'EBADF' });
+});
+
 test('thousands of changes are durable in the order they were made', async () => {
   const state = await LmdbStateStore.open(directory);
   const ends: string[] = [];

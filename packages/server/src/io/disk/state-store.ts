@@ -36,6 +36,7 @@ const RETRY_MS = 1000;
 /** The file grows ahead of need only if the disk keeps this much room. */
 const SPARE_BYTES = 4 * RESERVE_BYTES;
 const NO_SPACE: IoError = { code: 'ENOSPC', message: `the disk has no space for a change of ${STATE_FILE}` };
+const CLOSED: IoError = { code: 'EBADF', message: `${STATE_FILE} is closed` };
 /** This row is not JSON. It remains if the process ends while it reserves space. */
 const RESERVE_KEY = 'reserve';
 /**
@@ -138,6 +139,7 @@ export class LmdbStateStore implements StateStore {
   async close(): Promise<void> {
     this.#closing = true;
     await this.#committing;
+    this.#failure ??= CLOSED;
     await this.#database.close();
   }
 
