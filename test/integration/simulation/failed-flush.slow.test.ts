@@ -4,14 +4,14 @@ import { expect, test } from 'vitest';
 import { startScenario } from './start-scenario.ts';
 
 test.each([
-  { file: 'a segment', partitions: 1, pathIn: (topic: string) => `${topic}-0/` },
+  { file: 'a segment', partitions: 1, hasJournal: false, pathIn: (topic: string) => `${topic}-0/` },
   // A node uses its journal only when several logs need flushes.
-  { file: 'the journal', partitions: 8, pathIn: () => '.journal' },
+  { file: 'the journal', partitions: 8, hasJournal: true, pathIn: () => '.journal' },
 ])(
   'what was read after a failed flush of $file is written again before it counts as flushed',
-  async ({ partitions, pathIn }) => {
+  async ({ partitions, hasJournal, pathIn }) => {
     const violations: string[] = [];
-    const options = { nodes: 3, voters: 3, settings: {} };
+    const options = { nodes: 3, voters: 3, settings: { 'log.journal.enable': hasJournal } };
     const { world, history, workload, scheduler } = startScenario(
       3,
       options,
