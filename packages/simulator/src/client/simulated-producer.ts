@@ -27,6 +27,7 @@ export class SimulatedProducer {
   readonly #producer: Producer;
   #stopped = false;
   #open = 0;
+  #pauseMs: number;
   /** The last delivery error, if there was one. */
   lastError: string | undefined;
 
@@ -34,11 +35,17 @@ export class SimulatedProducer {
     this.#ports = ports;
     this.#history = history;
     this.#options = options;
+    this.#pauseMs = options.pauseMs;
     this.#producer = cluster.producer({ acks: options.acks === 'all' ? 'all' : '1' });
     this.#producer.on('error', ({ message }) => {
       this.lastError = message;
     });
     this.#pause();
+  }
+
+  /** Sends twice as often from now on. */
+  hurry(): void {
+    this.#pauseMs = this.#options.pauseMs / 2;
   }
 
   /** Stops sending. Records in flight still complete. */
@@ -53,7 +60,7 @@ export class SimulatedProducer {
 
   #pause(): void {
     const { random } = this.#ports;
-    runAfter(this.#ports, random.next() * 2 * this.#options.pauseMs, () => this.#burst());
+    runAfter(this.#ports, random.next() * 2 * this.#pauseMs, () => this.#burst());
   }
 
   #burst(): void {

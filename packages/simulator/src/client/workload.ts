@@ -40,6 +40,7 @@ export class Workload implements Party {
   #offsets: ListOffsetsChecker | undefined;
   #topic: SimulatedTopic | undefined;
   #stopping = false;
+  #hurries = false;
   readonly #producers: SimulatedProducer[] = [];
   readonly #consumers: SimulatedConsumer[] = [];
   #slowConsumer: SlowConsumer | undefined;
@@ -76,6 +77,12 @@ export class Workload implements Party {
 
   get provesEnough(): boolean {
     return this.#history.acknowledgedCount >= REQUIRED_COUNTS.acknowledged;
+  }
+
+  /** If the faults have let too few records through, the producers make up for that. */
+  endFaults(): void {
+    this.#hurries = !this.provesEnough;
+    if (this.#hurries) for (const producer of this.#producers) producer.hurry();
   }
 
   /** Undefined until the topic is created. */
@@ -123,6 +130,7 @@ export class Workload implements Party {
         const options = { ...target, acks, pauseMs, recordsMax } as const;
         const cluster = this.#world.connect({ bootstrap: this.#brokers }, client.ports);
         const producer = new SimulatedProducer(client.ports, cluster, this.#history, options);
+        if (this.#hurries) producer.hurry();
         if (this.#stopping) producer.stop();
         this.#producers.push(producer);
       }
