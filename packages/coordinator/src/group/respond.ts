@@ -20,6 +20,14 @@ export function responseEffect(caller: Caller, reply: GroupReply, errors: readon
   return { type: 'response', caller, reply, ...(errors.some((error) => fencingErrors.has(error)) && { proven: true }) };
 }
 
+/**
+ * Makes the response wait until this broker has confirmed that it is still the coordinator. A deposed one could return
+ * a previous generation, or partitions that the member has since revoked.
+ */
+export function proven(effect: GroupEffect): GroupEffect {
+  return { ...effect, proven: true } as GroupEffect;
+}
+
 export function respond(
   caller: Caller,
   reply: GroupReply,

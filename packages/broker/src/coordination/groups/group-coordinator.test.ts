@@ -1,5 +1,6 @@
 import { shardOf } from '@moldau/coordinator';
-import { Errors, type TopicId } from '@moldau/core';
+import { Errors, type NodeId, type TopicId } from '@moldau/core';
+import { changeToRecord } from '@moldau/metadata';
 import { describe, expect, test } from 'vitest';
 import { BrokerCluster } from '../../testing/broker-cluster.ts';
 import type { KafkaClient } from '../../testing/kafka-client.ts';
@@ -66,5 +67,58 @@ describe('committed offsets', () => {
     const topicData = [{ topicId: offsets, partitionData: [{ index: 0, records: Buffer.alloc(0) }] }];
     const { responses } = client.call('produce', { acks: 1, timeoutMs: 1_000, topicData });
     expect(responses[0]?.partitionResponses[0]?.errorCode).toBe(Errors.INVALID_TOPIC_EXCEPTION);
+  });
+});
+
+describe('a deposed coordinator of a classic group', () => {
+  const group = { groupId: 'billing', protocolType: 'consumer' };
+  const protocols = [{ name: 'range', metadata: Buffer.alloc(0) }];
+  const joinRequest = (memberId: string) => ({
+    ...group,
+    memberId,
+    protocols,
+    sessionTimeoutMs: 30_000,
+    rebalanceTimeoutMs: 30_000,
+  });
+  const join = (client: KafkaClient, memberId: string) => client.call('joinGroup', joinRequest(memberId));
+  const sync = (client: KafkaClient, memberId: string, generationId: number, owner?: string) => {
+    const assignments = owner === undefined ? [] : [{ memberId: owner, assignment: Buffer.from('all') }];
+    return client.call('syncGroup', { ...group, protocolName: 'range', memberId, generationId, assignments });
+  };
+
+  /** The follower owns everything in generation 1 at broker 1, and the leader in generation 2 at broker 2. */
+  function depose(): { readonly stale: KafkaClient; readonly follower: string } {
+    const cluster = withGroups();
+    const [stale, current] = [cluster.broker(1).connect(), cluster.broker(2).connect()];
+    const [leader, follower] = [join(stale, '').memberId, join(stale, '').memberId];
+    const rebalance = (broker: number, generationId: number, owner: string) => {
+      const client = cluster.broker(broker).connect();
+      cluster.broker(broker).connect().send('joinGroup', joinRequest(leader));
+      cluster.run(100);
+      expect(join(client, follower)).toMatchObject({ errorCode: Errors.NONE, generationId, leader });
+      expect(sync(client, leader, generationId, owner).errorCode).toBe(Errors.NONE);
+    };
+    rebalance(1, 1, follower);
+    expect(join(stale, follower)).toMatchObject({ errorCode: Errors.NONE, generationId: 1 });
+    expect(sync(stale, follower, 1).assignment).toEqual(Buffer.from('all'));
+
+    cluster.broker(1).metadataLags = true;
+    for (const id of [2, 3]) cluster.world.cut(cluster.broker(1).node, cluster.broker(id).node);
+    const change = { isr: [2, 3] as NodeId[], leader: 2 as NodeId };
+    cluster.controller.publish(changeToRecord(cluster.controller.image.partition(offsets, partition)!, change));
+    cluster.run(300);
+    rebalance(2, 2, leader);
+    expect(sync(current, follower, 2)).toMatchObject({ errorCode: Errors.NONE, assignment: Buffer.alloc(0) });
+    return { stale, follower };
+  }
+
+  test('does not return a member to a previous generation', () => {
+    const { stale, follower } = depose();
+    expect(join(stale, follower)).toMatchObject({ errorCode: Errors.NOT_COORDINATOR, generationId: -1 });
+  });
+
+  test('does not return an assignment that another member has taken over', () => {
+    const { stale, follower } = depose();
+    expect(sync(stale, follower, 1)).toMatchObject({ errorCode: Errors.NOT_COORDINATOR, assignment: Buffer.alloc(0) });
   });
 });

@@ -4,7 +4,7 @@ import type { Moment } from '../../runtime/coordinator-shard.ts';
 import type { IdMap } from '../../runtime/id-map.ts';
 import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
-import { respond } from '../respond.ts';
+import { proven, respond, responseEffect } from '../respond.ts';
 import { subscribedTopics } from '../subscribed-topics.ts';
 import { chooseProtocol } from './choose-protocol.ts';
 import { ClassicGroup } from './classic-group.ts';
@@ -133,7 +133,7 @@ function rejoinUnchanged(
   if (group.joinPhase !== undefined || !hasSameProtocols(previous.protocols, member.protocols)) return undefined;
   if (group.state === 'Stable' && group.leader === member.memberId) return undefined;
   previous.sessionDeadline = member.sessionDeadline;
-  return respond(member.joining!, joinReply(group.value(), member.memberId));
+  return only(proven(responseEffect(member.joining!, joinReply(group.value(), member.memberId))));
 }
 
 /**

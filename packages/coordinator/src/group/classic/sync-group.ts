@@ -1,7 +1,7 @@
 import { type ErrorCode, Errors, type Timestamp } from '@moldau/core';
 import type { Moment } from '../../runtime/coordinator-shard.ts';
 import type { GroupDecision, GroupEffect, GroupInput } from '../group-calls.ts';
-import { NOTHING, responseEffect } from '../respond.ts';
+import { NOTHING, proven, responseEffect } from '../respond.ts';
 import type { ClassicGroup } from './classic-group.ts';
 import { NO_BYTES, renewSession } from './classic-member.ts';
 import { only, rejectSync } from './replies.ts';
@@ -21,7 +21,7 @@ export function syncGroup(input: SyncInput, group: ClassicGroup | undefined, { n
   if (group.state === 'CompletingRebalance' && group.leader === member.memberId)
     return takeAssignments(input, group, wall);
   member.isSyncPending = false;
-  if (group.state === 'Stable') return only(assign(group, caller, member.assignment));
+  if (group.state === 'Stable') return only(proven(assign(group, caller, member.assignment)));
   const previous = member.syncing;
   member.syncing = caller;
   return previous === undefined ? NOTHING : only(rejectSync(previous, Errors.REBALANCE_IN_PROGRESS));

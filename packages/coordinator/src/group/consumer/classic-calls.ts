@@ -3,9 +3,9 @@ import { commonProtocols } from '../classic/choose-protocol.ts';
 import type { ClassicCallName } from '../classic/classic-groups.ts';
 import { newMemberId } from '../classic/member-id.ts';
 import { only, rejectJoin, rejectSync } from '../classic/replies.ts';
-import type { GroupDecision, GroupEffect, GroupInput } from '../group-calls.ts';
+import type { GroupDecision, GroupInput } from '../group-calls.ts';
 import type { GroupPorts } from '../group-ports.ts';
-import { respond, responseEffect } from '../respond.ts';
+import { proven, respond, responseEffect } from '../respond.ts';
 import { assignmentBytes, CONSUMER, metadataOfClassic, ownedByClassic } from './classic-member.ts';
 import { type GroupState, storedMemberId } from './group-state.ts';
 import { removeMembers } from './leave.ts';
@@ -148,12 +148,4 @@ function checkRebalance(group: GroupState, memberId: string): ErrorCode {
   );
   const shouldRejoin = isFree || state === MemberState.UNREVOKED_PARTITIONS || hasNewTarget(group, memberId);
   return shouldRejoin ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
-}
-
-/**
- * Makes the response wait until this broker has confirmed that it is still the coordinator. A deposed one could return
- * partitions that the member has since revoked.
- */
-function proven(effect: GroupEffect): GroupEffect {
-  return { ...effect, proven: true } as GroupEffect;
 }
