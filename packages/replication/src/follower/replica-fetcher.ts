@@ -12,6 +12,7 @@ import {
   type Logger,
   type MemoryWait,
   NO_EPOCH,
+  NO_OFFSET,
   type NodeId,
   type Offset,
   type PartStatus,
@@ -235,7 +236,8 @@ export class ReplicaFetcher implements IterationTask {
       writtenOffset: log.writtenOffset,
       flushedOffset: log.flushedOffset,
       logStartOffset: log.startOffset,
-      highWatermark,
+      // A leader sends nothing for an idle partition. Without a high watermark it responds, which ends the failures.
+      highWatermark: fetched.failures > 0 ? NO_OFFSET : highWatermark,
     };
   }
 

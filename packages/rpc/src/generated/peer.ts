@@ -2025,6 +2025,7 @@ export interface ReplicaPartition {
   writtenOffset: number;
   flushedOffset: number;
   logStartOffset: number;
+  /** -1 after an error, so that the leader responds even if it has nothing new */
   highWatermark: number;
 }
 export const ReplicaPartition = message<ReplicaPartition>('ReplicaPartition', [
