@@ -449,3 +449,20 @@ test('a follower whose log rejects the fetched records reports that until it has
   quorum.until(() => follower.highWatermark > offset, 2_000);
   expect(follower.fetchStoppedBy).toBeUndefined();
 });
+
+test('a follower whose log rejects the fetched records stops reporting that once a snapshot replaces them', () => {
+  const quorum = running({ voters: 3 });
+  const { leader } = quorum;
+  const follower = quorum.nodes.find((node) => node !== leader)!;
+  vi.spyOn(follower.log, 'appendFetched').mockReturnValue('the disk is full' as never);
+  for (let round = 0; round < 2; round++) {
+    leader.append(round);
+    quorum.run(200);
+    expect(follower.fetchStoppedBy).toBe('the disk is full');
+  }
+  leader.takeSnapshot();
+  quorum.run(200);
+  leader.log.deleteBefore(leader.log.endOffset);
+  quorum.until(() => follower.log.endOffset === leader.log.endOffset, 2_000);
+  expect(follower.fetchStoppedBy).toBeUndefined();
+});

@@ -319,6 +319,7 @@ export class QuorumReplica {
     } else {
       logger.info('metadata log replaced by a snapshot of the leader', { endOffset: effect.id.endOffset });
       log.resetToSnapshot(effect.id);
+      fetchStatus?.resumed(); // The snapshot replaces any rejected records, and no others need follow it.
       for (const listener of this.#listeners) listener.onSnapshot?.(effect.id);
     }
     this.#host.handle({ type: 'logChanged', rejected: rejected !== undefined });
