@@ -27,20 +27,25 @@ export function logDirectoryOf({ disk, state }: Storage, replica: string): Direc
   return directory instanceof Directory ? directory : undefined;
 }
 
+/** A replica's directory has the topic ID in its name if that of a deleted topic was still there at its creation. */
+export function replicaDirectoryOf(machine: Storage, replica: string): Directory | undefined {
+  const entries = logDirectoryOf(machine, replica)?.entries;
+  const own = checkpointOf(machine.state, replica);
+  const directory = (own && entries?.get(`${own.topicName}.${own.topicId}-${own.partition}`)) ?? entries?.get(replica);
+  return directory instanceof Directory ? directory : undefined;
+}
+
 /** Returns the segment files of a replica on a disk, in order. */
 export function storedSegments(machine: Storage, replica: string): [name: string, file: SimulatedFile][] {
-  const directory = logDirectoryOf(machine, replica)?.entries.get(replica);
   const segments: [string, SimulatedFile][] = [];
-  if (!(directory instanceof Directory)) return segments;
-  for (const [name, file] of directory.entries)
+  for (const [name, file] of replicaDirectoryOf(machine, replica)?.entries ?? [])
     if (name.endsWith('.log') && file instanceof SimulatedFile) segments.push([name, file]);
   return segments.length < 2 ? segments : segments.sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 /** Whether a cleaned segment is replacing others, so that the set of files is temporarily inconsistent. */
 export function isSwapping(machine: Storage, replica: string): boolean {
-  const directory = logDirectoryOf(machine, replica)?.entries.get(replica);
-  return directory instanceof Directory && [...directory.entries.keys()].some((name) => name.endsWith('.log.swap'));
+  return [...(replicaDirectoryOf(machine, replica)?.entries.keys() ?? [])].some((name) => name.endsWith('.log.swap'));
 }
 
 /** The complete batches of a segment, with any injected bit flips undone. */

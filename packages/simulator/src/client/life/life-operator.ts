@@ -2,8 +2,7 @@ import type { Admin } from '@moldau/client';
 import { maxOf, partitionName, sleep, type TopicId } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
 import { failIncomplete } from '../../checks/procedure-checks.ts';
-import { logDirectoryOf } from '../../checks/stored-batches.ts';
-import { Directory } from '../../disk/directory-tree.ts';
+import { replicaDirectoryOf } from '../../checks/stored-batches.ts';
 import type { Feature } from '../../run/features.ts';
 import { attempt } from '../attempt.ts';
 import { NO_ROLLING } from '../pipeline/pipeline-names.ts';
@@ -250,9 +249,8 @@ export class LifeOperator {
   /** Whether the leader's cleaner is writing the copy of a segment. */
   #isCopying(each: LifePartition): boolean {
     const { machine } = this.#leaderOf(each) ?? {};
-    const name = partitionName(each);
-    const directory = machine && logDirectoryOf(machine, name)?.entries.get(name);
-    return directory instanceof Directory && directory.entries.keys().some((file) => file.endsWith('.cleaned'));
+    const directory = machine && replicaDirectoryOf(machine, partitionName(each));
+    return directory?.entries.keys().some((file) => file.endsWith('.cleaned')) ?? false;
   }
 }
 
