@@ -39,13 +39,16 @@ export const slowDiskCatchUp: Scenario = {
     const disks = await startOnSlowDisks(cluster);
     const client = await cluster.connect();
     for (const name of ['bulk', 'web']) await client.admin.createTopic({ name, partitions: PARTITIONS });
-    await using clients = await SteadyClients.start(cluster.bootstrap, 'web', PARTITIONS);
+    await using clients = new SteadyClients(cluster.bootstrap, 'web', PARTITIONS);
+    await clients.startJavaAndLibrdkafka();
     await clients.proceed(PARTITIONS);
     await cluster.stop(3);
+    clients.startKafkaJs();
     const ledger = new Ledger('bulk', PARTITIONS, VALUE_BYTES);
     const count = Math.ceil((scale * BEHIND_BYTES) / VALUE_BYTES);
     await new NumberedLoad(client, ledger, { count, bufferMemory: 32 * MB }).done();
     if (ledger.acknowledged < count) throw new Error(`only ${ledger.acknowledged} of ${count} records were written`);
+    await clients.proceed(PARTITIONS);
 
     using _slow = slowDown(cluster, disks);
     clients.clear();

@@ -18,24 +18,32 @@ interface SteadyClient {
  * programs print `KIND MILLISECONDS` for a success, and a line that begins with `failed` otherwise.
  */
 export class SteadyClients implements AsyncDisposable {
-  readonly #clients: readonly SteadyClient[];
+  readonly #clients: SteadyClient[] = [];
+  readonly #arguments: readonly string[];
 
-  private constructor(clients: readonly SteadyClient[]) {
-    this.#clients = clients;
+  constructor(bootstrap: string, topic: string, partitions: number) {
+    this.#arguments = [bootstrap, topic, `${partitions}`, `${GROUPS}`];
   }
 
   /** Installs the clients if necessary, and starts them. */
-  static async start(bootstrap: string, topic: string, partitions: number): Promise<SteadyClients> {
+  async startJavaAndLibrdkafka(): Promise<void> {
     const here = (name: string) => join(import.meta.dirname, name);
     const java = ['java', '-Xmx256m', ...(await javaOptions()), here('SteadyClients.java')];
     const python = [await confluentKafka.interpreter(), '-u', here('steady-librdkafka.py')];
-    const start = (program: URL | string[]) =>
-      new ChildProgram(program, bootstrap, topic, `${partitions}`, `${GROUPS}`);
-    return new SteadyClients([
-      { name: 'Java', kinds: ['write', 'commit', 'transaction'], program: start(java) },
-      { name: 'librdkafka', kinds: ['write', 'commit'], program: start(python) },
-      { name: 'KafkaJS', kinds: ['write', 'commit'], program: start(new URL('steady-kafkajs.ts', import.meta.url)) },
-    ]);
+    this.#start('Java', ['write', 'commit', 'transaction'], java);
+    this.#start('librdkafka', ['write', 'commit'], python);
+  }
+
+  /**
+   * Call it after the last stop of a broker. KafkaJS sends its commits to a stopped coordinator until its retries end, and
+   * does not look for the new one, so it would fail whenever that broker stays down for more than about ten seconds.
+   */
+  startKafkaJs(): void {
+    this.#start('KafkaJS', ['write', 'commit'], new URL('steady-kafkajs.ts', import.meta.url));
+  }
+
+  #start(name: string, kinds: readonly string[], command: URL | string[]): void {
+    this.#clients.push({ name, kinds, program: new ChildProgram(command, ...this.#arguments) });
   }
 
   /** Resolves when each client has completed this many further requests of each kind. Throws if one has failed. */
