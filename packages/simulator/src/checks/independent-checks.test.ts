@@ -209,7 +209,7 @@ function replica(node: NodeId, batches: readonly Batch[], changes: ReplicaChange
   };
   const append = () => ({ nextOffset: batches.length });
   const partition = { topicName: 'web', partition: 0, role, leaderEpoch, log: positions, append };
-  const machine = { disk: { tree: { root: { entries: new Map() } } }, state: { durable: () => undefined } };
+  const machine = { disk: { tree: { root: { entries: new Map() } } }, state: { durable() {}, find() {} } };
   const running = { incarnation, node: { loader: { image }, broker: { replicas: { brokerEpoch: 7 } } } };
   return { node, machine, running, partition, log, memory, commits: [], highWatermark } as unknown as Replica;
 }
