@@ -1,16 +1,12 @@
 import { constants, type ServerHttp2Stream } from 'node:http2';
 import { type MemoryBudget, RequestIntake, type Reservation, type Slots } from '@moldau/core';
 import type { ServerCall } from './grpc-stream.ts';
+import { MessageAssembler, type StreamDecoder } from './message-assembler.ts';
 
-/** The fields of grpc-js that show how much of a message has arrived. It has no API for that, and a test checks them. */
+/** The fields of grpc-js that let a call be read at the budget's pace. It has no API for that, and a test checks them. */
 interface CallInternals {
   readonly stream: ServerHttp2Stream & { readonly _readableState: { highWaterMark: number } };
-  readonly decoder: {
-    write(data: Buffer): Buffer[];
-    readMessageSize: number;
-    readMessageRemaining: number;
-    readPartialMessage: Buffer[];
-  };
+  readonly decoder: StreamDecoder;
   decompressMessage(message: Buffer, encoding: string): Buffer | Promise<Buffer>;
 }
 
@@ -58,9 +54,9 @@ export class GrpcIntake {
       for (const { wake } of this.#undelivered) wake?.();
       stream.resume(); // An HTTP/2 stream is not freed before its data has been read.
     });
-    const write = decoder.write.bind(decoder);
+    const assembler = new MessageAssembler(decoder);
     decoder.write = (data) => {
-      const messages = write(data);
+      const messages = assembler.write(data);
       for (const _ of messages) {
         const message = { reservation: requests.complete() };
         this.#undelivered.push(message);
@@ -68,9 +64,9 @@ export class GrpcIntake {
       }
       const { readMessageSize: size, readMessageRemaining: lacking } = decoder;
       if (lacking > 0) {
-        requests.admit(size, size - lacking, isProduce);
+        if (requests.admit(size, size - lacking, isProduce) === 'reserved') assembler.allocate();
         requests.received(size - lacking);
-      } else decoder.readPartialMessage.length = 0; // grpc-js would keep the pieces until the next message begins.
+      }
       if (!requests.isReading) stream.pause();
       return messages;
     };
