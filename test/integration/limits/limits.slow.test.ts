@@ -121,7 +121,7 @@ describe('beyond a limit, the request is rejected within a second and 512 MB whi
 });
 
 describe('within a limit, ten times the input costs at most 15 times the CPU', () => {
-  const started = useNode({});
+  const started = useNode({ reusesMemory: true });
 
   test.each(requestLimits)('$name', async ({ prepare, within, accepted }) => {
     const [small, large] = [prepare(Math.ceil(within / 10)), prepare(within)];

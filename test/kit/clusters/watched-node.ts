@@ -44,6 +44,11 @@ export interface ProcessLimits {
   readonly descriptors?: number;
   /** The limit of V8's heap, which V8 would otherwise derive from a container's memory. */
   readonly heapMegabytes?: number;
+  /**
+   * Makes glibc reuse freed memory for blocks of every size. By default it maps each block above 32 MiB anew, and the
+   * page faults, whose cost depends on the hypervisor, would then be charged to large requests only.
+   */
+  readonly reusesMemory?: boolean;
 }
 
 const ERROR = 50;
@@ -53,14 +58,15 @@ export async function startWatched(
   cluster: ProcessCluster,
   port: number,
   sets: readonly string[],
-  { descriptors, heapMegabytes }: ProcessLimits = {},
+  { descriptors, heapMegabytes, reusesMemory }: ProcessLimits = {},
 ): Promise<NodeProcess> {
   const nodeFlags = [...v8Flags(), '--expose-gc', '--import', join(import.meta.dirname, 'watch-node.ts')];
   if (heapMegabytes !== undefined) nodeFlags.push(`--max-old-space-size=${heapMegabytes}`);
   const prefix = descriptors === undefined ? [] : ['sh', '-c', `ulimit -n ${descriptors} && exec "$@"`, 'sh'];
+  const env = reusesMemory ? { MALLOC_MMAP_MAX_: '0', MALLOC_TRIM_THRESHOLD_: String(2 ** 31 - 1) } : {};
   const id = port; // large, so that no random request matches it
   const node = await cluster.add(id, {}, { ports: [port, port + 1, port + 2] });
-  await node.launch({ nodeFlags, prefix, ipc: true, args: sets.flatMap((set) => ['--set', set]) }).ready();
+  await node.launch({ nodeFlags, prefix, env, ipc: true, args: sets.flatMap((set) => ['--set', set]) }).ready();
   return node;
 }
 
