@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { TEST_SCALE } from './packages/test-kit/src/io/test-size.ts';
 import { WAIT } from './packages/test-kit/src/wait.ts';
+import { ignoreCallerSettings } from './test/kit/caller-settings.ts';
 import { clientSuites } from './test/sdk-on-kafka/client-suite/projects.ts';
+
+ignoreCallerSettings();
 
 /** Needs a Docker engine and the image of `npm run image`, so `npm run containers` selects it by name. */
 const containers = {

@@ -3,9 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ignoreCallerSettings } from '../kit/caller-settings.ts';
 
 const TIMEOUT_MS = 300_000;
 
+ignoreCallerSettings();
 const directory = mkdtempSync(join(tmpdir(), 'moldau-dns-'));
 writeFileSync(join(directory, 'resolv.conf'), 'nameserver 127.0.0.1\noptions timeout:15 attempts:1\n');
 // The PID namespace kills every node when the test exits.

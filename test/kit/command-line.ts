@@ -1,16 +1,19 @@
 import yargs, { type Options } from 'yargs';
+import { ignoreCallerSettings } from './caller-settings.ts';
 
 const EXIT_USAGE = 64;
 
 /**
  * Parses the arguments of `npm run COMMAND`. `words` are the allowed positional arguments, which are returned in `_`.
- * It handles `--help`, and exits with a one-line message if the arguments are invalid.
+ * It handles `--help`, and exits with a one-line message if the arguments are invalid. The arguments alone
+ * configure a suite, so it also removes the caller's settings from the environment.
  */
 export function commandLine<const Named extends Readonly<Record<string, Options>>>(
   command: string,
   options: Named,
   words: readonly string[] = [],
 ) {
+  ignoreCallerSettings();
   return yargs(process.argv.slice(2))
     .scriptName(`npm run ${command} --`)
     .usage(`$0 ${words.map((word) => `[${word}] `).join('')}[options]`)
