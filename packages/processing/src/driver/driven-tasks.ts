@@ -2,6 +2,7 @@ import type { EventEmitter } from 'node:events';
 import type { ClientPorts } from '@moldau/client';
 import { clientConfiguration, minOf } from '@moldau/core';
 import type { CheckedOptions } from '../run/check-options.ts';
+import { DEFAULT_LIMITS } from '../runtime/topic-descriptions.ts';
 import { toBinary } from '../state/binary.ts';
 import { entryOf } from '../state/changelog-record.ts';
 import { LocalState } from '../state/local-state.ts';
@@ -11,7 +12,6 @@ import type { Input } from '../task/input.ts';
 import type { Layout } from '../task/layout.ts';
 import { Task } from '../task/task.ts';
 import { TopologyReporter } from '../task/topology-reporter.ts';
-import { DEFAULT_LIMITS } from '../topic-descriptions.ts';
 import type { MemoryTopics } from './memory-topics.ts';
 
 const ROUND_SIZE = 100;

@@ -1,6 +1,6 @@
 import { MoldauError, type TopicPartition } from '@moldau/client';
-import { mayPass } from '../retry.ts';
 import type { RestoreProgress, TaskStatus } from '../run-contract.ts';
+import { mayPass } from '../runtime/retry.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { LocalState } from '../state/local-state.ts';
 import type { Task } from '../task/task.ts';

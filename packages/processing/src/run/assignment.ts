@@ -2,11 +2,11 @@ import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
 import { libraryConsumerOf } from '@moldau/client/internal';
 import { getOrCreate, partitionName, within } from '@moldau/core';
 import type { TaskStatus } from '../run-contract.ts';
+import { needsSeek } from '../runtime/poll-errors.ts';
 import { FETCH_VALID_MS, FETCHING } from '../state/changelog-reader.ts';
 import type { Input } from '../task/input.ts';
 import type { Task } from '../task/task.ts';
 import { AssignedTask } from './assigned-task.ts';
-import { needsSeek } from './poll-errors.ts';
 import type { TaskHost } from './restore-task.ts';
 import type { RunParts } from './run-parts.ts';
 

@@ -1,6 +1,6 @@
 import { MoldauError } from '@moldau/client';
 import { isUsageError } from '@moldau/client/internal';
-import { pause, retry } from '../retry.ts';
+import { pause, retry } from '../runtime/retry.ts';
 import type { Input } from '../task/input.ts';
 import type { Assignment } from './assignment.ts';
 import type { RunParts } from './run-parts.ts';

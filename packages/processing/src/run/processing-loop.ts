@@ -1,12 +1,12 @@
 import { isOversizedBatch } from '@moldau/client/internal';
 import { isRecordError, maxOf, retryDelayMs, sleep } from '@moldau/core';
-import { mayPass, pause, retry } from '../retry.ts';
+import type { CommitFailure } from '../runtime/committer.ts';
+import { mayPass, pause, retry } from '../runtime/retry.ts';
 import { CALLS_PER_SLOT_MAX } from '../stages/stage.ts';
 import { CHECKPOINT_AT } from '../state/local-state.ts';
 import type { Task } from '../task/task.ts';
 import type { AsyncStep } from '../topology/step.ts';
 import type { Assignment } from './assignment.ts';
-import type { CommitFailure } from './committer.ts';
 import type { RunParts } from './run-parts.ts';
 
 const COMMIT_BYTES = { min: 16 * 1024, max: 8 * 1024 * 1024 } as const;

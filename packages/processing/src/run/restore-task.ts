@@ -1,8 +1,8 @@
 import { type Consumer, MoldauError, type TopicPartition } from '@moldau/client';
 import { isUsageError } from '@moldau/client/internal';
 import { partitionName, unlessAborted } from '@moldau/core';
-import { retry } from '../retry.ts';
 import type { RestoreProgress } from '../run-contract.ts';
+import { retry } from '../runtime/retry.ts';
 import { ChangelogReader, offsetsAt } from '../state/changelog-reader.ts';
 import { entryOf } from '../state/changelog-record.ts';
 import type { LocalState } from '../state/local-state.ts';

@@ -1,8 +1,8 @@
 import type { LibraryClient } from '@moldau/client/internal';
+import type { Committer } from '../runtime/committer.ts';
 import type { StateDirectory } from '../state/state-file.ts';
 import type { Environment } from '../task/environment.ts';
 import type { CheckedRunOptions } from './check-options.ts';
-import type { Committer } from './committer.ts';
 import type { Topics } from './topics.ts';
 
 /** What a run has once its topics are checked. */

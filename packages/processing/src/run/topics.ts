@@ -1,11 +1,8 @@
 import { MoldauError, type NewTopic } from '@moldau/client';
 import { type LibraryClient, usageError } from '@moldau/client/internal';
 import { isRecordError, maxOf } from '@moldau/core';
-import { mayPass } from '../retry.ts';
-import type { TopicLimits } from '../task/environment.ts';
-import { Layout } from '../task/layout.ts';
-import { withTimestampMargin } from '../task/record-limits.ts';
-import { needsReset, type TopicIds } from '../task/task-records.ts';
+import { withTimestampMargin } from '../runtime/record-limits.ts';
+import { mayPass } from '../runtime/retry.ts';
 import {
   checkIsCompacted,
   checkSettingsAreKnown,
@@ -14,7 +11,10 @@ import {
   describeTopics,
   missingTopics,
   type TopicFacts,
-} from '../topic-descriptions.ts';
+} from '../runtime/topic-descriptions.ts';
+import type { TopicLimits } from '../task/environment.ts';
+import { Layout } from '../task/layout.ts';
+import { needsReset, type TopicIds } from '../task/task-records.ts';
 import type { Plan } from '../topology/plan.ts';
 
 /** Only closed segments are compacted or purged, and by default a segment closes at 1 GiB or after a week. */

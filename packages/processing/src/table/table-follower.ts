@@ -1,7 +1,8 @@
 import type { ClientPorts, Consumer, ConsumerRecord } from '@moldau/client';
 import { describeFailure, type LibraryClient, usageError } from '@moldau/client/internal';
-import { retry } from '../retry.ts';
 import type { RestoreProgress } from '../run-contract.ts';
+import { retry } from '../runtime/retry.ts';
+import { checkIsCompacted, confirmMissing, describeTopics, missingTopics } from '../runtime/topic-descriptions.ts';
 import type { Binary } from '../state/binary.ts';
 import { ChangelogReader, offsetsAt } from '../state/changelog-reader.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
@@ -9,7 +10,6 @@ import { CHECKPOINT_AT, type Changelog, LocalState } from '../state/local-state.
 import type { Entry, StateDirectory } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
 import { storeValue } from '../state/stored-value.ts';
-import { checkIsCompacted, confirmMissing, describeTopics, missingTopics } from '../topic-descriptions.ts';
 
 /** Options for {@link openTable}. */
 export interface TableOptions {

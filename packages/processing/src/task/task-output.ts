@@ -1,12 +1,12 @@
 import type { AnyProducerRecord, ConsumerRecord, MoldauError, RecordFailure } from '@moldau/client';
 import { isUsageError, sizeOf, uncompressedLetters } from '@moldau/client/internal';
 import type { LateRecord } from '../run-contract.ts';
+import { rejectionOf, sizeError } from '../runtime/record-limits.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { StepError } from '../step-error.ts';
 import type { Item } from '../topology/item.ts';
 import type { StatefulStep } from '../topology/step.ts';
 import type { Environment, TopicLimits } from './environment.ts';
-import { rejectionOf, sizeError } from './record-limits.ts';
 
 /** A redrive would send a letter with these headers to its origin, and that of a timer is a changelog. */
 const ORIGIN = /^x-original-(?:topic|partition|offset)$/;

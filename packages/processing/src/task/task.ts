@@ -1,7 +1,7 @@
 import type { AnyProducerRecord } from '@moldau/client';
 import { isPromise } from '@moldau/client/internal';
-import { retry } from '../retry.ts';
 import type { TaskStatus } from '../run-contract.ts';
+import { retry } from '../runtime/retry.ts';
 import type { Round } from '../stages/stage.ts';
 import { changelogRecord } from '../state/changelog-record.ts';
 import type { LocalState } from '../state/local-state.ts';

@@ -137,7 +137,7 @@ export const processingMutants: readonly Mutant[] = [
     name: 'a transaction has offsets only for the inputs that its tasks have read',
     edits: [
       {
-        file: 'processing/src/run/committer.ts',
+        file: 'processing/src/runtime/committer.ts',
         from: '[...read, { ...own, offset: state.position(own) }]',
         to: 'read.filter(({ topic, offset }) => offset !== inputs.get(topic)!.committedOffset)',
       },

@@ -1,8 +1,8 @@
 import { MoldauError, type ProducerOptions } from '@moldau/client';
 import { type LibraryClient, usageError } from '@moldau/client/internal';
 import { HEADER_BYTES } from '@moldau/records';
+import type { TopicLimits } from '../task/environment.ts';
 import { mayPass, pause } from './retry.ts';
-import type { TopicLimits } from './task/environment.ts';
 
 /** What the library needs to know about a topic. */
 export interface TopicFacts extends TopicLimits {

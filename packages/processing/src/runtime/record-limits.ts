@@ -1,7 +1,7 @@
 import { type AnyProducerRecord, MoldauError } from '@moldau/client';
 import { validateRecord } from '@moldau/client/internal';
 import type { Timestamp } from '@moldau/core';
-import type { Environment, TopicLimits } from './environment.ts';
+import type { Environment, TopicLimits } from '../task/environment.ts';
 
 /** The broker checks a timestamp later than the task, and by another clock. */
 const TIMESTAMP_MARGIN_MS = 10_000;

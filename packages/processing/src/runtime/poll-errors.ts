@@ -1,5 +1,5 @@
 import { MoldauError } from '@moldau/client';
-import { mayPass, type Retrying } from '../retry.ts';
+import { mayPass, type Retrying } from './retry.ts';
 
 /** Handles the error of a member's poll. Returns whether a partition may have stopped, and throws if the run must end. */
 export function needsSeek(error: unknown, instanceId: string | undefined, reporter: Retrying['reporter']): boolean {

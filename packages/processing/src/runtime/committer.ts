@@ -10,9 +10,9 @@ import {
   type Transaction,
 } from '@moldau/client';
 import { durable, type LibraryClient, type LibraryTransaction } from '@moldau/client/internal';
-import type { Retrying } from '../retry.ts';
 import type { Task } from '../task/task.ts';
-import { RECORD_BYTES_MAX } from '../topic-descriptions.ts';
+import type { Retrying } from './retry.ts';
+import { RECORD_BYTES_MAX } from './topic-descriptions.ts';
 
 /** No code of the application runs inside a transaction. The next owner of a task waits this long for one that hangs. */
 const TRANSACTION_TIMEOUT_MS = 10_000;
