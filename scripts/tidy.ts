@@ -36,6 +36,7 @@ const subpathsWithoutIo = [
   '/shapes',
   '/text',
   '/internal',
+  '/runtime',
   '/forwarding',
   '/worker',
   '/avro',

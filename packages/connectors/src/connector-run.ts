@@ -20,7 +20,7 @@ import {
   missingTopics,
   retry,
   type TopicFacts,
-} from '@moldau/processing/internal';
+} from '@moldau/processing/runtime';
 import type { SinkOptions, SourceOptions } from './contract.ts';
 
 export const commonOptions = { deadLetterTopic: true, events: true, instanceId: true, signal: true } as const;

@@ -1,7 +1,7 @@
 import { MoldauError, type TopicPartition } from '@moldau/client';
 import { isUsageError } from '@moldau/client/internal';
 import { partitionName, within } from '@moldau/core';
-import { Backoff, MISMATCHES_MAX } from '@moldau/processing/internal';
+import { Backoff, MISMATCHES_MAX } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf } from './connector-run.ts';
 
 /** How long a rebalance or a shutdown waits for a write or a commit. */

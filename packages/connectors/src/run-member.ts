@@ -1,6 +1,6 @@
 import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
 import { partitionName, unlessAborted } from '@moldau/core';
-import { FETCHING, LEAVE_TIMEOUT_MS, needsSeek, pause } from '@moldau/processing/internal';
+import { FETCHING, LEAVE_TIMEOUT_MS, needsSeek, pause } from '@moldau/processing/runtime';
 import { type ConnectorRun, retryInRun } from './connector-run.ts';
 import type { PartitionTask } from './partition-task.ts';
 

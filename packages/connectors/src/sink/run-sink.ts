@@ -1,6 +1,6 @@
 import type { AnyConsumerRecord, Cluster, Topic } from '@moldau/client';
 import { checkOptions, invalidConfig } from '@moldau/core';
-import { checkFunction, checkIntegers } from '@moldau/processing/internal';
+import { checkFunction, checkIntegers } from '@moldau/processing/runtime';
 import {
   checkTopicId,
   commonOptions,

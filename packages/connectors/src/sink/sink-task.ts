@@ -9,7 +9,7 @@ import {
   usageError,
 } from '@moldau/client/internal';
 import { partitionName, runAfter, unlessAborted, within } from '@moldau/core';
-import { offsetsAt, retry } from '@moldau/processing/internal';
+import { offsetsAt, retry } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf } from '../connector-run.ts';
 import type { Sink, SinkPartition } from '../contract.ts';
 import { InvalidDataError, RetriableError } from '../errors.ts';

@@ -8,7 +8,7 @@ import {
   SOURCE_POSITION_KEY as KEY,
   offsetsAt,
   readLastCommit,
-} from '@moldau/processing/internal';
+} from '@moldau/processing/runtime';
 import type { TopicIdentities } from '../connector-run.ts';
 
 const FORMAT = 1;

@@ -9,7 +9,7 @@ import {
   rejectionOf,
   type TopicFacts,
   withTimestampMargin,
-} from '@moldau/processing/internal';
+} from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf, retryInRun } from '../connector-run.ts';
 import { InvalidDataError } from '../errors.ts';
 

@@ -14,7 +14,7 @@ import {
   describeTopics,
   ensureTopics,
   type TopicFacts,
-} from '@moldau/processing/internal';
+} from '@moldau/processing/runtime';
 import {
   type ConnectorRun,
   checkTopicId,

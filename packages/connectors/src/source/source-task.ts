@@ -10,7 +10,7 @@ import {
   unlessAborted,
   within,
 } from '@moldau/core';
-import { type Committer, mayPass, offsetsAt } from '@moldau/processing/internal';
+import { type Committer, mayPass, offsetsAt } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf, type TopicIdentities } from '../connector-run.ts';
 import type { Source } from '../contract.ts';
 import { PartitionTask } from '../partition-task.ts';

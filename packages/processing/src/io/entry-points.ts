@@ -5,11 +5,11 @@ import { systemClock, systemRandom, systemTimers } from '@moldau/client/system';
 import { checkOptions } from '@moldau/core';
 import { TestDriver, type TestDriverOptions } from '../driver/test-driver.ts';
 import { Scheduler, type SchedulerOptions } from '../jobs/scheduler.ts';
-import { checkTexts } from '../run/check-options.ts';
+import { checkFunction, checkTexts } from '../runtime/argument-checks.ts';
 import { MemoryStateDirectory } from '../state/memory-state-directory.ts';
 import { Table } from '../table/table.ts';
 import { TableFollower, type TableOptions } from '../table/table-follower.ts';
-import { checkFunction, checkTopic } from '../topology/check-arguments.ts';
+import { checkTopic } from '../topology/check-arguments.ts';
 import { Topology } from '../topology.ts';
 import { openStateDirectory } from './lmdb-state-directory.ts';
 

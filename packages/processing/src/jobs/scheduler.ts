@@ -10,11 +10,11 @@ import {
 } from '@moldau/client';
 import { andThen, BY_KEY, encodeRecord, libraryClientOf, sizeOf, validateRecord } from '@moldau/client/internal';
 import { checkOptions, invalidConfig, mistakenTime } from '@moldau/core';
-import { checkTexts } from '../run/check-options.ts';
-import { ensureTopics, PURGED } from '../run/topics.ts';
+import { checkIntegers, checkTexts } from '../runtime/argument-checks.ts';
+import { ensureTopics, PURGED } from '../runtime/internal-topics.ts';
 import type { OpenStateDirectory } from '../state/state-file.ts';
 import { TASKS_MAX } from '../task/layout.ts';
-import { checkIntegers, timeOf } from '../topology/check-arguments.ts';
+import { timeOf } from '../topology/check-arguments.ts';
 import { inputStep } from '../topology/input-step.ts';
 import type { Item } from '../topology/item.ts';
 import type { Plan } from '../topology/plan.ts';

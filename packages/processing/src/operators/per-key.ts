@@ -1,9 +1,10 @@
 // The operators with one entry for each key.
 import { andThen, checkCodec, typeName, usageError } from '@moldau/client/internal';
 import { checkOptions } from '@moldau/core';
+import { checkFunction, checkIntegers } from '../runtime/argument-checks.ts';
 import type { Binary } from '../state/binary.ts';
 import type { Entry } from '../state/state-file.ts';
-import { checkChoice, checkFunction, checkIntegers, synchronous, timeOf } from '../topology/check-arguments.ts';
+import { checkChoice, synchronous, timeOf } from '../topology/check-arguments.ts';
 import type { Item } from '../topology/item.ts';
 import type { AggregateOptions, ProcessOptions, ProcessResult } from '../topology/stream-contract.ts';
 import { contextOf, type KeyState, type Operator } from './operator.ts';

@@ -1,7 +1,8 @@
 import { isPromise } from '@moldau/client/internal';
 import { checkAreOptions, checkOptions, invalidConfig } from '@moldau/core';
+import { checkFunction, checkIntegers } from '../runtime/argument-checks.ts';
 import type { Binary } from '../state/binary.ts';
-import { checkChoice, checkFunction, checkIntegers, synchronous } from '../topology/check-arguments.ts';
+import { checkChoice, synchronous } from '../topology/check-arguments.ts';
 import type { FixedWindowOptions, SessionWindowOptions, Windowed } from '../topology/stream-contract.ts';
 import { isLate, type KeyState, type Operator } from './operator.ts';
 import { adder } from './per-key.ts';

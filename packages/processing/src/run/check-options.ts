@@ -1,7 +1,7 @@
 import { checkSignal, isTopic } from '@moldau/client/internal';
-import { checkAreOptions, checkOptions, invalidConfig } from '@moldau/core';
+import { checkOptions, invalidConfig } from '@moldau/core';
 import type { ProcessingOptions, TopologyRunOptions } from '../run-contract.ts';
-import { checkIntegers } from '../topology/check-arguments.ts';
+import { checkIntegers, checkProducerOptions, checkTexts } from '../runtime/argument-checks.ts';
 import type { Plan } from '../topology/plan.ts';
 
 export const processingOptions = { deadLetterTopic: true, idleMs: 'number', dropSteps: true } as const;
@@ -53,18 +53,4 @@ export function checkRunOptions(plan: Plan, options: TopologyRunOptions): Checke
   if (stateful !== undefined && stateDir === undefined)
     throw invalidConfig(`${stateful.label} needs a directory for its state`, "pass stateDir: 'state' to run()");
   return { ...options, ...checkProcessingOptions(plan, options, 'run()'), commitIntervalMs };
-}
-
-export function checkProducerOptions(producer: unknown, call: string): void {
-  checkAreOptions(producer, "producer: { compressionType: 'lz4' }");
-  for (const option of ['transactionalId', 'partitioner'])
-    if (Object(producer)[option] !== undefined)
-      throw invalidConfig(`${call} with producer.${option}`, 'remove it, because the run chooses it');
-}
-
-/** Throws INVALID_CONFIG unless each option is undefined or a string that is not empty. */
-export function checkTexts(options: Readonly<Record<string, unknown>>, call: string): void {
-  for (const [name, value] of Object.entries(options))
-    if (value !== undefined && (typeof value !== 'string' || value === ''))
-      throw invalidConfig(`the \`${name}\` of ${call}`, 'pass a string that is not empty');
 }

@@ -7,6 +7,7 @@ import { CHECKPOINT_AT } from '../state/local-state.ts';
 import type { Task } from '../task/task.ts';
 import type { AsyncStep } from '../topology/step.ts';
 import type { Assignment } from './assignment.ts';
+import { commitTasks } from './commit-tasks.ts';
 import type { RunParts } from './run-parts.ts';
 
 const COMMIT_BYTES = { min: 16 * 1024, max: 8 * 1024 * 1024 } as const;
@@ -104,7 +105,7 @@ export class ProcessingLoop {
     const tasks = assignment.running.filter((task) => task.needsCommit);
     if (tasks.length === 0) return;
     const [beganAt, bytes] = [this.#now, this.#uncommittedBytes];
-    const failure = await committer.commit(assignment.consumer, tasks);
+    const failure = await commitTasks(this.#parts, assignment.consumer, tasks);
     const slowness = (this.#now - beganAt) / (SLOW_COMMIT * committer.timeoutMs);
     const isSlow = slowness > 1;
     const next = isSlow

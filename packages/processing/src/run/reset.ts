@@ -1,7 +1,9 @@
-import { type Admin, MoldauError } from '@moldau/client';
+import { MoldauError } from '@moldau/client';
 import type { LibraryClient } from '@moldau/client/internal';
-import { readLastCommit } from '../state/changelog-reader.ts';
-import { belongsToSource, SOURCE_POSITION_KEY } from '../task/task-records.ts';
+import { SOURCE_POSITION_KEY } from '../runtime/internal-topics.ts';
+import { readLastCommit } from '../runtime/log-reads.ts';
+import { deleteStoppedGroup } from '../runtime/stopped-group.ts';
+import { belongsToSource } from '../task/task-records.ts';
 import type { Plan } from '../topology/plan.ts';
 
 /** Deletes the group and the internal topics, and returns the names of those. */
@@ -46,22 +48,4 @@ async function checkIsNoSource(client: LibraryClient, { name, tasksTopic }: Plan
     if (values.has(SOURCE_POSITION_KEY)) throw belongsToSource(tasksTopic);
     if (values.size > 0) return;
   }
-}
-
-/**
- * Deletes the group of an application that reads `topics`. It keeps a queue of that name, and a group whose offsets are
- * all in other topics. Throws NON_EMPTY_GROUP while the application has members.
- */
-export async function deleteStoppedGroup(admin: Admin, name: string, topics: readonly string[]): Promise<void> {
-  const described = (await admin.describeGroups([name]))[0]!;
-  if (described.error?.error === 'GROUP_ID_NOT_FOUND' || described.type === 'share') return;
-  if (described.error !== undefined) throw described.error;
-  const offsets = described.members.length > 0 ? [] : await admin.groupOffsets(name);
-  if (offsets.length > 0 && !offsets.some(({ topic }) => topics.includes(topic))) return;
-  const { error } = (await admin.deleteGroups([name]))[0]!;
-  if (error?.error === 'NON_EMPTY_GROUP') {
-    const hint = 'stop all its processes; one with an instanceId stays a member until its session times out';
-    throw new MoldauError(error.error, `cannot reset '${name}'`, { hint });
-  }
-  if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
 }

@@ -2,16 +2,14 @@ import { type Consumer, MoldauError, type TopicPartition } from '@moldau/client'
 import { isUsageError } from '@moldau/client/internal';
 import { partitionName, unlessAborted } from '@moldau/core';
 import type { RestoreProgress } from '../run-contract.ts';
-import { retry } from '../runtime/retry.ts';
-import { ChangelogReader, offsetsAt } from '../state/changelog-reader.ts';
+import { offsetsAt } from '../runtime/log-reads.ts';
+import { MISMATCHES_MAX, retry } from '../runtime/retry.ts';
+import { ChangelogReader } from '../state/changelog-reader.ts';
 import { entryOf } from '../state/changelog-record.ts';
 import type { LocalState } from '../state/local-state.ts';
 import { Task } from '../task/task.ts';
 import { needsReset, readRecord } from '../task/task-records.ts';
 import type { RunParts } from './run-parts.ts';
-
-/** A lagging broker, or a task that has already moved on, can show a mismatch that the next attempt does not. */
-export const MISMATCHES_MAX = 3;
 
 export interface TaskHost extends RunParts {
   readonly consumer: Consumer;

@@ -1,6 +1,5 @@
 import {
   type AnyProducerRecord,
-  type Consumer,
   type GroupReader,
   MoldauError,
   type Producer,
@@ -10,7 +9,6 @@ import {
   type Transaction,
 } from '@moldau/client';
 import { durable, type LibraryClient, type LibraryTransaction } from '@moldau/client/internal';
-import type { Task } from '../task/task.ts';
 import type { Retrying } from './retry.ts';
 import { RECORD_BYTES_MAX } from './topic-descriptions.ts';
 
@@ -18,6 +16,8 @@ import { RECORD_BYTES_MAX } from './topic-descriptions.ts';
 const TRANSACTION_TIMEOUT_MS = 10_000;
 /** A transaction's records are sent at once, so large batches add no delay. */
 const BATCH_BYTES = 256 * 1024;
+
+type Send = (record: AnyProducerRecord) => Promise<RecordMetadata>;
 
 export interface CommitFailure {
   readonly error: MoldauError;
@@ -64,27 +64,31 @@ export class Committer {
     return this.#options.transactionTimeoutMs!;
   }
 
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
   /** Ends a transaction that this process or its predecessor has left open. */
   prepare(): Promise<void> {
     return this.#transact(() => {});
   }
 
-  /** Commits the output, the state and the offsets of these tasks together (SP1). Resolves to undefined on success. */
-  async commit(consumer: Consumer, tasks: readonly Task[]): Promise<CommitFailure | undefined> {
+  /**
+   * Commits the records that `write` sends together with the offsets that `fence` returns. Both are called when the
+   * transaction begins. Resolves to undefined on success.
+   */
+  async commit(fence: () => GroupReader, write: (send: Send) => void): Promise<CommitFailure | undefined> {
     const beganAt = this.#client.ports.clock.wall();
-    const lastChanges: [Task, Promise<RecordMetadata>][] = [];
     const sent: [AnyProducerRecord, Promise<RecordMetadata>][] = [];
     let isUnknown = false;
     try {
       await this.#transact((tx) => {
-        tx.commit(offsetsOf(consumer, tasks, () => (isUnknown = true)));
-        for (const task of tasks) {
-          for (const record of task.output.records) sent.push([record, tx.send(record)]);
-          for (const records of task.changelogRecords()) {
-            for (const record of records) sent.push([record, tx.send(record)]);
-            if (records.length > 0) lastChanges.push([task, sent.at(-1)![1]]);
-          }
-        }
+        tx.commit(reportingUnknownOutcome(fence(), () => (isUnknown = true)));
+        write((record) => {
+          const result = tx.send(record);
+          sent.push([record, result]);
+          return result;
+        });
       });
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
@@ -93,13 +97,6 @@ export class Committer {
       return { error: isUnknown ? error : this.#explained(error, beganAt), isUnknown, rejected };
     }
     this.#endStall();
-    const ends = await Promise.all(lastChanges.map(([, last]) => last));
-    if (this.#isClosed) return undefined; // The tasks are writing their last checkpoints.
-    for (const [index, [{ state }]] of lastChanges.entries()) state.advance(ends[index]!, ends[index]!.offset + 1);
-    for (const task of tasks) {
-      task.state.completeAt(beganAt);
-      task.committed();
-    }
     return undefined;
   }
 
@@ -185,18 +182,8 @@ export class Committer {
   }
 }
 
-/**
- * Each task has an offset in the tasks topic, even if it has read nothing. So the group coordinator rejects the output
- * of a timer in a task that has moved (SP4).
- */
-function offsetsOf(consumer: Consumer, tasks: readonly Task[], onUnknown: () => unknown): GroupReader {
-  const offsets = tasks.flatMap(({ inputs, partition, state, environment, lost }) => {
-    lost.throwIfAborted();
-    const own = { topic: environment.layout.plan.tasksTopic, partition };
-    const read = Array.from(inputs.values(), ({ topic, offset }) => ({ topic, partition, offset }));
-    return [...read, { ...own, offset: state.position(own) }];
-  });
-  const handedOver = consumer.atOffsets(offsets).handOver();
+function reportingUnknownOutcome(offsets: GroupReader, onUnknown: () => unknown): GroupReader {
+  const handedOver = offsets.handOver();
   const ended: typeof handedOver.ended = (how) => {
     if (how === 'unknown') onUnknown();
     handedOver.ended(how);

@@ -1,12 +1,24 @@
-import { type AnyProducerRecord, MoldauError } from '@moldau/client';
+import { type AnyProducerRecord, type ClientPorts, MoldauError } from '@moldau/client';
 import { validateRecord } from '@moldau/client/internal';
 import type { Timestamp } from '@moldau/core';
-import type { Environment, TopicLimits } from '../task/environment.ts';
 
 /** The broker checks a timestamp later than the task, and by another clock. */
 const TIMESTAMP_MARGIN_MS = 10_000;
 
-type Sender = Pick<Environment, 'ports' | 'recordBytes'>;
+/** What a topic requires of a record. */
+export interface TopicLimits {
+  /** The most that `sizeOf` may return. */
+  readonly recordBytes: number;
+  readonly needsKey: boolean;
+  /** How far a timestamp may be before and after the clock. */
+  readonly timestampMs?: { readonly before: number; readonly after: number } | undefined;
+}
+
+interface Sender {
+  readonly ports: ClientPorts;
+  /** The size of the largest record that the producer sends. */
+  readonly recordBytes: number;
+}
 
 /** Returns the error with which the producer or the topic would reject a record of this size. */
 export function rejectionOf(

@@ -4,6 +4,8 @@ import { type ClientConfiguration, retryDelayMs, runAfter, type TimePorts, unles
 
 /** Failures that last this long are reported as a stall, as a consumer's are. */
 const STALL_MS = 3000;
+/** A lagging broker, or a task that has already moved on, can show a mismatch that the next attempt does not. */
+export const MISMATCHES_MAX = 3;
 
 export interface Retrying {
   readonly ports: ClientPorts;

@@ -1,7 +1,7 @@
 import { MoldauError, type ProducerOptions } from '@moldau/client';
 import { type LibraryClient, usageError } from '@moldau/client/internal';
 import { HEADER_BYTES } from '@moldau/records';
-import type { TopicLimits } from '../task/environment.ts';
+import type { TopicLimits } from './record-limits.ts';
 import { mayPass, pause } from './retry.ts';
 
 /** What the library needs to know about a topic. */

@@ -1,20 +1,14 @@
-import { type Consumer, type ConsumerRecord, MoldauError, type TopicPartition } from '@moldau/client';
+import { type Consumer, type ConsumerRecord, MoldauError } from '@moldau/client';
 import { type LibraryClient, libraryConsumerOf } from '@moldau/client/internal';
 import { sleep } from '@moldau/core';
 import type { RestoreProgress } from '../run-contract.ts';
+import { FETCHING, POLL_MS } from '../runtime/log-reads.ts';
 import { toBinary } from './binary.ts';
 import type { Changelog, LocalState } from './local-state.ts';
 import type { Entry } from './state-file.ts';
 
-/** A poll does not return for a transaction marker, so the reader checks its positions after a growing wait. */
-const POLL_MS = { first: 10, max: 250 } as const;
-/** Time advances by fetch responses, so the library's consumers do not take these options from the client. */
-export const FETCHING = { maxPollRecords: 2000, fetchMaxWaitMs: 250, fetchMinBytes: 1 } as const;
 /** After this long, a fetch says nothing about the end of its partition. The client may be throttled. */
 export const FETCH_VALID_MS = 1500;
-
-/** The last commit is nearly always within this many offsets of the end. */
-const TAIL_OFFSETS = 100;
 
 export interface ReaderOptions {
   readonly state: LocalState;
@@ -75,52 +69,4 @@ export class ChangelogReader {
     if (state.load() >= share()) await state.beginCheckpoint();
     if (records.length > 0) await sleep(this.#client.ports, 0);
   }
-}
-
-/** Returns at least the values that the last commit below `end` wrote to a tasks topic. */
-export async function readLastCommit(
-  client: LibraryClient,
-  log: TopicPartition,
-  end: number,
-  signal: AbortSignal,
-): Promise<Map<string, string | undefined>> {
-  const from = Math.max(end - TAIL_OFFSETS, 0);
-  const values = await readLastValues(client, log, { from, end }, signal);
-  return values.size === 0 && from > 0 ? await readLastValues(client, log, { from: 0, end }, signal) : values;
-}
-
-/** Returns the last committed value of each key, as text, for a log with few keys. It waits for transactions below `end`. */
-async function readLastValues(
-  client: LibraryClient,
-  log: TopicPartition,
-  { from, end }: { readonly from: number; readonly end: number },
-  signal: AbortSignal,
-): Promise<Map<string, string | undefined>> {
-  const values = new Map<string, string | undefined>();
-  const consumer = client.consumer({ assignments: [{ ...log, from: { offset: from } }], signal, ...FETCHING });
-  try {
-    for (let polls = 1; (consumer.position(log) ?? from) < end; polls++) {
-      const records = await consumer.poll({ timeoutMs: Math.min(polls * POLL_MS.first, POLL_MS.max) });
-      signal.throwIfAborted();
-      for (const { key, value } of records) values.set(String(key), value?.toString());
-    }
-  } finally {
-    await consumer.close();
-  }
-  return values;
-}
-
-/** Returns the offset of each partition at a starting point, where the end is the high watermark. */
-export async function offsetsAt(
-  { admin }: LibraryClient,
-  partitions: readonly TopicPartition[],
-  at: 'beginning' | 'end',
-  signal: AbortSignal,
-): Promise<number[]> {
-  if (partitions.length === 0) return [];
-  const queries = partitions.map(({ topic, partition }) => ({ topic, partition, at }));
-  return (await admin.listOffsets(queries, { readCommitted: false, signal })).map(({ offset, error }) => {
-    if (error !== undefined) throw error;
-    return offset;
-  });
 }

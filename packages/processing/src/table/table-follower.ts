@@ -1,10 +1,11 @@
 import type { ClientPorts, Consumer, ConsumerRecord } from '@moldau/client';
 import { describeFailure, type LibraryClient, usageError } from '@moldau/client/internal';
 import type { RestoreProgress } from '../run-contract.ts';
+import { offsetsAt } from '../runtime/log-reads.ts';
 import { retry } from '../runtime/retry.ts';
 import { checkIsCompacted, confirmMissing, describeTopics, missingTopics } from '../runtime/topic-descriptions.ts';
 import type { Binary } from '../state/binary.ts';
-import { ChangelogReader, offsetsAt } from '../state/changelog-reader.ts';
+import { ChangelogReader } from '../state/changelog-reader.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { CHECKPOINT_AT, type Changelog, LocalState } from '../state/local-state.ts';
 import type { Entry, StateDirectory } from '../state/state-file.ts';

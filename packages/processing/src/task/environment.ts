@@ -1,17 +1,9 @@
 import type { ClientPorts, MoldauError } from '@moldau/client';
 import type { ClientConfiguration, Slots } from '@moldau/core';
+import type { TopicLimits } from '../runtime/record-limits.ts';
 import type { AsyncStep } from '../topology/step.ts';
 import type { Layout } from './layout.ts';
 import type { TopologyReporter } from './topology-reporter.ts';
-
-/** What a topic requires of a record. */
-export interface TopicLimits {
-  /** The most that `sizeOf` may return. */
-  readonly recordBytes: number;
-  readonly needsKey: boolean;
-  /** How far a timestamp may be before and after the clock. */
-  readonly timestampMs?: { readonly before: number; readonly after: number } | undefined;
-}
 
 /** What the tasks of one run or test driver share. */
 export interface Environment {

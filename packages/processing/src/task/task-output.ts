@@ -1,12 +1,13 @@
 import type { AnyProducerRecord, ConsumerRecord, MoldauError, RecordFailure } from '@moldau/client';
 import { isUsageError, sizeOf, uncompressedLetters } from '@moldau/client/internal';
 import type { LateRecord } from '../run-contract.ts';
+import type { TopicLimits } from '../runtime/record-limits.ts';
 import { rejectionOf, sizeError } from '../runtime/record-limits.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { StepError } from '../step-error.ts';
 import type { Item } from '../topology/item.ts';
 import type { StatefulStep } from '../topology/step.ts';
-import type { Environment, TopicLimits } from './environment.ts';
+import type { Environment } from './environment.ts';
 
 /** A redrive would send a letter with these headers to its origin, and that of a timer is a changelog. */
 const ORIGIN = /^x-original-(?:topic|partition|offset)$/;

@@ -2,6 +2,7 @@
 import type { MoldauError } from '@moldau/client';
 import { usageError } from '@moldau/client/internal';
 import type { Shape } from '../operators/operator.ts';
+import { SOURCE_POSITION_KEY } from '../runtime/internal-topics.ts';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import type { LocalState } from '../state/local-state.ts';
 import type { Store } from '../state/store.ts';
@@ -45,9 +46,6 @@ export function needsReset(what: string, alternative = ''): MoldauError {
   const hint = `${alternative}stop all processes of the topology and call its reset(client), which discards all its state, offsets and scheduled jobs`;
   return usageError('INVALID_CONFIG', what, hint);
 }
-
-/** A source keeps its position in a topic of the same name, under this key. */
-export const SOURCE_POSITION_KEY = 'position';
 
 export function belongsToSource(tasksTopic: string): MoldauError {
   return usageError('INVALID_CONFIG', `${tasksTopic} belongs to a source`, 'give the topology its own name');

@@ -1,24 +1,12 @@
 import { CODEC_SCHEMA, isPromise, isTopic, typeName, usageError } from '@moldau/client/internal';
 import { invalidConfig } from '@moldau/core';
 
-/** The latest time of a Date. Sums of a time and a few durations stay safe integers. */
+/** The latest time of a Date. */
 const TIME_MAX = 8.64e15;
-const DURATION_MAX_MS = 1e14;
-
-export function checkFunction(given: unknown, what: string): void {
-  if (typeof given !== 'function') throw invalidConfig(`${what} is ${typeName(given)}`, 'pass a function');
-}
 
 export function checkTopic(given: unknown, call: string): void {
   if (!isTopic(given))
     throw invalidConfig(`the topic of ${call} is ${typeName(given)}`, "pass topic('orders', { key, value })");
-}
-
-/** Throws INVALID_CONFIG unless each option is an integer of at least `min`. */
-export function checkIntegers(options: Readonly<Record<string, unknown>>, min: number, call: string): void {
-  for (const [name, value] of Object.entries(options))
-    if (!Number.isInteger(value) || (value as number) < min || (value as number) > DURATION_MAX_MS)
-      throw invalidConfig(`${call} with ${name}=${String(value)}`, `use an integer from ${min} to 10^14`);
 }
 
 export function checkChoice(name: string, value: unknown, choices: readonly unknown[], call: string): void {

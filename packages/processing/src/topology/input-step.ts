@@ -1,6 +1,7 @@
 import type { Topic } from '@moldau/client';
 import { checkOptions } from '@moldau/core';
-import { checkChoice, checkFunction, checkTopic } from './check-arguments.ts';
+import { checkFunction } from '../runtime/argument-checks.ts';
+import { checkChoice, checkTopic } from './check-arguments.ts';
 import type { InputStep } from './step.ts';
 import type { InputOptions } from './stream-contract.ts';
 

@@ -1,19 +1,10 @@
 import type { ConsumerRecord, NewTopic } from '@moldau/client';
 import { invalidConfig } from '@moldau/core';
+import { checkApplicationName } from '../runtime/argument-checks.ts';
 import type { InputStep, SourceStep, Step } from './step.ts';
 
-/** Two names of this length still fit into the name of a topic. */
-const APPLICATION_NAME = /^[A-Za-z0-9][\w.-]{0,99}$/;
 /** It has no dot, so that no internal topic of one application can be mistaken for that of another. */
 const STEP_NAME = /^[\w-]{1,100}$/;
-
-export function checkApplicationName(name: string, kind: string): void {
-  if (typeof name !== 'string' || !APPLICATION_NAME.test(name))
-    throw invalidConfig(
-      `the ${kind} name ${JSON.stringify(name)}`,
-      'begin with a letter or a digit, and use up to 100 letters, digits, dots, underscores and hyphens',
-    );
-}
 
 /** The steps of a topology, each after its parents, and the names of its internal topics. */
 export class Plan {

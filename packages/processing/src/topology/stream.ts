@@ -5,14 +5,8 @@ import { type Joiner, type JoinSide, RightValue, streamJoinOperator, tableJoinOp
 import { contextOf, type Operator } from '../operators/operator.ts';
 import { aggregateOperator, distinctOperator, processOperator } from '../operators/per-key.ts';
 import { windowOperator } from '../operators/windows.ts';
-import {
-  checkChoice,
-  checkFunction,
-  checkIntegers,
-  checkKeySchemas,
-  checkTopic,
-  synchronous,
-} from './check-arguments.ts';
+import { checkFunction, checkIntegers } from '../runtime/argument-checks.ts';
+import { checkChoice, checkKeySchemas, checkTopic, synchronous } from './check-arguments.ts';
 import { inputStep } from './input-step.ts';
 import type { Item } from './item.ts';
 import type { Plan } from './plan.ts';

@@ -20,9 +20,7 @@ export const processingMutants: readonly Mutant[] = [
   {
     id: 551,
     name: "a task's restore ends at the last stable offset",
-    edits: [
-      { file: 'processing/src/state/changelog-reader.ts', from: 'readCommitted: false', to: 'readCommitted: true' },
-    ],
+    edits: [{ file: 'processing/src/runtime/log-reads.ts', from: 'readCommitted: false', to: 'readCommitted: true' }],
     test: restores,
   },
   {
@@ -120,7 +118,7 @@ export const processingMutants: readonly Mutant[] = [
   {
     id: 557,
     name: 'a repartition topic has the default retention',
-    edits: [{ file: 'processing/src/run/topics.ts', from: "'retention.ms': '-1',", to: '' }],
+    edits: [{ file: 'processing/src/runtime/internal-topics.ts', from: "'retention.ms': '-1',", to: '' }],
     test: restores,
   },
   {
@@ -137,7 +135,7 @@ export const processingMutants: readonly Mutant[] = [
     name: 'a transaction has offsets only for the inputs that its tasks have read',
     edits: [
       {
-        file: 'processing/src/runtime/committer.ts',
+        file: 'processing/src/run/commit-tasks.ts',
         from: '[...read, { ...own, offset: state.position(own) }]',
         to: 'read.filter(({ topic, offset }) => offset !== inputs.get(topic)!.committedOffset)',
       },

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { OutgoingRecord, Topic } from '@moldau/client';
 import { isTopic } from '@moldau/client/internal';
 import { checkOptions, invalidConfig } from '@moldau/core';
-import { checkFunction } from '@moldau/processing/internal';
+import { checkFunction } from '@moldau/processing/runtime';
 
 /** Identifies the replication slot and the publication of a source. */
 export interface SlotOptions {
