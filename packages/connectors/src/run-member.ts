@@ -1,6 +1,6 @@
 import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
 import { partitionName, unlessAborted } from '@moldau/core';
-import { FETCHING, LEAVE_TIMEOUT_MS, needsSeek, pause } from '@moldau/processing/runtime';
+import { FETCHING, LEAVE_TIMEOUT_MS, needsSeek, sleepUnlessAborted } from '@moldau/processing/runtime';
 import { type ConnectorRun, retryInRun } from './connector-run.ts';
 import type { PartitionTask } from './partition-task.ts';
 
@@ -53,7 +53,8 @@ export async function runMember<Task extends PartitionTask>(run: ConnectorRun, m
     const byPartition = Map.groupBy(records, partitionName);
     for (const [name, task] of tasks) member.polled?.(task, byPartition.get(name) ?? [], failure);
   };
-  const check = () => pause(run.ports, CHECK_EVERY_MS, ending).then(() => retryInRun(run, member.checkTopics));
+  const check = () =>
+    sleepUnlessAborted(run.ports, CHECK_EVERY_MS, ending).then(() => retryInRun(run, member.checkTopics));
   const repeat = async (work: () => Promise<unknown>) => {
     while (!ending.aborted) await work().catch(fail);
   };

@@ -4,7 +4,7 @@ import type { NewSession, Session } from '@moldau/operations';
 import { HttpError } from '@moldau/operations';
 import type { ConsoleNode, Logins } from './console-node.ts';
 import { headerOf, isLocal, parseHost, type RequestHead } from './request-checks.ts';
-import { pause, whenAborted } from './time-slicer.ts';
+import { sleepAtMost, whenAborted } from './time-slicer.ts';
 
 /** A request and the connection on which it arrived. */
 export interface IncomingRequest extends RequestHead {
@@ -113,7 +113,7 @@ export class Sessions {
   async #isToken(presented: string | undefined): Promise<boolean> {
     if (presented === undefined) return false;
     if (isSame(presented, (await this.#node.token()).reveal())) return true;
-    await pause(this.#node, WRONG_TOKEN_MS);
+    await sleepAtMost(this.#node, WRONG_TOKEN_MS);
     return false;
   }
 

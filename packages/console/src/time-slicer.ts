@@ -60,8 +60,8 @@ export class TimeSlicer {
 
 export const slicerOf = perNode((time: Time) => new TimeSlicer(time));
 
-/** Resolves after `ms`, or as soon as the signal aborts. */
-export function pause({ clock, timers }: Time, ms: number, signal?: AbortSignal): Promise<void> {
+/** Resolves after `ms`, or as soon as the signal aborts. It never rejects. */
+export function sleepAtMost({ clock, timers }: Time, ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     if (signal?.aborted) return resolve();
     const end = () => {

@@ -31,7 +31,7 @@ import type { ConsoleNode } from '../console-node.ts';
 import type { ConsoleUser } from '../console-user.ts';
 import { connectAs } from '../forwarding.ts';
 import { perNode } from '../per-node.ts';
-import { pause, slicerOf, whenAborted } from '../time-slicer.ts';
+import { sleepAtMost, slicerOf, whenAborted } from '../time-slicer.ts';
 import { longJson } from './long-json.ts';
 import {
   list,
@@ -251,7 +251,7 @@ async function withLogDirMoves(
 ): Promise<ReassignmentResults> {
   const results = new Map(reassigned.map((result) => [partitionName(result), result]));
   const isSound = (place: TopicPartition) => results.get(partitionName(place))?.error === undefined;
-  const errors = await startLogDirMoves(cluster, dirMoves.filter(isSound), (ms) => pause(node, ms, node.closing));
+  const errors = await startLogDirMoves(cluster, dirMoves.filter(isSound), (ms) => sleepAtMost(node, ms, node.closing));
   for (const move of dirMoves)
     if (isSound(move)) results.set(partitionName(move), { ...move, error: errors.get(move) });
   return {
@@ -324,7 +324,7 @@ async function finishLater(
   const isOpen = (move: Reassignment) => isMoving(move) || (node.clock.now() < deadline && !isDone(move));
   for (const move of moves) {
     if (slicerOf(node).isOver) await slicerOf(node).next();
-    while (isOpen(move) && !node.closing.aborted) await pause(node, POLL_MS, node.closing);
+    while (isOpen(move) && !node.closing.aborted) await sleepAtMost(node, POLL_MS, node.closing);
   }
   if (node.closing.aborted) return;
   try {

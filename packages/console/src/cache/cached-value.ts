@@ -1,4 +1,4 @@
-import { pause, slicerOf, type Time } from '../time-slicer.ts';
+import { sleepAtMost, slicerOf, type Time } from '../time-slicer.ts';
 
 const GLANCE_MS = 200;
 const OUTDATED_MS = 15_000;
@@ -38,7 +38,9 @@ export class CachedValue<Value> {
    */
   async glance(): Promise<Value | undefined> {
     const loading = this.get();
-    return this.#younger(OUTDATED_MS) ?? ((await Promise.race([loading, pause(this.#time, GLANCE_MS)])) || undefined);
+    return (
+      this.#younger(OUTDATED_MS) ?? ((await Promise.race([loading, sleepAtMost(this.#time, GLANCE_MS)])) || undefined)
+    );
   }
 
   #younger(ms: number): Value | undefined {

@@ -13,7 +13,7 @@ import type { ConsoleNode } from '../console-node.ts';
 import type { ConsoleUser } from '../console-user.ts';
 import { perNode } from '../per-node.ts';
 import { replicationFactor, topicBalance } from '../stats/topic-balance.ts';
-import { pause, slicerOf } from '../time-slicer.ts';
+import { sleepAtMost, slicerOf } from '../time-slicer.ts';
 import { FirstByName } from './first-by-name.ts';
 import { sortByName } from './sort-by-name.ts';
 
@@ -107,7 +107,7 @@ export function noTopic(name: string): HttpError {
  */
 export async function waitForImage(node: ConsoleNode, isApplied: () => boolean): Promise<void> {
   const deadline = node.clock.now() + IMAGE_WAIT.msMax;
-  while (!isApplied() && node.clock.now() < deadline) await pause(node, IMAGE_WAIT.everyMs);
+  while (!isApplied() && node.clock.now() < deadline) await sleepAtMost(node, IMAGE_WAIT.everyMs);
 }
 
 async function computeVisibleCluster({ node, user }: Viewer, offset: number): Promise<VisibleCluster> {

@@ -1,5 +1,5 @@
 import type { RequestContext } from '../api/route.ts';
-import { pause } from '../time-slicer.ts';
+import { sleepAtMost } from '../time-slicer.ts';
 import { rangesOf, type SearchPlan } from './record-search.ts';
 import type { TopicReader } from './topic-reader.ts';
 
@@ -50,6 +50,6 @@ export async function* followRecords(
     allowance -= shown.length;
     counts.skipped -= shown.length;
     if (shown.length > 0) yield shown.map(({ line }) => `${line}\n`).join('');
-    await pause(node, began + ROUND_MS - node.clock.now(), signal);
+    await sleepAtMost(node, began + ROUND_MS - node.clock.now(), signal);
   }
 }

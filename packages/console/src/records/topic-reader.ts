@@ -6,7 +6,7 @@ import type { RequestContext } from '../api/route.ts';
 import { schemaReaderOf } from '../api/schemas.ts';
 import { noTopic, topicNamed } from '../cache/visible-cluster.ts';
 import { callNode, forwardingAs, REQUEST_TIMEOUT_MS } from '../forwarding.ts';
-import { pause, slicerOf } from '../time-slicer.ts';
+import { sleepAtMost, slicerOf } from '../time-slicer.ts';
 import type { ScanResult, ScanTask, Sieve } from './sift.ts';
 
 /** The offsets to read from a partition. `to` is exclusive. */
@@ -93,7 +93,7 @@ export class TopicReader {
       pushAll(read, (await Promise.all(reads)).flat());
     }
     const fromOf = (partition: number) => wanted.find((each) => each.partition === partition)!.from;
-    if (read.every(({ partition, next }) => next === fromOf(partition))) await pause(node, RETRY_MS, signal);
+    if (read.every(({ partition, next }) => next === fromOf(partition))) await sleepAtMost(node, RETRY_MS, signal);
     return read;
   }
 

@@ -7,7 +7,7 @@ import type { ConsoleNode } from '../console-node.ts';
 import type { ConsoleUser } from '../console-user.ts';
 import { connectAs } from '../forwarding.ts';
 import { perNode } from '../per-node.ts';
-import { pause, slicerOf, whenAborted } from '../time-slicer.ts';
+import { sleepAtMost, slicerOf, whenAborted } from '../time-slicer.ts';
 import type { View, ViewUpdate } from './view.ts';
 
 export interface Sampled<Row> extends Pick<View, 'name' | 'needs'> {
@@ -90,7 +90,7 @@ class Sampler<Row> {
   async #run(context: UserContext): Promise<void> {
     const { signal } = this.#ending;
     await slicerOf(this.#node).next();
-    for (; !signal.aborted; await pause(this.#node, this.#sampled.everyMs, signal)) {
+    for (; !signal.aborted; await sleepAtMost(this.#node, this.#sampled.everyMs, signal)) {
       try {
         const sample = await this.#sampled.rows(context);
         await this.#compare('rows' in sample ? sample : { rows: sample, silent: [] });

@@ -1,6 +1,6 @@
 import { MoldauError } from '@moldau/client';
 import { isUsageError } from '@moldau/client/internal';
-import { pause, retry } from '../runtime/retry.ts';
+import { retry, sleepUnlessAborted } from '../runtime/retry.ts';
 import type { Input } from '../task/input.ts';
 import type { Assignment } from './assignment.ts';
 import type { RunParts } from './run-parts.ts';
@@ -25,7 +25,7 @@ export class Maintenance {
   async run(): Promise<never> {
     const { environment, topics, directory } = this.#parts;
     for (let isSuspect = false; ; ) {
-      await pause(environment.ports, INTERVAL_MS, environment.ending);
+      await sleepUnlessAborted(environment.ports, INTERVAL_MS, environment.ending);
       await directory.removeUnused(UNUSED_STATE_KEPT_MS);
       try {
         await retry(environment, environment.ending, () => topics.refresh());

@@ -1,7 +1,7 @@
 import { isOversizedBatch } from '@moldau/client/internal';
 import { isRecordError, maxOf, retryDelayMs, sleep } from '@moldau/core';
 import type { CommitFailure } from '../runtime/committer.ts';
-import { mayPass, pause, retry } from '../runtime/retry.ts';
+import { mayPass, retry, sleepUnlessAborted } from '../runtime/retry.ts';
 import { CALLS_PER_SLOT_MAX } from '../stages/stage.ts';
 import { CHECKPOINT_AT } from '../state/local-state.ts';
 import type { Task } from '../task/task.ts';
@@ -132,7 +132,7 @@ export class ProcessingLoop {
     if (isRejection && (this.#wasRejected || !isRecordError(error))) throw error;
     this.#wasRejected ||= isRejection;
     reporter.commitFailed(error);
-    await pause(ports, this.#failures++ === 0 ? 0 : retryDelayMs(configuration, this.#failures), ending);
+    await sleepUnlessAborted(ports, this.#failures++ === 0 ? 0 : retryDelayMs(configuration, this.#failures), ending);
     if (isRejection) await retry(environment, ending, () => topics.refresh());
     await retry(environment, ending, () => committer.prepare());
   }

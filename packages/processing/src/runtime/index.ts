@@ -27,7 +27,7 @@ export { LEAVE_TIMEOUT_MS, Lifetime } from './lifetime.ts';
 export { FETCHING, offsetsAt, readLastCommit } from './log-reads.ts';
 export { needsSeek } from './poll-errors.ts';
 export { rejectionOf, withTimestampMargin } from './record-limits.ts';
-export { Backoff, MISMATCHES_MAX, mayPass, pause, retry } from './retry.ts';
+export { Backoff, MISMATCHES_MAX, mayPass, retry, sleepUnlessAborted } from './retry.ts';
 export { deleteStoppedGroup } from './stopped-group.ts';
 export {
   checkIsCompacted,

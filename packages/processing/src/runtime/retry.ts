@@ -37,7 +37,7 @@ export class Backoff {
       this.#isStalled = true;
       reporter?.stalled(error, []);
     }
-    return pause(ports, retryDelayMs(configuration, this.#failures), signal);
+    return sleepUnlessAborted(ports, retryDelayMs(configuration, this.#failures), signal);
   }
 
   succeeded(): void {
@@ -67,7 +67,7 @@ export async function retry<Result>(
 }
 
 /** Like `sleep`, but it rejects when the signal aborts, and leaves no timer behind. */
-export async function pause(ports: TimePorts, ms: number, signal: AbortSignal): Promise<void> {
+export async function sleepUnlessAborted(ports: TimePorts, ms: number, signal: AbortSignal): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   const timer = runAfter(ports, ms, resolve);
   await unlessAborted(promise, signal).finally(() => timer.cancel());

@@ -2,7 +2,7 @@ import { MoldauError, type ProducerOptions } from '@moldau/client';
 import { type LibraryClient, usageError } from '@moldau/client/internal';
 import { HEADER_BYTES } from '@moldau/records';
 import type { TopicLimits } from './record-limits.ts';
-import { mayPass, pause } from './retry.ts';
+import { mayPass, sleepUnlessAborted } from './retry.ts';
 
 /** What the library needs to know about a topic. */
 export interface TopicFacts extends TopicLimits {
@@ -45,7 +45,7 @@ export async function describeTopics(
     const found = topics.filter(({ error }) => error?.error !== 'UNKNOWN_TOPIC_OR_PARTITION');
     for (const { error } of found) if (error !== undefined) throw error;
     if (found.length < topics.length && waitedMs < graceMs) {
-      await pause(ports, QUERY_PAUSE_MS, signal);
+      await sleepUnlessAborted(ports, QUERY_PAUSE_MS, signal);
       continue;
     }
     const resources = found.map(({ name }) => ({ type: 'topic', name }) as const);
