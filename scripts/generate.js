@@ -1,6 +1,6 @@
 // protos/ -> packages/rpc/src/generated/{client,lane,peer}.ts: for every message its type and the table its codec works from,
-// for every service its methods; docs/reference/configuration.md and the options of the SDK from the tables of settings. The output
-// is committed; a test generates again and compares.
+// for every service its methods; docs/reference/configuration.md and the options of the SDK from the tables of settings; the table
+// of packages in docs/internals/architecture.md from their manifests. The output is committed; a test generates again and compares.
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -8,6 +8,7 @@ import protobuf from 'protobufjs';
 import { commandReference } from './command-reference.ts';
 import { clientOptions, configurationPage } from './configuration-page.ts';
 import { metricsPage } from './metrics-page.ts';
+import { withPackageTable } from './package-map.ts';
 import { sdkApiPages } from './sdk-api-page.ts';
 
 const root = dirname(import.meta.dirname);
@@ -15,7 +16,9 @@ const scalars = { int32: 'number', int64: 'number', bool: 'boolean', string: 'st
 
 /** File name to contents. */
 export function generate() {
+  const architecture = join(root, 'docs/internals/architecture.md');
   const files = new Map([
+    [architecture, withPackageTable(readFileSync(architecture, 'utf8'))],
     [join(root, 'docs/reference/commands.md'), commandReference()],
     [join(root, 'docs/reference/configuration.md'), configurationPage()],
     [join(root, 'docs/reference/metrics.md'), metricsPage()],

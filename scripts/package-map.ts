@@ -1,85 +1,90 @@
-// The dependencies between packages are listed three times: here for tidy.ts, in each package.json for pnpm, and in
-// docs/internals/architecture.md. This file checks that they agree, and that the README's diagram follows them.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+// Each package.json states the package's job and its dependencies. This file reads them for tidy.ts, checks them against
+// the layers, and generates the table in docs/internals/architecture.md.
+import { globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
-/** What each package may import, besides itself. */
-export const mayImport: Readonly<Record<string, string>> = {
-  core: '',
-  records: 'core',
-  'kafka-protocol': 'core records',
-  storage: 'core records',
-  raft: 'core',
-  metadata: 'core records kafka-protocol security',
-  rpc: 'core',
-  security: 'core',
-  'kafka-client': 'core kafka-protocol security',
-  translation: 'core kafka-protocol rpc',
-  'kafka-transport': 'core kafka-protocol rpc kafka-client translation',
-  controller: 'core records kafka-protocol raft metadata rpc security placement',
-  coordinator: 'core records kafka-protocol metadata',
-  replication: 'core records kafka-protocol metadata storage rpc',
-  mirror: 'core records kafka-protocol metadata storage rpc replication coordinator security kafka-client',
-  share: 'core records metadata rpc replication coordinator',
-  tiering: 'core records metadata storage rpc replication',
-  broker:
-    'core records kafka-protocol metadata storage rpc replication coordinator security mirror share tiering translation',
-  copy: 'core records kafka-protocol kafka-client',
-  client: 'core records rpc security kafka-transport',
-  processing: 'core records client',
-  connectors: 'core client processing',
-  'schema-formats': 'core',
-  schemas: 'core client schema-formats',
-  registry: 'core metadata security client schema-formats',
-  placement: '',
-  operations: 'core metadata rpc security client placement',
-  console: 'core records kafka-protocol metadata security rpc client operations',
-  server:
-    'core records kafka-protocol raft metadata storage rpc controller replication broker security operations console kafka-client tiering registry schema-formats',
-  cli: 'core client server records metadata rpc security operations console kafka-client copy schemas schema-formats',
-  simulator:
-    'core records kafka-protocol raft metadata storage rpc coordinator controller replication broker client operations server security console kafka-client kafka-transport copy share tiering processing connectors registry',
-  'test-kit': 'core',
-  testing: 'core server client',
-};
+export interface Package {
+  /** The folder in `packages/`. */
+  readonly name: string;
+  readonly description: string;
+  readonly isPrivate: boolean;
+  /** The other packages of this repository that it may import. */
+  readonly dependencies: readonly string[];
+}
 
-/** Where the names are in a line of the README's diagram, between the layer and the descriptions. */
-const NAME_COLUMNS = [12, 42] as const;
+interface Manifest {
+  readonly description?: string;
+  readonly private?: boolean;
+  readonly dependencies?: Readonly<Record<string, string>>;
+}
 
-/** Returns the differences between `mayImport`, the package.json files and the docs. */
-export function findStrayDependencies(root: string): string[] {
-  const page = readFileSync(join(root, 'docs/internals/architecture.md'), 'utf8');
-  const drawn = new Map<string, string>();
-  for (const [, names = '', imported = ''] of page.matchAll(/^\| ([a-z, -]+) \| ([a-z, -]+) \|$/gm))
-    for (const name of names.split(', ')) drawn.set(name, imported === 'nothing' ? '' : imported.replaceAll(',', ''));
-  return Object.entries(mayImport).flatMap(([name, allowed]) => {
-    const { dependencies = {} } = JSON.parse(readFileSync(join(root, 'packages', name, 'package.json'), 'utf8'));
-    const ours = Object.keys(dependencies).flatMap((module) => /^@moldau\/(.+)/.exec(module)?.[1] ?? []);
-    const wanted = sorted(allowed);
-    return [
-      ...(sorted(ours.join(' ')) === wanted ? [] : [`packages/${name}/package.json: depend on ${wanted}`]),
-      ...(sorted(drawn.get(name) ?? '') === wanted
-        ? []
-        : [`docs/internals/architecture.md: ${name} imports ${wanted}`]),
-    ];
+/** From the top down. A package may depend only on packages in later rows, so dependencies form no cycle. */
+const rows: readonly (readonly [layer: string, names: readonly string[]])[] = [
+  ['tests', ['simulator']],
+  ['tools', ['cli', 'testing']],
+  ['node', ['server']],
+  ['node', ['console', 'registry']],
+  ['clients', ['operations', 'copy']],
+  ['clients', ['connectors']],
+  ['clients', ['processing', 'schemas']],
+  ['clients', ['client']],
+  ['clients', ['kafka-transport']],
+  ['logic', ['controller', 'broker']],
+  ['logic', ['mirror', 'share', 'tiering']],
+  ['logic', ['coordinator', 'replication']],
+  ['parts', ['metadata', 'kafka-client']],
+  ['parts', ['translation']],
+  ['parts', ['raft', 'storage', 'rpc']],
+  ['parts', ['security', 'placement']],
+  ['formats', ['kafka-protocol']],
+  ['formats', ['records']],
+  ['formats', ['schema-formats']],
+  ['base', ['test-kit']],
+  ['base', ['core']],
+];
+
+const TABLE = /(?<=<!-- packages: begin[^>]*-->\n).*(?=<!-- packages: end -->)/s;
+
+/** The packages of this repository, by name. */
+export const workspacePackages: ReadonlyMap<string, Package> = readPackages(join(import.meta.dirname, '../packages'));
+
+function readPackages(folder: string): Map<string, Package> {
+  const paths = globSync('*/package.json', { cwd: folder }).sort();
+  return new Map(
+    paths.map((path) => {
+      const name = dirname(path);
+      const manifest = JSON.parse(readFileSync(join(folder, path), 'utf8')) as Manifest;
+      const modules = Object.keys(manifest.dependencies ?? {});
+      const dependencies = modules.flatMap((module) => /^@moldau\/(.+)/.exec(module)?.[1] ?? []).sort();
+      return [name, { name, description: manifest.description ?? '', isPrivate: !!manifest.private, dependencies }];
+    }),
+  );
+}
+
+/** Returns what is wrong in the manifests, each problem with its remedy. */
+export function findManifestProblems(packages: Iterable<Package>): string[] {
+  const rowOf = (name: string) => rows.findIndex(([, names]) => names.includes(name));
+  return [...packages].flatMap(({ name, description, isPrivate, dependencies }) => {
+    const problems = dependencies
+      .filter((other) => rowOf(other) <= rowOf(name))
+      .map((other) => `${name} may not depend on ${other}, which is not below it in scripts/package-map.ts`);
+    if (rowOf(name) < 0) problems.push(`${name} has no layer: add it to scripts/package-map.ts`);
+    if (description === '') problems.push("state the package's job as its description");
+    if (!isPrivate) problems.push('mark the package as private, because only scripts/pack.ts makes releases');
+    return problems.map((problem) => `packages/${name}/package.json: ${problem}`);
   });
 }
 
-/** Returns what is untrue in the README's diagram. It has every package once, on a line above all that it imports. */
-export function findMisdrawnPackages(readme: string): string[] {
-  const lines = (/^## Packages\s+```\n(.*?)```/ms.exec(readme)?.[1] ?? '').split('\n');
-  const drawn = lines.flatMap((text, line) =>
-    Array.from(text.slice(...NAME_COLUMNS).matchAll(/\S+/g), ([name]) => ({ name, line })),
+/** Returns the architecture page with a current table of packages. */
+export function withPackageTable(page: string): string {
+  if (!TABLE.test(page)) throw new Error('the architecture page has lost the comments around its table of packages');
+  const lines = rows.flatMap(([layer, names]) =>
+    names.map((name) => {
+      const found = workspacePackages.get(name);
+      if (found === undefined) throw new Error(`package ${name} does not exist: remove it from scripts/package-map.ts`);
+      const imports = found.dependencies.join(', ') || 'nothing';
+      return `| ${layer} | [${name}](../../packages/${name}/src/index.ts) | ${found.description} | ${imports} |\n`;
+    }),
   );
-  const packages = sorted(Object.keys(mayImport).join(' '));
-  if (sorted(drawn.map(({ name }) => name).join(' ')) !== packages) return [`README.md: draw ${packages}`];
-  return drawn.flatMap(({ name, line }) =>
-    drawn
-      .filter((other) => other.line <= line && mayImport[name]!.split(' ').includes(other.name))
-      .map((other) => `README.md: draw ${name} above ${other.name}`),
-  );
-}
-
-function sorted(names: string): string {
-  return names.split(' ').sort().join(' ') || 'nothing';
+  return page.replace(TABLE, () => `\n| Layer | Package | Job | Imports |\n|---|---|---|---|\n${lines.join('')}\n`);
 }

@@ -1,10 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { RELEASES } from '../test/kit/clusters/releases.ts';
 import { findUnknownInvariants } from './cited-invariants.ts';
-import { findMisdrawnPackages, findStrayDependencies } from './package-map.ts';
+import { findManifestProblems, workspacePackages } from './package-map.ts';
 import { findUntidy, sourceFiles } from './tidy.ts';
 
 const root = dirname(import.meta.dirname);
@@ -14,18 +13,8 @@ describe('the repository', () => {
     expect(findUntidy(sourceFiles(root))).toEqual([]);
   });
 
-  test('packages, pnpm and the docs agree on the dependencies between packages', () => {
-    expect(findStrayDependencies(root)).toEqual([]);
-  });
-
-  test("the README's diagram has each package above those that it imports", () => {
-    const readme = readFileSync(join(root, 'README.md'), 'utf8');
-    expect(findMisdrawnPackages(readme)).toEqual([]);
-    expect(findMisdrawnPackages(readme.replace('   share   ', '           '))).toHaveLength(1);
-    const swapped = readme
-      .replace(' mirror   share ', ' broker   share ')
-      .replace('controller   broker', 'controller   mirror');
-    expect(findMisdrawnPackages(swapped)).toContain('README.md: draw broker above mirror');
+  test('the manifests are complete, and their dependencies follow the layers', () => {
+    expect(findManifestProblems(workspacePackages.values())).toEqual([]);
   });
 
   test('no commit since the last release is a fixup that was never squashed', (context) => {

@@ -7,14 +7,12 @@ function untidy(path: string, ...lines: string[]): string[] {
 }
 
 describe('each finding includes the remedy', () => {
-  test('a package imports only what the map allows', () => {
+  test('a package imports only what its manifest declares', () => {
     expect(untidy('packages/raft/src/log.ts', "import { Log } from '@moldau/storage';")).toEqual([
-      'raft may not import storage; allowed are core',
+      'raft may not import storage; its package.json has core',
     ]);
     expect(untidy('packages/storage/src/log/log.ts', "import { type Offset } from '@moldau/core';")).toEqual([]);
-    expect(untidy('packages/attic/src/log.ts')).toEqual([
-      "package 'attic' is unknown: add it to scripts/package-map.ts",
-    ]);
+    expect(untidy('packages/attic/src/log.ts')).toEqual(["package 'attic' is unknown: give it a package.json"]);
   });
 
   test('a test suite imports only from itself and from the kit', () => {

@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { findStrayDependencies, mayImport } from './package-map.ts';
+import { findManifestProblems, workspacePackages } from './package-map.ts';
 
 /** A source file by its path from the root, with `/` between folders. */
 export interface SourceFile {
@@ -106,13 +106,13 @@ export function* sourceFiles(root: string): Generator<SourceFile> {
 function imports({ path, text }: SourceFile): Finding[] {
   const from = packageOf(path);
   if (from === undefined) return [];
-  const allowed = mayImport[from];
-  if (allowed === undefined) return [`${path}: package '${from}' is unknown: add it to scripts/package-map.ts`];
+  const allowed = workspacePackages.get(from)?.dependencies;
+  if (allowed === undefined) return [`${path}: package '${from}' is unknown: give it a package.json`];
   return importsIn(text).flatMap(({ module, line }) => {
     const [, to, subpath] = /^@moldau\/([\w-]+)(\/.+)?$/.exec(module) ?? [];
     if (to === undefined || to === from || to === 'test-kit') return []; // `testSupport` restricts test-kit.
-    if (!allowed.split(' ').includes(to))
-      return [`${path}:${line}: ${from} may not import ${to}; allowed are ${allowed.replaceAll(' ', ', ') || 'none'}`];
+    if (!allowed.includes(to))
+      return [`${path}:${line}: ${from} may not import ${to}; its package.json has ${allowed.join(', ') || 'none'}`];
     if (subpath !== undefined && !subpathsWithoutIo.includes(subpath) && !mayDoIo(path))
       return [`${path}:${line}: ${module} does I/O: import it under io/ and pass in what it gives`];
     return [];
@@ -371,7 +371,7 @@ function linesOfData(text: string): number {
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   const root = dirname(import.meta.dirname);
-  const findings = [...findUntidy(sourceFiles(root)), ...findStrayDependencies(root)];
+  const findings = [...findUntidy(sourceFiles(root)), ...findManifestProblems(workspacePackages.values())];
   process.stdout.write(findings.map((finding) => `${finding}\n`).join(''));
   process.exitCode = findings.length === 0 ? 0 : 1;
 }
