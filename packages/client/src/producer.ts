@@ -1,3 +1,34 @@
+// The producer has no state as a whole, apart from being open or closed. Each record passes through these states, and
+// skips those that it need not wait in. The files are in producer/, where producer-machine.ts makes most transitions.
+//
+// | State     | Kept in            | When                                                        | Next         |
+// |-----------|--------------------|-------------------------------------------------------------|--------------|
+// | encoding  | encoding-queue.ts  | its codecs, and those of earlier records, have returned     | blocked      |
+// |           |                    | a codec throws                                              | failed       |
+// | blocked   | topic-queue.ts     | its topic is known, and `buffer.memory` has space           | waiting      |
+// |           |                    | it is invalid, its topic is missing, or `max.block.ms` ends | failed       |
+// | waiting   | partition-queue.ts | its batch is full, flushed or past `linger.ms`, and the     | in flight    |
+// |           |                    | producer has an id and a leader that takes more requests    |              |
+// | in flight | partition-queue.ts | the leader accepts the batch, or `acks` is 0                | acknowledged |
+// |           |                    | the error is retriable, or the stream breaks                | waiting      |
+// |           |                    | the batch must be split or renumbered (batch-action.ts)     | waiting      |
+// |           |                    | any other error, or `retries` are used up                   | failed       |
+//
+// A waiting or in-flight record also fails after `delivery.timeout.ms`. Any record fails when its transaction aborts or
+// `close` runs out of time. A transactional producer runs one transaction at a time, in producer/transactions.ts:
+//
+// | State                | When                                                                         | Next       |
+// |----------------------|------------------------------------------------------------------------------|------------|
+// | idle                 | `transaction` is called. The first call gets the producer id and epoch.      | open       |
+// | open                 | the function has returned, and its records and offsets are acknowledged      | committing |
+// |                      | the function throws, a record fails, or the transaction or `close` times out | aborting   |
+// | committing           | the coordinator confirms the commit                                          | idle       |
+// |                      | the coordinator has aborted the transaction                                  | aborting   |
+// | aborting             | the coordinator confirms the abort                                           | idle       |
+// | committing, aborting | the request fails without an outcome                                         | undecided  |
+// | undecided            | the next `transaction` has repeated that request with success                | open       |
+// | any                  | another producer has taken the transactional id. This is final.              | fenced     |
+
 import { EventEmitter } from 'node:events';
 import type { Writable } from 'node:stream';
 import {

@@ -1,3 +1,28 @@
+// A worker runs at most one loop, which is a `run` or a `for await`. This file and queue/queue-machine.ts keep its state:
+//
+// | State           | When                                                                          | Next    |
+// |-----------------|-------------------------------------------------------------------------------|---------|
+// | idle            | a loop begins. The first one joins the group.                                 | reading |
+// | reading         | `pause`. The worker grants no credit, and returns the records that are ready. | paused  |
+// | paused          | `resume`                                                                      | reading |
+// | reading, paused | the loop is left, its signal aborts, or an error cannot be retried            | ending  |
+// | ending          | the handlers of `run` have ended, and their results are acknowledged          | idle    |
+// | any             | `close`. It ends the loop, sends the last results and leaves the group.       | closed  |
+//
+// A pause outlasts its loop. Each delivered record has a lock, whose state queue/held-locks.ts keeps:
+//
+// | State   | When                                                                                 | Next    |
+// |---------|--------------------------------------------------------------------------------------|---------|
+// | ready   | a slot is free. The record becomes a job (queue/active-job.ts).                      | running |
+// |         | the worker pauses, its loop ends, or a renewal would be due. The record is returned. | settled |
+// | running | about a third of the lock's duration has passed. The worker renews the lock.         | running |
+// |         | the job ends. The record is accepted, released for a retry, rejected or returned.    | settled |
+// |         | the lock expires, a renewal fails, or the group is reset. The job's signal aborts.   | lost    |
+// | lost    | the job ends. Finished work is still accepted, unless another worker has the record. | settled |
+//
+// The acknowledgement of a settled record waits in queue/outbox.ts, and is sent again until a leader decides it or
+// `default.api.timeout.ms` ends. A return does not count as an attempt.
+
 import { EventEmitter } from 'node:events';
 import { MachineHost, MoldauError } from '@moldau/core';
 import { type messages, methods } from '@moldau/rpc';
