@@ -1,3 +1,25 @@
+// The group coordinator and the transaction coordinator. A shard is the state of one partition of their internal
+// topics. Start with group/group-shard.ts or transaction/transaction-shard.ts. A shard turns a request into records,
+// replays them, and responds when they are committed. broker/src/coordination/ connects shards to replicas and
+// requests. Limits on the ids in requests: request-limits.ts.
+//
+// runtime/         shards.ts keeps a shard for each led partition. shard-host.ts runs one, and shard-loader.ts loads
+//                  it.
+// group/           Offsets: commit-offsets.ts, commit-in-transaction.ts, fetch-offsets.ts, delete-offsets.ts. Their
+//                  expiry, and that of empty groups: offset-expiry.ts. Offsets from mirrors: copy-offsets.ts.
+//                  DeleteGroups: delete-groups.ts.
+// group/classic/   Rebalances of the classic protocol: join-group.ts, complete-join.ts, sync-group.ts, leave-group.ts.
+//                  Session timeouts: classic-member.ts, classic-groups.ts.
+// group/consumer/  KIP-848, which the SDK uses. heartbeat.ts moves a member towards its target (target-assignment.ts)
+//                  in steps (reconcile.ts). Assignors: uniform-assignor.ts, range-assignor.ts,
+//                  copartitioned-assignor.ts. Timeouts: member-deadlines.ts, due-work.ts. Patterns: pattern-search.ts.
+//                  Groups with both protocols: protocol-switch.ts.
+// group/share/     Members of share groups: share-groups.ts. Their partitions: assign-shares.ts. Stored progress:
+//                  store-share-state.ts. Resets: share-offsets.ts.
+// transaction/     The states of a transaction: transaction.ts. Epochs and fencing: init-producer-id.ts. Commit and
+//                  abort: end-transaction.ts. Timeouts: transaction-shard.ts. Expiry of idle ids:
+//                  transactional-id-expiry.ts.
+
 export { NamePattern, PatternSyntaxError } from '@moldau/core';
 export type { Group, GroupProtocol, OffsetClient } from './group/group.ts';
 export type {

@@ -1,3 +1,24 @@
+// What all packages share. Start with ports.ts, the interfaces to the clock, the disk and the network. Logic is a state
+// machine that machine.ts drives, or replicated-machine.ts if a log stores its state. Error codes and their texts:
+// errors.ts. Addresses: address.ts. Backoffs: backoff-delay.ts. Deadlines: deadline-scheduler.ts. Framing of sockets:
+// frame-reader.ts. Timestamps in a wrong unit: mistaken-time.ts. Headers of dead letters: dead-letter-headers.ts. Parts
+// of a node that an error has stopped: stopped-parts.ts.
+//
+// configuration/  Each setting is a row of a table, with its default and bounds, as in log-settings.ts,
+//                 topic-settings.ts and client-settings.ts. resolve-configuration.ts merges a node's file
+//                 (properties.ts), its environment (environment.ts) and `--set`, and parse-setting.ts parses each
+//                 value. Older names: setting-aliases.ts. Typos: unknown-setting.ts. Kafka's settings that have no
+//                 effect: reason-without-effect.ts. Checks at the start: security-checks.ts, check-log-dirs.ts,
+//                 check-remote-storage.ts. The SDK's settings: client-configuration.ts, check-options.ts,
+//                 librdkafka-names.ts.
+// memory/         memory-budget.ts divides a node's memory into pools (memory-pool.ts). Large requests wait for it in
+//                 request-intake.ts, and response-account.ts counts unread responses. Defaults for small containers:
+//                 fit-to-memory.ts.
+// text/           Parsers of what users type: duration.ts, byte-size.ts, lists.ts, and name-filter.ts for patterns of
+//                 names.
+// io/             DNS lookups: host-resolver.ts. Settings files: settings-file.ts. Corrupt LMDB files:
+//                 lmdb/find-corruption.ts.
+
 export { addressesOf, isAddress, joinAddress, promisesTls, splitAddress, withoutListenerName } from './address.ts';
 export { backoffDelay, exponentialBackoffMs, retryDelayMs } from './backoff-delay.ts';
 export * from './configuration/index.ts';

@@ -1,3 +1,11 @@
+// Encodes and decodes Kafka's requests and responses, and the records of its internal topics. Start with schema.ts, the
+// language of the message tables. compile.ts turns a table into a reader and a writer for each version, codec.ts
+// applies them, and frame.ts adds the size and the header. apis.ts lists the APIs. Limits of a request:
+// request-reader.ts. Subscriptions and assignments of classic groups: consumer-protocol.ts. Stored records:
+// group-record.ts, transaction-record.ts and metadata-record-table.ts.
+//
+// messages/  The fields and versions of each API, in a file that begins with its key, such as 01-fetch.ts.
+
 export type { Api } from './api.ts';
 export {
   type ApiName,

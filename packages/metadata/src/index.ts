@@ -1,3 +1,14 @@
+// The cluster image: the state that every node derives from the metadata log. Start with cluster-image.ts.
+// metadata-loader.ts replays committed records into it, and publishes each change as a delta (image-delta.ts).
+// snapshot.ts turns an image back into records. Only the controller decides which records are written.
+//
+// Parts of the image: broker-registration.ts, partition-registration.ts, configuration-image.ts, node-goals.ts,
+// mirror-image.ts, remote-image.ts. Feature levels: features.ts. Valid topic names: topic-names.ts. Effective settings:
+// node-setting.ts, group-setting.ts, share-group-settings.ts, min-insync-replicas.ts. Replication of internal topics:
+// internal-replication.ts. Configs of the registry's topic: schemas-topic-configs.ts.
+//
+// access/  The permissions that the controller's requests need: controller-rules.ts, operations-rule.ts.
+
 export * from './access/index.ts';
 export {
   type BrokerEndpoint,

@@ -1,4 +1,18 @@
-// What the command line and the console share, so that both describe, plan and report in the same way.
+// What the command and the console share, so that both describe, plan and report in the same way. Start with shapes/,
+// the JSON of the HTTP API and of `--json`. Most functions call the SDK's admin client, and return one of those shapes
+// or throw an error of http-error.ts.
+//
+// describe/  describe-topics.ts, describe-group.ts, describe-nodes.ts, describe-mirrors.ts, describe-access.ts, and
+//            describe-queue.ts with a queue's diagnosis.
+// findings/  The rules of `moldau doctor` and of the console's findings: findings.ts. By subject: partition-survey.ts,
+//            quorum-findings.ts, settings-findings.ts, security-findings.ts, storage-findings.ts, mirror-findings.ts.
+//            ACLs and quotas that match no client: unmatchable.ts.
+// plan/      Reassignments: plan-request.ts, validate-reassignments.ts, throttle.ts, and their files in
+//            parse-assignments.ts. Offset resets: plan-reset.ts. Decommissions: decommission.ts. Restores of tiered
+//            topics: plan-restore.ts. Adoption by a mirror: plan-adoption.ts. Moves between log directories:
+//            log-dir-moves.ts.
+// records/   The JSON lines of `consume` and `produce`: json-record.ts, kcat-record.ts.
+// text/      Parsing times (time.ts), formatting sizes and durations, and quoting for a shell (shell-word.ts).
 
 export { byteSizeOf, durationOf, partitionName as topicPartitionName } from '@moldau/core';
 export { type Reassignment, reassignmentTo } from '@moldau/placement';

@@ -1,3 +1,14 @@
+// KRaft, the consensus protocol of the metadata quorum. Start with role.ts, which has the roles and their transitions.
+// raft-node.ts takes messages and timeouts, passes them to the current role, and emits effects. quorum-replica.ts
+// performs those on the log and the network, whose implementations are in server/src/quorum/.
+//
+// The search for a leader: unattached.ts. Pre-votes and elections: election.ts, voting.ts. Their timeouts:
+// transition.ts. Replication: leader.ts, follower.ts, high-watermark.ts. Downloads of snapshots: snapshot-copier.ts.
+// Resignation: resigned.ts. The data of DescribeQuorum: quorum-status.ts.
+//
+// membership/  Adding and removing a voter: voter-change.ts. Changed addresses: peer-addresses.ts. A second process on
+//              a copied directory: duplicate-process.ts. Nodes of another cluster: foreign-nodes.ts.
+
 export type { ForeignNode } from './membership/foreign-nodes.ts';
 export {
   isForeignHistory,

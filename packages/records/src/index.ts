@@ -1,3 +1,12 @@
+// Kafka's record batches (format v2), for brokers and clients. Start with batch-header.ts, which reads and writes the
+// header in place. A producer encodes with batch-builder.ts. A broker validates with check-batch.ts (crc32c.ts) and
+// summarize-records.ts, and compacts with filter-records.ts. A consumer skips aborted transactions with
+// aborted-batches.ts, and decodes with decode-batch.ts. Transaction markers: control-records.ts. The hash of keys:
+// murmur2.ts. compression.ts selects a codec: zlib-codecs.ts (gzip and zstd), snappy.ts or lz4.ts. Native packages load
+// in native-module.ts.
+//
+// scratch/  Decoders that decompress into one reused buffer, scratch-buffer.ts.
+
 export { AbortedBatches, type AbortedTransaction } from './aborted-batches.ts';
 export { BatchBuilder, type BatchMemory, type RecordContent, recordBytes } from './batch-builder.ts';
 export {

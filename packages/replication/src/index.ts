@@ -1,3 +1,21 @@
+// The replicas of one broker. Start with partition.ts, one replica, and replica-manager.ts, which gives each its role
+// from the metadata. A leader appends a batch, its followers fetch and flush it, the high watermark passes it, and the
+// waiting Produce and Fetch requests complete.
+//
+// Truncation after a leader change: divergence.ts. Corrupt logs: corrupt-replicas.ts. Failed log directories:
+// offline-replicas.ts. Throttles of reassignments: replication-throttle.ts. A topic's effective config:
+// topic-configuration.ts.
+//
+// leader/    leadership.ts shrinks and expands the ISR (isr-state.ts), and isr-proposals.ts sends that to the
+//            controller. The high watermark: high-watermark.ts. A Produce waits for a slow disk in append-admission.ts,
+//            and for its acks in delayed-append.ts. A consumer's Fetch waits in delayed-fetch.ts, reads in
+//            read-partition.ts, and gets memory in fetch-allowance.ts. Followers' fetches: replica-fetch-session.ts.
+//            Confirming that this broker still leads: leadership-checks.ts. Planned leader changes: handovers.ts,
+//            handover.ts. DeleteRecords: delayed-deletion.ts.
+// follower/  replica-fetcher.ts fetches from one leader, and copy-leader.ts appends the result.
+// mirror/    The replicas of mirror topics, which reject producers until their promotion: mirror-replica.ts.
+// remote/    What a replica needs of tiered storage: remote-log.ts.
+
 export { divergence } from './divergence.ts';
 export type { AppendRequest } from './leader/delayed-append.ts';
 export { DelayedDeletion } from './leader/delayed-deletion.ts';

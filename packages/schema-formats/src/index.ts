@@ -1,3 +1,14 @@
+// Parses schemas, and decides whether one can read the data of another. Start with `ParsedSchema` below, which passes a
+// schema to the format of its type. The format parses it, and compares it with another. comparison.ts walks types that
+// have cycles. Finding the schema of a record: writer-schema.ts. Numbers that a double would round: exact-json.ts.
+//
+// avro/      avro-parser.ts and validate-avro.ts accept a schema. Compatibility: avro-comparison.ts, resolution.ts.
+// json/      schema-documents.ts resolves `$ref`, and schema-compiler.ts reads the keywords. Compatibility:
+//            json-comparison.ts, with object-comparison.ts for properties, variants.ts for unions and bounds.ts for
+//            ranges.
+// protobuf/  text-parser.ts reads a file, linker.ts resolves its imports, and text-printer.ts prints it. Options:
+//            options.ts. Well-known types: built-in-files.ts. Compatibility: comparison.ts.
+
 import { avroFormat } from './avro/avro-format.ts';
 import { jsonSchemaFormat } from './json/json-schema-format.ts';
 import { protobufFormat } from './protobuf/protobuf-format.ts';

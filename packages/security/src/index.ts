@@ -1,3 +1,17 @@
+// Authentication, authorization and quotas, for nodes and clients. Start with sasl/listener-authenticator.ts, which
+// turns a client's credentials into a principal. authorization/access.ts then authorizes each of its requests, and
+// quotas/ charges them. JAAS syntax: jaas.ts. `--add-scram`: scram-arguments.ts. Encryption of stored secrets:
+// sealing-keys.ts.
+//
+// sasl/           Mechanisms: plain-server.ts, scram-server.ts, bearer-server.ts with token-validator.ts.
+//                 Reauthentication: sasl-session.ts. The client's side: client-authenticator.ts, client-exchanges.ts.
+// authorization/  Matching ACLs: authorizer.ts. Roles: roles.ts. Templates of `moldau acls grant`: templates.ts. The
+//                 audit log: audit-log.ts.
+// quotas/         Which quota applies: precedence.ts. The throttle time: quota-account.ts.
+// certificates/   The principal of a certificate: distinguished-name.ts, principal-mapping.ts.
+// io/             Keystores and truststores: key-files.ts, pkcs12.ts. TLS settings: tls-context.ts. A client's
+//                 handshake: start-tls.ts.
+
 export * from './acl-requests.ts';
 export * from './acl-words.ts';
 export * from './authorization/index.ts';
