@@ -1,3 +1,40 @@
+// The SDK. Start with cluster.ts, the client that `connect` returns. It creates the four public classes: producer.ts,
+// consumer.ts, queue.ts and admin.ts. The first three pass calls and responses to a state machine without I/O, and
+// perform its effects on streams to the leaders. Those use gRPC, or kafka-transport/src/ on Apache Kafka.
+//
+// Hints about missing ACLs: required-permission.ts. Logging: client-logger.ts. Diagnostics channels: diagnostics.ts.
+//
+// io/              `connect` and the choice of protocol: connect.ts. Why the first connection fails:
+//                  setup-diagnosis.ts.
+// cluster/         Metadata: metadata-cache.ts, cluster-view.ts. Reconnecting: broker-connections.ts. Failover between
+//                  brokers: any-broker.ts. Finding coordinators: coordinator.ts.
+// producer/        Validation: validate-record.ts. The buffer and `max.block.ms`: record-accumulator.ts. Partitioning:
+//                  record-partitioner.ts. Batching, linger and sequence numbers: partition-queue.ts. Sending, retries
+//                  and the delivery timeout: producer-machine.ts, batch-action.ts. Transactions: transactions.ts.
+//                  `writable`: producer-stream.ts.
+// consumer/        Fetches and offset resets: consumer-machine.ts. A partition's position: partition-reader.ts. Its
+//                  fetched batches: record-buffer.ts. Which partitions are read: assignment.ts. Codecs:
+//                  record-decoder.ts. `stream`: consumer-stream.ts. Reports of stalls: stall-watch.ts. `run`:
+//                  consumer-run.ts, with its options in run-options.ts, concurrency and order in parallel-run.ts,
+//                  timeouts and retries in retrier.ts, and dead-letters.ts. `run` with transactions:
+//                  transactional-run.ts, result-writer.ts.
+// consumer/group/  group-session.ts ties a consumer to its group. Heartbeats: group-member.ts. Rebalances:
+//                  held-partitions.ts, rebalance-hooks.ts. Commits: offset-commits.ts, automatic-commits.ts.
+//                  `max.poll.interval.ms`: poll-timer.ts. The input of transactions: transaction-input.ts.
+// queue/           Streams to leaders: queue-machine.ts. Prefetching and the renewal of locks: held-locks.ts.
+//                  Acknowledgements: outbox.ts. A job's outcome and backoff: active-job.ts. `run` and its timeout:
+//                  queue-run.ts. `for await`: job-iteration.ts. Rate limits: start-window.ts. Options:
+//                  queue-options.ts.
+// topic/           Typed topics: topic.ts. `json` and the other codecs: codec.ts, parse-json.ts, stringify-json.ts.
+//                  Integers beyond 2^53: validate-exactly.ts, large-integers.ts.
+// admin/           topic-admin.ts, cluster-admin.ts (configs, leaders and replicas), group-admin.ts, queue-admin.ts,
+//                  transaction-admin.ts, security-admin.ts, mirror-admin.ts, node-admin.ts, storage-admin.ts. Lag:
+//                  measure-lag.ts. A queue's dead-letter topic: prepare-dead-letter-topic.ts. Promotions:
+//                  promote-mirror.ts. Retries: send-request.ts.
+// redrive/         Sending dead letters back: plan-redrive.ts, send-back.ts. Which are done: redrive-progress.ts.
+// otel/            The entry point `moldau/otel`: io/instrument.ts. Spans: operations.ts. Trace context:
+//                  trace-headers.ts.
+
 export {
   type ClientOptions,
   type ErrorCode,

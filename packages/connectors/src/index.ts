@@ -1,3 +1,21 @@
+// The entry point `moldau/connectors`. Start with contract.ts, which defines a source and a sink. A runner joins a
+// group, and run-member.ts starts a task for each assigned partition. A source's task commits records and their
+// position in one transaction. A sink's task writes batches, and continues at the offset that the sink has reached.
+// Arguments of both: connector-run.ts. Transactions, retries and shutdown are in processing/src/runtime/.
+//
+// source/              `runSource` and its topics: run-source.ts. Reading and committing: source-task.ts. Encoding and
+//                      the limits of records: record-encoder.ts. Stored positions: positions.ts.
+// sink/                `runSink`: run-sink.ts. Batches, retries, offsets and dead letters: sink-task.ts.
+// postgres/            Table names, quoting, and which errors of PostgreSQL are temporary: sql.ts.
+// postgres/source/     pgoutput.ts decodes the replication stream, and record-builder.ts turns changes into records,
+//                      with their keys and values. `sendOutbox`: outbox.ts. The codec `change`: change.ts. Options:
+//                      options.ts.
+// postgres/source/io/  Checks of the server, the tables and the slot: catalog.ts. Creating the slot and the
+//                      publication: set-up.ts. Existing rows: snapshot.ts. Reading and confirming the slot:
+//                      change-stream.ts. The connection: connection.ts. Removing a source: drop-source.ts.
+// postgres/sink/       Records to rows: rows.ts. Columns, types and statements: table.ts. Stored offsets: offsets.ts.
+// postgres/sink/io/    The sink: postgres-sink.ts. Lost connections: transactions.ts. Resets: reset-sink.ts.
+
 export * from './internal.ts';
 export * from './postgres/sink/index.ts';
 export * from './postgres/source/index.ts';

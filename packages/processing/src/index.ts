@@ -1,3 +1,28 @@
+// The entry point `moldau/processing`: stream processing, tables and scheduled jobs. Start with topology.ts, then
+// run/processing-loop.ts. A topology is a plan of steps, and each partition number has a task that runs them as stages.
+// The loop polls records, passes them through the tasks, and commits output, state and offsets in one transaction.
+//
+// topology/   The methods of a stream: stream.ts. The steps and the names of internal topics: plan.ts.
+// run/        The start and the shutdown: topology-run.ts. Options: check-options.ts. The checks of topics: topics.ts.
+//             Rebalances: assignment.ts, assigned-task.ts. Restoring state: restore-task.ts. Commits: commit-tasks.ts.
+//             Purging repartition topics: maintenance.ts. Resets: reset.ts.
+// task/       One task: task.ts. Its polled records: input.ts. Its output and dead letters: task-output.ts. Its stored
+//             progress: task-records.ts.
+// stages/     Decoding, event time and idle partitions: sources.ts. Watermarks of several inputs: watermarks.ts. Maps,
+//             filters and async steps: stateless-stages.ts. Timers: stateful-stage.ts. Output and repartitioning:
+//             sinks.ts.
+// operators/  Windows: windows.ts. Joins: joins.ts. `process`, `aggregate` and `distinct`: per-key.ts. Late records:
+//             operator.ts.
+// state/      A step's entries: store.ts. Checkpoints: local-state.ts. Changelogs: changelog-record.ts,
+//             changelog-reader.ts.
+// io/         The state directory and its LMDB files: lmdb-state-directory.ts, lmdb-state-file.ts. A full disk:
+//             disk-errors.ts.
+// table/      `openTable`: table.ts, table-follower.ts.
+// jobs/       Delayed and recurring jobs: scheduler.ts. Cron expressions and time zones: cron.ts.
+// driver/     `testDriver`, which runs the real tasks in memory: test-driver.ts.
+// runtime/    What connectors use too; its index.ts lists all files. Transactions: committer.ts. Outages: retry.ts.
+//             Stopping: lifetime.ts. Creating topics: internal-topics.ts. Limits of records: record-limits.ts.
+
 export { type RestartOptions, TestDriver, type TestDriverOptions, type TestRecord } from './driver/test-driver.ts';
 export { openTable, scheduler, testDriver, topology } from './io/entry-points.ts';
 export { type JobSender, type ScheduledJob, Scheduler, type SchedulerOptions } from './jobs/scheduler.ts';
