@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { RELEASES } from '../test/kit/clusters/releases.ts';
 import { findUnknownInvariants } from './cited-invariants.ts';
+import { findMapProblems } from './index-maps.ts';
 import { findManifestProblems, workspacePackages } from './package-map.ts';
 import { findUntidy, sourceFiles } from './tidy.ts';
 
@@ -15,6 +16,10 @@ describe('the repository', () => {
 
   test('the manifests are complete, and their dependencies follow the layers', () => {
     expect(findManifestProblems(workspacePackages.values())).toEqual([]);
+  });
+
+  test('each package begins with a map whose files exist', () => {
+    expect([...workspacePackages.keys()].flatMap((name) => findMapProblems(root, name))).toEqual([]);
   });
 
   test('no commit since the last release is a fixup that was never squashed', (context) => {
