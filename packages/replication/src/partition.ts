@@ -17,7 +17,6 @@ import type { PartitionRegistration } from '@moldau/metadata';
 import type { BatchInspection } from '@moldau/storage';
 import { divergence } from './divergence.ts';
 import type { Durability } from './durability-codes.ts';
-import { admitsCoordinator } from './leader/coordinator-backlog.ts';
 import { FanOutDetector } from './leader/fan-out-detector.ts';
 import { type IsrProposal, type IsrResult, Leadership, type ReplicaPeers } from './leader/leadership.ts';
 import { type Acks, type AppendWaiter, ParkedAppends } from './leader/parked-appends.ts';
@@ -39,6 +38,9 @@ import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.
 import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
+
+/** The backlog that a coordinator's partition may always have, as a fraction of the memory pool `writes`. */
+const COORDINATOR_BACKLOG_SHARE = 1 / 512;
 
 /** What a partition needs from its broker. */
 export interface PartitionHost extends OtherReplicas {
@@ -531,4 +533,16 @@ export class Partition {
   #notifyWatchers(change: PartitionEvent): void {
     this.#watchers.notify(this, change);
   }
+}
+
+/**
+ * Whether a coordinator may append. It never waits for producers, which leave a part of the pool to it. If it has used
+ * that up too, as on a disk that hangs, its clients get a retriable error.
+ */
+function admitsCoordinator({ backlog }: ReplicaLog): boolean {
+  if (backlog === undefined) return true;
+  const share = backlog.directory.writes;
+  if (backlog.bytes <= COORDINATOR_BACKLOG_SHARE * share.limitBytes || share.room(1) > 0) return true;
+  share.countWait();
+  return false;
 }

@@ -36,7 +36,13 @@ import { describeClientQuotas } from './security/describe-client-quotas.ts';
 import { describeUserScramCredentials } from './security/describe-user-scram-credentials.ts';
 import { securityChanges } from './security/security-changes.ts';
 import { unexpectedSaslRequests } from './security/unexpected-sasl-requests.ts';
-import { shareHandlers } from './share/share-handlers.ts';
+import { alterShareGroupOffsets, deleteShareGroupOffsets } from './share/change-share-group-offsets.ts';
+import { describeShareGroupOffsets } from './share/describe-share-group-offsets.ts';
+import { shareAcknowledge } from './share/share-acknowledge.ts';
+import { shareFetch } from './share/share-fetch.ts';
+import { shareGroupDescribe } from './share/share-group-describe.ts';
+import { shareGroupHeartbeat } from './share/share-group-heartbeat.ts';
+import { ShareSessionEpochs } from './share/share-session-epochs.ts';
 import { addOffsetsToTxn } from './transactions/add-offsets-to-txn.ts';
 import { addPartitionsToTxn } from './transactions/add-partitions-to-txn.ts';
 import { describeTransactions, listTransactions } from './transactions/describe-transactions.ts';
@@ -94,4 +100,18 @@ export function apiHandlers(broker: ApiBroker): ReadonlyMap<number, ApiHandler> 
   ] as unknown as ApiHandler[];
   const table = new Map(handlers.map((handler) => [apis[handler.name].key, withErrorDowngrade(handler)]));
   return table;
+}
+
+/** The handlers of share groups. Kafka's APIs 83 to 87 are missing, because they only reach its share coordinator. */
+function shareHandlers(broker: ApiBroker) {
+  const sessions = new ShareSessionEpochs(broker.shares);
+  return [
+    shareGroupHeartbeat(broker),
+    shareGroupDescribe(broker),
+    shareFetch(broker, sessions),
+    shareAcknowledge(broker, sessions),
+    describeShareGroupOffsets(broker),
+    alterShareGroupOffsets(broker),
+    deleteShareGroupOffsets(broker),
+  ];
 }

@@ -1,3 +1,4 @@
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { MoldauError, ZERO_UUID } from '@moldau/core';
 import { decodeMetadataBatch } from '@moldau/metadata';
@@ -5,9 +6,12 @@ import { formatJsonRecord } from '@moldau/operations';
 import {
   baseOffset,
   baseSequenceOf,
+  batchBytes,
+  checkBatch,
   compressionOf,
   decodeBatch,
   decodeControlRecords,
+  HEADER_BYTES,
   isControl,
   isTransactional,
   lastOffset,
@@ -17,7 +21,6 @@ import {
   producerIdOf,
   recordCountOf,
 } from '@moldau/records';
-import { readBatches } from './read-batches.ts';
 
 export interface DumpOptions {
   /** Print each batch's records too. Metadata records are always printed. */
@@ -100,4 +103,32 @@ function dumpRecords(batch: Buffer): string[] {
     const { topic: _, partition: __, ...fields } = JSON.parse(formatJsonRecord({ ...record, ...place }));
     return `  ${JSON.stringify(fields)}`;
   });
+}
+
+interface BatchInFile {
+  readonly position: number;
+  readonly batch: Buffer;
+  /** Why the batch is invalid. The boundaries of later batches are then unknown. */
+  readonly fault: string | undefined;
+}
+
+/** Reads a segment or snapshot one batch at a time. */
+function* readBatches(file: string): Generator<BatchInFile> {
+  const handle = openSync(file, 'r');
+  try {
+    const { size } = fstatSync(handle);
+    for (let position = 0; position < size; ) {
+      const header = Buffer.alloc(Math.min(HEADER_BYTES, size - position));
+      readSync(handle, header, 0, header.length, position);
+      const wanted = header.length < HEADER_BYTES ? header.length : batchBytes(header);
+      const batch = Buffer.alloc(Math.max(header.length, Math.min(wanted, size - position)));
+      readSync(handle, batch, 0, batch.length, position);
+      const fault = checkBatch(batch, 0, batch.length)?.reason;
+      yield { position, batch, fault };
+      if (fault !== undefined) return;
+      position += batch.length;
+    }
+  } finally {
+    closeSync(handle);
+  }
 }

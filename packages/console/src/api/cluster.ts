@@ -1,4 +1,5 @@
 import { type ErrorCode, errorInfo, MoldauError } from '@moldau/core';
+import type { BrokerRegistration } from '@moldau/metadata';
 import type { BrokerRow, ClientRow, ClusterSummary, Elections, HostedReplica } from '@moldau/operations';
 import {
   balanceReport,
@@ -11,13 +12,15 @@ import {
   rowError,
 } from '@moldau/operations';
 import { methods } from '@moldau/rpc';
+import { CachedValue } from '../cache/cached-value.ts';
 import { brokerStats, groupStatsOf, nodeStatsOf, ratesOf } from '../cache/node-stats.ts';
 import { brokersOf, visibleCluster } from '../cache/visible-cluster.ts';
 import type { ConsoleNode } from '../console-node.ts';
+import { decisionLogOf } from '../events/decision-log.ts';
+import { listEvents } from '../events/list-events.ts';
 import { callNode, peersOf, sendKafkaRequest } from '../forwarding.ts';
 import { perNode } from '../per-node.ts';
 import { slicerOf } from '../time-slicer.ts';
-import { goneSince } from '../watch/gone-since.ts';
 import { HealthMonitor } from '../watch/health-monitor.ts';
 import { longJson } from './long-json.ts';
 import { list, optional, place, readBody, readQuery, typed, whole } from './read-json.ts';
@@ -25,6 +28,9 @@ import type { RequestContext, Route, UserContext } from './route.ts';
 
 /** The timeout for a request to every node. It is short because one of them may be down. */
 export const FAN_OUT_TIMEOUT_MS = 2000;
+
+/** How many of the latest events are searched for the time at which a broker became inactive. */
+const SEARCHED_EVENTS = 50;
 
 const needs = ['describe', 'cluster'] as const;
 
@@ -172,4 +178,25 @@ async function elect({ cluster, body }: RequestContext): Promise<Elections> {
     elected: needed.filter(({ error }) => error === undefined).length,
     results: needed.map(({ topic, partition, error }) => ({ topic, partition, ...rowError(error) })),
   };
+}
+
+/** Caches the time per broker registration. A change of state creates a new registration object. */
+const goneTimesOf = perNode((_: ConsoleNode) => new WeakMap<BrokerRegistration, CachedValue<{ time?: number }>>());
+
+/** Returns when each inactive broker was fenced or began to shut down, if the metadata log still has that record. */
+async function goneSince(node: ConsoleNode): Promise<Map<number, number | undefined>> {
+  const times = goneTimesOf(node);
+  const gone = [...node.image.brokers.values()].filter(({ fenced, shuttingDown }) => fenced || shuttingDown);
+  const found = gone.map(async (broker) => {
+    if (!times.has(broker))
+      times.set(broker, new CachedValue(node, Number.POSITIVE_INFINITY, () => lookUpGoneTime(node, broker.id)));
+    return [broker.id, (await times.get(broker)!.glance())?.time] as const;
+  });
+  return new Map(await Promise.all(found));
+}
+
+async function lookUpGoneTime(node: ConsoleNode, id: number): Promise<{ time?: number }> {
+  const wanted = { limit: SEARCHED_EVENTS, mayDescribe: () => false };
+  const listed = await listEvents(decisionLogOf(node), node.image, wanted).catch(() => undefined); // the time is optional
+  return listed?.events.find(({ kind, broker }) => kind === 'broker' && broker === id) ?? {};
 }

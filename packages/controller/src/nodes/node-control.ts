@@ -1,5 +1,6 @@
-import type { Instant, Uuid } from '@moldau/core';
-import { isDecommissioning } from '@moldau/metadata';
+import type { Instant, NodeId, Uuid } from '@moldau/core';
+import { metadataRecord } from '@moldau/kafka-protocol';
+import { type ClusterImage, changeGoals, hasDroppedBrokerRole, isDecommissioning, isDrained } from '@moldau/metadata';
 import { messages } from '@moldau/rpc';
 import { type Decision, type Outcome, respond } from '../decision.ts';
 import type { OperatorHandlers } from '../runtime/operator-handler.ts';
@@ -8,7 +9,6 @@ import { ClusterNodes, type ClusterNodesOptions } from './cluster-nodes.ts';
 import { leavingNodes } from './decommission-checks.ts';
 import { DecommissionControl, type DecommissionOptions } from './decommission-control.ts';
 import { describeNode } from './describe-node.ts';
-import { emptyFormerBrokers, unregisterFormerBroker } from './former-brokers.ts';
 import { MaintenanceControl, type MaintenanceOptions } from './maintenance-control.ts';
 
 /** The interval at which goals are checked. The progress of voters is in no record, so no replay announces it. */
@@ -80,4 +80,25 @@ export class NodeControl implements PeriodicTask {
   #nodes(now: Instant): ClusterNodes {
     return new ClusterNodes(this.#options, now);
   }
+}
+
+/** The nodes that run as controllers only, and are still registered as brokers without any replica. */
+function emptyFormerBrokers(image: ClusterImage): NodeId[] {
+  return [...image.controllers.keys()].filter(
+    (id) => hasDroppedBrokerRole(image, id) && image.loadOf(id).replicas === 0,
+  );
+}
+
+/** Unregisters one of them as a broker (O1). It keeps its vote, and may take the role again. */
+function unregisterFormerBroker(nodes: ClusterNodes): Outcome | undefined {
+  const { image } = nodes;
+  const id = emptyFormerBrokers(image).find((id) => nodes.hasDroppedBrokerRole(id));
+  if (id === undefined) return undefined;
+  const undrained = isDrained(image, id) ? [changeGoals(image, id, { drained: false })] : [];
+  const record = metadataRecord('UnregisterBrokerRecord', { brokerId: id, brokerEpoch: image.brokers.get(id)!.epoch });
+  const message = 'broker unregistered: the node runs without the broker role, and has no replicas';
+  return {
+    records: [...undrained, record],
+    reports: [{ type: 'report', level: 'info', message, fields: { node: id } }],
+  };
 }

@@ -1,10 +1,11 @@
 import { INT32_MAX } from '../ids.ts';
 import { Secret } from '../secret.ts';
+import { byteSizeOf } from '../text/byte-size.ts';
+import { durationOf } from '../text/duration.ts';
 import { keywordOf } from '../text/keywords.ts';
 import { doubtAbout } from './doubtful-value.ts';
 import { nodeSettings } from './node-settings.ts';
-import { type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
-import { explainAmount } from './typed-amount.ts';
+import { HOUR, MINUTE, SECOND, type Setting, type Settings, type SettingValue, UNBOUNDED } from './setting.ts';
 import { unknownSetting } from './unknown-setting.ts';
 
 /** The parsed value, or a one-line error that says what is allowed. */
@@ -105,4 +106,18 @@ function outOfBounds(setting: Setting, value: number): string | undefined {
   if (value < min) return `must be at least ${min}`;
   if (value > max) return `must be at most ${max}`;
   return undefined;
+}
+
+const units: Readonly<Record<string, number>> = { ms: 1, seconds: SECOND, minutes: MINUTE, hours: HOUR };
+
+/**
+ * Explains why a value such as `7d` or `1GB` is invalid, and gives the equivalent number. The unit is the suffix of the
+ * name.
+ */
+function explainAmount(name: string, setting: Setting, text: string): string {
+  const unit = setting.unit ?? /(ms|seconds|minutes|hours|bytes)$/i.exec(name)?.[0].toLowerCase();
+  if (unit === undefined) return 'not a whole number';
+  const amount = unit === 'bytes' ? byteSizeOf(text) : (durationOf(text) ?? Number.NaN) / units[unit]!;
+  const conversion = /[a-z]/i.test(text) && Number.isSafeInteger(amount) ? `; ${text} is ${amount}` : '';
+  return `not a whole number of ${unit}${conversion}`;
 }

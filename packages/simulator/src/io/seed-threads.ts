@@ -1,8 +1,8 @@
+import { getEventListeners } from 'node:events';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { runSeed, type SeedOptions } from '../run/run-seed.ts';
 import type { SeedResult } from '../run/seed-result.ts';
 import type { TimeShares } from '../run/time-shares.ts';
-import { releasingSignals } from './release-signals.ts';
 import { TimeSampler } from './time-sampler.ts';
 
 /** Runs a seed, possibly in another thread, so the options must be plain data. */
@@ -48,4 +48,26 @@ if (!isMainThread) {
     parentPort?.postMessage(sampler?.stop() ?? {});
     parentPort?.close();
   });
+}
+
+/**
+ * Node never collects a result of `AbortSignal.any` that has a listener, and a simulated process crashes without removing
+ * its listeners. Each would keep its whole cluster in memory, so this function removes them after `work`.
+ */
+async function releasingSignals<Result>(work: () => Promise<Result>): Promise<Result> {
+  const { any } = AbortSignal;
+  const created: WeakRef<AbortSignal>[] = [];
+  AbortSignal.any = (signals) => {
+    const signal = any(signals);
+    created.push(new WeakRef(signal));
+    return signal;
+  };
+  try {
+    return await work();
+  } finally {
+    AbortSignal.any = any;
+    for (const signal of created.flatMap((reference) => reference.deref() ?? []))
+      for (const listener of getEventListeners(signal, 'abort'))
+        signal.removeEventListener('abort', listener as () => void);
+  }
 }

@@ -1,12 +1,20 @@
 import type { ReplicasDescription } from '@moldau/client';
 import { counted } from '@moldau/core';
-import { type DescribedTopic, describedTopics, describeTopics, findTopic } from '@moldau/operations';
+import {
+  type DescribedTopic,
+  describedTopics,
+  describeTopics,
+  findTopic,
+  formatByteSize,
+  formatDuration,
+} from '@moldau/operations';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { requireMoldau } from '../../client/moldau-only.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
 import { printJson, printLine, printTable } from '../../terminal/print.ts';
 import { COMPACTION_HEADINGS, compactionColumns, compactionFailures } from './compaction-columns.ts';
-import { REMOTE_HEADINGS, remoteColumns } from './remote-columns.ts';
+
+const REMOTE_HEADINGS = ['local start', 'remote end', 'local size', 'remote size', 'upload lag'] as const;
 
 export const options = {
   ...connectOptions,
@@ -85,4 +93,12 @@ function printReplicas(states: readonly ReplicasDescription[]): void {
       ]),
     ),
   ]);
+}
+
+/** Returns one partition's cells for REMOTE_HEADINGS. The local values are the leader's. */
+function remoteColumns(state: ReplicasDescription | undefined): readonly (string | number)[] {
+  if (state?.remote === undefined) return REMOTE_HEADINGS.map(() => '');
+  const { localStartOffset, endOffset, bytes, lagBytes, lagMs } = state.remote;
+  const lag = lagBytes === 0 ? '-' : `${formatByteSize(lagBytes)} for ${formatDuration(lagMs)}`;
+  return [localStartOffset, endOffset, formatByteSize(state.bytes), formatByteSize(bytes), lag];
 }
