@@ -58,8 +58,7 @@ export class CopiedBatches implements PartitionCheck {
         return `${label} of node ${replica.node}, at offset ${mark.baseOffset}: ${result}`;
       appended.set(keyOf(mark), result);
     }
-    this.#history.startOffset = Math.max(this.#history.startOffset, log.startOffset);
-    this.#history.gapsBelow = Math.max(this.#history.gapsBelow, log.gapsBelow);
+    this.#history.observeReplica(log);
     return this.#checkStart(replica);
   }
 

@@ -1,5 +1,6 @@
 import type { Offset } from '@moldau/core';
 import { expect, test } from 'vitest';
+import { SOURCE_TOPICS } from '../../source/source-topics.ts';
 import { type AppendedBatch, CopyHistory } from './copy-history.ts';
 
 function batch(from: number, upTo = from + 1): AppendedBatch {
@@ -14,7 +15,7 @@ function batch(from: number, upTo = from + 1): AppendedBatch {
 
 /** The base offsets in the history after one leader has committed offsets 0 to 4, and the next one `batches`. */
 function afterLeaderChange(batches: readonly AppendedBatch[], gapsBelow: number): number[] {
-  const history = new CopyHistory('web', 0);
+  const history = new CopyHistory(SOURCE_TOPICS.compacted, 0);
   history.commit([batch(0), batch(1), batch(2), batch(3), batch(4)], 0);
   history.commit(batches, gapsBelow);
   return history.batches.map(({ baseOffset }) => baseOffset);

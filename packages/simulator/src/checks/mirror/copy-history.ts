@@ -1,6 +1,7 @@
 import { type LeaderEpoch, NO_EPOCH, type Offset, partitionName } from '@moldau/core';
 import type { PartitionRegistration } from '@moldau/metadata';
 import type { SourceBatch } from '../../source/source-log.ts';
+import { isCompacted } from '../compacted-topics.ts';
 
 /** A batch that a leader of the copy has appended. */
 export interface AppendedBatch {
@@ -61,15 +62,23 @@ export class CopyHistory {
     return promotion?.upTo === Number.POSITIVE_INFINITY ? this.quietEnd : promotion?.quietEnd;
   }
 
+  /** Notes where a replica's log starts, and below which offset it reports gaps. */
+  observeReplica(log: { readonly startOffset: number; readonly gapsBelow: number }): void {
+    this.startOffset = Math.max(this.startOffset, log.startOffset);
+    this.gapsBelow = Math.max(this.gapsBelow, this.#compactedTo(log.gapsBelow));
+  }
+
   /**
-   * Adds consecutive batches that a leader has committed. They replace what was known of their offsets. A gap below the
-   * leader's `gapsBelow` is the work of compaction, so the batches that were once committed in it are kept.
+   * Adds consecutive batches that a leader has committed. They replace what was known of their offsets. The batches that
+   * were once committed in a gap are kept only if compaction can have made that gap.
    */
   commit(batches: readonly AppendedBatch[], gapsBelow: number): void {
     if (batches.length === 0) return;
     const [from, upTo] = [batches[0]!.baseOffset, batches.at(-1)!.endOffset];
+    const compactedTo = this.#compactedTo(gapsBelow);
     const wasCompacted = ({ baseOffset, endOffset }: AppendedBatch) =>
-      endOffset <= gapsBelow && !batches.some((batch) => batch.baseOffset < endOffset && batch.endOffset > baseOffset);
+      endOffset <= compactedTo &&
+      !batches.some((batch) => batch.baseOffset < endOffset && batch.endOffset > baseOffset);
     const kept = this.batches.filter(
       (batch) => batch.endOffset <= from || batch.baseOffset >= upTo || wasCompacted(batch),
     );
@@ -96,5 +105,10 @@ export class CopyHistory {
     this.skippedBelow = cut.isReset ? cut.offset : Math.min(this.skippedBelow, cut.offset);
     this.committed = { ...this.committed, offset: Math.min(this.committed.offset, cut.offset) };
     this.everCommittedTo = Math.max(this.everCommittedTo, cut.offset);
+  }
+
+  /** A replica's `gapsBelow` comes from the code under test, so it excuses nothing in a topic that is not compacted. */
+  #compactedTo(gapsBelow: number): number {
+    return isCompacted(this.topic) ? gapsBelow : 0;
   }
 }
