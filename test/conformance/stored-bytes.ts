@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { sampleRecords } from '../kit/clients/sample-records.ts';
 import { type Codec, codecs, type Session, type ThirdPartyClient } from '../kit/clients/third-party-client.ts';
 import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
-import { until } from '../kit/until.ts';
+import { NotReady, untilReady } from '../kit/until.ts';
 import type { ConformanceTest } from './conformance-test.ts';
 import { WireTap } from './wire-tap.ts';
 
@@ -17,6 +17,7 @@ const LEADER_EPOCH_AT = 12;
 const MAGIC_AT = 16;
 const ATTRIBUTES_AT = 21;
 const COUNT_AT = 57;
+const HEADER_BYTES = 61;
 const CODEC_BITS = 0b111;
 
 /**
@@ -79,13 +80,7 @@ async function compareStored(
     records.map((record) => client.toSupported?.(record) ?? record),
   );
   const captured = tap.take();
-  const batches = await until(`${codec}: the segment has all records`, () => {
-    const logs = globSync(`${cluster.nodes[0]!.dir}/${topic}-0/*.log`).map((path) => readFileSync(path));
-    const stored = logs.flatMap((log) => [...batchesOf(log)]);
-    const count = stored.reduce((sum, batch) => sum + batch.readInt32BE(COUNT_AT), 0);
-    if (count !== records.length) throw new Error(`${records.length} records sent, ${count} stored`);
-    return stored;
-  });
+  const batches = await storedBatches(`${cluster.nodes[0]!.dir}/${topic}-0`, records.length);
   const changed = batches.findIndex((batch) => !wasSent(batch, captured));
   if (changed >= 0) throw new Error(`${codec}: batch ${changed} of ${batches.length} is not what the client sent`);
   // A client may leave an incompressible batch uncompressed, but at least one of these batches is compressible.
@@ -94,11 +89,25 @@ async function compareStored(
   return batches.length;
 }
 
+/** Waits until a partition's segments have `sent` records, because a committed record may at first be only in the journal. */
+export function storedBatches(directory: string, sent: number): Promise<Buffer[]> {
+  return untilReady(`${directory} has all records`, () => {
+    const stored = globSync(`${directory}/*.log`).flatMap((path) => [...batchesOf(readFileSync(path))]);
+    const count = stored.reduce((sum, batch) => sum + batch.readInt32BE(COUNT_AT), 0);
+    const counts = `${sent} records sent, ${count} stored`;
+    if (count < sent) throw new NotReady(counts);
+    if (count > sent) throw new Error(counts);
+    return stored;
+  });
+}
+
 function* batchesOf(log: Buffer): Generator<Buffer> {
   for (let at = 0; at < log.length; ) {
-    const end = at + LEADER_EPOCH_AT + log.readInt32BE(at + LENGTH_AT);
-    yield log.subarray(at, end);
-    at = end;
+    const size = at + HEADER_BYTES > log.length ? HEADER_BYTES : LEADER_EPOCH_AT + log.readInt32BE(at + LENGTH_AT);
+    if (size < HEADER_BYTES) throw new Error(`the batch at position ${at} has the impossible size ${size}`);
+    if (at + size > log.length) throw new NotReady(`the batch at position ${at} is incomplete`);
+    yield log.subarray(at, at + size);
+    at += size;
   }
 }
 

@@ -3,20 +3,41 @@ import { WAIT } from '@moldau/test-kit';
 
 const POLL_MS = 50;
 
+type Truthy<Result> = Exclude<Result, false | null | undefined>;
+
 /** Polls `condition`, and resolves to its first truthy result. An exception is retried, and is reported on timeout. */
-export async function until<Result>(
+export function until<Result>(
   what: string,
   condition: () => Result | Promise<Result>,
   timeoutMs: number = WAIT.timeout,
   pollMs = POLL_MS,
-): Promise<Exclude<Result, false | null | undefined>> {
+): Promise<Truthy<Result>> {
+  return poll(what, condition, () => true, timeoutMs, pollMs);
+}
+
+/** Says what a condition of `untilReady` still lacks. */
+export class NotReady extends Error {}
+
+/** Like `until`, but the only exception that it retries is `NotReady`. Any other rejects at once. */
+export function untilReady<Result>(what: string, condition: () => Result | Promise<Result>): Promise<Truthy<Result>> {
+  return poll(what, condition, (error) => error instanceof NotReady, WAIT.timeout, POLL_MS);
+}
+
+async function poll<Result>(
+  what: string,
+  condition: () => Result | Promise<Result>,
+  isExpected: (error: unknown) => boolean,
+  timeoutMs: number,
+  pollMs: number,
+): Promise<Truthy<Result>> {
   const end = performance.now() + timeoutMs;
   let last: unknown;
   while (performance.now() < end) {
     try {
       last = await condition();
-      if (last) return last as Exclude<Result, false | null | undefined>;
+      if (last) return last as Truthy<Result>;
     } catch (error) {
+      if (!isExpected(error)) throw error;
       last = error;
     }
     await sleep(pollMs);
