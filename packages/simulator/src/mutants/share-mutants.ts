@@ -111,4 +111,6 @@ export const shareMutants: readonly Mutant[] = [
     partitionLog, 'markChanged(this.#lastChanged, this.header, value);', ''),
   mutant(386, "a group's dead letters are directed without Read on its topics", { test: 'broker/src/api/share/authorize-dead-letters.test.ts' },
     'broker/src/api/share/authorize-dead-letters.ts', '(topicId) => auth.image.topics.has(topicId)', '() => false'),
+  mutant(387, "a record's lock expires before its time", seeds,
+    states, 'instantAfter(now, this.#host.settings.lockDurationMs)', 'instantAfter(now, this.#host.settings.lockDurationMs / 4)'),
 ];
