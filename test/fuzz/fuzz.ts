@@ -11,6 +11,7 @@ import { within } from '../kit/until.ts';
 import { bombard, prepare } from './bombard.ts';
 import { heavyRequests } from './heavy-requests.ts';
 import { sendInvalidRecords } from './invalid-records.ts';
+import { MachineSpeed } from './machine-speed.ts';
 import { sendInLanes } from './malformed-lanes.ts';
 import { announceLargeFrames, connectWithWrongProtocols, exchange, sendAtOnce } from './raw-connections.ts';
 import { WellBehavedClient } from './well-behaved-client.ts';
@@ -24,11 +25,16 @@ interface Frames {
   readonly sets: readonly string[];
 }
 
-const ITERATION_MS_MAX = 50;
+/** A node's longest event-loop iteration, and the CPU time of the reference task in the same period. */
+type LongestIteration = Measurement['iteration'] & { readonly referenceMs: number };
+
+/** The limit for the CPU time of an event-loop iteration, in multiples of the reference task of `MachineSpeed`. */
+const ITERATION_RATIO_MAX = 10;
 /**
- * The limit for requests with the longest allowed lists. An algorithm that is quadratic in a list would take seconds.
+ * The limit for requests with the longest allowed lists. The slowest takes about 30, and about 90 if it only compares
+ * each name of its list with every other.
  */
-const HEAVY_ITERATION_MS_MAX = 500;
+const HEAVY_ITERATION_RATIO_MAX = 70;
 /** The number of partitions in the topic that those requests name. */
 const WIDE = 5000;
 /** The limit of heap growth, in bytes per received byte. */
@@ -52,7 +58,7 @@ export async function fuzz(node: NodeProcess, plan: Frames, check: Check): Promi
   ticketless.write('MLD1');
   const idle = [silent, ticketless, connectHttp2(`http://127.0.0.1:${node.port}`)]; // an idle gRPC client
   const idleEnds = Promise.all(idle.map((connection) => once(connection, 'close')));
-  const { before, tally, received, failure, records } = await sendDamagedFrames(node, plan);
+  const { before, tally, received, failure, records, referenceMs } = await sendDamagedFrames(node, plan);
   check(failure === undefined, `well-behaved client: ${failure ?? `${records} records produced and consumed`}`);
   check(
     tally.responded >= HANDLED_MIN * tally.frames,
@@ -62,7 +68,7 @@ export async function fuzz(node: NodeProcess, plan: Frames, check: Check): Promi
 
   const after = await settled(node, before.heapBytes + GROWTH_MAX * received);
   const growth = (after.heapBytes - before.heapBytes) / received;
-  await checkLongestIteration(node, after.iteration, plan, check);
+  await checkLongestIteration(node, { ...after.iteration, referenceMs }, plan, check);
   check(growth < GROWTH_MAX, `the heap grew by ${growth.toFixed(2)} bytes for each of ${received} received`);
 
   const batches = await sendInvalidRecords(node.port, new SeededRandom(`${seed}/sealed`), INVALID_BATCHES);
@@ -77,19 +83,8 @@ export async function fuzz(node: NodeProcess, plan: Frames, check: Check): Promi
     `of ${LANES} lanes with malformed input, ${responded} got a response and ${failed} an error`,
   );
 
-  const heavy = heavyRequests(await prepare(node.port, { wide: WIDE }));
-  await measureNode(node, 'reset');
-  let worst = { what: '', ms: 0 };
-  for (const { what, frame } of heavy) {
-    await exchange(node.port, frame);
-    if (!node.isRunning) return check(false, `the node exited at ${what}, or at the request before`);
-    const { iteration } = await measureNode(node, 'peek');
-    if (iteration.ms > worst.ms) worst = { what, ms: iteration.ms };
-  }
-  check(
-    worst.ms < HEAVY_ITERATION_MS_MAX,
-    `${heavy.length} requests with lists of the maximum length: at most ${worst.ms.toFixed(0)} ms (${worst.what})`,
-  );
+  await checkHeavyRequests(node, check);
+  if (!node.isRunning) return;
 
   const faults = await connectWithWrongProtocols(node);
   check(faults.length === 0, `clients of the wrong protocol are identified in the log: ${faults.join(', ') || 'all'}`);
@@ -99,18 +94,37 @@ export async function fuzz(node: NodeProcess, plan: Frames, check: Check): Promi
   check(true, 'idle connections are closed');
 }
 
+async function checkHeavyRequests(node: NodeProcess, check: Check): Promise<void> {
+  const heavy = heavyRequests(await prepare(node.port, { wide: WIDE }));
+  await measureNode(node, 'reset');
+  using speed = new MachineSpeed();
+  let worst = { what: '', ms: 0 };
+  for (const { what, frame } of heavy) {
+    await exchange(node.port, frame);
+    if (!node.isRunning) return check(false, `the node exited at ${what}, or at the request before`);
+    const { iteration } = await measureNode(node, 'peek');
+    if (iteration.ms > worst.ms) worst = { what, ms: iteration.ms };
+  }
+  const ratio = worst.ms / speed.referenceMs;
+  check(
+    ratio < HEAVY_ITERATION_RATIO_MAX,
+    `${heavy.length} requests with lists of the maximum length: at most ${ratio.toFixed(0)} of ${HEAVY_ITERATION_RATIO_MAX} allowed reference tasks, or ${worst.ms.toFixed(0)} ms (${worst.what})`,
+  );
+}
+
 /** Sends the malformed frames and a burst of small requests, while a well-behaved client produces and consumes. */
 async function sendDamagedFrames(node: NodeProcess, { frames, seed }: Frames) {
   const client = await WellBehavedClient.start(node.port);
   await bombard(node, { frames: WARM_UP, seed: `${seed}/warm-up` });
   const before = await measureNode(node, 'reset');
+  using speed = new MachineSpeed();
   const sentBefore = client.bytesSent;
   const tally = await bombard(node, { frames, seed });
   const metadata = requestFrame(apis.metadata, { apiVersion: 13, correlationId: 1, clientId: null }, { topics: [] });
   if (node.isRunning) await sendAtOnce(node, metadata, BURST);
   const failure = await client.stop();
   const received = tally.bytes + BURST * metadata.length + client.bytesSent - sentBefore;
-  return { before, tally, received, failure, records: client.records };
+  return { before, tally, received, failure, records: client.records, referenceMs: speed.referenceMs };
 }
 
 /**
@@ -119,24 +133,26 @@ async function sendDamagedFrames(node: NodeProcess, { frames, seed }: Frames) {
  */
 async function checkLongestIteration(
   node: NodeProcess,
-  first: Measurement['iteration'],
+  first: LongestIteration,
   frames: Frames,
   check: Check,
 ): Promise<void> {
+  const ratioOf = ({ ms, referenceMs }: LongestIteration) => ms / referenceMs;
   const iterations = [first];
-  if (first.ms >= ITERATION_MS_MAX) {
+  if (ratioOf(first) >= ITERATION_RATIO_MAX) {
     await using cluster = new ProcessCluster();
     const second = await startWatched(cluster, node.port + PORTS_PER_NODE, frames.sets);
-    await sendDamagedFrames(second, frames);
+    const { referenceMs } = await sendDamagedFrames(second, frames);
     if (!second.isRunning) return check(false, `a second node exited: ${errorsOf(second).join('\n')}`);
-    iterations.push((await measureNode(second, 'peek')).iteration);
+    iterations.push({ ...(await measureNode(second, 'peek')).iteration, referenceMs });
   }
   const described = iterations.map(
-    ({ ms, kernelMs, collectingMs }) =>
-      `${ms.toFixed(1)} ms of CPU (${kernelMs.toFixed(1)} in the kernel, ${collectingMs.toFixed(1)} to collect garbage)`,
+    (each) =>
+      `${ratioOf(each).toFixed(1)} of ${ITERATION_RATIO_MAX} allowed reference tasks (${each.ms.toFixed(1)} ms of CPU, ` +
+      `${each.kernelMs.toFixed(1)} in the kernel, ${each.collectingMs.toFixed(1)} to collect garbage)`,
   );
   check(
-    iterations.at(-1)!.ms < ITERATION_MS_MAX,
+    ratioOf(iterations.at(-1)!) < ITERATION_RATIO_MAX,
     `the longest event-loop iteration took ${described.join(', and on a second node ')}`,
   );
 }
