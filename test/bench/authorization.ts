@@ -6,9 +6,11 @@ import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import { authorizeTopic, ClusterImage, imageAuthorizer } from '@moldau/metadata';
 import { Access, AclResource, AuditLog, Operation, Pattern, Permission } from '@moldau/security';
 import { commandLine } from '../kit/command-line.ts';
+import { percentile } from '../kit/statistics.ts';
 
-const CACHED_NS_MAX = 50;
-const UNCACHED_NS_MAX = 2000;
+/** The limits are multiples of a reference that is measured in the same run, so they hold on fast and slow machines. */
+const CACHED_RATIO_MAX = 2.3;
+const UNCACHED_RATIO_MAX = 10;
 const TOPICS = 16;
 
 const { entries, rounds } = commandLine('bench:rights', {
@@ -65,19 +67,51 @@ function authorizeUncached(times: number): number {
   return allowed;
 }
 
+const nameById = new Map(ids.map((id, i) => [id, names[i]!]));
+const cachedNames = new Set(nameById.values());
+const allNames = new Set(names);
+
+/** The reference for a cached decision: plain hash lookups of the topic's name, and then of its permission. */
+function lookUpIds(times: number): number {
+  let found = 0;
+  for (let i = 0; i < times; i++) if (cachedNames.has(nameById.get(ids[i % TOPICS]!)!)) found++;
+  return found;
+}
+
+/** The reference for an uncached decision: plain hash lookups of a name and of one prefix, among as many entries. */
+function lookUpNames(times: number): number {
+  let found = 0;
+  for (let i = 0; i < times; i++) {
+    const name = names[i % names.length]!;
+    found += Number(allNames.has(name)) + Number(allNames.has(name.slice(0, -1)));
+  }
+  return found;
+}
+
+type Work = (times: number) => number;
+
 /** Measures this thread's CPU time, so that other work on the machine has little effect. */
-function nanosecondsEach(authorize: (times: number) => number, times: number): number {
-  const samples = Array.from({ length: rounds }, () => {
-    const began = process.threadCpuUsage();
-    if (authorize(times) === 0) throw new Error('nothing was allowed');
-    const { user, system } = process.threadCpuUsage(began);
-    return ((user + system) * 1000) / times;
-  });
-  return samples.sort((a, b) => a - b)[rounds >> 1]!;
+function nanosecondsEach(work: Work, times: number): number {
+  const began = process.threadCpuUsage();
+  if (work(times) === 0) throw new Error(`${work.name} found nothing`);
+  const { user, system } = process.threadCpuUsage(began);
+  return ((user + system) * 1000) / times;
+}
+
+/** Each round measures both, so that a change of the machine's speed affects both. Returns the medians. */
+function compare(authorize: Work, reference: Work, times: number): { readonly ns: number; readonly ratio: number } {
+  const samples: number[] = [];
+  const ratios: number[] = [];
+  for (let round = 0; round < rounds; round++) {
+    samples.push(nanosecondsEach(authorize, times));
+    ratios.push(samples.at(-1)! / nanosecondsEach(reference, times));
+  }
+  return { ns: percentile(samples, 0.5), ratio: percentile(ratios, 0.5) };
 }
 
 const CALLS = 1_000_000;
 authorizeCached(CALLS);
+lookUpIds(CALLS);
 await sleep(50);
 let collections = 0;
 const observer = new PerformanceObserver((list) => {
@@ -85,15 +119,15 @@ const observer = new PerformanceObserver((list) => {
 });
 observer.observe({ entryTypes: ['gc'] });
 const heapBefore = process.memoryUsage().heapUsed;
-const cached = nanosecondsEach(authorizeCached, CALLS);
+const cached = compare(authorizeCached, lookUpIds, CALLS);
 const bytesEach = (process.memoryUsage().heapUsed - heapBefore) / (rounds * CALLS);
 await sleep(50);
 observer.disconnect();
-const uncached = nanosecondsEach(authorizeUncached, 20_000);
+const uncached = compare(authorizeUncached, lookUpNames, 20_000);
 
 process.stdout.write(
-  `authorization on the data path: ${cached.toFixed(1)} ns (at most ${CACHED_NS_MAX}), ${bytesEach.toFixed(2)} bytes, ${collections} collections\n` +
-    `a lookup among ${image.acls.size} ACLs: ${uncached.toFixed(0)} ns (at most ${UNCACHED_NS_MAX})\n`,
+  `authorization on the data path: ${cached.ns.toFixed(1)} ns, ${cached.ratio.toFixed(1)} times its reference (at most ${CACHED_RATIO_MAX}), ${bytesEach.toFixed(2)} bytes, ${collections} collections\n` +
+    `a lookup among ${image.acls.size} ACLs: ${uncached.ns.toFixed(0)} ns, ${uncached.ratio.toFixed(1)} times its reference (at most ${UNCACHED_RATIO_MAX})\n`,
 );
 const allocates = collections > 0 || bytesEach >= 1;
-process.exit(cached > CACHED_NS_MAX || uncached > UNCACHED_NS_MAX || allocates ? 1 : 0);
+process.exit(cached.ratio > CACHED_RATIO_MAX || uncached.ratio > UNCACHED_RATIO_MAX || allocates ? 1 : 0);
