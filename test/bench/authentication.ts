@@ -5,7 +5,7 @@ import { Secret } from '@moldau/core';
 import { plainClient, scramClient } from '@moldau/security';
 import { ProcessCluster } from '../kit/clusters/process-cluster.ts';
 import { commandLine } from '../kit/command-line.ts';
-import { RawClient } from '../kit/protocol/raw-client.ts';
+import { KafkaConversation } from '../kit/protocol/kafka-conversation.ts';
 
 const AT_ONCE = 16;
 
@@ -38,7 +38,7 @@ try {
     let left = count;
     const logIn = async () => {
       while (left-- > 0) {
-        using client = new RawClient(port);
+        using client = await KafkaConversation.open(port);
         const response = await client.logIn(exchange());
         if (response === 'closed' || response.errorCode !== 0)
           throw new Error(`authentication failed: ${JSON.stringify(response)}`);

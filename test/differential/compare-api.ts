@@ -35,7 +35,6 @@ export interface Comparison {
   readonly failure?: string;
 }
 
-const SIZE_BYTES = 4;
 const CLOSED = 'the connection is closed';
 
 /** If a request's `maxWaitMs` is at least this long, either both brokers must wait or neither. */
@@ -114,8 +113,8 @@ async function sendCase(peer: Peer, name: ApiName, testCase: MalformedCase, fixt
   const frame = await peer.exchange(testCase.damage?.(whole) ?? whole);
   const { maxWaitMs = 0 } = request as { maxWaitMs?: number };
   const hasWaited = maxWaitMs >= LONG_WAIT_MS && performance.now() - start > maxWaitMs / 2;
-  if (frame === undefined) return { last: CLOSED, hasWaited };
-  const { bodyAt } = readResponseHeader(api, version, frame, SIZE_BYTES);
+  if (frame === 'closed') return { last: CLOSED, hasWaited };
+  const { bodyAt } = readResponseHeader(api, version, frame);
   // A broker responds to an unsupported version of ApiVersions in version 0.
   const isUnknown = name === 'apiVersions' && frame.readInt16BE(bodyAt) === Errors.UNSUPPORTED_VERSION;
   return { last: decodeResponse(api, isUnknown ? 0 : version, frame, bodyAt), hasWaited };

@@ -6,8 +6,8 @@ import { methods } from '@moldau/rpc';
 import { SeededRandom } from '@moldau/simulator';
 import type { NodeProcess } from '../kit/clusters/node-process.ts';
 import { measureNode } from '../kit/clusters/watched-node.ts';
+import { ALL_TOPICS, frameOf, sized } from '../kit/protocol/frames.ts';
 import { damage } from '../kit/protocol/mutations.ts';
-import { ALL_TOPICS, frameOf, sized } from '../kit/protocol/raw-client.ts';
 import { type Check, GROWTH_MAX, settled } from './fuzz.ts';
 import { announceLargeFrames } from './raw-connections.ts';
 

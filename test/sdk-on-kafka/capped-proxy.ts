@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { Errors } from '@moldau/core';
 import { type ApiName, apis, readRequestHeader, responseFrame } from '@moldau/kafka-protocol';
-import { responseOf } from '../kit/protocol/raw-client.ts';
+import { responseOf } from '../kit/protocol/frames.ts';
 
 /** The highest version of each API. An API that is left out is not offered. */
 export type VersionCaps = { readonly [Name in ApiName]?: number };

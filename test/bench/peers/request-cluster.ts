@@ -1,5 +1,4 @@
 // The topics, groups and offsets that the repeated requests refer to.
-import type { Socket } from 'node:net';
 import { Errors, splitAddress, type Timestamp, type Uuid } from '@moldau/core';
 import { type RequestInputOf, writeAssignment, writeSubscription } from '@moldau/kafka-protocol';
 import { encodeBatch } from '@moldau/records';
@@ -49,18 +48,18 @@ const VALUE = Buffer.alloc(300, 'v');
 
 export async function fillCluster(system: System, size: ClusterSize): Promise<RequestCluster> {
   const { port } = splitAddress(system.bootstrap);
-  const retried = <Result>(what: string, use: (socket: Socket) => Promise<Result>) =>
+  const retried = <Result>(what: string, use: (connection: KafkaConversation) => Promise<Result>) =>
     until(what, () => withConnection(port, use));
   const topics = await createTopics(system, size);
   for (const topic of topics)
-    await retried(`${topic.name} has records`, (socket) => produce(topic, topic.indexes).send(socket));
+    await retried(`${topic.name} has records`, (connection) => produce(topic, topic.indexes).send(connection));
   const findCoordinator = new EncodedRequest('findCoordinator', { coordinatorKeys: ['any'] });
-  await retried('groups have a coordinator', (socket) => findCoordinator.send(socket));
+  await retried('groups have a coordinator', (connection) => findCoordinator.send(connection));
   const findTransactions = new EncodedRequest('findCoordinator', { keyType: TRANSACTION, coordinatorKeys: ['any'] });
-  await retried('transactions have a coordinator', (socket) => findTransactions.send(socket));
+  await retried('transactions have a coordinator', (connection) => findTransactions.send(connection));
   for (const { name } of topics) {
     const init = new EncodedRequest('initProducerId', { transactionalId: name, transactionTimeoutMs: TIMEOUT_MS });
-    await retried(`${name} has a transactional id`, (socket) => init.send(socket));
+    await retried(`${name} has a transactional id`, (connection) => init.send(connection));
   }
   const joinAll = async (half: number, join: typeof joinClassic) => {
     const members: Member[] = [];
@@ -70,7 +69,7 @@ export async function fillCluster(system: System, size: ClusterSize): Promise<Re
   };
   const [classic, consumers] = [await joinAll(0, joinClassic), await joinAll(1, joinConsumer)];
   for (const member of [...classic, ...consumers])
-    await withConnection(port, (socket) => new EncodedRequest('offsetCommit', commitOf(member)).send(socket));
+    await withConnection(port, (connection) => new EncodedRequest('offsetCommit', commitOf(member)).send(connection));
   return { port, topics, classic, joinConsumers: () => joinAll(1, joinConsumer) };
 }
 
@@ -137,9 +136,9 @@ async function joinClassic(port: number, topic: FilledTopic): Promise<Member | f
 /** Resolves to false while the coordinator has not assigned all partitions. */
 function joinConsumer(port: number, topic: FilledTopic): Promise<Member | false> {
   const ids = { groupId: `${topic.name}-readers`, memberId: topic.topicId };
-  return withConnection(port, async (socket) => {
+  return withConnection(port, async (connection) => {
     const heartbeat = (request: Omit<RequestInputOf<'consumerGroupHeartbeat'>, keyof typeof ids>) =>
-      new EncodedRequest('consumerGroupHeartbeat', { ...ids, ...request }).send(socket);
+      new EncodedRequest('consumerGroupHeartbeat', { ...ids, ...request }).send(connection);
     const subscription = { rebalanceTimeoutMs: TIMEOUT_MS, subscribedTopicNames: [topic.name] };
     const { memberEpoch, assignment } = await heartbeat({ memberEpoch: 0, ...subscription, topicPartitions: [] });
     if (assignment?.topicPartitions[0]?.partitions.length !== topic.indexes.length) return false;

@@ -1,7 +1,8 @@
 // What clients, lag exporters and consoles send again and again, apart from Produce and Fetch.
-import type { Socket } from 'node:net';
+
 import type { ProducerId } from '@moldau/core';
 import { ResourceType } from '@moldau/metadata';
+import type { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { commitOf, type FilledTopic, type Member, produce, type RequestCluster } from './request-cluster.ts';
 import { EncodedRequest, type RequestLoad, reconnecting, repeated, repeatedByEach } from './request-load.ts';
 
@@ -118,16 +119,16 @@ function offsetFetch(
 }
 
 /** What an idempotent producer sends for its first record. */
-function producingOnce(topic: FilledTopic): (socket: Socket) => Promise<void> {
+function producingOnce(topic: FilledTopic): (connection: KafkaConversation) => Promise<void> {
   const apiVersions = new EncodedRequest('apiVersions', SOFTWARE);
   const metadata = new EncodedRequest('metadata', metadataOf(topic));
   const initProducerId = new EncodedRequest('initProducerId', IDEMPOTENT);
-  return async (socket) => {
-    await apiVersions.send(socket);
-    await metadata.send(socket);
-    const { producerId, producerEpoch } = await initProducerId.send(socket);
+  return async (connection) => {
+    await apiVersions.send(connection);
+    await metadata.send(connection);
+    const { producerId, producerEpoch } = await initProducerId.send(connection);
     const producer = { producerId: producerId as ProducerId, producerEpoch, baseSequence: 0 };
-    await produce(topic, [producerId % topic.indexes.length], producer).send(socket);
+    await produce(topic, [producerId % topic.indexes.length], producer).send(connection);
   };
 }
 

@@ -1,11 +1,9 @@
 // A load that repeats one request as fast as the broker responds, and checks every response.
-import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Errors, errorInfo } from '@moldau/core';
 import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
-import { readFrame } from '../../kit/protocol/kafka-conversation.ts';
-import { frameOf, responseOf } from '../../kit/protocol/raw-client.ts';
+import { frameOf, responseOf } from '../../kit/protocol/frames.ts';
+import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { within } from '../../kit/until.ts';
 
 /** Each client waits for a response before it sends its next request. */
@@ -38,17 +36,17 @@ export class EncodedRequest<Name extends ApiName> {
   }
 
   /** Rejects if the response has an error or is incomplete. A response that equals the last one is not decoded again. */
-  async send(socket: Socket): Promise<ResponseOf<Name>> {
+  async send(connection: KafkaConversation): Promise<ResponseOf<Name>> {
     const { name } = apis[this.#name];
-    socket.write(this.#frame);
-    const frame = await readFrame(socket);
-    if (frame === undefined) throw new Error(`the broker closed the connection instead of responding to ${name}`);
+    connection.send(this.#frame);
+    const frame = await connection.frame();
+    if (frame === 'closed') throw new Error(`the broker closed the connection instead of responding to ${name}`);
     if (this.#checked?.frame.equals(frame)) return this.#checked.response;
-    const response = responseOf(this.#name, this.#version, frame.subarray(4));
+    const response = responseOf(this.#name, this.#version, frame);
     const errorCode = firstError(response);
     // Kafka responds like this while it waits for its next block of producer ids.
     if (this.#name === 'initProducerId' && errorCode === Errors.COORDINATOR_LOAD_IN_PROGRESS)
-      return await sleep(RETRY_MS).then(() => this.send(socket));
+      return await sleep(RETRY_MS).then(() => this.send(connection));
     if (errorCode !== Errors.NONE) throw new Error(`${name} failed with ${errorInfo(errorCode).name}`);
     if (!this.#isComplete(response)) throw new Error(`the response to ${name} is incomplete`);
     this.#checked = { frame, response };
@@ -76,37 +74,29 @@ export function repeatedByEach<Name extends ApiName>(
     (_, client) => new EncodedRequest(name, requestOf(client), isComplete),
   );
   return async (port, seconds) => {
-    const sockets = await Promise.all(Array.from({ length: CLIENTS }, () => open(port)));
+    const connections = await Promise.all(Array.from({ length: CLIENTS }, () => KafkaConversation.open(port)));
     try {
-      return await repeat((client) => requests[client]!.send(sockets[client]!), seconds);
+      return await repeat((client) => requests[client]!.send(connections[client]!), seconds);
     } finally {
-      for (const socket of sockets) socket.destroy();
+      for (const connection of connections) connection.close();
     }
   };
 }
 
 /** Runs `use` again and again, each time on a new connection. */
-export function reconnecting(use: (socket: Socket) => Promise<unknown>): RequestLoad {
+export function reconnecting(use: (connection: KafkaConversation) => Promise<unknown>): RequestLoad {
   return (port, seconds) => repeat(() => withConnection(port, use), seconds, CONNECTIONS_MAX);
 }
 
 /** Resolves when the broker has closed its side of the connection too. */
-export async function withConnection<Result>(port: number, use: (socket: Socket) => Promise<Result>): Promise<Result> {
-  const socket = await open(port);
-  try {
-    const result = await use(socket);
-    await once(socket.end().resume(), 'close');
-    return result;
-  } finally {
-    socket.destroy();
-  }
-}
-
-async function open(port: number): Promise<Socket> {
-  const socket = connect({ port, host: '127.0.0.1', noDelay: true });
-  socket.on('error', () => {}); // a pending request fails when the connection closes
-  await once(socket, 'connect');
-  return socket;
+export async function withConnection<Result>(
+  port: number,
+  use: (connection: KafkaConversation) => Promise<Result>,
+): Promise<Result> {
+  using connection = await KafkaConversation.open(port);
+  const result = await use(connection);
+  await connection.end();
+  return result;
 }
 
 async function repeat(work: (client: number) => Promise<unknown>, seconds: number, most = Infinity): Promise<number> {

@@ -99,7 +99,9 @@ export class Admin {
     id?: number,
   ): Promise<ResponseOf<Name>> {
     for (const port of id === undefined ? this.#ports : [this.#ports[id - 1]!]) {
-      const conversation = await KafkaConversation.open(port, this.#system.authority).catch(() => undefined);
+      const conversation = await KafkaConversation.open(port, { authority: this.#system.authority }).catch(
+        () => undefined,
+      );
       if (conversation !== undefined)
         return await conversation.request(name, request, VERSIONS[name]).finally(() => conversation.close());
     }

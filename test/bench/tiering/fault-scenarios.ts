@@ -186,7 +186,6 @@ export async function flippedByte(bench: TieredBench): Promise<Row[]> {
   return [['Records that give CORRUPT_MESSAGE after one byte is flipped', unreadable, 'one chunk']];
 }
 
-async function conversationWith({ nodes }: TieredBench, nodeId: number): Promise<KafkaConversation & Disposable> {
-  const conversation = await KafkaConversation.open(nodes[nodeId - 1]!.port);
-  return Object.assign(conversation, { [Symbol.dispose]: () => conversation.close() });
+function conversationWith({ nodes }: TieredBench, nodeId: number): Promise<KafkaConversation> {
+  return KafkaConversation.open(nodes[nodeId - 1]!.port);
 }

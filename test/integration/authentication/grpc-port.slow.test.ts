@@ -12,8 +12,8 @@ import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { authorityOf } from '../../kit/clusters/secured-nodes.ts';
 import { endingIn } from '../../kit/issuer.ts';
+import { sized } from '../../kit/protocol/frames.ts';
 import { damage } from '../../kit/protocol/mutations.ts';
-import { sized } from '../../kit/protocol/raw-client.ts';
 import { CANARY, passwordOf, SaslNode } from './sasl-node.ts';
 
 let node: SaslNode;

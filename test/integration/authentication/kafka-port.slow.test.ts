@@ -5,14 +5,15 @@ import { bearerClient, plainClient, scramClient } from '@moldau/security';
 import { WAIT } from '@moldau/test-kit';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { endingIn } from '../../kit/issuer.ts';
-import { ALL_TOPICS, frameOf, RawClient, sized } from '../../kit/protocol/raw-client.ts';
+import { ALL_TOPICS, frameOf, sized } from '../../kit/protocol/frames.ts';
+import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { CANARY, passwordOf, SaslNode, SHORT_SESSION_MS } from './sasl-node.ts';
 
 let node: SaslNode;
 const SOFTWARE = { clientSoftwareName: 'raw', clientSoftwareVersion: '1' };
 const INVALID_CREDENTIALS = 'Authentication failed: the user is unknown or the password is wrong';
 
-const open = (listener: keyof SaslNode['ports'] = 'CLIENTS') => new RawClient(node.ports[listener]);
+const open = (listener: keyof SaslNode['ports'] = 'CLIENTS') => KafkaConversation.open(node.ports[listener]);
 const bearer = (token: string) => bearerClient(new Secret(token));
 
 function password(mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512', user: string, text = passwordOf(user)) {
@@ -20,6 +21,12 @@ function password(mechanism: 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512', user: 
   return mechanism === 'PLAIN'
     ? plainClient(user, secret)
     : scramClient(mechanism, user, secret, { bytes: randomBytes });
+}
+
+/** Lists the topics that the connection's principal may describe. */
+async function topicsOf(client: KafkaConversation): Promise<(string | null)[] | 'closed'> {
+  const response = await client.attempt('metadata', ALL_TOPICS);
+  return response === 'closed' ? response : response.topics.map(({ name }) => name);
 }
 
 beforeAll(async () => {
@@ -31,10 +38,10 @@ afterAll(() => node[Symbol.asyncDispose]());
 
 describe.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mechanism) => {
   test('a user authenticates, and later requests run as that user (W9)', async () => {
-    using client = open();
+    using client = await open();
     expect(await client.request('apiVersions', SOFTWARE)).toMatchObject({ errorCode: 0 });
     expect(await client.logIn(password(mechanism, 'alice'))).toMatchObject({ errorCode: 0, sessionLifetimeMs: 0 });
-    expect(await client.topics()).toEqual(['alice']);
+    expect(await topicsOf(client)).toEqual(['alice']);
   });
 
   test('a wrong password and an unknown user get the same error, and only the audit log distinguishes them', async () => {
@@ -42,7 +49,7 @@ describe.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mecha
       ['alice', 'wrong password'],
       ['unknown', 'no such user'],
     ] as const) {
-      using client = open();
+      using client = await open();
       expect(await client.logIn(password(mechanism, user, CANARY))).toMatchObject({
         errorCode: 58,
         errorMessage: INVALID_CREDENTIALS,
@@ -59,22 +66,22 @@ describe.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('%s', (mecha
       [passwordOf('alice'), ['alice']],
       [CANARY, 'closed'],
     ] as const) {
-      using client = open();
+      using client = await open();
       const exchange = password(mechanism, 'alice', text);
       await client.request('saslHandshake', { mechanism }, 0);
       for (let token: Buffer | undefined = exchange.first; token !== undefined; ) {
-        await client.send(sized(token));
+        client.send(sized(token));
         const response = await client.frame();
         token = response === 'closed' ? undefined : exchange.next(response);
       }
-      expect(await client.topics()).toEqual(topics);
+      expect(await topicsOf(client)).toEqual(topics);
     }
   });
 });
 
 test('PLAIN accepts the users of a JAAS configuration only on its own listener', async () => {
-  using configured = open();
-  using other = open('SHORT');
+  using configured = await open();
+  using other = await open('SHORT');
   expect(await configured.logIn(password('PLAIN', 'paul'))).toMatchObject({ errorCode: 0 });
   expect(await other.logIn(password('PLAIN', 'paul'))).toMatchObject({ errorCode: 58 });
 });
@@ -87,37 +94,37 @@ test.each([
   ['\0paul\0', 58],
   ['', 58],
 ])('PLAIN responds to %j with error code %i', async (message, errorCode) => {
-  using client = open();
+  using client = await open();
   expect(await client.logIn({ ...password('PLAIN', ''), first: Buffer.from(message) })).toMatchObject({ errorCode });
 });
 
 describe('before authentication', () => {
   test('the broker serves ApiVersions until one succeeds, and closes the connection on other requests', async () => {
-    using unauthenticated = open();
-    expect(await unauthenticated.topics()).toBe('closed');
-    using client = open();
+    using unauthenticated = await open();
+    expect(await topicsOf(unauthenticated)).toBe('closed');
+    using client = await open();
     expect(await client.request('apiVersions', { ...SOFTWARE, clientSoftwareName: '?' })).toMatchObject({
       errorCode: 42,
     });
-    await client.send(sized(Buffer.from([0, 18, 0, 99, 0, 0, 0, 1, 0, 0, 0])));
+    client.send(sized(Buffer.from([0, 18, 0, 99, 0, 0, 0, 1, 0, 0, 0])));
     expect(await client.response('apiVersions', 0)).toMatchObject({ errorCode: 35 });
     expect(await client.request('apiVersions', SOFTWARE)).toMatchObject({ errorCode: 0 });
-    expect(await client.request('apiVersions', SOFTWARE)).toBe('closed');
-    using withoutHandshake = open();
-    expect(await withoutHandshake.request('saslAuthenticate', { authBytes: password('PLAIN', 'paul').first })).toBe(
+    expect(await client.attempt('apiVersions', SOFTWARE)).toBe('closed');
+    using withoutHandshake = await open();
+    expect(await withoutHandshake.attempt('saslAuthenticate', { authBytes: password('PLAIN', 'paul').first })).toBe(
       'closed',
     );
   });
 
   test('the response to an unsupported mechanism lists the enabled mechanisms', async () => {
-    using client = open();
+    using client = await open();
     const mechanisms = ['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER'];
     expect(await client.request('saslHandshake', { mechanism: 'GSSAPI' })).toEqual({ errorCode: 33, mechanisms });
     await client.closed;
   });
 
   test('a request during the SASL exchange gets ILLEGAL_SASL_STATE in its own response schema', async () => {
-    using client = open();
+    using client = await open();
     await client.request('saslHandshake', { mechanism: 'PLAIN' });
     const response = await client.request('listGroups', { statesFilter: [], typesFilter: [] });
     expect(response).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE, groups: [] });
@@ -128,8 +135,8 @@ describe('before authentication', () => {
     [passwordOf('alice'), 0, { topics: [{ name: 'alice' }] }],
     [CANARY, 58, undefined],
   ])('a request pipelined after the last token waits for the result (%#)', async (text, errorCode, expected) => {
-    using client = open();
-    await client.send(
+    using client = await open();
+    client.send(
       frameOf('saslHandshake', { mechanism: 'PLAIN' }),
       frameOf('saslAuthenticate', { authBytes: password('PLAIN', 'alice', text).first }),
       frameOf('metadata', ALL_TOPICS),
@@ -142,18 +149,18 @@ describe('before authentication', () => {
   });
 
   test('a frame larger than 512 KiB closes the connection, but is accepted after authentication', async () => {
-    using unauthenticated = open();
-    await unauthenticated.send(sized(Buffer.alloc(8), 512 * 1024 + 1));
+    using unauthenticated = await open();
+    unauthenticated.send(sized(Buffer.alloc(8), 512 * 1024 + 1));
     await unauthenticated.closed;
     await node.nodes.logged('(read as 524289 bytes)');
-    using client = open();
+    using client = await open();
     await client.logIn(password('PLAIN', 'paul'));
     const response = await client.request('saslAuthenticate', { authBytes: Buffer.alloc(1 << 20) });
     expect(response).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
     expect(await client.request('saslHandshake', { mechanism: 'PLAIN' })).toMatchObject({
       errorCode: Errors.ILLEGAL_SASL_STATE,
     });
-    expect(await client.topics()).toEqual([]);
+    expect(await topicsOf(client)).toEqual([]);
   });
 
   test('corrupt SASL exchanges authenticate no client and cause no internal error', async () => {
@@ -169,9 +176,9 @@ describe('before authentication', () => {
     for (let begin = 0; begin < corrupt.length; begin += 50)
       await Promise.all(
         corrupt.slice(begin, begin + 50).map(async (bytes) => {
-          using client = open();
+          using client = await open();
           // The padding completes a frame whose size has grown. Its remaining bytes read as size -1, which is invalid.
-          await client.send(bytes, frameOf('metadata', ALL_TOPICS), Buffer.alloc(512, 0xff));
+          client.send(bytes, frameOf('metadata', ALL_TOPICS), Buffer.alloc(512, 0xff));
           void sleep(300, client).then((late) => late[Symbol.dispose]());
           for (let frame = await client.frame(); frame !== 'closed'; frame = await client.frame())
             expect(frame.includes('127.0.0.1')).toBe(false);
@@ -183,10 +190,10 @@ describe('before authentication', () => {
 
 describe('OAUTHBEARER', () => {
   test('a token determines the user, the roles and the session lifetime', async () => {
-    using client = open();
+    using client = await open();
     const response = await client.logIn(bearer(node.issuer.token({ realm: { roles: ['ops'] } })));
     expect(response).toMatchObject({ errorCode: 0, sessionLifetimeMs: expect.closeTo(3_600_000, -5) });
-    expect([...(await client.topics())].sort()).toEqual(['carol', 'ops']);
+    expect([...(await topicsOf(client))].sort()).toEqual(['carol', 'ops']);
   });
 
   const byPublicKey = (signed: string) => createHmac('sha256', node.issuer.keySet).update(signed).digest();
@@ -205,7 +212,7 @@ describe('OAUTHBEARER', () => {
     ["names no user in 'sub'", () => node.issuer.token({ sub: undefined })],
     ['is malformed', () => CANARY],
   ])('an invalid token gets an invalid_token challenge and is then rejected: %s', async (reason, token) => {
-    using client = open();
+    using client = await open();
     await client.request('saslHandshake', { mechanism: 'OAUTHBEARER' });
     const challenge = await client.request('saslAuthenticate', { authBytes: bearer(token()).first });
     expect(challenge).toMatchObject({ errorCode: 0, authBytes: Buffer.from('{"status":"invalid_token"}') });
@@ -218,7 +225,7 @@ describe('OAUTHBEARER', () => {
       ['carol', 0],
       ['admin', 58],
     ] as const) {
-      using client = open();
+      using client = await open();
       const first = Buffer.from(`n,a=${name},\x01host=a\x01auth=Bearer ${node.issuer.token()}\x01\x01`);
       expect(await client.logIn({ ...bearer(''), first })).toMatchObject({ errorCode });
     }
@@ -234,7 +241,7 @@ describe('OAUTHBEARER', () => {
       [{ kid: 'a' }, rejected],
       [{ kid: 'b' }, 'closed'],
     ] as const) {
-      using client = open();
+      using client = await open();
       expect(await client.logIn(bearer(node.issuer.token({}, header)))).toEqual(outcome);
     }
     expect(node.issuer.keyRequests - before).toBe(1);
@@ -243,33 +250,33 @@ describe('OAUTHBEARER', () => {
 
 describe('a session', () => {
   test('reauthenticates only with the same user and mechanism, not twice in a row, and serves nothing once expired', async () => {
-    const [renewing, idle, late, otherUser, otherMechanism] = Array.from({ length: 5 }, () => open('SHORT')) as [
-      RawClient,
-      RawClient,
-      RawClient,
-      RawClient,
-      RawClient,
-    ];
+    const [renewing, idle, late, otherUser, otherMechanism] = await Promise.all([
+      open('SHORT'),
+      open('SHORT'),
+      open('SHORT'),
+      open('SHORT'),
+      open('SHORT'),
+    ]);
     for (const client of [renewing, idle, late, otherUser, otherMechanism])
       expect(await client.logIn(password('SCRAM-SHA-256', 'alice'))).toMatchObject({
         sessionLifetimeMs: SHORT_SESSION_MS,
       });
     const again = frameOf('saslHandshake', { mechanism: 'SCRAM-SHA-256' });
     await renewing.logIn(password('SCRAM-SHA-256', 'alice'));
-    await renewing.send(again);
+    renewing.send(again);
     expect(await renewing.response('saslHandshake')).toMatchObject({ errorCode: Errors.ILLEGAL_SASL_STATE });
     expect(await otherUser.logIn(password('SCRAM-SHA-256', 'bob'))).toMatchObject({ errorCode: 58 });
     expect(await otherMechanism.logIn(password('PLAIN', 'alice'))).toMatchObject({ errorCode: 58 });
-    await expect.poll(() => renewing.topics()).toBe('closed');
-    expect(await idle.topics()).toBe('closed');
+    await expect.poll(() => topicsOf(renewing)).toBe('closed');
+    expect(await topicsOf(idle)).toBe('closed');
     expect(await late.logIn(password('SCRAM-SHA-256', 'alice'))).toMatchObject({ errorCode: 0 });
-    expect(await late.topics()).toEqual(['alice']);
+    expect(await topicsOf(late)).toEqual(['alice']);
   });
 
   // The attempt is repeated if the machine stalls until the token has expired.
   test('that was renewed with a nearly expired token can be renewed again within a second', () =>
     vi.waitFor(async () => {
-      using client = open();
+      using client = await open();
       await client.logIn(bearer(node.issuer.token()));
       await client.logIn(bearer(node.issuer.token({ exp: Date.now() / 1000 + 0.9 })));
       await sleep(500); // This is about half of the session lifetime.
@@ -277,13 +284,13 @@ describe('a session', () => {
     }, WAIT));
 
   test("ends when its user's credential changes, while other users stay connected", async () => {
-    const [scram, plain, alice] = [open(), open(), open()];
+    const [scram, plain, alice] = await Promise.all([open(), open(), open()]);
     await scram.logIn(password('SCRAM-SHA-512', 'bob'));
     await plain.logIn(password('PLAIN', 'bob'));
     await alice.logIn(password('SCRAM-SHA-512', 'alice'));
     await node.admin.admin.setUser('bob', `new-${CANARY}`);
     await Promise.all([scram.closed, plain.closed]);
-    expect(await alice.topics()).toEqual(['alice']);
+    expect(await topicsOf(alice)).toEqual(['alice']);
     await node.admin.admin.removeUser('alice');
     await alice.closed;
   });

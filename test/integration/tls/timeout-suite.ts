@@ -8,7 +8,7 @@ import type { SecurityTimeouts } from '../../../packages/server/src/io/authentic
 import { TlsListener } from '../../../packages/server/src/io/authentication/tls-listener.ts';
 import type { NodeCluster } from '../../kit/clusters/node-cluster.ts';
 import { authorityOf, securedNodes, tlsSettings } from '../../kit/clusters/secured-nodes.ts';
-import { RawClient } from '../../kit/protocol/raw-client.ts';
+import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 
 /** An ApiVersions v0 request with its size prefix. */
 const REQUEST = Buffer.from('0000000a0012000000000001ffff', 'hex');
@@ -58,7 +58,7 @@ export function testSecurityTimeouts(timeouts: SecurityTimeouts, deadlineMs: num
   });
 
   test.concurrent('a connection that does not finish authenticating is closed', async () => {
-    using client = new RawClient(nodes.portsOf(2).client);
+    using client = await KafkaConversation.open(nodes.portsOf(2).client);
     await client.request('saslHandshake', { mechanism: 'SCRAM-SHA-512' });
     await client.closed;
     await nodes.logged(`did not log in within ${deadlineMs / 1000} s`);

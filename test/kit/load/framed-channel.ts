@@ -9,7 +9,7 @@ import { splitAddress } from '@moldau/core';
 import { LANE_PREFACE, methods } from '@moldau/rpc';
 import { libc } from '../../../packages/server/src/io/native/libc.ts';
 import { descriptorOf } from '../../../packages/server/src/io/net/descriptor.ts';
-import { frameOf } from '../protocol/raw-client.ts';
+import { frameOf } from '../protocol/frames.ts';
 
 export type Protocol = 'kafka' | 'lane' | 'grpc';
 

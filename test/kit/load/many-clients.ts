@@ -4,7 +4,7 @@ import { setImmediate as nextIteration } from 'node:timers/promises';
 import { errorInfo, mapConcurrently, type Timestamp, type TopicId, uuidToBytes } from '@moldau/core';
 import { encodeBatch } from '@moldau/records';
 import { methods } from '@moldau/rpc';
-import { frameOf, responseOf } from '../protocol/raw-client.ts';
+import { frameOf, responseOf } from '../protocol/frames.ts';
 import { until } from '../until.ts';
 import { type FramedChannel, openChannel, type Protocol, type Received, type Target } from './framed-channel.ts';
 

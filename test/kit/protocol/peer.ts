@@ -1,19 +1,17 @@
-import { once } from 'node:events';
-import { connect, type Socket } from 'node:net';
 import { Errors, type TopicId } from '@moldau/core';
 import { type ApiName, apis, type RequestInputOf, type ResponseOf } from '@moldau/kafka-protocol';
 import { within } from '../until.ts';
-import { readFrame } from './kafka-conversation.ts';
-import { frameOf, responseOf } from './raw-client.ts';
+import { frameOf, responseOf } from './frames.ts';
+import { KafkaConversation } from './kafka-conversation.ts';
 
-/** A connection to a broker of one of the two clusters under comparison. */
+/** A broker of a named cluster. It connects with the first request, and again after the broker has closed the connection. */
 export class Peer {
   readonly name: string;
   /** The cluster's other broker. */
   readonly other: Peer | undefined;
   readonly #host: string;
   readonly #port: number;
-  #socket: Socket | undefined;
+  #conversation: KafkaConversation | undefined;
 
   /** `bootstrap` lists the address of this broker first, and then those of the others. */
   constructor(name: string, bootstrap: string) {
@@ -25,12 +23,12 @@ export class Peer {
     this.#port = Number(port);
   }
 
-  /** Sends a frame. Resolves to the response frame, or to undefined if the broker closes the connection. */
-  async exchange(frame: Buffer): Promise<Buffer | undefined> {
-    this.#socket ??= await this.#connect();
-    const response = readFrame(this.#socket);
-    this.#socket.write(frame);
-    return await within(`a response from ${this.name}`, response);
+  /** Sends a frame. Resolves to the response without its size prefix, or to 'closed' if the broker closes the connection. */
+  async exchange(frame: Buffer): Promise<Buffer | 'closed'> {
+    if (this.#conversation === undefined || this.#conversation.isClosed)
+      this.#conversation = await KafkaConversation.open(this.#port, { host: this.#host });
+    this.#conversation.send(frame);
+    return await within(`a response from ${this.name}`, this.#conversation.frame());
   }
 
   /** Sends a setup request, by default in the newest version. Throws if the broker closes the connection. */
@@ -40,8 +38,8 @@ export class Peer {
     version = apis[name].versions.max,
   ): Promise<ResponseOf<Name>> {
     const frame = await this.exchange(frameOf(name, request, version, { clientId: 'differential' }));
-    if (frame === undefined) throw new Error(`${this.name} closed the connection instead of responding to ${name}`);
-    return responseOf(name, version, frame.subarray(4));
+    if (frame === 'closed') throw new Error(`${this.name} closed the connection instead of responding to ${name}`);
+    return responseOf(name, version, frame);
   }
 
   /** Resolves to undefined while the broker does not know the topic. */
@@ -51,17 +49,7 @@ export class Peer {
   }
 
   close(): void {
-    this.#socket?.destroy();
-    this.#socket = undefined;
-  }
-
-  async #connect(): Promise<Socket> {
-    const socket = connect({ port: this.#port, host: this.#host, noDelay: true });
-    await once(socket, 'connect');
-    socket.on('error', () => {}); // an error also closes the connection, which is reported
-    socket.once('close', () => {
-      if (this.#socket === socket) this.#socket = undefined;
-    });
-    return socket;
+    this.#conversation?.close();
+    this.#conversation = undefined;
   }
 }
