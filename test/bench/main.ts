@@ -1,13 +1,11 @@
 // `npm run bench`: measures throughput and latency, or the one feature that an argument names.
 // docs/development/benchmarking.md describes each benchmark.
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { v8Flags } from '../../packages/cli/src/cluster/v8-flags.ts';
 import { commandLine } from '../kit/command-line.ts';
 import { calibrate, machine } from './calibration.ts';
-import { compareQueues } from './compare-queues.ts';
 import { measureClusters } from './measure-clusters.ts';
-import { measureConsole, measureConsoleRequests } from './measure-console.ts';
 import { measureFloor } from './measure-floor.ts';
 import { measureFlushMethods } from './measure-flush-methods.ts';
 import { measureGroups } from './measure-groups.ts';
@@ -16,11 +14,12 @@ import { measureMetrics } from './measure-metrics.ts';
 import { measureMirroring } from './measure-mirroring.ts';
 import { measureQueues } from './measure-queues.ts';
 import { measureSchemas } from './measure-schemas.ts';
-import { measureTls } from './measure-tls.ts';
-import { measureTransactions } from './measure-transactions.ts';
 import { calibrationLine } from './report.ts';
 import { measureStartCluster } from './start-cluster.ts';
 import { timeTransactions } from './time-transactions.ts';
+
+/** Kafka is warmed for at least the length of this many runs. */
+const WARM_UPS = 4;
 
 const options = {
   seconds: { type: 'number', default: 15, describe: 'length of each measurement' },
@@ -28,17 +27,17 @@ const options = {
   processes: { type: 'number', default: 20, describe: 'start-cluster: processes with one cluster each' },
   commits: { type: 'number', default: 1_000_000, describe: 'groups: offset commits to load' },
   partitions: { type: 'number', default: 10_000, describe: 'metrics, balancer: partitions to create' },
-  topics: { type: 'number', default: 10_000, describe: 'page, console-requests: topics to create' },
   connections: { type: 'number', default: 5000, describe: 'half-open connections to keep' },
   only: {
     type: 'string',
     default: '',
-    describe: 'queues, queues-kafka: only the rows whose name contains this; tiering: latency; processing: scenarios',
+    describe: 'queues: only the rows whose name contains this; tiering: latency; processing: scenarios',
   },
   runs: {
     type: 'number',
     default: 3,
-    describe: 'queues-kafka, tiering, processing, schemas, connectors: runs of each load, of which the median counts',
+    describe:
+      'tls, transactions, tiering, processing, schemas, connectors: runs of each load, of which the median counts',
   },
   latency: { type: 'boolean', default: false, describe: 'transactions: measure only the latency' },
   scale: {
@@ -55,7 +54,6 @@ const {
   processes,
   commits,
   partitions,
-  topics,
   connections,
   latency,
   only,
@@ -67,17 +65,13 @@ const {
   'groups',
   'transactions',
   'tls',
-  'console',
-  'console-requests',
   'metrics',
-  'page',
   'crowd',
   'floor',
   'flush-methods',
   'balancer',
   'mirroring',
   'queues',
-  'queues-kafka',
   'tiering',
   'processing',
   'schemas',
@@ -93,10 +87,9 @@ if (words[0] === 'groups') {
   process.stdout.write(`${machine()}\n${execFileSync(process.execPath, args)}`);
 } else if (words[0] === 'mirroring') {
   process.stdout.write(`${machine()}\n${await measureMirroring(2048)}`);
-} else if (words[0] === 'queues' || words[0] === 'queues-kafka') {
+} else if (words[0] === 'queues') {
   process.stdout.write(`${machine()}\n`);
-  for await (const line of words[0] === 'queues' ? measureQueues(only) : compareQueues(only, runs))
-    process.stdout.write(`${line}\n`);
+  for await (const line of measureQueues(only)) process.stdout.write(`${line}\n`);
 } else if (words[0] === 'tiering') {
   const { measureTiering } = await import('./measure-tiering.ts'); // its import removes the AWS variables
   process.stdout.write(`${machine()}\n${await measureTiering(scale, { only, runs, seconds })}`);
@@ -112,25 +105,25 @@ if (words[0] === 'groups') {
   process.stdout.write(`${machine()}\n${await measureSchemas({ scale, seconds, runs })}`);
 } else if (words[0] === 'transactions') {
   process.stdout.write(`${machine()}\n${await timeTransactions()}\n`);
-  if (!latency) process.stdout.write(`${await measureTransactions(seconds)}\n`);
+  if (!latency) compareWithKafka('transactions');
 } else if (words[0] === 'tls') {
-  process.stdout.write(`${machine()}\n${await measureTls(seconds)}`);
+  compareWithKafka('services-three-consumers', 'services-tls');
 } else if (words[0] === 'crowd') {
   process.stdout.write(await measureHalfOpenConnections(connections, seconds));
 } else if (words[0] === 'floor') {
   process.stdout.write(await measureFloor());
 } else if (words[0] === 'flush-methods') {
   process.stdout.write(`${machine()}\n${await measureFlushMethods()}`);
-} else if (words[0] === 'console') {
-  process.stdout.write(`${await measureConsole(seconds)}\n`);
-} else if (words[0] === 'console-requests') {
-  process.stdout.write(`${await measureConsoleRequests(topics)}\n`);
-} else if (words[0] === 'page') {
-  const { measurePage } = await import('./measure-page.ts'); // only this benchmark loads the browser library
-  process.stdout.write(`${await measurePage(topics)}\n`);
 } else if (words.length > 0) {
   process.stdout.write(`${measureStartCluster(clusters, processes)}\n`);
 } else {
   process.stdout.write(`${machine()}\n${calibrationLine(await calibrate())}\n\n`);
   process.stdout.write(await measureClusters(seconds));
+}
+
+/** Runs these workloads of `npm run bench:peers`. */
+function compareWithKafka(...ids: string[]): void {
+  const plan = [`--seconds=${seconds}`, `--runs=${runs}`, `--warm=${WARM_UPS * seconds}`];
+  const args = [join(import.meta.dirname, 'peers/main.ts'), ...plan, '--only', ...ids];
+  process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
 }

@@ -182,7 +182,7 @@ function megabytesOf({ pids }: Stage): string {
 }
 
 /** The size of `__consumer_offsets`. */
-export async function stateLog({ client }: Pick<Stage, 'client'>): Promise<{ records: number; bytes: number }> {
+async function stateLog({ client }: Stage): Promise<{ records: number; bytes: number }> {
   const topic = '__consumer_offsets';
   const { partitions } = (await client.admin.metadata({ topics: [topic] })).topics[0]!;
   const described = await client.admin.describeReplicas(partitions.map(({ partition }) => ({ topic, partition })));

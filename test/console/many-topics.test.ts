@@ -1,12 +1,12 @@
+import type { Cluster } from '@moldau/client';
 import { expect, test } from 'vitest';
-import { createManyTopics, topicName } from '../kit/browser/many-topics.ts';
 import { isWhole, visitConsole } from '../kit/browser/visit.ts';
 import { link, rows, shows } from './parts.ts';
 import { openEmptyShop } from './shop.ts';
 
-/** `npm run bench -- page` measures the timings. */
 const TOPICS = isWhole ? 10_000 : 1000;
 const ROWS_MAX = 100;
+const AT_A_TIME = 500;
 
 test(`with ${TOPICS} topics, fewer than 100 are rendered, and stats are fetched only for those`, async () => {
   await using shop = await openEmptyShop(1);
@@ -53,3 +53,18 @@ test(`with ${TOPICS} topics, fewer than 100 are rendered, and stats are fetched 
   await shows(page, /^moldau reassign wait --bootstrap \S+:\d+$/);
   expect(visit.complaints).toEqual([]);
 });
+
+function topicName(index: number): string {
+  return `topic-${String(index).padStart(5, '0')}`;
+}
+
+async function createManyTopics({ admin }: Cluster, count: number): Promise<void> {
+  for (let from = 0; from < count; from += AT_A_TIME) {
+    const topics = Array.from({ length: Math.min(AT_A_TIME, count - from) }, (_, index) => ({
+      name: topicName(from + index),
+      partitions: 1,
+      replicationFactor: 1,
+    }));
+    for (const { error } of await admin.createTopics(topics)) if (error !== undefined) throw error;
+  }
+}

@@ -43,22 +43,6 @@ export async function consumerPerfTest({ bootstrap, topic }: Target, records: nu
   return column('fetch.nMsg.sec');
 }
 
-/** Reads the topic as a share group with `threads` consumers, and rejects unless they receive this many records. Returns records/s. */
-export async function shareConsumerPerfTest(
-  { bootstrap, topic }: Target,
-  group: string,
-  records: number,
-  threads: number,
-): Promise<number> {
-  // The tool interrupts its threads when the whole run takes longer than `timeout`.
-  const options = { 'bootstrap-server': bootstrap, topic, group, 'num-records': records, threads, timeout: TIMEOUT_MS };
-  const output = await runTool('ShareConsumerPerformance', options);
-  const column = columnsOf(output);
-  if (!(column('data.consumed.in.nMsg') >= records))
-    throw new Error(`kafka-share-consumer-perf-test did not receive ${records} records: ${output}`);
-  return column('nMsg.sec');
-}
-
 /** Reads `records` committed records from the start of partition 0. Returns a line with the offset and the key of each. */
 export async function consoleConsumer({ bootstrap, topic }: Target, records: number): Promise<string[]> {
   const printed = ['offset=true', 'key=true', 'value=false'].flatMap((part) => [

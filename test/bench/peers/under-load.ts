@@ -2,15 +2,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { bytesFromDisk, usageOf } from '../../kit/clusters/node-usage.ts';
 import type { System } from '../../kit/clusters/system.ts';
-import { Load } from '../load/load.ts';
+import { runProgram } from '../../kit/run-program.ts';
+import { type Latency, Load, librdkafkaProgram } from '../load/load.ts';
 import { BATCHING, measureLatency, measureThroughput, type Workload, withTopic } from '../measure.ts';
-import { transact } from '../measure-transactions.ts';
 import { evict, touchMemory } from '../page-cache.ts';
 import { type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
 import type { Comparison, Measure, Run } from './comparisons.ts';
 
 const KIB = 1024;
 const FAN_OUT = { groups: 20, rate: 20_000 } as const;
+const TRANSACTIONS = { producers: 4, records: 100 } as const;
 const STEADY_RATE = 1000;
 /** Allows for the newest 32 MiB, which a Moldau node keeps in its batch cache. */
 const CACHED_BYTES = 64 * 2 ** 20;
@@ -103,9 +104,16 @@ export function catchUp({ system, load, seconds }: Run): Promise<Measurements> {
   });
 }
 
+/** Each producer commits consecutive transactions. Then all records are read back and verified. */
 export async function transactions({ system, seconds }: Run): Promise<Measurements> {
-  const { perSecond, p50Ms, p99Ms } = await transact(system, { producers: 4, records: 100, bytes: KIB }, seconds);
-  return { transactions: perSecond, 'transaction p50': p50Ms, 'transaction p99': p99Ms };
+  const { producers, records } = TRANSACTIONS;
+  const program = await librdkafkaProgram('kafka-transactions');
+  return await withTopic(system, { bytes: KIB }, async ({ bootstrap, topic, partitions }) => {
+    const args = [bootstrap, topic, partitions, KIB, producers, records, seconds].map(String);
+    const output = await runProgram(program, args, { timeoutMs: 1000 * Math.ceil(seconds + 120) });
+    const { perSecond, p50Ms, p99Ms } = JSON.parse(output.toString()) as Latency & { readonly perSecond: number };
+    return { transactions: perSecond, 'transaction p50': p50Ms, 'transaction p99': p99Ms };
+  });
 }
 
 /** Compares Moldau's memory after a long steady load with its memory after a quarter of that time. */
