@@ -10,7 +10,7 @@ export interface Shop extends AsyncDisposable {
 }
 
 /** In each partition of `web`, the record at offset N has a timestamp N minutes after this. */
-export const OPENING = Date.UTC(2026, 2, 1, 8);
+const OPENING = Date.UTC(2026, 2, 1, 8);
 export const MINUTES = 400;
 
 /** Two replicas, so that one of three brokers can be drained. Anonymous users may do everything. */
@@ -41,7 +41,7 @@ export async function openShop(): Promise<Shop> {
   return shop;
 }
 
-export async function stock(client: Cluster): Promise<void> {
+async function stock(client: Cluster): Promise<void> {
   const { admin } = client;
   await admin.createTopics([
     { name: 'web', partitions: 3, configs: { 'retention.ms': '-1' } },

@@ -32,7 +32,7 @@ export type GroupKind =
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
 /** The offset that a group has committed for partition 0. The other partitions have none. */
-export const COMMITTED_OFFSET = { committedOffset: 2, committedLeaderEpoch: 0, committedMetadata: 'staged' } as const;
+const COMMITTED_OFFSET = { committedOffset: 2, committedLeaderEpoch: 0, committedMetadata: 'staged' } as const;
 export const INSTANCE = 'instance';
 
 const SESSION_MS = 60_000;

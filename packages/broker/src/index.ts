@@ -28,7 +28,6 @@
 // stats/             For the console and the metrics. Consumer lag: group-stats.ts. Its status: lag-status.ts. Queues:
 //                    queue-stats.ts.
 
-export { NamePattern, PatternSyntaxError } from '@moldau/core';
 export type { TrafficCounts } from './api/client-traffic.ts';
 export { OperationsRelay } from './api/cluster/operations-relay.ts';
 export { Broker, type BrokerOptions } from './broker.ts';

@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
 import { nodeSetting, supportsOperations } from '@moldau/metadata';
-import type { NewSession, Session } from '@moldau/operations';
+import type { NewSession, NoSession, Session } from '@moldau/operations';
 import { HttpError, invalidRequest, toHttpError } from '@moldau/operations';
 import { JSON_TYPE } from './api/long-json.ts';
 import { longText, optional, readBody } from './api/read-json.ts';
@@ -178,7 +178,11 @@ export class ConsoleApi {
     // A browser would respond to a challenge with its own login dialog.
     const isBrowser = headerOf(request, 'user-agent')?.startsWith('Mozilla/');
     const challenges = access === 'login' ? [...logins!.challenges] : ['Bearer'];
-    return json(status, { error: failure, access }, isBrowser ? {} : { 'www-authenticate': challenges });
+    return json(
+      status,
+      { error: failure, access } satisfies NoSession,
+      isBrowser ? {} : { 'www-authenticate': challenges },
+    );
   }
 }
 

@@ -20,7 +20,6 @@
 //                  abort: end-transaction.ts. Timeouts: transaction-shard.ts. Expiry of idle ids:
 //                  transactional-id-expiry.ts.
 
-export { NamePattern, PatternSyntaxError } from '@moldau/core';
 export type { Group, GroupProtocol, OffsetClient } from './group/group.ts';
 export type {
   CopiedOffset,

@@ -11,4 +11,3 @@ export { ClusterCopy, type CopyProgress, type CopyReport, isCompleteCopy } from 
 export { CopyError } from './copy-error.ts';
 export type { CopyOptions, PromotedTopic } from './copy-options.ts';
 export type { GroupResult } from './group-sync.ts';
-export { NameSelection } from './name-selection.ts';

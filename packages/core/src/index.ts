@@ -19,7 +19,7 @@
 // io/             DNS lookups: host-resolver.ts. Settings files: settings-file.ts. Corrupt LMDB files:
 //                 lmdb/find-corruption.ts.
 
-export { addressesOf, isAddress, joinAddress, promisesTls, splitAddress, withoutListenerName } from './address.ts';
+export { addressesOf, isAddress, joinAddress, promisesTls, splitAddress } from './address.ts';
 export { backoffDelay, exponentialBackoffMs, retryDelayMs } from './backoff-delay.ts';
 export * from './configuration/index.ts';
 export {

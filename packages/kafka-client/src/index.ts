@@ -4,7 +4,6 @@
 // TLS). Error messages: kafka-client-error.ts. Requests that mirrors and copies share: groups.ts, share-groups.ts,
 // topic-configs.ts and list-offsets.ts.
 
-export { byTopic, type TopicPartition } from '@moldau/core';
 export type { ClusterMetadata, Leader, PartitionMetadata, TopicMetadata } from './cluster-metadata.ts';
 export { COPY_CHECKPOINT_TOPIC } from './copy-checkpoint-topic.ts';
 export {

@@ -25,7 +25,6 @@ export {
   writeAssignment,
   writeSubscription,
 } from './consumer-protocol.ts';
-export { CoordinatorRecords } from './coordinator-record.ts';
 export { encodedOnce } from './encoded-once.ts';
 export { findOutOfRange } from './find-out-of-range.ts';
 export {

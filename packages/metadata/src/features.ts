@@ -33,7 +33,7 @@ export const REMOTE_STORAGE_VERSION = 'remote.storage.version';
  */
 export const SAFEGUARDS_VERSION = 'safeguards.version';
 export const OPERATIONS_SETTING = 'operations.version.enable';
-export const UNSTABLE_FEATURES_SETTING = 'unstable.feature.versions.enable';
+const UNSTABLE_FEATURES_SETTING = 'unstable.feature.versions.enable';
 
 /** The settings that decide which features a node supports. */
 export type FeatureSettings = Partial<

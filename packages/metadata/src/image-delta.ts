@@ -1,4 +1,4 @@
-import { type BrokerEpoch, getOrCreate, type NodeId, type TopicId } from '@moldau/core';
+import { getOrCreate, type NodeId, type TopicId } from '@moldau/core';
 import type { BrokerRegistration } from './broker-registration.ts';
 import type { ConfigResource } from './configuration-image.ts';
 import type { PartitionRegistration } from './partition-registration.ts';
@@ -126,12 +126,6 @@ export class ImageDelta {
   isEmpty(): boolean {
     const sizes = this.#brokers.size + this.#topics.size + this.#partitions.size + this.#configs.size;
     return sizes === 0 && !this.#clusterChanged;
-  }
-
-  /** The broker's new epoch if this delta registers it, otherwise undefined. */
-  registeredEpoch(id: NodeId): BrokerEpoch | undefined {
-    const changed = this.#brokers.get(id);
-    return changed?.after?.epoch === changed?.before?.epoch ? undefined : changed?.after?.epoch;
   }
 
   noteBroker(id: NodeId, before: BrokerRegistration | undefined, after: BrokerRegistration | undefined): void {

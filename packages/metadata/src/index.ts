@@ -13,7 +13,6 @@ export * from './access/index.ts';
 export {
   type BrokerEndpoint,
   type BrokerRegistration,
-  brokerFromRecord,
   brokerToRecord,
   type FeatureRange,
   type SecurityProtocol,
@@ -50,7 +49,6 @@ export {
   supportedLevel,
   supportsFeature,
   supportsOperations,
-  UNSTABLE_FEATURES_SETTING,
   unreadableFeature,
 } from './features.ts';
 export { finalizedFeatures, KRAFT_VERSION } from './finalized-features.ts';
@@ -58,7 +56,6 @@ export { groupSetting, groupSettingError } from './group-setting.ts';
 export { hasOtherCopy } from './has-other-copy.ts';
 export { imageContents } from './image-contents.ts';
 export { type Changed, ImageDelta } from './image-delta.ts';
-export { imageDifference } from './image-difference.ts';
 export { internalReplication } from './internal-replication.ts';
 export { internedNodes } from './interned-nodes.ts';
 export { decodeMetadataBatch, encodeMetadataBatch } from './metadata-batch.ts';

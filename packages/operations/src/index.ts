@@ -14,7 +14,7 @@
 // records/   The JSON lines of `consume` and `produce`: json-record.ts, kcat-record.ts.
 // text/      Parsing times (time.ts), formatting sizes and durations, and quoting for a shell (shell-word.ts).
 
-export { byteSizeOf, durationOf, partitionName as topicPartitionName } from '@moldau/core';
+export { durationOf } from '@moldau/core';
 export { type Reassignment, reassignmentTo } from '@moldau/placement';
 export { balanceReport } from './describe/balance-report.ts';
 export { BrokerLoads } from './describe/broker-loads.ts';
@@ -22,7 +22,7 @@ export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './
 export { describeQuorum, describeSettings } from './describe/describe-cluster.ts';
 export { describedGroup } from './describe/describe-group.ts';
 export { mirrorRow, mirrorTopicRow } from './describe/describe-mirrors.ts';
-export { describeNodes, nodeNotes, nodeRow, voterNotes } from './describe/describe-nodes.ts';
+export { describeNodes, nodeNotes, voterNotes } from './describe/describe-nodes.ts';
 export { describedQueue, inflightList } from './describe/describe-queue.ts';
 export { describedTopics, describeTopics, topicOffsets } from './describe/describe-topics.ts';
 export { findTopic } from './describe/find-topic.ts';
@@ -44,14 +44,7 @@ export { settingsFindings } from './findings/settings-findings.ts';
 export { singleReplicaFindings } from './findings/single-replica-findings.ts';
 export { storageFindings } from './findings/storage-findings.ts';
 export { transactionMinIsrFindings } from './findings/transaction-min-isr-findings.ts';
-export {
-  aclProblem,
-  aclWarning,
-  aclWarnings,
-  operationProblem,
-  quotaProblem,
-  quotaWarning,
-} from './findings/unmatchable.ts';
+export { aclProblem, aclWarnings, operationProblem, quotaProblem, quotaWarning } from './findings/unmatchable.ts';
 export { unmatchableFindings } from './findings/unmatchable-findings.ts';
 export { voterFindings } from './findings/voter-findings.ts';
 export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.ts';
@@ -102,6 +95,5 @@ export type * from './shapes/index.ts';
 export { formatByteSize } from './text/byte-size.ts';
 export { formatDuration } from './text/duration.ts';
 export { findJson } from './text/find-json.ts';
-export { printable } from './text/printable.ts';
 export { shellWord } from './text/shell-word.ts';
 export { futureTimeWarning, timeOf } from './text/time.ts';

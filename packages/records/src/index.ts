@@ -10,8 +10,6 @@
 export { AbortedBatches, type AbortedTransaction } from './aborted-batches.ts';
 export { BatchBuilder, type BatchMemory, type RecordContent, recordBytes } from './batch-builder.ts';
 export {
-  Attribute,
-  attributesOf,
   baseOffset,
   baseSequenceOf,
   baseTimestamp,

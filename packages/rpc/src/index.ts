@@ -13,7 +13,7 @@
 export { type CallOptions, call } from './call.ts';
 export { callInParts, type PartSink, serveInParts } from './call-in-parts.ts';
 export { type Codec, MalformedMessage, type Sendable } from './codec.ts';
-export { historyPath, methodPath, withHistoryPaths } from './history-path.ts';
+export { historyPath, withHistoryPaths } from './history-path.ts';
 export { LANE_PREFACE } from './lane/lane-format.ts';
 export { LaneServer, type LaneServerOptions } from './lane/lane-server.ts';
 export { type InProcessRegistry, MemoryTransport } from './memory/memory-transport.ts';

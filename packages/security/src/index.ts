@@ -42,7 +42,6 @@ export {
   passwordCredentials,
   SALT_PASSWORD,
   type Salting,
-  SCRAM_ITERATIONS_MAX,
   SCRAM_ITERATIONS_MIN,
   type ScramCredential,
   type ScramMechanism,

@@ -42,7 +42,7 @@
 // io/native/          Native system calls, and the probes that turn them off: probe-native-calls.ts.
 
 export { OPERATIONS_SETTING, supportsOperations } from '@moldau/metadata';
-export type { NodeReport, Survey, SurveyedNode } from '@moldau/operations';
+export type { Survey, SurveyedNode } from '@moldau/operations';
 export { surveyNodes } from './diagnostics/survey-nodes.ts';
 export * as founding from './founding/index.ts';
 export { httpRequiresAuthentication, nodeListeners } from './listeners.ts';

@@ -249,11 +249,6 @@ export class MoldauNode {
     return node;
   }
 
-  /** @deprecated Use `maintenance`. */
-  get operations(): NodeMaintenance {
-    return this.maintenance;
-  }
-
   /** The newest voters that this node knows, with their peer addresses. */
   get voters(): NodeOptions['voters'] {
     return knownVoters(this.#options, this.quorum);

@@ -1,6 +1,13 @@
 import { type ErrorCode, errorInfo, MoldauError } from '@moldau/core';
 import type { BrokerRegistration } from '@moldau/metadata';
-import type { BrokerRow, ClientRow, ClusterSummary, Elections, HostedReplica } from '@moldau/operations';
+import type {
+  BrokerRow,
+  BrokerStatsList,
+  ClientRow,
+  ClusterSummary,
+  Elections,
+  HostedReplica,
+} from '@moldau/operations';
 import {
   balanceReport,
   checkBrokers,
@@ -41,7 +48,7 @@ export const clusterRoutes: readonly Route[] = [
     method: 'GET',
     path: 'brokers/figures',
     needs,
-    handle: async ({ node }) => ({ brokers: await brokerStats(node) }),
+    handle: async ({ node }): Promise<BrokerStatsList> => ({ brokers: await brokerStats(node) }),
   },
   { method: 'GET', path: 'brokers/:id/partitions', needs, handle: hostedReplicas },
   { method: 'GET', path: 'nodes', needs, handle: ({ cluster }) => describeNodes(cluster) },

@@ -1,4 +1,4 @@
-import { type Configuration, type Instant, instantAfter, type NodeId } from '@moldau/core';
+import { type Configuration, type Instant, instantAfter } from '@moldau/core';
 import type { MetadataRecord } from '@moldau/kafka-protocol';
 import {
   avoidsLeadership,
@@ -69,13 +69,6 @@ export class VoterControl implements PeriodicTask {
     const { quorum, configuration } = this.#options;
     if (quorum === undefined) return [];
     return quorumMembers({ image: this.#image, configuration, quorum, activeSince: this.#activeSince }, now);
-  }
-
-  /** Whether the node is a voter, or may be one because the last change of the set is not committed yet (O1). */
-  mayBeVoter(id: NodeId): boolean {
-    const status = this.#options.quorum?.status();
-    if (status === undefined) return this.#image.voters?.some((voter) => voter.id === id) ?? false;
-    return status.isVoterSetCommitted === false || status.voters.some((voter) => voter.id === id);
   }
 
   /** The records that the first decision of a cluster has about its quorum. */

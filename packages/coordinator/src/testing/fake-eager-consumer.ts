@@ -37,10 +37,6 @@ export class FakeEagerConsumer {
     this.#version = version;
   }
 
-  get isConsuming(): boolean {
-    return this.isAlive && this.#phase === 'consuming';
-  }
-
   start(): void {
     this.id = '';
     this.generation = -1;

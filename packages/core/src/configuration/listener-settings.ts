@@ -3,7 +3,7 @@ import type { Configuration } from './configuration.ts';
 import { nodeSettings } from './node-settings.ts';
 import type { Setting, Settings } from './setting.ts';
 
-export const LISTENER_PREFIX = 'listener.name.';
+const LISTENER_PREFIX = 'listener.name.';
 export const MECHANISMS = ['plain', 'scram-sha-256', 'scram-sha-512', 'oauthbearer', 'gssapi'] as const;
 
 /** The settings that a listener can override. */

@@ -2,8 +2,6 @@ import type { LookupAddress } from 'node:dns';
 import { lookup } from 'node:dns/promises';
 import { isIP, type LookupFunction } from 'node:net';
 
-export { splitAddress } from '../address.ts';
-
 type Addresses = readonly LookupAddress[];
 
 /** A result stays cached for its lookup time multiplied by this factor, so a fast name server is queried almost every time. */

@@ -4,7 +4,7 @@ import type { ClusterImage } from '../cluster-image.ts';
 import { nodeSetting } from '../node-setting.ts';
 
 /** The authorizer options from a node's configuration, or undefined if it has no authorizer. */
-export function authorizerOptions(configuration: Configuration): AuthorizerOptions | undefined {
+function authorizerOptions(configuration: Configuration): AuthorizerOptions | undefined {
   if (configuration['authorizer.class.name'] === '') return undefined;
   return {
     superUsers: configuration['super.users'].split(';').flatMap((principal) => principal.trim() || []),

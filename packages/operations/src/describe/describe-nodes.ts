@@ -20,7 +20,7 @@ export function roleNotes({ id, hasDroppedBrokerRole }: NodeRow | NodeDescriptio
   ];
 }
 
-export function nodeRow(node: NodeDescription): NodeRow {
+function nodeRow(node: NodeDescription): NodeRow {
   const { id, roles, quorumRole, state, replicas, leaders, maintenance, restart } = node;
   const { diskTotalBytes: totalBytes, diskUsableBytes: usableBytes } = node;
   const usedPercent = Math.round(100 * (1 - usableBytes / totalBytes));

@@ -120,11 +120,6 @@ export interface Quorum {
   readonly observers: readonly QuorumRow[];
 }
 
-/** The body of `POST elections`, which elects preferred leaders, by default everywhere. Needs Alter on the cluster. */
-export interface NewElections {
-  readonly partitions?: readonly TopicPartition[];
-}
-
 /** The results omit partitions that already have their preferred leader. */
 export interface Elections {
   readonly elected: number;

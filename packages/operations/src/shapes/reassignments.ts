@@ -37,27 +37,6 @@ export interface ReassignmentList {
   readonly notes?: readonly string[];
 }
 
-/** `POST reassignments`: the rows of a plan. All are validated before any starts. */
-export interface NewReassignments {
-  readonly reassignments: readonly (TopicPartition &
-    Pick<ReassignmentRow, 'replicas'> &
-    Partial<Pick<ReassignmentRow, 'removing'>>)[];
-  readonly logDirMoves?: readonly LogDirMoveRow[];
-  /** In bytes per second per broker, at least 1,000. */
-  readonly throttle?: number;
-  /** The goal of the plan, if it was one of these. The balancer may then move the partitions later, but not to a drained broker. */
-  readonly drain?: readonly number[];
-  readonly balance?: true | readonly number[];
-  /** The goal of the plan, if it was one of these. The partitions that it names are pinned even if they need no move. */
-  readonly topic?: string | readonly string[];
-  readonly file?: string;
-}
-
-/** `DELETE reassignments`. Without `partitions`, it cancels all reassignments. */
-export interface ReassignmentsToCancel {
-  readonly partitions?: readonly TopicPartition[];
-}
-
 /** The response to `POST` and `DELETE reassignments`. */
 export interface ReassignmentResults {
   readonly results: readonly PartitionResult[];

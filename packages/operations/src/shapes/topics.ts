@@ -134,11 +134,6 @@ export interface NewTopic {
   readonly validateOnly?: boolean;
 }
 
-/** `PATCH topics/NAME`, with the new total number of partitions. */
-export interface MorePartitions {
-  readonly partitions: number;
-}
-
 /** The response to `POST topics`, and to `PATCH` and `DELETE topics/NAME`. */
 export interface ChangedTopic {
   readonly name: string;

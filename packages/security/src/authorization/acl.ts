@@ -93,7 +93,7 @@ export function numberOf(words: Words, word: string): number | undefined {
 }
 
 /** Describes a resource for a message: `topic web`, `the cluster`. */
-export function resourceText(type: number, name: string): string {
+function resourceText(type: number, name: string): string {
   if (type === AclResource.CLUSTER) return 'the cluster';
   return `${wordOf(AclResource, type).toLowerCase().replace('_', ' ')} ${name}`;
 }

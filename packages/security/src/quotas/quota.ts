@@ -13,7 +13,7 @@ const keys = {
 /** Kafka's name for a kind of quota. */
 export type QuotaKey = keyof typeof keys;
 
-export const QUOTA_KEYS = Object.keys(keys) as readonly QuotaKey[];
+const QUOTA_KEYS = Object.keys(keys) as readonly QuotaKey[];
 
 /** The quotas of one entity, in bytes, partitions or connections per second, or in percent of a broker's time. */
 export interface Quota {

@@ -6,7 +6,7 @@ import { type Discovered, type FoundingStep, responding } from './founding-view.
 import { SeedPoller } from './seed-poller.ts';
 
 /** How long a majority of the static voters waits for the others. */
-export const MAJORITY_WAIT_MS = 10_000;
+const MAJORITY_WAIT_MS = 10_000;
 const LOG_INTERVAL_MS = 10_000;
 
 export type Decided = Exclude<FoundingStep, { kind: 'wait' | 'reject' }>;

@@ -7,4 +7,3 @@ export { configurationSources, parseArguments } from './process/configuration-so
 export { pinoLogger } from './process/pino-logger.ts';
 export { reclaimMemory } from './process/reclaim-memory.ts';
 export { Server, type ServerOptions } from './server.ts';
-export { systemPorts } from './system-ports.ts';

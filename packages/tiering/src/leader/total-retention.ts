@@ -25,7 +25,7 @@ export async function retainedFrom(
   return Math.max(local ?? 0, pointer.endOffset) as Offset;
 }
 
-export function remoteRetainedFrom(
+function remoteRetainedFrom(
   manifest: Manifest,
   startOffset: Offset,
   localBytes: number,

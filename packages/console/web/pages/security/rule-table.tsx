@@ -5,7 +5,7 @@ import { State } from '../../parts/state.tsx';
 import { type Column, Table, textColumn } from '../../parts/table.tsx';
 
 /** `topic web`, `group shop*`, `cluster`. */
-export function resourceWords({ resourceType, resourceName, pattern }: AclRow): string {
+function resourceWords({ resourceType, resourceName, pattern }: AclRow): string {
   return resourceType === 'cluster' ? 'cluster' : `${resourceType} ${resourceName}${pattern === 'prefixed' ? '*' : ''}`;
 }
 

@@ -10,7 +10,7 @@ export async function mountPointOf(path: string): Promise<string> {
 }
 
 /** Unlike device numbers, Linux's table also shows the bind mounts that containers use. */
-export function mountPointIn(mountinfo: string, path: string): string {
+function mountPointIn(mountinfo: string, path: string): string {
   const unescaped = (text: string) =>
     text.replace(/\\([0-7]{3})/g, (_, code) => String.fromCharCode(Number(`0o${code}`)));
   return mountinfo
