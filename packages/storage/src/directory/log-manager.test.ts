@@ -272,6 +272,19 @@ describe('indexes, snapshots and checkpoints are rebuilt with one warning (S7)',
     },
   );
 
+  test('an offset index without checksums, whose entry points at the next batch', async () => {
+    const machine = await stopped();
+    const path = file(0, 'index');
+    const bytes = Buffer.from(machine.file(path));
+    const wanted = bytes.readInt32BE(0) - 1;
+    bytes.writeInt32BE(wanted, 0);
+    machine.replace(path, bytes);
+    machine.replace(file(0, 'indexcheck'), undefined);
+    const batches = await readAll(machine, river(await machine.open())!, at(wanted));
+    expect(batches).toHaveLength(40 - wanted);
+    expect(machine.warnings).toHaveLength(1);
+  });
+
   test.each([
     { what: 'time', byte: 1 },
     { what: 'offset', byte: 11 },
