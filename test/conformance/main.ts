@@ -60,7 +60,7 @@ const {
   client: { type: 'string', array: true, describe: 'run only this client or tool; may be repeated' },
   suite: {
     choices: ['clients', 'faults', 'timed', 'ecosystem'] as const,
-    describe: 'run only this suite; CI runs clients and faults at the same time',
+    describe: 'run only this suite',
   },
   'install-only': {
     type: 'boolean',
@@ -117,6 +117,7 @@ if (unknown.length > 0)
 const omitted = installOnly && suite === undefined ? ecosystem : [];
 const chosen = tests.filter((test) => client?.includes(test.name) ?? !omitted.includes(test));
 const rows: Row[] = [];
+const durations: string[] = [];
 const requests = new Map<string, RequestCounts>();
 process.env.PYTHONPATH = join(import.meta.dirname, '../kit/clients');
 // Install all clients concurrently while the cluster starts, because most of the time is spent on downloads.
@@ -152,11 +153,12 @@ try {
   }
   await using reference = await ReferenceClient.connect(cluster.bootstrap);
   for (const { test, version } of installations) {
-    const before = await countRequests(cluster.nodes);
+    const [before, start] = [await countRequests(cluster.nodes), performance.now()];
     for await (const row of runTest(test, version, { cluster, reference, allowMissing })) {
       rows.push(row);
       process.stdout.write(report(row, json));
     }
+    durations.push(`${test.name} ${Math.round((performance.now() - start) / 1000)} s`);
     if (clients.some(({ name }) => name === test.name))
       requests.set(test.name, requestsBetween(before, await countRequests(cluster.nodes)));
   }
@@ -166,6 +168,7 @@ try {
   if (!hasPassed) process.stderr.write(`logs and data of the nodes: ${cluster.directory}\n`);
 }
 if (requests.size > 0 && !json) process.stdout.write(requestTable(requests));
+if (!json) process.stdout.write(`${durations.join(', ')}\n`);
 // Repeat the failures, because CI keeps only the end of its log.
 if (!json) for (const row of rows) if (row.result === 'failed') process.stdout.write(report(row, json));
 process.stdout.write(`${summary(rows)}\n`);
