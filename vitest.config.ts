@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { TEST_SCALE } from './packages/test-kit/src/io/test-size.ts';
 import { WAIT } from './packages/test-kit/src/wait.ts';
+import { longTests } from './scripts/long-tests.ts';
 import { ignoreCallerSettings } from './test/kit/caller-settings.ts';
 import { clientSuites } from './test/sdk-on-kafka/client-suite/projects.ts';
 
@@ -51,10 +52,12 @@ const separateSuites = [containers, browser, apacheKafka, sdkOnKafka]
   .flatMap(({ include }) => include)
   .concat('test/package/**');
 
-/** Returns the files of `npm test` whose text matches. */
-function filesWith(pattern: RegExp): string[] {
-  const options = { cwd: import.meta.dirname, exclude: [...slowFiles, ...separateSuites] };
-  const paths = globSync([...unitFiles, ...integrationFiles], options);
+const quickFiles = { include: [...unitFiles, ...integrationFiles], exclude: [...slowFiles, ...separateSuites] };
+const slowFilesOfCi = { include: slowFiles, exclude: [...longTests, ...separateSuites] };
+
+/** Returns the files whose text matches. */
+function filesWith(pattern: RegExp, { include, exclude } = quickFiles): string[] {
+  const paths = globSync(include, { cwd: import.meta.dirname, exclude });
   return paths.filter((path) => pattern.test(readFileSync(join(import.meta.dirname, path), 'utf8')));
 }
 
@@ -62,7 +65,9 @@ function filesWith(pattern: RegExp): string[] {
  * `vi.mock` cannot replace a module that an earlier file has loaded, and the heap that earlier files leave behind slows a forced
  * garbage collection and distorts measurements. Such files each need a process of their own.
  */
-const isolated = { name: 'isolated', include: filesWith(/\bvi\.(?:mock|doMock)\(|expose-gc|\b(?:memory|cpu)Usage\(/) };
+const NEEDS_OWN_PROCESS = /\bvi\.(?:mock|doMock)\(|expose-gc|collectGarbage|\b(?:memory|cpu)Usage\(/;
+const isolated = { name: 'isolated', include: filesWith(NEEDS_OWN_PROCESS) };
+const slowIsolated = { name: 'slow-isolated', include: filesWith(NEEDS_OWN_PROCESS, slowFilesOfCi) };
 
 /** Files share their worker's modules, which saves up to two seconds of imports for each. */
 const shared = { isolate: false, restoreMocks: true, unstubEnvs: true, unstubGlobals: true };
@@ -71,7 +76,13 @@ const exclude = [...slowFiles, ...separateSuites, ...isolated.include];
 const sweeps = { name: 'sweeps', include: filesWith(/\bscaled\(/), exclude, ...shared };
 const unit = { name: 'unit', include: unitFiles, exclude: [...exclude, ...sweeps.include], ...shared };
 const integration = { name: 'test', include: integrationFiles, exclude: unit.exclude, ...shared };
-const slow = { name: 'slow', include: slowFiles, exclude: separateSuites };
+const slow = {
+  name: 'slow',
+  include: slowFiles,
+  exclude: [...slowFilesOfCi.exclude, ...slowIsolated.include],
+  ...shared,
+};
+const long = { name: 'slow-long', include: [...longTests] };
 
 /** The limits of every test. Only a hang reaches them: a test or a download takes minutes, or an hour in a soak. */
 const TIMEOUT_MS = TEST_SCALE > 1 ? 4 * 3_600_000 : 900_000;
@@ -88,6 +99,8 @@ export default defineConfig({
       isolated,
       integration,
       slow,
+      slowIsolated,
+      long,
       ...(process.env.MOLDAU_PACKAGE ? [installed] : []),
       ...(process.env.MOLDAU_CONSOLE ? [browser] : []),
       ...(process.env.MOLDAU_APACHE_KAFKA ? [apacheKafka, sdkOnKafka, ...clientSuites] : []),

@@ -10,5 +10,5 @@ if (!isSelection) process.env.TEST_SCALE ??= '0.15';
 
 const vitest = new URL('vitest.mjs', import.meta.resolve('vitest/package.json'));
 // In place, because vitest's parser has already taken a reference to this array.
-process.argv.splice(1, Infinity, fileURLToPath(vitest), 'run', ...(isSelection ? [] : ['--project=!slow']), ...given);
+process.argv.splice(1, Infinity, fileURLToPath(vitest), 'run', ...(isSelection ? [] : ['--project=!slow*']), ...given);
 await import(vitest.href);

@@ -70,7 +70,6 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     part('kubernetes', 'kubernetes'),
     part('console', 'console:whole'),
     part('package', 'test:package', { PACKAGE_TESTS: 'all' }),
-    // This part is long, and CI runs nearly all of it on every commit, so the others find a fault sooner.
     part('tests', 'test:all', { CLI_PROCESSES: '1', CHART_NODES: '1', ...scale }),
     part('containers', 'image'),
     part('containers', 'containers'),
