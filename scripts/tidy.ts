@@ -21,6 +21,8 @@ const FUNCTION_LINES_MAX = 60;
 const longFiles: Readonly<Record<string, string>> = {
   'packages/client/src/admin.ts': 'The reference documentation of the public methods makes up the excess.',
   'packages/client/src/consumer.ts': 'The reference documentation of the public methods makes up the excess.',
+  'packages/client/src/consumer/group/partition-progress.ts':
+    'Its transitions share the offsets of one partition, which no other file may change.',
   'packages/client/src/producer.ts': 'The reference documentation of the public methods makes up the excess.',
   'packages/storage/src/log/log.ts': 'Its methods share the offsets of one log, which no other file may change.',
   'packages/replication/src/replica-manager.ts': 'Requests, image changes and log events act on one set of replicas.',

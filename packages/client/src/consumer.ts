@@ -27,9 +27,8 @@ import {
   type StreamOptions,
 } from './consumer/consumer-stream.ts';
 import { type DeadLetters, durable } from './consumer/dead-letters.ts';
-import { GroupSession } from './consumer/group/group-session.ts';
+import { type GroupOptions, GroupSession } from './consumer/group/group-session.ts';
 import type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
-import type { GroupOptions } from './consumer/group/session-contract.ts';
 import { LIBRARY_CONSUMER, type LibraryConsumer } from './consumer/library-consumer.ts';
 import type { PartitionReader } from './consumer/partition-reader.ts';
 import { RecordDecoder } from './consumer/record-decoder.ts';

@@ -1,7 +1,7 @@
 import type { ClientConfiguration, Instant } from '@moldau/core';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
-import type { GroupPartition } from './group/held-partition.ts';
+import type { GroupPartition } from './group/group-member.ts';
 import { PartitionReader } from './partition-reader.ts';
 
 export interface AssignmentOptions {

@@ -3,7 +3,7 @@ import type { messages } from '@moldau/rpc';
 import type { StreamEffect, StreamEvent } from '../cluster/broker-streams.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
-import type { GroupPartition } from './group/held-partition.ts';
+import type { GroupPartition } from './group/group-member.ts';
 
 /** Options for {@link Consumer.poll}. */
 export interface PollOptions {

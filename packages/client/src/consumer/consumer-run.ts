@@ -5,7 +5,7 @@ import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import { checkDeadLetterTopic } from './check-dead-letter-topic.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
-import type { TrackedRecord } from './group/unfinished-records.ts';
+import type { TrackedRecord } from './group/held-partitions.ts';
 import { ParallelRun, type WorkSource } from './parallel-run.ts';
 import { Retrier } from './retrier.ts';
 import type { Run, RunHost } from './run-host.ts';
@@ -35,8 +35,8 @@ export class ConsumerRun implements Run {
           ? handle(record, context)
           : this.#retrier.afterDecoding(context, decoder.decode(record), (typed) => handle(typed, context)),
       recordsOf: ({ record }) => [record],
-      isHeld: (tracked) => !this.#work.isEnding && (session?.running.has(tracked) ?? true),
-      isLost: (tracked) => session?.running.isLost(tracked) ?? false,
+      isHeld: (tracked) => !this.#work.isEnding && (session?.held.has(tracked) ?? true),
+      isLost: (tracked) => session?.held.isLost(tracked) ?? false,
       isEnding: () => this.#signals.some(({ aborted }) => aborted),
     });
     this.#work = new ParallelRun(this.#source(signal), {
@@ -107,16 +107,14 @@ export class ConsumerRun implements Run {
         const either = AbortSignal.any(signal === undefined ? [failing] : [failing, signal]);
         let tracked: TrackedRecord[] = [];
         await host.poll({ signal: either, roomOf }, (records) => {
-          tracked = records.map(
-            (record) => session?.running.track(record) ?? { record, held: undefined, unfinished: undefined },
-          );
+          tracked = records.map((record) => session?.held.track(record) ?? { record, generation: undefined });
         });
         return tracked;
       },
       onSpaceAvailable: () => host.wake(),
       isPaused: (partition) => host.isPaused(partition),
-      begin: (record) => (session === undefined ? () => {} : session.running.begin(record)),
-      has: (record) => session?.running.has(record) ?? true,
+      begin: (record) => (session === undefined ? () => {} : session.held.beginWork(record)),
+      has: (record) => session?.held.has(record) ?? true,
       onEnding: () => this.#retrier.recheck(),
     };
   }
@@ -125,7 +123,7 @@ export class ConsumerRun implements Run {
   #rewindToUnhandled(): void {
     const firsts = new Map<string, ConsumerRecord>();
     for (const tracked of this.#work.unhandled()) {
-      if (this.#host.session?.running.has(tracked) === false) continue;
+      if (this.#host.session?.held.has(tracked) === false) continue;
       const name = partitionName(tracked.record);
       if (tracked.record.offset < (firsts.get(name)?.offset ?? Number.POSITIVE_INFINITY))
         firsts.set(name, tracked.record);

@@ -2,7 +2,7 @@ import { partitionName } from '@moldau/core';
 import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
-import type { TrackedRecord } from './group/unfinished-records.ts';
+import type { TrackedRecord } from './group/held-partitions.ts';
 import { type BacklogLimits, PartitionBacklog } from './partition-backlog.ts';
 import { PartitionMap } from './partition-map.ts';
 import type { Outcome } from './retrier.ts';

@@ -11,7 +11,7 @@ import { CollectedOutput, type Output } from './collected-output.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
 import { deadLetterRejected, isDeadLetter, uncompressedLetters } from './dead-letters.ts';
 import type { GroupSession } from './group/group-session.ts';
-import type { TrackedRecord } from './group/unfinished-records.ts';
+import type { TrackedRecord } from './group/held-partitions.ts';
 import { type Result, ResultWriter } from './result-writer.ts';
 import { Retrier } from './retrier.ts';
 import { type Run, type RunHost, withRecordPosition } from './run-host.ts';
@@ -86,7 +86,7 @@ export class TransactionalRun implements Run {
       call: (work, context) => this.#call(work, context),
       recordsOf: ({ records }) => records,
       isHeld: () => this.#isHeld,
-      isLost: () => this.#assignments.some((assignment) => session.running.isLost(assignment)),
+      isLost: () => this.#assignments.some((assignment) => session.held.isLost(assignment)),
       isEnding: () => this.#isEnding,
       beforeRetry: (work, delayMs) => work.commitEarlier(delayMs),
     });
@@ -135,7 +135,7 @@ export class TransactionalRun implements Run {
   }
 
   get #isHeld(): boolean {
-    return this.#assignments.every((assignment) => this.#session.running.has(assignment));
+    return this.#assignments.every((assignment) => this.#session.held.has(assignment));
   }
 
   async #loop(): Promise<void> {
@@ -149,7 +149,7 @@ export class TransactionalRun implements Run {
       await this.#host.poll({ signal: this.#ending, ...limits }, (records) => {
         this.#session.markDelivered(records);
         this.#polled = records;
-        this.#assignments = this.#session.running.assignmentsOf(records);
+        this.#assignments = this.#session.held.assignmentsOf(records);
       });
       const polled = this.#polled;
       if (polled.length > 0) await this.#process(this.#options.handleBatch ? [polled] : polled.map((one) => [one]));

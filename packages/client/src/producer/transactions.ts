@@ -12,7 +12,7 @@ import {
 import { methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { Coordinator } from '../cluster/coordinator.ts';
-import { NO_TOPIC_ID } from '../consumer/group/held-partition.ts';
+import { NO_TOPIC_ID } from '../consumer/group/group-member.ts';
 import { MISSING_TOPIC_GRACE_MS } from '../consumer/group/offset-commits.ts';
 import { traceWrapped, transactionChannel } from '../diagnostics.ts';
 import { type AuthorizationDetail, isAuthorizationError, permissionHint } from '../required-permission.ts';

@@ -2,7 +2,7 @@ import type { MoldauError } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { StreamEffect, StreamEvent } from '../cluster/broker-streams.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
-import type { GroupPartition } from '../consumer/group/held-partition.ts';
+import type { GroupPartition } from '../consumer/group/group-member.ts';
 import type { Decision } from './acknowledgement.ts';
 import type { Lock } from './queue-partition.ts';
 

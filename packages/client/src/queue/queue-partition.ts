@@ -1,5 +1,5 @@
 import type { Instant } from '@moldau/core';
-import type { GroupPartition } from '../consumer/group/held-partition.ts';
+import type { GroupPartition } from '../consumer/group/group-member.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { Acknowledgement, DeliveryId } from './acknowledgement.ts';
 

@@ -1,6 +1,6 @@
 import { type Instant, instantAfter } from '@moldau/core';
 import { type ClusterView, EMPTY_VIEW } from '../cluster/cluster-view.ts';
-import type { GroupPartition } from '../consumer/group/held-partition.ts';
+import type { GroupPartition } from '../consumer/group/group-member.ts';
 import { partitionKey, QueuePartition } from './queue-partition.ts';
 
 const BACKOFF_STEP_MS = 20;

@@ -28,9 +28,9 @@ export const unfinishedRecordMutants: readonly Mutant[] = [
     name: 'a record of a stream finishes all earlier ones',
     edits: [
       {
-        file: 'client/src/consumer/group/streamed-records.ts',
-        from: 'held.doneTo = unfinished.first ?? streamed.end;',
-        to: 'held.doneTo = record.offset + 1;',
+        file: 'client/src/consumer/group/partition-progress.ts',
+        from: 'this.#markedTo = this.#unfinished.first ?? end;',
+        to: 'this.#markedTo = offset + 1;',
       },
     ],
     test: 'client/src/consumer/consumer-stream.test.ts',

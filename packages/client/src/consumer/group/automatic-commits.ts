@@ -1,22 +1,25 @@
 import { type MoldauError, runAfter, type Timer } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
 import type { HandedOver } from '../../producer/transaction.ts';
-import type { HeldPartition } from './held-partition.ts';
+import type { ConsumerReporter } from '../consumer-reporter.ts';
+import type { GroupMember } from './group-member.ts';
+import type { HeldPartitions } from './held-partitions.ts';
 import type { Commit, OffsetCommits } from './offset-commits.ts';
+import type { CommitKind, PartitionProgress } from './partition-progress.ts';
 
 /** Runs a transaction that commits only offsets. It calls `handOver` when the transaction begins. */
 export type Transact = (handOver: () => HandedOver) => Promise<void>;
 
-export interface AutomaticSession {
+export interface AutomaticOptions {
   readonly group: string;
-  readonly commits: OffsetCommits;
   /** False for a consumer that names its partitions. */
   readonly joins: boolean;
-  isActive(): boolean;
-  /** The offsets that have changed since the last commit. */
-  dirty(): Commit[];
-  /** Reports a failed commit. The next interval retries it. */
-  failed(error: MoldauError): void;
+  readonly member: GroupMember;
+  readonly held: HeldPartitions;
+  readonly commits: OffsetCommits;
+  readonly reporter: ConsumerReporter;
+  /** Whether the position at which the consumer begins is committed even without `enable.auto.commit`. */
+  readonly commitsStart: () => boolean;
 }
 
 const INTERVAL_MIN_MS = 10;
@@ -29,23 +32,23 @@ const INTERVAL_MIN_MS = 10;
  */
 export class AutomaticCommits {
   readonly #parts: ClientParts;
-  readonly #session: AutomaticSession;
+  readonly #options: AutomaticOptions;
   /** `suspended` lasts from the end of such a run until the consumer is read again. */
   #mode: 'plain' | 'suspended' | Transact = 'plain';
   #transaction: Promise<void> | undefined;
   #timer: Timer | undefined;
   #lastError: MoldauError | undefined;
 
-  constructor(parts: ClientParts, session: AutomaticSession) {
+  constructor(parts: ClientParts, options: AutomaticOptions) {
     this.#parts = parts;
-    this.#session = session;
+    this.#options = options;
   }
 
   schedule(): void {
     const interval = Math.max(this.#parts.configuration['auto.commit.interval.ms'], INTERVAL_MIN_MS);
     this.stop();
     this.#timer = runAfter(this.#parts.ports, interval, () => {
-      if (!this.#session.isActive()) return;
+      if (!this.#options.member.isActive) return;
       void this.commit();
       this.schedule();
     });
@@ -56,10 +59,10 @@ export class AutomaticCommits {
   }
 
   /** Commits the offsets of these partitions, by default of all. It reports a failure, and never rejects. */
-  commit(partitions?: readonly HeldPartition[]): Promise<void> {
+  commit(partitions?: readonly PartitionProgress[]): Promise<void> {
     const mode = this.#mode;
     const commits = this.#dirty().filter(({ partition }) => partitions?.includes(partition) ?? true);
-    if (mode === 'plain') return this.#session.commits.commit(commits).catch(this.#failed);
+    if (mode === 'plain') return this.#options.commits.commit(commits).catch(this.#failed);
     if (mode === 'suspended' || commits.length === 0) return Promise.resolve();
     if (this.#transaction !== undefined) return this.#transaction;
     // An offset that changes after the transaction has begun needs another one.
@@ -77,7 +80,7 @@ export class AutomaticCommits {
 
   /** Called when a transactional run begins. */
   useTransactions(transact: Transact): void {
-    if (!this.#session.joins) this.#mode = transact;
+    if (!this.#options.joins) this.#mode = transact;
   }
 
   /** Commits what a transactional run has left, unless a plain commit can do that later. */
@@ -87,7 +90,7 @@ export class AutomaticCommits {
 
   /** Called when a transactional run has ended. */
   endTransactions(): void {
-    if (!this.#session.joins) this.#mode = 'suspended';
+    if (!this.#options.joins) this.#mode = 'suspended';
   }
 
   /** Called when the application reads the consumer, or marks a record as processed. */
@@ -95,9 +98,14 @@ export class AutomaticCommits {
     if (this.#mode === 'suspended') this.#mode = 'plain';
   }
 
+  get #kind(): CommitKind {
+    if (this.#parts.configuration['enable.auto.commit']) return 'processed';
+    return this.#options.commitsStart() ? 'start' : 'marked';
+  }
+
   /** A transaction would wait for a deleted topic and then fail, and meanwhile delay the results of the others. */
   #dirty(): Commit[] {
-    const commits = this.#session.dirty();
+    const commits = this.#options.held.dirty(this.#kind);
     if (this.#mode === 'plain') return commits;
     const { topics } = this.#parts.metadata.view;
     return commits.filter(({ partition }) => topics.get(partition.topic)?.partitions.length !== 0);
@@ -109,15 +117,15 @@ export class AutomaticCommits {
       return { topic, topicId, partition, offset, leaderEpoch };
     });
     const ended: HandedOver['ended'] = (how) => {
-      if (how === 'committed') for (const { partition, offset } of commits) partition.committed = offset;
+      if (how === 'committed') for (const { partition, offset } of commits) partition.stored(offset);
     };
-    const { group, commits: plain } = this.#session;
+    const { group, commits: plain } = this.#options;
     return { group, memberId: '', memberEpoch: -1, offsets, after: plain.settled, ended };
   }
 
   /** Commits that were merged into one request share their error, which is reported once. */
   readonly #failed = (error: MoldauError): void => {
-    if (error !== this.#lastError && this.#mode !== 'suspended') this.#session.failed(error);
+    if (error !== this.#lastError && this.#mode !== 'suspended') this.#options.reporter.commitFailed(error);
     this.#lastError = error;
   };
 }

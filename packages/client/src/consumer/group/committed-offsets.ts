@@ -3,7 +3,7 @@ import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
 import { permissionHint } from '../../required-permission.ts';
-import type { GroupPartition } from './held-partition.ts';
+import type { GroupPartition } from './group-member.ts';
 
 export interface CommittedQuery {
   readonly partitions: readonly GroupPartition[];

@@ -13,7 +13,7 @@ import type { ClientParts } from '../../client-parts.ts';
 import type { Coordinator } from '../../cluster/coordinator.ts';
 import { outageHints } from '../../outage-hints.ts';
 import type { HandedOver } from '../../producer/transaction.ts';
-import type { GroupPartition } from './held-partition.ts';
+import type { TopicPartition } from '../../record.ts';
 
 type MemberRequest = messages.client.MemberRequest;
 type MemberResponse = messages.client.MemberResponse;
@@ -21,6 +21,14 @@ export type OffsetToCommit = messages.client.MemberOffset;
 export type OffsetError = messages.client.MemberOffsetError;
 
 const { MemberRequest, MemberSubscription } = messages.client;
+
+export const NO_TOPIC_ID: Buffer = Buffer.alloc(0);
+
+/** A partition as the group coordinator identifies it. */
+export interface GroupPartition extends TopicPartition {
+  /** The 16-byte topic id. If it is empty, the topic that currently has this name is meant. */
+  readonly topicId: Buffer;
+}
 
 export interface MemberOptions {
   /** Whether the group is a share group. */
@@ -283,7 +291,8 @@ export class GroupMember {
     const { subscription, held } = this.#options;
     const rebalanceTimeoutMs = this.#parts.configuration['max.poll.interval.ms'] + REBALANCE_RESERVE_MS;
     const topics = Array.from(Map.groupBy(held(), topicKey).values(), (partitions) => {
-      return { ...partitions[0]!, partitions: partitions.map(({ partition }) => partition) };
+      const { topic, topicId } = partitions[0]!;
+      return { topic, topicId, partitions: partitions.map(({ partition }) => partition) };
     });
     this.#hasChanges = false;
     this.#waitsForHeartbeat = true;

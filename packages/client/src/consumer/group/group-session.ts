@@ -1,72 +1,87 @@
-import { partitionName, runAfter, type Timer, uuidFromBytes } from '@moldau/core';
+import { type MoldauError, partitionName, runAfter, type Timer } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
 import { Coordinator } from '../../cluster/coordinator.ts';
 import type { HandedOver } from '../../producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record.ts';
-import { assignmentLost, notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
+import type { ConsumerReporter } from '../consumer-reporter.ts';
+import { notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
 import { AutomaticCommits } from './automatic-commits.ts';
-import { checkOffset, commitDetails, type NamedOffset } from './commit-details.ts';
+import type { NamedOffset } from './commit-details.ts';
 import { committedOffsets } from './committed-offsets.ts';
-import { GroupMember } from './group-member.ts';
-import { type HeldPartition, NO_TOPIC_ID } from './held-partition.ts';
-import { HeldPartitions } from './held-partitions.ts';
+import { GroupMember, type GroupPartition, NO_TOPIC_ID } from './group-member.ts';
+import { type Fetcher, HeldPartitions } from './held-partitions.ts';
 import { NamedPartitions } from './named-partitions.ts';
-import { type Commit, OffsetCommits } from './offset-commits.ts';
+import { OffsetCommits } from './offset-commits.ts';
+import type { PartitionProgress } from './partition-progress.ts';
 import { PollTimer } from './poll-timer.ts';
-import { RebalanceHooks } from './rebalance-hooks.ts';
-import { RecordOrigin } from './record-origin.ts';
-import { RunRecords } from './run-records.ts';
-import type { GroupOptions, SessionConsumer } from './session-contract.ts';
+import { type GroupHooks, RebalanceHooks } from './rebalance-hooks.ts';
 import { StreamedRecords } from './streamed-records.ts';
 import { type InputOffsets, TransactionInput } from './transaction-input.ts';
 
 type CommittedOffsets = ReadonlyMap<string, messages.client.CommittedOffset>;
 
-/** The group side of a consumer: its partitions, its processed records and its committed offsets. */
+export interface GroupOptions extends GroupHooks {
+  readonly group: string;
+  readonly topics: readonly string[];
+  readonly pattern: string;
+  /** Manually assigned partitions. If there are any, the consumer does not join the group, and only commits offsets. */
+  readonly partitions: readonly (TopicPartition & { readonly from?: StartingPoint | undefined })[];
+}
+
+/** What the session needs of the consumer it belongs to. */
+export interface SessionConsumer extends Fetcher {
+  readonly reporter: ConsumerReporter;
+  /** Queues an error for the next poll to throw. */
+  reportError(error: unknown): void;
+  /** Called when the member has left its group because the application exceeded `max.poll.interval.ms`. */
+  timedOut(error: MoldauError): void;
+  /** Called after a revocation has ended. */
+  released(): void;
+  /**
+   * Whether a stream or a transactional run is reading. They promise to lose no record, so the position at which they
+   * begin in a partition without an offset is committed even without `enable.auto.commit`.
+   */
+  commitsStart(): boolean;
+}
+
+/**
+ * A consumer's membership in its group: it joins and leaves, and takes over and gives up partitions as the coordinator
+ * assigns them. It has no offsets of its own. Those are in the `PartitionProgress` of each held partition.
+ */
 export class GroupSession {
+  readonly held: HeldPartitions;
   readonly input: TransactionInput;
-  readonly automatic: AutomaticCommits;
-  readonly running: RunRecords;
   readonly streamed: StreamedRecords;
+  readonly automatic: AutomaticCommits;
   readonly #parts: ClientParts;
   readonly #options: GroupOptions;
   readonly #consumer: SessionConsumer;
   readonly #coordinator: Coordinator;
   readonly #member: GroupMember;
-  readonly #held: HeldPartitions;
   readonly #commits: OffsetCommits;
-  /** The partitions from which the last poll delivered records that are not processed yet. */
-  readonly #lastPoll = new Set<HeldPartition>();
-  /** Seeks by partition name, for partitions whose assignment is not complete yet. */
-  readonly #pendingSeeks = new Map<string, StartingPoint>();
   readonly #named: NamedPartitions;
-  /** The names of all partitions that this member has ever owned. */
-  readonly #everHeld = new Set<string>();
   readonly #hooks: RebalanceHooks;
   readonly #pollTimer: PollTimer;
-  #waiting: (() => void)[] = [];
+  /** The partitions that the member should own, by name. */
+  #target: ReadonlyMap<string, GroupPartition> = new Map();
+  /** Seeks by partition name, for partitions whose assignment is not complete yet. */
+  readonly #pendingSeeks = new Map<string, StartingPoint>();
   #isClosed = false;
 
   constructor(parts: ClientParts, options: GroupOptions, consumer: SessionConsumer) {
     const { group, topics, pattern, partitions } = options;
+    const joins = partitions.length === 0;
     this.#parts = parts;
     this.#options = options;
     this.#consumer = consumer;
     this.#coordinator = new Coordinator('group', group, parts);
-    this.#held = new HeldPartitions({
-      take: (taken) => this.#takeOver(taken),
-      release: (surplus) => this.#release(surplus),
-      released: () => {
-        this.#member.changed();
-        consumer.released();
-      },
-    });
+    this.held = new HeldPartitions(consumer);
     this.#member = new GroupMember(parts, this.#coordinator, {
-      subscription: partitions.length > 0 ? undefined : { topics, pattern },
-      held: () => this.#held,
-      assigned: (assigned) => this.#held.assign(assigned),
+      subscription: joins ? { topics, pattern } : undefined,
+      held: () => this.held,
+      assigned: (assigned) => this.#assign(assigned),
       lost: () => this.#lose(),
       failed: (error) => {
         this.#lose();
@@ -75,55 +90,28 @@ export class GroupSession {
     });
     this.#named = new NamedPartitions(partitions);
     this.#named.update(parts.metadata.view);
-    this.#commits = new OffsetCommits(parts, this.#member, ({ partition, offset }) => {
-      partition.committed = offset;
-    });
+    this.#commits = new OffsetCommits(parts, this.#member);
     this.#hooks = new RebalanceHooks(parts, consumer.reportError);
     this.#pollTimer = new PollTimer(parts, {
-      isMember: () => this.#member.isActive && partitions.length === 0,
+      isMember: () => this.#member.isActive && joins,
       expired: (isRun) => this.#onPollTimeout(isRun),
     });
-    this.running = new RunRecords(this.#held, () => this.#wake());
-    this.streamed = new StreamedRecords({
-      ports: parts.ports,
-      held: this.#held,
-      rewind: (held, offset) => this.#rewind(held, offset),
-      wake: () => this.#wake(),
-      progressed: () => this.#pollTimer.progressed(),
-    });
-    this.input = this.#newTransactionInput();
-    this.automatic = this.#newAutomaticCommits();
-  }
-
-  #newAutomaticCommits(): AutomaticCommits {
-    return new AutomaticCommits(this.#parts, {
-      group: this.#options.group,
+    this.input = new TransactionInput(this.held, consumer, parts.configuration['enable.auto.commit']);
+    this.streamed = new StreamedRecords(parts.ports, this.held, this.#pollTimer);
+    this.automatic = new AutomaticCommits(parts, {
+      group,
+      joins,
+      member: this.#member,
+      held: this.held,
       commits: this.#commits,
-      joins: this.#options.partitions.length === 0,
-      isActive: () => this.#member.isActive,
-      dirty: () => this.#dirty(false),
-      failed: (error) => this.#consumer.reporter.commitFailed(error),
-    });
-  }
-
-  #newTransactionInput(): TransactionInput {
-    return new TransactionInput({
-      ...this.#consumer,
-      held: this.#held,
-      commitsAutomatically: this.#parts.configuration['enable.auto.commit'],
-      lastPoll: this.#lastPoll,
-      isFromLostAssignment: (held, offset) => this.#isFromLostAssignment(held, offset),
-      rewind: (held, offset) => this.#rewind(held, offset),
-      committed: (commit) => {
-        commit.partition.committed = commit.offset;
-        this.#protectCommit(commit);
-      },
+      reporter: consumer.reporter,
+      commitsStart: consumer.commitsStart,
     });
   }
 
   /** Whether the member has joined the group and has no partitions. */
   get isIdle(): boolean {
-    return this.#member.isActive && this.#member.epoch > 0 && this.#held[Symbol.iterator]().next().done === true;
+    return this.#member.isActive && this.#member.epoch > 0 && this.held[Symbol.iterator]().next().done === true;
   }
 
   /** Whether the member is trying to join the group. */
@@ -134,8 +122,8 @@ export class GroupSession {
   /** A named partition whose topic was created again is revoked and assigned again, as that of a member is. */
   metadataChanged(view: ClusterView): void {
     if (!this.#named.update(view) || !this.#member.isActive || this.#isClosed) return;
-    for (const held of this.#held) if (held.topicId.length === 0) held.topicId = this.#named.idOf(held.topic);
-    this.#held.assign(this.#named.all);
+    for (const held of this.held) held.identify(this.#named.idOf(held.topic));
+    this.#assign(this.#named.all);
   }
 
   /** The application waits for records, so `max.poll.interval.ms` does not apply until `pollEnded`. */
@@ -164,18 +152,7 @@ export class GroupSession {
    * taken from the buffer, or an automatic commit could cover them too early.
    */
   markDelivered(records: readonly ConsumerRecord[]): void {
-    for (let next = 0; next < records.length; ) {
-      const first = records[next]!;
-      const held = this.#held.get(first);
-      for (; records[next]?.partition === first.partition && records[next]!.topic === first.topic; next++)
-        if (held !== undefined) RecordOrigin.set(records[next]!, held.delivered.generation);
-      if (held === undefined) continue;
-      held.deliver(first.offset, records[next - 1]!.offset);
-      held.records.add(first.offset); // A poll's records are marked as processed together, so one offset is enough.
-      if (this.#lastPoll.has(held)) continue;
-      this.#lastPoll.add(held);
-      held.records.begin();
-    }
+    this.held.deliverPoll(records);
     this.input.polled();
   }
 
@@ -187,8 +164,8 @@ export class GroupSession {
     this.streamed.rewind();
     if (isDone) {
       this.input.movingOn();
-      this.#finishAll();
-    } else this.#rewindLastPoll();
+      this.held.finishPoll();
+    } else this.held.abandonPoll();
     this.input.rewindFailed();
   }
 
@@ -200,32 +177,7 @@ export class GroupSession {
 
   /** Where the next poll rewinds this partition to, because a transaction has failed. */
   rewindOffset(partition: TopicPartition): number | undefined {
-    return this.#held.get(partition)?.delivered.rewindOffset;
-  }
-
-  /** Marks all records of the last poll as processed. */
-  #finishAll(): void {
-    if (this.#lastPoll.size === 0) return;
-    for (const { records } of this.#lastPoll) records.endAll();
-    this.#lastPoll.clear();
-    this.#wake();
-  }
-
-  /** Rewinds to the records of the last poll, which the application has not finished. */
-  #rewindLastPoll(): void {
-    for (const held of this.#lastPoll) {
-      const offset = held.records.first;
-      if (offset === undefined) continue; // The application has called `seek` meanwhile.
-      held.records.end(offset, false);
-      if (held.state === 'held') this.#rewind(held, offset);
-    }
-    this.#lastPoll.clear();
-    this.#wake();
-  }
-
-  #rewind(held: HeldPartition, offset: number): void {
-    held.rewind(offset);
-    this.#consumer.handle({ type: 'seek', topic: held.topic, partition: held.partition, to: { offset } });
+    return this.held.get(partition)?.rewindOffset;
   }
 
   /**
@@ -233,7 +185,7 @@ export class GroupSession {
    * UNKNOWN_MEMBER_ID if the partition is not assigned.
    */
   seek(partition: TopicPartition, to: StartingPoint): boolean {
-    const held = this.#held.get(partition);
+    const held = this.held.get(partition);
     if (held?.isAnnounced) {
       held.seek();
       return true;
@@ -250,56 +202,14 @@ export class GroupSession {
    * restarted consumer would otherwise apply `auto.offset.reset` again and could skip records.
    */
   located(partition: TopicPartition): void {
-    if (this.#held.get(partition)?.committed === -1) void this.automatic.commit();
+    if (this.held.get(partition)?.committed === -1) void this.automatic.commit();
   }
 
   /** Commits these offsets, or else all processed records and those of the last poll. */
   async commit(offsets?: readonly NamedOffset[]): Promise<void> {
-    if (offsets === undefined) {
-      for (const partition of this.#lastPoll) if (partition.state === 'gone') throw notHeld(partition);
-      for (const { delivered } of this.#lastPoll) delivered.clearImplicitFailures();
-      this.#finishAll();
-      return this.#commitExplicitly(this.#dirty(true));
-    }
-    const commits = offsets.map(({ offset, [commitDetails]: details, ...target }) => {
-      const partition = this.#held.get(target);
-      if (partition === undefined || (details && details.topicId !== uuidFromBytes(partition.topicId)))
-        throw notHeld(target);
-      checkOffset(target, offset);
-      if (this.#isFromLostAssignment(partition, offset)) throw assignmentLost(target);
-      return { ...this.#commitOf(partition, offset), ...(details && { details }) };
-    });
-    return this.#commitExplicitly(commits);
-  }
-
-  /**
-   * Whether the offset seems to date from before this member lost and regained the partition. Committing it could undo
-   * another member's progress. This is a heuristic for plain offsets and copied records, which have no `RecordOrigin`.
-   */
-  #isFromLostAssignment(held: HeldPartition, offset: number): boolean {
-    if (!held.isAnnounced) return this.#everHeld.has(partitionName(held));
-    const isBehind = offset < held.regainedAt;
-    if (this.#lastPoll.has(held)) return isBehind;
-    const hasPredecessor = this.#lastPoll.values().some((old) => old.state === 'gone' && this.#held.get(old) === held);
-    // `onAssigned` may commit while the partition is still in the state `taking`.
-    return held.state === 'taking' ? isBehind && hasPredecessor : isBehind || hasPredecessor;
-  }
-
-  #commitOf(partition: HeldPartition, offset: number): Commit {
-    return { partition, offset, leaderEpoch: this.#consumer.leaderEpochBefore(partition, offset) };
-  }
-
-  #commitExplicitly(commits: readonly Commit[]): Promise<void> {
-    for (const commit of commits) this.#protectCommit(commit);
+    const commits = offsets === undefined ? this.held.commitsOfAll() : this.held.commitsOf(offsets);
+    for (const commit of commits) this.held.acceptCommit(commit);
     return this.#commits.commit(commits);
-  }
-
-  /** Prevents an automatic commit from undoing the application's commit of records that were already delivered. */
-  #protectCommit({ partition, offset }: Commit): void {
-    const doneBelow = Math.min(offset, this.#consumer.position(partition) ?? -1);
-    partition.records.doneBelow(doneBelow);
-    partition.delivered.committed(doneBelow);
-    if (partition.doneTo >= 0) partition.doneTo = offset;
   }
 
   /**
@@ -333,15 +243,8 @@ export class GroupSession {
     this.#consumer.wake();
   }
 
-  /** Ignores a record from before its partition was lost, because another member may have committed beyond it. */
   commitLater(record: ConsumerRecord): void {
-    const held = this.#held.get(record);
-    const assignment = RecordOrigin.of(record)?.delivered.assignment;
-    if (held === undefined || assignment?.state === 'gone') return;
-    if (assignment === undefined && this.#isFromLostAssignment(held, record.offset)) return;
-    this.automatic.resume();
-    held.doneTo = Math.max(held.doneTo, record.offset + 1);
-    if (held.doneTo > (held.delivered.uncommitted?.from ?? held.doneTo)) held.delivered.committed(held.doneTo);
+    if (this.held.mark(record)) this.automatic.resume();
   }
 
   committed(partitions: readonly TopicPartition[], isWanted: () => boolean): Promise<CommittedOffsets> {
@@ -354,7 +257,7 @@ export class GroupSession {
 
   /** Commits the processed records, and leaves the group. */
   async close(): Promise<void> {
-    const held = [...this.#held].filter(({ state }) => state === 'held');
+    const held = [...this.held].filter(({ state }) => state === 'held');
     if (this.#member.isActive) await this.#revoke(held);
     this.#forget();
     await this.#member.leave();
@@ -370,18 +273,37 @@ export class GroupSession {
     this.#isClosed = true;
     this.#pollTimer.stop();
     this.automatic.stop();
-    this.#held.lose();
-    this.#wake();
+    this.#dropAll();
   }
 
   #join(): void {
     this.#member.join();
     this.automatic.schedule();
-    if (this.#options.partitions.length > 0) this.#held.assign(this.#named.all);
+    if (this.#options.partitions.length > 0) this.#assign(this.#named.all);
   }
 
-  async #takeOver(partitions: readonly HeldPartition[]): Promise<void> {
-    const taking = () => partitions.filter(({ state }) => state === 'taking');
+  #assign(partitions: readonly GroupPartition[]): void {
+    this.#target = new Map(partitions.map((partition) => [partitionName(partition), partition]));
+    this.#reconcile();
+  }
+
+  /** Moves the held partitions toward the target assignment, one step at a time per partition. */
+  #reconcile(): void {
+    const surplus = [...this.held].filter((held) => {
+      const isWanted = this.#target.get(partitionName(held))?.topicId.equals(held.topicId) === true;
+      return !isWanted && (held.isTaking || held.state === 'held');
+    });
+    const missing = [...this.#target.values()]
+      .filter((target) => this.held.get(target) === undefined)
+      .map((target) => this.held.add(target));
+    for (const held of surplus) held.release();
+    if (missing.length > 0) void this.#takeOver(missing);
+    if (surplus.length > 0) void this.#release(surplus).then(() => this.#released(surplus));
+  }
+
+  /** Fetches the committed offsets, calls `onAssigned`, and starts to deliver records. */
+  async #takeOver(partitions: readonly PartitionProgress[]): Promise<void> {
+    const taking = () => partitions.filter(({ isTaking }) => isTaking);
     const member = () => ({ id: this.#member.id, epoch: this.#member.epoch });
     const query = () => ({ partitions: taking(), member: member() });
     let offsets: CommittedOffsets;
@@ -394,10 +316,7 @@ export class GroupSession {
     const taken = taking();
     for (const held of taken) {
       const name = partitionName(held);
-      held.committed = offsets.get(name)?.offset ?? -1;
-      if (this.#everHeld.has(name) && !this.#pendingSeeks.has(name)) held.regainedAt = held.committed;
-      this.#everHeld.add(name);
-      held.isAnnounced = true;
+      this.held.initialize(held, offsets.get(name)?.offset ?? -1, this.#pendingSeeks.has(name));
     }
     const assigned = taken.map(({ topic, topicId, partition, committed }) => {
       const name = partitionName({ topic, partition });
@@ -410,68 +329,61 @@ export class GroupSession {
     });
     this.#consumer.handle({ type: 'assign', partitions: assigned });
     await this.#hooks.callUntilSuccess(this.#options.onAssigned, taking);
-    const ready = taking().filter(({ isAnnounced }) => isAnnounced);
-    for (const held of ready) held.state = 'held';
+    const ready = taking();
+    for (const held of ready) held.hold();
     this.#consumer.reporter.rebalanced('assigned', ready);
     this.#consumer.handle({ type: 'give', partitions: ready });
   }
 
-  async #release(partitions: readonly HeldPartition[]): Promise<void> {
+  /** Stops delivering records, and revokes the partitions. It takes at most `max.poll.interval.ms`. */
+  async #release(partitions: readonly PartitionProgress[]): Promise<void> {
     this.#consumer.handle({ type: 'withhold', partitions });
     let timer: Timer | undefined;
     const timeIsUp = new Promise<void>((resolve) => {
       timer = runAfter(this.#parts.ports, this.#pollTimer.intervalMs, resolve);
     });
     const streamsReleased = this.streamed.releasing(partitions);
-    await Promise.race([timeIsUp, this.#finished(partitions).then(() => this.#revoke(partitions))]);
+    await Promise.race([timeIsUp, this.held.finished(partitions).then(() => this.#revoke(partitions))]);
     timer?.cancel();
     streamsReleased();
-    this.#unassign(partitions.filter(({ state }) => state === 'releasing'));
+    this.#unassign(partitions.filter(({ state }) => state !== 'gone'));
+  }
+
+  #released(partitions: readonly PartitionProgress[]): void {
+    for (const held of partitions) this.held.remove(held);
+    this.#reconcile(); // A released partition may have been assigned to this member again meanwhile.
+    this.#member.changed();
+    this.#consumer.released();
   }
 
   /** A pending seek ends with an assignment by the group, because another member may commit before the next. */
-  #unassign(partitions: readonly HeldPartition[]): void {
+  #unassign(partitions: readonly PartitionProgress[]): void {
     if (this.#options.partitions.length === 0)
       for (const partition of partitions) this.#pendingSeeks.delete(partitionName(partition));
     this.input.leaving(partitions);
     this.#consumer.handle({ type: 'unassign', partitions });
   }
 
-  /** Resolves when the application has finished the records that it has started in these partitions. */
-  async #finished(partitions: readonly HeldPartition[]): Promise<void> {
-    while (partitions.some(({ records, state }) => records.isInProgress && state !== 'gone'))
-      await new Promise<void>((resolve) => this.#waiting.push(resolve));
-  }
-
-  async #revoke(partitions: readonly HeldPartition[]): Promise<void> {
-    const known = partitions.filter(({ isAnnounced, state }) => isAnnounced && state !== 'gone');
+  async #revoke(partitions: readonly PartitionProgress[]): Promise<void> {
+    const known = partitions.filter(({ isAnnounced }) => isAnnounced);
     await this.#hooks.call(this.#options.onRevoked, known);
     await this.automatic.commit(known); // Uncommitted records are delivered again.
     this.#consumer.reporter.rebalanced('revoked', known);
   }
 
   #lose(): void {
-    const lost = this.#held.lose();
-    this.#wake();
+    const known = [...this.held].filter(({ isAnnounced }) => isAnnounced);
+    const lost = this.#dropAll();
     if (lost.length === 0) return;
     this.#consumer.reporter.rebalanced('lost', lost);
     this.#unassign(lost);
-    void this.#hooks.call(
-      this.#options.onLost,
-      lost.filter(({ isAnnounced }) => isAnnounced),
-    );
+    void this.#hooks.call(this.#options.onLost, known);
   }
 
-  /** The offsets that changed since the last commit. With `all`, processed records count even without auto-commit. */
-  #dirty(all: boolean): Commit[] {
-    const isAllDone = all || this.#parts.configuration['enable.auto.commit'];
-    return [...this.#held].flatMap((partition) => {
-      if (!partition.isAnnounced || (partition.transactions > 0 && !all)) return [];
-      const isDone = isAllDone || (partition.committed === -1 && this.#consumer.commitsStart());
-      const done = isDone ? (partition.records.first ?? this.#consumer.position(partition) ?? -1) : -1;
-      const offset = Math.max(Math.min(done, partition.delivered.commitLimit(!all)), partition.doneTo);
-      return offset < 0 || offset === partition.committed ? [] : this.#commitOf(partition, offset);
-    });
+  /** Drops all partitions without revoking them, and returns them. */
+  #dropAll(): PartitionProgress[] {
+    this.#target = new Map();
+    return this.held.clear();
   }
 
   /** Leaves the group because the application has exceeded `max.poll.interval.ms`, so that other members can take over. */
@@ -487,12 +399,5 @@ export class GroupSession {
     this.#lose();
     void this.#member.leave();
     this.#consumer.reportError(error);
-  }
-
-  #wake(): void {
-    const waiting = this.#waiting;
-    if (waiting.length === 0) return;
-    this.#waiting = [];
-    for (const resolve of waiting) resolve();
   }
 }

@@ -1,7 +1,7 @@
 import { partitionName } from '@moldau/core';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../../record.ts';
-import { type GroupPartition, NO_TOPIC_ID } from './held-partition.ts';
+import { type GroupPartition, NO_TOPIC_ID } from './group-member.ts';
 
 type Named = TopicPartition & { readonly from?: StartingPoint | undefined };
 

@@ -13,10 +13,10 @@ import { commitChannel } from '../../diagnostics.ts';
 import { type Authenticated, permissionHint } from '../../required-permission.ts';
 import type { CommitDetails } from './commit-details.ts';
 import type { GroupMember, OffsetError } from './group-member.ts';
-import type { HeldPartition } from './held-partition.ts';
+import type { PartitionProgress } from './partition-progress.ts';
 
 export interface Commit {
-  readonly partition: HeldPartition;
+  readonly partition: PartitionProgress;
   readonly offset: number;
   /** The leader epoch of the record before the offset, or a later epoch. It is -1 if unknown. */
   readonly leaderEpoch: number;
@@ -41,7 +41,6 @@ export const MISSING_TOPIC_GRACE_MS = 2000;
 export class OffsetCommits {
   readonly #parts: ClientParts;
   readonly #member: GroupMember;
-  readonly #committed: (commit: Commit) => void;
   #next = new Map<string, Commit>();
   #waiting: Waiting[] = [];
   /** Their partitions were lost during a backoff. A member that has rejoined would overwrite a later owner's offset. */
@@ -49,10 +48,9 @@ export class OffsetCommits {
   #isSending = false;
   #last: Promise<void> = Promise.resolve();
 
-  constructor(parts: ClientParts, member: GroupMember, committed: (commit: Commit) => void) {
+  constructor(parts: ClientParts, member: GroupMember) {
     this.#parts = parts;
     this.#member = member;
-    this.#committed = committed;
   }
 
   /** Resolves when all these offsets are committed, and otherwise rejects with the first MoldauError. */
@@ -113,7 +111,7 @@ export class OffsetCommits {
       for (const [name, commit] of commits) {
         const error = errors.get(name);
         const isGone = commit.partition.state === 'gone' || (isGraceOver && error?.error === 'UNKNOWN_TOPIC_ID');
-        if (error === undefined) this.#committed(commit);
+        if (error === undefined) commit.partition.stored(commit.offset);
         else if (isGone || isLate || !isTransient(error)) failed.set(name, error);
         else continue;
         commits.delete(name);

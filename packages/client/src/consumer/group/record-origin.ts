@@ -1,5 +1,5 @@
 import type { ConsumerRecord } from '../../record.ts';
-import type { Generation } from './delivered-records.ts';
+import type { Generation } from './partition-progress.ts';
 
 /** A constructor that returns its argument lets a subclass add private fields to an existing object. */
 class ExistingObject {

@@ -4,32 +4,29 @@ import { TransactionScope } from '../../producer/transaction-scope.ts';
 import type { ConsumerRecord, TopicPartition } from '../../record.ts';
 import { assignmentLost, notHeld } from './assignment-errors.ts';
 import { checkOffset, type NamedOffset } from './commit-details.ts';
-import type { DeliveredRecords, Generation, OffsetRange } from './delivered-records.ts';
-import type { HeldPartition } from './held-partition.ts';
-import type { HeldPartitions } from './held-partitions.ts';
-import type { Commit } from './offset-commits.ts';
+import type { Fetcher, HeldPartitions } from './held-partitions.ts';
+import type { Certainty, Delivery, Generation, OffsetRange, PartitionProgress } from './partition-progress.ts';
 import { RecordOrigin } from './record-origin.ts';
 
-/** What `TransactionInput` needs from the group session. */
-export interface InputSession {
-  readonly held: HeldPartitions;
-  readonly commitsAutomatically: boolean;
-  /** The partitions of the last poll, until the application polls again or commits. */
-  readonly lastPoll: ReadonlySet<HeldPartition>;
-  /** Whether this offset was reached under an earlier assignment of the partition. */
-  isFromLostAssignment(held: HeldPartition, offset: number): boolean;
-  position(partition: TopicPartition): number | undefined;
-  leaderEpochBefore(partition: TopicPartition, offset: number): number;
-  committed(commit: Commit): void;
-  rewind(held: HeldPartition, offset: number): void;
-  /** Wakes a waiting poll, so that it performs any pending rewind. */
-  wake(): void;
-}
+/** What the application's calls have shown about the consumer's part in transactions. It only moves down this list. */
+type Role =
+  | 'unknown'
+  /** The application has polled again without committing the previous poll's records. */
+  | 'bystander'
+  /** The consumer has been passed to `tx.commit`. */
+  | 'committer'
+  /** The consumer has been passed as the `consumer` option of a transaction. */
+  | 'bound';
 
-interface Input {
-  readonly generation: Generation;
-  readonly range: OffsetRange;
-}
+/**
+ * The state of the uncommitted records that the application may still hold. `lost` is the first partition that was
+ * revoked or lost with such records. While there is one, `tx.commit(consumer)` of a bound consumer fails.
+ */
+type Uncommitted =
+  | { readonly is: 'intact'; readonly lost?: undefined }
+  | { readonly is: 'incomplete'; readonly lost: TopicPartition }
+  /** A transaction on them has failed, so the application starts over with its next poll, which makes them `intact`. */
+  | { readonly is: 'discarded'; readonly lost: TopicPartition | undefined };
 
 export type InputOffsets = Pick<HandedOver, 'offsets' | 'verify' | 'ended'>;
 
@@ -40,20 +37,13 @@ export type InputOffsets = Pick<HandedOver, 'offsets' | 'verify' | 'ended'>;
  * transaction with the same records.
  */
 export class TransactionInput {
-  readonly #session: InputSession;
-  /** True once this consumer has been passed to `tx.commit`, or as the `consumer` option of a transaction. */
-  #isTransactional = false;
-  #isBound = false;
-  /** True once the application has polled again without committing the previous poll's records. */
-  #advancesWithoutCommits = false;
+  readonly #held: HeldPartitions;
+  readonly #fetcher: Fetcher;
+  readonly #commitsAutomatically: boolean;
+  #role: Role = 'unknown';
+  #uncommitted: Uncommitted = { is: 'intact' };
+  /** Whether a partition may have failed records. It saves each poll a search of all partitions. */
   #mayNeedRewind = false;
-  /**
-   * A partition that was revoked or lost while it had uncommitted records. The application may still hold those
-   * records, so `tx.commit(consumer)` without `records` fails if the consumer was passed as a transaction's `consumer`
-   * option.
-   */
-  #lost: TopicPartition | undefined;
-  #hasFailedSincePoll = false;
   /**
    * Errors about records that are already being redelivered. A transaction that fails with one needs no further rewind.
    */
@@ -62,37 +52,38 @@ export class TransactionInput {
    * For each pending transaction: the records of the last poll before it was called, and those that its function
    * polled.
    */
-  readonly #claimed = new WeakMap<Claim, Input[]>();
+  readonly #claimed = new WeakMap<Claim, Delivery[]>();
   /** For each transaction, the offset range per partition that its `tx.commit` calls have named so far. */
-  readonly #covered = new WeakMap<TransactionScope, Map<DeliveredRecords, OffsetRange>>();
+  readonly #covered = new WeakMap<TransactionScope, Map<PartitionProgress, Delivery>>();
 
-  constructor(session: InputSession) {
-    this.#session = session;
+  constructor(held: HeldPartitions, fetcher: Fetcher, commitsAutomatically: boolean) {
+    this.#held = held;
+    this.#fetcher = fetcher;
+    this.#commitsAutomatically = commitsAutomatically;
   }
 
   /** Called before the records of the last poll are marked as processed. */
   movingOn(): void {
-    if (this.#advancesWithoutCommits || this.#mayNeedRewind) return;
-    this.#advancesWithoutCommits = this.#session.lastPoll.size > 0;
+    if (this.#role === 'unknown' && !this.#mayNeedRewind && this.#held.lastPoll.size > 0) this.#role = 'bystander';
   }
 
   /** Called when these partitions are revoked or lost. */
-  leaving(partitions: readonly HeldPartition[]): void {
-    this.#lost ??= partitions.find(({ delivered }) => delivered.uncommitted !== undefined);
+  leaving(partitions: readonly PartitionProgress[]): void {
+    const { is, lost = partitions.find(({ uncommitted }) => uncommitted !== undefined) } = this.#uncommitted;
+    if (lost !== undefined) this.#uncommitted = { is: is === 'intact' ? 'incomplete' : is, lost };
   }
 
   /** Seeks back to the records of failed transactions. Called before a poll takes records. */
   rewindFailed(): void {
-    if (this.#hasFailedSincePoll) this.#lost = undefined;
-    this.#hasFailedSincePoll = false;
+    if (this.#uncommitted.is === 'discarded') this.#uncommitted = { is: 'intact' };
     if (!this.#mayNeedRewind) return;
     this.#mayNeedRewind = false;
-    for (const held of this.#session.held) {
-      const offset = held.delivered.rewindOffset;
+    for (const held of this.#held) {
+      const offset = held.rewindOffset;
       if (offset === undefined) continue;
       // Another transaction is about to commit offsets of this partition, perhaps those of the failed records.
-      if (held.transactions > 0) this.#mayNeedRewind = true;
-      else this.#session.rewind(held, offset);
+      if (held.isInTransaction) this.#mayNeedRewind = true;
+      else this.#held.rewind(held, offset);
     }
   }
 
@@ -101,9 +92,10 @@ export class TransactionInput {
    * partition is rewound to its last commit.
    */
   bind(): Claim {
-    this.#isBound = this.#isTransactional = true;
+    this.#role = 'bound';
     return this.#claim((_, error) => {
-      this.#fail(this.#staleRejections.has(error as object) ? [] : this.#uncommitted(), true);
+      const isStale = this.#staleRejections.has(error as object);
+      this.#fail(isStale ? [] : [...this.#held].flatMap(({ uncommitted }) => uncommitted ?? []), 'certain');
     });
   }
 
@@ -113,9 +105,9 @@ export class TransactionInput {
    * producer has committed before, and this consumer keeps polling without ever taking part in a transaction.
    */
   claim(producerHasCommitted: boolean): Claim | undefined {
-    if (producerHasCommitted && this.#advancesWithoutCommits && !this.#isTransactional) return undefined;
+    if (producerHasCommitted && this.#role === 'bystander') return undefined;
     // If no input was tracked, the transaction may have awaited a poll that began before it, so use the last poll.
-    return this.#claim((inputs) => this.#fail(inputs.length > 0 ? inputs : this.#lastPollInputs(), false));
+    return this.#claim((inputs) => this.#fail(inputs.length > 0 ? inputs : this.#lastPollInputs(), 'presumed'));
   }
 
   /** Called when a poll has delivered records. If the function of a transaction polled, they are part of its input. */
@@ -124,12 +116,12 @@ export class TransactionInput {
     if (inputs !== undefined) this.#addLastPoll(inputs);
   }
 
-  #claim(rejected: (inputs: readonly Input[], error: unknown) => void): Claim {
-    const inputs: Input[] = [];
+  #claim(rejected: (inputs: readonly Delivery[], error: unknown) => void): Claim {
+    const inputs: Delivery[] = [];
     this.#addLastPoll(inputs);
     const release = () => {
       this.#claimed.delete(claim);
-      for (const { generation, range } of inputs) generation.delivered.pending.delete(range);
+      for (const input of inputs) input.generation.progress.unclaim(input);
     };
     const claim: Claim = {
       committed: release,
@@ -142,15 +134,15 @@ export class TransactionInput {
     return claim;
   }
 
-  #addLastPoll(inputs: Input[]): void {
+  #addLastPoll(inputs: Delivery[]): void {
     for (const input of this.#lastPollInputs()) {
-      input.generation.delivered.pending.add(input.range);
+      input.generation.progress.claim(input);
       inputs.push(input);
     }
   }
 
   /** The input of the transaction in whose callback the current code runs, if any. */
-  get #callersInputs(): Input[] | undefined {
+  get #callersInputs(): Delivery[] | undefined {
     const claim = TransactionScope.current?.claims.find((each) => this.#claimed.has(each));
     return claim && this.#claimed.get(claim);
   }
@@ -160,7 +152,7 @@ export class TransactionInput {
    * Throws if committing them could skip or duplicate records.
    */
   handOver(records: readonly ConsumerRecord[] | undefined): InputOffsets {
-    this.#isTransactional = true;
+    if (this.#role !== 'bound') this.#role = 'committer';
     const { ranges: selected, inputs, problem } = records === undefined ? this.#selectAll() : this.#select(records);
     const ranges = this.#withEarlierCalls(selected);
     const isStale = inputs.length === 0;
@@ -168,7 +160,7 @@ export class TransactionInput {
     const rejection = problem ?? skippedRecords(ranges);
     if (rejection !== undefined) {
       if (isStale) this.#staleRejections.add(rejection);
-      this.#fail(inputs, true);
+      this.#fail(inputs, 'certain');
       throw rejection;
     }
     return this.#offsetsOf(ranges, inputs);
@@ -176,22 +168,20 @@ export class TransactionInput {
 
   /** Returns these offsets for a transaction to commit. Throws unless the member owns their partitions. */
   handOverOffsets(offsets: readonly NamedOffset[]): InputOffsets {
-    this.#isTransactional = true;
+    if (this.#role !== 'bound') this.#role = 'committer';
     const ranges = offsets.map(({ offset, ...target }) => {
       checkOffset(target, offset);
-      const held = this.#session.held.get(target);
+      const held = this.#held.get(target);
       if (held === undefined) throw notHeld(target);
-      if (held.state === 'taking' || !held.isAnnounced || offset < held.regainedAt) throw assignmentLost(target);
+      if (held.isTaking || !held.isAnnounced || held.isBehindOtherMember(offset)) throw assignmentLost(target);
       return [held, { from: offset, to: offset }] as const;
     });
     return this.#offsetsOf(new Map(ranges), []);
   }
 
-  #offsetsOf(ranges: Selection['ranges'], inputs: readonly Input[]): InputOffsets {
-    const commits = Array.from(ranges, ([partition, { to: offset }]) => {
-      partition.transactions++;
-      return { partition, offset, leaderEpoch: this.#session.leaderEpochBefore(partition, offset) };
-    });
+  #offsetsOf(ranges: Selection['ranges'], inputs: readonly Delivery[]): InputOffsets {
+    const commits = Array.from(ranges, ([held, { to }]) => this.#held.commitOf(held, to));
+    for (const { partition } of commits) partition.enterTransaction();
     return {
       offsets: commits.map(({ partition: { topic, topicId, partition }, ...commit }) => {
         return { topic, topicId, partition, ...commit };
@@ -200,10 +190,13 @@ export class TransactionInput {
         for (const held of ranges.keys()) if (held.state === 'gone') throw assignmentLost(held);
       },
       ended: (how) => {
-        for (const { partition } of commits) partition.transactions--;
-        if (how !== 'committed') return this.#fail(inputs, true);
-        for (const commit of commits) this.#session.committed(commit);
-        if (this.#mayNeedRewind) this.#session.wake();
+        for (const { partition } of commits) partition.leaveTransaction();
+        if (how !== 'committed') return this.#fail(inputs, 'certain');
+        for (const commit of commits) {
+          commit.partition.stored(commit.offset);
+          this.#held.acceptCommit(commit);
+        }
+        if (this.#mayNeedRewind) this.#fetcher.wake();
       },
     };
   }
@@ -215,86 +208,76 @@ export class TransactionInput {
   #withEarlierCalls(ranges: Selection['ranges']): Selection['ranges'] {
     const scope = TransactionScope.current;
     if (scope === undefined) return ranges;
-    const covered = this.#covered.get(scope) ?? new Map<DeliveredRecords, OffsetRange>();
+    const covered = this.#covered.get(scope) ?? new Map<PartitionProgress, Delivery>();
     this.#covered.set(scope, covered);
-    const merged = new Map<HeldPartition, OffsetRange>();
+    const merged = new Map<PartitionProgress, OffsetRange>();
     for (const [held, range] of ranges) {
-      const earlier = covered.get(held.delivered) ?? range;
+      const last = covered.get(held);
+      const earlier = last === undefined || held.hasSoughtSince(last.generation) ? range : last;
       const both = { from: Math.min(range.from, earlier.from), to: Math.max(range.to, earlier.to) };
-      covered.set(held.delivered, both);
+      covered.set(held, { generation: held.generation, ...both });
       merged.set(held, both);
     }
     return merged;
   }
 
   #select(records: readonly ConsumerRecord[]): Selection {
-    const ranges = new Map<HeldPartition, MutableRange>();
+    const ranges = new Map<PartitionProgress, MutableRange>();
     const generations = new Map<Generation, MutableRange>();
     const claimed = new Map(
-      this.#callersInputs?.map(({ generation }) => [partitionName(generation.delivered.assignment), generation]),
+      this.#callersInputs?.map(({ generation }) => [partitionName(generation.progress), generation]),
     );
     let problem: MoldauError | undefined;
     for (const record of records) {
-      const held = this.#session.held.get(record);
+      const held = this.#held.get(record);
       const origin = RecordOrigin.of(record) ?? outdated(claimed.get(partitionName(record)), record);
       const fault = held === undefined ? () => notHeld(record) : this.#checkRecord(record, held, origin);
       if (fault !== undefined) problem ??= fault();
       else {
         extend(ranges, held!, record.offset);
-        extend(generations, origin ?? held!.delivered.generation, record.offset);
+        extend(generations, origin ?? held!.generation, record.offset);
       }
     }
-    return { ranges, inputs: Array.from(generations, ([generation, range]) => ({ generation, range })), problem };
+    return { ranges, inputs: Array.from(generations, ([generation, range]) => ({ generation, ...range })), problem };
   }
 
   /**
    * Returns undefined if the record may be committed. Otherwise it returns a function that builds the error, because
    * many records may fail and only the first error is used.
    */
-  #checkRecord(record: ConsumerRecord, held: HeldPartition, origin?: Generation): (() => MoldauError) | undefined {
-    const isLost =
-      origin === undefined
-        ? held.state === 'taking' || this.#session.isFromLostAssignment(held, record.offset)
-        : origin.delivered.assignment.state === 'gone';
+  #checkRecord(record: ConsumerRecord, held: PartitionProgress, origin?: Generation): (() => MoldauError) | undefined {
+    const isLost = origin?.isLost ?? (held.isTaking || this.#held.isFromLostAssignment(held, record.offset));
     if (isLost) return () => assignmentLost(record);
     return origin !== undefined && record.offset >= origin.staleFrom ? () => redelivered(record) : undefined;
   }
 
   #selectAll(): Selection {
-    const { held: all, lastPoll } = this.#session;
-    const ranges = new Map<HeldPartition, MutableRange>();
-    const inputs: Input[] = [];
-    for (const held of all) {
-      const { generation, uncommitted } = held.delivered;
-      const to = this.#session.position(held) ?? held.committed;
-      if (!lastPoll.has(held) && (uncommitted === undefined || to === held.committed)) continue;
+    const { lastPoll } = this.#held;
+    const ranges = new Map<PartitionProgress, MutableRange>();
+    const inputs: Delivery[] = [];
+    for (const held of this.#held) {
+      const { committed, uncommitted } = held;
+      const to = this.#fetcher.position(held) ?? committed;
+      if (!lastPoll.has(held) && (uncommitted === undefined || to === committed)) continue;
       if (to >= 0) ranges.set(held, { from: uncommitted?.from ?? to, to });
       // With auto-commit, earlier polls count as processed whatever the outcome of this transaction.
-      const from = this.#session.commitsAutomatically ? held.records.first : uncommitted?.from;
-      if (from !== undefined) inputs.push({ generation, range: { from, to: held.delivered.end } });
+      const input = this.#commitsAutomatically ? held.lastPoll : uncommitted;
+      if (input !== undefined) inputs.push(input);
     }
-    const lost = lastPoll.values().find(({ state }) => state === 'gone') ?? (this.#isBound ? this.#lost : undefined);
+    const lostEarlier = this.#role === 'bound' ? this.#uncommitted.lost : undefined;
+    const lost = lastPoll.values().find(({ state }) => state === 'gone') ?? lostEarlier;
     return { ranges, inputs, problem: lost && assignmentLost(lost) };
   }
 
-  #lastPollInputs(): Input[] {
-    return [...this.#session.lastPoll].flatMap(({ records, delivered }) => {
-      const range = delivered.uncommittedPart({ from: records.first ?? delivered.end, to: delivered.end });
-      return range === undefined ? [] : { generation: delivered.generation, range };
-    });
+  #lastPollInputs(): Delivery[] {
+    return [...this.#held.lastPoll].flatMap(({ uncommittedOfLastPoll }) => uncommittedOfLastPoll ?? []);
   }
 
-  #uncommitted(): Input[] {
-    return [...this.#session.held].flatMap(({ delivered: { generation, uncommitted: range } }) =>
-      range === undefined ? [] : { generation, range },
-    );
-  }
-
-  #fail(inputs: readonly Input[], isExplicit: boolean): void {
-    for (const { generation, range } of inputs) generation.delivered.fail(generation, range, isExplicit);
-    this.#hasFailedSincePoll ||= isExplicit;
+  #fail(inputs: readonly Delivery[], certainty: Certainty): void {
+    for (const input of inputs) input.generation.progress.fail(input, certainty);
+    if (certainty === 'certain') this.#uncommitted = { is: 'discarded', lost: this.#uncommitted.lost };
     this.#mayNeedRewind ||= inputs.length > 0;
-    if (this.#mayNeedRewind) this.#session.wake();
+    if (this.#mayNeedRewind) this.#fetcher.wake();
   }
 }
 
@@ -304,9 +287,9 @@ interface MutableRange {
 }
 
 interface Selection {
-  readonly ranges: ReadonlyMap<HeldPartition, OffsetRange>;
+  readonly ranges: ReadonlyMap<PartitionProgress, OffsetRange>;
   /** What must be delivered again if the transaction fails. */
-  readonly inputs: Input[];
+  readonly inputs: Delivery[];
   readonly problem: MoldauError | undefined;
 }
 
@@ -324,16 +307,14 @@ function extend<Key>(ranges: Map<Key, MutableRange>, key: Key, offset: number): 
  * has since been rewound or lost, so that the record is rejected. Otherwise returns undefined.
  */
 function outdated(claimed: Generation | undefined, { offset }: ConsumerRecord): Generation | undefined {
-  const isOutdated =
-    claimed !== undefined && (offset >= claimed.staleFrom || claimed.delivered.assignment.state === 'gone');
-  return isOutdated ? claimed : undefined;
+  return claimed !== undefined && (offset >= claimed.staleFrom || claimed.isLost) ? claimed : undefined;
 }
 
 const POLL_AGAIN = 'poll again, and process the records of that poll';
 
 function skippedRecords(ranges: Selection['ranges']): MoldauError | undefined {
   for (const [held, { from }] of ranges) {
-    if (!held.delivered.hasFailedBefore(from)) continue;
+    if (!held.hasFailedBefore(from)) continue;
     const what = `committing ${partitionName(held)} at offset ${from} would skip the records of a failed transaction`;
     return new MoldauError('TRANSACTION_ABORTABLE', what, { hint: POLL_AGAIN });
   }

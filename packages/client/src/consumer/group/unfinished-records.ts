@@ -1,19 +1,7 @@
 import { Fifo } from '../../producer/fifo.ts';
-import type { ConsumerRecord } from '../../record.ts';
 
 /** Finished offsets behind an unfinished one are dropped once there are this many, and they are the majority. */
 const COMPACT_AT = 1024;
-
-/** A record that `run` has taken. */
-export interface TrackedRecord {
-  readonly record: ConsumerRecord;
-  /** In a group, the assignment under which the record was polled. */
-  readonly held: { readonly state: string } | undefined;
-  /**
-   * In a group, the tracker of the record's partition at the time of the poll. A seek or a new assignment replaces it.
-   */
-  readonly unfinished: UnfinishedRecords | undefined;
-}
 
 /** The offsets of one partition's delivered records that are not processed yet. They may finish in any order. */
 export class UnfinishedRecords {
