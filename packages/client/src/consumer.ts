@@ -1,3 +1,42 @@
+// The SDK's consumer. This file has its public methods, and connects three parts in `consumer/`:
+//
+//   brokers ─▶ ConsumerMachine ─▶ poll, loop, stream or run ─▶ application
+//                    ▲                       │ delivered            │ processed
+//     assign, seek   │                       ▼                      ▼
+//               GroupSession ─▶ HeldPartitions ─▶ one PartitionProgress each ─▶ OffsetCommits, or a transaction
+//
+// - Fetching: `consumer-machine.ts`. A `PartitionReader` has a partition's position and its buffered records.
+// - Handlers: `consumer-run.ts`, or `transactional-run.ts` for exactly-once processing. `retrier.ts` calls them.
+// - The group: `group/group-session.ts` runs the rebalances, and `group/group-member.ts` sends the heartbeats.
+//   `group/partition-progress.ts` decides which offset may be committed, and `group/transaction-input.ts` which records
+//   a transaction may commit.
+//
+// The states of a member:
+//
+//   | From            | To      | Cause                                           | Its partitions                     |
+//   |-----------------|---------|-------------------------------------------------|------------------------------------|
+//   | outside         | joining | The application reads the consumer              | It has none                        |
+//   | joining         | member  | The coordinator gives it a member epoch         | It has none                        |
+//   | member          | member  | The coordinator sends an assignment             | Some are assigned, others revoked  |
+//   | member          | joining | The coordinator has fenced or removed it        | They are lost                      |
+//   | joining, member | outside | It exceeds `max.poll.interval.ms`, the outcome  | They are lost                      |
+//   |                 |         | of a transaction is unknown, or the coordinator |                                    |
+//   |                 |         | responds with a fatal error                     |                                    |
+//   | any             | closed  | The application calls `close`                   | They are revoked                   |
+//
+//   A consumer with `assignments` never joins. It assigns its partitions to itself, and only commits to the group.
+//
+// The states of each of its partitions, and of the records in it (`group/partition-progress.ts` has all transitions):
+//
+//   initializing ───▶ assigning ───▶ held ───────▶ revoking ─────────────────▶ gone
+//   fetches the       calls          delivers      waits for the application,
+//   committed offset  `onAssigned`   records       calls `onRevoked`, commits
+//
+//   A lost partition is gone at once, without a commit.
+//
+//   buffered ─▶ unfinished ─┬─▶ processed or marked ─────────▶ committed
+//      ▲            │       └─▶ claimed by a transaction ─┬──▶ committed
+//      └── rewind ──┴──────────────── failed ◀────────────┘
 import { EventEmitter } from 'node:events';
 import {
   type ConsumerClientOptions,
