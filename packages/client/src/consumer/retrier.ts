@@ -12,10 +12,9 @@ import { Attempt } from './attempt.ts';
 import type { ConsumerReporter, RecordFailure } from './consumer-reporter.ts';
 import { isDeadLetter } from './dead-letters.ts';
 import type { GroupSession } from './group/group-session.ts';
+import { callWithTimeout, type HandlerTimeout } from './handler-timeout.ts';
 import type { FailureOptions } from './run-options.ts';
 
-/** The longest wait for a handler to end after its timeout. */
-const TIMEOUT_GRACE_MAX_MS = 5000;
 const BACKOFF_MAX_MS = 60_000;
 const NOT_STARTED = new Error('the run no longer waits for the codec, so the record is delivered again');
 
@@ -151,41 +150,34 @@ export class Retrier<Work> {
   }
 
   readonly #call = (work: Work, attempt: Attempt<Work>): unknown => {
-    if (!processChannel.hasSubscribers) return this.#callWithTimeout(work, attempt);
+    if (!processChannel.hasSubscribers) return this.#callHandler(work, attempt);
     const records = this.#kind.recordsOf(work);
     const message = { ...identityOf(this.#host.configuration), records, attempt: attempt.attempt };
-    return traceWrapped(processChannel, message, () => this.#callWithTimeout(work, attempt));
+    return traceWrapped(processChannel, message, () => this.#callHandler(work, attempt));
   };
 
-  /** After the timeout it still waits a little, so that a handler that obeys its signal never overlaps the next one. */
-  #callWithTimeout(work: Work, attempt: Attempt<Work>): unknown {
+  #callHandler(work: Work, attempt: Attempt<Work>): unknown {
     const { timeoutMs } = this.#options;
-    if (timeoutMs === undefined) return this.#kind.call(work, attempt);
-    return new Promise<void>((resolve, reject) => {
-      let timedOut: MoldauError | undefined;
-      const abandon = () => {
-        this.#timeouts.delete(attempt);
-        this.#host.reporter.handlerAbandoned(this.#kind.recordsOf(work)[0]!);
-        reject(timedOut);
-      };
-      const expire = () => {
-        timedOut = registryTimedOut(this.#kind.recordsOf(work), timeoutMs) ?? handlerTimedOut(timeoutMs);
-        this.#timeouts.set(attempt, runAfter(this.#host.ports, Math.min(timeoutMs, TIMEOUT_GRACE_MAX_MS), abandon));
-        Attempt.abort(attempt, timedOut);
-        this.#endDecoding(attempt, timedOut);
-      };
-      this.#timeouts.set(attempt, runAfter(this.#host.ports, timeoutMs, expire));
-      const handled = async () => this.#kind.call(work, attempt);
-      handled()
-        .finally(() => {
-          this.#timeouts.get(attempt)?.cancel();
-          this.#timeouts.delete(attempt);
-        })
-        .then(
-          () => (timedOut === undefined ? resolve() : reject(timedOut)),
-          (error) => reject(timedOut ?? error),
-        );
-    });
+    return timeoutMs === undefined ? this.#kind.call(work, attempt) : this.#callWithin(timeoutMs, work, attempt);
+  }
+
+  async #callWithin(timeoutMs: number, work: Work, attempt: Attempt<Work>): Promise<void> {
+    const timeout: HandlerTimeout = {
+      timeoutMs,
+      after: (ms, expire) => this.#timeouts.set(attempt, runAfter(this.#host.ports, ms, expire)),
+      error: () => registryTimedOut(this.#kind.recordsOf(work), timeoutMs) ?? handlerTimedOut(timeoutMs),
+      abort: (error) => {
+        Attempt.abort(attempt, error);
+        this.#endDecoding(attempt, error);
+      },
+      abandoned: () => this.#host.reporter.handlerAbandoned(this.#kind.recordsOf(work)[0]!),
+    };
+    try {
+      await callWithTimeout(timeout, () => this.#kind.call(work, attempt));
+    } finally {
+      this.#timeouts.get(attempt)?.cancel();
+      this.#timeouts.delete(attempt);
+    }
   }
 
   async #afterFailure(work: Work, error: unknown, attempts: number): Promise<Outcome | 'retry'> {

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { MoldauError } from '@moldau/core';
+import { callWithTimeout, type HandlerTimeout } from '../consumer/handler-timeout.ts';
 import { type ProcessMessage, processChannel, traceWrapped } from '../diagnostics.ts';
 import { andThen } from '../maybe-promise.ts';
 import { awaitsRegistry, registryTimedOut } from '../topic/registry-codecs.ts';
@@ -11,9 +12,6 @@ import type { QueueLoop } from './queue-loop.ts';
 
 type Options = QueueRunOptions<AnyConsumerRecord> & { readonly timeoutMs: number };
 type Failure = { readonly error: unknown };
-
-/** The longest wait for a handler to end after its timeout. */
-const TIMEOUT_GRACE_MAX_MS = 5000;
 
 /** Calls the handler of one `Queue.run` for each job, and turns its outcome into an acknowledgement. */
 export class QueueRun implements QueueLoop {
@@ -73,26 +71,20 @@ export class QueueRun implements QueueLoop {
     return traceWrapped(processChannel, message, () => this.#call(job));
   }
 
-  /** After the timeout it still waits a little, so that a handler that obeys its signal never overlaps its retry. */
   #call(job: ActiveJob): Promise<unknown> {
     const { timeoutMs, handle } = this.#options;
-    return new Promise((resolve, reject) => {
-      let timedOut: MoldauError | undefined;
-      job.after(timeoutMs, () => {
-        timedOut = registryTimedOut([job.record], timeoutMs) ?? jobTimedOut(timeoutMs);
-        job.after(Math.min(timeoutMs, TIMEOUT_GRACE_MAX_MS), () => {
-          this.#host.reporter.handlerAbandoned(job.record);
-          reject(timedOut);
-        });
-        job.abort(timedOut);
-      });
-      const handled = async () =>
-        andThen(job.decode(), (record) => timedOut ?? job.start(() => handle(record, new Context(job))));
-      handled().then(
-        (result) => (timedOut === undefined ? resolve(result) : reject(timedOut)),
-        (error) => reject(timedOut ?? error),
-      );
-    });
+    const timeout: HandlerTimeout = {
+      timeoutMs,
+      after: (ms, expire) => job.after(ms, expire),
+      error: () => registryTimedOut([job.record], timeoutMs) ?? jobTimedOut(timeoutMs),
+      abort: (error) => job.abort(error),
+      abandoned: () => this.#host.reporter.handlerAbandoned(job.record),
+    };
+    return callWithTimeout(timeout, (hasTimedOut) =>
+      andThen(job.decode(), (record) =>
+        hasTimedOut() ? undefined : job.start(() => handle(record, new Context(job))),
+      ),
+    );
   }
 
   #finish(job: ActiveJob, failure: Failure | undefined, result?: unknown): void {

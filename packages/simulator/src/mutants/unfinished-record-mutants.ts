@@ -14,7 +14,13 @@ export const unfinishedRecordMutants: readonly Mutant[] = [
   {
     id: 232,
     name: 'a handler that returns after its timeout has succeeded',
-    edits: [{ file: retrier, from: '(timedOut === undefined ? resolve() : reject(timedOut))', to: 'resolve()' }],
+    edits: [
+      {
+        file: 'client/src/consumer/handler-timeout.ts',
+        from: '(timedOut === undefined ? resolve(result) : reject(timedOut))',
+        to: 'resolve(result)',
+      },
+    ],
     test: 'client/src/consumer/retrier.test.ts',
   },
   {
