@@ -16,15 +16,16 @@
 //                  fetched batches: record-buffer.ts. Which partitions are read: assignment.ts. Codecs:
 //                  record-decoder.ts. `stream`: consumer-stream.ts. Reports of stalls: stall-watch.ts. `run`:
 //                  consumer-run.ts, with its options in run-options.ts, concurrency and order in parallel-run.ts,
-//                  timeouts and retries in retrier.ts, and dead-letters.ts. `run` with transactions:
+//                  retries in retrier.ts, timeouts in handler-timeout.ts, and dead-letters.ts. `run` with transactions:
 //                  transactional-run.ts, result-writer.ts.
-// consumer/group/  group-session.ts ties a consumer to its group. Heartbeats: group-member.ts. Rebalances:
-//                  held-partitions.ts, rebalance-hooks.ts. Commits: offset-commits.ts, automatic-commits.ts.
-//                  `max.poll.interval.ms`: poll-timer.ts. The input of transactions: transaction-input.ts.
+// consumer/group/  Rebalances: group-session.ts, rebalance-hooks.ts. Heartbeats: group-member.ts. Which offset of a
+//                  partition may be committed: partition-progress.ts. The last poll and stale offsets:
+//                  held-partitions.ts. Sending commits: offset-commits.ts, automatic-commits.ts.
+//                  `max.poll.interval.ms`: poll-timer.ts. The input of transactions: transaction-input.ts. The
+//                  records of a stream: streamed-records.ts.
 // queue/           Streams to leaders: queue-machine.ts. Prefetching and the renewal of locks: held-locks.ts.
-//                  Acknowledgements: outbox.ts. A job's outcome and backoff: active-job.ts. `run` and its timeout:
-//                  queue-run.ts. `for await`: job-iteration.ts. Rate limits: start-window.ts. Options:
-//                  queue-options.ts.
+//                  Acknowledgements: outbox.ts. A job's outcome and backoff: active-job.ts. `run`: queue-run.ts.
+//                  `for await`: job-iteration.ts. Rate limits: start-window.ts. Options: queue-options.ts.
 // topic/           Typed topics: topic.ts. `json` and the other codecs: codec.ts, parse-json.ts, stringify-json.ts.
 //                  Integers beyond 2^53: validate-exactly.ts, large-integers.ts.
 // admin/           topic-admin.ts, cluster-admin.ts (configs, leaders and replicas), group-admin.ts, queue-admin.ts,
