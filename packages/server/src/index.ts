@@ -54,4 +54,5 @@ export { nodesText, RecoveryFailure } from './recovery/recovery-failure.ts';
 export { recoveryPeers } from './recovery/recovery-peers.ts';
 export { drillRows, restoredRows } from './recovery/stored-recovery.ts';
 export { type Outlet, RegionSender, RegionTraffic } from './region-sender.ts';
+export { acceptsClients, isCaughtUp } from './serving-guards.ts';
 export { watchedState } from './watch/watched-state.ts';

@@ -30,6 +30,7 @@ import {
 import { MoldauNode } from '../node.ts';
 import { checkOwner, storedIdentity } from '../node-identity.ts';
 import { unsupportedNodeWarning } from '../node-versions.ts';
+import { acceptsClients } from '../serving-guards.ts';
 import { initialUsers } from './authentication/initial-users.ts';
 import { NodeAuthentication } from './authentication/node-authentication.ts';
 import { openPortSecurity, type PortSecurity, warnIfOpen } from './authentication/open-port-security.ts';
@@ -466,9 +467,7 @@ function serveClients(
       guard: authentication.grpcAt(name),
     });
     clients[index]!.serve((socket) => {
-      // Without metadata the broker would report that topics do not exist. Disconnect, so that the client tries another
-      // node.
-      if (node.broker?.lifecycle.wasActive === false) return socket.destroy();
+      if (!acceptsClients(node)) return socket.destroy();
       correctLocalAddress(socket);
       const kafka = (socket: Socket) => node.accept(byteStreamOf(socket, options), name, authentication.at(name));
       detectProtocol(

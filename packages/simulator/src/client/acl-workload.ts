@@ -1,4 +1,4 @@
-import { type Offset, type Ports, runAfter, ZERO_UUID } from '@moldau/core';
+import { type Ports, runAfter, ZERO_UUID } from '@moldau/core';
 import type { ApiName, RequestInputOf } from '@moldau/kafka-protocol';
 import { ResourceType } from '@moldau/metadata';
 import { AclResource, isDenial, Operation, Pattern, Permission } from '@moldau/security';
@@ -103,8 +103,7 @@ export class AclWorkload implements Party {
     const member = this.#world.members[this.#pick(this.#world.brokerIds) - 1]!;
     const { running } = member;
     if (running === undefined || this.#stopped) return;
-    // While the node is down, only a copy on its former disk can respond, and that has an older image.
-    const since = running.incarnation.alive ? running.node.loader.image.endOffset : (0 as Offset);
+    const since = running.node.loader.image.endOffset;
     const { name, version, request, required } = this.#pick(this.#probes(`${user}-${++this.#probeCount}`));
     const check = (response: object | undefined) => {
       if (response === undefined || required === undefined || member.running !== running || !this.#isFollowed) return;

@@ -1,5 +1,5 @@
 import { getOrCreate, type Ports, sleep } from '@moldau/core';
-import type { MoldauNode } from '@moldau/server';
+import { isCaughtUp, type MoldauNode } from '@moldau/server';
 import { fail } from '../checks/violation.ts';
 import type { ClusterWorld } from '../cluster/cluster-world.ts';
 import { type CallRegistry, type RegistryReply, startRegistry } from '../cluster/node-registry.ts';
@@ -53,7 +53,7 @@ export class RegistryWorkload implements Party {
 
   async #run(node: MoldauNode, ports: Ports): Promise<void> {
     const { random } = ports;
-    while (!node.isReady) await sleep(ports, ROUND_MS / 10);
+    while (!isCaughtUp(node)) await sleep(ports, ROUND_MS / 10);
     const call = startRegistry(node, ports);
     while (!this.#isStopped) {
       await sleep(ports, ROUND_MS - (this.#world.scheduler.now % ROUND_MS) + random.integer(JITTER_MS));

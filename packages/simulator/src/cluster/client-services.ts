@@ -1,9 +1,12 @@
 import type { Identity, MemoryBudget, Services, StreamAcceptor, Transport } from '@moldau/core';
 import { methods } from '@moldau/rpc';
-import type { MoldauNode, RegionTraffic } from '@moldau/server';
+import { acceptsClients, type MoldauNode, type RegionTraffic } from '@moldau/server';
 import { ACL_USERS } from '../checks/acl-history.ts';
+import type { Incarnation } from '../kernel/incarnation.ts';
 import { SimulatedLane } from '../network/simulated-lane.ts';
+import type { SimulatedNetwork } from '../network/simulated-network.ts';
 import { KAFKA_METHOD, kafkaMethodFor, SimulatedSocket } from '../network/simulated-socket.ts';
+import { CLIENT_PORT } from './node-options.ts';
 
 /** A user of the SDK who is subject to ACLs. */
 export const RESTRICTED_USER: Identity = { principal: 'User:restricted', roles: [] };
@@ -14,11 +17,23 @@ export function asRestrictedUser(transport: Transport): Transport {
   return { open: (address, method, traffic) => transport.open(address, method + AS_RESTRICTED, traffic) };
 }
 
+/** Opens the node's client port. Like the server's, it closes connections until the node accepts clients. */
+export function serveClients(
+  network: SimulatedNetwork,
+  incarnation: Incarnation,
+  node: MoldauNode,
+  regions: RegionTraffic,
+  memory?: MemoryBudget,
+): void {
+  const services = clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, regions, memory);
+  network.listen(incarnation, CLIENT_PORT, services, () => acceptsClients(node));
+}
+
 /**
  * Serves Moldau's RPCs and the Kafka protocol on one port. Two of every three fetch streams simulate a lane, the
  * alternative to gRPC that can send file regions with `sendfile`.
  */
-export function clientServices(
+function clientServices(
   node: MoldauNode,
   localAddress: string,
   regions: RegionTraffic,

@@ -20,7 +20,7 @@ import { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { ORDINARY_NETWORK, SimulatedNetwork } from '../network/simulated-network.ts';
 import { SimulatedStore } from '../store/simulated-store.ts';
 import { notAtRest } from './at-rest.ts';
-import { clientServices } from './client-services.ts';
+import { serveClients } from './client-services.ts';
 import type { ClusterMember, RunningNode } from './cluster-member.ts';
 import { canLoseVote, currentMembers } from './membership.ts';
 import { NodeCopy } from './node-copy.ts';
@@ -376,11 +376,7 @@ export class ClusterWorld implements FaultContext {
     const node = await MoldauNode.start(options, { ...ports, transport, objectStore });
     if (!incarnation.alive) return;
     this.network.listen(incarnation, peerPort, node.peerServices);
-    this.network.listen(
-      incarnation,
-      CLIENT_PORT,
-      clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, this.regions, ports.memory),
-    );
+    serveClients(this.network, incarnation, node, this.regions, ports.memory);
     member.running = { node, incarnation, memory: ports.memory };
     member.directoryId = node.identity.directoryId;
     this.monitor.started(member, member.running);

@@ -4,9 +4,9 @@ import type { Incarnation } from '../kernel/incarnation.ts';
 import type { SimulatedMachine } from '../machine/simulated-machine.ts';
 import type { SimulatedNetwork } from '../network/simulated-network.ts';
 import type { SimulatedStore } from '../store/simulated-store.ts';
-import { clientServices } from './client-services.ts';
+import { serveClients } from './client-services.ts';
 import type { ClusterMember } from './cluster-member.ts';
-import { CLIENT_PORT, type ClusterOptions, nodeOptions } from './node-options.ts';
+import { type ClusterOptions, nodeOptions } from './node-options.ts';
 
 interface Surroundings {
   readonly options: ClusterOptions;
@@ -61,7 +61,7 @@ export class NodeCopy {
     const node = await MoldauNode.start(options, { ...ports, objectStore });
     if (!incarnation.alive) return;
     network.listen(incarnation, member.peerPort, node.peerServices);
-    network.listen(incarnation, CLIENT_PORT, clientServices(node, `${incarnation.name}:${CLIENT_PORT}`, regions));
+    serveClients(network, incarnation, node, regions);
     this.hasOpened = true;
   }
 }

@@ -6,7 +6,7 @@ import { Scheduler } from '../kernel/scheduler.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';
 import { SimulatedMachine } from '../machine/simulated-machine.ts';
 import { SimulatedNetwork } from '../network/simulated-network.ts';
-import { clientServices } from './client-services.ts';
+import { serveClients } from './client-services.ts';
 import { CLIENT_PORT, PEER_PORT } from './node-options.ts';
 
 type Settings = Readonly<Record<string, string | number | boolean>>;
@@ -73,8 +73,7 @@ export class ScriptedNodes {
       const restart = () => void this.scheduler.after(0, incarnation, 'restart in place', () => void reopen());
       const serve = (node: MoldauNode) => {
         serveWhileFounding(node.peerServices);
-        const services = clientServices(node, `${name}:${CLIENT_PORT}`, new RegionTraffic());
-        this.network.listen(incarnation, CLIENT_PORT, services);
+        serveClients(this.network, incarnation, node, new RegionTraffic());
         this.#nodes.set(name, node);
         this.besideNode?.(node, ports);
       };

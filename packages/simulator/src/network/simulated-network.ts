@@ -3,6 +3,7 @@ import type { Incarnation } from '../kernel/incarnation.ts';
 import type { Scheduler } from '../kernel/scheduler.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { type Latency, Link } from './link.ts';
+import { KAFKA_METHOD } from './simulated-socket.ts';
 import { type Interceptor, SimulatedStream } from './simulated-stream.ts';
 
 export interface NetworkOptions {
@@ -27,6 +28,7 @@ export const ORDINARY_NETWORK: NetworkOptions = {
 interface Listener {
   readonly incarnation: Incarnation;
   readonly services: Services;
+  readonly isAccepting: () => boolean;
 }
 
 /** The client sides of all streams between two processes for one kind of traffic. They break together. */
@@ -57,9 +59,12 @@ export class SimulatedNetwork {
     this.#options = options;
   }
 
-  /** Serves on a port of the process's machine until the process ends. */
-  listen(incarnation: Incarnation, port: number, services: Services): void {
-    this.#listeners.set(`${incarnation.name}:${port}`, { incarnation, services });
+  /**
+   * Serves on a port of the process's machine until the process ends. While `isAccepting` returns false, each new
+   * connection is closed before a byte is read.
+   */
+  listen(incarnation: Incarnation, port: number, services: Services, isAccepting = () => true): void {
+    this.#listeners.set(`${incarnation.name}:${port}`, { incarnation, services, isAccepting });
   }
 
   isListening(incarnation: Incarnation): boolean {
@@ -165,6 +170,14 @@ export class SimulatedNetwork {
       if (client.closed) return;
       if (there.cutAt <= arrival || !back.whole)
         return unreachable(`${address} does not respond`, this.#options.silenceMs[0]);
+      if (!listener.isAccepting()) {
+        // A Kafka client has connected by then, whereas a gRPC client still waits for the HTTP/2 handshake.
+        const kind = method.startsWith(KAFKA_METHOD) ? 'unavailable' : 'unreachable';
+        return client.closeAt(this.#scheduler.now + back.delay(), {
+          kind,
+          message: `${address} closed the connection`,
+        });
+      }
       const acceptor = listener.services.get(method);
       if (acceptor === undefined) {
         client.closeAt(this.#scheduler.now + back.delay(), { kind: 'unimplemented', message: method });

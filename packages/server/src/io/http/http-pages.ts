@@ -5,6 +5,7 @@ import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import { httpRequiresAuthentication, type Listeners } from '../../listeners.ts';
 import type { MoldauNode } from '../../node.ts';
 import type { NodeOptions } from '../../node-options.ts';
+import { isCaughtUp } from '../../serving-guards.ts';
 import type { ServeConsole } from '../console/serve-console.ts';
 import { loadLate } from '../load-late.ts';
 import { identityOf } from '../net/socket-identity.ts';
@@ -157,11 +158,9 @@ export class HttpPages {
     return missing === undefined ? undefined : [403, `${missing}\n`];
   }
 
-  /** Until the node has caught up with the metadata once, its users and ACLs may be stale. */
+  /** Stays true if the node later falls behind. */
   #hasCaughtUp(node: MoldauNode): boolean {
-    this.#wasReady ||=
-      node.broker?.lifecycle.wasActive ??
-      (node.isReady && node.loader.loadedOffset >= node.quorum.status().highWatermark);
+    this.#wasReady ||= isCaughtUp(node);
     return this.#wasReady;
   }
 
