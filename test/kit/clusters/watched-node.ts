@@ -45,7 +45,7 @@ export interface ProcessLimits {
   /** The limit of V8's heap, which V8 would otherwise derive from a container's memory. */
   readonly heapMegabytes?: number;
   /**
-   * Makes glibc reuse freed memory for blocks of every size. By default it maps each block above 32 MiB anew, and the
+   * Makes glibc reuse freed memory for blocks of every size. By default it maps each block above 32 MiB again, and the
    * page faults, whose cost depends on the hypervisor, would then be charged to large requests only.
    */
   readonly reusesMemory?: boolean;
