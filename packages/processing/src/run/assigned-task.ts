@@ -1,3 +1,26 @@
+// The life of a task in one process. Task N has partition N of each input and of `NAME.tasks`, which the group may assign
+// at different times. `Assignment` keeps `owned` up to date, and `ProcessingLoop` processes and commits the running tasks.
+//
+//   Phase      The process owns    The task
+//   waiting    some partitions     does nothing
+//   restoring  all partitions      opens its state file and reads its changelogs to their end, with its inputs paused (SP3)
+//   running    all partitions      processes its inputs and commits
+//   closed     no partition        is forgotten once its state file is closed
+//
+//   From                Event                                                      To
+//   closed              The group assigns some of its partitions.                  waiting
+//   closed, waiting     The group assigns the rest.                                restoring
+//   restoring           The restore ends. The consumer seeks and resumes.          running
+//   restoring           The restore meets an outage, and tries again.              restoring
+//   running             A commit is known to have failed. The task rewinds.        running
+//   running             A commit's outcome is unknown, or a poll needs a seek.     restoring
+//   restoring, running  The state is corrupt. The file is cleared.                 restoring
+//   any but closed      Partitions are revoked. A running task commits first.      waiting or closed
+//   any but closed      Partitions are lost. The task commits nothing more.        waiting or closed
+//   any                 The run ends. A running task commits first, if it can.     closed
+//
+// A task stops in two steps, because a round may still be using its state. `stop` takes it out of `running` at once.
+// `reconcile`, between two rounds, then lets it write a checkpoint and close its file. Only after that can a restore begin.
 import { MoldauError, type TopicPartition } from '@moldau/client';
 import type { RestoreProgress, TaskStatus } from '../run-contract.ts';
 import { mayPass } from '../runtime/retry.ts';
