@@ -1,5 +1,5 @@
 // Finds the integers of a JSON text with their digits, and what has become of them in a schema's output. Nothing here is
-// recursive, because JSON.parse takes any depth.
+// recursive, because JSON.parse takes any depth. validate-exactly.ts states the limits of what is concluded from that.
 
 /** The keys that lead to a part of a value. */
 export type Path = readonly PropertyKey[];

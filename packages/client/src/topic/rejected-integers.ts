@@ -1,3 +1,5 @@
+// Guesses from a schema's issues which integers it has rejected, and which form it expects. The standard specifies only an
+// issue's path and message, so the rest depends on the library. No further case belongs here: see validate-exactly.ts.
 import type { JsonInteger, JsonIntegers, Place } from './large-integers.ts';
 import { keysOf, type SchemaIssue } from './standard-schema.ts';
 

@@ -1,3 +1,6 @@
+// Guesses whether an integer's exact form has changed more of a schema's output than its digits. A random default with few
+// values looks like such a change. No further case belongs here: see validate-exactly.ts.
+
 /** A default such as `Date.now()` differs a little between two validations. */
 const RELATIVE_DIFFERENCE_MAX = 1e-6;
 

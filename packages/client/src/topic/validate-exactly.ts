@@ -1,5 +1,12 @@
 // A Standard Schema does not reveal the types of its fields. So it first gets the value of JSON.parse. It gets an integer
 // as a bigint or a string only if it has rejected the number, or if its output has the integer with wrong digits.
+//
+// This is a heuristic, which large-integers.ts, rejected-integers.ts and resembles.ts serve. It sees only a schema's issues
+// and output, in at most eight further validations. So it cannot know the type of a field that accepts the rounded number and
+// hides it, as a transformation, a fallback or a union can. "Large integers" in docs/sdk/typed-topics.md lists the consequences.
+//
+// The rules are final. A further report about integer types is resolved by documentation or by an explicit option, and not by
+// another case here: each case is one more guess, and changes the values that existing schemas receive.
 import { andThen, isPromise } from '../maybe-promise.ts';
 import {
   integersIn,
