@@ -3,6 +3,7 @@ import { Errors, errorInfo, joinAddress, type Uuid, uuidFromBytes, ZERO_UUID } f
 import { KafkaClientError, type KafkaConnection } from '@moldau/kafka-client';
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import type { ConnectionPool } from './connection-pool.ts';
+import { type Ballot, vote } from './topic-vote.ts';
 
 export type Metadata = ResponseOf<'metadata'>;
 export type TopicMetadata = Metadata['topics'][number];
@@ -31,6 +32,7 @@ const TOPIC_IDS_FROM = 10;
 /**
  * Orders the metadata of several brokers, which Kafka's responses leave unordered. A producer discards its sequence
  * numbers when a topic's id changes, so the former id that a lagging broker reports could cause duplicates (KT6).
+ * This class gathers the evidence. topic-vote.ts has the rules, and their limits.
  */
 export class KnownTopics {
   readonly #pool: ConnectionPool;
@@ -91,10 +93,7 @@ export class KnownTopics {
     return true;
   }
 
-  /**
-   * Believes a change if every listed broker that is reachable reports it. They may all lag, so one of them must be
-   * a witness of the known state, or else all listed brokers must respond and the id must not be a former one.
-   */
+  /** Queries the other brokers about the disputed topics, and replaces each one whose change wins the `vote`. */
   async #confirm(
     disputed: readonly TopicMetadata[],
     reporter: KafkaConnection,
@@ -116,25 +115,30 @@ export class KnownTopics {
     const unlisted = [...this.#addresses].filter((address) => !queried.includes(address));
     let unlistedResponses: Map<string, Metadata> | undefined;
     for (const [index, { name, known, current, witnessedId }] of before.entries()) {
-      const reports = Array.from(responses.values(), ({ topics }) => topics[index]!);
-      const id = reports[0] === undefined ? current.id : idIn(reports[0]);
-      const isUnanimous = reports.every((report) => isConclusive(report) && idIn(report) === id);
-      const hasWitness = witnessedId === id || responses.values().some(({ isWitness }) => isWitness[index]);
-      // A witness of a topic's absence may be from before its creation.
-      const isNewer = known.formerIds.has(id) ? hasWitness && current.id !== ZERO_UUID : hasWitness || haveAllResponded;
-      if (known.current !== current || id === current.id || !isUnanimous || !isNewer) continue;
-      // A witness that a stream occupies cannot respond, but it shows that its broker has not restarted.
-      const isBusyWitness = (each: KafkaConnection) => current.witnesses.has(each) && responses.has(each.address);
-      if (!hasWitness && current.id !== ZERO_UUID && unlisted.length > 0 && !this.#open.values().some(isBusyWitness)) {
-        // A lagging broker's list can lack the live brokers, but a live broker's list lacks the fenced ones, which lag. So
-        // the unlisted brokers prevent a change unless they are outnumbered.
+      if (known.current !== current) continue; // A concurrent vote has replaced it.
+      const ballot: Ballot = {
+        currentId: current.id,
+        formerIds: known.formerIds,
+        witnessedId,
+        reports: Array.from(responses.values(), ({ topics, isWitness }) => ({
+          id: isConclusive(topics[index]!) ? idIn(topics[index]!) : undefined,
+          isWitness: isWitness[index]!,
+        })),
+        haveAllResponded,
+        hasOpenWitness: this.#open.values().some((each) => current.witnesses.has(each) && responses.has(each.address)),
+        unlistedIds: unlisted.length === 0 ? [] : 'not-queried',
+      };
+      const verdict = vote(ballot);
+      if (verdict === 'keep') continue;
+      if (verdict === 'query-unlisted') {
         unlistedResponses ??= await this.#pool.queryAll(unlisted, (connection) => readMetadata(connection, names));
-        const dissenting = [...unlistedResponses.values()].filter(({ topics }) => idIn(topics[index]!) === current.id);
-        if (dissenting.length >= reports.length || known.current !== current) continue;
+        const unlistedIds = Array.from(unlistedResponses.values(), ({ topics }) => idIn(topics[index]!));
+        if (known.current !== current || vote({ ...ballot, unlistedIds }) === 'keep') continue;
         for (const address of unlisted) if (!unlistedResponses.has(address)) this.#addresses.delete(address);
       }
+      const reported = Array.from(responses.values(), ({ topics }) => topics[index]!);
       const witnesses = new WeakSet(responses.values().map(({ connection }) => connection));
-      this.#replace(name, known, { id, metadata: reports.reduce(merged), witnesses });
+      this.#replace(name, known, { id: idIn(reported[0]!), metadata: reported.reduce(merged), witnesses });
     }
   }
 

@@ -1,7 +1,7 @@
 import type { Mutant } from './mutant.ts';
 
 const produce = 'kafka-transport/src/produce-stream.ts';
-const topics = 'kafka-transport/src/known-topics.ts';
+const vote = 'kafka-transport/src/topic-vote.ts';
 
 /** Bugs of the SDK over Kafka's protocol. */
 export const kafkaTransportMutants: readonly Mutant[] = [
@@ -44,13 +44,13 @@ export const kafkaTransportMutants: readonly Mutant[] = [
   {
     id: 543,
     name: 'a changed topic id is believed although the brokers disagree',
-    edits: [{ file: topics, from: ' || !isUnanimous', to: '' }],
+    edits: [{ file: vote, from: ' || !isUnanimous', to: '' }],
     test: 'kafka-transport/src/known-topics.test.ts',
   },
   {
     id: 544,
     name: 'a changed topic id is believed although only a lagging broker is reachable',
-    edits: [{ file: topics, from: ' || !isNewer', to: '' }],
+    edits: [{ file: vote, from: "if (!isNewer) return 'keep';", to: '' }],
     test: 'kafka-transport/src/known-topics.test.ts',
   },
   {
