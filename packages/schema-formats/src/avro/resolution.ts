@@ -1,3 +1,5 @@
+// Avro's rules for which type can read which, shared by the registry's comparison and the codec's reader. They are written
+// here because avsc rejects pairs of schemas that Apache Avro accepts.
 import { getOrCreate } from '@moldau/core';
 import { type AvroType, shortName } from './avro-parser.ts';
 

@@ -1,3 +1,5 @@
+// Parses the text of a .proto file into a descriptor. Clients send a file as text or as a descriptor, and both must get one id.
+// protobufjs loses the order of declarations and custom options, so the registry parses and prints the text itself.
 import { create } from '@bufbuild/protobuf';
 import * as wkt from '@bufbuild/protobuf/wkt';
 import { INT32_MAX, pushAll } from '@moldau/core';
