@@ -566,6 +566,9 @@ importers:
       '@moldau/schema-formats':
         specifier: workspace:*
         version: link:../schema-formats
+      '@moldau/schemas':
+        specifier: workspace:*
+        version: link:../schemas
       '@moldau/security':
         specifier: workspace:*
         version: link:../security
@@ -581,9 +584,6 @@ importers:
       agent-base:
         specifier: 9.0.1
         version: 9.0.1
-      avsc:
-        specifier: 5.7.9
-        version: 5.7.9
       http-proxy-agent:
         specifier: 9.1.1
         version: 9.1.1(supports-color@7.2.0)

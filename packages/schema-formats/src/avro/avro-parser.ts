@@ -43,18 +43,24 @@ export interface AvroSchema extends JsonDocument {
   readonly defined: readonly NamedType[];
 }
 
-export function parseAvro({ schema, dependencies }: SchemaSource): AvroSchema {
+/** `allowsUnnamed` admits records, enums and fixed types without a name, which avsc writes and Apache Avro rejects. */
+export function parseAvro({ schema, dependencies }: SchemaSource, { allowsUnnamed = false } = {}): AvroSchema {
   const document = parseDocument(schema);
-  const parser = new AvroParser();
+  const parser = new AvroParser(allowsUnnamed);
   for (const dependency of dependencies) parser.parse(parseDocument(dependency.schema, dependency.name).json);
   return { ...document, ...parser.parse(document.json) };
 }
 
 /** Parses the documents of one schema. A document may use the named types of the earlier ones. */
 class AvroParser {
+  readonly #allowsUnnamed: boolean;
   readonly #named = new Map<string, NamedType>();
   #defined = new Map<string, NamedType>();
   #nextId = 0;
+
+  constructor(allowsUnnamed: boolean) {
+    this.#allowsUnnamed = allowsUnnamed;
+  }
 
   parse(json: Json): { root: AvroType; defined: NamedType[] } {
     this.#defined = new Map();
@@ -84,13 +90,15 @@ class AvroParser {
 
   #define(attributes: JsonObject, enclosing: string, place: string): NamedType {
     const { type: kind, symbols, size, fields } = attributes;
-    if (typeof attributes.name !== 'string') invalid(`the ${kind} in ${place} needs a "name"`);
-    const name = definedName(attributes, enclosing);
+    const isUnnamed = this.#allowsUnnamed && attributes.name === undefined;
+    if (typeof attributes.name !== 'string' && !isUnnamed) invalid(`the ${kind} in ${place} needs a "name"`);
+    const qualified = definedName({ name: kind!, ...attributes }, enclosing);
+    const [name, namespace] = [isUnnamed ? String(kind) : qualified, namespaceOf(qualified)];
     const what = `the ${kind} ${shown(name)}`;
     if (isPrimitive(name)) invalid(`${what} has the name of a primitive type`);
     if (this.#defined.has(name)) invalid(`${what} is defined twice`);
     const earlier = this.#named.get(name);
-    const aliases = aliasesOf(attributes, what).map((alias) => fullName(alias, namespaceOf(name)));
+    const aliases = aliasesOf(attributes, what).map((alias) => fullName(alias, namespace));
     const common = { id: this.#nextId++, attributes, name, aliases };
     let type: NamedType;
     if (kind === 'enum') {
@@ -101,23 +109,25 @@ class AvroParser {
         invalid(`${what} needs a "size" from 0 to ${INT32_MAX}`);
       type = { ...common, kind };
     } else type = { ...common, kind: 'record', fields: new Map() };
-    this.#named.set(name, type);
-    this.#defined.set(name, type);
-    if (type.kind === 'record') this.#addFields(type.fields, fields, name);
+    if (!isUnnamed) {
+      this.#named.set(name, type);
+      this.#defined.set(name, type);
+    }
+    if (type.kind === 'record') this.#addFields(type.fields, fields, name, namespace);
     // Two references may each contain a copy of a type that they share.
     if (earlier !== undefined && layoutOf(earlier) !== layoutOf(type))
       invalid(`${what} has another definition in a reference`);
     return type;
   }
 
-  #addFields(fields: Map<string, Field>, json: Json | undefined, record: string): void {
+  #addFields(fields: Map<string, Field>, json: Json | undefined, record: string, namespace: string): void {
     if (!Array.isArray(json)) invalid(`the record ${shown(record)} needs "fields", an array`);
     for (const attributes of json) {
       if (!isObject(attributes) || typeof attributes.name !== 'string')
         invalid(`each field of ${shown(record)} needs a "name"`);
       const place = `the field ${shown(`${record}.${attributes.name}`)}`;
       if (fields.has(attributes.name)) invalid(`${place} is defined twice`);
-      const type = this.#type(attributes.type, namespaceOf(record), place);
+      const type = this.#type(attributes.type, namespace, place);
       fields.set(attributes.name, { type, attributes, aliases: aliasesOf(attributes, place) });
     }
   }

@@ -1,8 +1,13 @@
+// Reads Avro's binary encoding, for the codec and for the console. It resolves schemas itself, because avsc rejects pairs of
+// a writer's and a reader's schema that Apache Avro accepts.
 import { getOrCreate } from '@moldau/core';
 import { type AvroType, branchName, type Field, readerIndex, typeName } from '@moldau/schema-formats/avro';
 import { at, defaultOf, inUnion, Mismatch, type Union } from './avro-values.ts';
 
 type Read = () => unknown;
+
+/** Returns the function that converts the values of a scalar with a logical type, or undefined to keep them as they are. */
+export type LogicalTypes = (type: AvroType) => ((underlying: never) => unknown) | undefined;
 
 /** Items such as null take no bytes, so a record's length does not limit their number. */
 const EMPTY_ITEMS_MAX = 1_000_000;
@@ -23,12 +28,14 @@ const CONVERSIONS: Readonly<Record<string, (value: never) => unknown>> = {
 /** Reads the data of one writer by the rules of schema resolution, which it shares with the registry. */
 export class AvroReader {
   readonly #reads = new Map<AvroType, Map<AvroType, Read>>();
+  readonly #logicalTypes: LogicalTypes;
   readonly #root: Read;
   #bytes: Buffer | undefined;
   #offset = 0;
   #itemsLeft = 0;
 
-  constructor(writer: AvroType, reader: AvroType) {
+  constructor(writer: AvroType, reader: AvroType, logicalTypes: LogicalTypes = () => undefined) {
+    this.#logicalTypes = logicalTypes;
     this.#root = this.#resolve(writer, reader);
   }
 
@@ -77,8 +84,10 @@ export class AvroReader {
         return reader.attributes.default ?? reject(`${reader.name} has no symbol ${symbol}, and no default`);
       };
     }
-    const read = () => this.#scalar(writer);
-    return writer.kind === reader.kind ? read : () => CONVERSIONS[reader.kind]!(read() as never);
+    const written = () => this.#scalar(writer);
+    const read = writer.kind === reader.kind ? written : () => CONVERSIONS[reader.kind]!(written() as never);
+    const convert = this.#logicalTypes(reader);
+    return convert === undefined ? read : () => convert(read() as never);
   }
 
   /** Several branches may have the writer's name or alias, and Apache Avro requires only that one of them fits. */
@@ -87,10 +96,12 @@ export class AvroReader {
       branchName(branch) === branchName(writer) ? -1 : union.branches.indexOf(branch);
     const branches = matches.toSorted((one, other) => rank(one) - rank(other));
     const reads = branches.map((branch) => this.#resolve(writer, branch));
+    // A converted value does not look like its underlying type, so its branch makes no union ambiguous.
+    const unconverted = { ...union, branches: union.branches.filter((branch) => !this.#logicalTypes(branch)) };
     return () => {
       for (let index = 0, start = this.#offset; ; index++, this.#offset = start)
         try {
-          return inUnion(union, branches[index]!, reads[index]!());
+          return inUnion(unconverted, branches[index]!, reads[index]!());
         } catch (error) {
           this.#itemsLeft -= ATTEMPT_COST;
           if (index === reads.length - 1 || this.#itemsLeft < 0) throw error;

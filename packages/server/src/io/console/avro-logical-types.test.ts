@@ -9,7 +9,8 @@ const bytes = (digits: string) => avro.Type.forSchema('bytes').toBuffer(hex(digi
 const decimal = (scale: number, precision = 38) => ({ type: 'bytes', logicalType: 'decimal', precision, scale });
 const long = (logicalType: string) => ({ type: 'long', logicalType });
 const int = (logicalType: string) => ({ type: 'int', logicalType });
-const decode = (schema: unknown, value: Buffer) => avroDecoder([JSON.stringify(schema)])(value, true);
+const decode = (schema: unknown, value: Buffer) =>
+  avroDecoder({ schema: JSON.stringify(schema), dependencies: [] })(value, true);
 
 function varint(value: bigint): Buffer {
   const out: number[] = [];

@@ -1,14 +1,7 @@
-import avro from 'avsc';
+import { type AvroType, parseAvro } from '@moldau/schema-formats/avro';
+import { AvroReader } from '@moldau/schemas/avro';
 import { AvroTime, NANOS, type TimeKind } from './avro-time.ts';
 import { Decimal, SCALE_MAX } from './decimal.ts';
-
-interface Schema {
-  readonly type?: unknown;
-  readonly logicalType?: unknown;
-  readonly size?: unknown;
-  readonly precision?: unknown;
-  readonly scale?: unknown;
-}
 
 type Convert = (underlying: never) => unknown;
 
@@ -26,42 +19,17 @@ const times = new Map<unknown, readonly [type: string, unit: bigint, kind: TimeK
   ),
 ]);
 
-const bigDecimal = avro.Type.forSchema({
-  type: 'record',
-  name: 'BigDecimal',
-  fields: [
-    { name: 'unscaled', type: 'bytes' },
-    { name: 'scale', type: 'int' },
-  ],
-});
+const BIG_DECIMAL =
+  '{"type":"record","name":"BigDecimal","fields":[{"name":"unscaled","type":"bytes"},{"name":"scale","type":"int"}]}';
+const bigDecimal = parseAvro({ schemaType: 'AVRO', schema: BIG_DECIMAL, dependencies: [] }).root;
+const bigDecimalReader = new AvroReader(bigDecimal, bigDecimal);
 
 /**
- * Returns the avsc type for a schema with a logical type. Returns undefined if the logical type is unknown or invalid,
- * in which case the Avro specification says to use the underlying type.
+ * Returns undefined if the type has no logical type, or an unknown or invalid one. The Avro specification then says to use
+ * the underlying type.
  */
-export function logicalType(schema: Schema, options: object): avro.Type | undefined {
-  const convert = converterOf(schema);
-  if (convert === undefined) return undefined;
-  /** Maps converted values back to their raw form, because avsc encodes a field's default value again. */
-  const underlying = new WeakMap<object, unknown>();
-  class Converted extends avro.types.LogicalType {
-    override _fromValue(value: never): unknown {
-      const converted = convert!(value);
-      if (typeof converted === 'object') underlying.set(converted!, value);
-      return converted;
-    }
-
-    override _toValue(converted: unknown): unknown {
-      return typeof converted === 'string'
-        ? Buffer.from(converted.replaceAll('-', ''), 'hex')
-        : underlying.get(converted!);
-    }
-  }
-  const { logicalType: _, ...plain } = schema;
-  return new Converted(plain as never, options);
-}
-
-function converterOf({ type, logicalType: name, size, precision, scale = 0 }: Schema): Convert | undefined {
+export function converterOf({ kind: type, attributes }: AvroType): Convert | undefined {
+  const { logicalType: name, size, precision, scale = 0 } = attributes;
   const [timeType, unit, kind] = times.get(name) ?? [];
   if (kind !== undefined && type === timeType)
     return (stored: bigint | number) => new AvroTime(BigInt(stored), unit!, kind);
@@ -81,8 +49,12 @@ function decimalOf(bytes: Buffer, scale: number): Decimal | undefined {
 }
 
 function bigDecimalOf(bytes: Buffer): Decimal | Buffer {
-  const { value } = bigDecimal.decode(bytes) as { value?: { unscaled: Buffer; scale: number } };
-  return (value && decimalOf(value.unscaled, value.scale)) ?? bytes;
+  try {
+    const { unscaled, scale } = bigDecimalReader.read(bytes) as { unscaled: Buffer; scale: number };
+    return decimalOf(unscaled, scale) ?? bytes;
+  } catch {
+    return bytes;
+  }
 }
 
 function uuidOf(bytes: Buffer): string {

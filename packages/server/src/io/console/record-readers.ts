@@ -101,7 +101,7 @@ function pastedDecoder(
       const decode = protobufDecoder({ schema, dependencies: [] }, message);
       return (value) => (isFramed(value) ? decode(value.subarray(FRAME_BYTES), true) : decode(value, false));
     }
-    const decode = avroDecoder([schema]);
+    const decode = avroDecoder({ schema, dependencies: [] });
     return (value) => {
       try {
         return decode(value, logicalTypes);

@@ -110,8 +110,7 @@ export class SchemaRegistry {
       const query = 'scope' in this.#source ? '?deleted=true' : '';
       return get(`subjects/${encodeURIComponent(subject)}/versions/${Number(version)}${query}`);
     });
-    // References of several names may lead to one version.
-    if (schemaType !== 'PROTOBUF') return avroDecoder([...new Set(dependencies.map((each) => each.schema)), schema]);
+    if (schemaType !== 'PROTOBUF') return avroDecoder({ schema, dependencies });
     const decode = protobufDecoder({ schema, dependencies });
     return (rest) => decode(rest, true);
   }
