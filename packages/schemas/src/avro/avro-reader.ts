@@ -165,6 +165,12 @@ export class AvroReader {
   }
 
   #int(): number {
+    // Most lengths, counts and indexes have one byte, and a bigint would be the main cost of reading them.
+    const first = this.#bytes![this.#offset];
+    if (first !== undefined && first < 0x80) {
+      this.#offset++;
+      return (first >> 1) ^ -(first & 1);
+    }
     const value = Number(this.#long());
     return (value | 0) === value ? value : reject(CORRUPT);
   }
