@@ -57,7 +57,7 @@ export class QuorumState {
       inFlight: undefined,
       fetchAt: NEVER,
       nextVoter: 0,
-      awaited: new Set(),
+      missingVoters: new Set(),
     };
   }
 

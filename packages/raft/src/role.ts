@@ -18,8 +18,11 @@ export interface Unattached {
   inFlight: RaftRequest | undefined;
   fetchAt: Instant;
   nextVoter: number;
-  /** The voters not heard from since startup. When the last one appears, this node starts an election immediately. */
-  readonly awaited: Set<NodeId>;
+  /**
+   * The voters from which this node has not heard since it started. When the last one appears, it starts an election
+   * immediately. The set is empty except in the first role of the voter with the lowest id.
+   */
+  readonly missingVoters: Set<NodeId>;
 }
 
 /** Fetches from the leader. An observer is always either a follower or unattached. */

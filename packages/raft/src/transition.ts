@@ -23,8 +23,8 @@ export function becomeStarted(quorum: QuorumState, now: Instant): void {
   const rank = quorum.isVoter ? voters.rank(quorum.settings.nodeId) : voters.ids.length;
   const delayMs = quorum.isOnlyVoter ? 0 : FIRST_ELECTION_MS + STAGGER_MS * rank;
   const electionAt = mayStartElection ? instantAfter(now, delayMs) : NEVER;
-  const awaited = new Set(rank === 0 && mayStartElection ? quorum.otherVoters : []);
-  if (quorum.vote.leader === NO_LEADER) becomeUnattached(quorum, now, electionAt, undefined, awaited);
+  const missingVoters = new Set(rank === 0 && mayStartElection ? quorum.otherVoters : []);
+  if (quorum.vote.leader === NO_LEADER) becomeUnattached(quorum, now, electionAt, undefined, missingVoters);
   else becomeFollower(quorum, quorum.vote.leader, now, mayStartElection ? electionAt : undefined);
 }
 
@@ -34,7 +34,7 @@ export function becomeUnattached(
   now: Instant,
   expiresAt: Instant = electionTimeout(quorum, now),
   vote = quorum.vote,
-  awaited = new Set<NodeId>(),
+  missingVoters = new Set<NodeId>(),
 ): void {
   const { nodeId } = quorum.settings;
   quorum.become(
@@ -45,7 +45,7 @@ export function becomeUnattached(
       fetchAt: now,
       // Each node begins with a different voter, so that they do not all query the same one.
       nextVoter: nodeId % Math.max(1, quorum.voters.ids.length),
-      awaited,
+      missingVoters,
     },
     vote,
   );
