@@ -28,24 +28,40 @@ export interface HandoversOptions {
 
 type Replicas = HandoverHost['replicas'] & { partition(topicId: TopicId, partition: number): Partition | undefined };
 
-interface Requested extends HandoverTerms {
+/** The controller's request for one partition. The epochs are those that the controller saw when it sent it. */
+interface QueuedRequest extends HandoverTerms {
   readonly topicId: TopicId;
   readonly partition: number;
   readonly leaderEpoch: number;
   readonly partitionEpoch: number;
-  readonly until: Instant;
+  readonly expiresAt: Instant;
 }
 
-/** Starts the handovers that the controller requests of this broker, a limited number at a time. */
+/**
+ * The result of an attempt to start a queued request. Only an `early` request stays in the queue.
+ *
+ * - `started`: a new handover runs, or the partition's running one has taken the request's terms.
+ * - `early`: this broker has not applied the metadata on which the request is based.
+ * - `obsolete`: the leadership that the request names has ended.
+ * - `expired`: the request has waited for more than QUEUED_MAX_MS.
+ */
+type StartResult = 'started' | 'early' | 'obsolete' | 'expired';
+
+/**
+ * Starts the handovers (planned leader changes) that the controller requests of this broker, a limited number at a time.
+ * `request` only queues them. The queue is tried at the end of each event-loop iteration in which a request has arrived,
+ * the metadata has changed, or a handover has ended. `Handover` then takes one partition through its phases.
+ */
 export class Handovers implements HandoverHost, IterationTask {
   readonly scheduler: DeadlineScheduler;
   readonly #options: HandoversOptions;
   readonly replicas: Replicas;
   /** Rises whenever a handover makes progress. A shutdown waits as long as it does. */
   progress = 0;
-  /** The requests that wait for their turn, or for the metadata that they are based on. */
-  readonly #queued = new Map<string, Requested>();
+  /** The requests that wait for a free slot or for their metadata. Each partition keeps only its latest one. */
+  readonly #queued = new Map<string, QueuedRequest>();
   readonly #running = new Map<Partition, Handover>();
+  /** The handovers that have timed out in this iteration. They share one warning. */
   #timedOut: Handover[] = [];
   /** Serves `/moldau.peer.v1.Broker/HandOver` on the peer listener. */
   readonly accept: StreamAcceptor = serveUnary(methods.Broker.HandOver, (request, _peer, reply) => {
@@ -60,11 +76,11 @@ export class Handovers implements HandoverHost, IterationTask {
   }
 
   request({ partitions, timeoutMs }: messages.peer.HandOverRequest): void {
-    const until = instantAfter(this.scheduler.now(), QUEUED_MAX_MS);
+    const expiresAt = instantAfter(this.scheduler.now(), QUEUED_MAX_MS);
     for (const entry of partitions) {
       const topicId = uuidFromBytes(entry.topicId) as TopicId;
-      const requested = { ...entry, topicId, successors: entry.successors as NodeId[], timeoutMs, until };
-      this.#queued.set(`${topicId} ${entry.partition}`, requested);
+      const request = { ...entry, topicId, successors: entry.successors as NodeId[], timeoutMs, expiresAt };
+      this.#queued.set(`${topicId} ${entry.partition}`, request);
     }
     this.wake();
   }
@@ -76,10 +92,10 @@ export class Handovers implements HandoverHost, IterationTask {
 
   onIterationEnd(now: Instant): void {
     this.#logTimeouts();
-    for (const [key, requested] of this.#queued) {
+    for (const [key, request] of this.#queued) {
       // A shutdown has a deadline, so no partition may wait for the slow successor of another.
-      if (this.#running.size >= RUNNING_MAX && !requested.isLeaving) continue;
-      if (now > requested.until || this.#start(requested)) this.#queued.delete(key);
+      if (this.#running.size >= RUNNING_MAX && !request.isLeaving) continue;
+      if (this.#tryToStart(request, now) !== 'early') this.#queued.delete(key);
     }
   }
 
@@ -104,19 +120,24 @@ export class Handovers implements HandoverHost, IterationTask {
     for (const handover of this.#running.values()) handover.end();
   }
 
-  /** Returns false if the request must wait for the metadata. */
-  #start(requested: Requested): boolean {
-    const partition = this.replicas.partition(requested.topicId, requested.partition);
-    if (partition === undefined || partition.leaderEpoch < requested.leaderEpoch) return false;
+  #tryToStart(request: QueuedRequest, now: Instant): StartResult {
+    if (now > request.expiresAt) return 'expired';
+    const partition = this.replicas.partition(request.topicId, request.partition);
+    if (partition === undefined || partition.leaderEpoch < request.leaderEpoch) return 'early';
     const { role } = partition;
-    if (role.kind !== 'leader' || role.leaderEpoch !== requested.leaderEpoch) return true;
-    if (role.isr.partitionEpoch < requested.partitionEpoch) return false;
-    this.#running.get(partition)?.onIterationEnd(); // The change that caused this request may have ended it.
-    const handover = this.#running.get(partition) ?? new Handover(partition, role, requested, this);
-    handover.renew(requested);
+    if (role.kind !== 'leader' || role.leaderEpoch !== request.leaderEpoch) return 'obsolete';
+    if (role.isr.partitionEpoch < request.partitionEpoch) return 'early';
+    this.#startOrRenew(partition, role, request);
+    return 'started';
+  }
+
+  #startOrRenew(partition: Partition, role: Leadership, terms: HandoverTerms): void {
+    // The change that caused this request may have ended the running handover, which must notice that first.
+    this.#running.get(partition)?.onIterationEnd();
+    const handover = this.#running.get(partition) ?? new Handover(partition, role, terms, this);
+    handover.renew(terms);
     partition.handover = handover;
     this.#running.set(partition, handover);
-    return true;
   }
 
   #logTimeouts(): void {
