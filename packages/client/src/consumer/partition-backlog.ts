@@ -7,7 +7,7 @@ export interface BacklogLimits {
 }
 
 /** A backlog may grow by this factor while all its records wait for keys that are being handled. */
-export const BLOCKED_BACKLOG_FACTOR = 20;
+const BLOCKED_BACKLOG_FACTOR = 20;
 
 /**
  * Counts the records of one partition that `run` has polled but not started. A full backlog stops only its own

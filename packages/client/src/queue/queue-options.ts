@@ -4,7 +4,7 @@ import { checkBackoff } from '../consumer/run-options.ts';
 import type { QueueOptions, QueueRunOptions, RateLimit } from './queue-contract.ts';
 
 /** The brokers delay no record for longer. */
-export const DELAY_MAX_MS = 12 * 3_600_000;
+const DELAY_MAX_MS = 12 * 3_600_000;
 
 const queueOptions: Record<keyof QueueOptions, true | 'number'> = {
   group: true,

@@ -20,7 +20,7 @@ const MISSING_TOPIC_GRACE_MS = 2000;
 const QUERY_PAUSE_MS = 100;
 const DEFAULTS = { 'max.message.bytes': 1_048_588, 'delete.retention.ms': 86_400_000 } as const;
 /** The batch header, and a margin for the lengths that `sizeOf` only estimates. */
-export const BATCH_OVERHEAD_BYTES: number = HEADER_BYTES + 64;
+const BATCH_OVERHEAD_BYTES: number = HEADER_BYTES + 64;
 /** The SDK's producer builds no larger batch. */
 export const RECORD_BYTES_MAX: number = 60 * 1024 * 1024;
 export const DEFAULT_LIMITS: TopicLimits = {
