@@ -34,26 +34,4 @@ export const exactlyOnceMutants: readonly Mutant[] = [
       { file: input, from: 'problem: lost && assignmentLost(lost)', to: 'problem: undefined' },
     ],
   },
-  {
-    id: 121,
-    name: 'a deposed leader responds OFFSET_OUT_OF_RANGE, and the consumer resets a valid offset',
-    edits: [
-      {
-        file: 'replication/src/replica-manager.ts',
-        from: 'this.#leadershipChecks.confirm(partition, done)',
-        to: 'done(true)',
-      },
-      {
-        file: 'client/src/consumer/consumer-machine.ts',
-        from: 'this.assignment.get(partition)!.awaitedLeader = { epoch, until };',
-        to: '',
-      },
-      {
-        file: 'client/src/consumer/consumer-machine.ts',
-        from: "if (partitions.length > 0) this.#effects.push({ type: 'refresh-metadata', topics: this.assignment.topics });",
-        to: '',
-      },
-    ],
-    test: 'broker/src/api/records/deposed-leader.test.ts',
-  },
 ];

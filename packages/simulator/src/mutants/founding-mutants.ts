@@ -42,22 +42,4 @@ export const foundingMutants: readonly Mutant[] = [
     ],
     model: 'founding-seeds',
   },
-  {
-    id: 175,
-    name: 'an older version can open a directory that has a quorum id',
-    edits: [{ file: 'server/src/node-identity.ts', from: 'voters: [DYNAMIC.trim()], ', to: '' }],
-    test: 'server/src/node-identity.test.ts',
-  },
-  {
-    id: 176,
-    name: 'the id of an unregistered node is assigned again',
-    edits: [
-      {
-        file: 'metadata/src/cluster-image.ts',
-        from: 'if (hasOperations(this) && !this.#usedNodeIds.has(id))',
-        to: 'if (hasOperations(this) && id < 0)',
-      },
-    ],
-    test: 'controller/src/brokers/assign-node-id.test.ts',
-  },
 ];

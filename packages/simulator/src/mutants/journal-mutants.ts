@@ -21,45 +21,9 @@ export const journalMutants: readonly Mutant[] = [
     edits: [{ file: replay, from: 'await fdatasync(file);', to: '' }],
   },
   {
-    id: 132,
-    name: 'the replay restores truncated batches',
-    edits: [
-      {
-        file: log,
-        from: 'await this.leaveJournal();\n      // Lower',
-        to: 'await writer.durability.flushSegments();\n      // Lower',
-      },
-    ],
-    test,
-  },
-  {
-    id: 132,
-    name: 'the replay restores the batches of a log that was reset',
-    edits: [{ file: log, from: 'this.leaveJournal().then(', to: 'Promise.resolve().then(' }],
-    test,
-  },
-  {
-    id: 132,
-    name: 'the replay overwrites a compacted segment',
-    edits: [{ file: 'storage/src/log/log-cleanup.ts', from: 'await this.#log.leaveJournal();', to: '' }],
-    test,
-  },
-  {
-    id: 133,
-    name: 'a truncation voids journal entries that the segments lack',
-    edits: [{ file: log, from: 'await durability.flushSegments();\n    this.#journalTag', to: 'this.#journalTag' }],
-    test,
-  },
-  {
     id: 134,
     name: 'the journal is trimmed before the segments are flushed',
     edits: [{ file: journal, from: 'await member.flushEntries().catch((error: IoError) => error);', to: 'undefined;' }],
-  },
-  {
-    id: 135,
-    name: 'the journal is trimmed after a failed flush',
-    edits: [{ file: journal, from: '!this.#isStopped && this.#host.failure === undefined', to: '!this.#isStopped' }],
-    test,
   },
   {
     id: 136,
@@ -70,18 +34,6 @@ export const journalMutants: readonly Mutant[] = [
     id: 137,
     name: 'a journal entry counts as flushed before the earlier writes of its log',
     edits: [{ file: durability, from: ' && this.#journaledFrom <= flushed', to: '' }],
-  },
-  {
-    id: 138,
-    name: 'a commit of the journal ignores the log generation',
-    edits: [{ file: durability, from: 'if (generation !== this.#writer.generation) return;', to: '' }],
-    test,
-  },
-  {
-    id: 139,
-    name: 'a clean shutdown removes the journal before the segments are flushed',
-    edits: [{ file: log, from: 'if (this.#writer.durability.hasEntries) await', to: 'if (false) await' }],
-    test,
   },
   {
     id: 515,

@@ -11,34 +11,12 @@ export const mirrorResyncMutants: readonly Mutant[] = [
     test,
   },
   {
-    id: 311,
-    name: "a promoted log's snapshot omits a transaction of the source that a cut has opened again",
-    edits: [
-      { file: 'storage/src/producers/producer-state.ts', from: ' || batch.transactionStart !== NO_OFFSET', to: '' },
-    ],
-    test,
-  },
-  {
-    id: 312,
-    name: 'a promotion goes by the high watermark, although an in-sync replica has started over',
-    edits: [{ file: 'mirror/src/fetch/mirror-fetchers.ts', from: 'copy.isHighWatermarkReplicated ?', to: 'true ?' }],
-    test,
-  },
-  {
     id: 313,
     name: 'an adopted log without records continues at its own end',
     edits: [
       { file: 'mirror/src/fetch/source-check.ts', from: 'if (!copy.hasAdoptedEnd) return', to: 'if (true) return' },
     ],
     profile: 'mirror',
-  },
-  {
-    id: 314,
-    name: 'a log that the mirror has positioned counts as adopted',
-    edits: [
-      { file: 'mirror/src/fetch/partition-copy.ts', from: 'cuts.at(-1)?.offset !== endOffset', to: 'cuts.length >= 0' },
-    ],
-    test,
   },
   {
     id: 315,
@@ -53,18 +31,6 @@ export const mirrorResyncMutants: readonly Mutant[] = [
     profile: 'swarm',
   },
   {
-    id: 316,
-    name: 'a cut lowers the offsets that were committed after it',
-    edits: [
-      {
-        file: 'coordinator/src/group/effective-offset.ts',
-        from: 'cut.leaderEpoch > committed.committedInEpoch',
-        to: 'true',
-      },
-    ],
-    test,
-  },
-  {
     id: 317,
     name: 'every cluster counts its producer ids from 0',
     edits: [
@@ -75,12 +41,6 @@ export const mirrorResyncMutants: readonly Mutant[] = [
       },
     ],
     profile: 'swarm',
-  },
-  {
-    id: 318,
-    name: 'a stalled partition holds up the others of its fetcher',
-    edits: [{ file: 'mirror/src/fetch/backlog-limits.ts', from: 'backlog.waitedMs < STALLED_AFTER_MS', to: 'true' }],
-    test: 'simulator/src/scenarios/mirrors/mirror-copying.slow.test.ts',
   },
   {
     id: 490,

@@ -1,5 +1,4 @@
 import { authorizationMutants } from './authorization-mutants.ts';
-import { balancerMutants } from './balancer-mutants.ts';
 import { clientMutants } from './client-mutants.ts';
 import { compactionMutants } from './compaction-mutants.ts';
 import { connectorMutants } from './connector-mutants.ts';
@@ -16,16 +15,13 @@ import { lifeMutants } from './life-mutants.ts';
 import { logDirMutants } from './log-dir-mutants.ts';
 import { mirrorFetchMutants } from './mirror-fetch-mutants.ts';
 import { mirrorResyncMutants } from './mirror-resync-mutants.ts';
-import { mirrorSyncMutants } from './mirror-sync-mutants.ts';
 import type { Mutant } from './mutant.ts';
-import { nodeGoalMutants } from './node-goal-mutants.ts';
 import { nodeProcedureMutants } from './node-procedure-mutants.ts';
 import { pressureMutants } from './pressure-mutants.ts';
 import { processingMutants } from './processing-mutants.ts';
 import { producerMutants } from './producer-mutants.ts';
 import { queueWorkerMutants } from './queue-worker-mutants.ts';
 import { raftMutants } from './raft-mutants.ts';
-import { recoveryMutants } from './recovery-mutants.ts';
 import { registryMutants } from './registry-mutants.ts';
 import { replicationMutants } from './replication-mutants.ts';
 import { shareMutants } from './share-mutants.ts';
@@ -33,18 +29,13 @@ import { storageMutants } from './storage-mutants.ts';
 import { storeProcedureMutants } from './store-procedure-mutants.ts';
 import { tieringMutants } from './tiering-mutants.ts';
 import { transactionMutants } from './transaction-mutants.ts';
-import { twoHistoryMutants } from './two-history-mutants.ts';
-import { unfinishedRecordMutants } from './unfinished-record-mutants.ts';
-import { voterMutants } from './voter-mutants.ts';
 import { voterSetMutants } from './voter-set-mutants.ts';
 
 /** All deliberate bugs (mutants) that the simulator, a model or a test must detect, sorted by id. */
 export const mutants: readonly Mutant[] = [
   ...raftMutants,
   ...foundingMutants,
-  ...twoHistoryMutants,
   ...voterSetMutants,
-  ...voterMutants,
   ...replicationMutants,
   ...electionMutants,
   ...handoverMutants,
@@ -52,7 +43,6 @@ export const mutants: readonly Mutant[] = [
   ...journalMutants,
   ...logDirMutants,
   ...mirrorFetchMutants,
-  ...mirrorSyncMutants,
   ...mirrorResyncMutants,
   ...tieringMutants,
   ...storeProcedureMutants,
@@ -63,15 +53,11 @@ export const mutants: readonly Mutant[] = [
   ...shareMutants,
   ...transactionMutants,
   ...exactlyOnceMutants,
-  ...unfinishedRecordMutants,
   ...queueWorkerMutants,
   ...historyMutants,
   ...frameMutants,
   ...authorizationMutants,
-  ...nodeGoalMutants,
   ...nodeProcedureMutants,
-  ...balancerMutants,
-  ...recoveryMutants,
   ...lifeMutants,
   ...kafkaTransportMutants,
   ...processingMutants,

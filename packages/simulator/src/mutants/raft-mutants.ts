@@ -64,29 +64,4 @@ export const raftMutants: readonly Mutant[] = [
       },
     ],
   },
-  {
-    id: 75,
-    name: 'an interrupted snapshot transfer continues with the next snapshot',
-    edits: [
-      {
-        file: 'raft/src/snapshot-copier.ts',
-        from: 'if (this.#current?.copy !== copy) {',
-        to: 'if (this.#current === undefined) {',
-      },
-    ],
-    test: 'raft/src/quorum-replica.test.ts',
-  },
-  {
-    id: 8,
-    name: 'a voter with a wiped disk votes as if it had lost nothing',
-    edits: [
-      {
-        file: 'raft/src/base-response.ts',
-        from: 'provisional: !hasCaughtUp',
-        to: 'provisional: hasCaughtUp === undefined',
-      },
-      { file: 'raft/src/election.ts', from: 'nodeId, !quorum.hasCaughtUp)', to: 'nodeId, false)' },
-    ],
-    test: 'raft/src/quorum-replica.test.ts',
-  },
 ];

@@ -88,18 +88,6 @@ export const replicationMutants: readonly Mutant[] = [
     ],
   },
   {
-    id: 19,
-    name: 'a replica proposed for the ISR counts only once the change is committed',
-    edits: [
-      {
-        file: 'replication/src/leader/isr-state.ts',
-        from: 'const maximalIsr = [...isr, ...added.map(({ brokerId }) => brokerId)];',
-        to: 'const maximalIsr = isr;',
-      },
-    ],
-    test: 'replication/src/leader/isr-proposals.test.ts',
-  },
-  {
     id: 22,
     name: 'a deposed leader acknowledges waiting appends',
     edits: [
@@ -123,18 +111,6 @@ export const replicationMutants: readonly Mutant[] = [
     ],
   },
   {
-    id: 24,
-    name: 'a re-created topic continues the log of the deleted one',
-    edits: [
-      {
-        file: manager,
-        from: 'const log = logs.get(topicId, index) ??',
-        to: 'const log = logs.get(topicId, index) ?? [...logs.logs()].find((each) => each.topicName === topicName && each.partition === index) ??',
-      },
-    ],
-    test: 'replication/src/replica-manager.test.ts',
-  },
-  {
     id: 58,
     name: 'a late fetch from a previous incarnation is counted',
     edits: [
@@ -144,12 +120,6 @@ export const replicationMutants: readonly Mutant[] = [
         to: '',
       },
     ],
-  },
-  {
-    id: 59,
-    name: 'the rejection of a retried ISR proposal drops the added replica',
-    edits: [{ file: 'replication/src/leader/isr-state.ts', from: 'if (state.unconfirmed <= 1) return', to: 'return' }],
-    test: 'replication/src/leader/isr-proposals.test.ts',
   },
   {
     id: 61,

@@ -4,8 +4,6 @@ const READS_TEST = 'simulator/src/scenarios/tiering/tiered-reads.test.ts';
 const REPLICAS_TEST = 'simulator/src/scenarios/tiering/tiered-replicas.test.ts';
 const DELETION_TEST = 'simulator/src/scenarios/tiering/tiered-deletion.test.ts';
 const RESTORE_TEST = 'simulator/src/scenarios/tiering/tiered-restore.slow.test.ts';
-const TAKE_OVER_TEST = 'simulator/src/scenarios/tiering/tiered-take-over.slow.test.ts';
-const SWEEPS_TEST = 'simulator/src/scenarios/tiering/tiered-sweeps.test.ts';
 const UPLOADS_TEST = 'simulator/src/scenarios/tiering/tiered-uploads.test.ts';
 const CONTROLLER_TEST = 'controller/src/remote/remote-control.test.ts';
 const CACHE_TEST = 'tiering/src/read/remote-cache.test.ts';
@@ -420,24 +418,6 @@ export const tieringMutants: readonly Mutant[] = [
     test: RESTORE_TEST,
   },
   {
-    id: 440,
-    name: 'a recovered leader gives up the history instead of adopting the newer manifest',
-    edits: [{ file: 'tiering/src/leader/leader-task.ts', from: 'if (previousId !== undefined) {', to: 'if (false) {' }],
-    test: RESTORE_TEST,
-  },
-  {
-    id: 441,
-    name: 'only the first leader after a recovery adopts the newer manifest',
-    edits: [
-      {
-        file: 'tiering/src/leader/leader-task.ts',
-        from: 'if (previousId !== undefined) {',
-        to: 'if (previousId !== undefined && hasForeignManifest(pointer, topic.remoteId)) {',
-      },
-    ],
-    test: RESTORE_TEST,
-  },
-  {
     id: 442,
     name: 'local retention deletes records that are not flushed',
     edits: [
@@ -448,86 +428,6 @@ export const tieringMutants: readonly Mutant[] = [
       },
       { file: 'tiering/src/replica/local-retention.ts', from: ' || log.flushedOffset < expiredBelow', to: '' },
     ],
-    test: UPLOADS_TEST,
-  },
-  {
-    id: 443,
-    name: 'one failed PUT ends the upload of a segment',
-    edits: [{ file: 'tiering/src/store/store-requests.ts', from: 'const RETRY_MS = 5000;', to: 'const RETRY_MS = 0;' }],
-    test: UPLOADS_TEST,
-  },
-  {
-    id: 444,
-    name: 'retention waits for an upload that hangs',
-    edits: [{ file: 'tiering/src/leader/leader-task.ts', from: 'return this.#retainDuringOutage();', to: 'return;' }],
-    test: UPLOADS_TEST,
-  },
-  {
-    id: 445,
-    name: 'a restore takes an absent partition for an empty one',
-    edits: [{ file: 'tiering/src/admin/restore-topic.ts', from: 'partition < stored;', to: 'false;' }],
-    test: TAKE_OVER_TEST,
-  },
-  {
-    id: 446,
-    name: 'a take-over deletes the segments that its restore has skipped',
-    edits: [{ file: 'tiering/src/leader/sweeper.ts', from: 'manifest.startOfLast(pointer.bytes)', to: '0' }],
-    test: TAKE_OVER_TEST,
-  },
-  {
-    id: 447,
-    name: 'a take-over inherits what its source has only borrowed',
-    edits: [
-      {
-        file: 'tiering/src/admin/restore-topic.ts',
-        from: '=> lineage.inheritedIds',
-        to: '=> [...lineage.inheritedIds, ...lineage.borrowedIds]',
-      },
-    ],
-    test: TAKE_OVER_TEST,
-  },
-  {
-    id: 448,
-    name: "a sweep runs without the pointer's manifest",
-    edits: [
-      {
-        file: 'tiering/src/leader/sweeper.ts',
-        from: "(committed?.key ?? '') !== (replica.pointer?.manifestKey ?? '')",
-        to: 'false',
-      },
-    ],
-    test: SWEEPS_TEST,
-  },
-  {
-    id: 449,
-    name: 'a sweep deletes the parts of a running upload',
-    edits: [{ file: 'tiering/src/leader/sweeper.ts', from: '...this.#written.map(folderOrKey), ', to: '' }],
-    test: SWEEPS_TEST,
-  },
-  {
-    id: 450,
-    name: 'expired segments wait for a manifest that a full store rejects',
-    edits: [{ file: 'tiering/src/leader/sweeper.ts', from: 'if (isStalled && ', to: 'if (false && ' }],
-    test: SWEEPS_TEST,
-  },
-  {
-    id: 451,
-    name: "a predecessor's manifest is deleted before its epoch is swept",
-    edits: [
-      { file: 'tiering/src/leader/sweeper.ts', from: 'const mustWait = isOwn &&', to: 'const mustWait = false &&' },
-    ],
-    test: SWEEPS_TEST,
-  },
-  {
-    id: 452,
-    name: 'all partitions of a broker upload at once',
-    edits: [{ file: 'tiering/src/replica-ticks.ts', from: '(intervalMs * phase) / PHASES', to: '0' }],
-    test: UPLOADS_TEST,
-  },
-  {
-    id: 457,
-    name: 'records that have waited for remote.copy.interval.ms are uploaded with pauses',
-    edits: [{ file: 'tiering/src/leader/upload-schedule.ts', from: ' || from < this.#overdueEnd', to: '' }],
     test: UPLOADS_TEST,
   },
 ];

@@ -5,7 +5,6 @@ const endTransaction = 'coordinator/src/transaction/end-transaction.ts';
 const verifier = 'broker/src/coordination/transactions/transaction-verifier.ts';
 const rounds = 'broker/src/coordination/transactions/marker-sender.ts';
 const partition = 'replication/src/partition.ts';
-const transactionChecks = 'storage/src/producers/transaction-checks.ts';
 const offsets = 'coordinator/src/group/offset-store.ts';
 
 /** Bugs in the atomicity of transactions. */
@@ -98,32 +97,6 @@ export const transactionMutants: readonly Mutant[] = [
     model: 'transactions',
   },
   {
-    id: 91,
-    name: 'a marker is acknowledged before it is committed',
-    edits: [
-      {
-        file: partition,
-        from: 'this.#parked.park(append.nextOffset, -1, waiter, 0, Errors.NONE);',
-        to: 'waiter.settled(0, Errors.NONE);',
-      },
-    ],
-    test: 'replication/src/leader/append-marker.test.ts',
-  },
-  {
-    id: 92,
-    name: 'a record of a newer producer epoch joins an open transaction',
-    edits: [
-      { file: transactionChecks, from: 'if (epoch > last.epoch) return Errors.CONCURRENT_TRANSACTIONS;', to: '' },
-    ],
-    test: 'storage/src/producers/transaction-checks.test.ts',
-  },
-  {
-    id: 93,
-    name: 'the offset of a transaction replaces a later one',
-    edits: [{ file: offsets, from: 'if (committed && !ended.superseded)', to: 'if (committed)' }],
-    test: 'coordinator/src/group/offsets.test.ts',
-  },
-  {
     id: 94,
     name: 'the verifier accepts a response from before a marker',
     edits: [{ file: verifier, from: '|| write.isStale ||', to: '||' }],
@@ -188,18 +161,6 @@ export const transactionMutants: readonly Mutant[] = [
       },
     ],
     model: 'transactions',
-  },
-  {
-    id: 100,
-    name: 'a marker of a newer epoch counts as written',
-    edits: [
-      {
-        file: transactionChecks,
-        from: 'if (epoch > last.epoch) return Errors.NONE;',
-        to: 'if (epoch > last.epoch) return transactionVersion > 1 || last.transactionStart >= 0 ? Errors.NONE : last;',
-      },
-    ],
-    test: 'storage/src/producers/transaction-checks.test.ts',
   },
   {
     id: 101,

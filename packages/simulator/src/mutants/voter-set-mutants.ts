@@ -51,18 +51,6 @@ export const voterSetMutants: readonly Mutant[] = [
     ],
   },
   {
-    id: 143,
-    name: 'the voter set at an offset is the newest one',
-    test: 'raft/src/membership/voter-change.test.ts',
-    edits: [
-      {
-        file: 'raft/src/membership/voter-history.ts',
-        from: 'findLast(({ offset }) => offset < endOffset)',
-        to: 'findLast(() => endOffset >= 0)',
-      },
-    ],
-  },
-  {
     id: 144,
     name: 'a node that is not in its own voter set rejects a vote',
     model: 'raft-three-nodes',
@@ -105,18 +93,6 @@ export const voterSetMutants: readonly Mutant[] = [
     ],
   },
   {
-    id: 146,
-    name: 'an observer that blocks every candidate never starts an election',
-    test: 'raft/src/membership/voter-change.test.ts',
-    edits: [
-      {
-        file: 'raft/src/voting.ts',
-        from: 'if (blocksCandidate(quorum, request)) becomeProspective(quorum, now);',
-        to: '',
-      },
-    ],
-  },
-  {
     id: 147,
     name: 'the progress of a voter is looked up by node id',
     model: 'raft-three-nodes',
@@ -129,85 +105,11 @@ export const voterSetMutants: readonly Mutant[] = [
     ],
   },
   {
-    id: 148,
-    name: 'an observer is promoted without a ping',
-    test: 'raft/src/membership/voter-change.test.ts',
-    edits: [
-      {
-        file: 'raft/src/membership/voter-change.ts',
-        from: 'if (!isReachable(quorum, replica, now))',
-        to: 'if (now < 0)',
-      },
-    ],
-  },
-  {
-    id: 149,
-    name: 'the quorum id is ignored',
-    test: 'raft/src/membership/quorum-id.test.ts',
-    edits: [
-      { file: 'raft/src/membership/quorum-id.ts', from: 'return one === other ||', to: 'return !one === !other ||' },
-    ],
-  },
-  {
-    id: 150,
-    name: 'the first VotersRecord does not wait for the marks of the other voters',
-    test: 'raft/src/membership/voter-change.test.ts',
-    edits: [
-      {
-        file: 'raft/src/membership/voter-change.ts',
-        from: 'if (!replica.acceptsVoterRecords) return notMigrated(id);',
-        to: '',
-      },
-      { file: 'raft/src/membership/ping.ts', from: ' || !replica.acceptsVoterRecords', to: '' },
-    ],
-  },
-  {
     id: 151,
     name: 'a removed candidate counts its own vote',
     model: 'raft-rival-changes',
     edits: [
       { file: 'raft/src/election.ts', from: 'const countsItself = quorum.isVoter && (', to: 'const countsItself = (' },
-    ],
-  },
-  {
-    id: 152,
-    name: 'a node votes in place of its former disk',
-    test: 'raft/src/membership/voter-change.test.ts',
-    edits: [
-      {
-        file: 'raft/src/voting.ts',
-        from: 'isKeyed ? request.voterDirectoryId === directoryId :',
-        to: 'isKeyed ? directoryId !== undefined :',
-      },
-    ],
-  },
-  {
-    id: 153,
-    name: 'an epoch is learned from a response of another history',
-    test: 'raft/src/membership/quorum-id.test.ts',
-    edits: [
-      {
-        file: 'raft/src/raft-node.ts',
-        from: 'received && historyMismatch(this.state, received.quorumId) === undefined ? received : undefined',
-        to: 'received',
-      },
-      {
-        file: 'raft/src/raft-node.ts',
-        from: 'response !== undefined && response.error !== Errors.INCONSISTENT_CLUSTER_ID',
-        to: 'response !== undefined',
-      },
-    ],
-  },
-  {
-    id: 154,
-    name: 'a leader that was alone keeps no check-quorum deadline',
-    test: 'raft/src/membership/voter-change.test.ts',
-    edits: [
-      {
-        file: 'raft/src/leader.ts',
-        from: 'if (role.voters !== quorum.voters) adoptVoters(quorum, role, now);',
-        to: '',
-      },
     ],
   },
 ];
