@@ -13,16 +13,17 @@
 //                  and the delivery timeout: producer-machine.ts, batch-action.ts. Transactions: transactions.ts.
 //                  `writable`: producer-stream.ts.
 // consumer/        Fetches and offset resets: consumer-machine.ts. A partition's position: partition-reader.ts. Its
-//                  fetched batches: record-buffer.ts. Which partitions are read: assignment.ts. Codecs:
-//                  record-decoder.ts. `stream`: consumer-stream.ts. Reports of stalls: stall-watch.ts. `run`:
-//                  consumer-run.ts, with its options in run-options.ts, concurrency and order in parallel-run.ts,
-//                  retries in retrier.ts, timeouts in handler-timeout.ts, and dead-letters.ts. `run` with transactions:
-//                  transactional-run.ts, result-writer.ts.
+//                  fetched batches: record-buffer.ts. Which partitions are read, and where one without an offset begins
+//                  (`from`, new topics and partitions): assignment.ts. Codecs: record-decoder.ts. `stream`:
+//                  consumer-stream.ts. Reports of stalls: stall-watch.ts. `run`: consumer-run.ts, with its options in
+//                  run-options.ts, concurrency and order in parallel-run.ts, retries in retrier.ts, timeouts in
+//                  handler-timeout.ts, and dead-letters.ts. `run` with transactions: transactional-run.ts,
+//                  result-writer.ts.
 // consumer/group/  Rebalances: group-session.ts, rebalance-hooks.ts. Heartbeats: group-member.ts. Which offset of a
-//                  partition may be committed: partition-progress.ts. The last poll and stale offsets:
-//                  held-partitions.ts. Sending commits: offset-commits.ts, automatic-commits.ts.
-//                  `max.poll.interval.ms`: poll-timer.ts. The input of transactions: transaction-input.ts. The
-//                  records of a stream: streamed-records.ts.
+//                  partition is committed, and when a commit is skipped: partition-progress.ts. The last poll, and the
+//                  offsets of a lost assignment: held-partitions.ts. Sending commits: offset-commits.ts,
+//                  automatic-commits.ts. `max.poll.interval.ms`: poll-timer.ts. The input of transactions:
+//                  transaction-input.ts. The records of a stream: streamed-records.ts.
 // queue/           Streams to leaders: queue-machine.ts. Prefetching and the renewal of locks: held-locks.ts.
 //                  Acknowledgements: outbox.ts. A job's outcome and backoff: active-job.ts. `run`: queue-run.ts.
 //                  `for await`: job-iteration.ts. Rate limits: start-window.ts. Options: queue-options.ts.

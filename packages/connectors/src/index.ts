@@ -13,7 +13,8 @@
 // postgres/source/io/  Checks of the server, the tables and the slot: catalog.ts. Creating the slot and the
 //                      publication: set-up.ts. Existing rows: snapshot.ts. Reading and confirming the slot:
 //                      change-stream.ts. The connection: connection.ts. Removing a source: drop-source.ts.
-// postgres/sink/       Records to rows: rows.ts. Columns, types and statements: table.ts. Stored offsets: offsets.ts.
+// postgres/sink/       Whether a record inserts, updates or deletes, and which columns it writes: rows.ts. The table's
+//                      definition and the text of its statements: table.ts. Stored offsets: offsets.ts.
 // postgres/sink/io/    The sink: postgres-sink.ts. Lost connections: transactions.ts. Resets: reset-sink.ts.
 
 export * from './internal.ts';

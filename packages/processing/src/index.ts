@@ -8,9 +8,9 @@
 //             Purging repartition topics: maintenance.ts. Resets: reset.ts.
 // task/       One task: task.ts. Its polled records: input.ts. Its output and dead letters: task-output.ts. Its stored
 //             progress: task-records.ts.
-// stages/     Decoding, event time and idle partitions: sources.ts. Watermarks of several inputs: watermarks.ts. Maps,
-//             filters and async steps: stateless-stages.ts. Timers: stateful-stage.ts. Output and repartitioning:
-//             sinks.ts.
+// stages/     Decoding, event time, idle partitions, and when a record waits for another input or a table: sources.ts.
+//             Watermarks of several inputs: watermarks.ts. Maps, filters and async steps: stateless-stages.ts. Timers:
+//             stateful-stage.ts. Output and repartitioning: sinks.ts.
 // operators/  Windows: windows.ts. Joins: joins.ts. `process`, `aggregate` and `distinct`: per-key.ts. Late records:
 //             operator.ts.
 // state/      A step's entries: store.ts. Checkpoints: local-state.ts. Changelogs: changelog-record.ts,

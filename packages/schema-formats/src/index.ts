@@ -6,8 +6,8 @@
 // json/      schema-documents.ts resolves `$ref`, and schema-compiler.ts reads the keywords. Compatibility:
 //            json-comparison.ts, with object-comparison.ts for properties, variants.ts for unions and bounds.ts for
 //            ranges.
-// protobuf/  text-parser.ts reads a file, linker.ts resolves its imports, and text-printer.ts prints it. Options:
-//            options.ts. Well-known types: built-in-files.ts. Compatibility: comparison.ts.
+// protobuf/  text-parser.ts reads a file, linker.ts resolves its imports, and text-printer.ts prints it, also in the
+//            normalized form. Options: options.ts. Well-known types: built-in-files.ts. Compatibility: comparison.ts.
 
 import { avroFormat } from './avro/avro-format.ts';
 import { jsonSchemaFormat } from './json/json-schema-format.ts';
