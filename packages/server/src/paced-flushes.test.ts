@@ -20,22 +20,47 @@ test("the metadata log's flush passes those of a thousand new replicas", async (
   expect(started).toHaveLength(1001);
 });
 
-test('the running calls follow what the disk completes in 200 ms, between 64 and 512', async () => {
+/** A disk whose calls complete when the test says so. */
+function pacedDisk() {
   let now = 0;
   const running: (() => void)[] = [];
-  const syncDirectory = (_path: string) => new Promise<void>((resolve) => running.push(resolve));
-  const files = withPacedFlushes({ syncDirectory } as FileSystem, '/data/metadata', { now: () => now } as Clock);
-  for (let partition = 0; partition < 10_000; partition++) void files.syncDirectory(`/data/web-${partition}`);
-  const runningAfter = async (calls: number, intervalMs: number) => {
-    for (let i = 0; i < calls; i++) {
+  const call = (_path: string) => new Promise<void>((resolve) => running.push(resolve));
+  const disk = { syncDirectory: call, makeDirectory: call } as FileSystem;
+  const files = withPacedFlushes(disk, '/data/metadata', { now: () => now } as Clock);
+  return {
+    start(method: 'syncDirectory' | 'makeDirectory', count: number): void {
+      for (let partition = 0; partition < count; partition++) void files[method](`/data/web-${partition}`);
+    },
+    async runningAfter(calls: number, intervalMs: number): Promise<number> {
+      for (let i = 0; i < calls; i++) {
+        await setImmediate();
+        now += intervalMs;
+        running.shift()!();
+      }
       await setImmediate();
-      now += intervalMs;
-      running.shift()!();
-    }
-    await setImmediate();
-    return running.length;
+      return running.length;
+    },
   };
+}
+
+test('the running calls follow what the disk flushes in 200 ms, between 64 and 512', async () => {
+  const { start, runningAfter } = pacedDisk();
+  start('syncDirectory', 10_000);
   expect(await runningAfter(500, 1)).toBe(200);
   expect(await runningAfter(2000, 0.25)).toBe(512);
   expect(await runningAfter(600, 20)).toBe(64);
+});
+
+test('new directories share the flush of their parent, and so do not make a disk look fast', async () => {
+  const { start, runningAfter } = pacedDisk();
+  start('makeDirectory', 2000);
+  expect(await runningAfter(1000, 0.25)).toBe(64);
+});
+
+test('a burst does not inherit the limit of the last one', async () => {
+  const { start, runningAfter } = pacedDisk();
+  start('syncDirectory', 1000);
+  expect(await runningAfter(1000, 0.25)).toBe(0);
+  start('syncDirectory', 1000);
+  expect(await runningAfter(0, 0)).toBe(64);
 });
