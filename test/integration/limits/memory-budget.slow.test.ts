@@ -1,11 +1,14 @@
 // The short form of the chaos scenarios with many clients. A small budget lets a few clients reach every bound.
+import { once } from 'node:events';
+import { connect } from 'node:http2';
 import { gzipSync } from 'node:zlib';
 import { splitAddress } from '@moldau/core';
 import { methods } from '@moldau/rpc';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { NodeProcess } from '../../kit/clusters/node-process.ts';
 import { peakBytes } from '../../kit/clusters/node-usage.ts';
 import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
+import { measureNode, startWatched } from '../../kit/clusters/watched-node.ts';
 import {
   burst,
   checkProduced,
@@ -17,6 +20,7 @@ import {
   withClients,
 } from '../../kit/load/many-clients.ts';
 import { until } from '../../kit/until.ts';
+import { freePortRange } from './free-port-range.ts';
 import { grpc } from './requests.ts';
 
 const CLIENTS = 24;
@@ -90,4 +94,21 @@ test('compressed gRPC requests are not all decompressed at once', async () => {
   const send = () => grpc(splitAddress(node.client).port, methods.Data.Produce.path, message, 'gzip');
   for (const status of await Promise.all(Array.from({ length: 40 }, send))) expect(status).toMatch(/^status 8: /);
   expect(peakBytes(node.pid!)).toBeLessThan(500_000_000);
+});
+
+test('a gRPC call that has timed out frees its incomplete message, although the client keeps the stream open', async () => {
+  await using cluster = new ProcessCluster();
+  const node = await startWatched(cluster, await freePortRange(3), []);
+  const session = connect(`http://${node.client}`).on('error', () => {});
+  onTestFinished(() => session.destroy());
+  const beginning = Buffer.alloc(20_000);
+  beginning.writeUInt32BE(10_000_000, 1);
+  const headers = { ':method': 'POST', ':path': methods.Data.Produce.path, 'content-type': 'application/grpc' };
+  const before = await measureNode(node, 'collect');
+  for (let i = 0; i < 20; i++) {
+    const stream = session.request({ ...headers, 'grpc-timeout': '100m' }).on('error', () => {});
+    stream.write(beginning);
+    await once(stream, 'response');
+  }
+  await expect.poll(async () => (await measureNode(node, 'collect')).heapBytes - before.heapBytes).toBeLessThan(50e6);
 });

@@ -48,14 +48,16 @@ export class GrpcIntake {
     // A paused stream would otherwise read 64 KiB ahead, and give the client a new HTTP/2 window for them.
     stream._readableState.highWaterMark = 1;
     stream.on('resume', () => this.#isOver || requests.isReading || stream.pause());
+    const assembler = new MessageAssembler(decoder);
     call.once('cancelled', () => {
       this.#isOver = true;
       requests.close();
+      assembler.close();
       for (const { wake } of this.#undelivered) wake?.();
       stream.resume(); // An HTTP/2 stream is not freed before its data has been read.
     });
-    const assembler = new MessageAssembler(decoder);
     decoder.write = (data) => {
+      if (this.#isOver) return [];
       const messages = assembler.write(data);
       for (const _ of messages) {
         const message = { reservation: requests.complete() };

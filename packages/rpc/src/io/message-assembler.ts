@@ -38,6 +38,12 @@ export class MessageAssembler {
       position += piece.copy(this.#message, position);
   }
 
+  /** Frees the incomplete message. A client can keep its stream open after the call has ended. No `write` may follow. */
+  close(): void {
+    this.#message = undefined;
+    this.#decoder.readPartialMessage.length = 0;
+  }
+
   /** Returns the messages that `data` completes, each with its prefix. */
   write(data: Buffer): Buffer[] {
     const decoder = this.#decoder;
