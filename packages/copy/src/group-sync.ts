@@ -1,4 +1,4 @@
-import { byTopic, Errors, partitionName } from '@moldau/core';
+import { byTopic, Errors, mapConcurrently, partitionName } from '@moldau/core';
 import {
   type CommittedOffset,
   commitsOffsets,
@@ -83,19 +83,17 @@ export class GroupSync {
     const { source, groups } = this.#options;
     if (groups === undefined) return [];
     const listed = await source.retrying(round.retryMs, () => listGroups(source, { needsAll: round.isLast }));
-    const waiting = listed.filter(
+    const selected = listed.filter(
       (group) => groups.accepts(group.groupId) && (commitsOffsets(group) || isShareGroup(group)),
     );
     const previous = this.#translated;
     this.#translated = new Map();
     const results: GroupResult[] = [];
-    const work = async () => {
-      for (let group = waiting.pop(); group !== undefined; group = waiting.pop()) {
-        const result = await this.#syncOrExplain(group, previous, round);
-        if (result.partitions > 0 || result.problem !== null) results.push(result);
-      }
+    const work = async (group: ListedGroup) => {
+      const result = await this.#syncOrExplain(group, previous, round);
+      if (result.partitions > 0 || result.problem !== null) results.push(result);
     };
-    await Promise.all(Array.from({ length: CONCURRENT_GROUPS }, work));
+    await mapConcurrently(selected.reverse(), CONCURRENT_GROUPS, work, 'continue');
     const shareGroups = new Set(listed.filter(isShareGroup).map(({ groupId }) => groupId));
     await this.#nameConfigs(
       results.map(({ group }) => group).filter((group) => !shareGroups.has(group)),

@@ -37,6 +37,9 @@ import { MetadataBallast } from './metadata-ballast.ts';
 import { ReplicaCheckpoints } from './replica-checkpoints.ts';
 import { NAME_BYTES_MAX, ReplicaDirectories } from './replica-directories.ts';
 
+/** The number of a directory's logs that are opened or closed concurrently. */
+export const LOGS_AT_ONCE = 16;
+
 interface CorruptLog {
   closeAndRename(path: string): Promise<void>;
   readonly owner: LogOwner<this>;

@@ -5,6 +5,7 @@ import {
   type IoDone,
   type IoError,
   instantAfter,
+  mapConcurrently,
   minOf,
   type PartStatus,
   type Random,
@@ -25,8 +26,7 @@ import { RetentionClock } from '../log/retention-clock.ts';
 import { limitProducerHistory } from '../producers/limit-producer-history.ts';
 import { Scrubber } from '../recovery/scrubber.ts';
 import { DirectorySet, type DirectorySetOptions } from './directory-set.ts';
-import { inParallel } from './in-parallel.ts';
-import { LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
+import { LOGS_AT_ONCE, LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
 import { LogShutdown } from './log-shutdown.ts';
 import { type LostReplica, MissingReplicas } from './missing-replicas.ts';
 import { failDirectory, lastStray, prepareDirectory, recoverReplica } from './recover-directory.ts';
@@ -355,7 +355,7 @@ export class LogManager {
   /** Closes the files without flushing, so that the next startup recovers as after a crash. Never rejects. */
   async abandon(): Promise<void> {
     const stopped = this.#stopBackgroundWork();
-    await inParallel([...this.#logs], (log) => log.abandon().catch(() => {}));
+    await mapConcurrently([...this.#logs], LOGS_AT_ONCE, (log) => log.abandon().catch(() => {}));
     await stopped;
     for (const directory of this.#all) directory.markClosed();
   }
@@ -392,7 +392,7 @@ export class LogManager {
     // No recovery may still run when the node starts without a failed directory.
     const recoverOrFail = (checkpoint: ReplicaCheckpoint) =>
       directory.failure ? Promise.resolve() : recover(checkpoint).catch((error) => failDirectory(directory, error));
-    await inParallel(tagged, directory === this.#home ? recover : recoverOrFail);
+    await mapConcurrently(tagged, LOGS_AT_ONCE, directory === this.#home ? recover : recoverOrFail, 'continue');
   }
 
   /** The replicas of a directory that cannot be recovered are offline. Those of a replaced directory are lost. */

@@ -1,7 +1,6 @@
-import { errorFields, type Instant, type IoError, within } from '@moldau/core';
+import { errorFields, type Instant, type IoError, mapConcurrently, within } from '@moldau/core';
 import type { Log } from '../log/log.ts';
-import { inParallel } from './in-parallel.ts';
-import type { LogDirectory } from './log-directory.ts';
+import { LOGS_AT_ONCE, type LogDirectory } from './log-directory.ts';
 import { sharedName } from './replica-directories.ts';
 
 /** How long a shutdown waits for the deletions whose directory names new replicas need. */
@@ -37,8 +36,9 @@ export class LogShutdown {
     const flushDirectory = async (directory: LogDirectory, logs: readonly Log[]) => {
       directory.flusher.useAllThreads();
       const { ready = [], waiting = [] } = Object.groupBy(logs, (log) => (deletionBefore(log) ? 'waiting' : 'ready'));
-      const flushWaiting = async () => inParallel(await afterDeletions(directory, waiting), flushLog);
-      await Promise.all([inParallel(ready, flushLog), flushWaiting()]);
+      const flushWaiting = async () =>
+        mapConcurrently(await afterDeletions(directory, waiting), LOGS_AT_ONCE, flushLog);
+      await Promise.all([mapConcurrently(ready, LOGS_AT_ONCE, flushLog), flushWaiting()]);
     };
     await Promise.all(this.#byDirectory.map(([directory, logs]) => flushDirectory(directory, logs)));
     return isClean;
@@ -60,7 +60,7 @@ export class LogShutdown {
       this.steps++;
     };
     const largestFirst = (logs: readonly Log[]) => logs.toSorted((a, b) => b.unsavedBytes - a.unsavedBytes);
-    await Promise.all(this.#byDirectory.map(([, logs]) => inParallel(largestFirst(logs), closeLog)));
+    await Promise.all(this.#byDirectory.map(([, logs]) => mapConcurrently(largestFirst(logs), LOGS_AT_ONCE, closeLog)));
     return unsaved;
   }
 }

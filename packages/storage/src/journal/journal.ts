@@ -7,13 +7,13 @@ import {
   type IoError,
   type Logger,
   type Metrics,
+  mapConcurrently,
   type Offset,
   type PartStatus,
   type StoppedParts,
   type Yield,
 } from '@moldau/core';
 import type { DiskReserve } from '../directory/disk-reserve.ts';
-import { inParallel } from '../directory/in-parallel.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import { Ballast, BLOCK_BYTES } from './ballast.ts';
 import {
@@ -408,7 +408,7 @@ export class Journal {
       if (error && isRetriable(error)) isIncomplete = true;
       else if (lastFile === file && this.#members.get(member) === file) this.#members.delete(member);
     };
-    await inParallel([...this.#members], flushMember, TRIM_FLUSHES_MAX);
+    await mapConcurrently([...this.#members], TRIM_FLUSHES_MAX, flushMember);
     if (!this.#mayTrim) return;
     if (isIncomplete) throw UNWRITTEN;
     await this.#host.files.remove(file.path);

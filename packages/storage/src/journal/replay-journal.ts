@@ -1,6 +1,5 @@
-import { errorFields, type FileHandle, type IoError, type Offset, sleep } from '@moldau/core';
-import { inParallel } from '../directory/in-parallel.ts';
-import type { LogDirectory } from '../directory/log-directory.ts';
+import { errorFields, type FileHandle, type IoError, mapConcurrently, type Offset, sleep } from '@moldau/core';
+import { LOGS_AT_ONCE, type LogDirectory } from '../directory/log-directory.ts';
 import type { ReplicaCheckpoint } from '../directory/replica-checkpoints.ts';
 import { isRetriable } from '../log/is-retriable.ts';
 import { fdatasync } from '../segment/open-files.ts';
@@ -37,7 +36,12 @@ export async function replayJournal(
   const byTag = new Map(current.map((checkpoint) => [checkpoint.journalTag, checkpoint]));
   const pending = new Map<ReplicaCheckpoint, JournalEntry[]>();
   const restorePending = async () => {
-    await inParallel([...pending], ([checkpoint, entries]) => restoreReplica(directory, checkpoint, entries));
+    await mapConcurrently(
+      [...pending],
+      LOGS_AT_ONCE,
+      ([checkpoint, entries]) => restoreReplica(directory, checkpoint, entries),
+      'continue',
+    );
     pending.clear();
   };
   let [bytes, restoredBytes] = [0, 0];
@@ -87,14 +91,15 @@ async function withoutJournal(
     recoveryPoint: journaledFrom ?? rest.recoveryPoint,
   }));
   await directory.checkpoints.flushAll(lowered);
-  await inParallel(lowered, async (checkpoint) => {
+  const removeLaterSnapshots = async (checkpoint: ReplicaCheckpoint) => {
     if (await replicas.isOccupied(checkpoint)) return;
     const path = replicas.pathOf(checkpoint);
     const isLater = (name: string) => SNAPSHOT.test(name) && Number.parseInt(name, 10) > checkpoint.recoveryPoint;
     const later = ((await files.list(path)) ?? []).filter(isLater);
     for (const name of later) await files.remove(`${path}/${name}`);
     if (later.length > 0) await files.syncDirectory(path);
-  });
+  };
+  await mapConcurrently(lowered, LOGS_AT_ONCE, removeLaterSnapshots, 'continue');
   return lowered;
 }
 

@@ -1,4 +1,4 @@
-import { inParallel } from '../directory/in-parallel.ts';
+import { mapConcurrently } from '@moldau/core';
 import type { Log } from '../log/log.ts';
 
 /**
@@ -22,5 +22,5 @@ export async function limitProducerHistory(logs: Iterable<Log>, batchesMax: numb
     await log.flushSegments().catch(() => {}); // The flush fails only if the log has stopped.
     log.producers.trim();
   };
-  await inParallel(largest, flushAndTrim, 2);
+  await mapConcurrently(largest, 2, flushAndTrim);
 }
