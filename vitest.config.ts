@@ -72,7 +72,7 @@ const slowIsolated = { name: 'slow-isolated', include: filesWith(NEEDS_OWN_PROCE
 /** Files share their worker's modules, which saves up to two seconds of imports for each. */
 const shared = { isolate: false, restoreMocks: true, unstubEnvs: true, unstubGlobals: true };
 const exclude = [...slowFiles, ...separateSuites, ...isolated.include];
-/** The random tests and sweeps, which CI repeats at their normal size. */
+/** The random tests and sweeps. `npm test` shortens them, and `test:all` runs them at their normal size. */
 const sweeps = { name: 'sweeps', include: filesWith(/\bscaled\(/), exclude, ...shared };
 const unit = { name: 'unit', include: unitFiles, exclude: [...exclude, ...sweeps.include], ...shared };
 const integration = { name: 'test', include: integrationFiles, exclude: unit.exclude, ...shared };
