@@ -18,7 +18,7 @@ import { MetadataCache } from './cluster/metadata-cache.ts';
 import { DeadLetters } from './consumer/dead-letters.ts';
 import { checkSubscription, typedTopicsOf } from './consumer/subscription-options.ts';
 import { Consumer, type ConsumerOptions, type TypedAssignmentOptions, type TypedConsumerOptions } from './consumer.ts';
-import { CLOSE_TIMEOUT_MS } from './deadlines.ts';
+import { CLOSE_TIMEOUT_MS, closeTimeoutOf } from './deadlines.ts';
 import { withKafkaDefaults } from './kafka-defaults.ts';
 import { LIBRARY_CLIENT, type LibraryClient } from './library-client.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
@@ -32,6 +32,9 @@ import type { AnyConsumerRecord, RecordOf, Topic } from './topic/topic.ts';
 import { type OrTopic, withNames } from './topic/topic-names.ts';
 
 const connectionOption = /^(?:securityProtocol$|ssl|sasl|socketConnectionSetup|username$|password$)/;
+
+/** The fractions of the timeout of `close` by which its stages end. A stage that hangs thus leaves time for the next. */
+const CLOSED_BY = { runs: 0.8, readers: 0.9, producers: 1 } as const;
 
 /** Client settings by their Kafka names in camel case. Producers and consumers inherit them, and can override most. */
 export interface ClusterOptions extends ClientOptions {
@@ -248,16 +251,19 @@ export class Cluster {
   /**
    * Closes this client's topologies, consumers and queues, then its tables and producers, which first send their buffered
    * records, and then its connections. Pending admin calls reject. This method itself never rejects.
-   * @param options `timeoutMs` limits the wait for the consumers, and again for the producers. It defaults to 30 seconds.
+   * @param options `timeoutMs` limits the whole call, and defaults to 30 seconds. Its last tenth is reserved for the producers.
    */
   async close({ timeoutMs = CLOSE_TIMEOUT_MS }: { readonly timeoutMs?: number | undefined } = {}): Promise<void> {
     const { runs, tables } = this.#library;
-    if (runs.size > 0) await Promise.all(Array.from(runs, (run) => run.close({ timeoutMs })));
+    const { clock, warn } = this.#ports;
+    const [began, totalMs] = [clock.now(), closeTimeoutOf(timeoutMs, warn)];
+    const until = (fraction: number) => ({ timeoutMs: Math.max(0, began + totalMs * fraction - clock.now()) });
+    if (runs.size > 0) await Promise.all(Array.from(runs, (run) => run.close(until(CLOSED_BY.runs))));
     // Consumers close first, because a handler that is still running may need a producer or a table.
     const following = new Set<unknown>(Array.from(tables, ({ consumer }) => consumer));
     const readers = [...this.#open].filter((opened) => !(opened instanceof Producer) && !following.has(opened));
-    await Promise.all(readers.map((reader) => reader.close({ timeoutMs })));
-    await Promise.all([...tables, ...this.#open].map((opened) => opened.close({ timeoutMs })));
+    await Promise.all(readers.map((reader) => reader.close(until(CLOSED_BY.readers))));
+    await Promise.all([...tables, ...this.#open].map((opened) => opened.close(until(CLOSED_BY.producers))));
     this.#metadata.close();
     this.#brokers.close();
     this.#closeTransport();

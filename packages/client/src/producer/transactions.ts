@@ -222,7 +222,9 @@ export class Transactions {
     const { configuration, ports } = this.#parts;
     const until = instantAfter(ports.clock.now(), configuration['transaction.timeout.ms']);
     return new Promise((resolve, reject) => {
+      if (this.#closed !== undefined) return reject(this.#closed);
       const interrupt = (error: MoldauError) => {
+        timer.cancel();
         reject(error);
         scope.interrupt(error);
       };
