@@ -116,7 +116,16 @@ export type {
 } from './record.ts';
 export type * from './redrive/redrive-contract.ts';
 export { RedriveStoppedError } from './redrive/redrive-stopped-error.ts';
-export { bytes, type Codec, type DecodeContext, type EncodeContext, json, nullable, text } from './topic/codec.ts';
+export {
+  bytes,
+  type Codec,
+  type DecodeContext,
+  type EncodeContext,
+  type JsonOptions,
+  json,
+  nullable,
+  text,
+} from './topic/codec.ts';
 export { CodecError, type CodecIssue } from './topic/codec-error.ts';
 export type { StandardSchema } from './topic/standard-schema.ts';
 export {

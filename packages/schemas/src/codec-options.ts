@@ -1,4 +1,4 @@
-import type { StandardSchema } from '@moldau/client';
+import type { JsonOptions, StandardSchema } from '@moldau/client';
 import type { ClientOptions } from '@moldau/core';
 
 /** Options for {@link schemaRegistry}. Those that begin with `ssl` mean what they mean for `connect`. */
@@ -30,7 +30,7 @@ export interface SchemaCodecOptions {
 }
 
 /** Options for `schemas.json`. */
-export interface JsonCodecOptions extends SchemaCodecOptions {
+export interface JsonCodecOptions extends SchemaCodecOptions, JsonOptions {
   /** The JSON Schema to register, for a schema that its library cannot convert. It takes no part in validation. */
   readonly jsonSchema?: object | undefined;
   /** The parts of the schema that have subjects of their own. */

@@ -20,9 +20,9 @@ const MAP_KEYWORDS = ['properties', 'patternProperties', 'definitions', '$defs',
 
 export function jsonFormat<Value, Input>(
   schema: StandardSchema<Input, Value>,
-  options: JsonCodecOptions,
+  { largeIntegers, ...options }: JsonCodecOptions,
 ): CodecFormat<Value, Input> {
-  return { ...json(schema), ...localSchema({ ...options, schema }) };
+  return { ...json(schema, { largeIntegers }), ...localSchema({ ...options, schema }) };
 }
 
 function localSchema(given: Given): LocalSchema {

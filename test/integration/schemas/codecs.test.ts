@@ -33,6 +33,12 @@ async function created<Value extends Codec>(name: string, value: Value) {
   return topic(name, { value });
 }
 
+test('a JSON codec takes the option largeIntegers', async () => {
+  const ids = await created('ids', schemas.json(z.looseObject({}), { largeIntegers: 'bigint' }));
+  await producer.send({ topic: ids, value: { id: 2n ** 60n + 1n } });
+  expect(await valuesOf('ids', ids.value)).toEqual([{ id: 2n ** 60n + 1n }]);
+});
+
 const [zodMoney, valibotMoney, arkMoney] = [
   z.object({ cents: z.number() }),
   v.object({ cents: v.number() }),

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { MoldauError } from '@moldau/core';
+import { checkOptions, invalidConfig, MoldauError } from '@moldau/core';
 import { andThen } from '../maybe-promise.ts';
 import { lengthOf } from '../producer/pending-record.ts';
 import { typeName } from '../producer/validate-record.ts';
@@ -72,31 +72,47 @@ export const bytes: Codec<Buffer, string | Uint8Array> = {
   decode: (content) => content,
 };
 
+/** Options for {@link json}. */
+export interface JsonOptions {
+  /**
+   * What becomes of every integer beyond `Number.MAX_SAFE_INTEGER`, in any field. With `bigint` the schema receives it as a
+   * bigint, or the application does if there is no schema. With `reject` its record can be neither read nor written.
+   */
+  readonly largeIntegers?: 'bigint' | 'reject' | undefined;
+}
+
 /**
  * Returns a codec for JSON. A producer writes the value as it was passed, after checking that the schema accepts its
  * JSON form. A consumer receives the schema's output, with defaults and transformations applied. An integer that is too
  * large for a number arrives exactly where the schema requires a bigint or a string, and is rejected where it would arrive
- * rounded in a field that takes only a number. A field that takes anything gets the rounded number, with one warning.
+ * rounded in a field that takes only a number. A field that takes anything gets the rounded number, with one warning,
+ * unless `largeIntegers` is set.
  *
  * @param schema A schema of zod, valibot, ArkType or another library that implements Standard Schema. Without one,
  *   `json<Order>()` is checked only by the compiler.
- * @throws INVALID_CONFIG if `schema` is not a Standard Schema.
+ * @param options Without a schema, pass them after `undefined`.
+ * @throws INVALID_CONFIG if `schema` is not a Standard Schema, or an option is invalid.
  */
-export function json<Value = unknown, Input = Value>(schema?: StandardSchema<Input, Value>): Codec<Value, Input> {
-  if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function')
-    throw new MoldauError('INVALID_CONFIG', 'the argument of json() is not a Standard Schema', {
-      hint: 'pass a schema of zod 3.24 or newer, valibot or ArkType',
-      isLocal: true,
-    });
+export function json<Value = unknown, Input = Value>(
+  schema?: StandardSchema<Input, Value>,
+  options: JsonOptions = {},
+): Codec<Value, Input> {
+  checkJsonArguments(schema, options);
+  const { largeIntegers } = options;
   return {
     encode(value, context) {
-      const { source, losses, binary, hasBigints } = stringifyJson(value, schema !== undefined);
+      const writesBigints = schema !== undefined || largeIntegers === 'bigint';
+      const { source, losses, binary, hasBigints } = stringifyJson(value, writesBigints);
       if (losses.length > 0) throw new SchemaViolation(losses);
       if (binary !== undefined) warnOf('binary', context, () => [binary.path, `${binary.type}, ${BINARY}`]);
+      if (largeIntegers === 'reject') rejectLargeIntegers(source);
       if (schema === undefined) return source;
       // The schema checks the JSON form, so it also finds a type that JSON changes, such as that of a Date.
-      const parsed: unknown = JSON.parse(source);
-      const checked = hasBigints ? validateExactly(schema, source, parsed) : schema['~standard'].validate(parsed);
+      const exact = largeIntegers === 'bigint' ? withBigints(source) : undefined;
+      const parsed: unknown = exact ?? JSON.parse(source);
+      const checked = hasBigints
+        ? validateExactly(schema, source, parsed, exact !== undefined)
+        : schema['~standard'].validate(parsed);
       return andThen(checked, (result: ExactResult<Value>) => {
         outputOf(result);
         if (result.inexact !== undefined)
@@ -106,28 +122,59 @@ export function json<Value = unknown, Input = Value>(schema?: StandardSchema<Inp
     },
     decode(content, context) {
       const { source, parsed } = parseJson(content);
+      if (largeIntegers === 'reject') rejectLargeIntegers(source);
+      const exact = largeIntegers === 'bigint' ? withBigints(source) : undefined;
       if (schema !== undefined)
-        return andThen(validateExactly(schema, source, parsed), (result) => {
+        return andThen(validateExactly(schema, source, exact ?? parsed, exact !== undefined), (result) => {
           const { inexact } = result;
           if (inexact !== undefined) warnOf('rounded', context, () => [pathTo(inexact), INEXACT]);
           return outputOf(result);
         });
-      if (mayHaveLargeIntegers(source, isRounded))
+      if (exact === undefined && mayHaveLargeIntegers(source, isRounded))
         warnOf('rounded', context, () => {
           const rounded = new JsonIntegers(source).all.find(({ text }) => isRounded(text));
           return rounded && [pathTo(rounded), ROUNDED];
         });
-      return parsed as Value;
+      return (exact ?? parsed) as Value;
     },
   };
+}
+
+function checkJsonArguments(schema: StandardSchema | undefined, options: JsonOptions): void {
+  if (schema !== undefined && typeof schema?.['~standard']?.validate !== 'function')
+    throw new MoldauError('INVALID_CONFIG', 'the argument of json() is not a Standard Schema', {
+      hint:
+        'largeIntegers' in Object(schema)
+          ? 'pass the options second: json(undefined, { largeIntegers })'
+          : 'pass a schema of zod 3.24 or newer, valibot or ArkType',
+      isLocal: true,
+    });
+  checkOptions(options, { largeIntegers: true });
+  if (![undefined, 'bigint', 'reject'].includes(options.largeIntegers))
+    throw invalidConfig(`largeIntegers=${String(options.largeIntegers)}`, "use 'bigint' or 'reject'");
+}
+
+/** Returns the value of the text with its large integers as bigints, or undefined if it has none. */
+function withBigints(source: string): unknown {
+  if (!mayHaveLargeIntegers(source)) return undefined;
+  const integers = new JsonIntegers(source);
+  const bigints = integers.largeAsBigints();
+  return bigints.size === 0 ? undefined : integers.valueWith(bigints);
+}
+
+function rejectLargeIntegers(source: string): void {
+  if (!mayHaveLargeIntegers(source)) return;
+  const first = new JsonIntegers(source).all.find(({ number }) => !Number.isSafeInteger(number));
+  if (first !== undefined) throw new SchemaViolation([{ path: pathTo(first), message: REJECTED }]);
 }
 
 const BINARY =
   "which a consumer receives as a plain object of numbers; send it as text, such as with toString('base64')";
 const ROUNDED =
-  'an integer that is too large for a JavaScript number, so the application receives it rounded; pass json() a schema that takes a bigint or a string there';
+  "an integer that is too large for a JavaScript number, so the application receives it rounded; use json(undefined, { largeIntegers: 'bigint' }) to receive it exactly, or 'reject' to fail";
 const INEXACT =
-  'an integer that is too large for a JavaScript number, so the schema has received it rounded; if its last digits matter, let the schema require a bigint or a string there, without a fallback';
+  "an integer that is too large for a JavaScript number, so the schema has received it rounded; if its last digits matter, use json(schema, { largeIntegers: 'bigint' }) to receive it exactly, or 'reject' to fail";
+const REJECTED = "the integer is too large for a JavaScript number, and the codec has largeIntegers: 'reject'";
 const UNDECLARED = 'a consumer would receive this BigInt rounded; let the schema require a bigint here';
 
 /** Warns once for each kind of problem and topic. An application that calls a codec itself may pass no context. */

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import * as z3 from 'zod/v3';
 import { Cluster } from '../cluster.ts';
 import { startHarness } from '../testing/client-harness.ts';
-import { json } from './codec.ts';
+import { type JsonOptions, json } from './codec.ts';
 import { CodecError } from './codec-error.ts';
 import type { StandardSchema } from './standard-schema.ts';
 import { topic } from './topic.ts';
@@ -19,10 +19,10 @@ const SAME = '1861234567890123500';
 const EXACT = '1152921504606846976';
 const TOO_LARGE = 'the integer is too large for a JavaScript number';
 
-function start(schema?: StandardSchema) {
+function start(schema?: StandardSchema, options?: JsonOptions) {
   const warnings: string[] = [];
   const context = { topic: 'orders', part: 'value' as const, headers: [], warn: (text: string) => warnings.push(text) };
-  const codec = json(schema);
+  const codec = json(schema, options);
   const described = async (work: () => unknown) => {
     try {
       return await work();
@@ -39,6 +39,56 @@ function start(schema?: StandardSchema) {
 
 const zod = (id: z.ZodType) => z.object({ id });
 const valibot = (id: v.GenericSchema) => v.object({ id });
+
+describe('the option largeIntegers', () => {
+  const TEXT = `{"id":${ID},"more":[-9007199254740992,9007199254740991,1.5,"${ID}"]}`;
+  const VALUE = { id: BIG, more: [-(2n ** 53n), Number.MAX_SAFE_INTEGER, 1.5, ID] };
+  const anything: [string, StandardSchema | undefined][] = [
+    ['no schema', undefined],
+    ['a loose object', z.looseObject({})],
+    ['z.unknown', z.unknown()],
+  ];
+
+  test.each(anything)('is named by the warning with %s', async (_, schema) => {
+    const { decode, warnings } = start(schema);
+    await decode(TEXT);
+    expect(warnings).toEqual([expect.stringContaining("{ largeIntegers: 'bigint' }")]);
+  });
+
+  test.each(anything)('with bigint, keeps every digit of a forwarded record with %s', async (_, schema) => {
+    const { decode, encode, warnings } = start(schema, { largeIntegers: 'bigint' });
+    expect(await decode(TEXT)).toEqual(VALUE);
+    expect(await encode(VALUE)).toBe(TEXT);
+    expect(warnings).toEqual([]);
+  });
+
+  test('with bigint, never gives a schema the rounded number', async () => {
+    const hex = zod(z.union([z.number(), z.bigint()]).transform((id) => id.toString(16)));
+    expect(await start(hex, { largeIntegers: 'bigint' }).decode(`{"id":${ID}}`)).toEqual({ id: BIG.toString(16) });
+    const { decode, encode } = start(zod(z.number()), { largeIntegers: 'bigint' });
+    await expect(decode(`{"id":${ID}}`)).rejects.toMatchObject({ issues: [{ path: 'id' }] });
+    await expect(encode({ id: 2 ** 60 })).rejects.toMatchObject({ issues: [{ path: 'id' }] });
+  });
+
+  test('with bigint, a field that requires a bigint still takes a small integer', async () => {
+    const { decode, encode } = start(z.looseObject({ id: z.bigint() }), { largeIntegers: 'bigint' });
+    expect(await decode(await encode({ id: 5n, other: BIG }).then(String))).toEqual({ id: 5n, other: BIG });
+    expect(await decode('{"id":5}')).toEqual({ id: 5n });
+  });
+
+  test.each(anything)('with reject, neither reads nor writes one with %s', async (_, schema) => {
+    const { decode, encode } = start(schema, { largeIntegers: 'reject' });
+    const issues = [{ path: 'id', message: expect.stringContaining(TOO_LARGE) }];
+    await expect(decode(TEXT)).rejects.toMatchObject({ issues });
+    await expect(encode({ id: 2 ** 53 })).rejects.toMatchObject({ issues });
+    expect(await decode(`{"a":[9007199254740991," ${ID}"]}`)).toEqual({ a: [2 ** 53 - 1, ` ${ID}`] });
+  });
+
+  test('is checked', () => {
+    expect(() => json(undefined, { largeIntegers: 'string' as never })).toThrow("use 'bigint' or 'reject'");
+    expect(() => json({ largeIntegers: 'bigint' } as never)).toThrow('json(undefined, { largeIntegers })');
+  });
+});
 
 describe('an integer that a number cannot hold', () => {
   test.each<[string, StandardSchema, unknown]>([

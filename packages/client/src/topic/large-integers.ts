@@ -101,6 +101,12 @@ export class JsonIntegers {
     this.root = this.#places[0]!;
   }
 
+  /** Each integer beyond Number.MAX_SAFE_INTEGER, with its exact value. */
+  largeAsBigints(): Map<JsonInteger, bigint> {
+    const large = this.all.filter(({ number }) => !Number.isSafeInteger(number));
+    return new Map(large.map((integer) => [integer, BigInt(integer.text)]));
+  }
+
   /** Returns what `value`, which may have another shape than the text, has at each place. */
   partsOf(value: unknown): Map<Place, unknown> {
     const parts = new Map<Place, unknown>([[this.root, value]]);

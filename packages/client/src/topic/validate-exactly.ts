@@ -34,17 +34,18 @@ type Forms = ReadonlyMap<JsonInteger, bigint | string>;
 /** Yields each value to validate, and receives the result or the error. */
 type Validations<Value, Result = ExactResult<Value>> = Generator<unknown, Result, SchemaResult<Value>>;
 
-/** Validates `parsed`, the value of the JSON text `source`. */
+/** Validates `parsed`, the value of the JSON text `source`. With `hasBigints`, all its large integers are bigints. */
 export function validateExactly<Value>(
   schema: StandardSchema<unknown, Value>,
   source: string,
   parsed: unknown,
+  hasBigints: boolean,
 ): ExactResult<Value> | Promise<ExactResult<Value>> {
   const first = schema['~standard'].validate(parsed);
   return andThen(first, (result) => {
     if (!mayHaveLargeIntegers(source) && (result.issues === undefined || !expectsBigint(result.issues))) return result;
     if (result.issues === undefined && leavesOutAll(source, result.value)) return result;
-    const validations = correct(source, result);
+    const validations = correct(source, result, hasBigints);
     return run(schema, validations, validations.next(), isPromise(first));
   });
 }
@@ -60,9 +61,9 @@ function leavesOutAll(source: string, output: unknown): boolean {
 }
 
 /** Gives the integers that the schema has rejected the form that it expects. */
-function* correct<Value>(source: string, first: SchemaResult<Value>): Validations<Value> {
+function* correct<Value>(source: string, first: SchemaResult<Value>, hasBigints: boolean): Validations<Value> {
   const integers = new JsonIntegers(source);
-  const forms = new Map<JsonInteger, bigint | string>();
+  const forms = new Map<JsonInteger, bigint | string>(hasBigints ? integers.largeAsBigints() : []);
   const guesses: JsonInteger[] = [];
   let result = first;
   for (let round = 0; result.issues !== undefined; round++) {

@@ -58,9 +58,9 @@ export function schemaRegistry(options: SchemaRegistryOptions): SchemaRegistry {
   };
   return {
     json(schema, given = {}) {
-      checkOptions(given, { ...CODEC_OPTIONS, references: true, jsonSchema: true });
-      const { references, jsonSchema, ...common } = given;
-      return registryCodec(host, jsonFormat(schema, { references, jsonSchema }), common);
+      checkOptions(given, { ...CODEC_OPTIONS, references: true, jsonSchema: true, largeIntegers: true });
+      const { references, jsonSchema, largeIntegers, ...common } = given;
+      return registryCodec(host, jsonFormat(schema, { references, jsonSchema, largeIntegers }), common);
     },
     avro(schema, given = {}) {
       checkOptions(given, { ...CODEC_OPTIONS, references: true });
