@@ -1,7 +1,9 @@
-// Writes a TypeScript project that holds the whole repository and the code blocks of the SDK's pages, for one run of tsc.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+// Writes the code blocks of the SDK's pages as a user's project: with the settings of `tsc --init`, and the published types.
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { entryFiles } from './pack/contents.ts';
+import { buildTypes, exportEntry } from './pack/build-types.ts';
+import { packages } from './pack/contents.ts';
 
 /** The pages whose code is checked, each with its least number of code blocks. A page with fewer has probably changed its markup. */
 const pages: Readonly<Record<string, number>> = {
@@ -56,10 +58,29 @@ const surroundings: Readonly<Record<string, string>> = {
 const ORDER_PB = `type Order = import('@bufbuild/protobuf').Message<'shop.Order'> & { id: string };
 export declare const OrderSchema: import('@bufbuild/protobuf/codegenv2').GenMessage<Order>;`;
 
+/** Exported values whose inferred types reach further into the SDK than those of the pages. */
+const INFERRED = `import { type ConnectOptions, type ConsumerOptions, type OutgoingRecord, type QueueOptions, type StandardSchema, topic, type Topic } from 'moldau';
+const orders = topic('orders');
+const { id } = await client.admin.createTopic(orders);
+const [user] = await client.admin.listUsers();
+const mechanism = user?.credentials[0]?.mechanism;
+const send = client.producer().send.bind(client.producer());
+const consume = <From extends Topic>(from: From) => client.consumer({ topics: [from] });
+const first = (records: OutgoingRecord<typeof orders>[]) => records.find(({ value }) => value !== null);
+const validate = (schema: StandardSchema) => schema['~standard'].validate(1);
+const issuesOf = async (schema: StandardSchema) => (await validate(schema)).issues;
+const copy = (a: ConnectOptions, b: ConsumerOptions, c: QueueOptions) => [{ ...a }, { ...b }, { ...c }] as const;`;
+
 /** Returns the folder of the project. It lies in node_modules, where imports resolve and no other check looks. */
 export function writeSnippetProject(root: string): string {
   const folder = join(root, 'node_modules/.cache/snippets');
+  rmSync(folder, { recursive: true, force: true });
   mkdirSync(join(folder, 'gen/shop'), { recursive: true });
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+  const init = ['--init', '--noEmit', '--allowImportingTsExtensions'];
+  execFileSync(join(root, 'node_modules/.bin/tsc'), init, { cwd: folder });
+  renameSync(join(folder, 'tsconfig.json'), join(folder, 'tsconfig.init.json'));
+  installTypes(join(folder, 'node_modules'));
   writeFileSync(join(folder, 'gen/shop/order_pb.ts'), ORDER_PB);
   const files = Object.entries(pages).flatMap(([page, least]) =>
     snippetsOf(join(root, page), least).map((snippet, index) => {
@@ -68,12 +89,27 @@ export function writeSnippetProject(root: string): string {
       return name;
     }),
   );
-  const paths = Object.fromEntries(entryFiles.map(([name, file]) => [name, [join(root, file)]]));
-  paths['@aws-sdk/client-s3'] = [join(root, 'packages/server/node_modules/@aws-sdk/client-s3/dist-types/index.d.ts')];
-  const compilerOptions = { tsBuildInfoFile: 'types.tsbuildinfo', paths };
-  const project = { extends: join(root, 'tsconfig.json'), compilerOptions, files };
+  writeFileSync(join(folder, 'inferred.ts'), asModule(INFERRED));
+  files.push('inferred.ts');
+  const s3 = join(root, 'packages/server/node_modules/@aws-sdk/client-s3/dist-types/index.d.ts');
+  const project = {
+    extends: './tsconfig.init.json',
+    compilerOptions: { paths: { '@aws-sdk/client-s3': [s3] } },
+    files,
+  };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(project));
   return folder;
+}
+
+/** `@moldau/client` re-exports `moldau`, because the pages import both, and two copies of a class are different types. */
+function installTypes(modules: string): void {
+  const { libraries } = packages.find(({ name }) => name === 'moldau')!;
+  buildTypes(join(modules, 'moldau'), Object.values(libraries));
+  const exports = Object.fromEntries(Object.entries(libraries).map(exportEntry));
+  writeFileSync(join(modules, 'moldau/package.json'), JSON.stringify({ name: 'moldau', type: 'module', exports }));
+  mkdirSync(join(modules, '@moldau/client'), { recursive: true });
+  writeFileSync(join(modules, '@moldau/client/package.json'), '{ "type": "module", "exports": "./index.js" }');
+  writeFileSync(join(modules, '@moldau/client/index.d.ts'), "export * from 'moldau';");
 }
 
 function snippetsOf(page: string, least: number): string[] {
@@ -82,12 +118,12 @@ function snippetsOf(page: string, least: number): string[] {
   return CONTINUOUS.test(page) ? [snippets.join('\n')] : snippets;
 }
 
-/** The names are declared in each module, because global ones would hide a missing variable in the repository's own code. */
+/** Every constant is exported, because a user's declaration file must be able to name its type. */
 function asModule(snippet: string): string {
   const declarations = Object.entries(surroundings)
     .filter(([name]) => !new RegExp(`^(?:await |async )?(?:const|let|using|function) ${name}\\b`, 'm').test(snippet))
     .map(([name, type]) => `declare const ${name}: ${type};`);
-  return [snippet, ...declarations, 'export {};\n'].join('\n');
+  return [snippet.replaceAll(/^const /gm, 'export const '), ...declarations, 'export {};\n'].join('\n');
 }
 
 if (import.meta.main) writeSnippetProject(dirname(import.meta.dirname));

@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeSnippetProject } from './doc-snippets.ts';
-import { compileDeclarations } from './pack/build-types.ts';
 
 const root = dirname(import.meta.dirname);
 
@@ -13,16 +12,16 @@ function complaints(program: string, ...args: string[]): string {
   return done.status === 0 ? '' : `${done.error ?? ''}${done.stdout}${done.stderr}`;
 }
 
-test('the code and the snippets in the docs pass the type check', () => {
+test('the code passes the type check', () => {
+  expect(complaints('tsc')).toBe('');
+});
+
+test('the snippets in the docs compile with the published declarations, in a project of tsc --init', () => {
   expect(complaints('tsc', '-p', writeSnippetProject(root))).toBe('');
 });
 
 test('the console passes the type check for a browser', () => {
   expect(complaints('tsc', '-p', 'packages/console/web')).toBe('');
-});
-
-test('the declarations of the published package compile', () => {
-  expect(compileDeclarations().has('client/src/index.d.ts')).toBe(true);
 });
 
 test('the code is formatted and free of warnings', () => {

@@ -37,8 +37,21 @@ export function buildTypes(folder: string, entryPoints: readonly string[]): void
   }
 }
 
+/** Returns the item of a manifest's `exports` for an entry point and its source file. */
+export function exportEntry([name, source]: [string, string]): [string, object] {
+  const types = `./types/${source.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')}`;
+  // Only bundlers read `module`. They cannot turn the `require` calls of the CommonJS file into imports.
+  const files = {
+    types,
+    ...(name === 'index' && { module: './lib/index.js' }),
+    import: `./lib/${name}.js`,
+    require: `./lib/${name}.cjs`,
+  };
+  return [name === 'index' ? '.' : `./${name}`, files];
+}
+
 /** Throws if an exported value has a type that its declaration cannot name, which `tsc --noEmit` does not report. */
-export function compileDeclarations(): Map<string, string> {
+function compileDeclarations(): Map<string, string> {
   const folder = mkdtempSync(join(tmpdir(), 'moldau-types-'));
   try {
     declareAll(folder);

@@ -6,7 +6,7 @@ import { buildConsole, CONSOLE_FILES } from '../bundle-console.ts';
 import { buildLate } from '../bundle-late.ts';
 import { CHECKSUM_ADDON, CHECKSUM_EXPORT, writeChecksum } from '../compile-checksum.ts';
 import { buildLibrary } from './build-library.ts';
-import { buildTypes } from './build-types.ts';
+import { buildTypes, exportEntry } from './build-types.ts';
 import { type Contents, OLDEST_PG_VERSION } from './contents.ts';
 import { thirdPartyLicenses } from './third-party-licenses.ts';
 import { writePages } from './write-pages.ts';
@@ -76,18 +76,6 @@ export async function writePackage(output: string, contents: Contents): Promise<
   const npmArguments = ['pack', '--silent', '--pack-destination', output];
   const packed = execFileSync('npm', npmArguments, { cwd: folder, encoding: 'utf8' });
   return relative(root, join(output, packed.trim()));
-}
-
-function exportEntry([name, source]: [string, string]): [string, object] {
-  const types = `./types/${source.replace(/^packages\//, '').replace(/\.ts$/, '.d.ts')}`;
-  // Only bundlers read `module`. They cannot turn the `require` calls of the CommonJS file into imports.
-  const files = {
-    types,
-    ...(name === 'index' && { module: './lib/index.js' }),
-    import: `./lib/${name}.js`,
-    require: `./lib/${name}.cjs`,
-  };
-  return [name === 'index' ? '.' : `./${name}`, files];
 }
 
 /** Adds the files that the command and its nodes need besides their code. Returns their entries for the manifest. */

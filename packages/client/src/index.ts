@@ -45,9 +45,11 @@ export {
   type Logger,
   MoldauError,
   type Offset,
+  type Secret,
   type Timestamp,
+  type Uuid,
 } from '@moldau/core';
-export type { Acl, AclFilterWords, NewAcl, Quota, QuotaEntity, QuotaKey } from '@moldau/security';
+export type { Acl, AclFilterWords, NewAcl, Quota, QuotaEntity, QuotaKey, ScramMechanism } from '@moldau/security';
 export type {
   CallOptions,
   ChangeOptions,
@@ -127,17 +129,21 @@ export {
   text,
 } from './topic/codec.ts';
 export { CodecError, type CodecIssue } from './topic/codec-error.ts';
-export type { StandardSchema } from './topic/standard-schema.ts';
+export type { SchemaIssue, SchemaResult, StandardSchema } from './topic/standard-schema.ts';
 export {
   type AnyConsumerRecord,
   type InputOf,
+  type KeyField,
   type OutgoingRecord,
   type OutputOf,
+  type RawCodec,
   type RecordHeaders,
   type RecordOf,
+  type RecordOptions,
   type Topic,
   type TypedProducerRecord,
   type TypedRecord,
   topic,
+  type UntypedProducerRecord,
 } from './topic/topic.ts';
 export type { OrTopic } from './topic/topic-names.ts';

@@ -4,22 +4,27 @@ const HIDDEN = '(hidden)';
 export class Secret {
   readonly #text: string;
 
+  /** @internal */
   constructor(text: string) {
     this.#text = text;
   }
 
+  /** Returns the hidden text. */
   reveal(): string {
     return this.#text;
   }
 
+  /** @internal */
   toString(): string {
     return HIDDEN;
   }
 
+  /** @internal */
   toJSON(): string {
     return HIDDEN;
   }
 
+  /** @internal */
   [Symbol.for('nodejs.util.inspect.custom')](): string {
     return HIDDEN;
   }
