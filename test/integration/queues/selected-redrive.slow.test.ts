@@ -91,6 +91,22 @@ test('transaction markers and deleted letters do not hold back the offset', asyn
   expect(await client.admin.groupOffsets('redrive.dlq.marked')).toMatchObject([{ offset: 9, metadata: NO_RANGES }]);
 });
 
+test.each([
+  ['some', 6, [0, 1, 3, 4, 5], [6, 7, 8, 9]],
+  ['all', 10, [0, 1, 3, 4, 5, 6, 7, 8, 9], []],
+])('a redrive reports its letters if %s were deleted after its plan', async (which, offset, deleted, left) => {
+  const name = `expired-${which}`;
+  await withLetters(name, 10);
+  const plan = await client.planRedrive(`dlq.${name}`);
+  await redrive(name, only(2));
+  await client.admin.deleteRecords([{ topic: `dlq.${name}`, partition: 0, offset }]);
+  const lines: string[] = [];
+  const outcome = await plan.execute({ onSkipped: (line) => lines.push(line) });
+  expect(outcome).toEqual({ sent: left.length, rejected: deleted.length });
+  expect(lines).toEqual(deleted.map((at) => expect.stringContaining(`-0 offset ${at} was skipped: it was deleted`)));
+  expect(await sentTo(name)).toEqual([2, ...left]);
+});
+
 test('a selection that the group cannot store is rejected by its plan', async () => {
   await withLetters('scattered', 2100);
   await expect(redrive('scattered', { select: ({ offset }) => offset % 2 === 1 })).rejects.toThrow(/select fewer/);

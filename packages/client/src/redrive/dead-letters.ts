@@ -65,7 +65,7 @@ export async function* readPending(
   }
 }
 
-export function positionOf({ topic, partition, offset }: ConsumerRecord): string {
+export function positionOf({ topic, partition, offset }: TopicPartition & { readonly offset: number }): string {
   return `${topic}-${partition} offset ${offset}`;
 }
 

@@ -15,6 +15,8 @@ interface Count {
 export interface FoundLetters {
   /** By partition, their offsets. Offsets without a letter, such as transaction markers, are included, so that ranges join. */
   readonly planned: readonly OffsetRanges[];
+  /** By partition, only the offsets that have a letter, in ascending order. */
+  readonly offsets: readonly (readonly number[])[];
   /** By partition, the end of the last one, or 0. */
   readonly ends: readonly number[];
   /** By destination. */
@@ -37,6 +39,7 @@ export async function findLetters(
     return deleted;
   });
   const [next, ends] = [[...pending.from], pending.from.map(() => 0)];
+  const offsets = pending.from.map((): number[] => []);
   const counts = new Map<string, Count>();
   const skipped: string[] = [];
   let unselected = 0;
@@ -66,6 +69,7 @@ export async function findLetters(
           },
         );
       appendRange(planned[partition]!, [from, offset + 1]);
+      offsets[partition]!.push(offset);
       ends[partition] = offset + 1;
       const count = counts.get(destination) ?? { records: 0, again: 0, queues: new Set() };
       counts.set(destination, count);
@@ -75,5 +79,5 @@ export async function findLetters(
       const omission = describeOmission(letter);
       if (omission !== undefined) skipped.push(`${positionOf(letter)} will be skipped: ${omission}`);
     }
-  return { planned, ends, counts, unselected, skipped };
+  return { planned, offsets, ends, counts, unselected, skipped };
 }

@@ -39,7 +39,7 @@ export async function planRedrive(client: LibraryClient, topic: string, options:
   const pending = await findPending(client, source, partitions.length, progress);
   const found = await findLetters(client, pending, progress, options);
   const metadataLength = longestMetadata(source, found, progress);
-  const { planned, ends, counts, unselected, skipped } = found;
+  const { planned, offsets, ends, counts, unselected, skipped } = found;
   const names = [...counts.keys()].sort();
   const sizes = new Map(
     await Promise.all(
@@ -51,6 +51,7 @@ export async function planRedrive(client: LibraryClient, topic: string, options:
   const job: RedriveJob = {
     range: { ...pending, to: ends },
     planned,
+    offsets,
     metadataLength,
     destinationOf: (letter) => {
       const name = to ?? originOf(letter)!;

@@ -49,7 +49,10 @@ export interface ExecuteRedriveOptions {
 export interface RedriveOutcome {
   /** The number of records that were sent. */
   readonly sent: number;
-  /** The number of letters that lack their record, or whose record is too large or invalid. No later redrive sends them. */
+  /**
+   * The number of letters that lack their record, whose record is too large or invalid, or that were deleted after the
+   * plan was made. No later redrive sends them.
+   */
   readonly rejected: number;
 }
 

@@ -3,7 +3,7 @@ import type { Consumer } from '../consumer.ts';
 import { withinShutdown } from '../deadlines.ts';
 import type { LibraryClient } from '../library-client.ts';
 import type { Producer } from '../producer.ts';
-import type { ConsumerRecord } from '../record.ts';
+import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { LEAVE_MS, type PendingRange, positionOf, readUpTo } from './dead-letters.ts';
 import { hasOffset, type OffsetRanges, rangesBelow } from './offset-ranges.ts';
 import { ProgressStore } from './progress-store.ts';
@@ -15,6 +15,8 @@ export interface RedriveJob {
   readonly range: PendingRange;
   /** By partition, the offsets to send. */
   readonly planned: readonly OffsetRanges[];
+  /** By partition, those of them that had a letter, in ascending order. */
+  readonly offsets: readonly (readonly number[])[];
   /** The length of the longest metadata that the plan needs, or 0. */
   readonly metadataLength: number;
   readonly destinationOf: (letter: ConsumerRecord) => { readonly name: string; readonly partitions: number };
@@ -55,6 +57,8 @@ class Redrive {
   readonly #progress: ProgressStore;
   /** The second one compresses a record that is too large, because the original may have fit only that way. */
   readonly #producers: readonly Producer[];
+  /** By partition, how many of the planned letters were read, handled by another redrive, or reported as deleted. */
+  readonly #accounted: number[];
   /** After that, a send fails as an invalid request, which is not its record's fault. */
   #isClosed = false;
 
@@ -62,6 +66,7 @@ class Redrive {
     this.#client = client;
     this.#job = job;
     this.#options = options;
+    this.#accounted = job.offsets.map(() => 0);
     this.#progress = new ProgressStore(client, job.range);
     this.#producers = [{}, { compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX } as const].map((own) =>
       client
@@ -79,7 +84,11 @@ class Redrive {
     await this.#progress.checkTopic();
     try {
       while (!isOver()) {
-        for (const partition of await this.#runAsMember(to)) if (partition < to.length) to[partition] = 0;
+        const finished = (await this.#runAsMember(to)).filter((partition) => partition < to.length);
+        for (const partition of finished) to[partition] = 0;
+        const unaccounted = finished.filter((each) => this.#accounted[each]! < this.#job.offsets[each]!.length);
+        if (unaccounted.length > 0) await this.#progress.refresh();
+        for (const partition of unaccounted) this.#reportDeletedBelow(partition, Infinity);
         if (!isOver()) await sleep(ports, (REJOIN_MS * (1 + ports.random.next())) / 2);
       }
     } catch (error) {
@@ -129,11 +138,23 @@ class Redrive {
     const due = planned.filter(({ partition, offset }) => !hasOffset(progress.handled(partition), offset));
     if (due.length === 0) return;
     await progress.reserve(consumer, this.#handledBy(due, new Map()), this.#job.metadataLength);
+    for (const { partition, offset } of due) this.#reportDeletedBelow(partition, offset);
     const failures = await this.#send(due);
     const handled = this.#handledBy(due, failures);
     for (const [partition, ranges] of handled) progress.add(partition, ranges);
     await progress.commit(consumer, [...handled.keys()]);
     if (failures.size > 0) throw stopped(due, failures);
+  }
+
+  /** The reader has reached the letter at `read`. An earlier one that no redrive has handled is no longer in the log. */
+  #reportDeletedBelow(partition: number, read: number): void {
+    const { offsets, range } = this.#job;
+    for (; this.#accounted[partition]! < offsets[partition]!.length; this.#accounted[partition]!++) {
+      const offset = offsets[partition]![this.#accounted[partition]!]!;
+      if (offset > read) return;
+      if (offset < read && !hasOffset(this.#progress.handled(partition), offset))
+        this.#skip({ topic: range.topic, partition, offset }, 'it was deleted after the redrive was planned');
+    }
   }
 
   #handledBy(letters: readonly ConsumerRecord[], failures: Failures): Progress {
@@ -175,7 +196,7 @@ class Redrive {
     return failures;
   }
 
-  #skip(letter: ConsumerRecord, why: string): void {
+  #skip(letter: TopicPartition & { readonly offset: number }, why: string): void {
     this.outcome.rejected++;
     this.#options.onSkipped?.(`${positionOf(letter)} was skipped: ${why}`);
   }
