@@ -1,7 +1,7 @@
-import type { Cluster, MoldauError } from '@moldau/client';
+import type { Cluster, MoldauError, QueuePartitionDescription } from '@moldau/client';
 import { INT32_MAX } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
-import { type PrintOptions, write } from '../records/print-records.ts';
+import { heldBack, type PrintOptions, write } from '../records/print-records.ts';
 import { printNotice } from '../terminal/print.ts';
 import { throwExplainedForQueue } from './explain-queue-error.ts';
 
@@ -15,18 +15,18 @@ export interface PrintJobsOptions extends Pick<PrintOptions, 'format' | 'maxMess
 /** Records that are not printed in the end are returned, which does not count as a delivery. */
 const PREFETCH = 500;
 const LEAVE_MS = 5000;
-/** How long the command waits beyond its timeout for records that are known to be ready. */
+/** How long the command waits beyond its timeout for records that are ready, or behind an open transaction. */
 const READY_WAIT_MS = 15_000;
 const RECHECK_MS = 250;
 
 /**
  * Prints the records of a queue, and accepts each one after it is written. Throws a CommandFailure if fewer than
- * `maxMessages` arrive, or if an acknowledgement fails.
+ * `maxMessages` arrive, if the timeout leaves stored records unprinted, or if an acknowledgement fails.
  */
 export async function printJobs(cluster: Cluster, options: PrintJobsOptions): Promise<void> {
   const { group, topic, format, maxMessages = Infinity, timeoutMs } = options;
   // A worker would create a group with a mistyped id.
-  await cluster.admin.describeQueue(group, { ages: false }).catch(throwExplainedForQueue(group));
+  const atStart = await partitionsOf(cluster, options).catch(throwExplainedForQueue(group));
   if (maxMessages === 0) return;
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => stop.abort());
@@ -41,7 +41,7 @@ export async function printJobs(cluster: Cluster, options: PrintJobsOptions): Pr
   queue.on('stalled', ({ error }) => printNotice(`still trying: ${error.message}`));
   const leave = () => queue.close({ timeoutMs: LEAVE_MS });
   options.beforeExit(leave);
-  const idle = new IdleTimer(cluster, options, () => stop.abort());
+  const idle = new IdleTimer(cluster, options, atStart, () => stop.abort());
   let printed = 0;
   try {
     for await (const job of queue) {
@@ -65,18 +65,26 @@ export async function printJobs(cluster: Cluster, options: PrintJobsOptions): Pr
     throw new CommandFailure('failed', `${printed} of ${maxMessages} records arrived, then none for ${timeoutMs} ms`);
 }
 
-/** Expires when no record has arrived for `timeoutMs`, once the brokers confirm that none is ready. */
+/** Expires when no record has arrived for `timeoutMs`, once the brokers confirm that none is left to wait for. */
 class IdleTimer {
   hasExpired = false;
   failure: unknown;
   readonly #cluster: Cluster;
   readonly #options: PrintJobsOptions;
+  /** By partition, the high watermark at the start of the command. */
+  readonly #ends: ReadonlyMap<number, number>;
   readonly #expired: () => void;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(cluster: Cluster, options: PrintJobsOptions, expired: () => void) {
+  constructor(
+    cluster: Cluster,
+    options: PrintJobsOptions,
+    atStart: readonly QueuePartitionDescription[],
+    expired: () => void,
+  ) {
     this.#cluster = cluster;
     this.#options = options;
+    this.#ends = new Map(atStart.flatMap((each) => (each.error ? [] : [[each.partition, each.highWatermark]])));
     this.#expired = expired;
     this.start();
   }
@@ -94,11 +102,11 @@ class IdleTimer {
   #checkAfter(ms: number, giveUpAt: number): void {
     const timer = setTimeout(
       async () => {
-        const found = await this.#readyRecords().catch((error: unknown) => ({ error }));
+        const found = await this.#unprinted().catch((error: unknown) => ({ error }));
         if (this.#timer !== timer) return;
-        if (typeof found === 'object') this.failure = found.error;
-        else if (found > 0 && performance.now() < giveUpAt) return this.#checkAfter(RECHECK_MS, giveUpAt);
-        else if (found > 0) this.failure = notDelivered(this.#options.group, found);
+        if (found instanceof CommandFailure && performance.now() < giveUpAt)
+          return this.#checkAfter(RECHECK_MS, giveUpAt);
+        this.failure = found instanceof CommandFailure ? found : found?.error;
         this.hasExpired = true;
         this.#expired();
       },
@@ -107,13 +115,29 @@ class IdleTimer {
     this.#timer = timer;
   }
 
-  async #readyRecords(): Promise<number> {
-    const { group, topic } = this.#options;
-    const { partitions } = await this.#cluster.admin.describeQueue(group, { ages: false });
-    const own = partitions.filter((partition) => partition.topic === topic);
-    for (const { error } of own) if (error !== undefined) throw error;
-    return own.reduce((sum, { ready }) => sum + ready, 0);
+  /** Returns the failure to report if the records that the command still waits for do not arrive. */
+  async #unprinted(): Promise<CommandFailure | undefined> {
+    const { group, maxMessages } = this.#options;
+    const partitions = await partitionsOf(this.#cluster, this.#options);
+    for (const { error } of partitions) if (error !== undefined) throw error;
+    const ready = partitions.reduce((sum, each) => sum + each.ready, 0);
+    if (ready > 0) return notDelivered(group, ready);
+    // A transaction that began after the command does not count, or a busy producer would keep it running.
+    const held = partitions.filter(
+      (each) => each.stall === 'open-transaction' && firstUnread(each) < (this.#ends.get(each.partition) ?? Infinity),
+    );
+    return held.length > 0 && maxMessages === undefined ? heldBack(held) : undefined;
   }
+}
+
+async function partitionsOf({ admin }: Cluster, options: PrintJobsOptions): Promise<QueuePartitionDescription[]> {
+  const { partitions } = await admin.describeQueue(options.group, { ages: false });
+  return partitions.filter(({ topic }) => topic === options.topic);
+}
+
+/** The first offset that was never delivered, in a partition without ready records. */
+function firstUnread({ highWatermark, lag, inflight, delayed, archiving }: QueuePartitionDescription): number {
+  return highWatermark - (lag - inflight - delayed - archiving);
 }
 
 function notDelivered(group: string, ready: number): CommandFailure {

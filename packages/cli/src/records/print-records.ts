@@ -90,7 +90,7 @@ async function endsBehindTransactions({
   return ends.filter(({ offset }, index) => offset > (stable[index]?.offset ?? -1));
 }
 
-function heldBack(partitions: readonly TopicPartition[]): CommandFailure {
+export function heldBack(partitions: readonly TopicPartition[]): CommandFailure {
   return new CommandFailure(
     'failed',
     `an open transaction holds back records of ${partitions.map(partitionName).join(', ')}, so the output may be incomplete; repeat the command when it has ended, and see moldau transactions list and moldau transactions find-hanging`,
