@@ -1,6 +1,9 @@
 import { type Uuid, unpooledCopy } from '@moldau/core';
 
-/** The response to an admin request that changed the cluster, in Kafka's encoding at `responseVersion`. */
+/**
+ * The response to an admin request that changed the cluster, in Kafka's encoding at `responseVersion`. For the restore
+ * of a tiered topic it is the topic's remote id.
+ */
 export interface CompletedRequest {
   readonly responseVersion: number;
   readonly response: Buffer;

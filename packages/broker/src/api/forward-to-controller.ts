@@ -11,6 +11,7 @@ import { type messages, methods, type Sendable } from '@moldau/rpc';
 import type { ControllerError } from '../lifecycle/controller-call.ts';
 import type { ControllerChannel } from '../lifecycle/controller-channel.ts';
 import { type ApiHandler, apiHandler, type FailedResponse, type RequestContext } from '../requests/api-handler.ts';
+import { boundRequestId } from '../requests/requester.ts';
 import type { ApiBroker } from './api-broker.ts';
 
 type Origin = Pick<RequestContext, 'requester'> &
@@ -41,6 +42,8 @@ export function forwardToController<Name extends ApiName>(
       : DEFAULT_TIMEOUT_MS;
   const fail = (errorCode: ErrorCode, errorMessage = errorInfo(errorCode).meaning) =>
     reply(failed(request, { errorCode, errorMessage }));
+  // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
+  const encoded = encodeRequest(api as any, apiVersion, request as any);
   const forwarded = {
     apiKey: api.key,
     apiVersion,
@@ -50,10 +53,9 @@ export function forwardToController<Name extends ApiName>(
     clientId: requester.clientId ?? '',
     isClustersOwn,
     authorizer: broker.access.authorizer?.options,
-    // biome-ignore lint/suspicious/noExplicitAny: the name ties request and API together, which the union of APIs hides
-    request: encodeRequest(api as any, apiVersion, request as any),
+    request: encoded,
     timeoutMs,
-    requestId: uuidToBytes(broker.random.uuid()),
+    requestId: boundRequestId(requester, name, encoded) ?? uuidToBytes(broker.random.uuid()),
   };
   callController(broker.controller, forwarded, (error, response) => {
     if (error?.kind === 'rejected') return fail(Errors.NOT_CONTROLLER);

@@ -1,5 +1,5 @@
 import type { Hold, MessageStream, Peer, Reservation, StreamAcceptor } from '@moldau/core';
-import { type Method, type Sendable, serveStream, serveUnary } from '@moldau/rpc';
+import { type Method, type messages, type Sendable, serveStream, serveUnary } from '@moldau/rpc';
 import type { RequestPipeline } from '../requests/request-pipeline.ts';
 import { newRequester } from '../requests/requester.ts';
 import { GrpcClient } from './grpc-client.ts';
@@ -38,7 +38,10 @@ export class ClientMethods {
   ): ServedMethod {
     const accept: StreamAcceptor = (stream, peer) => {
       const client = this.#client(stream, peer);
-      serveUnary(method, (request, _peer, reply) => client.enqueue(() => serve(request, client, reply)))(stream, peer);
+      serveUnary(method, (request, _peer, reply) => {
+        client.setRequestId((request as { requestId?: messages.client.RequestId }).requestId);
+        client.enqueue(() => serve(request, client, reply));
+      })(stream, peer);
     };
     return [method.path, accept];
   }

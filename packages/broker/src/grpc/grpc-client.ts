@@ -1,4 +1,12 @@
-import { type Hold, type MessageStream, MoldauError, ResponseAccount, releaseAll } from '@moldau/core';
+import {
+  type Hold,
+  type MessageStream,
+  MoldauError,
+  ResponseAccount,
+  releaseAll,
+  uuidFromBytes,
+  ZERO_UUID,
+} from '@moldau/core';
 import {
   type ApiName,
   apis,
@@ -46,6 +54,12 @@ export class GrpcClient {
   setClientId(name: { readonly id: string } | undefined): void {
     if (name !== undefined && name.id !== this.requester.clientId)
       this.requester = { ...this.requester, clientId: name.id };
+  }
+
+  /** Sets the id of the change that a unary call makes, if its request has one. */
+  setRequestId(given: { readonly id: Uint8Array } | undefined): void {
+    const requestId = given === undefined ? ZERO_UUID : uuidFromBytes(given.id);
+    if (requestId !== ZERO_UUID) this.requester = { ...this.requester, requestId };
   }
 
   /** Queues the work for one message behind the earlier messages of this stream. */

@@ -1,4 +1,5 @@
-import { ANONYMOUS, type Identity, type Peer } from '@moldau/core';
+import { hash } from 'node:crypto';
+import { ANONYMOUS, type Identity, type Peer, type Uuid } from '@moldau/core';
 
 /** The client that sent a request, and the connection that it used. */
 export interface Requester {
@@ -17,6 +18,8 @@ export interface Requester {
    * after a short timeout if it does not.
    */
   readonly reconnectsPromptly?: boolean;
+  /** The id that a gRPC client gives to every attempt of the change in this call. */
+  readonly requestId?: Uuid;
 }
 
 let connections = 0;
@@ -37,4 +40,19 @@ export function newRequester(
     remoteAddress: address,
     connection,
   };
+}
+
+/**
+ * Returns the id under which the controller stores the response to a change, or undefined if the client chose none. The
+ * controller does not authorize a retry, so the id depends on the principal and on the whole request. A client that
+ * reuses an id therefore never receives the response of another principal, or that of another change.
+ */
+export function boundRequestId(
+  { requestId, identity }: Requester,
+  operation: string,
+  request: Uint8Array,
+): Buffer | undefined {
+  if (requestId === undefined) return undefined;
+  const bound = JSON.stringify([requestId, identity.principal, operation, hash('sha256', request)]);
+  return hash('sha256', bound, 'buffer').subarray(0, 16);
 }

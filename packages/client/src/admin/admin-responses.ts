@@ -74,16 +74,8 @@ export function allTransient({ topics, throttle }: messages.client.TopicResults)
   return throttle === undefined && topics.length > 0 && topics.every(({ error }) => isTransient(error));
 }
 
-/** Tracks the attempts to create or delete topics. After REQUEST_TIMED_OUT the outcome is unknown, and a retry reveals it. */
-export class TopicAttempts {
-  /** Whether an earlier attempt may have made the change. */
-  uncertain = false;
-
-  readonly isRetriable = (results: messages.client.TopicResults): boolean => {
-    const timedOut = results.topics.some(({ error }) => error === Errors.REQUEST_TIMED_OUT);
-    this.uncertain ||= timedOut;
-    return timedOut || allTransient(results);
-  };
+export function hasTimedOut({ topics }: messages.client.TopicResults): boolean {
+  return topics.some(({ error }) => error === Errors.REQUEST_TIMED_OUT);
 }
 
 /** The replication factor is an int16 in Kafka's requests. */

@@ -28,7 +28,7 @@ import {
   type ReassignmentResult,
 } from './reassignments.ts';
 import { rejectOnKafka } from './reject-on-kafka.ts';
-import { sendRequest } from './send-request.ts';
+import { sendRequest, withRequestId } from './send-request.ts';
 import { warnOfQueueBackoff } from './warn-of-queue-backoff.ts';
 
 /** Implements the methods of `Admin` for metadata, settings, leaders and replicas. */
@@ -101,7 +101,7 @@ export class ClusterAdmin {
     const { validateOnly = false, ...call } = options;
     checkOptions(change, { set: true, remove: true });
     const set = new Map(Object.entries(change.set ?? {}));
-    const request = { resource, set, remove: change.remove ?? [], validateOnly };
+    const request = withRequestId(this.#parts, { resource, set, remove: change.remove ?? [], validateOnly });
     const isRetriable = ({ error }: messages.client.AlterConfigsResponse) => isTransient(error);
     const { response } = await sendRequest(this.#parts, methods.Admin.AlterConfigs, request, options, isRetriable);
     const error = errorOf(response.error, `${resource.type} ${resource.name}`, response.message);
@@ -130,7 +130,7 @@ export class ClusterAdmin {
   async electLeaders(options: ElectLeadersOptions): Promise<ElectionResult[]> {
     checkOptions(options, { ...callOptions, partitions: true, unclean: true });
     const { partitions = [], unclean = false } = options;
-    const request = { unclean, partitions, timeoutMs: this.#timeout(options) };
+    const request = withRequestId(this.#parts, { unclean, partitions, timeoutMs: this.#timeout(options) });
     const isRetriable = ({ error }: messages.client.ElectLeadersResponse) => isTransient(error);
     const { response } = await sendRequest(this.#parts, methods.Admin.ElectLeaders, request, options, isRetriable);
     const failure = errorOf(response.error, 'electing leaders', '', ['ALTER', 'the cluster'], this.#parts.brokers);
@@ -152,7 +152,11 @@ export class ClusterAdmin {
       replicas: replicas ?? [],
       cancel: replicas === null,
     }));
-    const request = { partitions, timeoutMs: this.#timeout(options), withoutPin: options.pin === false };
+    const request = withRequestId(this.#parts, {
+      partitions,
+      timeoutMs: this.#timeout(options),
+      withoutPin: options.pin === false,
+    });
     const { response } = await sendRequest(
       this.#parts,
       methods.Admin.AlterPartitionReassignments,

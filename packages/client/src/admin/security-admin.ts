@@ -49,6 +49,7 @@ import type {
   SetUserOptions,
   User,
 } from './security-contract.ts';
+import { withRequestId } from './send-request.ts';
 
 type Result = messages.client.ChangeResult;
 
@@ -99,14 +100,15 @@ export class SecurityAdmin {
       throwIfInvalid(entryFault(entry));
       return aclInWords(entry);
     });
-    const { response } = await this.#send(methods.Admin.CreateAcls, { entries }, options, ({ results }) => results);
+    const request = withRequestId(this.#parts, { entries });
+    const { response } = await this.#send(methods.Admin.CreateAcls, request, options, ({ results }) => results);
     throwFirstError(response.results, 'adding ACLs');
   }
 
   async removeAcls(filters: readonly AclFilterWords[], options: CallOptions): Promise<Acl[]> {
     checkIsList(filters, "removeAcls([{ principal: 'User:alice' }])");
     checkOptions(options, callOptions);
-    const request = { filters: filters.map(filterToSend) };
+    const request = withRequestId(this.#parts, { filters: filters.map(filterToSend) });
     const { response } = await this.#send(methods.Admin.DeleteAcls, request, options, ({ results }) => results);
     throwFirstError(response.results, 'removing ACLs');
     return sortedAcls(response.results.flatMap(({ entries }) => entries));
@@ -150,7 +152,8 @@ export class SecurityAdmin {
         return { ...salting, saltedPassword: await salted({ ...salting, password: new Secret(password) }, offload) };
       }),
     );
-    const { response } = await this.#send(methods.Admin.AlterUser, { name, set, remove: [] }, options, asOnlyResult);
+    const request = withRequestId(this.#parts, { name, set, remove: [] });
+    const { response } = await this.#send(methods.Admin.AlterUser, request, options, asOnlyResult);
     throwFirstError([response], `user ${name}`);
   }
 
@@ -167,10 +170,11 @@ export class SecurityAdmin {
       );
     const { response, repeated } = await this.#send(
       methods.Admin.AlterUser,
-      { name, set: [], remove },
+      withRequestId(this.#parts, { name, set: [], remove }),
       options,
       asOnlyResult,
     );
+    // An older broker does not recognize a retry.
     if (!repeated || response.error !== Errors.RESOURCE_NOT_FOUND) throwFirstError([response], `user ${name}`);
   }
 
@@ -198,7 +202,7 @@ export class SecurityAdmin {
       checkIsList(roles, "alterRoles('alice', { add: ['ops'] })");
       if (roles.length === 0) continue;
       const members = roles.map((role) => `${role.replace(/^Role:/, '')}:${user}`);
-      const request = { add: [], remove: [], [verb]: members };
+      const request = withRequestId(this.#parts, { add: [], remove: [], [verb]: members });
       const { response } = await this.#send(methods.Admin.AlterRoles, request, options, asOnlyResult);
       throwFirstError([response], `the roles of ${user}`);
     }
@@ -223,14 +227,14 @@ export class SecurityAdmin {
     const { set = {}, remove = [] } = change;
     checkIsList(remove, "alterQuotas({ user: 'alice' }, { remove: ['producer_byte_rate'] })");
     throwIfInvalid(remove.map(quotaKeyFault).find(Boolean));
-    const request = {
+    const request = withRequestId(this.#parts, {
       entity: entityParts(entity).map(({ entityType: type, entityName: name }) => {
         return { type, name: name ?? '', isDefault: name === null };
       }),
       set: new Map(Object.entries(set).flatMap(([key, limit]) => (limit === undefined ? [] : [[key, String(limit)]]))),
       remove,
       validateOnly: options.validateOnly ?? false,
-    };
+    });
     const { response } = await this.#send(methods.Admin.AlterQuotas, request, options, asOnlyResult);
     throwFirstError([response], `the quotas of ${entityText(entity) || 'an empty entity'}`);
   }

@@ -1,4 +1,5 @@
-import type { Method, Sendable } from '@moldau/rpc';
+import { uuidToBytes } from '@moldau/core';
+import type { Method, messages, Sendable } from '@moldau/rpc';
 import { type BrokerCallResult, callBroker } from '../cluster/call-broker.ts';
 import type { AdminParts } from './admin-parts.ts';
 
@@ -23,4 +24,12 @@ export function sendRequest<Request, Response>(
     again: isRetriable,
     ...(address && { address, retriesCancelled: true }),
   });
+}
+
+/** Adds a new request id to a change. The controller then makes it only once, whichever brokers receive its retries. */
+export function withRequestId<Request extends object>(
+  { ports }: AdminParts,
+  request: Request,
+): Request & { readonly requestId: messages.client.RequestId } {
+  return { ...request, requestId: { id: uuidToBytes(ports.random.uuid()) } };
 }

@@ -3,7 +3,7 @@ import { type Method, methods, type Sendable } from '@moldau/rpc';
 import { type OrTopic, withNames } from '../topic/topic-names.ts';
 import { type CallOptions, callOptions } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
-import { sendRequest } from './send-request.ts';
+import { sendRequest, withRequestId } from './send-request.ts';
 import type {
   CheckedPartition,
   CheckStorageOptions,
@@ -94,7 +94,14 @@ export class StorageAdmin {
       skipDamaged = false,
       validateOnly = false,
     } = withNames<RestoreOptions>(options);
-    const request = { remoteId, name, replicationFactor, takeOver, skipDamaged, validateOnly };
+    const request = withRequestId(this.#parts, {
+      remoteId,
+      name,
+      replicationFactor,
+      takeOver,
+      skipDamaged,
+      validateOnly,
+    });
     const restored = await this.#call(RemoteStorage.RestoreTopic, request, options);
     return {
       name: restored.name,

@@ -1,8 +1,7 @@
-import { uuidFromBytes } from '@moldau/core';
 import { expect, test } from 'vitest';
 import { startHarness } from '../testing/client-harness.ts';
 
-test('a creation whose response was lost still returns the created topic', async () => {
+test('a broker that ignores request ids reports a creation whose response was lost as TOPIC_ALREADY_EXISTS', async () => {
   const { world, brokers, cluster } = startHarness();
   const create = brokers.create.bind(brokers);
   brokers.create = (name, partitions) => {
@@ -10,10 +9,8 @@ test('a creation whose response was lost still returns the created topic', async
     brokers.kill(1); // The client contacts broker 1 first.
     return made;
   };
-  const made = await world.settle(cluster.admin.createTopic({ name: 'web', partitions: 2 }));
-  expect(made).toMatchObject({ id: uuidFromBytes(brokers.topics.get('web')!.id), partitions: 2, error: undefined });
-  const another = cluster.admin.createTopic({ name: 'web', partitions: 2 });
-  await expect(world.settle(another)).rejects.toMatchObject({ error: 'TOPIC_ALREADY_EXISTS' });
+  const creation = cluster.admin.createTopic({ name: 'web', partitions: 2 });
+  await expect(world.settle(creation)).rejects.toMatchObject({ error: 'TOPIC_ALREADY_EXISTS' });
 });
 
 test('an existing topic is not reported as created when the first broker is down', async () => {
@@ -33,6 +30,6 @@ test('a replication factor that does not fit in the request is rejected at once'
 test('a creation with an unknown outcome is retried', async () => {
   const { world, brokers, cluster } = startHarness();
   brokers.timesOut = true; // The controller fails while it handles the request.
-  const made = await world.settle(cluster.admin.createTopic({ name: 'web', partitions: 2 }));
-  expect(made).toMatchObject({ id: uuidFromBytes(brokers.topics.get('web')!.id), partitions: 2, error: undefined });
+  const creation = cluster.admin.createTopic({ name: 'web', partitions: 2 });
+  await expect(world.settle(creation)).rejects.toMatchObject({ error: 'TOPIC_ALREADY_EXISTS' });
 });

@@ -1,5 +1,5 @@
 import { checkIsList, checkOptions, Errors } from '@moldau/core';
-import { methods } from '@moldau/rpc';
+import { type messages, methods } from '@moldau/rpc';
 import { listOffsets } from '../cluster/list-offsets.ts';
 import { namedPartitions } from '../consumer/subscription-options.ts';
 import type { OrTopic } from '../topic/topic-names.ts';
@@ -17,11 +17,10 @@ import {
   type TopicResult,
 } from './admin-contract.ts';
 import type { AdminParts } from './admin-parts.ts';
-import { allTransient, newTopic, singleResult, TopicAttempts, topicResult } from './admin-responses.ts';
+import { allTransient, hasTimedOut, newTopic, singleResult, topicResult } from './admin-responses.ts';
 import { deleteRecords } from './delete-records.ts';
-import { describeCreatedTopics } from './describe-created-topics.ts';
 import { retryThrottled } from './retry-throttled.ts';
-import { sendRequest } from './send-request.ts';
+import { sendRequest, withRequestId } from './send-request.ts';
 
 /** Implements the methods of `Admin` for topics and their offsets. */
 export class TopicAdmin {
@@ -39,20 +38,9 @@ export class TopicAdmin {
     const requested = topics.map(newTopic);
     const results = await retryThrottled(this.#parts, { timeoutMs, signal }, async (settled, timeoutMs) => {
       const topics = requested.filter(({ name }) => !settled.has(name));
-      const request = { topics, timeoutMs, validateOnly, client: this.#parts.client };
-      const attempts = new TopicAttempts();
+      const request = withRequestId(this.#parts, { topics, timeoutMs, validateOnly, client: this.#parts.client });
       const limits = { timeoutMs, signal };
-      const { response, repeated } = await sendRequest(
-        this.#parts,
-        methods.Admin.CreateTopics,
-        request,
-        limits,
-        attempts.isRetriable,
-      );
-      const mayBeCreated = !validateOnly && (repeated || attempts.uncertain);
-      return mayBeCreated
-        ? { ...response, topics: await describeCreatedTopics(this.#parts.brokers, response.topics, limits) }
-        : response;
+      return (await sendRequest(this.#parts, methods.Admin.CreateTopics, request, limits, isRetriable)).response;
     });
     return results.map((result) => topicResult(result, Errors.NONE));
   }
@@ -61,24 +49,32 @@ export class TopicAdmin {
     checkIsList(names, "deleteTopics(['orders'])");
     checkOptions(options, callOptions);
     const { signal } = options;
-    const attempts = new TopicAttempts();
+    // Kafka and older brokers do not recognize a retry, and report a topic that the first attempt deleted as unknown.
+    let isUncertain = false;
     const results = await retryThrottled(
       this.#parts,
       { timeoutMs: this.#timeout(options), signal },
       async (settled, timeoutMs) => {
-        const request = { topics: names.filter((name) => !settled.has(name)), timeoutMs, client: this.#parts.client };
+        const request = withRequestId(this.#parts, {
+          topics: names.filter((name) => !settled.has(name)),
+          timeoutMs,
+          client: this.#parts.client,
+        });
         const { response, repeated } = await sendRequest(
           this.#parts,
           methods.Admin.DeleteTopics,
           request,
           { timeoutMs, signal },
-          attempts.isRetriable,
+          (results) => {
+            isUncertain ||= hasTimedOut(results);
+            return isRetriable(results);
+          },
         );
-        attempts.uncertain ||= repeated;
+        isUncertain ||= repeated;
         return response;
       },
     );
-    const alreadyDeleted = attempts.uncertain ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.NONE;
+    const alreadyDeleted = isUncertain ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.NONE;
     return results.map((result) => topicResult(result, alreadyDeleted));
   }
 
@@ -90,7 +86,13 @@ export class TopicAdmin {
       this.#parts,
       { timeoutMs: this.#timeout(options), signal },
       async (_settled, timeoutMs) => {
-        const request = { topic, partitions, timeoutMs, assignment, client: this.#parts.client };
+        const request = withRequestId(this.#parts, {
+          topic,
+          partitions,
+          timeoutMs,
+          assignment,
+          client: this.#parts.client,
+        });
         return (
           await sendRequest(this.#parts, methods.Admin.CreatePartitions, request, { timeoutMs, signal }, allTransient)
         ).response;
@@ -117,4 +119,9 @@ export class TopicAdmin {
   #timeout({ timeoutMs = this.#parts.timeoutMs }: CallOptions): number {
     return timeoutMs;
   }
+}
+
+/** After REQUEST_TIMED_OUT the outcome is unknown, and a retry reveals it. */
+function isRetriable(results: messages.client.TopicResults): boolean {
+  return hasTimedOut(results) || allTransient(results);
 }

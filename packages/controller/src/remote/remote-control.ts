@@ -8,9 +8,11 @@ import {
   SCHEMAS_TOPIC,
   type TopicId,
   type Uuid,
+  uuidFromBytes,
+  uuidToBytes,
   ZERO_UUID,
 } from '@moldau/core';
-import type { MetadataRecord } from '@moldau/kafka-protocol';
+import { type MetadataRecord, metadataRecord } from '@moldau/kafka-protocol';
 import {
   type ClusterImage,
   drawRemoteId,
@@ -79,7 +81,9 @@ export function restoreRemoteTopic(
   const isInTopic = ({ partition }: messages.peer.RemotePointer) => partition >= 0 && partition < request.partitions;
   if (!isId(remoteId) || !borrowedIds.every(isId) || !inheritedIds.every(isId) || !pointers.every(isInTopic))
     return apiError(Errors.INVALID_REQUEST, 'a remote id or a partition of the restore is invalid');
-  if (image.remote.ownerOf(remoteId) !== undefined) return []; // The response was lost.
+  const requestId = uuidFromBytes(request.requestId);
+  // The response was lost on its way to the broker, or to the client.
+  if (image.remote.ownerOf(remoteId) !== undefined || image.completedRequests.get(requestId) !== undefined) return [];
   const conflict = name === SCHEMAS_TOPIC ? OWNED_BY_REGISTRY : prefixConflict(image, request);
   if (conflict !== undefined) return apiError(Errors.POLICY_VIOLATION, conflict);
   const planned = planner.create({
@@ -104,7 +108,9 @@ export function restoreRemoteTopic(
     if (!isRemoteTopicRecord(record)) return record;
     return remoteTopicRecord({ topicId, remoteId, borrowedIds, inheritedIds, restoredEpoch: leaderEpoch });
   });
-  return [...records, ...starts.map((pointer) => remotePointerRecord(pointer))];
+  const completed = metadataRecord('NoOpRecord', { requestId, responseVersion: 0, response: uuidToBytes(remoteId) });
+  const pointerRecords = starts.map((pointer) => remotePointerRecord(pointer));
+  return [...records, ...pointerRecords, ...(requestId === ZERO_UUID ? [] : [completed])];
 }
 
 /**

@@ -142,17 +142,31 @@ export const Caller = message<Caller>('Caller', [
   [1, 'id', 'string'],
 ]);
 
+/**
+ * Makes a change safe to retry at any broker. If the same principal repeats a request with all its fields, it gets the
+ * response of the attempt that made the change. The cluster remembers its last 1,000 changes. Older brokers ignore it.
+ */
+export interface RequestId {
+  /** 16 random bytes */
+  id: Buffer;
+}
+export const RequestId = message<RequestId>('RequestId', [
+  [1, 'id', 'bytes'],
+]);
+
 export interface CreateTopicsRequest {
   topics: NewTopic[];
   timeoutMs: number;
   validateOnly: boolean;
   client?: Caller | undefined;
+  requestId?: RequestId | undefined;
 }
 export const CreateTopicsRequest = message<CreateTopicsRequest>('CreateTopicsRequest', [
   [1, 'topics', NewTopic, 'repeated'],
   [2, 'timeoutMs', 'int32'],
   [3, 'validateOnly', 'bool'],
   [4, 'client', Caller],
+  [5, 'requestId', RequestId],
 ]);
 
 export interface RetryAfter {
@@ -193,11 +207,13 @@ export interface DeleteTopicsRequest {
   topics: string[];
   timeoutMs: number;
   client?: Caller | undefined;
+  requestId?: RequestId | undefined;
 }
 export const DeleteTopicsRequest = message<DeleteTopicsRequest>('DeleteTopicsRequest', [
   [1, 'topics', 'string', 'repeated'],
   [2, 'timeoutMs', 'int32'],
   [3, 'client', Caller],
+  [4, 'requestId', RequestId],
 ]);
 
 export interface CreatePartitionsRequest {
@@ -208,6 +224,7 @@ export interface CreatePartitionsRequest {
   /** for the new partitions only */
   assignment: ReplicaAssignment[];
   client?: Caller | undefined;
+  requestId?: RequestId | undefined;
 }
 export const CreatePartitionsRequest = message<CreatePartitionsRequest>('CreatePartitionsRequest', [
   [1, 'topic', 'string'],
@@ -215,6 +232,7 @@ export const CreatePartitionsRequest = message<CreatePartitionsRequest>('CreateP
   [3, 'timeoutMs', 'int32'],
   [4, 'assignment', ReplicaAssignment, 'repeated'],
   [5, 'client', Caller],
+  [6, 'requestId', RequestId],
 ]);
 
 export interface OffsetQuery {
@@ -370,12 +388,14 @@ export interface AlterConfigsRequest {
   set: Map<string, string>;
   remove: string[];
   validateOnly: boolean;
+  requestId?: RequestId | undefined;
 }
 export const AlterConfigsRequest = message<AlterConfigsRequest>('AlterConfigsRequest', [
   [1, 'resource', ConfigResource],
   [2, 'set', 'string', 'map'],
   [3, 'remove', 'string', 'repeated'],
   [4, 'validateOnly', 'bool'],
+  [5, 'requestId', RequestId],
 ]);
 
 export interface AlterConfigsResponse {
@@ -444,11 +464,13 @@ export interface ElectLeadersRequest {
   /** empty: all partitions */
   partitions: TopicPartition[];
   timeoutMs: number;
+  requestId?: RequestId | undefined;
 }
 export const ElectLeadersRequest = message<ElectLeadersRequest>('ElectLeadersRequest', [
   [1, 'unclean', 'bool'],
   [2, 'partitions', TopicPartition, 'repeated'],
   [3, 'timeoutMs', 'int32'],
+  [4, 'requestId', RequestId],
 ]);
 
 export interface ElectionResult {
@@ -668,11 +690,13 @@ export interface AlterPartitionReassignmentsRequest {
   timeoutMs: number;
   /** the balancer may move these partitions later, unless they are pinned already */
   withoutPin: boolean;
+  requestId?: RequestId | undefined;
 }
 export const AlterPartitionReassignmentsRequest = message<AlterPartitionReassignmentsRequest>('AlterPartitionReassignmentsRequest', [
   [1, 'partitions', NewReplicas, 'repeated'],
   [2, 'timeoutMs', 'int32'],
   [3, 'withoutPin', 'bool'],
+  [4, 'requestId', RequestId],
 ]);
 
 export interface ReassignmentResult {
@@ -780,9 +804,11 @@ export const AccessEntries = message<AccessEntries>('AccessEntries', [
 
 export interface CreateAclsRequest {
   entries: AccessEntry[];
+  requestId?: RequestId | undefined;
 }
 export const CreateAclsRequest = message<CreateAclsRequest>('CreateAclsRequest', [
   [1, 'entries', AccessEntry, 'repeated'],
+  [2, 'requestId', RequestId],
 ]);
 
 export interface ChangeResult {
@@ -803,9 +829,11 @@ export const ChangeResults = message<ChangeResults>('ChangeResults', [
 
 export interface DeleteAclsRequest {
   filters: AccessEntry[];
+  requestId?: RequestId | undefined;
 }
 export const DeleteAclsRequest = message<DeleteAclsRequest>('DeleteAclsRequest', [
   [1, 'filters', AccessEntry, 'repeated'],
+  [2, 'requestId', RequestId],
 ]);
 
 export interface DeleteAclsResponse {
@@ -870,11 +898,13 @@ export interface AlterUserRequest {
   set: NewScramCredential[];
   /** mechanisms; cannot be combined with set */
   remove: string[];
+  requestId?: RequestId | undefined;
 }
 export const AlterUserRequest = message<AlterUserRequest>('AlterUserRequest', [
   [1, 'name', 'string'],
   [2, 'set', NewScramCredential, 'repeated'],
   [3, 'remove', 'string', 'repeated'],
+  [4, 'requestId', RequestId],
 ]);
 
 export interface AlterRolesRequest {
@@ -882,10 +912,12 @@ export interface AlterRolesRequest {
   add: string[];
   /** cannot be combined with add */
   remove: string[];
+  requestId?: RequestId | undefined;
 }
 export const AlterRolesRequest = message<AlterRolesRequest>('AlterRolesRequest', [
   [1, 'add', 'string', 'repeated'],
   [2, 'remove', 'string', 'repeated'],
+  [3, 'requestId', RequestId],
 ]);
 
 export interface QuotaEntityPart {
@@ -932,12 +964,14 @@ export interface AlterQuotasRequest {
   set: Map<string, string>;
   remove: string[];
   validateOnly: boolean;
+  requestId?: RequestId | undefined;
 }
 export const AlterQuotasRequest = message<AlterQuotasRequest>('AlterQuotasRequest', [
   [1, 'entity', QuotaEntityPart, 'repeated'],
   [2, 'set', 'string', 'map'],
   [3, 'remove', 'string', 'repeated'],
   [4, 'validateOnly', 'bool'],
+  [5, 'requestId', RequestId],
 ]);
 
 export interface CheckOwnAccessRequest {
@@ -3212,6 +3246,7 @@ export interface RestoreTopicRequest {
   /** a partition with missing objects keeps what is left of it */
   skipDamaged: boolean;
   validateOnly: boolean;
+  requestId?: RequestId | undefined;
 }
 export const RestoreTopicRequest = message<RestoreTopicRequest>('RestoreTopicRequest', [
   [1, 'remoteId', 'string'],
@@ -3220,6 +3255,7 @@ export const RestoreTopicRequest = message<RestoreTopicRequest>('RestoreTopicReq
   [4, 'takeOver', 'bool'],
   [5, 'skipDamaged', 'bool'],
   [6, 'validateOnly', 'bool'],
+  [7, 'requestId', RequestId],
 ]);
 
 export interface RestoredPartition {

@@ -996,6 +996,8 @@ export interface RestoreRemoteTopicRequest {
   /** If a topic of this cluster still uploads to the prefix `source_id`, these partitions begin with its committed pointers. */
   sourceId: string;
   intactPartitions: number[];
+  /** the same for a client's retry, which has another remote_id; or empty */
+  requestId: Buffer;
 }
 export const RestoreRemoteTopicRequest = message<RestoreRemoteTopicRequest>('RestoreRemoteTopicRequest', [
   [1, 'name', 'string'],
@@ -1011,6 +1013,7 @@ export const RestoreRemoteTopicRequest = message<RestoreRemoteTopicRequest>('Res
   [11, 'storedName', 'string'],
   [12, 'sourceId', 'string'],
   [13, 'intactPartitions', 'int32', 'repeated'],
+  [14, 'requestId', 'bytes'],
 ]);
 
 export interface RemoteResponse {

@@ -17,6 +17,7 @@ type Handlers = {
   readonly [Name in StorageMethodName]: (
     storage: TieredStorage,
     request: StorageRequest<Name>,
+    requestId: Buffer,
   ) => Promise<Partial<StorageResponse<Name>>>;
 };
 
@@ -24,7 +25,7 @@ const handlers: Handlers = {
   DescribeStorage: describeStorage,
   ListStoredTopics: async ({ tier }) => ({ topics: await listStoredTopics(tier) }),
   CheckStoredPartition: ({ tier }, request) => checkPartition(tier, request),
-  RestoreTopic: ({ tier }, request) => restoreTopic(tier, request),
+  RestoreTopic: ({ tier }, request, requestId) => restoreTopic(tier, request, requestId),
   PurgePrefix: ({ tier }, { remoteId }) => purgePrefix(tier, remoteId),
 };
 
@@ -36,10 +37,11 @@ export class RemoteStorageAdmin {
     this.#storage = storage;
   }
 
-  /** Serves a call that the broker has authorized. It never rejects. */
+  /** Serves a call that the broker has authorized, and never rejects. `requestId` is the same for a client's retries. */
   async serve<Name extends StorageMethodName>(
     name: Name,
     request: StorageRequest<Name>,
+    requestId: Buffer = Buffer.alloc(0),
   ): Promise<StorageResponse<Name>> {
     const { response } = methods.RemoteStorage[name] as unknown as Method<unknown, StorageResponse<Name>>;
     const { logger, nodeId, objectStore } = this.#storage.tier.host;
@@ -47,7 +49,7 @@ export class RemoteStorageAdmin {
     if (objectStore === undefined && name !== 'DescribeStorage')
       return failed(Errors.INVALID_CONFIG, `broker ${nodeId} has no object store; set remote.log.storage.url`);
     try {
-      return response.create(await handlers[name](this.#storage, request));
+      return response.create(await handlers[name](this.#storage, request, requestId));
     } catch (error) {
       if (error instanceof RemoteError) return failed(error.code, error.message);
       logger.error(`${name} failed with an internal error`, { ...errorFields(error) });

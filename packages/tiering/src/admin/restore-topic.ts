@@ -6,6 +6,7 @@ import {
   type TopicConfiguration,
   topicSettings,
   type Uuid,
+  uuidFromBytes,
 } from '@moldau/core';
 import { type ClusterImage, drawRemoteId, isDrill, type RemotePointer } from '@moldau/metadata';
 import { topicConfiguration } from '@moldau/replication';
@@ -28,6 +29,7 @@ const IMAGE_WAITS_MAX = 50;
 export async function restoreTopic(
   { store, host, lifetime }: Tier,
   request: messages.client.RestoreTopicRequest,
+  requestId: Buffer,
 ): Promise<Partial<messages.client.RestoreTopicResponse>> {
   const { remoteId: sourceId, takeOver, skipDamaged, validateOnly } = request;
   if (!isRemoteId(sourceId)) throw unknownPrefix(sourceId);
@@ -67,6 +69,7 @@ export async function restoreTopic(
     leaderEpoch: maxOf(found.map(({ leaderEpoch }) => leaderEpoch)) + 1,
     pointers: found.flatMap(({ chosen }) => chosen?.pointer ?? []),
     validateOnly,
+    requestId,
   });
   if (response === undefined)
     throw new RemoteError(
@@ -75,13 +78,13 @@ export async function restoreTopic(
     );
   if (response.error !== Errors.NONE) throw new RemoteError(response.message, errorInfo(response.error).code);
   // The controller prefers the committed pointers of a source that is still in use here.
-  const isApplied = !validateOnly && (await appears({ host, lifetime }, remoteId));
-  if (!validateOnly && !isApplied && host.image.remote.ownerOf(sourceId) !== undefined)
+  const applied = validateOnly ? undefined : await appliedRemoteId({ host, lifetime }, remoteId, requestId);
+  if (!validateOnly && applied === undefined && host.image.remote.ownerOf(sourceId) !== undefined)
     warnings.push(
       `the metadata of broker ${host.nodeId} lags, so the offsets of '${name}' may differ from those shown`,
     );
   const committed = ({ partition }: FoundPartition) =>
-    intact.has(partition) ? host.image.remote.pointerIn(isApplied ? remoteId : sourceId, partition) : undefined;
+    intact.has(partition) ? host.image.remote.pointerIn(applied ?? sourceId, partition) : undefined;
   const restored = partitions.map((each) => restoredPartition(each, committed(each)));
   return { name, partitions: restored, replacedConfigs, warnings };
 }
@@ -94,13 +97,22 @@ function checkIsNoDrill(clusterId: Uuid): void {
     );
 }
 
-/** Whether the new topic reaches this broker's image soon. The controller waits only briefly for a broker that lags. */
-async function appears({ host, lifetime }: Pick<Tier, 'host' | 'lifetime'>, remoteId: Uuid): Promise<boolean> {
-  for (let waits = 0; host.image.remote.ownerOf(remoteId) === undefined; waits++) {
-    if (waits === IMAGE_WAITS_MAX) return false;
+/**
+ * Returns the new topic's remote id if the topic reaches this broker's image soon. The controller waits only briefly for
+ * a broker that lags. The id differs from `drawn` if an earlier attempt of the client has restored the topic.
+ */
+async function appliedRemoteId(
+  { host, lifetime }: Pick<Tier, 'host' | 'lifetime'>,
+  drawn: Uuid,
+  requestId: Buffer,
+): Promise<Uuid | undefined> {
+  for (let waits = 0; ; waits++) {
+    const completed = host.image.completedRequests.get(uuidFromBytes(requestId));
+    const remoteId = completed === undefined ? drawn : uuidFromBytes(completed.response);
+    if (host.image.remote.ownerOf(remoteId) !== undefined) return remoteId;
+    if (waits === IMAGE_WAITS_MAX) return undefined;
     await lifetime.sleep(IMAGE_WAIT_MS);
   }
-  return true;
 }
 
 export function unknownPrefix(remoteId: string): RemoteError {

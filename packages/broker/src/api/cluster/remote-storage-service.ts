@@ -3,6 +3,7 @@ import { type Method, methods } from '@moldau/rpc';
 import { AclResource, CLUSTER_NAME, Operation } from '@moldau/security';
 import type { RemoteStorageAdmin, StorageMethodName, StorageRequest } from '@moldau/tiering';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
+import { boundRequestId } from '../../requests/requester.ts';
 import type { ApiBroker } from '../api-broker.ts';
 
 type Result = { readonly error: number; readonly message: string };
@@ -27,7 +28,8 @@ export function remoteStorageService(
       const denial = access.check(requester, name, operation, AclResource.CLUSTER, CLUSTER_NAME);
       if (denial !== undefined)
         return reply(method.response.create({ error: Errors.CLUSTER_AUTHORIZATION_FAILED, message: denial }));
-      void admin.serve(name, request).then((response) => {
+      const requestId = boundRequestId(requester, name, method.request.encode(request));
+      void admin.serve(name, request, requestId).then((response) => {
         const what = changes[name]?.(request);
         const { identity, remoteAddress: address, clientId } = requester;
         const result = errorInfo(response.error).name;
