@@ -119,6 +119,46 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     expect(String((await next).value)).toBe('ready');
   });
 
+  test('a paused partition stays paused through a classic rebalance', async () => {
+    const { client, name: topic } = await start(2, { groupProtocol: 'classic', heartbeatIntervalMs: 100 });
+    const handled: number[][] = [[], []];
+    const join = (index: number) => {
+      const member = client.consumer({ group: topic, topics: [topic], from: 'beginning' });
+      void member.run({ handle: ({ partition }) => void handled[index]!.push(partition) });
+      return member;
+    };
+    const first = join(0);
+    await until('the first member has both partitions', () => first.assignment.length === 2);
+    first.pause(first.assignment);
+    const second = join(1);
+    await until('each has one', () => first.assignment.length === 1 && second.assignment.length === 1);
+    await client.producer().sendMany([0, 1].map((partition) => ({ topic, partition, value: 'x' })));
+    await until('both have fetched', () => handled[1]!.length === 1 && first.highWatermark(first.assignment[0]!) === 1);
+    expect(handled[0]).toEqual([]);
+    first.resume(first.assignment);
+    await until('the first member continues', () => handled[0]!.length === 1);
+  });
+
+  test('a group receives the records of a recreated topic once', async () => {
+    const { client, name: topic } = await start(1, { heartbeatIntervalMs: 2000 });
+    const values: string[] = [];
+    const consumer = client.consumer({ group: topic, topics: [topic], from: 'beginning' });
+    void consumer.run({ handle: ({ value }) => void values.push(String(value)) });
+    const write = async (value: string) => {
+      await using producer = client.producer();
+      await producer.send({ topic, value });
+      await until(`${value} is committed`, async () => {
+        await consumer.commit().catch(() => {});
+        return values.includes(value) && (await consumer.committed([{ topic, partition: 0 }]))[0] === 1;
+      });
+    };
+    await write('old');
+    await client.admin.deleteTopics([topic]);
+    await until('the topic is created again', () => client.admin.createTopic({ name: topic }).catch(() => undefined));
+    await write('new');
+    expect(values).toEqual(['old', 'new']);
+  });
+
   test.each(groupProtocols)('offsets keep their topic names with the %s protocol', async (groupProtocol) => {
     const { client, name } = await start(1, { groupProtocol });
     const topics = [name, `${name}-other`];

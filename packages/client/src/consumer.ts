@@ -6,6 +6,7 @@
 //               GroupSession ─▶ HeldPartitions ─▶ one PartitionProgress each ─▶ OffsetCommits, or a transaction
 //
 // - Fetching: `consumer-machine.ts`. A `PartitionReader` has a partition's position and its buffered records.
+//   `memory-budget.ts` limits all buffers together.
 // - Handlers: `consumer-run.ts`, or `transactional-run.ts` for exactly-once processing. `retrier.ts` calls them.
 // - The group: `group/group-session.ts` runs the rebalances, and `group/group-member.ts` sends the heartbeats.
 //   `group/partition-progress.ts` decides which offset may be committed, and `group/transaction-input.ts` which records
@@ -54,6 +55,7 @@ import { BrokerStreams } from './cluster/broker-streams.ts';
 import type { LeaderCalls } from './cluster/leader-calls.ts';
 import { listOffsetsWithTopicIds } from './cluster/list-offsets.ts';
 import type { AssignmentOptions } from './consumer/assignment.ts';
+import { BacklogCompactor } from './consumer/backlog-compactor.ts';
 import type { ConsumerEffect, ConsumerInput, PollOptions } from './consumer/consumer-contract.ts';
 import { ConsumerMachine } from './consumer/consumer-machine.ts';
 import { type ConsumerEvents, ConsumerReporter } from './consumer/consumer-reporter.ts';
@@ -66,10 +68,12 @@ import {
   type StreamOptions,
 } from './consumer/consumer-stream.ts';
 import { type DeadLetters, durable } from './consumer/dead-letters.ts';
+import { ExistingTopics } from './consumer/existing-topics.ts';
 import { type GroupOptions, GroupSession } from './consumer/group/group-session.ts';
 import type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
 import { LIBRARY_CONSUMER, type LibraryConsumer } from './consumer/library-consumer.ts';
 import type { PartitionReader } from './consumer/partition-reader.ts';
+import type { PartitionSelection } from './consumer/pauses.ts';
 import { RecordDecoder } from './consumer/record-decoder.ts';
 import type { OnTaken, RoomOf, Run, RunHost } from './consumer/run-host.ts';
 import {
@@ -81,7 +85,12 @@ import {
   type TransactionalRunOptions,
 } from './consumer/run-options.ts';
 import { StallWatch } from './consumer/stall-watch.ts';
-import { checkStart, namedPartitions, type SubscriptionOptions } from './consumer/subscription-options.ts';
+import {
+  checkStart,
+  namedPartitions,
+  type SubscriptionOptions,
+  selectedPartitions,
+} from './consumer/subscription-options.ts';
 import { TransactionalRun } from './consumer/transactional-run.ts';
 import { CLOSE_TIMEOUT_MS, closeTimeoutOf, waitUntil } from './deadlines.ts';
 import { type ConsumerMessage, consumerChannel, identityOf } from './diagnostics.ts';
@@ -171,6 +180,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
 {
   readonly #parts: ConsumerParts;
   readonly #machine: ConsumerMachine;
+  readonly #compactor: BacklogCompactor;
   readonly #host: MachineHost<ConsumerInput, ConsumerEffect>;
   readonly #streams: BrokerStreams<messages.client.FetchRequest, messages.client.FetchResponse>;
   readonly #unsubscribe: () => void;
@@ -198,7 +208,11 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     const { ports, metadata, configuration, assignment } = parts;
     this.#reporter = new ConsumerReporter(this as EventEmitter, ports, configuration['group.id']);
     this.#decoder = parts.typedTopics && new RecordDecoder(parts, parts.typedTopics, () => this.#wake());
-    this.#machine = new ConsumerMachine(configuration, assignment, ports.random);
+    const existing = parts.group?.pattern ? new ExistingTopics(parts, this.#closing.signal) : undefined;
+    void existing?.list();
+    const isNewTopic = (topic: string) => existing?.isNew(topic) === true;
+    this.#machine = new ConsumerMachine(configuration, { ...assignment, isNewTopic }, ports.random);
+    this.#compactor = new BacklogCompactor(this.#machine.budget);
     this.#host = new MachineHost<ConsumerInput, ConsumerEffect>(this.#machine, ports, (effect) =>
       this.#perform(effect),
     );
@@ -211,6 +225,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       changed: (view) => {
         this.#host.handle({ type: 'metadata', view });
         this.#group?.metadataChanged(view);
+        void existing?.list();
       },
       authenticationFailed: (error) => this.#errors.length === 0 && this.#fail(error),
     });
@@ -236,14 +251,22 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     this.#stalls = new StallWatch(ports, watched, this.#reporter);
     if (ports.log !== undefined) this.#stalls.start();
     this.#stalls.startWithListener(this as EventEmitter);
-    const library: LibraryConsumer = {
-      fetchedAt: (partition) => this.#machine.assignment.get(partition)?.fetchedAt ?? Number.NEGATIVE_INFINITY,
-      lastSeek: (partition) => this.#machine.assignment.get(partition)?.lastSeek,
-      wasReplaced: (topic) => this.#machine.assignment.wasReplaced(topic),
-      keepAlive: () => this.#group?.pollEnded(),
-    };
-    Object.defineProperty(this, LIBRARY_CONSUMER, { value: library });
+    Object.defineProperty(this, LIBRARY_CONSUMER, { value: this.#forLibraries() });
     this.#announce(false);
+  }
+
+  #forLibraries(): LibraryConsumer {
+    const machine = this.#machine;
+    return {
+      fetchedAt: (partition) => machine.assignment.get(partition)?.fetchedAt ?? Number.NEGATIVE_INFINITY,
+      lastSeek: (partition) => machine.assignment.get(partition)?.lastSeek,
+      wasReplaced: (topic) => machine.assignment.wasReplaced(topic),
+      keepAlive: () => this.#group?.pollEnded(),
+      limitPolls: (intake) => {
+        machine.intake = intake;
+      },
+      compact: (waiting) => this.#compactor.compact(waiting),
+    };
   }
 
   /** Removes the application's listeners, of one event or of all. */
@@ -646,6 +669,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       },
       session: this.#group,
       decoder: this.#decoder,
+      compactor: this.#compactor,
       reporter: this.#reporter,
       closing: this.#closing.signal,
       poll: (limits, onTaken) => this.#poll(Math.min(limits.maxRecords ?? maxRecords, maxRecords), limits, onTaken),
@@ -668,6 +692,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
   async #runHandlers(run: Run): Promise<void> {
     this.#settleLastPoll();
     this.#run = run;
+    this.#machine.intake = run.intake;
     try {
       await run.run();
     } catch (error) {
@@ -675,7 +700,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       if (this.#errors[0] === error) this.#errors.shift();
       throw error;
     } finally {
-      this.#run = undefined;
+      this.#run = this.#machine.intake = undefined;
     }
   }
 
@@ -780,27 +805,24 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
   }
 
   /**
-   * Stops delivering records until {@link Consumer.resume}. The partitions stay assigned.
+   * Stops delivering records until {@link Consumer.resume}. The partitions stay assigned, and stay paused through a
+   * rebalance unless it moves them to another member. A partition may be paused before it is assigned.
    *
-   * @param partitions Defaults to all partitions, including those assigned later.
+   * @param partitions Each is `{ topic, partition }`, `{ topic, partitions }`, or `{ topic }` for a whole topic. Defaults
+   *   to all topics.
+   * @throws INVALID_CONFIG if a partition is not a number.
    */
-  pause(partitions?: readonly OrTopic<TopicPartition>[]): void {
-    this.#host.handle({
-      type: 'pause',
-      partitions: partitions && namedPartitions<TopicPartition>(partitions, 'pause'),
-    });
+  pause(partitions?: readonly OrTopic<PartitionSelection>[]): void {
+    this.#host.handle({ type: 'pause', partitions: partitions && selectedPartitions(partitions, 'pause') });
   }
 
   /**
    * Resumes delivering records after {@link Consumer.pause}.
    *
-   * @param partitions Defaults to all partitions.
+   * @param partitions As for `pause`. Defaults to all topics.
    */
-  resume(partitions?: readonly OrTopic<TopicPartition>[]): void {
-    this.#host.handle({
-      type: 'resume',
-      partitions: partitions && namedPartitions<TopicPartition>(partitions, 'resume'),
-    });
+  resume(partitions?: readonly OrTopic<PartitionSelection>[]): void {
+    this.#host.handle({ type: 'resume', partitions: partitions && selectedPartitions(partitions, 'resume') });
     this.#run?.recheck();
   }
 

@@ -13,11 +13,12 @@
 //                  and the delivery timeout: producer-machine.ts, batch-action.ts. Transactions: transactions.ts.
 //                  `writable`: producer-stream.ts.
 // consumer/        Fetches and offset resets: consumer-machine.ts. A partition's position: partition-reader.ts. Its
-//                  fetched batches: record-buffer.ts. Which partitions are read, and where one without an offset begins
-//                  (`from`, new topics and partitions): assignment.ts. Codecs: record-decoder.ts. `stream`:
-//                  consumer-stream.ts. Reports of stalls: stall-watch.ts. `run`: consumer-run.ts, with its options in
-//                  run-options.ts, concurrency and order in parallel-run.ts, retries in retrier.ts, timeouts in
-//                  handler-timeout.ts, and dead-letters.ts. `run` with transactions: transactional-run.ts,
+//                  fetched batches: record-buffer.ts. The limit on memory: memory-budget.ts, fetch-sizes.ts, and for
+//                  `run` partition-backlog.ts. Which partitions are read, and where one without an offset begins
+//                  (`from`, new topics and partitions): assignment.ts. `pause`: pauses.ts. Codecs: record-decoder.ts.
+//                  `stream`: consumer-stream.ts. Reports of stalls: stall-watch.ts. `run`: consumer-run.ts, with its
+//                  options in run-options.ts, concurrency and order in parallel-run.ts, retries in retrier.ts, timeouts
+//                  in handler-timeout.ts, and dead-letters.ts. `run` with transactions: transactional-run.ts,
 //                  result-writer.ts.
 // consumer/group/  Rebalances: group-session.ts, rebalance-hooks.ts. Heartbeats: group-member.ts. Which offset of a
 //                  partition is committed, and when a commit is skipped: partition-progress.ts. The last poll, and the
@@ -84,6 +85,7 @@ export type { PollOptions } from './consumer/consumer-contract.ts';
 export type { ConsumerEvents, RecordFailure } from './consumer/consumer-reporter.ts';
 export type { ConsumerStream, StreamOptions } from './consumer/consumer-stream.ts';
 export type { GroupHooks } from './consumer/group/rebalance-hooks.ts';
+export type { PartitionSelection } from './consumer/pauses.ts';
 export type {
   Backoff,
   BatchRunOptions,

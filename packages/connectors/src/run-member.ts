@@ -6,6 +6,7 @@
 //   ending     The loops stop, and an assignment starts no task. Each task may finish its write or commit.
 //   abandoned  The time for that has passed. Nothing waits for a task any longer, and the member leaves the group.
 import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
+import { libraryConsumerOf } from '@moldau/client/internal';
 import { partitionName, unlessAborted } from '@moldau/core';
 import { FETCHING, LEAVE_TIMEOUT_MS, needsSeek, sleepUnlessAborted } from '@moldau/processing/runtime';
 import { type ConnectorRun, retryInRun } from './connector-run.ts';
@@ -23,6 +24,8 @@ export interface MemberRole<Task> {
   checkTopics(): Promise<unknown>;
   /** Called for every task after each poll. With an error, the task's partition may need a seek. */
   polled?(task: Task, records: readonly ConsumerRecord[], error: unknown): void;
+  /** The records that a task keeps, and the bytes that the next poll may add to them. */
+  backlogOf?(task: Task): { readonly waiting: readonly ConsumerRecord[]; readonly room: number };
 }
 
 /** Resolves when the run has ended and the member has left the group. */
@@ -55,6 +58,13 @@ class Member<Task extends PartitionTask> {
     });
     this.#consumer.on('stalled', (event) => run.reporter.forward('stalled', event));
     this.#consumer.on('recovered', (event) => run.reporter.forward('recovered', event));
+    libraryConsumerOf(this.#consumer).limitPolls({
+      bytesOf: (partition) => {
+        const task = this.#taskOf(partition);
+        return (task && role.backlogOf?.(task).room) ?? Number.POSITIVE_INFINITY;
+      },
+      isIdle: () => true,
+    });
   }
 
   async runUntilEnded(): Promise<void> {
@@ -81,6 +91,8 @@ class Member<Task extends PartitionTask> {
     }
     const byPartition = Map.groupBy(records, partitionName);
     for (const [name, task] of this.#tasks) this.#role.polled?.(task, byPartition.get(name) ?? [], failure);
+    const waiting = () => this.#tasks.values().flatMap((task) => this.#role.backlogOf?.(task).waiting ?? []);
+    libraryConsumerOf(this.#consumer).compact(waiting);
   }
 
   async #checkTopicsLater(): Promise<void> {

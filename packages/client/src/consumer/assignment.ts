@@ -2,7 +2,9 @@ import type { ClientConfiguration, Instant } from '@moldau/core';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import type { GroupPartition } from './group/group-member.ts';
+import type { MemoryBudget } from './memory-budget.ts';
 import { PartitionReader } from './partition-reader.ts';
+import { type PartitionSelection, Pauses } from './pauses.ts';
 
 export interface AssignmentOptions {
   /** Topics of which the consumer reads all partitions. */
@@ -11,6 +13,8 @@ export interface AssignmentOptions {
   /** The topics that a group member subscribes to. The group decides which of their partitions it reads. */
   readonly shared?: readonly string[];
   readonly from: StartingPoint | undefined;
+  /** Whether a topic that the group's pattern matches was created after the consumer had started. */
+  readonly isNewTopic?: (topic: string) => boolean;
 }
 
 interface Topic {
@@ -43,12 +47,13 @@ export class Assignment {
   /** Where to continue after OFFSET_OUT_OF_RANGE. */
   readonly resetTo: 'beginning' | 'end';
   readonly #topics = new Map<string, Topic>();
+  readonly #budget: MemoryBudget;
   #readers: PartitionReader[] = [];
   #nextIndex = 0;
-  /** All partitions are paused, including those added later. */
-  isPaused = false;
+  readonly pauses = new Pauses();
 
-  constructor(options: AssignmentOptions, reset: ClientConfiguration['auto.offset.reset']) {
+  constructor(options: AssignmentOptions, reset: ClientConfiguration['auto.offset.reset'], budget: MemoryBudget) {
+    this.#budget = budget;
     this.#options = options;
     this.#from = options.from ?? (reset === 'earliest' ? 'beginning' : 'end');
     this.#needsExplicitStart = options.from === undefined && reset === 'none';
@@ -61,6 +66,10 @@ export class Assignment {
 
   [Symbol.iterator](): IterableIterator<PartitionReader> {
     return this.#readers.values();
+  }
+
+  get size(): number {
+    return this.#readers.length;
   }
 
   get topics(): string[] {
@@ -101,21 +110,41 @@ export class Assignment {
 
   /**
    * Adds a partition that the group has assigned. Without `from` it starts at the consumer's default position, or at
-   * the beginning if the partition was created after the consumer first saw the topic.
+   * the beginning if the partition was created after the consumer first saw the topic, or the topic after it started.
    */
   add(topicPartition: GroupPartition, from?: StartingPoint): void {
     if (!this.#topics.has(topicPartition.topic)) this.#add(topicPartition.topic, false);
     if (this.get(topicPartition) !== undefined) return;
-    const isNew = topicPartition.partition >= this.#topics.get(topicPartition.topic)!.partitionsBefore;
+    const { partitionsBefore, isNamed } = this.#topics.get(topicPartition.topic)!;
+    const isNewTopic = !isNamed && this.#options.isNewTopic?.(topicPartition.topic) === true;
+    const isNew = isNewTopic || topicPartition.partition >= partitionsBefore;
     const reader = this.#include(topicPartition, from ?? (isNew ? 'beginning' : this.#from));
     reader.isWithheld = true;
-    if (topicPartition.topicId.length > 0) reader.awaitedTopicId = topicPartition.topicId;
+    if (topicPartition.topicId.length > 0) reader.assignedTopicId = topicPartition.topicId;
+    reader.awaitsTopicId = reader.assignedTopicId !== undefined;
     if (from !== undefined) reader.topicId = topicPartition.topicId;
     reader.isStuck = from === undefined && !isNew && this.#needsExplicitStart;
   }
 
+  setPaused(selections: readonly PartitionSelection[] | undefined, isPaused: boolean): void {
+    // During a classic rebalance the assignment is empty, so `resume(consumer.assignment)` names nothing.
+    if (!isPaused && selections?.length === 0 && this.size === 0) this.pauses.resumeOwned();
+    this.pauses.set(selections, isPaused);
+    const named = selections?.flatMap(({ topic, partition }) =>
+      partition === undefined
+        ? [...(this.#topics.get(topic)?.readers.values() ?? [])]
+        : (this.get({ topic, partition }) ?? []),
+    );
+    for (const reader of named ?? this.#readers) reader.isPaused = this.pauses.has(reader);
+  }
+
   remove(partitions: readonly TopicPartition[]): void {
     for (const { topic, partition } of partitions) this.#topics.get(topic)?.readers.delete(partition);
+    this.#dropRemoved();
+  }
+
+  #dropRemoved(): void {
+    for (const reader of this.#readers) if (this.get(reader) !== reader) reader.buffer.clear();
     this.#readers = this.#readers.filter((reader) => this.get(reader) === reader);
   }
 
@@ -155,7 +184,7 @@ export class Assignment {
       }
       this.#found(name, topic, seen.id, seen.partitions.length);
       for (const reader of topic.readers.values()) {
-        if (reader.awaitedTopicId?.equals(seen.id)) reader.awaitedTopicId = undefined;
+        reader.awaitsTopicId = reader.assignedTopicId?.equals(seen.id) === false;
         const partition = seen.partitions[reader.partition];
         if (partition !== undefined) reader.setLeader(partition.leader, partition.leaderEpoch);
       }
@@ -174,8 +203,8 @@ export class Assignment {
   }
 
   #include(topicPartition: TopicPartition, from: StartingPoint): PartitionReader {
-    const reader = new PartitionReader(topicPartition, from);
-    reader.isPaused = this.isPaused;
+    const reader = new PartitionReader(topicPartition, from, this.#budget);
+    reader.isPaused = this.pauses.has(reader);
     this.#readers.push(reader);
     this.#topics.get(topicPartition.topic)!.readers.set(topicPartition.partition, reader);
     return reader;
@@ -193,7 +222,7 @@ export class Assignment {
         if (reader.topicId?.equals(id) !== true) reader.seek('beginning');
         if (isWhole && reader.partition >= partitions) topic.readers.delete(reader.partition);
       }
-      this.#readers = this.#readers.filter((reader) => this.get(reader) === reader);
+      this.#dropRemoved();
     }
     if (isNew) topic.partitionsBefore = partitions;
     topic.id = id;

@@ -4,6 +4,7 @@ import type { StreamEffect, StreamEvent } from '../cluster/broker-streams.ts';
 import type { ClusterView } from '../cluster/cluster-view.ts';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import type { GroupPartition } from './group/group-member.ts';
+import type { PartitionSelection } from './pauses.ts';
 
 /** Options for {@link Consumer.poll}. */
 export interface PollOptions {
@@ -11,6 +12,14 @@ export interface PollOptions {
   readonly timeoutMs?: number | undefined;
   /** Ends the wait. The poll then resolves with no records. */
   readonly signal?: AbortSignal | undefined;
+}
+
+/** How much a reader that keeps polled records in a backlog, such as `run`, can take. */
+export interface Intake {
+  /** The bytes that a poll may take from this partition. The last record may exceed them. */
+  bytesOf(partition: TopicPartition): number;
+  /** Whether the reader could start work on further records now. Only then do blocked partitions lose their buffers. */
+  isIdle(): boolean;
 }
 
 export interface AssignedPartition extends GroupPartition {
@@ -42,8 +51,10 @@ export type ConsumerInput =
   /** Applies to all partitions if `partitions` is undefined. */
   | {
       readonly type: 'pause' | 'resume';
-      readonly partitions: readonly TopicPartition[] | undefined;
+      readonly partitions: readonly PartitionSelection[] | undefined;
     }
+  /** A rebalance has ended with these partitions for this member, which may not have them all yet. */
+  | { readonly type: 'rebalanced'; readonly partitions: readonly TopicPartition[] }
   /**
    * Starts fetching these partitions, but delivers no records until a `give` input. A partition without `from` starts
    * at the consumer's default position.

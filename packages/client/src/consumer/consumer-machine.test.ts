@@ -48,3 +48,34 @@ test.each([
   machine.handle({ type: 'response', connection: 1, message }, now);
   expect(machine.takeEffects().some((effect) => 'error' in effect)).toBe(!isRevoked);
 });
+
+test('a member does not fetch a recreated topic before its group has assigned the new one', () => {
+  const options = { topics: [], partitions: [], shared: ['web'], from: { offset: 0 } } as const;
+  const machine = new ConsumerMachine(defaultClientConfiguration(), options, { next: () => 0 });
+  const now = 0 as Instant;
+  const describe = (id: Buffer) => {
+    const topics = new Map([['web', { id, partitions: [{ leader: 1, leaderEpoch: 0 }] }]]);
+    machine.handle({ type: 'metadata', view: { ...EMPTY_VIEW, brokers: new Map([[1, 'broker:9092']]), topics } }, now);
+  };
+  const assign = (topicId: Buffer) => {
+    const partitions = [{ topic: 'web', partition: 0, topicId, committedEpoch: -1, checksEpoch: false }];
+    machine.handle({ type: 'unassign', partitions }, now);
+    machine.handle({ type: 'assign', partitions }, now);
+  };
+  const fetchedIds = (topicId: Buffer) => {
+    const effects = machine.takeEffects();
+    for (const effect of effects)
+      if (effect.type === 'locate') machine.handle({ ...effect, type: 'located', offset: 0, topicId }, now);
+    return [...effects, ...machine.takeEffects()].flatMap((effect) =>
+      effect.type === 'send' ? effect.message.partitions.map((each) => each.topicId) : [],
+    );
+  };
+  const [deleted, created] = [Buffer.alloc(16, 1), Buffer.alloc(16, 2)];
+  describe(deleted);
+  assign(deleted);
+  expect(fetchedIds(deleted)).toEqual([deleted]);
+  describe(created);
+  expect(fetchedIds(created)).toEqual([]);
+  assign(created);
+  expect(fetchedIds(created)).toEqual([created]);
+});

@@ -20,26 +20,33 @@ import { LeaderSearch } from '../cluster/leader-search.ts';
 import type { ConsumerRecord } from '../record.ts';
 import { permissionHint } from '../required-permission.ts';
 import { Assignment, type AssignmentOptions } from './assignment.ts';
-import type { AssignedPartition, ConsumerEffect, ConsumerInput } from './consumer-contract.ts';
-import { FetchLink } from './fetch-link.ts';
+import type { AssignedPartition, ConsumerEffect, ConsumerInput, Intake } from './consumer-contract.ts';
+import { FETCHES_MAX, FetchLink } from './fetch-link.ts';
+import { type FetchSize, FetchSizes } from './fetch-sizes.ts';
+import { MemoryBudget } from './memory-budget.ts';
 import type { PartitionReader } from './partition-reader.ts';
 
 type PartitionResponse = messages.client.PartitionRecords;
 
-/** The maximum number of concurrent fetches per stream. Further partitions wait, and then share the next fetch. */
-const FETCHES_MAX = 8;
 /** After this much silence beyond `fetch.max.wait.ms`, the consumer refreshes its metadata. */
 const SILENCE_MS = 1000;
 const NOT_LEADER_BACKOFF_MS = 20;
 /** How long a preferred read replica is used before the consumer checks with the leader again (KIP-392). */
 const PREFERRED_REPLICA_TTL_MS = 5 * 60_000;
+/** How long a partition that delivers nothing keeps its buffer while an idle application lacks the memory for others. */
+const BLOCKED_MS = 1000;
 
-/** The consumer's state machine, which does no I/O. It fetches from the leaders into a bounded buffer per partition. */
+/** The consumer's state machine, which does no I/O. It fetches from the leaders into buffers that share a budget. */
 export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   readonly assignment: Assignment;
+  readonly budget: MemoryBudget;
+  intake: Intake | undefined;
   readonly #configuration: ClientConfiguration;
   readonly #links: BrokerConnections<FetchLink>;
   readonly #search: LeaderSearch;
+  readonly #sizes: FetchSizes;
+  /** The last poll found no records. */
+  #isStarved = false;
   #view = EMPTY_VIEW;
   #viewedAt = 0 as Instant;
   #correlation = 0;
@@ -51,7 +58,8 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
 
   constructor(configuration: ClientConfiguration, options: AssignmentOptions, random: Pick<Random, 'next'>) {
     this.#configuration = configuration;
-    this.assignment = new Assignment(options, configuration['auto.offset.reset']);
+    this.budget = new MemoryBudget(configuration['fetch.buffer.bytes']);
+    this.assignment = new Assignment(options, configuration['auto.offset.reset'], this.budget);
     this.#search = new LeaderSearch(configuration['retry.backoff.max.ms']);
     this.#links = new BrokerConnections({
       configuration,
@@ -64,6 +72,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       isAwaited: (link) => link.isAwaited,
       wakeAt: (at) => this.#wakeAt(at),
     });
+    this.#sizes = new FetchSizes(configuration, this.budget, this.#links);
   }
 
   /**
@@ -72,22 +81,34 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
    */
   take(maxRecords: number, roomOf?: (partition: PartitionReader) => number): ConsumerRecord[] {
     const records: ConsumerRecord[] = [];
-    this.assignment.visitRoundRobin((reader) => {
+    const allowance = { bytes: 0 };
+    let bytesLeft = this.budget.limits.poll;
+    const visit = (reader: PartitionReader) => {
+      const bytes = Math.min(this.intake?.bytesOf(reader) ?? bytesLeft, bytesLeft);
+      reader.isDeclined = bytes <= 0;
+      allowance.bytes = bytes;
+      let room = 0;
       try {
-        const room = roomOf?.(reader) ?? maxRecords;
-        if (room > 0) reader.take(Math.min(maxRecords, records.length + room), records);
+        if (reader.isWanted) room = roomOf?.(reader) ?? maxRecords;
+        if (room > 0) reader.take(Math.min(maxRecords, records.length + room), records, allowance);
       } catch (error) {
         if (!(error instanceof MoldauError)) throw error;
         this.#fail(reader, error);
       }
-      return records.length < maxRecords;
-    });
+      if (room <= 0) this.budget.stopWaiting(reader.buffer);
+      bytesLeft -= bytes - allowance.bytes;
+      return records.length < maxRecords && bytesLeft > 0;
+    };
+    // A partition's turn to decode may come after it was visited.
+    do this.assignment.visitRoundRobin(visit);
+    while (records.length === 0 && this.budget.decoding === 'next');
+    this.#isStarved = records.length === 0;
     return records;
   }
 
   /** The partitions that may have more records, but whose leader is missing or silent. */
   unserved(now: Instant): PartitionReader[] {
-    const isSilent = ({ servedAt }: PartitionReader) => now - servedAt > this.#silenceMs;
+    const isSilent = ({ servedAt, awaitsMemory }: PartitionReader) => !awaitsMemory && now - servedAt > this.#silenceMs;
     return [...this.assignment].filter((reader) => !reader.isPaused && reader.buffer.isEmpty && isSilent(reader));
   }
 
@@ -118,10 +139,11 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         return this.assignment.getOrCreate(input)?.seek(input.to);
       case 'pause':
       case 'resume':
-        if (input.partitions === undefined) this.assignment.isPaused = input.type === 'pause';
-        for (const reader of this.assignment.select(input.partitions)) reader.isPaused = input.type === 'pause';
+        this.assignment.setPaused(input.partitions, input.type === 'pause');
         this.#effects.push({ type: 'records' });
         return;
+      case 'rebalanced':
+        return this.assignment.pauses.rebalanced(input.partitions);
       case 'assign':
         return this.#assign(input.partitions);
       case 'unassign':
@@ -183,16 +205,23 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   #drain(): void {
     let needsMetadata = this.#links.checkSilence(this.#silenceMs, this.#now) || this.assignment.lacksTopics;
     const fetchable = new Map<FetchLink, PartitionReader[]>();
+    const { room } = this.#sizes;
+    const partitionBytes = this.#sizes.partitionBytes(this.assignment.size);
     for (const reader of this.assignment) {
       if (reader.pendingReset !== undefined) this.#locate(reader);
       this.#checkPreferredReplica(reader);
       needsMetadata ||= reader.needsLeader;
-      if (!reader.isFetchable(this.#configuration['max.partition.fetch.bytes'])) continue;
+      if (!reader.isFetchable(partitionBytes)) continue;
+      if (room === 'full' || (room === 'tight' && !reader.isWanted)) {
+        reader.awaitsMemory = true;
+        continue;
+      }
+      reader.admit(this.#now);
       if (reader.backoffUntil > this.#now) {
         this.#wakeAt(reader.backoffUntil);
         continue;
       }
-      if (this.#view.topics.get(reader.topic)?.partitions[reader.partition] === undefined || reader.awaitedTopicId) {
+      if (this.#view.topics.get(reader.topic)?.partitions[reader.partition] === undefined || reader.awaitsTopicId) {
         needsMetadata = true; // A fetch needs the topic id, and the topic is deleted or not known yet.
         continue;
       }
@@ -206,20 +235,55 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       else if (link.throttledUntil > this.#now) this.#wakeAt(link.throttledUntil);
       else getOrCreate(fetchable, link, () => []).push(reader);
     }
-    for (const [link, readers] of fetchable)
-      if (!link.isBackpressured && link.requests.size < FETCHES_MAX) this.#fetch(link, readers);
+    this.#fetchInTurn(fetchable, partitionBytes);
+    if (this.#isStarved) this.#evictBlocked();
     if (!needsMetadata) return this.#search.found();
     const { topics } = this.assignment;
     if (this.#search.isDue(this.#now)) this.#effects.push({ type: 'refresh-metadata', topics });
     this.#wakeAt(this.#search.nextAt);
   }
 
+  #fetchInTurn(fetchable: ReadonlyMap<FetchLink, PartitionReader[]>, partitionBytes: number): void {
+    for (const [link, readers] of [...fetchable].sort(([one], [other]) => one.lastFetch - other.lastFetch)) {
+      if (link.isBackpressured || link.requests.size >= FETCHES_MAX) continue;
+      if (this.#sizes.room === 'full') for (const reader of readers) reader.awaitsMemory = true;
+      else {
+        const size = this.#sizes.next(link, readers, partitionBytes);
+        if (size !== undefined) this.#fetch(link, readers, partitionBytes, size);
+      }
+    }
+  }
+
+  /** Frees buffers of paused and stuck partitions, until the others have the memory to continue. */
+  #evictBlocked(): void {
+    if (this.#sizes.room !== 'full' && this.budget.decoding !== 'blocked') return;
+    const readers = [...this.assignment];
+    const awaitsFetch = readers.some((reader) => reader.isWanted && reader.awaitsMemory);
+    const isIdle = this.intake?.isIdle() ?? true;
+    let hasEvicted = false;
+    for (const reader of readers) {
+      if (reader.isWanted || reader.buffer.isEmpty) continue;
+      const blocksDecoding = this.budget.decoding === 'blocked' && reader.buffer.hasDecoded;
+      if (!blocksDecoding && !(awaitsFetch && this.#sizes.room === 'full')) continue;
+      reader.blockedSince ??= this.#now;
+      const dueAt = instantAfter(isIdle ? reader.blockedSince : this.#now, BLOCKED_MS);
+      if (dueAt > this.#now) this.#wakeAt(dueAt);
+      else {
+        reader.evict();
+        hasEvicted = true;
+      }
+    }
+    if (!hasEvicted) return;
+    this.#effects.push({ type: 'records' });
+    this.#wakeAt(this.#now);
+  }
+
   /** Returns to the leader when the preferred read replica has expired, is silent, or has left the cluster. */
   #checkPreferredReplica(reader: PartitionReader): void {
-    const { preferredReplica, servedAt } = reader;
+    const { preferredReplica, servedAt, awaitsMemory } = reader;
     if (preferredReplica === undefined) return;
-    if (this.#now - servedAt > this.#silenceMs || !this.#view.brokers.has(preferredReplica.node))
-      this.#fallBackToLeader(reader);
+    const isSilent = !awaitsMemory && this.#now - servedAt > this.#silenceMs;
+    if (isSilent || !this.#view.brokers.has(preferredReplica.node)) this.#fallBackToLeader(reader);
     else if (this.#now >= preferredReplica.until) reader.clearPreferredReplica();
   }
 
@@ -266,9 +330,11 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     if (isKnown) this.#effects.push({ type: 'refresh-metadata', topics: this.assignment.topics });
   }
 
-  #fetch(link: FetchLink, readers: readonly PartitionReader[]): void {
+  #fetch(link: FetchLink, readers: PartitionReader[], partitionBytes: number, size: FetchSize): void {
     const configuration = this.#configuration;
     const correlation = ++this.#correlation;
+    link.lastFetch = correlation;
+    readers.sort((one, other) => one.lastFilled - other.lastFilled);
     const partitions = readers.map((reader) => {
       reader.startFetch(correlation);
       return {
@@ -277,16 +343,17 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         leaderEpoch: reader.leaderEpoch,
         fetchOffset: reader.fetchOffset,
         lastFetchedEpoch: reader.lastEpoch,
-        maxBytes: configuration['max.partition.fetch.bytes'],
+        maxBytes: partitionBytes,
       };
     });
-    link.requests.set(correlation, { readers, keys: partitions.map(keyOf), sentAt: this.#now });
+    const { maxBytes, reservedBytes } = size;
+    link.requests.set(correlation, { readers, keys: partitions.map(keyOf), sentAt: this.#now, reservedBytes });
     this.#wakeAt(instantAfter(this.#now, this.#silenceMs));
     const message = {
       correlation,
       maxWaitMs: configuration['fetch.max.wait.ms'],
       minBytes: configuration['fetch.min.bytes'],
-      maxBytes: configuration['fetch.max.bytes'],
+      maxBytes,
       readCommitted: configuration['isolation.level'] === 'read_committed',
       rack: readers.some(({ leaderOnlyUntil }) => leaderOnlyUntil > this.#now) ? '' : configuration['client.rack'],
       partitions,
@@ -320,10 +387,15 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
           until: instantAfter(this.#now, PREFERRED_REPLICA_TTL_MS),
         };
       else if (response.divergingEndOffset >= 0) this.#onTruncation(reader, response);
-      else hasRecords = reader.receive(response.records, response.aborted) || hasRecords;
+      else if (reader.receive(response.records, response.aborted, this.#noteBatch)) {
+        reader.lastFilled = correlation;
+        hasRecords = true;
+      }
     }
     if (hasRecords) this.#effects.push({ type: 'records' });
   }
+
+  readonly #noteBatch = (bytes: number) => this.#sizes.noteBatch(bytes);
 
   /** The end of the readable log: the last stable offset with `read_committed`, and otherwise the high watermark. */
   #endOf({ highWatermark, lastStableOffset }: PartitionResponse): Offset {

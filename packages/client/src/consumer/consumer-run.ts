@@ -4,8 +4,10 @@ import { withinShutdown } from '../deadlines.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { AnyConsumerRecord } from '../topic/topic.ts';
 import { checkDeadLetterTopic } from './check-dead-letter-topic.ts';
+import type { Intake } from './consumer-contract.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
 import type { TrackedRecord } from './group/held-partitions.ts';
+import { sharesOf } from './memory-budget.ts';
 import { ParallelRun, type WorkSource } from './parallel-run.ts';
 import { Retrier } from './retrier.ts';
 import type { Run, RunHost } from './run-host.ts';
@@ -44,8 +46,16 @@ export class ConsumerRun implements Run {
       writeDeadLetter: (failure) => this.#writeDeadLetter(failure),
       concurrency,
       by,
-      backlog: { records: configuration['max.poll.records'], bytes: configuration['max.partition.fetch.bytes'] },
+      backlog: {
+        records: configuration['max.poll.records'],
+        bytes: configuration['max.partition.fetch.bytes'],
+        totalBytes: sharesOf(configuration['fetch.buffer.bytes']).backlog,
+      },
     });
+  }
+
+  get intake(): Intake {
+    return this.#work;
   }
 
   async run(): Promise<void> {
@@ -111,6 +121,7 @@ export class ConsumerRun implements Run {
         });
         return tracked;
       },
+      compact: (waiting) => host.compactor.compact(waiting),
       onSpaceAvailable: () => host.wake(),
       isPaused: (partition) => host.isPaused(partition),
       begin: (record) => (session === undefined ? () => {} : session.held.beginWork(record)),

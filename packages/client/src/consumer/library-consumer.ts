@@ -1,4 +1,5 @@
-import type { StartingPoint, TopicPartition } from '../record.ts';
+import type { ConsumerRecord, StartingPoint, TopicPartition } from '../record.ts';
+import type { Intake } from './consumer-contract.ts';
 
 /** What a library that drives a consumer needs besides its public methods. */
 export interface LibraryConsumer {
@@ -10,6 +11,10 @@ export interface LibraryConsumer {
   wasReplaced(topic: string): boolean;
   /** Restarts `max.poll.interval.ms` without a poll. */
   keepAlive(): void;
+  /** Limits all later polls to what the library's backlog can take. */
+  limitPolls(intake: Intake): void;
+  /** Call it after each poll with the library's backlog, so that its records keep little more than their size alive. */
+  compact(waiting: () => Iterable<ConsumerRecord>): void;
 }
 
 /** A registered symbol, like that of the library's client. */

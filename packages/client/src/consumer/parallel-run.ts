@@ -1,10 +1,10 @@
 import { partitionName } from '@moldau/core';
 import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import type { Intake } from './consumer-contract.ts';
 import type { RecordFailure } from './consumer-reporter.ts';
 import type { TrackedRecord } from './group/held-partitions.ts';
-import { type BacklogLimits, PartitionBacklog } from './partition-backlog.ts';
-import { PartitionMap } from './partition-map.ts';
+import { type BacklogLimits, Backlogs, type PartitionBacklog } from './partition-backlog.ts';
 import type { Outcome } from './retrier.ts';
 import { withRecordPosition } from './run-host.ts';
 import type { RunOptions } from './run-options.ts';
@@ -16,8 +16,8 @@ export interface ParallelRunOptions {
   readonly handle: (record: TrackedRecord) => Promise<Outcome>;
   readonly writeDeadLetter: (failure: RecordFailure) => Promise<'done' | 'unfinished'>;
   /**
-   * Limits the records per partition that are polled but not started. With `by: 'key'` the limit is raised while all of
-   * them wait behind a running handler for their key.
+   * Limits the records that are polled but not started. With `by: 'key'` a partition's limit is raised while all of its
+   * records wait behind a running handler for their key.
    */
   readonly backlog: BacklogLimits;
 }
@@ -28,6 +28,8 @@ export interface WorkSource {
    * aborts.
    */
   next(roomOf: (partition: TopicPartition) => number, signal: AbortSignal): Promise<readonly TrackedRecord[]>;
+  /** Called after each poll, to free the memory that the waiting records do not need. */
+  compact(waiting: () => Iterable<ConsumerRecord>): void;
   /** Reports that a partition's backlog has space again, so that a waiting `next` checks it. */
   onSpaceAvailable(): void;
   isPaused(partition: TopicPartition): boolean;
@@ -53,10 +55,10 @@ interface OrderedQueue {
 }
 
 /** Calls `handle` for many records concurrently, but in order within a partition or key. */
-export class ParallelRun {
+export class ParallelRun implements Intake {
   readonly #source: WorkSource;
   readonly #options: ParallelRunOptions;
-  readonly #backlogs = new PartitionMap<PartitionBacklog>();
+  readonly #backlogs: Backlogs;
   readonly #queues = new Map<QueueKey, OrderedQueue>();
   /** The queues whose next record can start, because none of their records is being handled. */
   readonly #ready = new Fifo<OrderedQueue>();
@@ -73,6 +75,15 @@ export class ParallelRun {
   constructor(source: WorkSource, options: ParallelRunOptions) {
     this.#source = source;
     this.#options = options;
+    this.#backlogs = new Backlogs(options.backlog, options.by === 'key', () => this.isIdle());
+  }
+
+  bytesOf(partition: TopicPartition): number {
+    return this.#backlogs.takeBytes(this.#backlogs.of(partition));
+  }
+
+  isIdle(): boolean {
+    return this.#inProgress.size < this.#options.concurrency && this.#ready.length === 0;
   }
 
   /**
@@ -118,7 +129,7 @@ export class ParallelRun {
 
   /** The number of records of a partition that were polled and wait for a handler. */
   waiting(partition: TopicPartition): number {
-    return this.#backlogs.get(partition)?.records ?? 0;
+    return this.#backlogs.of(partition).records;
   }
 
   /** The records that were polled but not processed. Call it after the run has ended. */
@@ -135,25 +146,21 @@ export class ParallelRun {
   }
 
   async #pollMore(): Promise<boolean> {
-    const roomOf = (partition: TopicPartition) => this.#backlogOf(partition).takeRoom();
+    const roomOf = (partition: TopicPartition) => this.#backlogs.recordsOf(this.#backlogs.of(partition));
     const records = await this.#source.next(roomOf, this.#failing.signal);
     for (const record of records) this.#add(record);
+    this.#source.compact(() => this.#waitingRecords());
     this.#start();
     return records.length > 0 && this.#failure === undefined;
   }
 
-  #backlogOf(partition: TopicPartition): PartitionBacklog {
-    let backlog = this.#backlogs.get(partition);
-    if (backlog === undefined) {
-      backlog = new PartitionBacklog(this.#options.backlog, this.#options.by === 'key');
-      this.#backlogs.add(partition, backlog);
-    }
-    return backlog;
+  *#waitingRecords(): Generator<ConsumerRecord> {
+    for (const { records } of this.#queues.values()) for (const { record } of records) yield record;
   }
 
   #add(tracked: TrackedRecord): void {
     const { record } = tracked;
-    const backlog = this.#backlogOf(record);
+    const backlog = this.#backlogs.of(record);
     const name = this.#options.by === 'key' ? keyName(record) : backlog;
     let queue = this.#queues.get(name);
     if (queue === undefined) {
@@ -162,7 +169,7 @@ export class ParallelRun {
       this.#markReady(queue);
     }
     queue.records.push(tracked);
-    backlog.add(record);
+    this.#backlogs.add(backlog, record);
   }
 
   #markReady(queue: OrderedQueue): void {
@@ -182,9 +189,9 @@ export class ParallelRun {
   async #handleNext(queue: OrderedQueue): Promise<void> {
     const tracked = queue.records.shift()!;
     const { record } = tracked;
-    queue.backlog.remove(record);
+    this.#backlogs.remove(queue.backlog, record);
     this.#inProgress.add(tracked);
-    if (queue.backlog.hasRegainedSpace()) this.#source.onSpaceAvailable();
+    this.#checkSpace(queue.backlog);
     const ended = this.#source.begin(tracked);
     if (ended !== undefined)
       try {
@@ -207,7 +214,12 @@ export class ParallelRun {
     if (queue.records.length > 0) this.#markReady(queue);
     else this.#queues.delete(queue.name);
     this.#start();
+    if (this.isIdle()) this.#checkSpace(queue.backlog);
     this.#changed();
+  }
+
+  #checkSpace(backlog: PartitionBacklog): void {
+    if (this.#backlogs.hasRegainedSpace(backlog)) this.#source.onSpaceAvailable();
   }
 
   #nextChange(): Promise<void> {

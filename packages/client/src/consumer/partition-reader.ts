@@ -2,7 +2,8 @@ import type { Instant, Offset } from '@moldau/core';
 import { AbortedBatches, batchBytes, HEADER_BYTES, leaderEpochOf, nextOffset } from '@moldau/records';
 import type { messages } from '@moldau/rpc';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../record.ts';
-import { RecordBuffer } from './record-buffer.ts';
+import type { MemoryBudget } from './memory-budget.ts';
+import { type Allowance, RecordBuffer } from './record-buffer.ts';
 
 const NO_REQUEST = -1;
 
@@ -13,11 +14,13 @@ export class PartitionReader implements TopicPartition {
   readonly buffer: RecordBuffer;
   /** The topic id that the group's committed offset belongs to, if any. A recreated topic has another id. */
   topicId: Buffer | undefined;
+  /** The topic id that the group has assigned, if it has named one. */
+  assignedTopicId: Buffer | undefined;
   /**
-   * The topic id that the group has assigned, until the metadata shows it. Before that, a fetch could return records of
-   * another topic of the same name, whose offsets would be committed for this one.
+   * The metadata does not show that id, so the partition is not fetched. Its records would be those of another topic of
+   * the same name, and their offsets would be committed for this one, or be lost with this assignment.
    */
-  awaitedTopicId: Buffer | undefined;
+  awaitsTopicId = false;
   /** The leader's broker id, or -1 if there is none or it is unknown. */
   leader = -1;
   leaderEpoch = -1;
@@ -52,6 +55,14 @@ export class PartitionReader implements TopicPartition {
   isWithheld = false;
   /** An error was reported to the application, and the partition needs a seek to continue. */
   isStuck = false;
+  /** The last poll that looked had no room for its records. */
+  isDeclined = false;
+  /** Since when it has delivered nothing of its buffer while other partitions were short of memory. */
+  blockedSince: Instant | undefined;
+  /** Only the memory budget keeps it from being fetched. */
+  awaitsMemory = false;
+  /** The correlation id of the last fetch that returned records. The lowest comes first in a fetch, and so is served. */
+  lastFilled = 0;
   /** The position to look up with ListOffsets. Undefined when the position is known. */
   pendingReset: Exclude<StartingPoint, { readonly offset: number }> | undefined;
   /** The number of the lookup for the last seek. The result of any other is ignored. */
@@ -65,12 +76,14 @@ export class PartitionReader implements TopicPartition {
   #position = 0 as Offset;
   #fetchOffset = 0 as Offset;
   #lastEpoch = -1;
+  /** What `#lastEpoch` was when the buffer was last cleared. */
+  #startEpoch = -1;
   #request = NO_REQUEST;
 
-  constructor({ topic, partition }: TopicPartition, from: StartingPoint) {
+  constructor({ topic, partition }: TopicPartition, from: StartingPoint, budget: MemoryBudget) {
     this.topic = topic;
     this.partition = partition;
-    this.buffer = new RecordBuffer(this);
+    this.buffer = new RecordBuffer(this, budget);
     this.seek(from);
   }
 
@@ -81,6 +94,20 @@ export class PartitionReader implements TopicPartition {
 
   get fetchOffset(): Offset {
     return this.#fetchOffset;
+  }
+
+  /** Whether the log is known to have records beyond the fetched ones, so that a fetch returns at once. */
+  get isBehind(): boolean {
+    return this.#fetchOffset < (this.end ?? 0);
+  }
+
+  /** Whether the application takes its records. */
+  get isWanted(): boolean {
+    return this.#isDelivering && !this.isDeclined;
+  }
+
+  get #isDelivering(): boolean {
+    return !this.isPaused && !this.isWithheld && !this.isStuck;
   }
 
   /** The leader epoch of the last fetched batch or of the commit, or -1 after a seek. It reveals a log truncation. */
@@ -98,7 +125,7 @@ export class PartitionReader implements TopicPartition {
 
   /** Called before the first fetch, with the leader epoch that the group has committed with the position. */
   startsAtCommit(epoch: number): void {
-    this.#lastEpoch = epoch;
+    this.#lastEpoch = this.#startEpoch = epoch;
   }
 
   hasStaleLeader(now: Instant): boolean {
@@ -133,6 +160,11 @@ export class PartitionReader implements TopicPartition {
     this.#goTo(Math.min(this.#position, end) as Offset, epoch);
   }
 
+  /** Frees the buffer. The next fetch begins at the position, and still reveals a log truncation below it. */
+  evict(): void {
+    this.#goTo(this.#position, this.buffer.takenEpoch ?? this.#startEpoch);
+  }
+
   setLeader(leader: number, leaderEpoch: number): void {
     if (leaderEpoch < this.leaderEpoch || (leader === this.leader && leaderEpoch === this.leaderEpoch)) return;
     this.leader = leader;
@@ -154,10 +186,16 @@ export class PartitionReader implements TopicPartition {
     return settled && this.buffer.bytes < bufferBytes;
   }
 
+  /** Called when the budget admits a fetch. The time that the partition has waited for it says nothing about the broker. */
+  admit(now: Instant): void {
+    if (this.awaitsMemory) this.servedAt = Math.max(this.servedAt, now) as Instant;
+    this.awaitsMemory = false;
+  }
+
   startFetch(request: number): void {
     this.#request = request;
     // A committed epoch that the partition has never reached says nothing about its log.
-    if (this.#lastEpoch > this.leaderEpoch && this.end === undefined) this.#lastEpoch = -1;
+    if (this.#lastEpoch > this.leaderEpoch && this.end === undefined) this.#lastEpoch = this.#startEpoch = -1;
   }
 
   awaits(request: number): boolean {
@@ -179,13 +217,23 @@ export class PartitionReader implements TopicPartition {
     this.needsLeader = false;
   }
 
-  /** Buffers the complete batches of a response. Returns true if there are any. */
-  receive(records: Buffer, aborted: readonly messages.client.AbortedTransaction[]): boolean {
+  /**
+   * Buffers the complete batches of a response. Returns true if there are any. `onBatch` gets the size of each batch, also
+   * that of an incomplete one.
+   */
+  receive(
+    records: Buffer,
+    aborted: readonly messages.client.AbortedTransaction[],
+    onBatch: (bytes: number) => void,
+  ): boolean {
     let end = 0;
-    while (end + HEADER_BYTES <= records.length && end + batchBytes(records, end) <= records.length) {
+    while (end + HEADER_BYTES <= records.length) {
+      const bytes = batchBytes(records, end);
+      onBatch(bytes);
+      if (end + bytes > records.length) break;
       this.#fetchOffset = nextOffset(records, end);
       this.#lastEpoch = leaderEpochOf(records, end);
-      end += Math.max(batchBytes(records, end), HEADER_BYTES);
+      end += Math.max(bytes, HEADER_BYTES);
     }
     this.failures = 0;
     if (end > 0)
@@ -193,25 +241,29 @@ export class PartitionReader implements TopicPartition {
     return end > 0;
   }
 
-  /** Moves records to `into` until it has `maxRecords`. Throws CORRUPT_MESSAGE. */
-  take(maxRecords: number, into: ConsumerRecord[]): void {
-    if (this.isPaused || this.isWithheld || this.isStuck || this.buffer.isEmpty) return;
-    this.#position = this.buffer.take(this.#position, maxRecords, into);
+  /** Moves records to `into` until it has `maxRecords`, or they have used the allowance. Throws CORRUPT_MESSAGE. */
+  take(maxRecords: number, into: ConsumerRecord[], allowance: Allowance): void {
+    if (!this.#isDelivering || this.buffer.isEmpty) return;
+    this.blockedSince = undefined;
+    this.#position = this.buffer.take(this.#position, maxRecords, into, allowance);
   }
 
   /** Returns the records that `take` would move. */
   peek(maxRecords: number): ConsumerRecord[] {
-    if (this.isPaused || this.isWithheld || this.isStuck || this.buffer.isEmpty) return [];
-    const ahead = this.buffer.peek(this.#position, maxRecords);
-    // The remaining batches had no records to deliver, and `take` would not look at an empty buffer.
-    if (this.buffer.isEmpty) this.#position = this.buffer.take(this.#position, 0, []);
-    return ahead;
+    if (!this.#isDelivering || this.buffer.isEmpty) return [];
+    for (;;) {
+      const ahead = this.buffer.peek(this.#position, maxRecords);
+      if (ahead.length > 0 || !this.buffer.hasDecoded) return ahead;
+      // The decoded batches have no records to deliver. Passing them frees their memory, which may admit the next one.
+      this.#position = this.buffer.take(this.#position, 0, []);
+    }
   }
 
   #goTo(offset: Offset, epoch: number): void {
     this.#position = offset;
     this.#fetchOffset = offset;
-    this.#lastEpoch = epoch;
+    this.#lastEpoch = this.#startEpoch = epoch;
+    this.blockedSince = undefined;
     this.#request = NO_REQUEST;
     this.buffer.clear();
   }

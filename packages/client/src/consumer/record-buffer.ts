@@ -4,6 +4,7 @@ import {
   baseOffset,
   batchBytes,
   checkBatch,
+  compressionOf,
   decodeRecords,
   isControl,
   leaderEpochOf,
@@ -11,29 +12,51 @@ import {
   recordCountOf,
 } from '@moldau/records';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import type { DecodedMemory, MemoryBudget } from './memory-budget.ts';
+import { allocationOf, memoryBytesOf } from './record-memory.ts';
 
 interface Chunk {
   readonly bytes: Buffer;
   readonly aborted: AbortedBatches | undefined;
 }
 
+interface DecodedBatch extends DecodedMemory {
+  readonly baseOffset: number;
+  readonly nextOffset: number;
+  readonly leaderEpoch: number;
+}
+
+/** The bytes that may still be taken. Taking a record lowers them, perhaps below zero. */
+export interface Allowance {
+  bytes: number;
+}
+
 /** Batches that fill less than this fraction of their response's memory are copied out of it. */
 const COPY_BELOW_FRACTION = 1 / 32;
 
-/** The fetched batches of one partition. Each is decoded only when its records are taken. */
+/**
+ * The fetched batches of one partition. Each is decoded only when its records are taken, and when the budget has room for
+ * it. So a buffer that is not empty may still have no records to give.
+ */
 export class RecordBuffer {
+  /** The leader epoch of the batch from which the last record was taken. Undefined if none was taken since `clear`. */
+  takenEpoch: number | undefined;
   readonly #partition: TopicPartition;
+  readonly #budget: MemoryBudget | undefined;
   readonly #chunks: Chunk[] = [];
   /** Where the next batch begins in the first chunk. */
   #at = 0;
   #bytes = 0;
+  /** The decoded batches that the position has not passed yet. */
+  readonly #decoded: DecodedBatch[] = [];
   /** The records of the last decoded batch, after any earlier ones that `peek` has seen. */
   #records: ConsumerRecord[] = [];
   #next = 0;
   #end = 0;
 
-  constructor(partition: TopicPartition) {
+  constructor(partition: TopicPartition, budget?: MemoryBudget) {
     this.#partition = partition;
+    this.#budget = budget;
   }
 
   /** The size of the batches that are not decoded yet. */
@@ -45,38 +68,50 @@ export class RecordBuffer {
     return this.#bytes === 0 && this.#next === this.#records.length;
   }
 
+  get hasDecoded(): boolean {
+    return this.#decoded.length > 0;
+  }
+
   /** Appends the next complete batches of the log. `aborted` identifies those of aborted transactions. */
   add(batches: Buffer, aborted?: AbortedBatches): void {
     const bytes = batches.length < batches.buffer.byteLength * COPY_BELOW_FRACTION ? copyOf(batches) : batches;
     this.#chunks.push({ bytes, aborted });
     this.#bytes += batches.length;
+    this.#budget?.fetched.hold(bytes.buffer);
   }
 
   clear(): void {
-    this.#chunks.length = 0;
+    for (const { bytes } of this.#chunks.splice(0)) this.#budget?.fetched.release(bytes.buffer);
+    for (const batch of this.#decoded.splice(0)) this.#budget?.releaseDecoded(batch);
+    this.#budget?.stopWaiting(this);
+    this.takenEpoch = undefined;
     this.#records = [];
     this.#at = this.#bytes = this.#next = this.#end = 0;
   }
 
   /**
-   * Moves the records from `position` on to `into`, until it has `maxRecords`. Returns the new position. Throws
-   * CORRUPT_MESSAGE or UNSUPPORTED_COMPRESSION_TYPE.
+   * Moves the records from `position` on to `into`, until it has `maxRecords` or they have used the allowance. Returns the
+   * new position. Throws CORRUPT_MESSAGE or UNSUPPORTED_COMPRESSION_TYPE.
    */
-  take(position: Offset, maxRecords: number, into: ConsumerRecord[]): Offset {
+  take(position: Offset, maxRecords: number, into: ConsumerRecord[], allowance?: Allowance): Offset {
     const before = into.length;
+    const left = allowance ?? { bytes: Number.POSITIVE_INFINITY };
     let next = position;
     for (;;) {
       while (this.#next < this.#records.length) {
-        if (into.length >= maxRecords) return next;
+        if (into.length >= maxRecords || left.bytes <= 0) return this.#passed(next);
         const record = this.#records[this.#next++]!;
         // A batch may begin before the fetch offset.
         if (record.offset < next) continue;
         into.push(record);
+        left.bytes -= memoryBytesOf(record);
         next = (record.offset + 1) as Offset;
       }
+      this.#records = [];
+      this.#next = 0;
       // Compaction may have removed the last records of the batch.
-      next = Math.max(next, this.#end) as Offset;
-      if (into.length >= maxRecords || this.#bytes === 0) return next;
+      next = this.#passed(Math.max(next, this.#end) as Offset);
+      if (into.length >= maxRecords || left.bytes <= 0 || !this.#mayDecode()) return next;
       try {
         this.#decodeNextBatch();
       } catch (error) {
@@ -86,12 +121,27 @@ export class RecordBuffer {
     }
   }
 
+  /** Frees the decoded batches below the position, and returns it. */
+  #passed(position: Offset): Offset {
+    for (let batch = this.#decoded[0]; batch !== undefined && batch.baseOffset < position; batch = this.#decoded[0]) {
+      this.takenEpoch = batch.leaderEpoch;
+      if (batch.nextOffset > position) break;
+      this.#decoded.shift();
+      this.#budget?.releaseDecoded(batch);
+    }
+    return position;
+  }
+
+  #mayDecode(): boolean {
+    return this.#bytes > 0 && (this.#budget?.mayDecode(this) ?? true);
+  }
+
   /** Returns the records that `take` would move, and leaves them in the buffer. It stops before a corrupt batch. */
   peek(position: Offset, maxRecords: number): ConsumerRecord[] {
     for (;;) {
       while (this.#next < this.#records.length && this.#records[this.#next]!.offset < position) this.#next++;
       const ahead = this.#records.slice(this.#next, this.#next + maxRecords);
-      if (ahead.length === maxRecords || this.#bytes === 0) return ahead;
+      if (ahead.length === maxRecords || !this.#mayDecode()) return ahead;
       try {
         this.#decodeNextBatch();
       } catch {
@@ -111,11 +161,29 @@ export class RecordBuffer {
     this.#records = isHidden ? [] : this.#decode(chunk, at);
     this.#next = 0;
     this.#end = nextOffset(chunk, at);
+    this.#hold(chunk, at);
     this.#bytes -= batchBytes(chunk, at);
     this.#at += batchBytes(chunk, at);
     if (this.#at < chunk.length) return;
     this.#chunks.shift();
     this.#at = 0;
+    this.#budget?.fetched.release(chunk.buffer);
+  }
+
+  /** Charges the batch that was just decoded to the budget. */
+  #hold(chunk: Buffer, at: number): void {
+    const withBytes = this.#records.find((record) => allocationOf(record) !== undefined);
+    const batch = {
+      memory: withBytes && allocationOf(withBytes),
+      isDecompressed: compressionOf(chunk, at) !== 'none',
+      count: this.#records.length,
+      baseOffset: baseOffset(chunk, at),
+      nextOffset: this.#end,
+      leaderEpoch: leaderEpochOf(chunk, at),
+    };
+    this.#decoded.push(batch);
+    this.#budget?.holdDecoded(batch);
+    this.#budget?.stopWaiting(this);
   }
 
   /** Decodes a batch. If it is malformed, the error names the next offset, so that the application can seek past it. */

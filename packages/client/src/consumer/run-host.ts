@@ -1,6 +1,8 @@
 import type { ClientParts } from '../client-parts.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
+import type { BacklogCompactor } from './backlog-compactor.ts';
 import type { Subscription } from './check-dead-letter-topic.ts';
+import type { Intake } from './consumer-contract.ts';
 import type { ConsumerReporter } from './consumer-reporter.ts';
 import type { DeadLetters } from './dead-letters.ts';
 import type { GroupSession } from './group/group-session.ts';
@@ -16,6 +18,7 @@ export interface RunHost extends ClientParts {
   readonly subscription: Subscription;
   readonly session: GroupSession | undefined;
   readonly decoder: RecordDecoder | undefined;
+  readonly compactor: BacklogCompactor;
   readonly reporter: ConsumerReporter;
   readonly closing: AbortSignal;
   /** The signal from the consumer's options. */
@@ -31,6 +34,8 @@ export interface RunHost extends ClientParts {
 
 /** One call of `Consumer.run`, as its consumer controls it. */
 export interface Run {
+  /** Undefined if the run keeps no records beyond those of its last poll. */
+  readonly intake?: Intake;
   run(): Promise<void>;
   /** Called when a partition was resumed or the assignment has changed. */
   recheck(): void;

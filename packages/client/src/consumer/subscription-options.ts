@@ -2,6 +2,7 @@ import { checkIsList, invalidConfig } from '@moldau/core';
 import type { StartingPoint, TopicPartition } from '../record.ts';
 import { isTopic, type Topic } from '../topic/topic.ts';
 import { type OrTopic, withNames } from '../topic/topic-names.ts';
+import type { PartitionSelection } from './pauses.ts';
 
 /** The partitions that a consumer reads, and the position at which it starts. */
 export interface SubscriptionOptions {
@@ -100,7 +101,26 @@ export function namedPartitions<Partition extends TopicPartition>(
   return named;
 }
 
-function checkTopicNames(partitions: readonly TopicPartition[], where: string): void {
+/** Like `namedPartitions` for `pause` and `resume`, which also take whole topics and lists of partitions. */
+export function selectedPartitions(
+  given: readonly OrTopic<PartitionSelection>[],
+  method: string,
+): readonly PartitionSelection[] {
+  checkIsList(given, `${method}([{ topic, partition }])`);
+  const named = Array.from(given, (selection) => withNames<PartitionSelection>(selection));
+  checkTopicNames(named, `${method}()`);
+  for (const { topic, partition, partitions } of named) {
+    const numbers: unknown = partition === undefined ? (partitions ?? []) : partitions === undefined && [partition];
+    if (!Array.isArray(numbers) || !numbers.every((each) => Number.isInteger(each) && each >= 0))
+      throw invalidConfig(
+        `the partitions of topic '${topic}' in ${method}()`,
+        'write either partition: 0 or partitions: [0, 1], with numbers, or neither for the whole topic',
+      );
+  }
+  return named;
+}
+
+function checkTopicNames(partitions: readonly { readonly topic: string }[], where: string): void {
   if (partitions.some(({ topic }) => typeof topic !== 'string'))
     throw invalidConfig(`a topic in ${where} that is not a name`, "write { topic: 'orders', partition: 0 }");
 }

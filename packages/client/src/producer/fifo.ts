@@ -2,7 +2,7 @@ const COMPACTED_FROM = 1024;
 
 /** A queue whose operations take amortized constant time, unlike `Array.shift`. */
 export class Fifo<Item> {
-  #items: Item[] = [];
+  #items: (Item | undefined)[] = [];
   #first = 0;
 
   get length(): number {
@@ -23,7 +23,8 @@ export class Fifo<Item> {
 
   shift(): Item | undefined {
     if (this.length === 0) return undefined;
-    const item = this.#items[this.#first++];
+    const item = this.#items[this.#first];
+    this.#items[this.#first++] = undefined; // The item may be large.
     if (this.#first >= COMPACTED_FROM && this.#first * 2 >= this.#items.length) {
       this.#items = this.#items.slice(this.#first);
       this.#first = 0;

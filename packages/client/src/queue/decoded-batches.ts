@@ -1,3 +1,4 @@
+import { memoryBytesOf } from '../consumer/record-memory.ts';
 import type { ConsumerRecord } from '../record.ts';
 
 interface Entry {
@@ -7,11 +8,6 @@ interface Entry {
   readonly bytes: number;
 }
 
-/** The most memory that a worker spends on decoded batches, however many partitions it reads. */
-const BYTES_MAX = 16 * 1024 * 1024;
-/** An estimate of the objects of one decoded record. */
-const RECORD_OVERHEAD_BYTES = 300;
-
 /**
  * The last compressed batch of each partition, decoded. A broker sends the whole batch with every delivery of some of
  * its records.
@@ -19,7 +15,13 @@ const RECORD_OVERHEAD_BYTES = 300;
 export class DecodedBatches {
   /** The oldest is first. */
   readonly #entries = new Map<object, Entry>();
+  readonly #maxBytes: number;
   #bytes = 0;
+
+  /** `maxBytes` limits all partitions together. A single larger batch is still kept. */
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes;
+  }
 
   get(partition: object, header: Buffer): readonly ConsumerRecord[] | undefined {
     const entry = this.#entries.get(partition);
@@ -28,9 +30,9 @@ export class DecodedBatches {
 
   set(partition: object, header: Buffer, records: readonly ConsumerRecord[]): void {
     this.delete(partition);
-    const bytes = payloadBytes(records) + records.length * RECORD_OVERHEAD_BYTES;
+    const bytes = records.reduce((sum, record) => sum + memoryBytesOf(record), 0);
     for (const oldest of this.#entries.keys()) {
-      if (this.#bytes + bytes <= BYTES_MAX) break;
+      if (this.#bytes + bytes <= this.#maxBytes) break;
       this.delete(oldest);
     }
     this.#entries.set(partition, { header: Buffer.from(header), records, bytes });
@@ -41,30 +43,4 @@ export class DecodedBatches {
     this.#bytes -= this.#entries.get(partition)?.bytes ?? 0;
     this.#entries.delete(partition);
   }
-}
-
-/** Copies records into memory of their own, so that they do not keep their whole batch alive. */
-export function copyRecords(records: readonly ConsumerRecord[]): ConsumerRecord[] {
-  const memory = Buffer.allocUnsafeSlow(payloadBytes(records)); // A slice of Node's buffer pool would retain the pool.
-  let end = 0;
-  const copy = (bytes: Buffer | null) => {
-    if (bytes === null) return null;
-    end += bytes.copy(memory, end);
-    return memory.subarray(end - bytes.length, end);
-  };
-  return records.map((record) => ({
-    ...record,
-    key: copy(record.key),
-    value: copy(record.value),
-    headers: record.headers.map(([name, value]) => [name, copy(value)] as const),
-  }));
-}
-
-function payloadBytes(records: readonly ConsumerRecord[]): number {
-  let bytes = 0;
-  for (const { key, value, headers } of records) {
-    bytes += (key?.length ?? 0) + (value?.length ?? 0);
-    for (const [, content] of headers) bytes += content?.length ?? 0;
-  }
-  return bytes;
 }

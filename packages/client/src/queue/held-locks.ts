@@ -1,5 +1,6 @@
 import { type Instant, instantAfter, MoldauError, NEVER } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
+import { memoryBytesOf } from '../consumer/record-memory.ts';
 import { Fifo } from '../producer/fifo.ts';
 import type { ConsumerRecord } from '../record.ts';
 import { type Acknowledgement, AckType, type Decision } from './acknowledgement.ts';
@@ -9,6 +10,8 @@ import type { StartWindow } from './start-window.ts';
 /** What `HeldLocks` needs of the queue's state machine. */
 export interface LockOwner {
   readonly now: () => Instant;
+  /** Limits the records that wait beyond the free slots. */
+  readonly prefetchBytes: number;
   /** Undefined without a rate limit. */
   readonly window: StartWindow | undefined;
   readonly settings: () => messages.client.QueueSettings;
@@ -35,6 +38,9 @@ export class HeldLocks {
   /** It may contain locks that have been returned since. */
   #ready = new Fifo<Lock>();
   #readyCount = 0;
+  #readyBytes = 0;
+  /** The size of the last delivered record, which is the estimate for the next ones. */
+  #recordBytes = 1;
   /** All of them came in one response, so that the broker knows which records a crash counts against. */
   readonly #suspects = new Set<Lock>();
   readonly #readySuspects = new Set<Lock>();
@@ -47,7 +53,9 @@ export class HeldLocks {
   /** The number of further records that the worker can take. It takes none that would have to wait for the rate limit. */
   get free(): number {
     if (this.isPaused) return 0;
-    return Math.min(this.wanted + this.prefetch, this.#owner.window?.available ?? Infinity) - this.#readyCount;
+    const fitting = this.#readyCount + Math.floor((this.#owner.prefetchBytes - this.#readyBytes) / this.#recordBytes);
+    const prefetch = Math.min(this.prefetch, Math.max(fitting, 0));
+    return Math.min(this.wanted + prefetch, this.#owner.window?.available ?? Infinity) - this.#readyCount;
   }
 
   get holdsSuspect(): boolean {
@@ -87,6 +95,7 @@ export class HeldLocks {
       renewAt: NEVER,
       renewal: undefined,
     };
+    this.#recordBytes = memoryBytesOf(record);
     if (this.free <= 0 || (isSuspect && !this.#takesSuspects)) {
       this.#owner.acknowledge(lock, { type: AckType.return });
       return false;
@@ -94,7 +103,7 @@ export class HeldLocks {
     this.#extend(lock, this.#owner.now());
     this.#all.add(lock);
     partition.locks.set(record.offset, lock);
-    this.#readyCount++;
+    this.#countReady(lock, 1);
     if (isSuspect) for (const suspects of [this.#suspects, this.#readySuspects]) suspects.add(lock);
     else this.#ready.push(lock);
     return true;
@@ -109,7 +118,7 @@ export class HeldLocks {
     if (lock === undefined) return undefined;
     lock.state = 'running';
     this.#readySuspects.delete(lock);
-    this.#readyCount--;
+    this.#countReady(lock, -1);
     this.wanted--;
     this.#owner.window?.admit();
     return lock;
@@ -184,9 +193,14 @@ export class HeldLocks {
     this.#owner.lost(lock, error);
   }
 
+  #countReady({ record }: Lock, change: 1 | -1): void {
+    this.#readyCount += change;
+    this.#readyBytes += change * memoryBytesOf(record);
+  }
+
   #forget(lock: Lock): void {
     if (!this.#all.delete(lock)) return;
-    if (lock.state === 'ready') this.#readyCount--;
+    if (lock.state === 'ready') this.#countReady(lock, -1);
     lock.partition.locks.delete(lock.record.offset);
     lock.renewal = undefined;
   }

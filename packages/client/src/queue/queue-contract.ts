@@ -9,6 +9,7 @@ export type QueueClientOptions = Pick<
   ClientOptions,
   | 'clientId'
   | 'defaultApiTimeoutMs'
+  | 'fetchBufferBytes'
   | 'requestTimeoutMs'
   | 'retryBackoffMs'
   | 'retryBackoffMaxMs'
@@ -30,7 +31,10 @@ export interface QueueOptions<From extends string | Topic = string> extends Queu
   readonly group: string;
   /** The topics to read: all by name, or all as {@link topic} defines them. */
   readonly topics: readonly From[];
-  /** How many records the worker holds beyond those that it is working on. No other worker gets them. Defaults to 0. */
+  /**
+   * How many records the worker holds beyond those that it is working on, within half of `fetchBufferBytes`. No other
+   * worker gets them. Defaults to 0.
+   */
   readonly prefetch?: number | undefined;
   /**
    * Limits this worker, not the queue: three workers together start three times as many jobs. Records beyond the limit

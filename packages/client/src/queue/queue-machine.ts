@@ -14,6 +14,7 @@ import { clientName } from '../cluster/client-name.ts';
 import { unusableTopic } from '../cluster/cluster-view.ts';
 import { isStaleMetadataError } from '../cluster/is-stale-metadata-error.ts';
 import { LeaderSearch } from '../cluster/leader-search.ts';
+import { sharesOf } from '../consumer/memory-budget.ts';
 import type { TopicPartition } from '../record.ts';
 import { isAuthorizationError, permissionHint } from '../required-permission.ts';
 import { AckType } from './acknowledgement.ts';
@@ -66,7 +67,7 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
   readonly #locks: HeldLocks;
   readonly #window: StartWindow | undefined;
   readonly #outbox: Outbox;
-  readonly #decoded = new DecodedBatches();
+  readonly #decoded: DecodedBatches;
   readonly #search: LeaderSearch;
   /** The topics that no metadata has shown since the loop began. */
   #unseenTopics: readonly string[] = [];
@@ -90,7 +91,10 @@ export class QueueMachine implements Machine<QueueInput, QueueEffect> {
       backOff: (partition, needsMetadata) => this.#backOff(partition, needsMetadata),
     });
     this.#window = options.rateLimit && new StartWindow({ ...options.rateLimit });
+    const shares = sharesOf(configuration['fetch.buffer.bytes']);
+    this.#decoded = new DecodedBatches(shares.decoded);
     this.#locks = new HeldLocks({
+      prefetchBytes: shares.fetched,
       window: this.#window,
       now: () => this.#now,
       settings: () => this.settings!,

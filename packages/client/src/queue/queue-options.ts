@@ -15,6 +15,7 @@ const queueOptions: Record<keyof QueueOptions, true | 'number'> = {
   signal: true,
   clientId: true,
   defaultApiTimeoutMs: true,
+  fetchBufferBytes: true,
   requestTimeoutMs: true,
   retryBackoffMs: true,
   retryBackoffMaxMs: true,

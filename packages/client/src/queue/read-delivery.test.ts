@@ -18,7 +18,7 @@ function read(records: Buffer, offset: number, decoded: DecodedBatches): Buffer 
 }
 
 test('a compressed batch is decoded once, and a handler that changes its record does not change the retry', () => {
-  const decoded = new DecodedBatches();
+  const decoded = new DecodedBatches(16 * 1024 * 1024);
   const set = vi.spyOn(decoded, 'set');
   read(compressed('a'), 0, decoded).fill(0);
   expect([0, 1].map((offset) => String(read(compressed('a'), offset, decoded)))).toEqual(['a0', 'a1']);
@@ -26,12 +26,12 @@ test('a compressed batch is decoded once, and a handler that changes its record 
 });
 
 test('another batch at the same offsets is not taken for the decoded one', () => {
-  const decoded = new DecodedBatches();
+  const decoded = new DecodedBatches(16 * 1024 * 1024);
   expect(['a', 'b'].map((prefix) => String(read(compressed(prefix), 0, decoded)))).toEqual(['a0', 'b0']);
 });
 
 test('the batches of many partitions stay within the memory limit', () => {
-  const decoded = new DecodedBatches();
+  const decoded = new DecodedBatches(16 * 1024 * 1024);
   const record = { ...partition, key: null, value: Buffer.alloc(1024 * 1024), headers: [] } as never;
   const partitions = Array.from({ length: 40 }, () => ({}));
   const header = Buffer.alloc(1);

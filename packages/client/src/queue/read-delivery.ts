@@ -2,8 +2,9 @@ import { MoldauError, type Offset } from '@moldau/core';
 import { baseOffset, batchBytes, checkBatch, compressionOf, HEADER_BYTES, nextOffset } from '@moldau/records';
 import type { messages } from '@moldau/rpc';
 import { RecordBuffer } from '../consumer/record-buffer.ts';
+import { copyRecords } from '../consumer/record-memory.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
-import { copyRecords, type DecodedBatches } from './decoded-batches.ts';
+import type { DecodedBatches } from './decoded-batches.ts';
 
 type AcquiredRange = messages.client.AcquiredRange;
 

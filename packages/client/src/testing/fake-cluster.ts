@@ -34,6 +34,8 @@ export class FakeCluster {
   timesOut = false;
   /** The number of Metadata requests served. */
   descriptions = 0;
+  /** The size of all batches in fetch responses. */
+  fetchedBytes = 0;
   readonly groups: FakeGroupCoordinator;
   readonly #brokers: number;
   #lastId = 0;
@@ -212,7 +214,8 @@ export class FakeCluster {
             requested,
           ]),
         );
-        const partitions = Array.from(named.values(), (requested) => this.#read(broker, requested, request.rack));
+        const size = { bytes: 0, maxBytes: request.maxBytes };
+        const partitions = Array.from(named.values(), (requested) => this.#read(broker, requested, request.rack, size));
         const served = partitions.some(
           ({ error, records, divergingEndOffset, preferredReadReplica }) =>
             error !== 0 || records.length > 0 || divergingEndOffset >= 0 || preferredReadReplica >= 0,
@@ -232,7 +235,13 @@ export class FakeCluster {
     });
   }
 
-  #read(broker: number, requested: messages.client.PartitionFetch, rack: string): messages.client.PartitionRecords {
+  /** `size` is that of the whole response, whose first batch may exceed both limits (KIP-74). */
+  #read(
+    broker: number,
+    requested: messages.client.PartitionFetch,
+    rack: string,
+    size: { bytes: number; readonly maxBytes: number },
+  ): messages.client.PartitionRecords {
     const partition = this.partition(requested.topicId, requested.partition);
     const response = PartitionRecords.create({
       topicId: requested.topicId,
@@ -256,9 +265,12 @@ export class FakeCluster {
     const taken: Buffer[] = [];
     let bytes = 0;
     for (const batch of partition.batches.filter((candidate) => nextOffset(candidate) > requested.fetchOffset)) {
-      if (bytes > 0 && bytes + batchBytes(batch) > requested.maxBytes) break;
+      const room = Math.min(requested.maxBytes - bytes, size.maxBytes - size.bytes);
+      if (size.bytes > 0 && batchBytes(batch) > room) break;
       taken.push(batch);
       bytes += batch.length;
+      size.bytes += batch.length;
+      this.fetchedBytes += batch.length;
     }
     const ends = { highWatermark: endOffset, lastStableOffset: endOffset, logStartOffset: startOffset };
     return { ...response, ...ends, records: Buffer.concat(taken) };

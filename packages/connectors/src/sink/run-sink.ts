@@ -64,6 +64,7 @@ export async function runSink<From extends string | Topic>(
       },
       checkTopics,
       polled: (task, records, error) => task.polled(records, error),
+      backlogOf: (task) => task,
     });
   };
   await run.lifetime.run(options.signal, () => work().catch(run.lifetime.fail));

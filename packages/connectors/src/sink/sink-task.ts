@@ -15,8 +15,8 @@ import type { Sink, SinkPartition } from '../contract.ts';
 import { InvalidDataError, RetriableError } from '../errors.ts';
 import { PartitionTask } from '../partition-task.ts';
 
-/** A batch is also full when it has its share of the bytes of all assigned partitions. */
-const BATCH_BYTES = { each: 8 * 1024 * 1024, all: 32 * 1024 * 1024 } as const;
+/** A batch is also full when it has its partition's share of half of `fetch.buffer.bytes`. */
+const BATCH_BYTES_MAX = 8 * 1024 * 1024;
 /** A failover of the other system can move the stored offset back, and only a write or `open` shows that. */
 const IDLE_MS = 30_000;
 
@@ -64,6 +64,17 @@ export class SinkTask extends PartitionTask {
     parts.consumer.pause([partition]);
   }
 
+  /** The records that wait for the next write. */
+  get waiting(): readonly ConsumerRecord[] {
+    return this.#backlog?.records ?? [];
+  }
+
+  /** The bytes that would fill the next batch. */
+  get room(): number {
+    const backlog = this.#backlog;
+    return backlog === undefined ? Number.POSITIVE_INFINITY : Math.max(backlog.maxBytes - backlog.bytes, 1);
+  }
+
   polled(records: readonly ConsumerRecord[], cause: unknown): void {
     const [{ consumer, lingerMs }, backlog] = [this.#parts, this.#backlog];
     if (backlog === undefined) return;
@@ -88,7 +99,8 @@ export class SinkTask extends PartitionTask {
     const { ports } = this.run;
     try {
       await unlessAborted(this.#locate(), this.stopping);
-      const maxBytes = Math.min(BATCH_BYTES.each, BATCH_BYTES.all / consumer.assignment.length);
+      const shareBytes = this.run.configuration['fetch.buffer.bytes'] / 2 / consumer.assignment.length;
+      const maxBytes = Math.min(BATCH_BYTES_MAX, shareBytes);
       const backlog: Backlog = {
         seek: { offset: this.#from },
         records: [],

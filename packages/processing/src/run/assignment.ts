@@ -1,5 +1,5 @@
 import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
-import { libraryConsumerOf } from '@moldau/client/internal';
+import { libraryConsumerOf, sharesOf } from '@moldau/client/internal';
 import { getOrCreate, partitionName, within } from '@moldau/core';
 import type { TaskStatus } from '../run-contract.ts';
 import { FETCHING } from '../runtime/log-reads.ts';
@@ -22,6 +22,8 @@ export class Assignment {
   readonly #paused = new WeakSet<Input>();
   /** Each gives up the partitions of a revocation that waits for a commit. */
   readonly #revocations: (() => void)[] = [];
+  /** The tasks have enough input to work on, so a poll takes no more. */
+  #isSaturated = false;
   #isClosed = false;
 
   constructor(parts: RunParts) {
@@ -42,6 +44,10 @@ export class Assignment {
     });
     this.consumer.on('stalled', (event) => reporter.forward('stalled', event));
     this.consumer.on('recovered', (event) => reporter.forward('recovered', event));
+    libraryConsumerOf(this.consumer).limitPolls({
+      bytesOf: () => (this.#isSaturated ? 0 : Number.POSITIVE_INFINITY),
+      isIdle: () => !this.#isSaturated,
+    });
     const share = () => 1 / Math.max([...this.#tasks.values()].filter(({ phase }) => phase === 'restoring').length, 1);
     this.#host = { ...parts, consumer: this.consumer, share };
   }
@@ -75,13 +81,20 @@ export class Assignment {
     for (const end of this.#revocations.splice(0)) end();
   }
 
-  /** Adds the next records to the inputs of the running tasks. */
-  async poll(timeoutMs: number): Promise<void> {
+  /**
+   * Adds the next records to the inputs of the running tasks. Busy tasks get them only within the memory
+   * budget. Idle tasks always get them, because their records may wait for those of another input.
+   */
+  async poll(timeoutMs: number, isBusy: boolean): Promise<void> {
     const { consumer } = this;
-    const { ending } = this.#host.environment;
-    for (const task of this.running) for (const input of task.inputs.values()) this.#throttle(input);
+    const { ending, configuration } = this.#host.environment;
+    const inputs = this.running.flatMap((task) => [...task.inputs.values()]);
+    for (const input of inputs) this.#throttle(input);
+    const waitingBytes = inputs.reduce((sum, input) => sum + input.waitingBytes, 0);
+    this.#isSaturated = isBusy && waitingBytes >= sharesOf(configuration['fetch.buffer.bytes']).backlog;
     const records = await consumer.poll({ timeoutMs, signal: ending }).catch((error) => this.#recover(error));
     for (const record of records) this.#tasks.get(record.partition)?.running?.inputs.get(record.topic)?.add(record);
+    libraryConsumerOf(consumer).compact(() => inputs.values().flatMap((input) => input.records));
     const unserved = new Set(consumer.unserved.map(partitionName));
     for (const task of this.running) for (const input of task.inputs.values()) this.#observe(input, unserved);
     // A revocation that outlasts max.poll.interval.ms ends without a callback.

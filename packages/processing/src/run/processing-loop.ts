@@ -52,7 +52,7 @@ export class ProcessingLoop {
     for (let isBusy = false; !environment.ending.aborted;) {
       assignment.reconcile();
       const commitAt = assignment.running.some((task) => task.needsCommit) ? this.#due.commit : this.#due.tick;
-      await assignment.poll(isBusy ? 0 : Math.max(Math.min(this.#due.tick, commitAt) - this.#now, 0));
+      await assignment.poll(isBusy ? 0 : Math.max(Math.min(this.#due.tick, commitAt) - this.#now, 0), isBusy);
       if (environment.ending.aborted) break;
       isBusy = await this.#process();
       const { isRevoking } = assignment;

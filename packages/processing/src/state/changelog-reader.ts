@@ -9,6 +9,8 @@ import type { Entry } from './state-file.ts';
 
 /** After this long, a fetch says nothing about the end of its partition. The client may be throttled. */
 export const FETCH_VALID_MS = 1500;
+/** The lowest valid `fetch.buffer.bytes`. */
+const FETCH_BUFFER_MIN = 1024;
 
 export interface ReaderOptions {
   readonly state: LocalState;
@@ -32,7 +34,10 @@ export class ChangelogReader {
     const assignments = options.changelogs.map(({ topic, partition }) => {
       return { topic, partition, from: { offset: options.state.position({ topic, partition }) } };
     });
-    this.consumer = client.consumer({ assignments, signal: options.signal, ...FETCHING });
+    // The tasks that restore at the same time divide one budget.
+    const shareBytes = Math.ceil(client.configuration['fetch.buffer.bytes'] * options.share());
+    const fetchBufferBytes = Math.max(shareBytes, FETCH_BUFFER_MIN);
+    this.consumer = client.consumer({ assignments, signal: options.signal, ...FETCHING, fetchBufferBytes });
   }
 
   /** Undefined unless every partition has been fetched recently. */

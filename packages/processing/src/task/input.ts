@@ -1,5 +1,5 @@
 import type { ConsumerRecord, TopicPartition } from '@moldau/client';
-import { sizeOf } from '@moldau/client/internal';
+import { RECORD_OBJECT_BYTES, sizeOf } from '@moldau/client/internal';
 
 /** A partition with this much unprocessed input is paused. */
 const BUFFERED_MAX = { records: 2000, bytes: 1024 * 1024 } as const;
@@ -68,6 +68,16 @@ export class Input implements TopicPartition {
   get lag(): number | undefined {
     const { lag } = this.#observed;
     return lag === undefined ? undefined : lag + this.#records.length - this.taken;
+  }
+
+  /** The records that are polled but not committed. */
+  get records(): readonly ConsumerRecord[] {
+    return this.#records;
+  }
+
+  /** The memory of the records that are not processed yet. */
+  get waitingBytes(): number {
+    return this.#bytes - this.takenBytes + (this.#records.length - this.taken) * RECORD_OBJECT_BYTES;
   }
 
   get isFull(): boolean {

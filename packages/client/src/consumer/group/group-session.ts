@@ -81,7 +81,11 @@ export class GroupSession {
     this.#member = new GroupMember(parts, this.#coordinator, {
       subscription: joins ? { topics, pattern } : undefined,
       held: () => this.held,
-      assigned: (assigned) => this.#assign(assigned),
+      assigned: (assigned) => {
+        // On Kafka, a classic group begins each rebalance with an empty assignment.
+        if (assigned.length > 0 || !parts.ports.isKafka) consumer.handle({ type: 'rebalanced', partitions: assigned });
+        this.#assign(assigned);
+      },
       lost: () => this.#lose(),
       failed: (error) => {
         this.#lose();

@@ -118,9 +118,11 @@ export interface ClientOptions {
   readonly fetchMinBytes?: Value<'fetch.min.bytes'> | undefined;
   /** Maximum time that the broker waits for fetch.min.bytes before it responds. Default: `500`. */
   readonly fetchMaxWaitMs?: Value<'fetch.max.wait.ms'> | undefined;
-  /** Maximum size of a fetch response. The first batch is returned even if it is larger. Default: `52428800`. */
+  /** Maximum size of a fetch response, up to a sixteenth of fetch.buffer.bytes. The first batch is returned even if it is larger. Default: `52428800`. */
   readonly fetchMaxBytes?: Value<'fetch.max.bytes'> | undefined;
-  /** Maximum bytes per partition in a fetch response. The first batch is returned even if it is larger. Default: `1048576`. */
+  /** Memory of one consumer or queue for the records that it has fetched and the application has not received, across all partitions and after decompression. Default: `67108864`. */
+  readonly fetchBufferBytes?: Value<'fetch.buffer.bytes'> | undefined;
+  /** Maximum bytes per partition in a fetch response. A consumer of many partitions requests less, to stay within fetch.buffer.bytes. The first batch is returned even if it is larger. Default: `1048576`. */
   readonly maxPartitionFetchBytes?: Value<'max.partition.fetch.bytes'> | undefined;
   /** Maximum number of records that one poll returns. Default: `500`. */
   readonly maxPollRecords?: Value<'max.poll.records'> | undefined;
@@ -158,6 +160,8 @@ export interface ProducerClientOptions extends ClientOptions {
   readonly fetchMaxWaitMs?: ClientOptions['fetchMaxWaitMs'];
   /** @deprecated A producer ignores this option. */
   readonly fetchMaxBytes?: ClientOptions['fetchMaxBytes'];
+  /** @deprecated A producer ignores this option. */
+  readonly fetchBufferBytes?: ClientOptions['fetchBufferBytes'];
   /** @deprecated A producer ignores this option. */
   readonly maxPartitionFetchBytes?: ClientOptions['maxPartitionFetchBytes'];
   /** @deprecated A producer ignores this option. */

@@ -1,0 +1,65 @@
+import { getOrCreate, partitionName } from '@moldau/core';
+import type { TopicPartition } from '../record.ts';
+
+/** Names one partition, several partitions of a topic, or with neither field the whole topic. */
+export interface PartitionSelection {
+  /** The topic's name. */
+  readonly topic: string;
+  /** One partition. */
+  readonly partition?: number | undefined;
+  /** Several partitions. */
+  readonly partitions?: readonly number[] | undefined;
+}
+
+interface TopicPauses {
+  /** Applies to the partitions without an entry. If it is undefined, the consumer's default does. */
+  whole: boolean | undefined;
+  readonly partitions: Map<number, boolean>;
+}
+
+/**
+ * What the application has paused. It is kept by name, so it applies to partitions that are assigned later, and outlasts a
+ * rebalance in which a classic group takes all partitions away and gives some back.
+ */
+export class Pauses {
+  #all = false;
+  readonly #topics = new Map<string, TopicPauses>();
+  /** The partitions that the group has assigned and not moved away since. */
+  #owned: readonly TopicPartition[] = [];
+
+  has({ topic, partition }: TopicPartition): boolean {
+    const pauses = this.#topics.get(topic);
+    return pauses?.partitions.get(partition) ?? pauses?.whole ?? this.#all;
+  }
+
+  /** Without a selection it applies to all topics. */
+  set(selections: readonly PartitionSelection[] | undefined, isPaused: boolean): void {
+    if (selections === undefined) {
+      this.#all = isPaused;
+      return this.#topics.clear();
+    }
+    for (const { topic, partition, partitions = partition === undefined ? undefined : [partition] } of selections) {
+      const pauses = getOrCreate(this.#topics, topic, (): TopicPauses => ({ whole: undefined, partitions: new Map() }));
+      for (const each of partitions ?? []) pauses.partitions.set(each, isPaused);
+      if (partitions !== undefined) continue;
+      pauses.whole = isPaused;
+      pauses.partitions.clear();
+    }
+  }
+
+  /** Resumes the partitions that the member has given up for a rebalance, and may get back. */
+  resumeOwned(): void {
+    this.set(this.#owned, false);
+  }
+
+  /**
+   * Called with the result of a rebalance. It forgets the partitions that have moved to other members, because the
+   * application no longer finds them in its assignment, and so would never resume them.
+   */
+  rebalanced(assigned: readonly TopicPartition[]): void {
+    const kept = new Set(assigned.map(partitionName));
+    for (const owned of this.#owned)
+      if (!kept.has(partitionName(owned))) this.#topics.get(owned.topic)?.partitions.delete(owned.partition);
+    this.#owned = assigned;
+  }
+}

@@ -1,0 +1,38 @@
+import type { ConsumerRecord } from '../record.ts';
+
+/** An estimate of the objects of one decoded record. */
+export const RECORD_OBJECT_BYTES = 300;
+
+/** The memory that a record needs if it has its bytes to itself. */
+export function memoryBytesOf(record: ConsumerRecord): number {
+  return RECORD_OBJECT_BYTES + payloadBytesOf(record);
+}
+
+/** The allocation that the record keeps alive. Its key, value and headers are all views of the same one. */
+export function allocationOf({ key, value, headers }: ConsumerRecord): ArrayBufferLike | undefined {
+  return (value ?? key ?? headers.find(([, content]) => content !== null)?.[1])?.buffer;
+}
+
+/** Copies records into memory of their own, so that they do not keep their whole batch alive. */
+export function copyRecords(records: readonly ConsumerRecord[]): ConsumerRecord[] {
+  // A slice of Node's buffer pool would retain the pool.
+  const memory = Buffer.allocUnsafeSlow(records.reduce((sum, record) => sum + payloadBytesOf(record), 0));
+  let end = 0;
+  const copy = (bytes: Buffer | null) => {
+    if (bytes === null) return null;
+    end += bytes.copy(memory, end);
+    return memory.subarray(end - bytes.length, end);
+  };
+  return records.map((record) => ({
+    ...record,
+    key: copy(record.key),
+    value: copy(record.value),
+    headers: record.headers.map(([name, value]) => [name, copy(value)] as const),
+  }));
+}
+
+function payloadBytesOf({ key, value, headers }: ConsumerRecord): number {
+  let bytes = (key?.length ?? 0) + (value?.length ?? 0);
+  for (const [, content] of headers) bytes += content?.length ?? 0;
+  return bytes;
+}
