@@ -1,6 +1,7 @@
 import type { Cluster, Consumer } from '@moldau/client';
 import { type Ports, sleep } from '@moldau/core';
 import type { ClientHistory } from '../history/client-history.ts';
+import { randomMemoryBudget } from './memory-budget.ts';
 import { decodeValue } from './record-value.ts';
 
 export interface SlowConsumerOptions {
@@ -28,7 +29,8 @@ export class SlowConsumer {
     this.#ports = ports;
     this.#history = history;
     this.#options = options;
-    this.#consumer = cluster.consumer({ topics: [topic], from: 'beginning', maxPollRecords, maxPartitionFetchBytes });
+    const limits = { maxPollRecords, maxPartitionFetchBytes, ...randomMemoryBudget(ports) };
+    this.#consumer = cluster.consumer({ topics: [topic], from: 'beginning', ...limits });
     void this.#read();
   }
 

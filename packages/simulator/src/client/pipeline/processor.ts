@@ -1,6 +1,7 @@
 import type { Cluster, Consumer, ConsumerRecord, Producer, TopicPartition, Transaction } from '@moldau/client';
 import { MoldauError, type Ports, partitionName, sleep } from '@moldau/core';
 import type { Output } from '../../history/pipeline-history.ts';
+import { randomMemoryBudget } from '../memory-budget.ts';
 import { decodeValue } from '../record-value.ts';
 import { ApplicationAbort } from '../transaction/application-abort.ts';
 import type { CopyTargets } from './copy-targets.ts';
@@ -56,6 +57,7 @@ export class Processor {
       group: PROCESSOR_GROUP,
       topics: [INPUT_TOPIC],
       from: 'beginning',
+      ...randomMemoryBudget(ports),
       ...(this.#bindsConsumer && { enableAutoCommit: false }),
     });
     void this.#run();

@@ -8,6 +8,7 @@ import {
 } from '@moldau/client';
 import { MoldauError, type Ports, partitionName, sleep } from '@moldau/core';
 import type { Output } from '../../history/pipeline-history.ts';
+import { randomMemoryBudget } from '../memory-budget.ts';
 import { decodeValue } from '../record-value.ts';
 import { ApplicationAbort } from '../transaction/application-abort.ts';
 import { INPUT_TOPIC, OUTPUT_TOPIC, PROCESSOR_GROUP } from './pipeline-names.ts';
@@ -39,7 +40,7 @@ export class RunProcessor {
     this.#client = options.connect();
     const enableAutoCommit = ports.random.integer(4) > 0;
     const subscription = { group: PROCESSOR_GROUP, topics: [INPUT_TOPIC], from: 'beginning' } as const;
-    this.#consumer = this.#client.consumer({ ...subscription, enableAutoCommit });
+    this.#consumer = this.#client.consumer({ ...subscription, ...randomMemoryBudget(ports), enableAutoCommit });
     this.#consumer.on('commitFailed', ({ error }) => this.#report('a commit failed', error));
     void this.#run();
   }
