@@ -12,7 +12,7 @@ export interface ScenarioContext {
   readonly minutes: number;
   /** The first port that the nodes use. */
   readonly port: number;
-  /** The fraction of their full size at which the scenarios of the connectors run. */
+  /** The fraction of their full size at which the scenarios of the connectors and of backlogs run. */
   readonly scale: number;
   /** The seed of the first round. Each later round adds one. */
   readonly seed: number;

@@ -4,6 +4,7 @@ import { bitsChanged } from './scenarios/bits-changed.ts';
 import { brokerAdded } from './scenarios/broker-added.ts';
 import { brokerLost, brokersAbsent } from './scenarios/brokers-lost.ts';
 import { clusterGrown, joinedAcrossMachines, kafkaSamples } from './scenarios/cluster-grown.ts';
+import { consumerBacklog, consumerBacklogOnKafka } from './scenarios/consumer-backlog.ts';
 import { controllerKilled } from './scenarios/controller-killed.ts';
 import { coordinatorKilled } from './scenarios/coordinator-killed.ts';
 import { diskFull, oneDiskFull } from './scenarios/disk-full.ts';
@@ -111,6 +112,8 @@ export const scenarios: readonly Scenario[] = [
   producerBurst,
   producerFlood,
   slowConsumers,
+  consumerBacklog,
+  consumerBacklogOnKafka,
   halfRequests,
   burstAgainstKafka,
   leftAlone,
