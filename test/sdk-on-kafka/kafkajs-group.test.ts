@@ -170,6 +170,26 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     await finish();
   });
 
+  test('the SDK assigns partitions to a member that labels its subscription as KafkaJS before 2.2.2 does', async () => {
+    const name = 'mislabeled';
+    await using client = await connect({ bootstrap: kafka.bootstrap, groupProtocol: 'classic' });
+    await client.admin.createTopic({ name, partitions: 2 });
+    const leader = client.consumer({ group: name, topics: [name], heartbeatIntervalMs: HEARTBEAT_MS });
+    const run = leader.run({ handle() {} });
+    await until('the SDK leads the group', () => leader.assignment.length === 2);
+    const old = new kafkajs.Kafka({ brokers: [kafka.bootstrap], logLevel: kafkajs.logLevel.NOTHING }).consumer({
+      groupId: name,
+      maxWaitTimeInMs: FETCH_WAIT_MS,
+      partitionAssigners: [(parts) => ({ ...kafkajs.PartitionAssigners.roundRobin(parts), version: 1 })],
+    });
+    onTestFinished(() => old.disconnect());
+    const joined = new Promise((resolve) => old.on(old.events.GROUP_JOIN, ({ payload }) => resolve(payload)));
+    await old.subscribe({ topics: [name] });
+    await old.run({ eachMessage: async () => {} });
+    expect(await joined).toMatchObject({ isLeader: false, memberAssignment: { [name]: [expect.any(Number)] } });
+    await Promise.all([leader.close(), run]);
+  });
+
   test('a classic group moves back and forth while the SDK leads it', async () => {
     const { service, old, finish } = await start('led-by-sdk');
     const replace = async (worker: Worker, startNext: () => Promise<unknown>) => {

@@ -33,3 +33,10 @@ test.each(['', '00', '0000', 'ffff00000000ffffffff', '00007fffffff', '0000000000
     expect(readAssignment(Buffer.from(hex, 'hex'))).toBeUndefined();
   },
 );
+
+test('a subscription of version 0 that is labeled as version 1 can be read, but no truncated one', () => {
+  const mislabeled = Buffer.from('0001' + '00000001000174' + '00000000', 'hex');
+  expect(readSubscription(mislabeled)).toMatchObject({ topics: ['t'], ownedPartitions: [], version: 0 });
+  const whole = writeSubscription({ topics: ['t'], ownedPartitions: owned }, 1);
+  expect(readSubscription(whole.subarray(0, -1))).toBeUndefined();
+});

@@ -35,7 +35,16 @@ export type Assignment = Message<typeof assignment.fields> & Versioned;
 
 /** Returns undefined if the bytes are not a valid subscription. Members can send arbitrary metadata. */
 export function readSubscription(message: Buffer): Subscription | undefined {
-  return read(subscription, message);
+  return read(subscription, message) ?? readMislabeled(message);
+}
+
+/** KafkaJS before 2.2.2 writes the fields of version 0, and labels them as version 1. */
+function readMislabeled(message: Buffer): Subscription | undefined {
+  if (message.length < 2 || message.readInt16BE() !== 1) return undefined;
+  const relabeled = Buffer.from(message).fill(0, 0, 2);
+  const found = read(subscription, relabeled);
+  // Further bytes would be the damaged list of the partitions that the member still owns.
+  return found && writeSubscription(found, 0).length === message.length ? found : undefined;
 }
 
 export function writeSubscription(value: MessageInput<typeof subscription.fields>, version: number): Buffer {

@@ -17,6 +17,8 @@ export class FakeClassicMember {
   #syncing: PendingResponse<'syncGroup'> | undefined;
   /** How often its membership has ended. */
   ends = 0;
+  /** Replaces the subscription that it sends. */
+  metadata: Buffer | undefined;
 
   constructor(harness: GroupShardHarness, cooperative = false, instanceId: string | null = null) {
     this.#harness = harness;
@@ -51,7 +53,7 @@ export class FakeClassicMember {
   #join(): void {
     if (!this.#cooperative) this.held = [];
     const ownedPartitions = this.held.map((each) => ({ topic: each[0]!, partitions: [Number(each.slice(1))] }));
-    const metadata = writeSubscription({ topics: ['t'], ownedPartitions }, 3);
+    const metadata = this.metadata ?? writeSubscription({ topics: ['t'], ownedPartitions }, 3);
     const common = { sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 60_000, protocolType: 'consumer' };
     const request = { ...this.#identity, ...common, protocols: [{ name: 'range', metadata }] };
     this.#joining = this.#harness.send('joinGroup', request);

@@ -1,4 +1,5 @@
 import { Errors } from '@moldau/core';
+import { writeSubscription } from '@moldau/kafka-protocol';
 import { describe, expect, test } from 'vitest';
 import { FakeClassicMember } from '../../testing/fake-classic-member.ts';
 import { FakeMember } from '../../testing/fake-member.ts';
@@ -92,6 +93,19 @@ describe('an active group', () => {
     expect(sizes(live(harness, third!))).toEqual([4]);
     expect(third!.generation).toBeGreaterThan(generation);
     expect([first!.ends, second!.ends, third!.ends]).toEqual([1, 1, 0]); // No member was evicted; two of them left.
+  });
+
+  test('is upgraded and joined by members that label their subscriptions as KafkaJS before 2.2.2 does', () => {
+    const harness = new GroupShardHarness();
+    harness.createTopic('t', 6);
+    const [early, late] = [new FakeClassicMember(harness), new FakeClassicMember(harness)];
+    early.metadata = writeSubscription({ topics: ['t'] }, 0);
+    early.metadata.writeInt16BE(1);
+    late.metadata = early.metadata;
+    live(harness, early);
+    const consumer = new FakeMember(harness, 'm1');
+    expect(consumer.heartbeat().errorCode).toBe(Errors.NONE);
+    expect(sizes(live(harness, early, consumer, late))).toEqual([2, 2, 2]);
   });
 
   test('is upgraded in the middle of a classic rebalance', () => {
