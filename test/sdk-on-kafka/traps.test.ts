@@ -1,4 +1,6 @@
 // The behavior of Apache Kafka that Moldau's own Kafka port does not show.
+import { statSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Cluster, type ConnectOptions, type ConsumerRecord, connect } from '@moldau/client';
 import type { RequestOf } from '@moldau/kafka-protocol';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -57,6 +59,9 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     const settings = {
       'advertised.listeners': `PLAINTEXT://${proxy.address}`,
       'transaction.abort.timed.out.transaction.cleanup.interval.ms': 200,
+      // A killed broker registers again only after its session.
+      'broker.session.timeout.ms': 4000,
+      'broker.heartbeat.interval.ms': 500,
     };
     kafka = await startKafka({ version, settings });
     proxy.target = kafka.bootstrap;
@@ -287,6 +292,33 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     expect([stored.readInt16BE(), stored.readBigInt64BE(2)]).toEqual([1, 3n]);
     const expiresAt = new Date(Number(stored.readBigInt64BE(stored.length - 8)));
     expect(expiresAt.getFullYear() - new Date().getFullYear()).toBeGreaterThan(90);
+  });
+
+  test('a group continues where a power loss has cut the log below its committed offset', async () => {
+    const { client, name } = await start();
+    const segment = join(kafka.logDirectory, `${name}-0`, '00000000000000000000.log');
+    const send = async (values: string) => {
+      await using producer = client.producer();
+      for (const value of values) await producer.send({ topic: name, value });
+    };
+    const member = { group: name, topics: [name] };
+    await send('ab');
+    const flushedBytes = statSync(segment).size;
+    await send('cd');
+    const former = client.consumer({ ...member, from: 'beginning' });
+    let handled = 0;
+    const run = former.run({ handle: () => void handled++ });
+    await until('the group has handled all records', () => handled === 4);
+    await Promise.all([former.close(), run]);
+    expect(await client.admin.groupOffsets(name)).toMatchObject([{ offset: 4, metadata: '' }]);
+    await kafka.kill();
+    truncateSync(segment, flushedBytes);
+    await kafka.start();
+    await send('CDE');
+
+    await using consumer = client.consumer(member);
+    const first = await until('a record arrives', async () => (await consumer.poll({ timeoutMs: 100 }))[0]);
+    expect([first.offset, String(first.value)]).toEqual([2, 'C']);
   });
 
   if (version === '3.9.1')

@@ -4,6 +4,7 @@ import { Errors, partitionName, type Uuid, ZERO_UUID } from '@moldau/core';
 import type { KafkaConnection, RequestOptions } from '@moldau/kafka-client';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
 import { distinctRounds } from './distinct-rounds.ts';
+import { marked, needsMark } from './epoch-marks.ts';
 import { hasTopicIds, isConclusive, type KnownTopics, omitted, readMetadata } from './known-topics.ts';
 
 export interface Sender {
@@ -21,6 +22,10 @@ type Adapter<Name extends ApiName> = (sender: Sender, request: RequestInputOf<Na
 interface NamedTopic {
   readonly name?: string | undefined;
   readonly topicId?: string | undefined;
+}
+
+interface CommittedTopic extends NamedTopic {
+  readonly partitions: RequestInputOf<'offsetCommit'>['topics'][number]['partitions'];
 }
 
 export const requestAdapters: { readonly [Name in ApiName]?: Adapter<Name> } = {
@@ -114,7 +119,7 @@ function resultsIn<Result extends { readonly partitionIndex: number }>(
  * A version with topic names would store the offset of a deleted topic for its successor, whose first records the group
  * would then skip. So the ids are first compared with the coordinator's.
  */
-async function commit<Topic extends NamedTopic & { readonly partitions: readonly { partitionIndex: number }[] }>(
+async function commit<Topic extends CommittedTopic>(
   connection: KafkaConnection,
   requested: readonly Topic[],
   hasIds: boolean,
@@ -125,7 +130,7 @@ async function commit<Topic extends NamedTopic & { readonly partitions: readonly
   const current = checked.length > 0 ? (await readMetadata(connection, checked)).topics : [];
   const ids = new Map(current.filter(isConclusive).map(({ name, topicId }) => [name, topicId]));
   const existing = all.filter((topic) => !hasId(topic) || (ids.get(topic.name!) ?? topic.topicId) === topic.topicId);
-  const response = existing.length > 0 ? await send(existing) : { throttleTimeMs: 0, topics: [] };
+  const response = existing.length > 0 ? await sendMarked(existing, send) : { throttleTimeMs: 0, topics: [] };
   const resultOf = resultsIn(response.topics);
   const sent = new Set(existing);
   const errorOf = (topic: Topic, partition: number) => {
@@ -141,6 +146,18 @@ async function commit<Topic extends NamedTopic & { readonly partitions: readonly
     }),
   }));
   return { ...response, topics };
+}
+
+/** The marks are left out if the broker's `offset.metadata.max.bytes` has no room for them. */
+async function sendMarked<Topic extends CommittedTopic>(
+  topics: Topic[],
+  send: (topics: Topic[]) => Promise<ResponseOf<'offsetCommit'>>,
+): Promise<ResponseOf<'offsetCommit'>> {
+  const response = await send(topics.map((topic) => ({ ...topic, partitions: topic.partitions.map(marked) })));
+  const isTooLarge = response.topics.some(({ partitions }) =>
+    partitions.some(({ errorCode }) => errorCode === Errors.OFFSET_METADATA_TOO_LARGE),
+  );
+  return isTooLarge && topics.some(({ partitions }) => partitions.some(needsMark)) ? await send(topics) : response;
 }
 
 async function offsetFetch(

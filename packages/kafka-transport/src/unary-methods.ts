@@ -2,6 +2,7 @@ import { Errors } from '@moldau/core';
 import { type Method, type messages, methods, type Sendable } from '@moldau/rpc';
 import * as translation from '@moldau/translation';
 import type { BrokerCalls } from './broker-calls.ts';
+import { hasExactEpoch, unmarked } from './epoch-marks.ts';
 import type { Members } from './group/members.ts';
 import { omitted } from './known-topics.ts';
 import { StreamFailure } from './local-stream.ts';
@@ -39,7 +40,10 @@ export function unaryMethods(members: Members): ReadonlyMap<string, Serve<never,
     served(Groups.FindCoordinators, findCoordinators),
     served(Groups.List, translated(translation.listGroups)),
     served(Groups.Describe, describeGroups),
-    served(Groups.FetchOffsets, fetchOffsets),
+    served(Groups.FetchOffsets, async (request, broker) => {
+      const { groups } = await fetchOffsets(request, broker);
+      return { groups: groups.map((group) => ({ ...group, offsets: group.offsets.map(unmarked) })) };
+    }),
     served(Groups.CommitOffsets, commitOffsets),
     served(Groups.DeleteOffsets, translated(translation.deleteOffsets)),
     served(Groups.Delete, async ({ groups }, broker) => {
@@ -139,8 +143,7 @@ async function committedOffsets(request: messages.client.CommittedRequest, broke
   const groups = [translation.committedQuery({ ...request, memberId })];
   const response = await broker.request('offsetFetch', { groups, requireStable: true });
   const { error, offsets } = translation.groupOffsets(response.groups[0]!);
-  // Another client may have committed the leader epoch.
-  return { error, offsets: offsets.map((offset) => ({ ...offset, hasExactEpoch: false })) };
+  return { error, offsets: offsets.map((stored) => ({ ...unmarked(stored), hasExactEpoch: hasExactEpoch(stored) })) };
 }
 
 async function findCoordinators(request: messages.client.FindCoordinatorsRequest, broker: BrokerCalls) {
