@@ -15,9 +15,9 @@ export function startSecuredKafka({ settings, ...options }: KafkaOptions = {}): 
 }
 
 /** Kafka's default validator checks the claims of a token, and expects no signature. */
-export function unsignedToken(lifetimeMs: number): string {
+export function unsignedToken(lifetimeMs: number, sub = 'carol'): string {
   const expiresAt = (Date.now() + lifetimeMs) / 1000;
-  const parts = [{ alg: 'none' }, { sub: 'carol', iat: expiresAt - 86_400, exp: expiresAt }];
+  const parts = [{ alg: 'none' }, { sub, iat: expiresAt - 86_400, exp: expiresAt }];
   return `${parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')}.`;
 }
 

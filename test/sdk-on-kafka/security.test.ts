@@ -1,11 +1,13 @@
 import { join } from 'node:path';
 import { type ConnectOptions, connect } from '@moldau/client';
+import type { RequestOf } from '@moldau/kafka-protocol';
 import { WAIT } from '@moldau/test-kit';
 import { build } from 'esbuild';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { buildLibrary } from '../../scripts/pack/build-library.ts';
 import { packages } from '../../scripts/pack/contents.ts';
 import { type ApacheKafka, kafkaVersions } from '../kit/clusters/apache-kafka.ts';
+import { RequestProxy } from '../kit/protocol/request-proxy.ts';
 import { runProgram } from '../kit/run-program.ts';
 import { listenerOptions, passwordOptions, startSecuredKafka, unsignedToken } from './secured-kafka.ts';
 
@@ -89,6 +91,48 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     await expectUndisturbedLoad('tokens', { token });
     // A producer, a fetch and a member each have a connection, and each connection has had three sessions.
     expect(token.mock.calls.length).toBeGreaterThanOrEqual(9);
+  });
+
+  test('a run and a producer continue if a new token names another principal', async () => {
+    let token = unsignedToken(3_600_000, 'carol');
+    const warnings: string[] = [];
+    const warn = (_: object, message: string) => void warnings.push(message);
+    await using client = await connect({
+      ...listenerOptions(kafka, 'SASL_PLAINTEXT'),
+      token: () => token,
+      logger: { debug() {}, info() {}, warn, error: warn },
+    });
+    const topic = 'principals';
+    await client.admin.createTopic({ name: topic, partitions: 1 });
+    const producer = client.producer();
+    const seen = new Set<number>();
+    const consumer = client.consumer({ group: topic, topics: [topic], from: 'beginning' });
+    const run = consumer.run({ handle: ({ value }) => void seen.add(Number(value)) });
+    let sent = 0;
+    const send = () => Promise.race([producer.send({ topic, value: String(sent++) }), run]);
+    while (seen.size === 0) await send();
+    token = unsignedToken(3_600_000, 'dave');
+    for (const end = performance.now() + SESSION_MS; performance.now() < end;) await send();
+    await expect.poll(() => seen.size).toBe(sent);
+    await Promise.all([consumer.close(), run]);
+    expect(warnings).toContainEqual(expect.stringMatching(/reauthentication: Cannot change principals.*User.dave/));
+  });
+
+  test('the broker receives and accepts SASL extensions', async () => {
+    await using proxy = await RequestProxy.start();
+    proxy.target = kafka.addressOf('SASL_PLAINTEXT');
+    const messages: string[] = [];
+    proxy.onRequest = ({ api, body }) => {
+      if (api === 'saslAuthenticate') messages.push(String((body() as RequestOf<typeof api>).authBytes));
+    };
+    await using _client = await connect({
+      bootstrap: proxy.address,
+      protocol: 'kafka',
+      securityProtocol: 'SASL_PLAINTEXT',
+      saslJaasConfig: 'OAuthBearerLoginModule required extension_logicalCluster="lkc-1";',
+      token: () => ({ token: unsignedToken(3_600_000), extensions: { identityPoolId: 'pool-2' } }),
+    });
+    expect(messages[0]!.split('\x01').slice(2)).toEqual(['logicalCluster=lkc-1', 'identityPoolId=pool-2', '', '']);
   });
 
   test('a connection that has been idle beyond its session is renewed', async () => {

@@ -96,7 +96,7 @@ export type {
 } from './consumer/run-options.ts';
 export { Consumer, type ConsumerOptions, type TypedAssignmentOptions, type TypedConsumerOptions } from './consumer.ts';
 export type { CommitMessage, ConsumerMessage, ProcessMessage, SendMessage, TransactionMessage } from './diagnostics.ts';
-export { type ConnectOptions, connect } from './io/connect.ts';
+export { type BearerToken, type ConnectOptions, connect } from './io/connect.ts';
 export { NonRetriableError } from './non-retriable-error.ts';
 export type { Partitioner, PendingPartition, ProducerMetrics } from './producer/producer-contract.ts';
 export type { WritableOptions } from './producer/producer-stream.ts';

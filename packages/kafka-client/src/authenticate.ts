@@ -39,7 +39,7 @@ export function loginsOf(
  * Runs a SASL exchange, on a new connection or again on an authenticated one (KIP-368). Returns the lifetime of the
  * session in milliseconds, or 0 if it never expires.
  */
-export async function authenticate(send: Send, address: string, login: Login): Promise<number> {
+export async function authenticate(send: Send, address: string, login: Login, isRenewal: boolean): Promise<number> {
   const { mechanism } = login;
   const rejected = (why: string) => new KafkaClientError('authentication', `${address} ${why}`);
   const handshake = await send('saslHandshake', { mechanism });
@@ -54,10 +54,11 @@ export async function authenticate(send: Send, address: string, login: Login): P
   let lifetimeMs = 0;
   for (let token: Buffer | undefined = login.first; token !== undefined;) {
     const response: ResponseOf<'saslAuthenticate'> = await send('saslAuthenticate', { authBytes: token });
-    // The broker's own message is left out, because it could repeat what it was sent.
     if (response.errorCode === Errors.SASL_AUTHENTICATION_FAILED) {
-      const error = rejected(`rejected the ${mechanism} authentication${describeRejection(login)}`);
-      login.onRejected?.(error.message);
+      const what = `${mechanism} ${isRenewal ? 'reauthentication' : 'authentication'}`;
+      const error = rejected(`rejected the ${what}${describeRejection(login, response.errorMessage ?? '')}`);
+      // A connection must keep its principal, so a new one may accept the same credential.
+      if (!isRenewal) login.onRejected?.(error.message);
       throw error;
     }
     if (response.errorCode !== Errors.NONE) throw brokerError(response.errorCode, `authentication with ${address}`);
@@ -73,7 +74,11 @@ export async function authenticate(send: Send, address: string, login: Login): P
   return lifetimeMs;
 }
 
-function describeRejection({ mechanism, username }: Login): string {
-  if (mechanism === 'OAUTHBEARER') return ": the token is invalid or has expired, and the broker's log says why";
-  return `${username === undefined ? '' : ` of user '${username}'`}: wrong user name or password`;
+/** The broker's message could repeat what it was sent. A password cannot be removed reliably, so it hides the message. */
+function describeRejection({ mechanism, username, redact }: Login, message: string): string {
+  if (mechanism !== 'OAUTHBEARER')
+    return `${username === undefined ? '' : ` of user '${username}'`}: wrong user name or password`;
+  const reason = redact?.(oneLine(message)) ?? '';
+  const isVague = reason === '' || reason === '{"status":"invalid_token"}';
+  return `: ${isVague ? "the token is invalid or has expired, and the broker's log says why" : reason}`;
 }

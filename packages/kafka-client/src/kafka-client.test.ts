@@ -1,5 +1,6 @@
-import { Errors, Secret } from '@moldau/core';
+import { clientConfiguration, Errors, Secret } from '@moldau/core';
 import { apis, responseFrame } from '@moldau/kafka-protocol';
+import { clientAuthenticator } from '@moldau/security';
 import { describe, expect, it } from 'vitest';
 import { committedOffsets, groupMemberCount, listGroups } from './groups.ts';
 import { KafkaClient } from './kafka-client.ts';
@@ -140,6 +141,43 @@ describe('a connection', () => {
       'listGroups saslHandshake saslAuthenticate listGroups listGroups',
     );
     expect(brokers.dialed).toHaveLength(1);
+  });
+
+  /** A client with a token, whose broker rejects the exchanges for which `objection` returns a message. */
+  function setUpWithToken(token: string, objection: (sent: string) => string | undefined) {
+    const brokers = new ScriptedBrokers({
+      saslHandshake: () => ({ errorCode: 0, mechanisms: [] }),
+      saslAuthenticate: ({ authBytes }) => {
+        const errorMessage = objection(String(authBytes)) ?? null;
+        const errorCode = errorMessage === null ? Errors.NONE : Errors.SASL_AUTHENTICATION_FAILED;
+        return { errorCode, errorMessage, authBytes: Buffer.of(), sessionLifetimeMs: 1000 };
+      },
+    });
+    const options = { ...brokers.ports, token, readFile: () => Promise.reject() };
+    const authenticator = clientAuthenticator(clientConfiguration({ securityProtocol: 'SASL_SSL' }), options);
+    return { brokers, client: new KafkaClient(brokers.ports, { bootstrapServers: [ONE], authenticator }) };
+  }
+
+  it('loses only one connection if a reauthentication is rejected', async () => {
+    const objections = [undefined, 'Cannot change principals'];
+    const { brokers, client } = setUpWithToken('secret', () => objections.shift());
+    const connection = await brokers.run(client.connect(ONE));
+    brokers.time.advance(850);
+    const failure = await brokers.run(connection.request('metadata', { topics: [] })).catch((error) => error);
+    expect([connection.isOpen, (await brokers.run(client.connect(ONE))).isOpen]).toEqual([false, true]);
+    expect(failure.message).toBe('broker1:9092 rejected the OAUTHBEARER reauthentication: Cannot change principals');
+  });
+
+  it.each<[string, (token: string) => string, string]>([
+    ['a short token', () => 'Access denied for s3cret', 'Access denied for [token]'],
+    ['a long token', (token) => `Access denied for ${token}`, 'Access denied for [token]'],
+    ['a part of a long token', (token) => `claims '${token.slice(9, 30)}...' expired`, "claims '[token]' expired"],
+  ])("shows the broker's reason without %s", async (what, reason, shown) => {
+    const token = what === 'a short token' ? 's3cret' : `eyJhbGciOiJub25lIn0.${'eyJzdWIi'.repeat(90)}.`;
+    const { brokers, client } = setUpWithToken(token, () => reason(token));
+    await expect(brokers.run(client.connect(ONE))).rejects.toMatchObject({
+      message: `broker1:9092 rejected the OAUTHBEARER authentication: ${shown}`,
+    });
   });
 
   it('keeps the password out of the error, even if the broker repeats it', async () => {

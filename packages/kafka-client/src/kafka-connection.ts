@@ -97,7 +97,7 @@ export class KafkaConnection {
     await this.#negotiateVersions();
     if (!this.#versions.has(apis.metadata.key) && this.#versions.has(apis.describeQuorum.key))
       throw new KafkaClientError('unsupported', `${this.address} is a controller listener; connect to a broker's`);
-    if (usesSasl) await this.#authenticate();
+    if (usesSasl) await this.#authenticate(false);
     try {
       return (await this.#send('metadata', { topics: [] }, { timeoutMs: this.#setupTimeoutMs })).clusterId;
     } catch (error) {
@@ -167,12 +167,17 @@ export class KafkaConnection {
     this.#versions = new Map(response.apiKeys.map((offered) => [offered.apiKey, offered]));
   }
 
-  async #authenticate(): Promise<void> {
+  async #authenticate(isRenewal: boolean): Promise<void> {
     const { clock } = this.#ports;
     const login = await this.#obtainLogin();
     // The first request of a re-authentication may wait behind others, but its timeout does not run meanwhile.
     const options = { timeoutMs: this.#setupTimeoutMs };
-    const lifetimeMs = await authenticate((api, body) => this.#send(api, body, options), this.address, login);
+    const lifetimeMs = await authenticate(
+      (api, body) => this.#send(api, body, options),
+      this.address,
+      login,
+      isRenewal,
+    );
     this.#reauthenticateAt = lifetimeMs > 0 ? clock.now() + lifetimeMs * SESSION_PART : Number.POSITIVE_INFINITY;
   }
 
@@ -189,7 +194,7 @@ export class KafkaConnection {
   /** Never rejects. A failure closes the connection, so the requests that wait for it fail with its cause. */
   async #reauthenticate(): Promise<void> {
     try {
-      await this.#authenticate();
+      await this.#authenticate(true);
     } catch (error) {
       this.#channel.close(error as KafkaClientError);
     }

@@ -138,6 +138,8 @@ export class ConnectionPool {
         void opened.closed.then((cause) => {
           forget();
           if (cause.kind === 'malformed') this.#report(address, cause);
+          if (cause.kind === 'authentication')
+            this.#options.onFault?.({ address, kind: 'sasl', message: `${cause.message}; the client connects again` });
         });
         return opened;
       },

@@ -13,6 +13,7 @@ export async function userCredentials(username: string, given: ClientOptions): P
     securityProtocol: given.securityProtocol?.endsWith('SSL') ? 'SASL_SSL' : 'SASL_PLAINTEXT',
     ...(given.saslMechanism === 'OAUTHBEARER' && { saslMechanism: null }),
     saslOauthbearerTokenFile: null,
+    saslOauthbearerExtensions: null,
     username,
     password,
   };

@@ -13,6 +13,14 @@ import { systemClock, systemRandom, systemTimers } from './system-ports.ts';
 
 const PROTOCOLS: readonly unknown[] = ['auto', 'moldau', 'kafka'];
 
+/** A token for SASL/OAUTHBEARER with its SASL extensions. */
+export interface BearerToken {
+  /** The token itself, without the word `Bearer`. */
+  readonly token: string;
+  /** They override extensions of the same names in `saslOauthbearerExtensions` and `saslJaasConfig`. */
+  readonly extensions?: Readonly<Record<string, string>> | undefined;
+}
+
 /** Options for {@link connect}. Producers and consumers inherit the client settings given here. */
 export interface ConnectOptions extends ClusterOptions, CallOptions {
   /**
@@ -22,9 +30,9 @@ export interface ConnectOptions extends ClusterOptions, CallOptions {
   readonly protocol?: Protocol | 'auto' | undefined;
   /**
    * The token for SASL/OAUTHBEARER, or a function that returns one. The function is called for each authentication, so
-   * it should cache the token while that is valid.
+   * it should cache the token while that is valid. It may also return the token together with SASL extensions.
    */
-  readonly token?: string | (() => string | Promise<string>) | undefined;
+  readonly token?: string | (() => string | BearerToken | Promise<string | BearerToken>) | undefined;
   /**
    * Receives the client's log: rebalances, stalls, retries, dead letters and warnings. Without it the client logs
    * nothing, and its warnings go to `process.emitWarning`.

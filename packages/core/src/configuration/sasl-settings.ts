@@ -56,4 +56,6 @@ export const clientSaslSettings = {
     meaning: "JAAS login module with username and password, in the format of Kafka's clients." },
   'sasl.oauthbearer.token.file': { type: 'string', default: null, moldauOnly: true,
     meaning: 'File that contains the OAUTHBEARER token. It is reread for each authentication.' },
+  'sasl.oauthbearer.extensions': { type: 'list', default: null, moldauOnly: true, form: { pattern: /^[^=]+=./, says: 'must be NAME=VALUE pairs, separated by commas' },
+    meaning: 'SASL extensions that are sent with the OAUTHBEARER token, as NAME=VALUE pairs (KIP-342). librdkafka has the same setting.' },
 } as const satisfies Settings;

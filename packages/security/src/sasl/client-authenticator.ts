@@ -18,7 +18,12 @@ import { isSameSecret } from './scram-keys.ts';
  * An OAUTHBEARER token, or a function that provides one. The function is called for each authentication, so it should
  * cache its token.
  */
-export type TokenSource = string | (() => string | Promise<string>);
+export type TokenSource = string | (() => ProvidedToken | Promise<ProvidedToken>);
+
+type ProvidedToken = string | { readonly token: string; readonly extensions?: Extensions | undefined };
+
+/** The SASL extensions of OAUTHBEARER, by name (KIP-342). */
+type Extensions = Readonly<Record<string, string>>;
 
 export interface ClientAuthenticatorOptions {
   readonly token?: TokenSource | undefined;
@@ -43,6 +48,7 @@ type ExchangeFactory = () => Promise<{ readonly exchange: ClientExchange; readon
  * created again or the broker loads a new key of the token issuer.
  */
 const REJECTION_BACKOFF_MS = 5000;
+const JAAS_EXTENSION = 'extension_';
 
 /**
  * Returns the client's authenticator, or undefined without SASL. A rejected credential is resent to a broker only after
@@ -79,8 +85,8 @@ function exchangeFactoryOf(
   const { 'security.protocol': protocol, 'sasl.mechanism': mechanism } = configuration;
   if (!hasSasl(protocol) && token !== undefined) throw credentialsWithoutSasl(protocol);
   if (hasSasl(protocol) && (token !== undefined || mechanism === 'OAUTHBEARER')) {
-    jaasOf(configuration['sasl.jaas.config']);
-    if (mechanism === null || mechanism === 'OAUTHBEARER') return tokenExchangeFactory(token);
+    const extensions = configuredExtensions(configuration);
+    if (mechanism === null || mechanism === 'OAUTHBEARER') return tokenExchangeFactory(token, extensions);
     throw invalidConfig(`a token is set, but sasl.mechanism is ${mechanism}`, 'tokens need OAUTHBEARER');
   }
   const login = passwordLogin(configuration);
@@ -108,6 +114,11 @@ export interface PasswordLogin {
  */
 export function passwordLogin(configuration: ClientConfiguration): PasswordLogin | undefined {
   const { 'security.protocol': protocol, username, password: given } = configuration;
+  if (configuration['sasl.oauthbearer.extensions']?.length)
+    throw invalidConfig(
+      'sasl.oauthbearer.extensions is set, but the client has no token',
+      'only OAUTHBEARER sends extensions, so set a token or remove the setting',
+    );
   if (!hasSasl(protocol)) {
     // Kafka client files often keep a JAAS configuration even with a protocol that does not use it.
     if (username === null && given === null) return undefined;
@@ -139,7 +150,32 @@ function credentialsWithoutSasl(protocol: string): MoldauError {
   );
 }
 
-function tokenExchangeFactory(source: TokenSource | undefined): ExchangeFactory {
+/** The setting overrides an extension of the same name in the JAAS configuration. */
+function configuredExtensions(configuration: ClientConfiguration): Extensions {
+  const extensions: Record<string, string> = {};
+  for (const [name, value] of jaasOf(configuration['sasl.jaas.config'])?.options ?? [])
+    if (name.startsWith(JAAS_EXTENSION)) extensions[name.slice(JAAS_EXTENSION.length)] = value.reveal();
+  for (const pair of configuration['sasl.oauthbearer.extensions'] ?? [])
+    extensions[pair.slice(0, pair.indexOf('=')).trim()] = pair.slice(pair.indexOf('=') + 1).trim();
+  checkExtensions(extensions);
+  for (const [name, value] of Object.entries(extensions)) rejectPlaceholder(`the SASL extension ${name}`, value);
+  return extensions;
+}
+
+/** Throws INVALID_CONFIG for an extension that RFC 7628 does not allow, because it could change the other fields. */
+function checkExtensions(extensions: Extensions): void {
+  for (const [name, value] of Object.entries(extensions)) {
+    if (!/^[A-Za-z]+$/.test(name) || name === 'auth')
+      throw invalidConfig(`'${name}' cannot be the name of a SASL extension`, "use only letters, and not 'auth'");
+    if (typeof value !== 'string' || !/^[ -~\t\r\n]+$/.test(value))
+      throw invalidConfig(
+        `the SASL extension ${name} has no valid value`,
+        'give it a string of printable ASCII characters',
+      );
+  }
+}
+
+function tokenExchangeFactory(source: TokenSource | undefined, configured: Extensions): ExchangeFactory {
   if (typeof source !== 'function' && (typeof source !== 'string' || source === ''))
     throw invalidConfig(
       'sasl.mechanism is OAUTHBEARER, but no token is set',
@@ -147,11 +183,15 @@ function tokenExchangeFactory(source: TokenSource | undefined): ExchangeFactory 
     );
   if (typeof source === 'string') rejectPlaceholder('token', source);
   return async () => {
-    const text: unknown = typeof source === 'string' ? source : await source();
+    const provided = typeof source === 'string' ? source : await source();
+    const { token: text, extensions } = typeof provided === 'string' ? { token: provided } : { ...provided };
     if (typeof text !== 'string' || text.trim() === '')
       throw new Error('the OAUTHBEARER token function or file returned no token');
-    const secret = new Secret(text.trim());
-    return { exchange: bearerClient(secret), secret };
+    const all = { ...configured, ...extensions };
+    checkExtensions(all);
+    const exchange = bearerClient(new Secret(text.trim()), all);
+    // A broker that has rejected a token may accept it with other extensions.
+    return { exchange, secret: new Secret(String(exchange.first)) };
   };
 }
 
@@ -160,7 +200,8 @@ function jaasOf(text: Secret | null) {
   if (!text.reveal().includes('=')) rejectPlaceholder('sasl.jaas.config', text);
   try {
     const [module] = readJaas(text.reveal());
-    return { own: jaasLogins(module!).own, isPlain: module!.className.endsWith('.PlainLoginModule') };
+    const { className, options } = module!;
+    return { own: jaasLogins(module!).own, isPlain: className.endsWith('.PlainLoginModule'), options };
   } catch (error) {
     if (!(error instanceof JaasError)) throw error;
     throw invalidConfig(`sasl.jaas.config: ${error.message}`, 'write CLASS required username="…" password="…";');

@@ -14,6 +14,8 @@ import {
 } from './scram-keys.ts';
 
 const NONCE_BYTES = 24;
+/** A word that has this many consecutive characters of a token counts as a part of it. */
+const TOKEN_PART_LENGTH = 8;
 
 /** Caches the salted form of each password. All brokers send the same salt, so a client computes it once. */
 const salted = new WeakMap<Secret, { readonly parameters: string; readonly key: Buffer }>();
@@ -68,12 +70,23 @@ export function plainClient(user: string, password: Secret): ClientExchange {
  * The client side of OAUTHBEARER (RFC 7628). A server that rejects the token first sends an error, which the client
  * must acknowledge.
  */
-export function bearerClient(token: Secret): ClientExchange {
+export function bearerClient(token: Secret, extensions: Readonly<Record<string, string>> = {}): ClientExchange {
+  const pairs = Object.entries(extensions).map(([name, value]) => `${name}=${value}\x01`);
   return {
     mechanism: 'OAUTHBEARER',
-    first: Buffer.from(`n,,\x01auth=Bearer ${token.reveal()}\x01\x01`),
+    first: Buffer.from(`n,,\x01auth=Bearer ${token.reveal()}\x01${pairs.join('')}\x01`),
     next: (challenge) => (challenge.length === 0 ? undefined : Buffer.from('\x01')),
+    redact: (message) => withoutToken(message, token.reveal()),
   };
+}
+
+/** A server may also quote a part of the token, such as its beginning or its claims. */
+function withoutToken(message: string, token: string): string {
+  return message.replaceAll(token, '[token]').replace(/[\w.~+/=-]+/g, (word) => {
+    for (let end = TOKEN_PART_LENGTH; end <= word.length; end++)
+      if (token.includes(word.slice(end - TOKEN_PART_LENGTH, end))) return '[token]';
+    return word;
+  });
 }
 
 function saltOnce(salting: Salting): Buffer {

@@ -53,6 +53,8 @@ export interface ClientExchange {
    * be trusted.
    */
   next(token: Buffer): Buffer | undefined;
+  /** Removes the credential from a server's message. Without this method the message must not be shown. */
+  redact?(message: string): string;
 }
 
 export const NO_TOKEN = Buffer.alloc(0);

@@ -78,6 +78,8 @@ export interface ClientOptions {
   readonly saslJaasConfig?: Value<'sasl.jaas.config'> | string | undefined;
   /** File that contains the OAUTHBEARER token. It is reread for each authentication. Default: unset. */
   readonly saslOauthbearerTokenFile?: Value<'sasl.oauthbearer.token.file'> | undefined;
+  /** SASL extensions that are sent with the OAUTHBEARER token, as NAME=VALUE pairs (KIP-342). librdkafka has the same setting. Default: unset. */
+  readonly saslOauthbearerExtensions?: Value<'sasl.oauthbearer.extensions'> | undefined;
   /** Which replicas must have a record before the send succeeds: all in-sync replicas (all), only the leader (1), or none (0). Default: `all`. */
   readonly acks?: Value<'acks'> | 0 | 1 | -1 | undefined;
   /** Whether the producer is idempotent, so that retries neither duplicate nor reorder records. Default: `true`. */
