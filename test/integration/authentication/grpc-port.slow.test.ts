@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { type ClientHttp2Session, connect as connectHttp2 } from 'node:http2';
 import { createConnection } from 'node:net';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import { type ConnectOptions, connect } from '@moldau/client';
 import { LANE_PREFACE, type Method, methods } from '@moldau/rpc';
@@ -258,6 +259,16 @@ describe('the SDK', () => {
     const producer = client.producer({ lingerMs: 20 });
     while (tokens < 6) await producer.send({ topic: 'erin', value: 'a' });
     expect(producer.metrics).toMatchObject({ failed: 0, retries: 0 });
+  });
+
+  test('continues on a new connection if a new token names another user', async () => {
+    let sub = 'erin';
+    await using client = await node.connect({ token: () => node.issuer.token({ ...endingIn(3), sub }) });
+    const visibleTopics = async () => (await client.admin.metadata()).topics.map(({ name }) => name).join();
+    expect(await visibleTopics()).toBe('erin');
+    sub = 'carol';
+    while ((await visibleTopics()) === 'erin') await sleep(50);
+    expect(await visibleTopics()).toBe('carol');
   });
 
   test('reauthenticates after a restart; a password change ends its streams, and it does not retry during the backoff', async () => {

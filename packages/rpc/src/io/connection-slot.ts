@@ -49,7 +49,7 @@ export class ConnectionSlot {
    */
   connection(): GrpcConnection {
     if (this.#current?.isReady || this.#current?.isConnecting) return this.#current;
-    this.#drop(this.#current);
+    this.drop(this.#current);
     const connection = this.#owner.connect((isEstablished) => this.#settled(connection, isEstablished));
     this.#current = connection;
     const { connectTimeoutMs = CONNECT_TIMEOUT_MS } = this.#options;
@@ -64,8 +64,8 @@ export class ConnectionSlot {
   }
 
   close(): void {
-    this.#drop(this.#current);
-    this.#drop(this.#background);
+    this.drop(this.#current);
+    this.drop(this.#background);
   }
 
   #setupTimeoutMs(): number {
@@ -78,29 +78,29 @@ export class ConnectionSlot {
       clearTimeout(this.#timers.get(connection));
       this.#timers.delete(connection);
       this.#timeouts = 0;
-      this.#drop(connection === this.#current ? this.#background : this.#current);
+      this.drop(connection === this.#current ? this.#background : this.#current);
       this.#current = connection;
       this.#background = undefined;
       return;
     }
     this.#options.setupFailed?.({ address: connection.address, step: connection.step });
     // A failed current connection is dropped later by its timer, so that its streams can first end with the real cause.
-    if (connection === this.#background) this.#drop(connection);
+    if (connection === this.#background) this.drop(connection);
   }
 
   #stopWaiting(connection: GrpcConnection, waitedMs: number): void {
-    if (!connection.isConnecting) return this.#drop(connection);
+    if (!connection.isConnecting) return this.drop(connection);
     const failure = { address: connection.address, step: connection.step, timeoutMs: waitedMs };
     this.#current = undefined;
     this.#owner.failWaiting(connection, describeSetupTimeout(failure));
     // The DNS lookup continues after the connection is dropped, and the next attempt uses its result.
     if (connection.step === 'dns') this.#options.setupFailed?.(failure);
-    if (connection.step === 'dns' || this.#background !== undefined) return this.#drop(connection);
+    if (connection.step === 'dns' || this.#background !== undefined) return this.drop(connection);
     this.#background = connection;
     const limitMs = this.#setupTimeoutMs();
     this.#after(Math.max(limitMs - waitedMs, 0), connection, () => {
       this.#timeouts++;
-      this.#drop(connection);
+      this.drop(connection);
       this.#options.setupFailed?.({ address: connection.address, step: connection.step, timeoutMs: limitMs });
     });
   }
@@ -109,7 +109,7 @@ export class ConnectionSlot {
     this.#timers.set(connection, setTimeout(callback, ms).unref());
   }
 
-  #drop(connection: GrpcConnection | undefined): void {
+  drop(connection: GrpcConnection | undefined): void {
     if (connection === undefined) return;
     clearTimeout(this.#timers.get(connection));
     this.#timers.delete(connection);

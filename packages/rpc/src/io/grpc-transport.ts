@@ -102,11 +102,11 @@ export class GrpcTransport implements Transport {
   #slot(address: string, traffic: Traffic): ConnectionSlot {
     const key = `${traffic} ${address}`;
     if (!this.#slots.has(key)) this.#removeUnusedSlots();
-    const slot =
+    const slot: ConnectionSlot =
       this.#slots.get(key) ??
       new ConnectionSlot(
         {
-          connect: (settled) => this.#connect(address, settled),
+          connect: (settled) => this.#connect(address, slot, settled),
           failWaiting: (connection, message) => this.#failWaiting(connection, message),
           close: (connection) => this.#drop(connection),
         },
@@ -125,7 +125,7 @@ export class GrpcTransport implements Transport {
     }
   }
 
-  #connect(address: string, settled: (isEstablished: boolean) => void): GrpcConnection {
+  #connect(address: string, slot: ConnectionSlot, settled: (isEstablished: boolean) => void): GrpcConnection {
     const { resolver = hostResolver, secure, sasl } = this.#options;
     const channel = {
       ...channelOptions(this.#options),
@@ -135,7 +135,11 @@ export class GrpcTransport implements Transport {
     };
     const connection = new GrpcConnection(address, { channel, resolver, secure, settled });
     const open: OpenOnConnection = (method, mapEnd) => this.#open(connection, method, mapEnd);
-    if (sasl !== undefined) this.#authenticators.set(connection, new ConnectionAuthenticator(address, open, sasl));
+    if (sasl !== undefined)
+      this.#authenticators.set(
+        connection,
+        new ConnectionAuthenticator(address, open, sasl, () => slot.drop(connection)),
+      );
     return connection;
   }
 

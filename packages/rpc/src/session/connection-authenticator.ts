@@ -52,17 +52,22 @@ export class ConnectionAuthenticator {
   readonly #address: string;
   readonly #open: OpenOnConnection;
   readonly #options: SaslClientOptions;
+  readonly #replace: () => void;
   readonly #waiting = new Map<PendingStream, string>();
   /** Identifies the current session. Reauthentication keeps it. */
   #session: object | undefined;
+  /** Whether the connection has had a session, whose user it must keep. */
+  #hasUser = false;
   /** Aborts the authentication in progress. */
   #abort: ((end: StreamEnd) => void) | undefined;
   #renewal: Timer | undefined;
 
-  constructor(address: string, open: OpenOnConnection, options: SaslClientOptions) {
+  /** `replace` makes the owner open later streams on a new connection. */
+  constructor(address: string, open: OpenOnConnection, options: SaslClientOptions, replace: () => void) {
     this.#address = address;
     this.#open = open;
     this.#options = options;
+    this.#replace = replace;
   }
 
   open(method: string): MessageStream {
@@ -130,8 +135,13 @@ export class ConnectionAuthenticator {
   #exchange(attempt: SaslAttempt, done: (outcome: StreamEnd | number) => void): { cancel(): void } {
     const { mechanism } = attempt;
     const reject = (message: string) => {
-      attempt.onRejected(message);
-      done({ kind: 'failed', message, refusal: 'login' });
+      if (!this.#hasUser) {
+        attempt.onRejected(message);
+        return done({ kind: 'failed', message, refusal: 'login' });
+      }
+      // The credential may be valid for another user, which only a new connection can show.
+      if (this.#session === undefined) this.#replace();
+      done({ kind: 'unreachable', message });
     };
     const stream = openStream(
       { open: (_, method) => this.#open(method) },
@@ -165,6 +175,7 @@ export class ConnectionAuthenticator {
 
   #accepted(lifetimeMs: number): void {
     this.#session ??= {};
+    this.#hasUser = true;
     const renewalMs = lifetimeMs * RENEWAL_SHARE;
     if (renewalMs >= RENEWAL_PAUSE_MS) this.#renewal = runAfter(this.#options, renewalMs, () => this.#authenticate());
     for (const [stream, method] of this.#takeWaiting()) stream.become(this.#openAuthenticated(method));
