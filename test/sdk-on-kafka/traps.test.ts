@@ -164,6 +164,24 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     expect(values).toEqual(['old', 'new']);
   });
 
+  test('a member with a backlog in many partitions has at most four connections to a broker', async () => {
+    const { client, name } = await start(24);
+    const records = Array.from({ length: 24 * 20 }, (_, index) => {
+      return { topic: name, partition: index % 24, value: 'x'.repeat(10_000) };
+    });
+    await client.producer().sendMany(records);
+    const clientId = `${name}-member`;
+    let most = 0;
+    proxy.onRequest = () => {
+      most = Math.max(most, proxy.connectionsOf(clientId).length);
+    };
+    await using own = await connect({ bootstrap: proxy.address, protocol: 'kafka', clientId });
+    const options = { group: name, topics: [name], from: 'beginning', maxPartitionFetchBytes: 20_000 } as const;
+    let count = 0;
+    for await (const _ of own.consumer({ ...options, maxPollRecords: 1 })) if (++count === records.length) break;
+    expect(most).toBeOneOf([2, 3, 4]);
+  });
+
   test.each(groupProtocols)('offsets keep their topic names with the %s protocol', async (groupProtocol) => {
     const { client, name } = await start(1, { groupProtocol });
     const topics = [name, `${name}-other`];

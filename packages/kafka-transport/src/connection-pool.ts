@@ -1,4 +1,4 @@
-import { getOrCreate, runAfter, type StreamEnd, type Timer, within } from '@moldau/core';
+import { getOrCreate, type Instant, runAfter, type StreamEnd, type Timer, within } from '@moldau/core';
 import {
   KafkaClient,
   KafkaClientError,
@@ -34,10 +34,18 @@ export interface Lease {
   discard(): void;
 }
 
+/**
+ * `lookup`: a read that the broker serves at once. `shared`: another short request, such as a write that waits for its
+ * replication. `exclusive`: requests that may wait for long.
+ */
+export type Use = 'lookup' | 'shared' | 'exclusive';
+
 interface Entry {
   readonly connection: Promise<KafkaConnection>;
   leases: number;
-  isExclusive: boolean;
+  use: Use;
+  /** When the connection last became busy, or a lease of it ended. */
+  progressAt: Instant;
   idleTimer: Timer | undefined;
   /** Its setup failed after all calls had given up waiting. The next one gets that failure. */
   hasFailed: boolean;
@@ -45,6 +53,8 @@ interface Entry {
 
 /** Short requests to one broker use at most this many connections. Further ones queue on them. */
 const SHARED_CONNECTIONS_MAX = 4;
+/** Lookups queue on one connection, unless it has made no progress for this long. */
+const STALLED_MS = 1000;
 /** A broker that takes longer to respond to `queryAll` counts as unreachable. */
 const QUERY_MS = 1000;
 const FAILURE_KEPT_MS = 15_000;
@@ -71,13 +81,15 @@ export class ConnectionPool {
     this.#client = new KafkaClient(ports, options.settings);
   }
 
-  lease(address: string, use: 'shared' | 'exclusive'): Lease {
+  lease(address: string, use: Use): Lease {
+    const { clock } = this.#ports;
     const entries = getOrCreate(this.#entries, address, () => new Set<Entry>());
-    const entry = reusable(entries, use) ?? this.#open(address, entries);
+    const entry = reusable(entries, use, clock.now()) ?? this.#open(address, entries);
     entry.idleTimer?.cancel();
     if (entry.hasFailed) entries.delete(entry);
+    if (entry.leases === 0) entry.progressAt = clock.now();
+    if (entry.leases === 0 || use !== 'lookup') entry.use = use;
     entry.leases++;
-    entry.isExclusive = use === 'exclusive';
     const discard = () => {
       entries.delete(entry);
       entry.connection.then(
@@ -86,6 +98,7 @@ export class ConnectionPool {
       );
     };
     const release = () => {
+      entry.progressAt = clock.now();
       if (--entry.leases === 0 && entries.has(entry))
         entry.idleTimer = runAfter(this.#ports, this.#options.idleMs, discard);
     };
@@ -156,7 +169,8 @@ export class ConnectionPool {
         throw new StreamFailure(setupEnd(error));
       },
     );
-    const entry: Entry = { connection, leases: 0, isExclusive: false, idleTimer: undefined, hasFailed: false };
+    const progressAt = this.#ports.clock.now();
+    const entry: Entry = { connection, leases: 0, use: 'shared', progressAt, idleTimer: undefined, hasFailed: false };
     entries.add(entry);
     return entry;
   }
@@ -168,12 +182,16 @@ export class ConnectionPool {
   }
 }
 
-/** Returns an idle connection, or the least busy one if short requests have as many as they may. */
-function reusable(entries: ReadonlySet<Entry>, use: 'shared' | 'exclusive'): Entry | undefined {
+/** Returns the connection of other lookups, an idle one, or the least busy one if short requests have all they may. */
+function reusable(entries: ReadonlySet<Entry>, use: Use, now: Instant): Entry | undefined {
+  const takesLookups = (entry: Entry) =>
+    entry.leases > 0 && entry.use === 'lookup' && now - entry.progressAt < STALLED_MS;
+  const joined = use === 'lookup' ? entries.values().find(takesLookups) : undefined;
+  if (joined !== undefined) return joined;
   const shared: Entry[] = [];
   for (const entry of entries) {
     if (entry.leases === 0) return entry;
-    if (!entry.isExclusive) shared.push(entry);
+    if (entry.use !== 'exclusive') shared.push(entry);
   }
   if (use === 'exclusive' || shared.length < SHARED_CONNECTIONS_MAX) return undefined;
   return shared.reduce((least, entry) => (entry.leases < least.leases ? entry : least));

@@ -14,15 +14,15 @@ import {
 
 const { Admin, Data, Groups, Transactions } = methods;
 
-test('each waiting fetch has its own connection, and other calls do not wait for it (KT5)', async () => {
+test('neither a fetch nor another call waits behind a long poll (KT5)', async () => {
   const kafka = new ScriptedTransport({
-    fetch: ({ maxWaitMs }) => (maxWaitMs > 0 ? 'silence' : { throttleTimeMs: 0, responses: [] }),
+    fetch: ({ maxWaitMs }) => (maxWaitMs === 500 ? 'silence' : { throttleTimeMs: 0, responses: [] }),
   });
   const stream = kafka.open(Data.Fetch);
-  for (const [correlation, maxWaitMs] of [500, 500, 0].entries()) stream.send({ correlation, maxWaitMs });
-  expect((await stream.next()).correlation).toBe(2);
+  for (const correlation of [0, 1, 2]) stream.send({ correlation, maxWaitMs: 500 });
+  expect([(await stream.next()).correlation, (await stream.next()).correlation]).toEqual([1, 2]);
   await kafka.call(Admin.Metadata, {});
-  expect(kafka.brokers.openConnections).toBe(3);
+  expect(kafka.brokers.openConnections).toBe(2);
   stream.cancel();
   await kafka.sleep(1);
   expect(kafka.brokers.openConnections).toBe(1);
@@ -64,12 +64,44 @@ test('the failure of a setup that no call has waited for reaches the next call, 
   expect(kafka.brokers.dialed).toHaveLength(2);
 });
 
-test('many short calls share four connections', async () => {
-  const kafka = new ScriptedTransport();
-  const streams = Array.from({ length: 20 }, () => kafka.open(Admin.Metadata));
+test.each([
+  ['lookups', 1, Admin.Metadata],
+  ['other short calls', 4, Transactions.End],
+])('the number of connections for many %s is %i', async (_, connections, method) => {
+  const kafka = new ScriptedTransport({ endTxn: () => ({ throttleTimeMs: 0, errorCode: Errors.NONE }) });
+  const streams = Array.from({ length: 20 }, () => kafka.open(method as typeof Admin.Metadata));
   for (const stream of streams) stream.send({});
   for (const stream of streams) await stream.next();
-  expect(kafka.brokers.dialed).toHaveLength(4);
+  expect(kafka.brokers.dialed).toHaveLength(connections);
+});
+
+test('a lookup does not queue on a connection that has stalled', async () => {
+  const kafka = new ScriptedTransport({ findCoordinator: () => 'silence' });
+  kafka.open(Groups.FindCoordinators).send({ groups: ['billing'] });
+  await kafka.sleep(1000);
+  await kafka.call(Admin.Metadata, {});
+  expect(kafka.brokers.openConnections).toBe(2);
+});
+
+test('simultaneous lookups of offsets share a request if they have the same isolation level', async () => {
+  const kafka = new ScriptedTransport({
+    listOffsets: ({ topics, isolationLevel }) => ({
+      topics: topics.map(({ name, partitions }) => ({
+        name,
+        partitions: partitions.map(({ partitionIndex }) => {
+          return { partitionIndex, errorCode: 0, offset: 100 * isolationLevel + partitionIndex };
+        }),
+      })),
+    }),
+  });
+  const streams = [false, false, false, true].map((readCommitted, partition) => {
+    const stream = kafka.open(Admin.ListOffsets);
+    stream.send({ readCommitted, partitions: [{ topic: 'orders', partition, timestamp: -1 }] });
+    return stream;
+  });
+  for (const [index, offset] of [0, 1, 2, 103].entries())
+    expect((await streams[index]!.next()).partitions).toMatchObject([{ offset }]);
+  expect(kafka.received('listOffsets')).toHaveLength(2);
 });
 
 test('close leaves no connection and no timer', async () => {

@@ -2,7 +2,7 @@ import { type MessageStream, within } from '@moldau/core';
 import type { KafkaClientPorts } from '@moldau/kafka-client';
 import { type Method, methods, type TypedHandler, type TypedStream, type TypedTransport } from '@moldau/rpc';
 import { BrokerCalls } from './broker-calls.ts';
-import { ConnectionPool } from './connection-pool.ts';
+import { ConnectionPool, type Use } from './connection-pool.ts';
 import { FetchStream } from './fetch-stream.ts';
 import { MemberStream } from './group/member-stream.ts';
 import { Members } from './group/members.ts';
@@ -13,11 +13,18 @@ import { ProduceStream } from './produce-stream.ts';
 import type { KafkaTransportOptions, TransportParts } from './transport-parts.ts';
 import { type Serve, unaryMethods } from './unary-methods.ts';
 
-const { Admin, Data, Membership } = methods;
+const { Admin, Data, Groups, Membership } = methods;
 /** A call that has no connection after this long may try another broker. The setup continues for the next call. */
 const FAILOVER_MS = 2000;
-/** These wait at the broker for the controller. */
-const slowPaths: readonly string[] = [Admin.CreateTopics.path, Admin.DeleteTopics.path, Admin.CreatePartitions.path];
+/** The calls that do not use a `shared` connection. The exclusive ones wait at the broker for the controller. */
+const uses: Readonly<Record<string, Use>> = {
+  [Admin.Metadata.path]: 'lookup',
+  [Admin.ListOffsets.path]: 'lookup',
+  [Groups.FindCoordinators.path]: 'lookup',
+  [Admin.CreateTopics.path]: 'exclusive',
+  [Admin.DeleteTopics.path]: 'exclusive',
+  [Admin.CreatePartitions.path]: 'exclusive',
+};
 
 /** Serves the SDK's methods in this process, by sending Kafka requests to the broker that each stream names. */
 export class KafkaTransport implements TypedTransport {
@@ -101,7 +108,7 @@ export class KafkaTransport implements TypedTransport {
     stream: LocalStream<Response>,
   ): Promise<Response> {
     const request = requests.decode(requests.encode(given as never));
-    const lease = this.#parts.pool.lease(address, slowPaths.includes(path) ? 'exclusive' : 'shared');
+    const lease = this.#parts.pool.lease(address, uses[path] ?? 'shared');
     try {
       const connection = await within(this.#parts.ports, FAILOVER_MS, lease.connection);
       const message = `no connection to ${address} within ${FAILOVER_MS} ms`;

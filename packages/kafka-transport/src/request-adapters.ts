@@ -61,7 +61,7 @@ export const requestAdapters: { readonly [Name in ApiName]?: Adapter<Name> } = {
   },
 
   listGroups,
-  listOffsets,
+  listOffsets: listOffsetsTogether,
   offsetFetch,
 
   offsetCommit(sender, request) {
@@ -225,9 +225,41 @@ async function listGroups(
   return { ...response, groups };
 }
 
+interface OffsetLookups {
+  readonly isolationLevel: number | undefined;
+  readonly topics: RequestInputOf<'listOffsets'>['topics'][number][];
+  readonly response: Promise<ResponseOf<'listOffsets'>>;
+}
+
+/** The lookups of each connection that are not sent yet. */
+const unsentLookups = new WeakMap<KafkaConnection, OffsetLookups>();
+
+/** A consumer looks up each partition by itself. Lookups that are made at once share a request, and its round trip. */
+async function listOffsetsTogether(
+  sender: Sender,
+  request: RequestInputOf<'listOffsets'>,
+): Promise<ResponseOf<'listOffsets'>> {
+  const { connection } = sender;
+  let lookups = unsentLookups.get(connection);
+  if (lookups === undefined || lookups.isolationLevel !== request.isolationLevel) {
+    const topics: OffsetLookups['topics'] = [];
+    const response = Promise.resolve().then(() => {
+      unsentLookups.delete(connection);
+      return listOffsets(sender, { ...request, topics });
+    });
+    lookups = { isolationLevel: request.isolationLevel, topics, response };
+    unsentLookups.set(connection, lookups);
+  }
+  const start = lookups.topics.length;
+  for (const { name, partitions } of request.topics)
+    for (const query of partitions) lookups.topics.push({ name, partitions: [query] });
+  const end = lookups.topics.length;
+  return { throttleTimeMs: 0, topics: (await lookups.response).topics.slice(start, end) };
+}
+
 /** It names the newest known leader epochs, so that a deposed leader does not respond if the client knows better. */
 async function listOffsets(
-  { connection, topics: known, send }: Sender,
+  { connection, topics: known }: Sender,
   request: RequestInputOf<'listOffsets'>,
 ): Promise<ResponseOf<'listOffsets'>> {
   const queries = request.topics.flatMap(({ name, partitions }) =>
@@ -242,7 +274,8 @@ async function listOffsets(
   const results = new Map<Query, ResponseOf<'listOffsets'>['topics'][number]>();
   for (const round of distinctRounds(queries, keyOf)) {
     // Version 10 would wait for remote storage only as long as `timeoutMs`, and earlier ones use the broker's limit.
-    const response = await send('listOffsets', { ...request, topics: joined(round, 'partitions') }, { maxVersion: 9 });
+    const topics = joined(round, 'partitions');
+    const response = await connection.request('listOffsets', { ...request, topics }, { maxVersion: 9 });
     const resultOf = resultsIn(response.topics);
     for (const query of round) {
       const result = resultOf(query, query.partitions[0]!.partitionIndex) ?? omitted(connection, keyOf(query));
