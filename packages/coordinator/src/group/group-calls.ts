@@ -37,7 +37,11 @@ export interface GroupCalls {
   readonly heartbeat: Whole<'heartbeat'>;
   /** Always in the batched form, with `members`. */
   readonly leaveGroup: Whole<'leaveGroup'>;
-  readonly offsetCommit: Whole<'offsetCommit'>;
+  /** With `onlyRenews`, it changes no offset, and restarts the retention of those that equal the request's. */
+  readonly offsetCommit: {
+    readonly request: RequestOf<'offsetCommit'> & { readonly onlyRenews?: boolean };
+    readonly response: ResponseInputOf<'offsetCommit'>;
+  };
   /** The offsets take effect when the producer's transaction commits. */
   readonly txnOffsetCommit: Whole<'txnOffsetCommit'>;
   /** In the form of version 8 and later, with topic names or ids. `topics: null` requests all topics. */

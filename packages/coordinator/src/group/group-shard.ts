@@ -20,6 +20,7 @@ import { Groups } from './groups.ts';
 import { listGroups } from './list-groups.ts';
 import { OffsetExpiry } from './offset-expiry.ts';
 import { OffsetStore } from './offset-store.ts';
+import { renewalsOf } from './renew-offsets.ts';
 import { NOTHING } from './respond.ts';
 import { rejectOtherProtocol } from './share/reject-other-protocol.ts';
 import { isShareRecord } from './share/share-group.ts';
@@ -159,6 +160,8 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
 
   #commit(input: GroupInput<'offsetCommit'>, group: Group | undefined, at: Moment): GroupDecision {
     const decision = commitOffsets(input, group, this.#ports, at);
+    if (input.request.onlyRenews)
+      return { ...decision, records: renewalsOf(decision.records, this.#offsets, this.#ports.image) };
     if (decision.records.length > 0)
       for (const each of [this.#classic, this.#consumer])
         each.renewSession(input.request.groupId, input.request.memberId, at);

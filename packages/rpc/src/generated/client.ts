@@ -1776,6 +1776,7 @@ export interface CommittedOffset {
   leaderEpoch: number;
   /** leader_epoch was committed over gRPC; a Kafka client's may be too low to check the log with */
   hasExactEpoch: boolean;
+  metadata: string;
 }
 export const CommittedOffset = message<CommittedOffset>('CommittedOffset', [
   [1, 'topic', 'string'],
@@ -1784,6 +1785,7 @@ export const CommittedOffset = message<CommittedOffset>('CommittedOffset', [
   [4, 'offset', 'int64'],
   [5, 'leaderEpoch', 'int32'],
   [6, 'hasExactEpoch', 'bool'],
+  [7, 'metadata', 'string'],
 ]);
 
 export interface CommittedResponse {
@@ -1793,6 +1795,37 @@ export interface CommittedResponse {
 export const CommittedResponse = message<CommittedResponse>('CommittedResponse', [
   [1, 'error', 'int32'],
   [2, 'offsets', CommittedOffset, 'repeated'],
+]);
+
+export interface RenewedOffset {
+  /** as in MemberPartitions */
+  topicId: Buffer;
+  topic: string;
+  partition: number;
+  offset: number;
+}
+export const RenewedOffset = message<RenewedOffset>('RenewedOffset', [
+  [1, 'topicId', 'bytes'],
+  [2, 'topic', 'string'],
+  [3, 'partition', 'int32'],
+  [4, 'offset', 'int64'],
+]);
+
+export interface RenewOffsetsRequest {
+  group: string;
+  offsets: RenewedOffset[];
+}
+export const RenewOffsetsRequest = message<RenewOffsetsRequest>('RenewOffsetsRequest', [
+  [1, 'group', 'string'],
+  [2, 'offsets', RenewedOffset, 'repeated'],
+]);
+
+export interface RenewOffsetsResponse {
+  /** that of the first partition that failed; a skipped one has none */
+  error: number;
+}
+export const RenewOffsetsResponse = message<RenewOffsetsResponse>('RenewOffsetsResponse', [
+  [1, 'error', 'int32'],
 ]);
 
 export interface MirrorOptions {
@@ -3656,6 +3689,11 @@ export const Membership = {
   Member: method('/moldau.client.v1.Membership/Member', 'stream', MemberRequest, MemberResponse),
   /** Returns the group's committed offsets. */
   Committed: method('/moldau.client.v1.Membership/Committed', 'unary', CommittedRequest, CommittedResponse),
+  /**
+   * Restarts the retention of committed offsets, for a consumer that is not a member. It needs the permissions of a
+   * commit, but changes no offset: it skips one that differs from the request's, or is pending in a transaction.
+   */
+  RenewOffsets: method('/moldau.client.v1.Membership/RenewOffsets', 'unary', RenewOffsetsRequest, RenewOffsetsResponse),
 };
 
 /**

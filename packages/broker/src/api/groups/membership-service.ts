@@ -1,4 +1,4 @@
-import { Errors, NO_EPOCH } from '@moldau/core';
+import { Errors, NO_EPOCH, uuidFromBytes } from '@moldau/core';
 import { methods } from '@moldau/rpc';
 import { committedQuery } from '@moldau/translation';
 import type { ClientMethods, ServedMethod } from '../../grpc/client-methods.ts';
@@ -23,9 +23,23 @@ export function membershipService(broker: ApiBroker, clients: ClientMethods): Se
             offset: partition.committedOffset,
             leaderEpoch: partition.committedLeaderEpoch ?? NO_EPOCH,
             hasExactEpoch: 'hasExactEpoch' in partition,
+            metadata: partition.metadata ?? '',
           })),
         );
         reply({ error: group.errorCode ?? Errors.NONE, offsets });
+      });
+    }),
+    clients.unary(Membership.RenewOffsets, ({ group: groupId, offsets }, client, reply) => {
+      const topics = offsets.map(({ topic: name, topicId, partition: partitionIndex, offset: committedOffset }) => {
+        const partition = { partitionIndex, committedOffset, committedLeaderEpoch: NO_EPOCH, committedMetadata: '' };
+        return { name, topicId: uuidFromBytes(topicId), partitions: [partition] };
+      });
+      const noMember = { memberId: '', groupInstanceId: null, generationIdOrMemberEpoch: -1 };
+      const request = { groupId, ...noMember, retentionTimeMs: -1, topics, onlyRenews: true };
+      // `call` would drop `onlyRenews`, which is no field of Kafka's request.
+      client.callDirect('offsetCommit', request, (response) => {
+        const failed = response.topics.flatMap(({ partitions }) => partitions).find(({ errorCode }) => errorCode);
+        reply({ error: failed?.errorCode ?? Errors.NONE });
       });
     }),
   ];
