@@ -13,6 +13,8 @@ export interface ClientPorts {
   readonly transport: Transport & MemberIds;
   /** Whether the transport sends Kafka's protocol, so that the brokers may lack what only Moldau guarantees. */
   readonly isKafka?: boolean;
+  /** Replaces the interval in which idle offsets and transactional ids are renewed, so that short simulations do it. */
+  readonly renewalIntervalMs?: number;
   /** Provides monotonic time and wall-clock time. */
   readonly clock: Clock;
   /** Schedules timeouts and retries. */

@@ -24,7 +24,8 @@
 //                  partition is committed, and when a commit is skipped: partition-progress.ts. The last poll, and the
 //                  offsets of a lost assignment: held-partitions.ts. Sending commits: offset-commits.ts,
 //                  automatic-commits.ts. `max.poll.interval.ms`: poll-timer.ts. The input of transactions:
-//                  transaction-input.ts. The records of a stream: streamed-records.ts.
+//                  transaction-input.ts. The records of a stream: streamed-records.ts. Keeping offsets from
+//                  expiring: offset-renewal.ts.
 // queue/           Streams to leaders: queue-machine.ts. Prefetching and the renewal of locks: held-locks.ts.
 //                  Acknowledgements: outbox.ts. A job's outcome and backoff: active-job.ts. `run`: queue-run.ts.
 //                  `for await`: job-iteration.ts. Rate limits: start-window.ts. Options: queue-options.ts.

@@ -26,7 +26,9 @@
 // |                      | the coordinator has aborted the transaction                                  | aborting   |
 // | aborting             | the coordinator confirms the abort                                           | idle       |
 // | committing, aborting | the request fails without an outcome                                         | undecided  |
+// | idle                 | it renews its transactional id, by aborting an empty transaction             | undecided  |
 // | undecided            | the next `transaction` has repeated that request with success                | open       |
+// |                      | a renewal has sent that request with success                                 | idle       |
 // | any                  | another producer has taken the transactional id. This is final.              | fenced     |
 
 import { EventEmitter } from 'node:events';
@@ -75,6 +77,8 @@ import {
   type Claim,
   type ClaimableConsumer,
   claimRecords,
+  type HandedOver,
+  renewOffsets,
   type Transaction,
   type TransactionOptions,
 } from './producer/transaction.ts';
@@ -266,6 +270,11 @@ export class Producer extends EventEmitter<ProducerEvents> {
     const closed = usageError('INVALID_REQUEST', 'the producer is closed');
     for (const claim of claims) claim.rejected(closed);
     throw closed;
+  }
+
+  /** @internal */
+  [renewOffsets](handOver: () => HandedOver): Promise<void> {
+    return this.#transactions!.renewOffsets(handOver);
   }
 
   #claim(bound: TransactionOptions['consumer'], producerHasCommitted: boolean): Claim[] {

@@ -145,9 +145,11 @@ test("a source's first transaction is small, because a quota may apply", async (
   });
 });
 
-test('the error of a source with an instanceId names the expiry of its transactional id', async () => {
-  await (await startNode()).asClient('a', async (client, ports) => {
+test('the error of a paused source with an instanceId names the expiry of its transactional id', async () => {
+  const nodes = await startNode();
+  await nodes.asClient('a', async (client, ports) => {
     const source = new NumberSource(topic, 1);
+    void sleep(ports, 2000).then(() => nodes.machine('client').pause(25_000));
     void sleep(ports, 30_000).then(() => source.grow(2));
     await expect(runSource(client, 'source', source, { instanceId: 'one' })).rejects.toThrow('the id has expired');
   });

@@ -1,6 +1,6 @@
 import { type ErrorName, isRecordError, MoldauError, partitionName } from '@moldau/core';
 import { isOversizedBatch } from '../producer/produce-errors.ts';
-import type { HandedOver, Transaction } from '../producer/transaction.ts';
+import { commitOnly, type HandedOver, renewOffsets } from '../producer/transaction.ts';
 import type { Producer } from '../producer.ts';
 import type { ConsumerRecord } from '../record.ts';
 import type { Output } from './collected-output.ts';
@@ -95,11 +95,12 @@ export class ResultWriter {
 
   /** Commits offsets that have no output, such as the position at which the run begins. */
   commitOffsets(handOver: () => HandedOver): Promise<void> {
-    const work = (tx: Transaction) => {
-      const handedOver = handOver();
-      if (handedOver.offsets.length > 0) tx.commit({ handOver: () => handedOver });
-    };
-    return this.#producer.transaction(work, { consumer: [] });
+    return this.#producer.transaction(commitOnly(handOver), { consumer: [] });
+  }
+
+  /** Commits stored offsets again, so that they do not expire. */
+  renewOffsets(handOver: () => HandedOver): Promise<void> {
+    return this.#producer[renewOffsets](handOver);
   }
 
   /** Aborts a transaction that is still open, without waiting for the brokers. */

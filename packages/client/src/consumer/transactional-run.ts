@@ -96,11 +96,13 @@ export class TransactionalRun implements Run {
     const recheck = () => this.recheck();
     this.#ending.addEventListener('abort', recheck);
     this.#session.automatic.useTransactions((handOver) => this.#writer.commitOffsets(handOver));
+    this.#session.renewal.useTransactions((handOver) => this.#writer.renewOffsets(handOver));
     try {
       await Promise.race([this.#loop().finally(() => this.#commitPositions()), this.#abandoned.promise]);
     } finally {
       this.#isAbandoned = true;
       this.#session.automatic.endTransactions();
+      this.#session.renewal.endTransactions();
       this.#ending.removeEventListener('abort', recheck);
       if (this.#isWriting) this.#giveUpTransaction();
       this.#settlePoll();
@@ -162,7 +164,8 @@ export class TransactionalRun implements Run {
   /** Runs also after a handler has failed, or a restart would apply `from` again and skip that record. */
   async #commitPositions(): Promise<void> {
     if (this.#isWriting || this.#isAbandoned) return;
-    const flushed = this.#session.automatic.flushTransactions();
+    const { automatic, renewal } = this.#session;
+    const flushed = automatic.flushTransactions().then(() => renewal.flushTransactions());
     if ((await withinShutdown(this.#host.ports, this.#signal, flushed)) !== 'late') return;
     const what = `the run of ${this.#options.transactionalId} has ended before the brokers confirmed its position`;
     const hint = 'in a partition without a committed offset, the next run begins at `from` again';

@@ -21,6 +21,10 @@ export interface HandedOver {
   })[];
   /** Resolves when the consumer has no commit in flight that could arrive after these offsets and overwrite them. */
   readonly after?: Promise<void>;
+  /** @internal Gives the consumer a way to renew its offsets in later transactions of the same producer. */
+  readonly takenBy?: (transact: Transact) => void;
+  /** @internal Called when the offsets are pending at the group coordinator. It rejects to abort the transaction. */
+  readonly confirm?: () => Promise<void>;
   /** Throws if the consumer has lost one of the partitions meanwhile. */
   readonly verify?: () => void;
   /**
@@ -30,6 +34,20 @@ export interface HandedOver {
   /** Called if a transaction that ended as `unknown` turns out to be committed. */
   committedLate?(): void;
 }
+
+/** Runs a transaction that commits only offsets. It calls `handOver` when the transaction begins. */
+export type Transact = (handOver: () => HandedOver) => Promise<void>;
+
+/** Returns the function of a transaction that commits only offsets. */
+export function commitOnly(handOver: () => HandedOver): (transaction: Transaction) => void {
+  return (transaction) => {
+    const handedOver = handOver();
+    if (handedOver.offsets.length > 0) transaction.commit({ handOver: () => handedOver });
+  };
+}
+
+/** The key of the producer's internal method that renews a consumer's offsets. Applications do not use it. */
+export const renewOffsets: unique symbol = Symbol('renewOffsets');
 
 /** A consumer whose offsets a transaction can commit: a {@link Consumer} with a `group`. */
 export interface GroupReader {

@@ -7,20 +7,25 @@ import {
   MoldauError,
   NO_PRODUCER,
   type ProducerId,
+  runAfter,
   sleep,
+  type Timer,
 } from '@moldau/core';
-import { methods } from '@moldau/rpc';
+import { type messages, methods } from '@moldau/rpc';
 import type { ClientParts } from '../client-parts.ts';
 import { Coordinator } from '../cluster/coordinator.ts';
 import { NO_TOPIC_ID } from '../consumer/group/group-member.ts';
 import { MISSING_TOPIC_GRACE_MS } from '../consumer/group/offset-commits.ts';
 import { traceWrapped, transactionChannel } from '../diagnostics.ts';
+import { renewalIntervalMs } from '../renewal-interval.ts';
 import { type AuthorizationDetail, isAuthorizationError, permissionHint } from '../required-permission.ts';
 import { usageError } from '../usage-error.ts';
 import {
   type Claim,
+  commitOnly,
   type HandedOver,
   OpenTransaction,
+  type Transact,
   type Transaction,
   type TransactionSender,
 } from './transaction.ts';
@@ -53,6 +58,9 @@ const fencingErrors: readonly number[] = [
 /** The fraction of the close timeout that the transaction's function may use. The rest is reserved for the abort. */
 const WORK_FRACTION = 0.9;
 
+/** A renewal gives up on a silent coordinator early, so that the next one comes in time. */
+const RENEWAL_TIMEOUT_MS = 5000;
+
 /** Runs the transactions of one producer, one at a time. */
 export class Transactions {
   readonly #parts: ClientParts;
@@ -60,6 +68,8 @@ export class Transactions {
   readonly #coordinator: Coordinator;
   #identity: Identity | undefined;
   #last: Promise<unknown> = Promise.resolve();
+  /** The number of transactions that are running or queued. */
+  #unfinished = 0;
   #open: OpenTransaction | undefined;
   #hasCommitted = false;
   /**
@@ -69,6 +79,10 @@ export class Transactions {
   /** What the transaction of an undecided commit has taken from consumers. */
   #inDoubt: readonly HandedOver[] = [];
   #fenced: MoldauError | undefined;
+  #renewalTimer: Timer | undefined;
+  /** The identity that was due for a renewal while a transaction was running, which may turn out to be empty. */
+  #overdue: Identity | undefined;
+  #isClosing = false;
   /** Set when `close` has stopped waiting for transactions. No transaction begins after that. */
   #closed: MoldauError | undefined;
   /** Set when `close` has returned. No request is retried after that, because its timer would keep the process alive. */
@@ -113,7 +127,7 @@ export class Transactions {
       for (const claim of claims) claim.rejected(error);
       return Promise.reject(error);
     }
-    const run = this.#last.then(async () => {
+    return this.#afterLast(async () => {
       try {
         const result = await this.#run(work, new TransactionScope(claims));
         this.#hasCommitted = true;
@@ -124,7 +138,18 @@ export class Transactions {
         throw error;
       }
     });
-    this.#last = run.catch(() => {});
+  }
+
+  /** Queues a transaction that the application has not requested, so it is neither traced nor counted as committed. */
+  readonly renewOffsets: Transact = async (handOver) => {
+    if (!this.#isClosing) await this.#afterLast(() => this.#run(commitOnly(handOver), new TransactionScope([])));
+  };
+
+  #afterLast<Result>(transact: () => Promise<Result>): Promise<Result> {
+    const finished = () => this.#unfinished--;
+    this.#unfinished++;
+    const run = this.#last.then(transact);
+    this.#last = run.then(finished, finished);
     return run;
   }
 
@@ -135,6 +160,8 @@ export class Transactions {
   async close(timeoutMs: number): Promise<void> {
     const { clock, timers } = this.#parts.ports;
     const now = clock.now();
+    this.#isClosing = true;
+    this.#renewalTimer?.cancel();
     const end = () => {
       this.#closed = new MoldauError('TRANSACTION_ABORTABLE', 'the producer was closed before the transaction ended');
       this.#interrupt(this.#closed);
@@ -170,6 +197,7 @@ export class Transactions {
       await this.#producer.flush();
       if (transaction.failure !== undefined) throw transaction.failure;
       for (const handedOver of transaction.handedOver) await this.#commitOffsets(handedOver, transaction);
+      for (const { confirm } of transaction.handedOver) if (confirm !== undefined) await confirm();
       // The offsets are now pending at the group coordinator, so any later owner of these partitions waits for the
       // outcome. It is therefore enough to check now that the consumer has not lost them.
       for (const handedOver of transaction.handedOver) handedOver.verify?.();
@@ -187,12 +215,12 @@ export class Transactions {
   async #begin(): Promise<void> {
     const reason = this.#fenced ?? this.#closed;
     if (reason !== undefined) throw reason;
+    if (this.#overdue !== undefined && this.#overdue === this.#identity)
+      this.#undecided ??= { commit: false, requests: 0 };
     const undecided = this.#undecided;
     if (undecided !== undefined)
       await this.#end(undecided.commit).then(
-        () => {
-          if (undecided.commit) for (const handedOver of this.#inDoubt) handedOver.committedLate?.();
-        },
+        () => this.#decided(undecided.commit),
         (error) => this.#abortIfTimedOut(error),
       );
     this.#inDoubt = [];
@@ -211,7 +239,43 @@ export class Transactions {
         this.#coordinator.call(methods.Data.InitProducerId, request, timeoutMs),
       );
       this.#setIdentity(response);
+      this.#scheduleRenewal();
     }
+  }
+
+  #decided(isCommitted: boolean): void {
+    if (isCommitted) for (const handedOver of this.#inDoubt) handedOver.committedLate?.();
+  }
+
+  /** Renews the transactional id after each interval in which no transaction has ended at the coordinator. */
+  #scheduleRenewal(): void {
+    if (this.#isClosing || this.#fenced !== undefined) return;
+    const identity = this.#identity;
+    this.#renewalTimer = runAfter(this.#parts.ports, renewalIntervalMs(this.#parts.ports), async () => {
+      if (this.#unfinished > 0) this.#overdue = identity;
+      else if (this.#identity === identity && this.#fenced === undefined) await this.#renew();
+      this.#scheduleRenewal();
+    });
+  }
+
+  /**
+   * Aborts an empty transaction, or repeats an undecided EndTxn request (X13). The coordinator accepts that only from the
+   * current producer, whereas InitProducerId would take back an id that was fenced and has then expired. A transaction
+   * that begins meanwhile does not wait, but repeats the request.
+   */
+  async #renew(): Promise<void> {
+    this.#undecided ??= { commit: false, requests: 0 };
+    const undecided = this.#undecided;
+    const timeoutMs = Math.min(this.#parts.configuration['request.timeout.ms'], RENEWAL_TIMEOUT_MS);
+    const request = this.#endRequest(undecided.commit);
+    const response = await this.#coordinator.call(methods.Transactions.End, request, timeoutMs).catch(() => undefined);
+    if (response === undefined || this.#undecided !== undecided) return;
+    if (response.error === Errors.NONE) {
+      this.#undecided = undefined;
+      this.#setIdentity(response);
+      this.#decided(undecided.commit);
+    } else if (response.error === Errors.TRANSACTION_ABORTABLE) this.#undecided = { commit: false, requests: 0 };
+    else if (fencingErrors.includes(response.error)) this.#fence(response.error);
   }
 
   /**
@@ -270,8 +334,7 @@ export class Transactions {
   }
 
   async #end(commit: boolean): Promise<void> {
-    const { producerId, epoch: producerEpoch } = this.#identity!;
-    const request = { transactionalId: this.#coordinator.name, producerId, producerEpoch, commit };
+    const request = this.#endRequest(commit);
     const undecided = { commit, requests: 0 };
     this.#undecided = undecided;
     const response = await this.#callWithRetries(commit ? 'the commit' : 'the abort', (timeoutMs) => {
@@ -282,7 +345,13 @@ export class Transactions {
     this.#setIdentity(response);
   }
 
+  #endRequest(commit: boolean): messages.client.EndTransactionRequest {
+    const { producerId, epoch: producerEpoch } = this.#identity!;
+    return { transactionalId: this.#coordinator.name, producerId, producerEpoch, commit };
+  }
+
   async #commitOffsets(handedOver: HandedOver, transaction: OpenTransaction): Promise<void> {
+    handedOver.takenBy?.(this.renewOffsets);
     await handedOver.after;
     const { group, memberEpoch, resolveMemberId } = handedOver;
     const offsets = handedOver.offsets.map(({ leaderEpoch = -1, topicId = NO_TOPIC_ID, ...offset }) => {
@@ -349,13 +418,17 @@ export class Transactions {
       // bounded: a few permissions
       ...permissionHint(code, ['WRITE', 'transactional id', id], ...permissions, this.#coordinator),
     };
-    if (!fencingErrors.includes(code)) return new MoldauError(name, `${what}, transactional id ${id}`, options);
+    if (fencingErrors.includes(code)) return this.#fence(code);
+    return new MoldauError(name, `${what}, transactional id ${id}`, options);
+  }
+
+  #fence(code: number): MoldauError {
     const expiry =
       code === Errors.INVALID_PRODUCER_ID_MAPPING
-        ? 'an idle id expires after transactional.id.expiration.ms, and '
+        ? 'an id expires if its producer is stopped or cut off for transactional.id.expiration.ms, and '
         : '';
     const hint = `create a new producer to continue; ${expiry}producers that run concurrently each need their own transactionalId`;
-    this.#fenced = new MoldauError('PRODUCER_FENCED', `transactional id ${id}`, { hint });
+    this.#fenced = new MoldauError('PRODUCER_FENCED', `transactional id ${this.#coordinator.name}`, { hint });
     return this.#fenced;
   }
 

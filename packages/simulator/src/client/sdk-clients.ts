@@ -28,7 +28,10 @@ const BATCH_SIZES = [600, 1500, 16_384];
 /** As short as the session of the consumer protocol, so that the partitions of a crashed member move during the run. */
 const CLASSIC_SESSION = { sessionTimeoutMs: 6000, heartbeatIntervalMs: 1000 };
 
-export const overGrpc: Connect = (options, ports) => new Cluster(options, ports);
+/** Shorter than the life of most processes, so that they renew idle offsets and transactional ids under faults. */
+const RENEWALS = { renewalIntervalMs: 2000 };
+
+export const overGrpc: Connect = (options, ports) => new Cluster(options, { ...ports, ...RENEWALS });
 
 /** Each client draws its API versions, its group protocol and its batch size. */
 export function overKafka(
@@ -55,7 +58,7 @@ export function overKafka(
       },
     );
     ports.logger.info('connects over Kafka', { groupProtocol, ...versionsMax });
-    return new Cluster({ bootstrap: bootstrap!, ...own }, { ...ports, transport, isKafka: true }, () =>
+    return new Cluster({ bootstrap: bootstrap!, ...own }, { ...ports, ...RENEWALS, transport, isKafka: true }, () =>
       transport.close(),
     );
   };

@@ -1,14 +1,11 @@
 import { type MoldauError, runAfter, type Timer } from '@moldau/core';
 import type { ClientParts } from '../../client-parts.ts';
-import type { HandedOver } from '../../producer/transaction.ts';
+import type { HandedOver, Transact } from '../../producer/transaction.ts';
 import type { ConsumerReporter } from '../consumer-reporter.ts';
 import type { GroupMember } from './group-member.ts';
 import type { HeldPartitions } from './held-partitions.ts';
 import type { Commit, OffsetCommits } from './offset-commits.ts';
 import type { CommitKind, PartitionProgress } from './partition-progress.ts';
-
-/** Runs a transaction that commits only offsets. It calls `handOver` when the transaction begins. */
-export type Transact = (handOver: () => HandedOver) => Promise<void>;
 
 export interface AutomaticOptions {
   readonly group: string;

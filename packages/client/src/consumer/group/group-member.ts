@@ -3,6 +3,7 @@ import {
   errorInfo,
   type Instant,
   MoldauError,
+  NEVER,
   retryDelayMs,
   runAfter,
   type StreamEnd,
@@ -48,6 +49,7 @@ export interface MemberOptions {
 interface Commit {
   readonly number: number;
   readonly offsets: readonly OffsetToCommit[];
+  readonly sendBy: Instant;
   readonly done: (outcome: readonly OffsetError[] | MoldauError) => void;
 }
 
@@ -137,9 +139,13 @@ export class GroupMember {
 
   /**
    * Commits offsets, and returns the partitions that failed. Only one commit may be in flight. Rejects if the member is
-   * out of the group or the deadline passes.
+   * out of the group or the deadline passes, or if the request would have to be sent after `sendBy`.
    */
-  commit(offsets: readonly OffsetToCommit[], deadline: Instant): Promise<readonly OffsetError[]> {
+  commit(
+    offsets: readonly OffsetToCommit[],
+    deadline: Instant,
+    sendBy: Instant = NEVER,
+  ): Promise<readonly OffsetError[]> {
     return new Promise((resolve, reject) => {
       const timer = this.#parts.ports.timers.at(deadline, () => this.#endCommit(this.#commitTimedOut()));
       const done: Commit['done'] = (outcome) => {
@@ -148,7 +154,7 @@ export class GroupMember {
         else resolve(outcome);
       };
       if (!this.#isActive || this.epoch === JOINING) return done(this.#notMember());
-      this.#commit = { number: ++this.#commits, offsets, done };
+      this.#commit = { number: ++this.#commits, offsets, sendBy, done };
       this.#sendCommit();
     });
   }
@@ -320,7 +326,8 @@ export class GroupMember {
 
   #sendCommit(): void {
     if (this.#commit === undefined || this.epoch === JOINING) return;
-    const { number, offsets } = this.#commit;
+    const { number, offsets, sendBy } = this.#commit;
+    if (this.#parts.ports.clock.now() > sendBy) return this.#endCommit(this.#commitTimedOut());
     this.#send({ commit: number, offsets: [...offsets] });
     if (this.id === '') this.#after(RESPONSE_TIMEOUT_MS, () => this.#rediscoverCoordinator());
   }

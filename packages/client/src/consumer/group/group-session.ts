@@ -3,7 +3,7 @@ import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
 import { Coordinator } from '../../cluster/coordinator.ts';
-import type { HandedOver } from '../../producer/transaction.ts';
+import type { HandedOver, Transact } from '../../producer/transaction.ts';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../../record.ts';
 import type { ConsumerReporter } from '../consumer-reporter.ts';
 import { notHeld, pollTimedOut, unknownOutcome } from './assignment-errors.ts';
@@ -14,6 +14,7 @@ import { GroupMember, type GroupPartition, NO_TOPIC_ID } from './group-member.ts
 import { type Fetcher, HeldPartitions } from './held-partitions.ts';
 import { NamedPartitions } from './named-partitions.ts';
 import { OffsetCommits } from './offset-commits.ts';
+import { OffsetRenewal } from './offset-renewal.ts';
 import type { PartitionProgress } from './partition-progress.ts';
 import { PollTimer } from './poll-timer.ts';
 import { type GroupHooks, RebalanceHooks } from './rebalance-hooks.ts';
@@ -55,6 +56,7 @@ export class GroupSession {
   readonly input: TransactionInput;
   readonly streamed: StreamedRecords;
   readonly automatic: AutomaticCommits;
+  readonly renewal: OffsetRenewal;
   readonly #parts: ClientParts;
   readonly #options: GroupOptions;
   readonly #consumer: SessionConsumer;
@@ -102,15 +104,10 @@ export class GroupSession {
     });
     this.input = new TransactionInput(this.held, consumer, parts.configuration['enable.auto.commit']);
     this.streamed = new StreamedRecords(parts.ports, this.held, this.#pollTimer);
-    this.automatic = new AutomaticCommits(parts, {
-      group,
-      joins,
-      member: this.#member,
-      held: this.held,
-      commits: this.#commits,
-      reporter: consumer.reporter,
-      commitsStart: consumer.commitsStart,
-    });
+    const { reporter, commitsStart } = consumer;
+    const committing = { group, joins, member: this.#member, held: this.held, commits: this.#commits, commitsStart };
+    this.automatic = new AutomaticCommits(parts, { ...committing, reporter });
+    this.renewal = new OffsetRenewal(parts, { ...committing, coordinator: this.#coordinator });
   }
 
   /** Whether the member has joined the group and has no partitions. */
@@ -134,6 +131,7 @@ export class GroupSession {
   pollStarted(options?: { readonly joins: false }): void {
     this.#pollTimer.pollStarted();
     this.automatic.resume();
+    this.renewal.resume();
     if (options === undefined) this.ensureJoined();
   }
 
@@ -213,6 +211,7 @@ export class GroupSession {
   async commit(offsets?: readonly NamedOffset[]): Promise<void> {
     const commits = offsets === undefined ? this.held.commitsOfAll() : this.held.commitsOf(offsets);
     for (const commit of commits) this.held.acceptCommit(commit);
+    this.renewal.usePlainCommits();
     return this.#commits.commit(commits);
   }
 
@@ -237,7 +236,10 @@ export class GroupSession {
       if (rejoinsSilently) this.leaveSilently();
       else this.#leave(unknownOutcome(group));
     };
-    return { ...input, group, ...this.#member.committer, after: this.#commits.settled, ended };
+    const takenBy = (transact: Transact) => {
+      if (this.#options.partitions.length > 0) this.renewal.useTransactions(transact);
+    };
+    return { ...input, group, ...this.#member.committer, after: this.#commits.settled, takenBy, ended };
   }
 
   /** Gives up the partitions, because their committed offsets are in doubt. The next poll rejoins and fetches them. */
@@ -248,7 +250,9 @@ export class GroupSession {
   }
 
   commitLater(record: ConsumerRecord): void {
-    if (this.held.mark(record)) this.automatic.resume();
+    if (!this.held.mark(record)) return;
+    this.automatic.resume();
+    this.renewal.usePlainCommits();
   }
 
   committed(partitions: readonly TopicPartition[], isWanted: () => boolean): Promise<CommittedOffsets> {
@@ -259,10 +263,11 @@ export class GroupSession {
     return committedOffsets(this.#parts, this.#coordinator, () => query, isWanted);
   }
 
-  /** Commits the processed records, and leaves the group. */
+  /** Commits the processed records, renews the offsets, and leaves the group. */
   async close(): Promise<void> {
     const held = [...this.held].filter(({ state }) => state === 'held');
     if (this.#member.isActive) await this.#revoke(held);
+    await this.renewal.renewAll();
     this.#forget();
     await this.#member.leave();
   }
@@ -277,12 +282,14 @@ export class GroupSession {
     this.#isClosed = true;
     this.#pollTimer.stop();
     this.automatic.stop();
+    this.renewal.stop();
     this.#dropAll();
   }
 
   #join(): void {
     this.#member.join();
     this.automatic.schedule();
+    this.renewal.schedule();
     if (this.#options.partitions.length > 0) this.#assign(this.#named.all);
   }
 
@@ -337,6 +344,7 @@ export class GroupSession {
     for (const held of ready) held.hold();
     this.#consumer.reporter.rebalanced('assigned', ready);
     this.#consumer.handle({ type: 'give', partitions: ready });
+    void this.renewal.renew(ready);
   }
 
   /** Stops delivering records, and revokes the partitions. It takes at most `max.poll.interval.ms`. */

@@ -20,7 +20,7 @@ export interface Commit {
   readonly offset: number;
   /** The leader epoch of the record before the offset, or a later epoch. It is -1 if unknown. */
   readonly leaderEpoch: number;
-  readonly details?: CommitDetails;
+  readonly details?: Omit<CommitDetails, 'topicId'>;
 }
 
 interface Waiting {
@@ -45,6 +45,8 @@ export class OffsetCommits {
   #waiting: Waiting[] = [];
   /** Their partitions were lost during a backoff. A member that has rejoined would overwrite a later owner's offset. */
   readonly #stale = new WeakSet<Commit>();
+  /** They go first, so that the commits that wait meanwhile take effect after them. */
+  readonly #repetitions: (() => Promise<void>)[] = [];
   #isSending = false;
   #last: Promise<void> = Promise.resolve();
 
@@ -73,6 +75,25 @@ export class OffsetCommits {
     return outcome;
   }
 
+  /**
+   * Commits offsets that are stored already, in one attempt that begins before `sendBy`. It calls `select` when no other
+   * commit is in flight. Rejects with the first MoldauError.
+   */
+  repeat(select: () => readonly Commit[], sendBy: Instant): Promise<void> {
+    const { ports, configuration } = this.#parts;
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    this.#repetitions.push(async () => {
+      const commits = new Map(select().map((commit) => [partitionName(commit.partition), commit]));
+      const deadline = instantAfter(ports.clock.now(), configuration['default.api.timeout.ms']);
+      const [error] = commits.size === 0 ? [] : (await this.#attempt(commits, deadline, sendBy)).values();
+      if (error === undefined) resolve();
+      else reject(error);
+    });
+    this.#last = Promise.allSettled([this.#last, promise]).then(() => {});
+    if (!this.#isSending) void this.#sendAll();
+    return promise;
+  }
+
   /** Resolves when all commits so far have succeeded or failed. */
   get settled(): Promise<void> {
     return this.#last;
@@ -80,7 +101,8 @@ export class OffsetCommits {
 
   async #sendAll(): Promise<void> {
     this.#isSending = true;
-    while (this.#waiting.length > 0) {
+    while (this.#waiting.length + this.#repetitions.length > 0) {
+      while (this.#repetitions.length > 0) await this.#repetitions.shift()!();
       const [commits, waiting] = [this.#next, this.#waiting];
       this.#next = new Map();
       this.#waiting = [];
@@ -123,7 +145,11 @@ export class OffsetCommits {
     }
   }
 
-  async #attempt(commits: ReadonlyMap<string, Commit>, deadline: Instant): Promise<Map<string, MoldauError>> {
+  async #attempt(
+    commits: ReadonlyMap<string, Commit>,
+    deadline: Instant,
+    sendBy?: Instant,
+  ): Promise<Map<string, MoldauError>> {
     const offsets = Array.from(
       commits.values(),
       ({ partition: { topic, topicId, partition }, offset, leaderEpoch, details }) => {
@@ -132,7 +158,7 @@ export class OffsetCommits {
       },
     );
     try {
-      const errors = await this.#member.commit(offsets, deadline);
+      const errors = await this.#member.commit(offsets, deadline, sendBy);
       return new Map(errors.map((failed) => [partitionName(failed), commitError(failed, this.#parts.brokers)]));
     } catch (error) {
       return new Map([...commits.keys()].map((name) => [name, error as MoldauError]));

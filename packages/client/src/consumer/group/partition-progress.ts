@@ -129,6 +129,7 @@ export class PartitionProgress implements GroupPartition {
   #state: AssignmentState = 'initializing';
   /** The group's committed offset as far as this member knows, or -1 if there is none. */
   #committed = -1;
+  #hasCommitted = false;
   /** The number of open transactions that commit an offset of this partition. */
   #transactions = 0;
   #generation = new Generation(this, 0);
@@ -379,6 +380,11 @@ export class PartitionProgress implements GroupPartition {
     return this.#committed;
   }
 
+  /** Whether this member has committed that offset itself. */
+  get hasCommitted(): boolean {
+    return this.#hasCommitted;
+  }
+
   /** Whether committing this offset would undo what another member committed before this one regained the partition. */
   isBehindOtherMember(offset: number): boolean {
     return offset < this.#regainedAt;
@@ -412,6 +418,7 @@ export class PartitionProgress implements GroupPartition {
   /** The group coordinator has stored this offset, from a commit of any kind or from a transaction. */
   stored(offset: number): void {
     this.#committed = offset;
+    this.#hasCommitted = true;
   }
 
   #accept(offset: number): void {
