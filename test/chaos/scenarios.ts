@@ -14,6 +14,7 @@ import { indexesDamaged, recordDamaged } from './scenarios/files-damaged.ts';
 import { foundersWiped, voterAddressStale } from './scenarios/founders-wiped.ts';
 import { fullDiskFreed } from './scenarios/full-disk-freed.ts';
 import { history, historyOnKafka } from './scenarios/history.ts';
+import { idleApplications } from './scenarios/idle-applications.ts';
 import { journalDeleted, journalReplayed } from './scenarios/journal-replayed.ts';
 import { leaderKilled } from './scenarios/leader-killed.ts';
 import { leaderPaused } from './scenarios/leader-paused.ts';
@@ -117,6 +118,7 @@ export const scenarios: readonly Scenario[] = [
   halfRequests,
   burstAgainstKafka,
   leftAlone,
+  idleApplications,
   rounds,
   roundsAcksOne,
   roundsUnflushed,
