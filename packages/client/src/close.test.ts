@@ -116,3 +116,22 @@ test('a transaction whose producer is initialized at the end of close does not b
   expect(pending.size).toBe(0);
   expect(await ended).toMatchObject({ error: 'TRANSACTION_ABORTABLE' });
 });
+
+test('a revocation whose callback hangs leaves no timer after close', async () => {
+  const { world, brokers, pending, client } = await start();
+  brokers.create('wide', 2);
+  let isRevoking = false;
+  const onRevoked = () => {
+    isRevoking = true;
+    return never();
+  };
+  const subscription = { group: 'billing', topics: ['wide'] };
+  const first = client.consumer({ ...subscription, onRevoked });
+  void first.run({ handle() {} });
+  await world.until(() => first.assignment.length === 2);
+  void new Cluster({ bootstrap: brokers.bootstrap }, world.ports).consumer(subscription).run({ handle() {} });
+  await world.until(() => isRevoking);
+  await world.settle(client.close({ timeoutMs: 2000 }));
+  await world.sleep(100);
+  expect(pending.size).toBe(0);
+});

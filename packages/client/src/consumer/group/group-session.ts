@@ -1,4 +1,4 @@
-import { type MoldauError, partitionName, runAfter, type Timer } from '@moldau/core';
+import { type MoldauError, partitionName, runAfter } from '@moldau/core';
 import type { messages } from '@moldau/rpc';
 import type { ClientParts } from '../../client-parts.ts';
 import type { ClusterView } from '../../cluster/cluster-view.ts';
@@ -70,6 +70,8 @@ export class GroupSession {
   #target: ReadonlyMap<string, GroupPartition> = new Map();
   /** Seeks by partition name, for partitions whose assignment is not complete yet. */
   readonly #pendingSeeks = new Map<string, StartingPoint>();
+  /** Each ends the wait of a revocation, whose timer would keep the process alive after `close`. */
+  readonly #revocations = new Set<() => void>();
   #isClosed = false;
 
   constructor(parts: ClientParts, options: GroupOptions, consumer: SessionConsumer) {
@@ -284,6 +286,7 @@ export class GroupSession {
     this.automatic.stop();
     this.renewal.stop();
     this.#dropAll();
+    for (const end of this.#revocations) end();
   }
 
   #join(): void {
@@ -350,13 +353,13 @@ export class GroupSession {
   /** Stops delivering records, and revokes the partitions. It takes at most `max.poll.interval.ms`. */
   async #release(partitions: readonly PartitionProgress[]): Promise<void> {
     this.#consumer.handle({ type: 'withhold', partitions });
-    let timer: Timer | undefined;
-    const timeIsUp = new Promise<void>((resolve) => {
-      timer = runAfter(this.#parts.ports, this.#pollTimer.intervalMs, resolve);
-    });
+    const { promise: timeIsUp, resolve } = Promise.withResolvers<void>();
+    const timer = runAfter(this.#parts.ports, this.#pollTimer.intervalMs, resolve);
+    this.#revocations.add(resolve);
     const streamsReleased = this.streamed.releasing(partitions);
     await Promise.race([timeIsUp, this.held.finished(partitions).then(() => this.#revoke(partitions))]);
-    timer?.cancel();
+    this.#revocations.delete(resolve);
+    timer.cancel();
     streamsReleased();
     this.#unassign(partitions.filter(({ state }) => state !== 'gone'));
   }
