@@ -24,8 +24,8 @@ export const replicationMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'replication/src/leader/parked-appends.ts',
-        from: '(acks === 1 ? this.#forWritten : this.#forCommitted)',
-        to: '(acks === undefined ? this.#forCommitted : this.#forWritten)',
+        from: 'if (acks === 1) this.#forWritten ??=',
+        to: 'if ((acks = 1)) this.#forWritten ??=',
       },
     ],
   },
