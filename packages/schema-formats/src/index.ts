@@ -2,7 +2,8 @@
 // schema to the format of its type. The format parses it, and compares it with another. comparison.ts walks types that
 // have cycles. Finding the schema of a record: writer-schema.ts. Numbers that a double would round: exact-json.ts.
 //
-// avro/      avro-parser.ts and validate-avro.ts accept a schema. Compatibility: avro-comparison.ts, resolution.ts.
+// avro/      avro-parser.ts reads a schema and gives its normalized form, and validate-avro.ts accepts it.
+//            Compatibility: avro-comparison.ts, resolution.ts.
 // json/      schema-documents.ts resolves `$ref`, and schema-compiler.ts reads the keywords. Compatibility:
 //            json-comparison.ts, with object-comparison.ts for properties, variants.ts for unions and bounds.ts for
 //            ranges.
