@@ -64,6 +64,7 @@ class Member<Task extends PartitionTask> {
         return (task && role.backlogOf?.(task).room) ?? Number.POSITIVE_INFINITY;
       },
       isIdle: () => true,
+      hasSlowWork: true,
     });
   }
 

@@ -140,6 +140,7 @@ export class Assignment {
 
   remove(partitions: readonly TopicPartition[]): void {
     for (const { topic, partition } of partitions) this.#topics.get(topic)?.readers.delete(partition);
+    this.pauses.left(partitions);
     this.#dropRemoved();
   }
 

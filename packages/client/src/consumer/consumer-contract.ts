@@ -20,6 +20,8 @@ export interface Intake {
   bytesOf(partition: TopicPartition): number;
   /** Whether the reader could start work on further records now. Only then do blocked partitions lose their buffers. */
   isIdle(): boolean;
+  /** Whether a blocked partition continues by itself when a handler or a write ends, so that it keeps its buffer a while. */
+  readonly hasSlowWork: boolean;
 }
 
 export interface AssignedPartition extends GroupPartition {

@@ -33,7 +33,7 @@ const SILENCE_MS = 1000;
 const NOT_LEADER_BACKOFF_MS = 20;
 /** How long a preferred read replica is used before the consumer checks with the leader again (KIP-392). */
 const PREFERRED_REPLICA_TTL_MS = 5 * 60_000;
-/** How long a partition that delivers nothing keeps its buffer while an idle application lacks the memory for others. */
+/** How long a partition keeps its buffer while its records wait for slow work, although others lack the memory. */
 const BLOCKED_MS = 1000;
 
 /** The consumer's state machine, which does no I/O. It fetches from the leaders into buffers that share a budget. */
@@ -108,7 +108,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
 
   /** The partitions that may have more records, but whose leader is missing or silent. */
   unserved(now: Instant): PartitionReader[] {
-    const isSilent = ({ servedAt, awaitsMemory }: PartitionReader) => !awaitsMemory && now - servedAt > this.#silenceMs;
+    const isSilent = (reader: PartitionReader) => reader.silentMs(now) > this.#silenceMs;
     return [...this.assignment].filter((reader) => !reader.isPaused && reader.buffer.isEmpty && isSilent(reader));
   }
 
@@ -208,15 +208,11 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     const { room } = this.#sizes;
     const partitionBytes = this.#sizes.partitionBytes(this.assignment.size);
     for (const reader of this.assignment) {
+      reader.endWaitForMemory(this.#now);
       if (reader.pendingReset !== undefined) this.#locate(reader);
       this.#checkPreferredReplica(reader);
       needsMetadata ||= reader.needsLeader;
       if (!reader.isFetchable(partitionBytes)) continue;
-      if (room === 'full' || (room === 'tight' && !reader.isWanted)) {
-        reader.awaitsMemory = true;
-        continue;
-      }
-      reader.admit(this.#now);
       if (reader.backoffUntil > this.#now) {
         this.#wakeAt(reader.backoffUntil);
         continue;
@@ -233,10 +229,13 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       const link = this.#links.to(node, this.#view.brokers.get(node), this.#now);
       if (link === undefined) needsMetadata = true;
       else if (link.throttledUntil > this.#now) this.#wakeAt(link.throttledUntil);
+      else if (room === 'full' || (room === 'tight' && !reader.isWanted)) reader.awaitMemory(this.#now);
       else getOrCreate(fetchable, link, () => []).push(reader);
     }
     this.#fetchInTurn(fetchable, partitionBytes);
     if (this.#isStarved) this.#evictBlocked();
+    // An eviction, a seek or a revocation may have freed the memory for which a poll waits.
+    if (this.#isStarved && this.budget.decoding === 'next') this.#effects.push({ type: 'records' });
     if (!needsMetadata) return this.#search.found();
     const { topics } = this.assignment;
     if (this.#search.isDue(this.#now)) this.#effects.push({ type: 'refresh-metadata', topics });
@@ -246,7 +245,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   #fetchInTurn(fetchable: ReadonlyMap<FetchLink, PartitionReader[]>, partitionBytes: number): void {
     for (const [link, readers] of [...fetchable].sort(([one], [other]) => one.lastFetch - other.lastFetch)) {
       if (link.isBackpressured || link.requests.size >= FETCHES_MAX) continue;
-      if (this.#sizes.room === 'full') for (const reader of readers) reader.awaitsMemory = true;
+      if (this.#sizes.room === 'full') for (const reader of readers) reader.awaitMemory(this.#now);
       else {
         const size = this.#sizes.next(link, readers, partitionBytes);
         if (size !== undefined) this.#fetch(link, readers, partitionBytes, size);
@@ -260,29 +259,24 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     const readers = [...this.assignment];
     const awaitsFetch = readers.some((reader) => reader.isWanted && reader.awaitsMemory);
     const isIdle = this.intake?.isIdle() ?? true;
-    let hasEvicted = false;
+    const graceMs = this.intake?.hasSlowWork ? BLOCKED_MS : 0;
     for (const reader of readers) {
       if (reader.isWanted || reader.buffer.isEmpty) continue;
       const blocksDecoding = this.budget.decoding === 'blocked' && reader.buffer.hasDecoded;
       if (!blocksDecoding && !(awaitsFetch && this.#sizes.room === 'full')) continue;
       reader.blockedSince ??= this.#now;
-      const dueAt = instantAfter(isIdle ? reader.blockedSince : this.#now, BLOCKED_MS);
-      if (dueAt > this.#now) this.#wakeAt(dueAt);
-      else {
-        reader.evict();
-        hasEvicted = true;
-      }
+      const dueAt = isIdle ? instantAfter(reader.blockedSince, graceMs) : instantAfter(this.#now, BLOCKED_MS);
+      if (dueAt <= this.#now) reader.evict();
+      // After an eviction that is at once, so that the others are fetched.
+      this.#wakeAt(Math.max(dueAt, this.#now) as Instant);
     }
-    if (!hasEvicted) return;
-    this.#effects.push({ type: 'records' });
-    this.#wakeAt(this.#now);
   }
 
   /** Returns to the leader when the preferred read replica has expired, is silent, or has left the cluster. */
   #checkPreferredReplica(reader: PartitionReader): void {
-    const { preferredReplica, servedAt, awaitsMemory } = reader;
+    const { preferredReplica } = reader;
     if (preferredReplica === undefined) return;
-    const isSilent = !awaitsMemory && this.#now - servedAt > this.#silenceMs;
+    const isSilent = reader.silentMs(this.#now) > this.#silenceMs;
     if (isSilent || !this.#view.brokers.has(preferredReplica.node)) this.#fallBackToLeader(reader);
     else if (this.#now >= preferredReplica.until) reader.clearPreferredReplica();
   }

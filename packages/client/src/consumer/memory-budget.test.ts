@@ -66,7 +66,10 @@ describe.each([
   const fetchBufferBytes = 4 * MiB;
 
   test.each(['partition', 'key'] as const)('stays within the budget under a run by %s', async (by) => {
-    const { world, until, brokers, consumer, see, isRead, storedBytes } = startBacklog({ ...shape, keyOf: () => 'one' });
+    const { world, until, brokers, consumer, see, isRead, storedBytes } = startBacklog({
+      ...shape,
+      keyOf: () => 'one',
+    });
     const before = bufferBytes();
     let handled = 0;
     let peak = 0;
@@ -184,4 +187,40 @@ test('the smallest budget delivers batches of any size, also through a codec', a
       expect(record.value).toHaveLength(compressed.valueBytes);
       see(record);
     }
+});
+
+test('a poll that waits for memory continues when a seek frees it', async () => {
+  const { world, consumer, until } = startBacklog({ partitions: 2, batches: 1, records: 1000, valueBytes: 1 });
+  const reader = consumer({ fetchBufferBytes: MiB, maxPollRecords: 1 });
+  const started: number[] = [];
+  const handle = ({ partition }: ConsumerRecord) => {
+    started.push(partition);
+    return never();
+  };
+  void reader.run({ concurrency: 2, handle });
+  await until(() => started.length === 1 && reader.lag() !== undefined);
+  reader.seek({ topic: 'web', partition: started[0]! }, 'end');
+  await world.until(() => started.length === 2);
+});
+
+test('short polls find the records of all partitions, although each is paused after its first', async () => {
+  const { world, consumer } = startBacklog({ partitions: 20, batches: 1, records: 1000, valueBytes: 1 });
+  const reader = consumer({ fetchBufferBytes: MiB, maxPollRecords: 1 });
+  for (let polls = 0; polls < 20; polls++) {
+    const records = await world.settle(reader.poll({ timeoutMs: 200 }));
+    expect(records).toHaveLength(1);
+    reader.pause(records);
+  }
+});
+
+test('a backlog does not hide a broker that is down', async () => {
+  const { world, brokers, consumer, logs } = startBacklog(plain);
+  const reader = consumer({ fetchBufferBytes: MiB, maxPollRecords: 10 });
+  brokers.kill(3);
+  for (let polls = 0; polls < 100; polls++) {
+    await world.settle(reader.poll());
+    await world.sleep(100);
+  }
+  const lost = logs.flatMap(({ leader }, partition) => (leader === 3 ? [{ topic: 'web', partition }] : []));
+  expect(reader.unserved).toEqual(lost);
 });

@@ -56,6 +56,7 @@ interface OrderedQueue {
 
 /** Calls `handle` for many records concurrently, but in order within a partition or key. */
 export class ParallelRun implements Intake {
+  readonly hasSlowWork = true;
   readonly #source: WorkSource;
   readonly #options: ParallelRunOptions;
   readonly #backlogs: Backlogs;

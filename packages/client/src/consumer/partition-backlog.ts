@@ -24,7 +24,7 @@ export class PartitionBacklog {
   /** The number of this partition's queues (one per key, or one in all) whose next record could start now. */
   ready = 0;
   /** The last poll could take nothing of it. */
-  isRefused = false;
+  isDeclined = false;
 }
 
 /**
@@ -42,7 +42,7 @@ export class Backlogs {
   readonly #backlogs = new PartitionMap<PartitionBacklog>();
   #count = 0;
   #bytes = 0;
-  /** A poll was refused a partition that was within its own limits. `isBusy`: the run had no use for it then. */
+  /** A poll could take nothing of a partition that was within its own limits. `isBusy`: the run had no use for it then. */
   #shortage: { isBusy: boolean } | undefined;
 
   constructor(limits: BacklogLimits, mayGrow: boolean, isIdle: () => boolean) {
@@ -84,7 +84,7 @@ export class Backlogs {
   takeBytes(backlog: PartitionBacklog): number {
     const own = this.#ownRoom(backlog);
     const bytes = Math.min(own, this.#sharedRoom(backlog));
-    backlog.isRefused = bytes === 0;
+    backlog.isDeclined = bytes === 0;
     if (own > 0 && bytes === 0) {
       this.#shortage ??= { isBusy: false };
       this.#shortage.isBusy ||= !this.#isIdle();
@@ -92,14 +92,14 @@ export class Backlogs {
     return bytes;
   }
 
-  /** Whether a poll could now take what it was refused, of this or another partition. It returns true once each time. */
+  /** Whether this or another partition has room again after a poll found none. It returns true once each time. */
   hasRegainedSpace(backlog: PartitionBacklog): boolean {
     const shortage = this.#shortage;
     if (shortage !== undefined && (this.#hasCommonRoom || (shortage.isBusy && this.#isIdle()))) {
       this.#shortage = undefined;
       return true;
     }
-    if (!backlog.isRefused || this.#ownRoom(backlog) === 0) return false;
+    if (!backlog.isDeclined || this.#ownRoom(backlog) === 0) return false;
     // This notes a shortage, if that is now the only obstacle.
     return this.takeBytes(backlog) > 0;
   }

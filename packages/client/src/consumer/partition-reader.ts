@@ -59,8 +59,6 @@ export class PartitionReader implements TopicPartition {
   isDeclined = false;
   /** Since when it has delivered nothing of its buffer while other partitions were short of memory. */
   blockedSince: Instant | undefined;
-  /** Only the memory budget keeps it from being fetched. */
-  awaitsMemory = false;
   /** The correlation id of the last fetch that returned records. The lowest comes first in a fetch, and so is served. */
   lastFilled = 0;
   /** The position to look up with ListOffsets. Undefined when the position is known. */
@@ -75,6 +73,7 @@ export class PartitionReader implements TopicPartition {
   lastSeek: StartingPoint | undefined;
   #position = 0 as Offset;
   #fetchOffset = 0 as Offset;
+  #awaitsMemorySince: Instant | undefined;
   #lastEpoch = -1;
   /** What `#lastEpoch` was when the buffer was last cleared. */
   #startEpoch = -1;
@@ -186,10 +185,26 @@ export class PartitionReader implements TopicPartition {
     return settled && this.buffer.bytes < bufferBytes;
   }
 
-  /** Called when the budget admits a fetch. The time that the partition has waited for it says nothing about the broker. */
-  admit(now: Instant): void {
-    if (this.awaitsMemory) this.servedAt = Math.max(this.servedAt, now) as Instant;
-    this.awaitsMemory = false;
+  /** Whether only the memory budget keeps it from being fetched. */
+  get awaitsMemory(): boolean {
+    return this.#awaitsMemorySince !== undefined;
+  }
+
+  /** The time since a fetch last succeeded, without the waits for memory, which say nothing about the broker. */
+  silentMs(now: Instant): number {
+    return (this.#awaitsMemorySince ?? now) - this.servedAt;
+  }
+
+  awaitMemory(now: Instant): void {
+    this.#awaitsMemorySince = now;
+    // A partition is not fetched while its buffer is full either, so its last fetch may be long ago, or may not exist.
+    if (!this.buffer.isEmpty || this.servedAt === Number.NEGATIVE_INFINITY) this.servedAt = now;
+  }
+
+  endWaitForMemory(now: Instant): void {
+    if (this.#awaitsMemorySince === undefined) return;
+    this.servedAt = (this.servedAt + now - this.#awaitsMemorySince) as Instant;
+    this.#awaitsMemorySince = undefined;
   }
 
   startFetch(request: number): void {

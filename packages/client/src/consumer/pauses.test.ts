@@ -55,6 +55,18 @@ test('a partition that has moved to another member is not paused when it returns
   expect(await delivering(world, first)).toEqual([0, 1]);
 });
 
+test('a partition that was paused during its revocation is not paused when it returns', async () => {
+  const { world, join, write } = await startGroup(2, 0);
+  const first: Consumer = join({ onRevoked: () => first.pause(first.assignment) });
+  const second = join();
+  await delivering(world, first);
+  await delivering(world, second);
+  first.resume(first.assignment);
+  await world.settle(second.close());
+  await write(0, 2);
+  expect(await delivering(world, first)).toEqual([0, 1]);
+});
+
 test.each([{ partition: '0' }, { partitions: 0 }, { partitions: [-1] }, { partition: 0, partitions: [1] }])(
   'pause() rejects %j',
   async (fields) => {

@@ -52,14 +52,20 @@ export class Pauses {
     this.set(this.#owned, false);
   }
 
-  /**
-   * Called with the result of a rebalance. It forgets the partitions that have moved to other members, because the
-   * application no longer finds them in its assignment, and so would never resume them.
-   */
+  /** Called with the result of a rebalance, or with nothing when the member has lost its partitions. */
   rebalanced(assigned: readonly TopicPartition[]): void {
-    const kept = new Set(assigned.map(partitionName));
-    for (const owned of this.#owned)
-      if (!kept.has(partitionName(owned))) this.#topics.get(owned.topic)?.partitions.delete(owned.partition);
+    const before = this.#owned;
     this.#owned = assigned;
+    this.left(before);
+  }
+
+  /**
+   * Forgets those of the partitions that have moved to other members, because the application no longer finds them in its
+   * assignment, and so would never resume them. It may pause them until their revocation ends, so call it then too.
+   */
+  left(partitions: readonly TopicPartition[]): void {
+    const kept = new Set(this.#owned.map(partitionName));
+    for (const each of partitions)
+      if (!kept.has(partitionName(each))) this.#topics.get(each.topic)?.partitions.delete(each.partition);
   }
 }

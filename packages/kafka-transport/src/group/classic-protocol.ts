@@ -139,7 +139,7 @@ export class ClassicProtocol implements GroupProtocol {
     const { sessionTimeoutMs, heartbeatIntervalMs } = this.#settings.subscription.classic!;
     const heartbeatMs = Math.min(heartbeatIntervalMs, Math.ceil(sessionTimeoutMs / 2));
     const memberEpoch = this.#generation;
-    if (this.#state === 'revoking') return { memberEpoch, heartbeatMs, assignment: [] };
+    if (this.#state === 'revoking') return { memberEpoch, heartbeatMs, assignment: [], rejoins: true };
     if (this.#state !== 'stable') return { memberEpoch, heartbeatMs: REJOIN_BACKOFF_MS, assignment: undefined };
     const { topics } = this.#parts;
     const unknown = this.#assigned.map(({ topic }) => topic).filter((topic) => topics.idOf(topic) === undefined);

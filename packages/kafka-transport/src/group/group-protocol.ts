@@ -21,6 +21,8 @@ export type HeartbeatResult =
       readonly heartbeatMs: number;
       /** The whole current assignment, or undefined while it is unknown. */
       readonly assignment: Assignment | undefined;
+      /** The member gives up its partitions to join again, and may get them back. */
+      readonly rejoins?: true;
     };
 
 /** One of Kafka's two protocols for consumer groups, driven by the heartbeats of the SDK. */

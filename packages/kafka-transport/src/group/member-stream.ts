@@ -108,7 +108,7 @@ export class MemberStream implements StreamServer<MemberRequest> {
     if (result.error !== undefined) return MemberResponse.create({ heartbeat, message: '', ...result });
     const { assignment: topics, ...rest } = result;
     const state = { ...rest, assignor: member!.settings.subscription.assignor };
-    const key = topics && assignmentKey(topics);
+    const key = topics && (rest.rejoins ? 'rejoins' : assignmentKey(topics));
     if (topics === undefined || key === this.#delivered) return MemberResponse.create({ heartbeat, ...state });
     this.#delivered = key;
     return MemberResponse.create({ heartbeat, ...state, assignment: { topics } });

@@ -24,6 +24,7 @@ export class Assignment {
   readonly #revocations: (() => void)[] = [];
   /** The tasks have enough input to work on, so a poll takes no more. */
   #isSaturated = false;
+  #isBusy = false;
   #isClosed = false;
 
   constructor(parts: RunParts) {
@@ -46,7 +47,8 @@ export class Assignment {
     this.consumer.on('recovered', (event) => reporter.forward('recovered', event));
     libraryConsumerOf(this.consumer).limitPolls({
       bytesOf: () => (this.#isSaturated ? 0 : Number.POSITIVE_INFINITY),
-      isIdle: () => !this.#isSaturated,
+      isIdle: () => !this.#isBusy,
+      hasSlowWork: false,
     });
     const share = () => 1 / Math.max([...this.#tasks.values()].filter(({ phase }) => phase === 'restoring').length, 1);
     this.#host = { ...parts, consumer: this.consumer, share };
@@ -91,6 +93,7 @@ export class Assignment {
     const inputs = this.running.flatMap((task) => [...task.inputs.values()]);
     for (const input of inputs) this.#throttle(input);
     const waitingBytes = inputs.reduce((sum, input) => sum + input.waitingBytes, 0);
+    this.#isBusy = isBusy;
     this.#isSaturated = isBusy && waitingBytes >= sharesOf(configuration['fetch.buffer.bytes']).backlog;
     const records = await consumer.poll({ timeoutMs, signal: ending }).catch((error) => this.#recover(error));
     for (const record of records) this.#tasks.get(record.partition)?.running?.inputs.get(record.topic)?.add(record);

@@ -1740,6 +1740,8 @@ export interface MemberResponse {
   errors: MemberOffsetError[];
   /** confirms the requested assignor in each heartbeat response and push without an error */
   assignor: string;
+  /** the assignment is empty only until a classic group has rebalanced; no broker sets it */
+  rejoins: boolean;
 }
 export const MemberResponse = message<MemberResponse>('MemberResponse', [
   [1, 'heartbeat', 'int64'],
@@ -1751,6 +1753,7 @@ export const MemberResponse = message<MemberResponse>('MemberResponse', [
   [7, 'commit', 'int64'],
   [8, 'errors', MemberOffsetError, 'repeated'],
   [9, 'assignor', 'string'],
+  [10, 'rejoins', 'bool'],
 ]);
 
 export interface CommittedRequest {

@@ -38,8 +38,8 @@ export interface MemberOptions {
   readonly subscription: { readonly topics: readonly string[]; readonly pattern: string } | undefined;
   /** The partitions that the member owns, including those that it is still taking over or revoking. */
   readonly held: () => Iterable<GroupPartition>;
-  /** Called with each new assignment. */
-  readonly assigned: (partitions: readonly GroupPartition[]) => void;
+  /** Called with each new assignment. With `rejoins` it is empty only until a classic group has rebalanced. */
+  readonly assigned: (partitions: readonly GroupPartition[], rejoins: boolean) => void;
   /** Called when the member was fenced, so others may own its partitions. It rejoins automatically. */
   readonly lost: () => void;
   /** Called after a fatal error. The member stays out of the group until `join` is called again. */
@@ -364,6 +364,7 @@ export class GroupMember {
         response.assignment.topics.flatMap(({ topic, topicId, partitions }) =>
           partitions.map((partition) => ({ topic, topicId: Buffer.from(topicId), partition })),
         ),
+        response.rejoins,
       );
     if (response.assignment !== undefined || !isHeartbeatResponse || this.#hasChanges) this.changed();
     else if (!this.#waitsForHeartbeat) this.#after(this.#heartbeatMs, () => this.#heartbeat());

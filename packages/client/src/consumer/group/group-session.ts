@@ -85,9 +85,8 @@ export class GroupSession {
     this.#member = new GroupMember(parts, this.#coordinator, {
       subscription: joins ? { topics, pattern } : undefined,
       held: () => this.held,
-      assigned: (assigned) => {
-        // On Kafka, a classic group begins each rebalance with an empty assignment.
-        if (assigned.length > 0 || !parts.ports.isKafka) consumer.handle({ type: 'rebalanced', partitions: assigned });
+      assigned: (assigned, rejoins) => {
+        if (!rejoins) consumer.handle({ type: 'rebalanced', partitions: assigned });
         this.#assign(assigned);
       },
       lost: () => this.#lose(),
@@ -391,6 +390,7 @@ export class GroupSession {
     const lost = this.#dropAll();
     if (lost.length === 0) return;
     this.#consumer.reporter.rebalanced('lost', lost);
+    this.#consumer.handle({ type: 'rebalanced', partitions: [] });
     this.#unassign(lost);
     void this.#hooks.call(this.#options.onLost, known);
   }

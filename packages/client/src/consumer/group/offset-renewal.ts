@@ -91,8 +91,8 @@ export class OffsetRenewal {
   }
 
   /** Renews all offsets before the consumer closes. */
-  renewAll(): Promise<void> {
-    return this.renew([...this.#options.held], CLOSING_MS);
+  async renewAll(): Promise<void> {
+    await within(this.#parts.ports, CLOSING_MS, this.renew([...this.#options.held], CLOSING_MS));
   }
 
   /** Called when a transactional run begins, or a transaction commits offsets of a consumer that is not a member. */
