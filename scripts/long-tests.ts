@@ -16,20 +16,24 @@ export const longTests: readonly string[] = [
   ...filesIn('test/integration/authentication', 'grpc-port'),
   ...filesIn(
     'test/integration/cli',
-    `balance cluster-gone doctor-bundle drill examples log-level machines nodes open-transaction recover server-flags throttle
+    `balance cluster-gone doctor-bundle drill examples groups log-level machines nodes open-transaction recover server-flags throttle
     typed-input unfit-settings unmatchable unreachable-brokers up-grows up-schema-registry up-settings`,
   ),
   ...filesIn('test/integration/client', 'blocked-worker examples killed-worker schema-registry transactional-run'),
   ...filesIn('test/integration/connectors', 'examples guards outbox-redrive slot snapshot'),
   ...filesIn('test/integration/docs', 'first-programs processing-tutorial'),
-  ...filesIn('test/integration/founding', 'growing joining'),
+  ...filesIn('test/integration/founding', 'founding growing joining'),
   ...filesIn('test/integration/handover', 'older-nodes planned-changes'),
   ...filesIn('test/integration/http', 'built-in-registry unread-responses'),
   ...filesIn('test/integration/limits', 'limits'),
-  ...filesIn('test/integration/log-dirs', 'bad-input cluster returning-disk'),
-  ...filesIn('test/integration/mirroring', 'bad-input completeness copy patterns permissions selection verify'),
+  ...filesIn('test/integration/log-dirs', 'bad-input cluster recovery returning-disk'),
+  ...filesIn(
+    'test/integration/mirroring',
+    'bad-input completeness copy migration patterns permissions selection verify',
+  ),
+  ...filesIn('test/integration/processing', 'run'),
   ...filesIn('test/integration/queues', 'authorization scenarios selected-redrive'),
-  ...filesIn('test/integration/quorum', 'decommission roll'),
+  ...filesIn('test/integration/quorum', 'decommission roll voter-changes'),
   ...filesIn(
     'test/integration/schemas',
     'command-access command-check command-copy disasters listener-worker protobuf-descriptors',
@@ -40,7 +44,7 @@ export const longTests: readonly string[] = [
     'test/integration/tiering',
     'bucket-drill hanging-mount long-history purge readers reassign-denied restore-all secured-store store-settings',
   ),
-  ...filesIn('test/integration/tls', 'default-timeouts recovery'),
+  ...filesIn('test/integration/tls', 'default-timeouts nodes recovery'),
   ...filesIn('test/kubernetes', 'alerts examples rendered-nodes templates upgrade'),
   ...filesIn(
     'test/released',
