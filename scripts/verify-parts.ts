@@ -32,6 +32,7 @@ export function verifyParts(freshSeed: string, isSoak: boolean): Part[] {
     ...['processing', 'registry', 'connectors'].map((profile) => preset(profile, 2, 100)),
     preset('everything', 2, 50),
     preset('disaster', 2, 50),
+    part('sim', 'sim --profile disaster --seeds 1 --start 1'),
     // The swarm has these features too, but each only in half of its seeds.
     ...size([], ['resizing', 'transactional-run']).map((profile) => preset(profile, 0, 100)),
     ...size([], ['log-dirs', 'mirror', 'queue', 'tiered']).map((profile) => preset(profile, 0, 50)),
