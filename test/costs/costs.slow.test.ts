@@ -202,7 +202,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
   });
 
   test('of idle partitions, in messages, timers and descriptors', async () => {
-    await sdk.admin.createTopic({ name: 'few', partitions: 3 }); // each node follows both others
+    await nodes.propagated(sdk.admin.createTopic({ name: 'few', partitions: 3 })); // each node follows both others
     const few = await idleSecond();
     expectAll([few], ({ messages }) => messages, {
       'Controller/Heartbeat': [12, 'three brokers, twice a second, and the responses'],
@@ -217,7 +217,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
       ],
     });
 
-    await sdk.admin.createTopic({ name: 'many', partitions: IDLE });
+    await nodes.propagated(sdk.admin.createTopic({ name: 'many', partitions: IDLE }));
     expectAll([await idleSecond()], perPartition(IDLE, few), {}); // a partition without records costs only memory
 
     const producer = sdk.producer({ acks: 'all' });
@@ -265,11 +265,11 @@ function copies(bytes: number): (spent: Spent) => Counts {
 }
 
 function newTopic(replicas: number[]): Promise<CountedTopic> {
-  return CountedTopic.create(sdk, peer, `topic-${++topics}`, replicas);
+  return nodes.propagated(CountedTopic.create(sdk, peer, `topic-${++topics}`, replicas));
 }
 
 function newEverydayTopic(partitions: number): Promise<EverydayTopic> {
-  return EverydayTopic.create(sdk, peer, `topic-${++topics}`, partitions);
+  return nodes.propagated(EverydayTopic.create(sdk, peer, `topic-${++topics}`, partitions));
 }
 
 /** The average cost of producing one record to each partition, and of fetching those records. */

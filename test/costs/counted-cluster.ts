@@ -1,5 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
+import { setTimeout } from 'node:timers/promises';
 import type { Commands } from './inside/main.ts';
 
 type Result<Name extends keyof Commands> = Awaited<ReturnType<Commands[Name]>>;
@@ -36,6 +37,16 @@ export class CountedCluster {
     await this.command('take');
     await action();
     return await this.command('take', awaited);
+  }
+
+  /**
+   * Waits for a change of the metadata, and lets whole seconds pass while it is pending. A node that applies the change
+   * after it has sent its next fetch reports that only when the fetch expires, which a stopped clock would prevent.
+   */
+  async propagated<Value>(change: Promise<Value>): Promise<Value> {
+    const isPending = () => Promise.race([change.then(() => false), setTimeout(1000, true, { ref: false })]);
+    while (await isPending()) await this.command('advance', 1000);
+    return await change;
   }
 
   async stop(): Promise<void> {
