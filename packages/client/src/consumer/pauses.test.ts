@@ -67,6 +67,17 @@ test('a partition that was paused during its revocation is not paused when it re
   expect(await delivering(world, first)).toEqual([0, 1]);
 });
 
+test('a named partition stays paused when its topic is created again', async () => {
+  const { world, brokers, join, write } = await startGroup(2, 0, { metadataMaxAgeMs: 1000 });
+  const consumer = join({ topics: [], assignments: [0, 1].map((partition) => ({ topic: 'web', partition })) });
+  await delivering(world, consumer);
+  consumer.pause([{ topic: 'web', partition: 0 }]);
+  brokers.create('web', 2);
+  await world.sleep(3000);
+  await write(0, 2);
+  expect(await delivering(world, consumer)).toEqual([1]);
+});
+
 test.each([{ partition: '0' }, { partitions: 0 }, { partitions: [-1] }, { partition: 0, partitions: [1] }])(
   'pause() rejects %j',
   async (fields) => {

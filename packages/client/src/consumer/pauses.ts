@@ -24,8 +24,8 @@ interface TopicPauses {
 export class Pauses {
   #all = false;
   readonly #topics = new Map<string, TopicPauses>();
-  /** The partitions that the group has assigned and not moved away since. */
-  #owned: readonly TopicPartition[] = [];
+  /** The result of the last rebalance. A consumer that names its partitions has none, and they never move. */
+  #owned: readonly TopicPartition[] | undefined;
 
   has({ topic, partition }: TopicPartition): boolean {
     const pauses = this.#topics.get(topic);
@@ -49,12 +49,12 @@ export class Pauses {
 
   /** Resumes the partitions that the member has given up for a rebalance, and may get back. */
   resumeOwned(): void {
-    this.set(this.#owned, false);
+    this.set(this.#owned ?? [], false);
   }
 
   /** Called with the result of a rebalance, or with nothing when the member has lost its partitions. */
   rebalanced(assigned: readonly TopicPartition[]): void {
-    const before = this.#owned;
+    const before = this.#owned ?? [];
     this.#owned = assigned;
     this.left(before);
   }
@@ -64,6 +64,7 @@ export class Pauses {
    * assignment, and so would never resume them. It may pause them until their revocation ends, so call it then too.
    */
   left(partitions: readonly TopicPartition[]): void {
+    if (this.#owned === undefined) return;
     const kept = new Set(this.#owned.map(partitionName));
     for (const each of partitions)
       if (!kept.has(partitionName(each))) this.#topics.get(each.topic)?.partitions.delete(each.partition);

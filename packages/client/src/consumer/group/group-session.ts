@@ -390,7 +390,7 @@ export class GroupSession {
     const lost = this.#dropAll();
     if (lost.length === 0) return;
     this.#consumer.reporter.rebalanced('lost', lost);
-    this.#consumer.handle({ type: 'rebalanced', partitions: [] });
+    if (this.#options.partitions.length === 0) this.#consumer.handle({ type: 'rebalanced', partitions: [] });
     this.#unassign(lost);
     void this.#hooks.call(this.#options.onLost, known);
   }
