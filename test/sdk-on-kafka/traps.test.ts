@@ -312,7 +312,8 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     expect(expiresAt.getFullYear() - new Date().getFullYear()).toBeGreaterThan(90);
   });
 
-  test('a group continues where a power loss has cut the log below its committed offset', async () => {
+  // A single broker of 3.9 restarts in the same leader epoch, so nothing shows a client the cut.
+  test.skipIf(version === '3.9.1')('a group continues where a power loss has cut its log', async () => {
     const { client, name } = await start();
     const segment = join(kafka.logDirectory, `${name}-0`, '00000000000000000000.log');
     const send = async (values: string) => {
