@@ -397,7 +397,7 @@ test("outputs that fit the topic's max.message.bytes are written, although batch
 describe('when the topic is created again before the offsets of its last records are committed', () => {
   const fresh = Array.from({ length: 12 }, (_, index) => `new ${index}`);
 
-  /** `recreate` resolves when the consumer has fetched from the new topic. */
+  /** `recreate` resolves when the consumer has moved to the beginning of the new topic. */
   async function startRecreating(own: (name: string) => Partial<ConsumerOptions> = (name) => ({ topics: [name] })) {
     const pipeline = await start();
     const { name, client, subscription } = pipeline;
@@ -406,7 +406,7 @@ describe('when the topic is created again before the offsets of its last records
       await client.admin.deleteTopics([name]);
       await client.admin.createTopic({ name });
       await (await cluster.client()).producer().sendMany(fresh.map((value) => ({ topic: name, value })));
-      await until('the consumer has seen the new topic', () => consumer.lag() !== undefined && consumer.lag()! >= 12);
+      await until('the consumer has seen the new topic', () => consumer.position({ topic: name, partition: 0 }) === 0);
     };
     // An earlier transaction may have committed the records before the last one.
     const newOutputs = async () => (await pipeline.results(12))[0].filter((value) => !without('7').includes(value));
