@@ -202,6 +202,7 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
   });
 
   test('of idle partitions, in messages, timers and descriptors', async () => {
+    await nodes.command('advance', 20_000); // the timers of earlier tests must not end between two samples
     await nodes.propagated(sdk.admin.createTopic({ name: 'few', partitions: 3 })); // each node follows both others
     const few = await idleSecond();
     expectAll([few], ({ messages }) => messages, {
