@@ -806,7 +806,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
 
   /**
    * Stops delivering records until {@link Consumer.resume}. The partitions stay assigned, and stay paused through a
-   * rebalance unless they move to another member or are lost. A partition may be paused before it is assigned.
+   * rebalance unless they move to another member, or their member loses them. A pause may precede the assignment.
    *
    * @param partitions Each is `{ topic, partition }`, `{ topic, partitions }`, or `{ topic }` for a whole topic. Defaults
    *   to all topics.
