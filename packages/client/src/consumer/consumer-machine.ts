@@ -229,7 +229,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
       const link = this.#links.to(node, this.#view.brokers.get(node), this.#now);
       if (link === undefined) needsMetadata = true;
       else if (link.throttledUntil > this.#now) this.#wakeAt(link.throttledUntil);
-      else if (room === 'full' || (room === 'tight' && !reader.isWanted)) reader.awaitMemory(this.#now);
+      else if (room === 'full' || (room === 'tight' && reader.isSetAside)) reader.awaitMemory(this.#now);
       else getOrCreate(fetchable, link, () => []).push(reader);
     }
     this.#fetchInTurn(fetchable, partitionBytes);

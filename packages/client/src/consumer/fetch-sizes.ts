@@ -29,7 +29,7 @@ export class FetchSizes {
     this.#links = links;
   }
 
-  /** `spare`: even partitions that deliver nothing may be fetched. `tight`: only the others may. `full`: none may. */
+  /** `spare`: even partitions that are set aside may be fetched. `tight`: only the others may. `full`: none may. */
   get room(): 'spare' | 'tight' | 'full' {
     const limit = this.#budget.limits.fetched;
     let used = this.#budget.fetched.bytes;

@@ -74,6 +74,8 @@ export class PartitionReader implements TopicPartition {
   #position = 0 as Offset;
   #fetchOffset = 0 as Offset;
   #awaitsMemorySince: Instant | undefined;
+  /** It has lost its buffer to other partitions, and has delivered nothing since. */
+  #wasEvicted = false;
   #lastEpoch = -1;
   /** What `#lastEpoch` was when the buffer was last cleared. */
   #startEpoch = -1;
@@ -103,6 +105,11 @@ export class PartitionReader implements TopicPartition {
   /** Whether the application takes its records. */
   get isWanted(): boolean {
     return this.#isDelivering && !this.isDeclined;
+  }
+
+  /** Whether it is fetched only while the budget has memory to spare. A busy application declines all its partitions. */
+  get isSetAside(): boolean {
+    return !this.#isDelivering || (this.isDeclined && this.#wasEvicted);
   }
 
   get #isDelivering(): boolean {
@@ -161,6 +168,7 @@ export class PartitionReader implements TopicPartition {
 
   /** Frees the buffer. The next fetch begins at the position, and still reveals a log truncation below it. */
   evict(): void {
+    this.#wasEvicted = true;
     this.#goTo(this.#position, this.buffer.takenEpoch ?? this.#startEpoch);
   }
 
@@ -260,6 +268,7 @@ export class PartitionReader implements TopicPartition {
   take(maxRecords: number, into: ConsumerRecord[], allowance: Allowance): void {
     if (!this.#isDelivering || this.buffer.isEmpty) return;
     this.blockedSince = undefined;
+    this.#wasEvicted = false;
     this.#position = this.buffer.take(this.#position, maxRecords, into, allowance);
   }
 
