@@ -165,8 +165,12 @@ export class TransactionalRun implements Run {
   async #commitPositions(): Promise<void> {
     if (this.#isWriting || this.#isAbandoned) return;
     const { automatic, renewal } = this.#session;
-    const flushed = automatic.flushTransactions().then(() => renewal.flushTransactions());
-    if ((await withinShutdown(this.#host.ports, this.#signal, flushed)) !== 'late') return;
+    let isConfirmed = false;
+    const flushed = automatic.flushTransactions().then(() => {
+      isConfirmed = true;
+      return renewal.flushTransactions();
+    });
+    if ((await withinShutdown(this.#host.ports, this.#signal, flushed)) !== 'late' || isConfirmed) return;
     const what = `the run of ${this.#options.transactionalId} has ended before the brokers confirmed its position`;
     const hint = 'in a partition without a committed offset, the next run begins at `from` again';
     this.#host.reporter.commitFailed(new MoldauError('REQUEST_TIMED_OUT', what, { hint, isLocal: true }));
