@@ -13,6 +13,8 @@ import type { RunParts } from './run-parts.ts';
 
 /** A longer time between two fetches does not count as idle, because the process may have been paused or throttled. */
 const OBSERVED_GAP_MAX_MS = 1000;
+/** The fraction of the backlog's memory that the inputs of idle tasks share when it is used up. */
+const RESERVE_FRACTION = 1 / 2;
 
 /** The group member of a process. It turns assigned partitions into tasks, and feeds them. */
 export class Assignment {
@@ -22,8 +24,8 @@ export class Assignment {
   readonly #paused = new WeakSet<Input>();
   /** Each gives up the partitions of a revocation that waits for a commit. */
   readonly #revocations: (() => void)[] = [];
-  /** The tasks have enough input to work on, so a poll takes no more. */
-  #isSaturated = false;
+  /** The memory that the waiting records of each input may have after the next poll. */
+  #inputBytes = Number.POSITIVE_INFINITY;
   #isBusy = false;
   #isClosed = false;
 
@@ -46,7 +48,7 @@ export class Assignment {
     this.consumer.on('stalled', (event) => reporter.forward('stalled', event));
     this.consumer.on('recovered', (event) => reporter.forward('recovered', event));
     libraryConsumerOf(this.consumer).limitPolls({
-      bytesOf: () => (this.#isSaturated ? 0 : Number.POSITIVE_INFINITY),
+      bytesOf: (partition) => this.#inputBytes - (this.#inputOf(partition)?.waitingBytes ?? 0),
       isIdle: () => !this.#isBusy,
       hasSlowWork: false,
     });
@@ -84,8 +86,8 @@ export class Assignment {
   }
 
   /**
-   * Adds the next records to the inputs of the running tasks. Busy tasks get them only within the memory
-   * budget. Idle tasks always get them, because their records may wait for those of another input.
+   * Adds the next records to the inputs of the running tasks, within the memory budget. Beyond it, each input of idle tasks
+   * still gets a small share, because the records of another may wait for it.
    */
   async poll(timeoutMs: number, isBusy: boolean): Promise<void> {
     const { consumer } = this;
@@ -94,9 +96,11 @@ export class Assignment {
     for (const input of inputs) this.#throttle(input);
     const waitingBytes = inputs.reduce((sum, input) => sum + input.waitingBytes, 0);
     this.#isBusy = isBusy;
-    this.#isSaturated = isBusy && waitingBytes >= sharesOf(configuration['fetch.buffer.bytes']).backlog;
+    const { backlog } = sharesOf(configuration['fetch.buffer.bytes']);
+    const reserve = isBusy ? 0 : (backlog * RESERVE_FRACTION) / inputs.length;
+    this.#inputBytes = waitingBytes < backlog ? Number.POSITIVE_INFINITY : reserve;
     const records = await consumer.poll({ timeoutMs, signal: ending }).catch((error) => this.#recover(error));
-    for (const record of records) this.#tasks.get(record.partition)?.running?.inputs.get(record.topic)?.add(record);
+    for (const record of records) this.#inputOf(record)?.add(record);
     libraryConsumerOf(consumer).compact(() => inputs.values().flatMap((input) => input.records));
     const unserved = new Set(consumer.unserved.map(partitionName));
     for (const task of this.running) for (const input of task.inputs.values()) this.#observe(input, unserved);
@@ -129,6 +133,10 @@ export class Assignment {
     }
     this.reconcile();
     await Promise.all([this.consumer.close({ timeoutMs }), ...tasks.map(({ closed }) => closed)]);
+  }
+
+  #inputOf({ topic, partition }: TopicPartition): Input | undefined {
+    return this.#tasks.get(partition)?.running?.inputs.get(topic);
   }
 
   #observe(input: Input, unserved: ReadonlySet<string>): void {
