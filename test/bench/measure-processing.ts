@@ -6,7 +6,7 @@ import { connect } from '@moldau/client';
 import { SHORT_SESSIONS } from '../kit/client-protocol.ts';
 import { startKafkaNodes } from '../kit/clusters/apache-kafka.ts';
 import { startMoldau } from '../kit/clusters/start-moldau.ts';
-import { bundleWorker } from './bundle-worker.ts';
+import { bundleProgram } from '../kit/programs/bundle-program.ts';
 import { jobs, kills } from './processing/fault-scenarios.ts';
 import { manyKeys, restore, throughput } from './processing/peer-scenarios.ts';
 import { type BenchOptions, type Brokers, ProcessingBench, type Row } from './processing/processing-bench.ts';
@@ -39,7 +39,7 @@ export async function* measureProcessing(only: string, options: BenchOptions): A
   const unknown = names.find((name) => !all.includes(name));
   if (unknown !== undefined) throw new Error(`processing has no scenario named ${unknown}; use ${all.join(', ')}`);
   const directory = mkdtempSync(join(tmpdir(), 'moldau-processing-'));
-  await bundleWorker('processing', directory);
+  await bundleProgram(join(import.meta.dirname, 'processing/worker.ts'), directory);
   const failures: Error[] = [];
   for (const name of names) {
     const { run, start } = scenarios[name]!;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { ConnectWorkers } from '../../kit/connect/connect-workers.ts';
 import { debeziumConfig, debeziumJars, EVENT_ROUTER } from '../../kit/connect/debezium.ts';
-import { bundleWorker } from '../bundle-worker.ts';
+import { bundleProgram } from '../../kit/programs/bundle-program.ts';
 
 const HEAP_MB = 256;
 
@@ -38,7 +38,7 @@ export interface Contender extends AsyncDisposable {
 }
 
 export async function startSourceWorker({ directory, bootstrap }: ProcessCluster): Promise<Contender> {
-  await bundleWorker('connectors', directory);
+  await bundleProgram(join(import.meta.dirname, 'worker.ts'), directory);
   const execArgv = [`--max-old-space-size=${HEAP_MB}`, ...(process.env.WORKER_FLAGS?.split(' ') ?? [])];
   const worker = fork(join(directory, 'worker.mjs'), [bootstrap], { execArgv });
   const exited = once(worker, 'exit');

@@ -1,7 +1,10 @@
 import { randomBytes } from 'node:crypto';
+import { mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Cluster, connect } from '@moldau/client';
 import { startKafka } from '../../kit/clusters/apache-kafka.ts';
+import { bundleProgram } from '../../kit/programs/bundle-program.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import type { Scenario, ScenarioContext } from '../scenario.ts';
 
@@ -44,7 +47,8 @@ export const consumerBacklogOnKafka: Scenario = {
 
 async function measure(bootstrap: string, { scale }: ScenarioContext): Promise<string> {
   await using client = await connect({ bootstrap });
-  const program = join(import.meta.dirname, '../kit/backlog-consumer.ts');
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'moldau-backlog-'));
+  const program = await bundleProgram(join(import.meta.dirname, '../kit/backlog-consumer.ts'), directory.path);
   const consume = async (compression: 'none' | 'zstd', size: keyof typeof BACKLOGS): Promise<Peak> => {
     const topic = `${compression}-${size}`;
     // Even a scaled backlog must exceed the consumer's budget, after compression too.
@@ -53,15 +57,17 @@ async function measure(bootstrap: string, { scale }: ScenarioContext): Promise<s
     return JSON.parse(String(await runProgram(process.execPath, words, { timeoutMs: RUN_TIMEOUT_MS })));
   };
   const inMB = (bytes: number) => Math.round(bytes / MB);
+  const problems = new Set<string>();
   const compare = async (compression: 'none' | 'zstd') => {
     const [small, large] = await Promise.all([consume(compression, 'small'), consume(compression, 'large')]);
     const summary = `${compression}: ${inMB(large.slow)} MB of buffers while slow (${inMB(small.slow)} with the small backlog), ${inMB(large.fast)} afterward, ${inMB(large.resident)} resident`;
-    if (Math.max(large.slow, large.fast, small.slow, small.fast) > BUFFERS_MAX)
-      throw new Error(`too much memory; ${summary}`);
-    if (large.slow > small.slow + SAMPLING_ERROR) throw new Error(`the memory grows with the backlog; ${summary}`);
+    if (Math.max(large.slow, large.fast, small.slow, small.fast) > BUFFERS_MAX) problems.add('too much memory');
+    if (large.slow > small.slow + SAMPLING_ERROR) problems.add('the memory grows with the backlog');
     return summary;
   };
-  return (await Promise.all([compare('none'), compare('zstd')])).join('; ');
+  const summaries = await Promise.all([compare('none'), compare('zstd')]);
+  if (problems.size > 0) throw new Error([...problems, ...summaries].join('; '));
+  return summaries.join('; ');
 }
 
 /** Writes values that zstd shrinks to about a fifth, and returns their number. */

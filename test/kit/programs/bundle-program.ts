@@ -3,14 +3,15 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, stop } from 'esbuild';
 
-/** Writes `worker.mjs`, which starts without compiling TypeScript. */
-export async function bundleWorker(benchmark: 'processing' | 'connectors', directory: string): Promise<void> {
-  const packages = new URL('../../packages/', import.meta.url);
+/** Bundles a program as `worker.mjs`, which needs neither the time nor the memory to compile TypeScript. Returns its path. */
+export async function bundleProgram(program: string, directory: string): Promise<string> {
+  const packages = new URL('../../../packages/', import.meta.url);
+  const outfile = join(directory, 'worker.mjs');
   mkdirSync(join(directory, 'node_modules'));
   symlinkSync(fileURLToPath(new URL('processing/node_modules/lmdb', packages)), join(directory, 'node_modules/lmdb'));
   await build({
-    entryPoints: [join(import.meta.dirname, benchmark, 'worker.ts')],
-    outfile: join(directory, 'worker.mjs'),
+    entryPoints: [program],
+    outfile,
     bundle: true,
     platform: 'node',
     format: 'esm',
@@ -19,4 +20,5 @@ export async function bundleWorker(benchmark: 'processing' | 'connectors', direc
     define: { 'import.meta.url': JSON.stringify(new URL('records/src/native-module.ts', packages)) },
     banner: { js: "const require = process.getBuiltinModule('module').createRequire(import.meta.url);" },
   }).finally(stop);
+  return outfile;
 }
