@@ -77,6 +77,7 @@ export { PatternSyntaxError } from './text/pattern-syntax.ts';
 export { instantAfter, NEVER, runAfter, sleep, type TimePorts, watchProgress, within } from './time.ts';
 export { TimeHeap } from './time-heap.ts';
 export type { Expiring, WheelEntry } from './timing-wheel.ts';
+export { topicNameError } from './topic-name-error.ts';
 export * from './topic-partitions.ts';
 export { unlessAborted } from './unless-aborted.ts';
 export { unpooledCopy } from './unpooled-copy.ts';
