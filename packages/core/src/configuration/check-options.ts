@@ -1,7 +1,7 @@
 import { invalidCall, invalidConfig, MoldauError } from '../errors.ts';
 import { nearestName } from './nearest-name.ts';
 
-/** Maps option names of other Kafka libraries to their equivalents here. */
+/** Maps option names of other Kafka libraries and of BullMQ to their equivalents here. */
 const foreignOptions: Readonly<Record<string, string>> = {
   brokers: "bootstrap: '127.0.0.1:9092'",
   fromBeginning: "from: 'beginning'",
@@ -11,6 +11,13 @@ const foreignOptions: Readonly<Record<string, string>> = {
   partitionsConsumedConcurrently: 'concurrency',
   connectionTimeout: 'timeoutMs',
   bootstrapBrokers: "bootstrap: '127.0.0.1:9092'",
+  tz: 'timeZone',
+  pattern: 'cron',
+  repeat: 'cron',
+  every: 'cron',
+  delay: 'delayMs',
+  jobId: 'id',
+  data: 'record: { topic, value }',
 };
 
 const TLS_HINT =

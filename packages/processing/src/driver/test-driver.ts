@@ -9,7 +9,7 @@ import type {
   TypedProducerRecord,
 } from '@moldau/client';
 import { decodeRecord, encodeRecord, isPromise, sizeOf, usageError, validateRecord } from '@moldau/client/internal';
-import { checkOptions, invalidConfig, Slots } from '@moldau/core';
+import { checkOptions, invalidConfig, mistakenTime, Slots } from '@moldau/core';
 import type { JobSender } from '../jobs/scheduler.ts';
 import { checkProcessingOptions, processingOptions } from '../run/check-options.ts';
 import type { ProcessingOptions } from '../run-contract.ts';
@@ -24,7 +24,7 @@ import { MemoryTopics } from './memory-topics.ts';
 export interface TestDriverOptions extends Omit<ProcessingOptions, 'dropSteps'> {
   /** The partition count of every topic. Defaults to 1. */
   readonly partitions?: number | undefined;
-  /** The time at which the virtual clock starts. Defaults to the current time. */
+  /** The time at which the virtual clock starts, as a Date or in milliseconds. Defaults to the current time. */
   readonly now?: number | Date | undefined;
 }
 
@@ -63,6 +63,8 @@ export class TestDriver {
     const { partitions = 1, now = system.clock.wall() } = options;
     checkIntegers({ partitions }, 1, 'testDriver()');
     this.#now = Math.floor(timeOf(now, 'the `now` of testDriver()'));
+    const mistake = mistakenTime(this.#now, system.clock.wall());
+    if (mistake !== undefined) throw invalidConfig('the `now` of testDriver()', mistake);
     this.#options = { ...options, partitions };
     this.#ports = { ...system, clock: { now: system.clock.now, wall: () => this.#now as Timestamp } } as ClientPorts;
     this.#topics = new MemoryTopics(() => partitions);

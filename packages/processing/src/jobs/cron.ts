@@ -29,7 +29,7 @@ class Schedule {
     }
     try {
       if (expression.includes(':')) throw new TypeError('it has a colon'); // The library would take it for a date.
-      this.#cron = new Cron(expression.trim(), { utcOffset: 0 });
+      this.#cron = new Cron(expression.trim(), { utcOffset: 0, sloppyRanges: true }); // It allows `0/15`.
     } catch (error) {
       const what = `the cron expression ${JSON.stringify(expression)} is invalid (${(error as Error).message})`;
       throw invalidConfig(what, "write minute, hour, day, month and weekday, such as '30 9 * * MON-FRI'");

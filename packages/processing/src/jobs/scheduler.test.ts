@@ -63,9 +63,69 @@ test.each<[string, Partial<ScheduledJob>]>([
   ['in the year 1970', { at: NOW / 1000 }],
   ['it is NaN', { at: new Date('tomorrow') }],
   ['the `id` of a job', { at: NOW, id: '' }],
+  ['Amazon EventBridge', { cron: '0 12 * * ? *' }],
+  ['Amazon EventBridge', { cron: '0 12 ? * MON-FRI *' }],
+  ['Amazon EventBridge', { cron: ' 0/5  8 1 * ? 2030' }],
+  ['only for the day or the weekday', { cron: '? 12 * * *' }],
+  ['Sunday is 1 in Quartz', { cron: '0 0 12 ? * 2-6' }],
+  ['Sunday is 1 in Quartz', { cron: '0 0 12 ? * 6#3 *' }],
+  ['Sunday is 1 in Quartz', { cron: '0 0 12 ? * MON,6L' }],
+  ['"BST" is an abbreviation', { cron: '0 9 * * *', timeZone: 'BST' }],
+  ['"ist" is an abbreviation', { cron: '0 9 * * *', timeZone: 'ist' }],
+  ['use `delayMs`', { at: HOUR }],
+  ['use `delayMs`', { at: new Date(365 * 24 * HOUR) }],
+  ['use `at`', { delayMs: NOW + HOUR }],
+  ['did you mean timeZone?', { cron: '0 9 * * *', tz: 'UTC' } as object],
+  ['did you mean cron?', { pattern: '0 9 * * *' } as object],
+  ['did you mean record', { at: NOW, data: {} } as object],
+  ['may contain only letters', { at: NOW, record: { topic: 'emails:welcome', value: '' } }],
+  ['the limit is 249', { at: NOW, record: { topic: 'x'.repeat(250), value: '' } }],
   ['a topic of the scheduler', { at: NOW, record: { topic: 'jobs.tasks', value: '' } }],
 ])('an invalid job is rejected: %s', async (message, job) => {
   const { driver, schedule } = start();
   await expect(schedule('id', job)).rejects.toThrow(message);
   expect(driver.read('jobs.requests')).toEqual([]);
+});
+
+test.each<[Partial<ScheduledJob>, number]>([
+  [{ cron: '0/15 * * * *' }, 0.25],
+  [{ cron: '0 30/10 2 1/1 * ? *' }, 2.5],
+  [{ cron: '0 0 12 * * ?' }, 12],
+  [{ cron: '0 12 ? * 4' }, 12],
+  [{ cron: '0 0 12 * * 4' }, 12],
+  [{ cron: '0 0 12 ? * THU#1' }, 12],
+  [{ cron: '0 0 12 ? * 0-4' }, 12],
+  [{ cron: '0 0 12 ? * 1-7' }, 12],
+  [{ cron: '@hourly' }, 1],
+  ...Object.entries({ utc: 9, GMT: 9, CET: 8, EST: 14, PRC: 1, GB: 9, 'US/Pacific': 17, '+02:00': 7 }).map(
+    ([timeZone, hours]): [Partial<ScheduledJob>, number] => [{ cron: '0 9 * * *', timeZone }, hours],
+  ),
+  [{ at: 0 }, 0],
+  [{ at: Date.UTC(1985, 0) }, 0],
+])('the job %j is first due after %d hours', async (job, hours) => {
+  const { driver, schedule, written } = start();
+  await schedule('id', job);
+  await driver.advanceTime(hours * HOUR);
+  expect(written()).toEqual([`id ${hours}`]);
+});
+
+test('a stored job keeps running with a schedule that is now rejected', async () => {
+  const { driver, written } = start();
+  const job = { at: NOW, cron: '0 30 * * ? *', timeZone: 'BST', topic: 'mail', key: null, value: btoa('"old"') };
+  await driver.producer.send({ topic: 'jobs.requests', key: 'old', value: JSON.stringify(job) });
+  await driver.restart();
+  await driver.advanceTime(2 * HOUR);
+  expect(written()).toEqual(['old 0', 'old 0.5', 'old 1.5']);
+});
+
+test("the driver's clock may start near 0, but not at a time in another unit", async () => {
+  const jobs = scheduler('jobs');
+  for (const now of [Date.now() / 1000, new Date(Date.now() / 1000), Date.now() * 1000])
+    expect(() => testDriver(jobs, { now })).toThrow(/the `now` of testDriver.* are in the year/);
+  expect(testDriver(jobs, { now: 1_000_000 }).now).toBe(1_000_000);
+  const driver = testDriver(jobs, { now: 0 });
+  await jobs.schedule(driver.producer, { id: 'at', at: HOUR, record: { topic: mail, value: '' } });
+  await jobs.schedule(driver.producer, { id: 'delay', delayMs: HOUR, record: { topic: mail, value: '' } });
+  await driver.advanceTime(HOUR);
+  expect(driver.read(mail).map(({ timestamp }) => timestamp)).toEqual([HOUR, HOUR]);
 });

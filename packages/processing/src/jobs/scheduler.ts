@@ -9,7 +9,7 @@ import {
   text,
 } from '@moldau/client';
 import { andThen, BY_KEY, encodeRecord, libraryClientOf, sizeOf, validateRecord } from '@moldau/client/internal';
-import { checkOptions, invalidConfig, mistakenTime } from '@moldau/core';
+import { checkOptions, invalidConfig, mistakenTime, topicNameError } from '@moldau/core';
 import { checkIntegers, checkTexts } from '../runtime/argument-checks.ts';
 import { ensureTopics, PURGED } from '../runtime/internal-topics.ts';
 import type { OpenStateDirectory } from '../state/state-file.ts';
@@ -20,10 +20,13 @@ import type { Item } from '../topology/item.ts';
 import type { Plan } from '../topology/plan.ts';
 import { streamOf } from '../topology/stream.ts';
 import { planOf, Topology } from '../topology.ts';
+import { checkCronDialect, checkTimeZone } from './check-schedule.ts';
 import { nextCronTime } from './cron.ts';
 import { recordOf, type StoredJob, storedContents, storedJobs } from './stored-job.ts';
 
 const WRITING = 'writing a job';
+/** A number of milliseconds below this, ten years, is a duration rather than a time. */
+const DURATION_MAX_MS = 3650 * 86_400_000;
 
 /** Options for {@link scheduler}. They apply when its topics are created. */
 export interface SchedulerOptions {
@@ -85,7 +88,7 @@ export class Scheduler extends Topology {
   /**
    * Schedules a job, or replaces the waiting one with its id. With a producer it resolves when the job is durable.
    *
-   * @throws INVALID_CONFIG for an invalid time, cron expression or time zone, and the errors of `producer.send`.
+   * @throws INVALID_CONFIG for an invalid time, cron expression, time zone or topic name, and the errors of `producer.send`.
    */
   async schedule<To extends Topic = never>(sender: JobSender, job: ScheduledJob<To>): Promise<void> {
     checkOptions(job, { id: true, record: true, at: true, delayMs: 'number', cron: true, timeZone: true });
@@ -97,6 +100,8 @@ export class Scheduler extends Topology {
     await andThen(encodeRecord(job.record as OutgoingRecord, undefined), (record) => {
       const invalid = validateRecord(record, sizeOf(record), now, now);
       if (invalid !== undefined) throw invalid;
+      const nameError = topicNameError(record.topic);
+      if (nameError !== undefined) throw invalidConfig(`a job for ${JSON.stringify(record.topic)}`, nameError);
       checkTarget(planOf(this)!, this.#requests, record.topic);
       return this.#send(sender, id, { at, cron, timeZone, ...storedContents(record) });
     });
@@ -131,6 +136,8 @@ function firstTime({ at, delayMs, cron, timeZone }: ScheduledJob, now: number): 
     throw invalidConfig('the time of a job', 'pass exactly one of `at`, `delayMs` and `cron`');
   checkTexts({ cron, timeZone }, 'a job');
   if (cron !== undefined) {
+    checkCronDialect(cron);
+    checkTimeZone(timeZone ?? 'UTC');
     const next = nextCronTime(cron, timeZone ?? 'UTC', now);
     if (next !== undefined) return next;
     throw invalidConfig(
@@ -139,15 +146,23 @@ function firstTime({ at, delayMs, cron, timeZone }: ScheduledJob, now: number): 
     );
   }
   if (timeZone !== undefined) throw invalidConfig('a job with `timeZone` but no `cron`', 'remove the time zone');
+  // The clock of a test may start near 0, where times and durations look alike.
+  const isRealClock = now > 2 * DURATION_MAX_MS;
   if (delayMs !== undefined) {
     checkIntegers({ delayMs: typeof delayMs === 'number' ? Math.ceil(delayMs) : delayMs }, 0, 'a job');
+    if (isRealClock && Math.abs(delayMs - now) < DURATION_MAX_MS)
+      throw invalidConfig(`a job with delayMs=${delayMs}, which is decades`, 'use `at` for a time');
     return now + Math.ceil(delayMs);
   }
   try {
     const time = Math.ceil(timeOf(at, 'it'));
     const mistake = mistakenTime(time, now);
-    if (mistake === undefined) return time;
-    throw new RangeError(mistake);
+    if (mistake !== undefined) throw new RangeError(mistake);
+    if (isRealClock && time > 0 && time < DURATION_MAX_MS)
+      throw new RangeError(
+        `${time} ms are in the year ${new Date(time).getUTCFullYear()}; use \`delayMs\` for a duration`,
+      );
+    return time;
   } catch (error) {
     throw invalidConfig('the `at` of a job', (error as Error).message);
   }
