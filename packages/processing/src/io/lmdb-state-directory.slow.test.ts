@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isUsageError } from '@moldau/client/internal';
@@ -78,6 +78,14 @@ test('SIGKILL releases the lock at once, and leaves the state of one checkpoint'
 test('a file in place of the directory is rejected with a remedy', async () => {
   await expect(openStateDirectory(join(path, 'app'), '0.mdb')).rejects.toThrow('is a file');
   await expect(openStateDirectory(filePath, 'app')).rejects.toThrow(/0\.mdb.*is a file.*choose another stateDir/);
+});
+
+test.each(['~/state', '$HOME/state', '"state"', 'one,two'])('the directory %s must exist already', async (name) => {
+  const doubtful = join(path, name);
+  await expect(openStateDirectory(doubtful, 'app')).rejects.toThrow('create it first');
+  expect(readdirSync(path)).toEqual(['app']);
+  mkdirSync(doubtful, { recursive: true });
+  await (await openStateDirectory(doubtful, 'app')).close();
 });
 
 test('garbage in the lock files costs no state', async () => {

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { access, constants, mkdir, readdir, truncate } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
-import { Slots } from '@moldau/core';
+import { dirname, join, resolve, sep } from 'node:path';
+import { doubtAboutDirectory, Slots } from '@moldau/core';
 import { lockOrFindOwner } from '@moldau/core/lmdb';
 import type { OpenStateDirectory, StateDirectory, StateFile } from '../state/state-file.ts';
 import { explained, unusable } from './disk-errors.ts';
@@ -16,6 +16,8 @@ const EXTENSION = '.mdb';
 const CHECKS_MAX = 2;
 
 export const openStateDirectory: OpenStateDirectory = async (path, name) => {
+  const doubt = existsSync(path) ? undefined : doubtAboutDirectory(path.replaceAll(sep, '/'), existsSync);
+  if (doubt !== undefined) throw unusable(path, 'the stateDir is probably a mistake', doubt);
   const directory = resolve(path, fileName(name));
   try {
     await makeDirectory(directory);
