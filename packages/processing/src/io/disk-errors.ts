@@ -19,11 +19,11 @@ export function corrupt(path: string, cause: string): CorruptStateError {
   return new CorruptStateError(`${path} is corrupt: ${cause}`);
 }
 
-/** Returns false if the file system does not report its space. */
-export function isDiskFull(path: string): boolean {
+/** Whether the disk has no room for this many bytes. Returns false if the file system does not report its space. */
+export function isDiskFull(path: string, bytes = 0): boolean {
   try {
     const { blocks, bavail, bsize } = statfsSync(dirname(path));
-    return blocks > 0 && bavail * bsize < FREE_BYTES_MIN;
+    return blocks > 0 && bavail * bsize < FREE_BYTES_MIN + bytes;
   } catch {
     return false;
   }

@@ -1,10 +1,10 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isUsageError } from '@moldau/client/internal';
-import { SeededRandom, scaled } from '@moldau/test-kit';
+import { SeededRandom, scaled, WAIT } from '@moldau/test-kit';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { toBinary } from '../state/binary.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
@@ -86,6 +86,36 @@ test.each(['~/state', '$HOME/state', '"state"', 'one,two'])('the directory %s mu
   expect(readdirSync(path)).toEqual(['app']);
   mkdirSync(doubtful, { recursive: true });
   await (await openStateDirectory(doubtful, 'app')).close();
+});
+
+/** Runs a command that has a disk of 4 MB at `path`, which no other process sees. */
+function onSmallDisk(path: string, ...command: string[]) {
+  const script = 'mount -t tmpfs -o size=4m small "$0" && exec "$@"';
+  return spawnSync('unshare', ['-rm', 'sh', '-c', script, path, ...command], {
+    encoding: 'utf8',
+    timeout: WAIT.timeout,
+  });
+}
+
+test.for([100, 20_000])('a disk that fills up with values of %i bytes prints no stack', (bytes, { skip }) => {
+  skip(onSmallDisk(path, 'true').status !== 0, 'this user cannot mount a file system');
+  const program = `import { openStateDirectory } from '${new URL('./lmdb-state-directory.ts', import.meta.url)}';
+    const directory = await openStateDirectory(process.argv[1], 'app');
+    const file = await directory.open('0');
+    const entry = { value: 'x'.repeat(${bytes}), timerAt: 1 };
+    let round = 0;
+    try {
+      for (; ; round++) {
+        const entries = Array.from({ length: ${200_000 / bytes} }, (_, key) => [key + '-' + round, entry]);
+        await file.write(new Map([['a', new Map(entries)]]), String(round));
+      }
+    } catch (error) {
+      await file.close();
+      console.log(error.message, Number((await directory.open('0')).checkpoint) - round);
+    }`;
+  const { stdout, stderr } = onSmallDisk(path, process.execPath, '--input-type=module', '-e', program, path);
+  expect(stdout).toMatch(/the disk is full.* -1\n$/);
+  expect(stderr).not.toMatch(/Input\/output error|^ +at /m);
 });
 
 test('garbage in the lock files costs no state', async () => {

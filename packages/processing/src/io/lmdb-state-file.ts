@@ -6,7 +6,7 @@ import { commitFailure } from '@moldau/core/lmdb';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import type { Changes, Entry, KeyTimer, StateFile } from '../state/state-file.ts';
-import { corrupt, explained, unusable } from './disk-errors.ts';
+import { corrupt, explained, isDiskFull, unusable } from './disk-errors.ts';
 import { type Database, openDatabase, removeDatabase, STRIKES, STRIKES_MAX, sizeOf } from './lmdb-files.ts';
 import {
   ENTRY_PREFIX_BYTES,
@@ -38,6 +38,9 @@ type RowChange = readonly [rowKey: string, row?: Buffer];
 
 const CHANGES_PER_TURN = 2000;
 const KEYS_PER_SCAN = 1000;
+/** Generous bounds for the pages that the change of a row copies, and for the space of a new row per byte. */
+const COPIED_BYTES_PER_ROW = 16 * 1024;
+const SPACE_PER_BYTE = 4;
 
 export class LmdbStateFile implements StateFile {
   readonly #path: string;
@@ -178,17 +181,24 @@ export class LmdbStateFile implements StateFile {
   async #commit(rows: readonly RowChange[]): Promise<void> {
     const database = this.#database!;
     await appendFile(this.#path + STRIKES, 'x');
+    const apply = () => {
+      for (const [rowKey, row] of rows) void (row === undefined ? database.remove(rowKey) : database.put(rowKey, row));
+    };
     try {
-      await database.batch(() => {
-        for (const [rowKey, row] of rows)
-          void (row === undefined ? database.remove(rowKey) : database.put(rowKey, row));
-      });
+      // lmdb prints the stack of a failure in its thread. So a write that may not fit blocks the event loop instead.
+      if (isDiskFull(this.#path, this.#growthMax(rows))) database.transactionSync(apply);
+      else await database.batch(apply);
       database.resetReadTxn();
     } catch (error) {
       throw await commitFailure(error as Error);
     } finally {
       if (this.#corruption === undefined) await rm(this.#path + STRIKES, { force: true });
     }
+  }
+
+  #growthMax(rows: readonly RowChange[]): number {
+    const added = rows.reduce((sum, [rowKey, row]) => sum + rowKey.length + (row?.length ?? 0), 0);
+    return Math.min(this.bytes, rows.length * COPIED_BYTES_PER_ROW) + added * SPACE_PER_BYTE;
   }
 
   /** Runs after all earlier changes. */
