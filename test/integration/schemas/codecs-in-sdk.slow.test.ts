@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { type Topic, text, topic } from '@moldau/client';
+import { bytes, json, nullable, type Topic, text, topic } from '@moldau/client';
 import { openTable, scheduler, testDriver, topology } from '@moldau/processing';
 import { schemaRegistry } from '@moldau/schemas';
 import { startCluster } from '@moldau/testing';
@@ -291,6 +291,15 @@ describe('moldau/processing', () => {
     expect(join(keyed('a', 'same'), keyed('b', 'other'))).toThrow('different key schemas');
     expect(join(keyed('a', 'same'), keyed('b', 'same'))).not.toThrow();
     expect(join(keyed('a', 'same', 'header'), keyed('b', 'other', 'header'))).not.toThrow();
+
+    const plain = (key: Topic['key']) => topic('plain', { key, value: text }) as Topic;
+    for (const key of [text, json(), nullable(text), nullable(json(z.string()))]) {
+      expect(join(plain(key), keyed('b', 'same'))).toThrow('begin with a schema id');
+      expect(join(keyed('a', 'same'), plain(key))).toThrow('begin with a schema id');
+      expect(join(plain(key), keyed('b', 'same', 'header'))).not.toThrow();
+    }
+    // These codecs may read and write the prefix themselves.
+    for (const key of [bytes, nullable(bytes), { ...text }]) expect(join(plain(key), keyed('b', 'same'))).not.toThrow();
   });
 
   test('a scheduled job keeps its prefix and its header', async () => {

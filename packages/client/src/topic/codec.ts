@@ -62,6 +62,13 @@ export const text: Codec<string> = {
   },
 };
 
+const textCodecs = new WeakSet<object>([text]);
+
+/** Whether the codec is `text` or `json()`, also within `nullable`. What those write never begins with a schema id. */
+export function isTextCodec(codec: object): boolean {
+  return textCodecs.has(codec);
+}
+
 /** The codec that leaves bytes as they are. Producers may also pass a string. */
 export const bytes: Codec<Buffer, string | Uint8Array> = {
   encode(value) {
@@ -99,7 +106,7 @@ export function json<Value = unknown, Input = Value>(
 ): Codec<Value, Input> {
   checkJsonArguments(schema, options);
   const { largeIntegers } = options;
-  return {
+  const codec: Codec<Value, Input> = {
     encode(value, context) {
       const writesBigints = schema !== undefined || largeIntegers === 'bigint';
       const { source, losses, binary, hasBigints } = stringifyJson(value, writesBigints);
@@ -138,6 +145,8 @@ export function json<Value = unknown, Input = Value>(
       return (exact ?? parsed) as Value;
     },
   };
+  textCodecs.add(codec);
+  return codec;
 }
 
 function checkJsonArguments(schema: StandardSchema | undefined, options: JsonOptions): void {
@@ -202,12 +211,14 @@ function outputOf<Value>(result: SchemaResult<Value>): Value {
  */
 export function nullable<Value, Input>(codec: Codec<Value, Input>): Codec<Value | null, Input | null> {
   checkCodec(codec, 'the argument of nullable()');
-  return {
+  const orNull: Codec<Value | null, Input | null> = {
     encode: (value, context) => codec.encode(value as Input, context),
     decode: (content, context) => codec.decode(content, context),
     isNullable: true,
     ...(CODEC_SCHEMA in codec && { [CODEC_SCHEMA]: codec[CODEC_SCHEMA] }),
   };
+  if (isTextCodec(codec)) textCodecs.add(orNull);
+  return orNull;
 }
 
 export function isCodec(given: unknown): given is Codec {

@@ -1,4 +1,4 @@
-import { CODEC_SCHEMA, isPromise, isTopic, typeName, usageError } from '@moldau/client/internal';
+import { CODEC_SCHEMA, isPromise, isTextCodec, isTopic, typeName, usageError } from '@moldau/client/internal';
 import { invalidConfig } from '@moldau/core';
 
 /** The latest time of a Date. */
@@ -31,6 +31,9 @@ export function timeOf(given: unknown, what: string): number {
 
 /** A join compares the bytes of keys, including the schema id in their prefix. */
 export function checkKeySchemas(left: object, right: object, call: string): void {
+  const hint = "use keyBy() with the other input's key codec";
+  if ([left, right].some(isTextCodec) && [left, right].some((codec) => Object(codec)[CODEC_SCHEMA]?.id === 'prefix'))
+    throw invalidConfig(`the keys of only one input of ${call} begin with a schema id, so no keys would match`, hint);
   const [one, other] = [left, right].map((codec) => {
     const { id, schemaType, schema, references } = Object(codec)[CODEC_SCHEMA] ?? {};
     if (id !== 'prefix') return schemaType;
@@ -39,8 +42,5 @@ export function checkKeySchemas(left: object, right: object, call: string): void
     );
   });
   if (one !== undefined && other !== undefined && one !== other)
-    throw invalidConfig(
-      `the inputs of ${call} have different key schemas, so no keys would match`,
-      "use keyBy() with the other input's key codec",
-    );
+    throw invalidConfig(`the inputs of ${call} have different key schemas, so no keys would match`, hint);
 }
