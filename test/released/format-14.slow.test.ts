@@ -72,5 +72,6 @@ test.each([
 
   const onProgress = vi.fn();
   expect([...(await openTable(client, names, { stateDir, onProgress })).entries()]).toEqual([['a', 'Zoë']]);
-  expect(onProgress).toHaveBeenCalledWith({ restored: 0, total: hasFiles ? 0 : 1 });
+  // The file of a table with several partitions may have an older value of a key, so it is rebuilt once.
+  expect(onProgress).toHaveBeenCalledWith({ restored: 0, total: 1 });
 });

@@ -17,7 +17,7 @@
 //             changelog-reader.ts.
 // io/         The state directory and its LMDB files: lmdb-state-directory.ts, lmdb-state-file.ts. A full disk:
 //             disk-errors.ts.
-// table/      `openTable`: table.ts, table-follower.ts.
+// table/      `openTable`: table.ts, table-follower.ts. A key in two partitions: table-rows.ts.
 // jobs/       Delayed and recurring jobs: scheduler.ts. Cron expressions and time zones: cron.ts, check-schedule.ts.
 // driver/     `testDriver`, which runs the real tasks in memory: test-driver.ts.
 // runtime/    What connectors use too; its index.ts lists all files. Transactions: committer.ts. Outages: retry.ts.

@@ -42,7 +42,8 @@ export function testDriver(topology: Topology, options: TestDriverOptions = {}):
  * Opens a local copy of all partitions of a compacted topic.
  *
  * @returns The table, once it has every record that was committed before this call.
- * @throws UNKNOWN_TOPIC_OR_PARTITION if the topic does not exist, and INVALID_CONFIG if it is not compacted.
+ * @throws UNKNOWN_TOPIC_OR_PARTITION if the topic does not exist, and INVALID_CONFIG if it is not compacted, or has a
+ * key in two partitions.
  */
 export async function openTable<From extends Topic>(
   client: Cluster,
@@ -58,8 +59,9 @@ export async function openTable<From extends Topic>(
   if (onProgress !== undefined) checkFunction(onProgress, '`onProgress` of openTable()');
   // No topology's name begins with an underscore.
   const name = `_${encodeURIComponent(topic.name)}`;
-  const directory = stateDir === undefined ? new MemoryStateDirectory() : await openStateDirectory(stateDir, name);
+  const openDirectory = async () =>
+    stateDir === undefined ? new MemoryStateDirectory() : await openStateDirectory(stateDir, name);
   const follower = new TableFollower(library, topic.name);
-  await follower.start(directory, options);
+  await follower.start(openDirectory, options);
   return new Table(topic, follower);
 }

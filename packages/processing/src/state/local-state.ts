@@ -46,6 +46,11 @@ export class LocalState {
     return getOrCreate(this.stores, topic, () => new Store(topic, this.file));
   }
 
+  /** The number of partitions that it has followed. */
+  get partitions(): number {
+    return Object.keys(this.#checkpoint.positions).length;
+  }
+
   /** The fraction of the limits between checkpoints that this state uses. */
   load(): number {
     const entries = this.file.bytes > LARGE_FILE_BYTES ? CHECKPOINT_AT.entriesOfLargeFile : CHECKPOINT_AT.entries;

@@ -1,4 +1,4 @@
-import type { ClientPorts, Consumer, ConsumerRecord } from '@moldau/client';
+import type { ClientPorts, Consumer } from '@moldau/client';
 import { describeFailure, type LibraryClient, usageError } from '@moldau/client/internal';
 import type { RestoreProgress } from '../run-contract.ts';
 import { offsetsAt } from '../runtime/log-reads.ts';
@@ -10,7 +10,7 @@ import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { CHECKPOINT_AT, type Changelog, LocalState } from '../state/local-state.ts';
 import type { Entry, StateDirectory } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
-import { storeValue } from '../state/stored-value.ts';
+import { COPY_ROWS, TableRows, withoutPartition } from './table-rows.ts';
 
 /** Options for {@link openTable}. */
 export interface TableOptions {
@@ -33,6 +33,7 @@ export class TableFollower {
   /** Set once the table has caught up. */
   #store: Store | undefined;
   #reader: ChangelogReader | undefined;
+  #rows: TableRows | undefined;
 
   constructor(client: LibraryClient, topic: string) {
     this.warn = client.ports.warn;
@@ -49,13 +50,15 @@ export class TableFollower {
   }
 
   /** Resolves when the table has every record that was committed before this call. */
-  start(directory: StateDirectory, { signal, onProgress }: TableOptions): Promise<void> {
+  start(openDirectory: () => Promise<StateDirectory>, { signal, onProgress }: TableOptions): Promise<void> {
     const abort = () => this.#closing.abort(signal!.reason);
     if (signal?.aborted) abort();
     signal?.addEventListener('abort', abort);
     this.#client.tables.add(this);
-    this.#done = this.#run(directory, (progress) => this.#store ?? onProgress?.(progress))
-      .finally(() => directory.close())
+    this.#done = openDirectory()
+      .then((directory) =>
+        this.#run(directory, (progress) => this.#store ?? onProgress?.(progress)).finally(() => directory.close()),
+      )
       .catch((error) => this.#closing.abort(error))
       .then(() => {
         this.#client.tables.delete(this);
@@ -65,13 +68,14 @@ export class TableFollower {
   }
 
   get(key: Binary): Entry | undefined {
-    return this.#read((store) => store.get(key));
+    const entry = this.#read((store) => store.get(key));
+    return entry && withoutPartition(entry);
   }
 
   *entries(): Generator<readonly [Binary, Entry]> {
     const entries = this.#read((store) => store.entries());
     for (let next = this.#read(() => entries.next()); !next.done; next = this.#read(() => entries.next()))
-      yield next.value;
+      yield [next.value[0], withoutPartition(next.value[1])];
   }
 
   async close(): Promise<void> {
@@ -98,7 +102,8 @@ export class TableFollower {
       await retry(this.#client, signal, () => this.#follow(state, onProgress)).catch((error) => {
         return error instanceof CorruptStateError && !this.#store ? state.clear() : this.#closing.abort(error);
       });
-    await (signal.reason instanceof CorruptStateError ? state.clear() : state.checkpoint());
+    const isUnusable = signal.reason instanceof CorruptStateError || this.#rows?.hasConflict;
+    await (isUnusable ? state.clear() : state.checkpoint());
   }
 
   /** Reads until the topic has other partitions. */
@@ -111,19 +116,28 @@ export class TableFollower {
     const changelogs = described.map((partition, index) => ({ ...partition, end: ends[index]! }));
     const followed = this.#store === undefined ? changelogs : described.map(whileOpen);
     if (this.#store !== undefined && !state.canFollow(followed, beganAt)) throw outdated();
+    const hasGrown = state.partitions > 0 && state.partitions < described.length;
+    if (hasGrown) this.#warnOfGrowth('has gained partitions');
     await state.follow(followed, beganAt);
+    const rows = new TableRows(state, this.#topic, described.length, () => clock.wall());
+    this.#rows = rows;
+    const { entryOf } = rows;
     const reader = new ChangelogReader(this.#client, { state, changelogs, entryOf, share: () => 1, signal });
     this.#reader = reader;
     try {
       await reader.catchUp(onProgress);
-      state.completeAt(beganAt);
+      let completeAt = beganAt;
+      state.completeAt(completeAt);
+      if (!this.#store && !hasGrown && rows.seemsGrown) this.#warnOfGrowth('seems to have gained partitions');
       this.#store = state.store(this.#topic);
       this.#caughtUp.resolve();
       for (let current = described; current.length === described.length; current = await this.#describe()) {
         const open = current.map(whileOpen);
         for (const until = clock.now() + CHECKPOINT_AT.ms; clock.now() < until; await reader.poll()) {
           if (!state.canFollow(open, clock.wall())) throw outdated();
-          if (this.lag === 0) state.completeAt(clock.wall());
+          if (this.lag === 0) completeAt = clock.wall();
+          state.completeAt(completeAt);
+          rows.forgetDeleted(completeAt);
         }
         await state.checkpoint();
       }
@@ -131,6 +145,12 @@ export class TableFollower {
       this.#reader = undefined;
       await reader.consumer.close();
     }
+  }
+
+  /** A key in two partitions goes unnoticed once compaction has removed its tombstone from one of them. */
+  #warnOfGrowth(finding: string): void {
+    const risk = 'Its table fails when a key occurs in two, and can return a key that was deleted in another partition';
+    this.warn?.(`the topic ${this.#topic} ${finding}. ${risk}. To keep its rows, ${COPY_ROWS}`);
   }
 
   async #describe(): Promise<Omit<Changelog, 'end'>[]> {
@@ -141,8 +161,12 @@ export class TableFollower {
       throw missingTopics([topic], 'the table');
     }
     checkIsCompacted(topic, facts);
-    const { id: topicId, partitions: length, deleteRetentionMs } = facts;
-    return Array.from({ length }, (_, partition) => ({ topic, partition, topicId, deleteRetentionMs }));
+    const { id, partitions: length, deleteRetentionMs } = facts;
+    // Rows of partitions above 0 begin with its number. The suffix keeps this version and those without such numbers
+    // from using each other's files.
+    return Array.from({ length }, (_, partition) => {
+      return { topic, partition, topicId: partition === 0 ? id : `${id}/numbered`, deleteRetentionMs };
+    });
   }
 }
 
@@ -150,10 +174,6 @@ export class TableFollower {
 function whileOpen(partition: Omit<Changelog, 'end'>): Changelog {
   const deleteRetentionMs = Math.max(partition.deleteRetentionMs, 3_600_000);
   return { ...partition, deleteRetentionMs, end: Number.POSITIVE_INFINITY };
-}
-
-function entryOf(record: ConsumerRecord): Entry | null {
-  return record.value && { value: storeValue(record), timerAt: undefined };
 }
 
 function outdated(): Error {
