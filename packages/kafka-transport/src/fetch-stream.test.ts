@@ -56,3 +56,16 @@ test('two fetches of one partition each get their own records', async () => {
     expect(partitions).toMatchObject([{ records: Buffer.of(correlation) }]);
   }
 });
+
+test('a fetch keeps the order of its partitions across topics', async () => {
+  const kafka = new ScriptedTransport({ fetch });
+  const stream = kafka.open(Fetch);
+  const wanted = (topic: number, partition: number) => ({
+    ...requestFor(partition).partitions[0]!,
+    topicId: idBytes(topic),
+  });
+  stream.send({ ...requestFor(0), partitions: [wanted(1, 0), wanted(2, 1), wanted(2, 2), wanted(1, 3)] });
+  expect((await stream.next()).partitions).toHaveLength(4);
+  const { topics } = kafka.received('fetch')[0]!.request;
+  expect(topics.map(({ partitions }) => partitions.map(({ partition }) => partition))).toEqual([[0], [1, 2], [3]]);
+});

@@ -115,14 +115,10 @@ export class FetchStream implements StreamServer<FetchRequest> {
     const version = connection.versionOf('fetch') ?? 0;
     const hasIds = version >= TOPIC_IDS_FROM;
     const wanted = requests.map(({ partitions }) =>
-      Array.from(
-        Map.groupBy(partitions, ({ topicId }) => uuidFromBytes(topicId)),
-        ([topicId, fetches]): WantedTopic => ({
-          topicId,
-          topic: hasIds ? '' : this.#parts.topics.nameOf(topicId),
-          fetches,
-        }),
-      ),
+      runsOf(partitions).map((fetches): WantedTopic => {
+        const topicId = uuidFromBytes(fetches[0]!.topicId);
+        return { topicId, topic: hasIds ? '' : this.#parts.topics.nameOf(topicId), fetches };
+      }),
     );
     const allowedBytes = requests.reduce((sum, { maxBytes }) => sum + maxBytes, 0);
     const kafkaRequest = {
@@ -155,6 +151,18 @@ export class FetchStream implements StreamServer<FetchRequest> {
       return { correlation, partitions: wanted[index]!.flatMap(partitionsOf), throttle, newestBroker: undefined };
     });
   }
+}
+
+/**
+ * Groups only consecutive partitions of a topic, as the Java client does (KIP-74). The broker serves them in order, so one
+ * empty partition would otherwise keep its whole topic in front, and starve the other topics.
+ */
+function runsOf(partitions: FetchRequest['partitions']): FetchRequest['partitions'][] {
+  const runs: FetchRequest['partitions'][number][][] = [];
+  for (const partition of partitions)
+    if (runs.at(-1)?.[0]!.topicId.equals(partition.topicId)) runs.at(-1)!.push(partition);
+    else runs.push([partition]);
+  return runs;
 }
 
 function fetchedTopic({ topic, topicId, fetches }: WantedTopic, version: number) {
