@@ -2,6 +2,13 @@
 export class TimeHeap<Timed extends { readonly at: number }> {
   readonly #heap: Timed[] = [];
 
+  readonly #winsTie: ((one: Timed, other: Timed) => boolean) | undefined;
+
+  /** Without `winsTie`, items of the same time have no particular order. */
+  constructor(winsTie?: (one: Timed, other: Timed) => boolean) {
+    this.#winsTie = winsTie;
+  }
+
   get size(): number {
     return this.#heap.length;
   }
@@ -17,7 +24,7 @@ export class TimeHeap<Timed extends { readonly at: number }> {
   push(item: Timed): void {
     const heap = this.#heap;
     let at = heap.length;
-    for (let parent = (at - 1) >> 1; at > 0 && heap[parent]!.at > item.at; parent = (at - 1) >> 1) {
+    for (let parent = (at - 1) >> 1; at > 0 && this.#precedes(item, heap[parent]!); parent = (at - 1) >> 1) {
       heap[at] = heap[parent]!;
       at = parent;
     }
@@ -30,11 +37,15 @@ export class TimeHeap<Timed extends { readonly at: number }> {
     if (heap.length === 0) return;
     let at = 0;
     for (let child = 1; child < heap.length; child = 2 * at + 1) {
-      if (child + 1 < heap.length && heap[child + 1]!.at < heap[child]!.at) child++;
-      if (heap[child]!.at >= last.at) break;
+      if (child + 1 < heap.length && this.#precedes(heap[child + 1]!, heap[child]!)) child++;
+      if (!this.#precedes(heap[child]!, last)) break;
       heap[at] = heap[child]!;
       at = child;
     }
     heap[at] = last;
+  }
+
+  #precedes(one: Timed, other: Timed): boolean {
+    return one.at < other.at || (one.at === other.at && this.#winsTie?.(one, other) === true);
   }
 }
