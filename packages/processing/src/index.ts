@@ -2,17 +2,19 @@
 // run/processing-loop.ts. A topology is a plan of steps, and each partition number has a task that runs them as stages.
 // The loop polls records, passes them through the tasks, and commits output, state and offsets in one transaction.
 //
-// topology/   The methods of a stream: stream.ts. The steps and the names of internal topics: plan.ts.
+// topology/   The methods of a stream: stream.ts. The steps and the names of internal topics: plan.ts. Which repartitions
+//             are ordered: ordering.ts.
 // run/        The start and the shutdown: topology-run.ts. Options: check-options.ts. The checks of topics: topics.ts.
-//             Rebalances: assignment.ts, assigned-task.ts. Restoring state: restore-task.ts. Commits: commit-tasks.ts.
-//             Purging repartition topics: maintenance.ts. Resets: reset.ts.
-// task/       One task: task.ts. Its polled records: input.ts. Its output and dead letters: task-output.ts. Its stored
-//             progress: task-records.ts.
-// stages/     Decoding, event time, idle partitions, and when a record waits for another input or a table: sources.ts.
-//             Watermarks of several inputs: watermarks.ts. Maps, filters and async steps: stateless-stages.ts. Timers:
-//             stateful-stage.ts. Output and repartitioning: sinks.ts.
-// operators/  Windows: windows.ts. Joins: joins.ts. `process`, `aggregate` and `distinct`: per-key.ts. Late records:
-//             operator.ts.
+//             Rebalances: assignment.ts, assigned-task.ts. Polls and their memory: input-reader.ts. Restoring state:
+//             restore-task.ts. Commits: commit-tasks.ts. Purging repartition topics: maintenance.ts. Resets: reset.ts.
+// task/       One task: task.ts. Its partitions, also added ones: layout.ts. Its polled records: input.ts. Its output and
+//             dead letters: task-output.ts. Its stored progress: task-records.ts, open-inputs.ts.
+// stages/     The order of records, and when one waits for another input: source-merge.ts, with task/catch-up.ts and
+//             run/order-waits.ts. Decoding, event time and idle partitions: input-source.ts. Repartitioning: send-stage.ts,
+//             repartition-source.ts. Watermarks of several inputs: watermarks.ts. Maps, filters and async steps:
+//             stateless-stages.ts. Timers: stateful-stage.ts. Misplaced keys: placement-check.ts. Output: sinks.ts.
+// operators/  Windows: windows.ts, window-bounds.ts. Joins: joins.ts. `process`, `aggregate` and `distinct`: per-key.ts.
+//             Late records: operator.ts.
 // state/      A step's entries: store.ts. Checkpoints: local-state.ts. Changelogs: changelog-record.ts,
 //             changelog-reader.ts.
 // io/         The state directory and its LMDB files: lmdb-state-directory.ts, lmdb-state-file.ts. A full disk:

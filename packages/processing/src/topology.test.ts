@@ -1,4 +1,6 @@
 import { type Codec, json, NonRetriableError, nullable, text, topic } from '@moldau/client';
+import { partitionOfKey } from '@moldau/client/internal';
+import { redrivenRecord } from '@moldau/core';
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import {
   StepError,
@@ -117,6 +119,71 @@ describe('steps', () => {
   });
 });
 
+describe('outputs', () => {
+  test('get a key and headers without a repartition', async () => {
+    const app = topology('app');
+    const keyed = topic('keyed', { key: json<number>(), value: json<number>() });
+    app
+      .stream(numbers)
+      .to(keyed, { key: (value) => value * 2, headers: (_, { key }) => ({ from: key, trace: 'new' }) });
+    // @ts-expect-error The topic's keys are numbers.
+    void (() => app.stream(numbers).to(keyed, { key: (value) => `${value}` }));
+    const driver = testDriver(app);
+    await driver.send(numbers, { key: 'a', value: 2, headers: { kept: 'yes', trace: 'old' } });
+    expect(driver.read(keyed)).toMatchObject([{ key: 4, value: 2 }]);
+    expect(letters(driver, 'keyed')).toEqual([{ kept: 'yes', from: 'a', trace: 'new' }]);
+  });
+
+  test('have the types of their steps', () => {
+    const input = topology('app').stream(numbers);
+    expectTypeOf(input.aggregate('sum', sum)).toEqualTypeOf<Stream<string | null, number>>();
+    const resets = input.aggregate('resets', { ...sum, add: (total, value) => (value === 0 ? null : total + value) });
+    expectTypeOf(resets).toEqualTypeOf<Stream<string | null, number | null>>();
+    const shapes = input.process('shapes', {
+      state: text,
+      handle(value) {
+        if (value > 0) return { output: [{ kind: 'up' as const, by: value }] };
+        return { state: '', output: [{ kind: 'down' as const, reason: 'none' }] };
+      },
+    });
+    shapes.map((event) => (event.kind === 'up' ? event.by.toFixed() : event.reason.trim()));
+    const mixed = input.process('mixed', {
+      state: text,
+      handle: (value) => (value > 0 ? { output: [value] } : { output: ['none'] }),
+    });
+    expectTypeOf(mixed).toEqualTypeOf<Stream<string | null, number | string>>();
+    expectTypeOf(input.map(String).keyBy('k', String, { value: json() })).toEqualTypeOf<Stream<string, string>>();
+  });
+});
+
+describe('calendar windows', () => {
+  test.each([
+    [{ period: 'day', timeZone: 'Europe/Prague' }, '2025-03-30T21:59Z', '2025-03-29T23:00Z', '2025-03-30T22:00Z'],
+    [{ period: 'day', timeZone: 'Asia/Tokyo' }, '2025-06-01T15:00Z', '2025-06-01T15:00Z', '2025-06-02T15:00Z'],
+    [{ period: 'day', timeZone: 'America/Santiago' }, '2025-09-07T12:00Z', '2025-09-07T04:00Z', '2025-09-08T03:00Z'],
+    [{ period: 'week', timeZone: 'America/New_York' }, '2025-11-03T04:00Z', '2025-10-27T04:00Z', '2025-11-03T05:00Z'],
+    [{ period: 'week', firstDayOfWeek: 'sunday' }, '2025-01-04T12:00Z', '2024-12-29T00:00Z', '2025-01-05T00:00Z'],
+    [{ period: 'month', timeZone: 'Asia/Kolkata' }, '2024-01-31T19:00Z', '2024-01-31T18:30Z', '2024-02-29T18:30Z'],
+  ] as const)('%o has %s between %s and %s', async (calendar, inside, from, to) => {
+    const [time, start, end] = [Date.parse(inside), Date.parse(from), Date.parse(to)];
+    const driver = drive((input) => input.window('w', { ...sum, ...calendar }));
+    await driver.send(numbers, at(start, time, end - 1));
+    await driver.restart();
+    await driver.send(numbers, at(end));
+    expect(values(driver)).toEqual([{ start, end, value: 3 }]);
+  });
+
+  test.each([
+    [{ period: 'days' }, 'use day or week or month'],
+    [{ period: 'day', timeZone: 'BST' }, 'abbreviation'],
+    [{ period: 'day', timeZone: 'Europe/Praha' }, 'IANA'],
+    [{ period: 'day', sizeMs: 5 }, 'sizeMs'],
+    [{ sizeMs: 86_400_000, timeZone: 'Europe/Prague' }, "pass period: 'day'"],
+  ])('%o is rejected', (calendar, message) => {
+    expect(() => define((input) => input.window('w', { ...sum, ...calendar } as never))).toThrow(message);
+  });
+});
+
 describe('idle inputs', () => {
   const minute = { ...sum, sizeMs: 60_000, graceMs: 5000 };
 
@@ -130,6 +197,19 @@ describe('idle inputs', () => {
     await driver.send(numbers, at(NOW + 1));
     expect(values(driver)).toEqual([{ start: NOW, end: NOW + 60_000, value: 3 }]);
     expect(letters(driver, 'app.late')).toMatchObject([{ 'x-step': "window 'minute'" }]);
+  });
+
+  test('a record of a quiet input still finds its partner', async () => {
+    const payments = topic('payments', { key: text, value: text });
+    const driver = drive((input, app) =>
+      input.join('paid', app.stream(payments), { withinMs: 5000, left: true }, (_, paid) => paid ?? 'unpaid'),
+    );
+    for (let second = 0; second < 20; second++) {
+      await driver.send(numbers, { key: `order ${second}`, value: 1 });
+      await driver.advanceTime(1000);
+    }
+    await driver.send(payments, { key: 'order 19', value: 'paid', timestamp: driver.now - 1300 });
+    expect([values(driver).at(-1), driver.read('app.late')]).toEqual(['paid', []]);
   });
 
   test('the open window of an idle task holds back the windows that its result belongs to', async () => {
@@ -156,13 +236,69 @@ describe('bad input', () => {
       deadLetterTopic: 'failed',
     });
     await driver.producer.send({ topic: 'numbers', key: 'a', value: '{' });
-    for (const bad of [{ value: 1 }, ...at(-1, NOW + 61_000), ...records(3, 2_000_000, 2)])
-      await driver.send(numbers, bad);
+    for (const bad of [{ value: 1 }, ...at(-1), ...records(3, 2_000_000, 2)]) await driver.send(numbers, bad);
     expect(values(driver)).toEqual(['xx']);
-    const causes = ['cannot decode', 'no key', 'event time is -1', 'ahead of the clock', 'three', 'max.message.bytes'];
+    const causes = ['cannot decode', 'no key', 'event time is -1', 'three', 'max.message.bytes'];
     expect(letters(driver).map((letter) => letter['x-exception-message'])).toEqual(
       causes.map((c) => expect.stringContaining(c)),
     );
+  });
+
+  test('a time ahead of the clock fails only where a step uses event time, and never advances it', async () => {
+    const driver = drive((input) => input.map(String), { deadLetterTopic: 'failed' });
+    await driver.send(numbers, at(NOW + 120_000));
+    await driver.restart({ topology: define((input) => input.keyBy('k', String).window('w', { ...sum, sizeMs: 10 })) });
+    await driver.send(numbers, at(NOW - 20, NOW + 120_000, NOW));
+    expect(values(driver)).toEqual(['1', { start: NOW - 20, end: NOW - 10, value: 1 }]);
+    expect(letters(driver)).toMatchObject([{ 'x-exception-message': expect.stringContaining('ahead of the clock') }]);
+  });
+
+  test.each([NOW / 1000, 60_000, NOW * 1000])('a timer at %d is in another unit, or is a duration', async (timerAt) => {
+    const options = { state: text, handle: () => ({ state: '', timerAt }), onTimer: () => ({ output: ['fired'] }) };
+    const driver = drive((input) => input.process('p', options));
+    await expect(driver.send(numbers, records(1))).rejects.toThrow(/timerAt.*milliseconds since 1970/);
+  });
+
+  describe('a misplaced row', () => {
+    const names = topic('names', { key: text, value: text });
+    const steps: Steps = (input) => input.joinTable('named', names, (_, name) => name);
+    const misplaced = { key: 'a', value: 'wrong', partition: 1 - partitionOfKey('a', 2) };
+
+    test('is a dead letter', async () => {
+      const driver = drive(steps, { partitions: 2, deadLetterTopic: 'failed' });
+      await driver.send(names, [{ key: 'a', value: 'right' }, misplaced]);
+      await driver.send(numbers, records(1));
+      expect(values(driver)).toEqual(['right']);
+      expect(letters(driver)[0]!['x-exception-message']).toMatch(/offset 0 of names-.*murmur2_random/);
+    });
+
+    test('ends the run if it is the rule', async () => {
+      const driver = drive(steps, { partitions: 2, deadLetterTopic: 'failed' });
+      await expect(driver.send(names, new Array(100).fill(misplaced))).rejects.toThrow(
+        /not co-partitioned.*acceptDataLoss/,
+      );
+    });
+  });
+
+  test('a hot key of a join keeps few pairs in memory, and a record with too many is a dead letter', async () => {
+    const others = topic('others', { key: text, value: text });
+    let [made, passed, most] = [0, 0, 0];
+    const steps: Steps = (input, app) =>
+      input
+        .join('pairs', app.stream(others), { withinMs: 1000 }, (value) => ++made && value)
+        .filter(() => {
+          [most, made] = [Math.max(most, made), 0];
+          return ++passed % 100 === 0;
+        });
+    const driver = drive(steps, { deadLetterTopic: 'failed' });
+    const large = (key: string, count: number) => new Array(count).fill({ key, value: 'x'.repeat(100_000) });
+    await driver.send(others, [...large('a', 50), ...large('b', 700)]);
+    await driver.send(numbers, records(...new Array(40).fill(1)));
+    expect(values(driver)).toHaveLength(20);
+    expect(most).toBeLessThan(1000);
+    await driver.send(numbers, [{ key: 'b', value: 1 }, ...records(1, 1)]);
+    expect(values(driver)).toHaveLength(21);
+    expect(letters(driver)).toMatchObject([{ 'x-exception-message': expect.stringContaining('MiB of pairs') }]);
   });
 
   test('without a dead-letter topic the earlier records are committed, and the failed one has no effect', async () => {
@@ -258,6 +394,36 @@ describe('upgrades and redrives', () => {
     const moved = define((input) => input.keyBy('moved', String).aggregate('sum', sum));
     await expect(driver.restart({ topology: moved })).rejects.toThrow('has keyBy=[moved]');
   });
+
+  test('a redriven record counts in its own window, also after it has failed again', async () => {
+    const steps =
+      (map: (value: number) => number): Steps =>
+      (input) =>
+        input.map(map).window('w', { ...sum, sizeMs: 10, emit: 'updates' });
+    const driver = drive(steps(rejectThree), { deadLetterTopic: 'failed' });
+    const redrive = () => driver.producer.send(redrivenRecord(driver.read('failed').at(-1)!, 'numbers', 1));
+    await driver.send(numbers, { key: 'a', value: 3, timestamp: NOW - 5000 });
+    await redrive();
+    await driver.restart({ topology: define(steps(Number)) });
+    await redrive();
+    expect(values(driver)).toEqual([{ start: NOW - 5000, end: NOW - 4990, value: 3 }]);
+  });
+
+  test.each([{ sizeMs: 10 }, { gapMs: 5, merge: sum.add }])(
+    'open windows are emitted after a change to updates: %o',
+    async (shape) => {
+      const steps =
+        (emit: 'final' | 'updates'): Steps =>
+        (input) =>
+          input.window('w', { ...sum, ...shape, emit }).map(({ start, value }) => `${start}: ${value}`);
+      const driver = drive(steps('final'));
+      await driver.send(numbers, at(10, 11));
+      await driver.restart({ topology: define(steps('updates')) });
+      await driver.restart();
+      await driver.send(numbers, at(50, 100));
+      expect(values(driver)).toEqual(['10: 2', '50: 1', '100: 1']);
+    },
+  );
 
   test('distinct keeps a record that returns from the dead letter of a later step', async () => {
     const driver = drive((input) => input.distinct('seen', { forMs: 1000 }).map(rejectThree), {

@@ -93,7 +93,7 @@ test('a restart reads only what its directory lacks, and needs no offsets of the
   expect(restored[2]).toBeGreaterThan(2 * keys.length);
 });
 
-test('lost input, a deleted changelog and a grown input each need a reset', async () => {
+test('lost input and a deleted changelog each need a reset', async () => {
   const { input, output, define, send, sendAndAwait } = await counting('lost', 1);
   const run = start(define());
   await sendAndAwait(1);
@@ -104,8 +104,6 @@ test('lost input, a deleted changelog and a grown input each need a reset', asyn
   await expect(start(define()).done).rejects.toThrow(/lost-in-0 has lost the offsets 6 to 10.*reset/);
   await admin.deleteTopics(['lost.count.changelog']);
   await expect(start(define()).done).rejects.toThrow(/lost.count.changelog was deleted.*reset/);
-  await admin.createPartitions(input, 2);
-  await expect(start(define()).done).rejects.toThrow(/but lost-in has 2 partitions.*reset/);
   expect(await define().reset(client)).toEqual(['lost.count.changelog', 'lost.tasks']);
   start(define());
   await expect.poll(() => lines(output)).toEqual([...counts(1), 'f1']);

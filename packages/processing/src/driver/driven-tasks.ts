@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events';
 import type { ClientPorts } from '@moldau/client';
-import { clientConfiguration, minOf } from '@moldau/core';
+import { clientConfiguration, minOf, partitionName } from '@moldau/core';
 import type { CheckedOptions } from '../run/check-options.ts';
 import { DEFAULT_LIMITS } from '../runtime/topic-descriptions.ts';
 import { toBinary } from '../state/binary.ts';
@@ -8,7 +8,6 @@ import { entryOf } from '../state/changelog-record.ts';
 import { LocalState } from '../state/local-state.ts';
 import { MemoryStateDirectory } from '../state/memory-state-directory.ts';
 import type { Environment } from '../task/environment.ts';
-import type { Input } from '../task/input.ts';
 import type { Layout } from '../task/layout.ts';
 import { Task } from '../task/task.ts';
 import { TopologyReporter } from '../task/topology-reporter.ts';
@@ -29,7 +28,6 @@ export class DrivenTasks {
   readonly tasks: Task[] = [];
   readonly #parts: DrivenParts;
   readonly #environment: Environment;
-  readonly #positions = new WeakMap<Input, number>();
 
   constructor(parts: DrivenParts) {
     const { layout, ports, emitter, options } = parts;
@@ -43,6 +41,8 @@ export class DrivenTasks {
       ending: new AbortController().signal,
       slots: new Map(),
       skipsBackoff: true,
+      acceptDataLoss: false,
+      reportIntervalMs: 0,
       recordBytes: DEFAULT_LIMITS.recordBytes,
       limitsOf: () => DEFAULT_LIMITS,
       lookUp: async () => DEFAULT_LIMITS,
@@ -71,7 +71,9 @@ export class DrivenTasks {
       state.advance(log, log.end);
     }
     await state.checkpoint();
-    const bounds = new Map(layout.plan.sources.map(({ topic }) => [topic.name, { start: 0, end: endOf(topic.name) }]));
+    const bounds = new Map(
+      layout.partitionsOf(partition).map((each) => [partitionName(each), { start: 0, end: topics.log(each).length }]),
+    );
     const [ids, lost] = [{ cluster: '', topics: [] }, this.#environment.ending];
     this.tasks[partition] = new Task(this.#environment, { ...options, partition, state, ids, bounds, lost });
   }
@@ -90,19 +92,26 @@ export class DrivenTasks {
   poll(task: Task, elapsedMs: number, maxRecords: number = Number.POSITIVE_INFINITY): void {
     for (const input of task.inputs.values()) {
       const log = this.#parts.topics.log(input);
-      const from = this.#positions.get(input) ?? input.offset;
-      const position = Math.min(from + maxRecords, log.length);
-      for (const record of log.slice(from, position)) input.add(record);
-      this.#positions.set(input, position);
+      input.reposition();
+      const position = Math.min(input.position + maxRecords, log.length);
+      for (const record of log.slice(input.position, position)) input.add(record);
       const fetch = { end: log.length, fetchedAt: Number.POSITIVE_INFINITY, isCurrent: true };
       input.observe({ position, lag: log.length - position, ...fetch }, elapsedMs);
     }
   }
 
+  /** Returns whether the task needed any high watermark. */
+  lookUpEnds({ endQueries }: Task): boolean {
+    for (const { catchUp, partitions } of endQueries)
+      for (const partition of partitions)
+        catchUp.ends.set(partitionName(partition), this.#parts.topics.log(partition).length);
+    return endQueries.length > 0;
+  }
+
   commit(task: Task): void {
     const { topics, ports } = this.#parts;
     if (!task.needsCommit) return;
-    for (const record of [...task.output.records, ...task.changelogRecords().flat()])
+    for (const record of [...task.outputRecords(), ...task.changelogRecords().flat()])
       topics.append(record, ports.clock.wall());
     task.committed();
   }
@@ -114,7 +123,8 @@ export class DrivenTasks {
       this.poll(task, 0);
       try {
         const result = await task.process({ size: ROUND_SIZE, sendsProgress });
-        isBusy ||= result !== 'empty' || task.output.records.length > 0;
+        const hasQueried = this.lookUpEnds(task);
+        isBusy ||= result !== 'empty' || hasQueried || task.outputRecords().length > 0;
       } finally {
         this.commit(task);
       }

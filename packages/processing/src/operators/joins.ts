@@ -61,7 +61,7 @@ export function streamJoinOperator(label: string, options: StreamJoin, join: Joi
     state.decodeStored(codec, stored.slice(1) as Binary, topic);
   const emit = (left: unknown, right: unknown, item: Item, time: number, state: KeyState) =>
     state.emit(synchronous(join(left, right, { ...contextOf(item), time }), label), time);
-  const expire: Operator['onTimer'] = async (timer, slot, { value }, state) => {
+  const expire: Operator['onTimer'] = async ({ item: timer, slot, entry: { value } }, state) => {
     if (slot.startsWith('L') && value.startsWith(UNMATCHED))
       emit(await decode(sides.L, value, state), undefined, timer, timer.time - keptMs, state);
     state.delete(slot);
@@ -72,7 +72,7 @@ export function streamJoinOperator(label: string, options: StreamJoin, join: Joi
     holdBackMs: isLeft ? withinMs + graceMs : graceMs,
     async handle(item, state) {
       const { time } = item;
-      if (isLate(item, time + graceMs + 1, state)) return state.late();
+      if (isLate(item, time + keptMs, state)) return state.late();
       const [own, other, value] =
         item.value instanceof RightValue ? (['R', 'L', item.value.value] as const) : (['L', 'R', item.value] as const);
       const { codec, topic } = sides[own];
@@ -82,6 +82,9 @@ export function streamJoinOperator(label: string, options: StreamJoin, join: Joi
       for (const slot of [-1, 0, 1].flatMap((step) => slotsIn(`${other}${bucket + step}`, state))) {
         const entry = state.get(slot);
         if (entry === undefined || Math.abs(entry.timerAt! - keptMs - time) > withinMs) continue;
+        // The timer of a partner may wait for another input or for the next round, so the stream time decides.
+        if (entry.timerAt! <= item.streamTime) continue;
+        state.countPair(entry.value.length + stored.length);
         const match = await decode(sides[other], entry.value, state);
         const [left, right] = own === 'L' ? [value, match] : [match, value];
         emit(left, right, item, Math.max(time, entry.timerAt! - keptMs), state);

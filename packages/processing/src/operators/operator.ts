@@ -24,8 +24,21 @@ export interface KeyState {
   decodeStored(codec: Codec, stored: Binary, topic?: string): unknown;
   /** Without a time, the output has the event time and the stream time of the current record. */
   emit(value: unknown, time?: number): void;
+  /** Called before a join decodes a pair of this size. It throws if there are too many. */
+  countPair(bytes: number): void;
   /** Writes the current record to the topic for late records. */
   late(): void;
+}
+
+export interface DueTimer {
+  /** It has the timer's key and time. */
+  readonly item: Item;
+  readonly slot: string;
+  readonly entry: Entry;
+  /** A record of its key has made it due, perhaps before the watermark. */
+  readonly isEarly: boolean;
+  /** Its window was opened with `emit: 'final'`, or while such a window was open. */
+  readonly isUnemitted: boolean;
 }
 
 /** The logic of a stateful step. All tasks share it, so it holds no state itself. */
@@ -37,9 +50,17 @@ export interface Operator {
   readonly clock: 'event' | 'wall' | undefined;
   /** How far the event time of an output can be behind the watermark. */
   readonly holdBackMs: number;
+  /** The option of a window. */
+  readonly emit?: 'final' | 'updates';
+  /** Whether its results depend neither on the order of its records nor on when they arrive. */
+  readonly isOrderFree?: boolean;
   handle(item: Item, state: KeyState): void | Promise<void>;
   /** It must change or delete the entry. Without this method, a timer deletes its entry. */
-  readonly onTimer?: ((timer: Item, slot: string, entry: Entry, state: KeyState) => Promise<void>) | undefined;
+  readonly onTimer?: ((timer: DueTimer, state: KeyState) => Promise<void>) | undefined;
+  /** Takes the place of a missing `onTimer` for an unemitted window. */
+  readonly onUnemitted?: Operator['onTimer'];
+  /** Returns the slots of the record's key whose timers are due by `time`, and would change its result if they waited. */
+  readonly overdueSlots?: ((item: Item, time: number, get: KeyState['get']) => readonly string[]) | undefined;
 }
 
 export function contextOf<Key>({ key, time, origin }: Item): RecordContext<Key> {

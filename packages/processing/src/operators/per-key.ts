@@ -1,6 +1,6 @@
 // The operators with one entry for each key.
 import { andThen, checkCodec, typeName, usageError } from '@moldau/client/internal';
-import { checkOptions } from '@moldau/core';
+import { checkOptions, mistakenTime } from '@moldau/core';
 import { checkFunction, checkIntegers } from '../runtime/argument-checks.ts';
 import type { Binary } from '../state/binary.ts';
 import type { Entry } from '../state/state-file.ts';
@@ -11,6 +11,10 @@ import { contextOf, type KeyState, type Operator } from './operator.ts';
 
 type Result = ProcessResult<unknown, unknown>;
 export type AnyAggregate = AggregateOptions<unknown, unknown, unknown>;
+
+const REAL_TIMES_FROM = Date.UTC(1990, 0);
+/** A smaller number is a duration, or a time in seconds. */
+const DURATION_MS_MAX = Date.UTC(1971, 0);
 
 export const PER_KEY = { hasSlots: false, rejectsLateRecords: false, holdBackMs: 0, clock: undefined } as const;
 
@@ -25,12 +29,13 @@ export function processOperator(label: string, options: ProcessOptions<unknown, 
     const current = entry && (await state.decode(codec, entry.value));
     return { key, time, headers: origin.headers, state: current, timerAt: entry?.timerAt };
   };
-  const apply = async (result: Result, entry: Entry | undefined, state: KeyState, firedAt?: number) => {
+  const apply = async (result: Result, { time }: Item, entry: Entry | undefined, state: KeyState, firedAt?: number) => {
     const { state: next, timerAt: due = next === null || firedAt !== undefined ? null : entry?.timerAt } = result;
     const timerAt = due === null || due === undefined ? undefined : Math.ceil(timeOf(due, 'timerAt'));
     const value = next === undefined ? entry?.value : next === null ? undefined : await state.encode(codec, next);
     if (timerAt !== undefined && timerAt !== entry?.timerAt && onTimer === undefined)
       throw usageError('INVALID_REQUEST', `${label} sets a timer`, 'give it an `onTimer`');
+    if (timerAt !== undefined && timerAt !== entry?.timerAt) checkTimerUnit(timerAt, time);
     if (timerAt !== undefined && value === undefined) throw new TypeError('a key without state cannot have a timer');
     if (timerAt !== undefined && timerAt <= (firedAt ?? -1))
       throw new RangeError(`the timer of ${firedAt} sets the next one to ${timerAt}, which is not later`);
@@ -45,12 +50,26 @@ export function processOperator(label: string, options: ProcessOptions<unknown, 
     clock: onTimer && clock,
     async handle(item, state) {
       const entry = state.get('');
-      await apply(checkResult(handle(item.value, await withState(item, entry, state)), label), entry, state);
+      await apply(checkResult(handle(item.value, await withState(item, entry, state)), label), item, entry, state);
     },
-    async onTimer(timer, _, entry, state) {
-      await apply(checkResult(onTimer!(await withState(timer, entry, state)), label), entry, state, entry.timerAt);
+    async onTimer({ item, entry }, state) {
+      await apply(checkResult(onTimer!(await withState(item, entry, state)), label), item, entry, state, entry.timerAt);
     },
+    overdueSlots:
+      onTimer && clock === 'event'
+        ? (_, time, get) => ((get('')?.timerAt ?? Number.POSITIVE_INFINITY) <= time ? [''] : [])
+        : undefined,
   };
+}
+
+/** Event time may really be old, so a timer is compared with the time of its record. A timer of 0 means at once. */
+function checkTimerUnit(timerAt: number, time: number): void {
+  if (time < REAL_TIMES_FROM) return;
+  const mistake =
+    timerAt > 0 && timerAt < DURATION_MS_MAX
+      ? 'it is in 1970; add a duration to `time`, and multiply seconds by 1000'
+      : timerAt > time && mistakenTime(timerAt, time);
+  if (mistake) throw new RangeError(`timerAt=${timerAt} is not in milliseconds since 1970: ${mistake}`);
 }
 
 function checkResult(result: Result | undefined, label: string): Result {

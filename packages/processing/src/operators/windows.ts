@@ -3,53 +3,73 @@ import { checkAreOptions, checkOptions, invalidConfig } from '@moldau/core';
 import { checkFunction, checkIntegers } from '../runtime/argument-checks.ts';
 import type { Binary } from '../state/binary.ts';
 import { checkChoice, synchronous } from '../topology/check-arguments.ts';
-import type { FixedWindowOptions, SessionWindowOptions, Windowed } from '../topology/stream-contract.ts';
+import type {
+  CalendarWindowOptions,
+  FixedWindowOptions,
+  SessionWindowOptions,
+  Windowed,
+} from '../topology/stream-contract.ts';
 import { isLate, type KeyState, type Operator } from './operator.ts';
-import { adder } from './per-key.ts';
+import { type AnyAggregate, adder } from './per-key.ts';
+import { calendarBounds, fixedBounds, type WindowBounds } from './window-bounds.ts';
 
 type Fixed = FixedWindowOptions<unknown, unknown, unknown>;
+type Calendar = CalendarWindowOptions<unknown, unknown, unknown>;
 type Session = SessionWindowOptions<unknown, unknown, unknown>;
+type Emit = NonNullable<Operator['emit']>;
 
 export const WINDOWED = { hasSlots: true, rejectsLateRecords: true, clock: 'event' } as const;
 const COMMON_OPTIONS = { state: true, initial: true, add: true, graceMs: 'number', emit: true } as const;
-const WINDOWS_PER_RECORD_MAX = 1000;
 
-export function windowOperator(label: string, options: Fixed | Session): Operator {
+export function windowOperator(label: string, options: Fixed | Calendar | Session): Operator {
   checkAreOptions(options, "window('per-minute', { sizeMs, state, initial, add })");
-  const { graceMs = 0, emit = 'final' } = options;
-  const isSession = (options as Session).gapMs !== undefined;
-  if (isSession) checkOptions(options as Session, { ...COMMON_OPTIONS, gapMs: 'number', merge: true });
-  else checkOptions(options as Fixed, { ...COMMON_OPTIONS, sizeMs: 'number', advanceMs: 'number' });
+  const { graceMs = 0, emit = 'final', gapMs, period, timeZone } = options as Calendar & Session;
+  if (timeZone !== undefined && period === undefined)
+    throw invalidConfig(
+      `${label} has a timeZone but no period`,
+      "pass period: 'day', 'week' or 'month' instead of a length",
+    );
+  if (gapMs !== undefined) checkOptions(options as Session, { ...COMMON_OPTIONS, gapMs: 'number', merge: true });
+  else if (period === undefined)
+    checkOptions(options as Fixed, { ...COMMON_OPTIONS, sizeMs: 'number', advanceMs: 'number' });
+  else checkOptions(options as Calendar, { ...COMMON_OPTIONS, period: true, timeZone: true, firstDayOfWeek: true });
   checkIntegers({ graceMs }, 0, label);
   checkChoice('emit', emit, ['final', 'updates'], label);
-  return (isSession ? sessionWindows : fixedWindows)(label, options as Fixed & Session, graceMs, emit === 'final');
+  if (gapMs !== undefined) return sessionWindows(label, options as Session, graceMs, emit);
+  const bounds =
+    period === undefined ? fixedBounds(label, options as Fixed) : calendarBounds(label, options as Calendar);
+  return boundedWindows(label, options, bounds, graceMs, emit);
 }
 
-/** A window's slot is its start. */
-function fixedWindows(label: string, options: Fixed, graceMs: number, isFinal: boolean): Operator {
-  const { state: codec, sizeMs, advanceMs = sizeMs } = options;
-  if (sizeMs === undefined) throw invalidConfig(`${label} has no length`, 'pass sizeMs, or gapMs for sessions');
-  checkIntegers({ sizeMs, advanceMs }, 1, label);
-  if (advanceMs > sizeMs || sizeMs > advanceMs * WINDOWS_PER_RECORD_MAX)
-    throw invalidConfig(`${label} with advanceMs=${advanceMs}`, 'use at most sizeMs, and at least a thousandth of it');
+/** A window's slot is its start, and its timer gives its end. */
+function boundedWindows(
+  label: string,
+  options: AnyAggregate,
+  bounds: WindowBounds,
+  graceMs: number,
+  emit: Emit,
+): Operator {
+  const { state: codec } = options;
+  const isFinal = emit === 'final';
   const add = adder(label, options);
-  const close: Operator['onTimer'] = async (_, slot, entry, state) => {
-    const start = Number(slot);
-    state.emit({ start, end: start + sizeMs, value: await state.decode(codec, entry.value) }, start + sizeMs - 1);
+  const close: Operator['onTimer'] = async ({ slot, entry }, state) => {
+    const end = entry.timerAt! - graceMs;
+    state.emit({ start: Number(slot), end, value: await state.decode(codec, entry.value) }, end - 1);
     state.delete(slot);
   };
   return {
     ...WINDOWED,
-    shape: { kind: 'window', sizeMs, advanceMs, graceMs },
-    holdBackMs: isFinal ? graceMs : graceMs + sizeMs,
+    shape: { kind: 'window', ...bounds.shape, graceMs },
+    holdBackMs: isFinal ? graceMs : graceMs + bounds.longestMs,
+    emit,
+    isOrderFree: isFinal,
     async handle(item, state) {
-      const first = Math.max(Math.floor((item.time - sizeMs) / advanceMs) + 1, 0) * advanceMs;
-      for (let start = first; start <= item.time; start += advanceMs) {
-        const [slot, end] = [String(start), start + sizeMs];
+      for (const { start, end } of bounds.containing(item.time)) {
         if (isLate(item, end + graceMs, state)) {
           state.late();
           continue;
         }
+        const slot = String(start);
         const added = add(state.get(slot)?.value, item, state);
         const value = isPromise(added) ? await added : added;
         const stored = state.encode(codec, value);
@@ -58,6 +78,7 @@ function fixedWindows(label: string, options: Fixed, graceMs: number, isFinal: b
       }
     },
     onTimer: isFinal ? close : undefined,
+    onUnemitted: close,
   };
 }
 
@@ -65,9 +86,13 @@ function fixedWindows(label: string, options: Fixed, graceMs: number, isFinal: b
  * Time is divided into buckets so short that all records of one belong to the same session. Each bucket has an entry
  * for its part of the session, and a part that closes is merged into the next. So a record costs one entry, however many
  * sessions of its key are open.
+ *
+ * A record that is delayed beyond the grace period must not extend a session that its stream time has closed. If the
+ * watermark has not closed it yet, that session waits for its timer in a negative bucket, which has no neighbor.
  */
-function sessionWindows(label: string, options: Session, graceMs: number, isFinal: boolean): Operator {
+function sessionWindows(label: string, options: Session, graceMs: number, emit: Emit): Operator {
   const { state: codec, gapMs, merge } = options;
+  const bucketOf = (time: number) => Math.floor(time / (gapMs + 1));
   checkIntegers({ gapMs }, 1, label);
   checkFunction(merge, `\`merge\` of ${label}`);
   const add = adder(label, options);
@@ -84,35 +109,49 @@ function sessionWindows(label: string, options: Session, graceMs: number, isFina
     if (part === undefined || Math.max(part.start - session.end, session.start - part.end) > gapMs) return undefined;
     const other = await decoded(part, state);
     const [earlier, later] = other.end < session.end ? [other, session] : [session, other];
-    return { start: earlier.start, end: later.end, value: synchronous(merge(earlier.value, later.value), label) };
+    const start = Math.min(earlier.start, later.start);
+    return { start, end: later.end, value: synchronous(merge(earlier.value, later.value), label) };
   };
   return {
     ...WINDOWED,
     shape: { kind: 'session', gapMs, graceMs },
     holdBackMs: gapMs + graceMs,
+    emit,
     async handle(item, state) {
       const { time } = item;
-      if (isLate(item, time + graceMs + 1, state)) return state.late();
-      const bucket = Math.floor(time / (gapMs + 1));
+      if (isLate(item, time + gapMs + graceMs + 1, state)) return state.late();
+      const bucket = bucketOf(time);
       const { start = time, end = time, value } = partIn(bucket, state) ?? {};
       let session = { start: Math.min(start, time), end: Math.max(end, time), value: await add(value, item, state) };
       await write(bucket, session, state);
-      if (isFinal) return;
+      if (emit === 'final') return;
       for (const direction of [-1, 1])
-        for (let next = bucket + direction; ; next += direction) {
+        for (let next = bucket + direction; next >= 0; next += direction) {
           const longer = await extended(session, next, state);
           if (longer === undefined) break;
           session = longer;
         }
       state.emit(session, time);
     },
-    async onTimer(_timer, slot, _entry, state) {
+    async onTimer({ slot, isEarly, isUnemitted }, state) {
       const bucket = Number(slot);
       const session = await decoded(partIn(bucket, state)!, state);
       const longer = await extended(session, bucket + 1, state);
+      const closed = -2 * (session.end + 1);
       if (longer !== undefined) await write(bucket + 1, longer, state);
-      else if (isFinal) state.emit(session, session.end);
+      else if (isEarly && state.get(String(closed)) === undefined) await write(closed, session, state);
+      else if (isUnemitted) state.emit(session, session.end);
       state.delete(slot);
+    },
+    overdueSlots({ time }, reached, get) {
+      if (reached <= time + graceMs || reached > time + gapMs + graceMs) return [];
+      const isOverdue = (bucket: number) =>
+        bucket >= 0 && (get(String(bucket))?.timerAt ?? Number.POSITIVE_INFINITY) <= reached;
+      const own = bucketOf(time);
+      let first = own;
+      while (isOverdue(first - 1)) first--;
+      const last = isOverdue(own) ? own : own - 1;
+      return Array.from({ length: last - first + 1 }, (_, index) => String(first + index));
     },
   };
 }

@@ -22,6 +22,7 @@
 // A task stops in two steps, because a round may still be using its state. `stop` takes it out of `running` at once.
 // `reconcile`, between two rounds, then lets it write a checkpoint and close its file. Only after that can a restore begin.
 import { MoldauError, type TopicPartition } from '@moldau/client';
+import { partitionName } from '@moldau/core';
 import type { RestoreProgress, TaskStatus } from '../run-contract.ts';
 import { mayPass } from '../runtime/retry.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
@@ -56,10 +57,10 @@ export class AssignedTask {
 
   constructor(host: TaskHost, partition: number) {
     const { layout } = host.environment;
-    const topics = [...layout.sourcesOf(partition).map(({ topic }) => topic.name), layout.plan.tasksTopic];
+    const own = { topic: layout.plan.tasksTopic, partition };
     this.#host = host;
     this.#partition = partition;
-    this.#partitions = topics.map((topic) => ({ topic, partition }));
+    this.#partitions = host.isDetached ? [own] : [...layout.partitionsOf(partition), own];
   }
 
   /** The task, while it may process and commit. */
@@ -150,7 +151,7 @@ export class AssignedTask {
   #resume({ inputs, state }: Task): void {
     const { consumer } = this.#host;
     for (const partition of this.#partitions)
-      consumer.seek(partition, { offset: inputs.get(partition.topic)?.offset ?? state.position(partition) });
+      consumer.seek(partition, { offset: inputs.get(partitionName(partition))?.position ?? state.position(partition) });
     consumer.resume(this.#partitions);
   }
 }

@@ -1,39 +1,41 @@
-import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
-import { libraryConsumerOf, sharesOf } from '@moldau/client/internal';
+import type { Consumer, TopicPartition } from '@moldau/client';
+import { libraryConsumerOf } from '@moldau/client/internal';
 import { getOrCreate, partitionName, within } from '@moldau/core';
 import type { TaskStatus } from '../run-contract.ts';
 import { FETCHING } from '../runtime/log-reads.ts';
 import { needsSeek } from '../runtime/poll-errors.ts';
-import { FETCH_VALID_MS } from '../state/changelog-reader.ts';
 import type { Input } from '../task/input.ts';
 import type { Task } from '../task/task.ts';
 import { AssignedTask } from './assigned-task.ts';
+import { InputReader } from './input-reader.ts';
 import type { TaskHost } from './restore-task.ts';
 import type { RunParts } from './run-parts.ts';
 
-/** A longer time between two fetches does not count as idle, because the process may have been paused or throttled. */
-const OBSERVED_GAP_MAX_MS = 1000;
-/** The fraction of the backlog's memory that the inputs of idle tasks share when it is used up. */
-const RESERVE_FRACTION = 1 / 2;
+interface Detached {
+  readonly inputs: readonly Input[];
+  readonly reader: InputReader;
+}
 
-/** The group member of a process. It turns assigned partitions into tasks, and feeds them. */
+/**
+ * The group member of a process. It turns assigned partitions into tasks, and feeds them. If no assignor keeps a task's
+ * partitions together, the member subscribes only to the tasks topic, and a consumer without a group reads the inputs.
+ */
 export class Assignment {
   readonly consumer: Consumer;
   readonly #host: TaskHost;
   readonly #tasks = new Map<number, AssignedTask>();
-  readonly #paused = new WeakSet<Input>();
+  readonly #member: InputReader;
+  #detached: Detached | undefined;
   /** Each gives up the partitions of a revocation that waits for a commit. */
   readonly #revocations: (() => void)[] = [];
-  /** The memory that the waiting records of each input may have after the next poll. */
-  #inputBytes = Number.POSITIVE_INFINITY;
-  #isBusy = false;
   #isClosed = false;
 
   constructor(parts: RunParts) {
-    const { layout, ports, reporter } = parts.environment;
+    const { layout, ports } = parts.environment;
+    const isDetached = !layout.isAssignable(ports.isKafka === true);
     this.consumer = parts.client.consumer({
       group: layout.plan.name,
-      topics: [...layout.plan.sources.map(({ topic }) => topic.name), layout.plan.tasksTopic],
+      topics: [...(isDetached ? [] : layout.plan.sourceTopics), layout.plan.tasksTopic],
       assignor: ports.isKafka ? 'range' : 'copartitioned',
       groupInstanceId: parts.options.instanceId,
       from: 'end',
@@ -45,15 +47,9 @@ export class Assignment {
       onLost: (partitions) => this.#setOwned(partitions, false),
       onRevoked: (partitions) => this.#revoke(partitions),
     });
-    this.consumer.on('stalled', (event) => reporter.forward('stalled', event));
-    this.consumer.on('recovered', (event) => reporter.forward('recovered', event));
-    libraryConsumerOf(this.consumer).limitPolls({
-      bytesOf: (partition) => this.#inputBytes - (this.#inputOf(partition)?.waitingBytes ?? 0),
-      isIdle: () => !this.#isBusy,
-      hasSlowWork: false,
-    });
+    this.#member = new InputReader(this.consumer, parts.environment);
     const share = () => 1 / Math.max([...this.#tasks.values()].filter(({ phase }) => phase === 'restoring').length, 1);
-    this.#host = { ...parts, consumer: this.consumer, share };
+    this.#host = { ...parts, consumer: this.consumer, isDetached, share };
   }
 
   get running(): Task[] {
@@ -85,25 +81,17 @@ export class Assignment {
     for (const end of this.#revocations.splice(0)) end();
   }
 
-  /**
-   * Adds the next records to the inputs of the running tasks, within the memory budget. Beyond it, each input of idle tasks
-   * still gets a small share, because the records of another may wait for it.
-   */
+  /** Adds the next records to the inputs of the running tasks. */
   async poll(timeoutMs: number, isBusy: boolean): Promise<void> {
     const { consumer } = this;
-    const { ending, configuration } = this.#host.environment;
-    const inputs = this.running.flatMap((task) => [...task.inputs.values()]);
-    for (const input of inputs) this.#throttle(input);
-    const waitingBytes = inputs.reduce((sum, input) => sum + input.waitingBytes, 0);
-    this.#isBusy = isBusy;
-    const { backlog } = sharesOf(configuration['fetch.buffer.bytes']);
-    const reserve = isBusy ? 0 : (backlog * RESERVE_FRACTION) / inputs.length;
-    this.#inputBytes = waitingBytes < backlog ? Number.POSITIVE_INFINITY : reserve;
-    const records = await consumer.poll({ timeoutMs, signal: ending }).catch((error) => this.#recover(error));
-    for (const record of records) this.#inputOf(record)?.add(record);
-    libraryConsumerOf(consumer).compact(() => inputs.values().flatMap((input) => input.records));
-    const unserved = new Set(consumer.unserved.map(partitionName));
-    for (const task of this.running) for (const input of task.inputs.values()) this.#observe(input, unserved);
+    const inputs = () => this.running.flatMap((task) => [...task.inputs.values()]);
+    const detached = this.#host.isDetached ? this.#detachedReader(inputs()) : undefined;
+    try {
+      await this.#member.poll(this.#host.isDetached ? () => [] : inputs, detached ? 0 : timeoutMs, isBusy);
+      await detached?.reader.poll(() => detached.inputs, timeoutMs, isBusy);
+    } catch (error) {
+      this.#recover(error);
+    }
     // A revocation that outlasts max.poll.interval.ms ends without a callback.
     const assigned = new Set(consumer.assignment.map(partitionName));
     const owned = [...this.#tasks].flatMap(([partition, task]) =>
@@ -132,37 +120,35 @@ export class Assignment {
       task.stop();
     }
     this.reconcile();
-    await Promise.all([this.consumer.close({ timeoutMs }), ...tasks.map(({ closed }) => closed)]);
+    await Promise.all([
+      this.consumer.close({ timeoutMs }),
+      this.#detached?.reader.consumer.close(),
+      ...tasks.map(({ closed }) => closed),
+    ]);
   }
 
-  #inputOf({ topic, partition }: TopicPartition): Input | undefined {
-    return this.#tasks.get(partition)?.running?.inputs.get(topic);
-  }
-
-  #observe(input: Input, unserved: ReadonlySet<string>): void {
-    const { consumer } = this;
-    const partition = { topic: input.topic, partition: input.partition };
-    const position = consumer.position(partition);
-    const fetchedAt = libraryConsumerOf(consumer).fetchedAt(partition);
-    if (position === undefined || !Number.isFinite(fetchedAt)) return;
-    const end = unserved.has(partitionName(input)) ? undefined : consumer.highWatermark(partition);
-    const isCurrent = this.#host.environment.ports.clock.now() - fetchedAt < FETCH_VALID_MS;
-    const elapsedMs = Number.isFinite(input.fetchedAt) ? Math.min(fetchedAt - input.fetchedAt, OBSERVED_GAP_MAX_MS) : 0;
-    input.observe({ position, lag: consumer.lag(partition), end, fetchedAt, isCurrent }, elapsedMs);
-  }
-
-  #throttle(input: Input): void {
-    const { topic, partition, isFull } = input;
-    if (isFull === this.#paused.has(input)) return;
-    this.#paused[isFull ? 'add' : 'delete'](input);
-    this.consumer[isFull ? 'pause' : 'resume']([{ topic, partition }]);
+  /** A consumer without a group has fixed partitions, so it is replaced when a task starts or stops. */
+  #detachedReader(inputs: readonly Input[]): Detached | undefined {
+    const former = this.#detached;
+    if (former?.inputs.length === inputs.length && inputs.every((input, index) => input === former.inputs[index]))
+      return former;
+    void former?.reader.consumer.close();
+    this.#detached = undefined;
+    if (inputs.length === 0) return undefined;
+    const assignments = inputs.map(({ topic, partition, position }) => ({
+      topic,
+      partition,
+      from: { offset: position },
+    }));
+    const consumer = this.#host.client.consumer({ assignments, autoOffsetReset: 'none', ...FETCHING });
+    this.#detached = { inputs, reader: new InputReader(consumer, this.#host.environment) };
+    return this.#detached;
   }
 
   /** A partition that has failed needs a seek. The restore does that, and names an offset that is really lost. */
-  #recover(error: unknown): ConsumerRecord[] {
-    if (!needsSeek(error, this.#host.options.instanceId, this.#host.environment.reporter)) return [];
+  #recover(error: unknown): void {
+    if (!needsSeek(error, this.#host.options.instanceId, this.#host.environment.reporter)) return;
     for (const task of this.running) this.of(task).stop();
-    return [];
   }
 
   #setOwned(partitions: readonly TopicPartition[], isOwned: boolean): void {

@@ -15,7 +15,7 @@ export async function commitTasks(
     () => offsetsOf(consumer, tasks),
     (send) => {
       for (const task of tasks) {
-        for (const record of task.output.records) void send(record);
+        for (const record of task.outputRecords()) void send(record);
         for (const records of task.changelogRecords()) {
           const last = records.map(send).at(-1);
           if (last !== undefined) lastChanges.push([task, last]);
@@ -39,11 +39,21 @@ export async function commitTasks(
  * of a timer in a task that has moved (SP4).
  */
 function offsetsOf(consumer: Consumer, tasks: readonly Task[]): GroupReader {
-  const offsets = tasks.flatMap(({ inputs, partition, state, environment, lost }) => {
+  const own = tasks.map(({ partition, state, environment, lost }) => {
     lost.throwIfAborted();
-    const own = { topic: environment.layout.plan.tasksTopic, partition };
-    const read = Array.from(inputs.values(), ({ topic, offset }) => ({ topic, partition, offset }));
-    return [...read, { ...own, offset: state.position(own) }];
+    const log = { topic: environment.layout.plan.tasksTopic, partition };
+    return { ...log, offset: state.position(log) };
   });
-  return consumer.atOffsets(offsets);
+  const read = tasks.flatMap(({ inputs }) =>
+    Array.from(inputs.values(), ({ topic, partition, offset }) => ({ topic, partition, offset })),
+  );
+  const { layout, ports } = tasks[0]!.environment;
+  if (layout.isAssignable(ports.isKafka === true)) return consumer.atOffsets([...read, ...own]);
+  // The member does not own these partitions. Their offsets only show the lag.
+  return {
+    handOver() {
+      const handedOver = consumer.atOffsets(own).handOver();
+      return { ...handedOver, offsets: [...read, ...handedOver.offsets] };
+    },
+  };
 }

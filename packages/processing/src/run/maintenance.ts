@@ -1,6 +1,6 @@
 import { MoldauError } from '@moldau/client';
 import { isUsageError } from '@moldau/client/internal';
-import { retry, sleepUnlessAborted } from '../runtime/retry.ts';
+import { Backoff, mayPass, sleepUnlessAborted } from '../runtime/retry.ts';
 import type { Input } from '../task/input.ts';
 import type { Assignment } from './assignment.ts';
 import type { RunParts } from './run-parts.ts';
@@ -24,16 +24,19 @@ export class Maintenance {
   /** It only ends by rejecting: when the run ends, or must end. */
   async run(): Promise<never> {
     const { environment, topics, directory } = this.#parts;
+    const backoff = new Backoff(environment);
     for (let isSuspect = false; ;) {
       await sleepUnlessAborted(environment.ports, INTERVAL_MS, environment.ending);
       await directory.removeUnused(UNUSED_STATE_KEPT_MS);
+      await this.#purge();
       try {
-        await retry(environment, environment.ending, () => topics.refresh());
+        await topics.refresh();
         isSuspect = false;
-        await this.#purge();
+        backoff.succeeded();
       } catch (error) {
-        if (isSuspect || !isUsageError(error)) throw error;
-        isSuspect = true; // The broker's metadata may be stale.
+        if (mayPass(error)) await backoff.failed(error as MoldauError, environment.ending);
+        else if (isSuspect || !isUsageError(error)) throw error;
+        else isSuspect = true; // The broker's metadata may be stale.
       }
     }
   }
@@ -43,7 +46,9 @@ export class Maintenance {
     const { client, environment } = this.#parts;
     const purged = environment.layout.plan.sources.filter(({ isPurged }) => isPurged);
     const inputs = this.#assignment.running
-      .flatMap((task) => purged.flatMap(({ topic }) => task.inputs.get(topic.name) ?? []))
+      .flatMap((task) =>
+        purged.flatMap(({ topic }) => [...task.inputs.values()].filter((input) => input.topic === topic.name)),
+      )
       .filter((input) => input.committedOffset > (this.#purgedTo.get(input) ?? 0));
     if (inputs.length === 0) return;
     const offsets = inputs.map(({ topic, partition, committedOffset: offset }) => ({ topic, partition, offset }));

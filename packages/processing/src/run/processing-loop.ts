@@ -1,5 +1,5 @@
 import { isOversizedBatch } from '@moldau/client/internal';
-import { isRecordError, maxOf, retryDelayMs, sleep } from '@moldau/core';
+import { isRecordError, maxOf, retryDelayMs, sleep, within } from '@moldau/core';
 import type { CommitFailure } from '../runtime/committer.ts';
 import { mayPass, retry, sleepUnlessAborted } from '../runtime/retry.ts';
 import { CALLS_PER_SLOT_MAX } from '../stages/stage.ts';
@@ -8,6 +8,7 @@ import type { Task } from '../task/task.ts';
 import type { AsyncStep } from '../topology/step.ts';
 import type { Assignment } from './assignment.ts';
 import { commitTasks } from './commit-tasks.ts';
+import { OrderWaits } from './order-waits.ts';
 import type { RunParts } from './run-parts.ts';
 
 const COMMIT_BYTES = { min: 16 * 1024, max: 8 * 1024 * 1024 } as const;
@@ -27,6 +28,7 @@ type LoopParts = RunParts & { readonly assignment: Assignment };
 /** Polls, processes and commits in turn. Only the writing of a checkpoint overlaps these. */
 export class ProcessingLoop {
   readonly #parts: LoopParts;
+  readonly #waits: OrderWaits;
   /** The highest concurrency of an async step, or 0. */
   readonly #concurrency: number;
   readonly #roundSizeMax: number;
@@ -40,6 +42,7 @@ export class ProcessingLoop {
   constructor(parts: LoopParts) {
     const { plan } = parts.environment.layout;
     this.#parts = parts;
+    this.#waits = new OrderWaits(parts);
     this.#concurrency = maxOf([0, ...plan.stepsOf('async').map(({ options }) => options.concurrency)]);
     // After a stretch that a filter has dropped, every record of the next round may need a call.
     const calls = CALLS_PER_SLOT_MAX * this.#concurrency;
@@ -52,9 +55,13 @@ export class ProcessingLoop {
     for (let isBusy = false; !environment.ending.aborted;) {
       assignment.reconcile();
       const commitAt = assignment.running.some((task) => task.needsCommit) ? this.#due.commit : this.#due.tick;
-      await assignment.poll(isBusy ? 0 : Math.max(Math.min(this.#due.tick, commitAt) - this.#now, 0), isBusy);
+      const timeoutMs = isBusy ? 0 : Math.max(Math.min(this.#due.tick, commitAt) - this.#now, 0);
+      const { lookup } = this.#waits;
+      if (lookup !== undefined && timeoutMs > 0) await within(environment.ports, timeoutMs, lookup);
+      await assignment.poll(lookup !== undefined || this.#waits.takeNews() ? 0 : timeoutMs, isBusy);
       if (environment.ending.aborted) break;
       isBusy = await this.#process();
+      this.#waits.serve(assignment.running);
       const { isRevoking } = assignment;
       if (isRevoking || this.#now >= this.#due.commit || this.#uncommittedBytes >= this.#commitBytes)
         await this.#commit();

@@ -14,7 +14,7 @@ export async function resetTopology(client: LibraryClient, plan: Plan): Promise<
   const listed = topics.flatMap(({ name }) => (plan.isInternal(name) ? name : []));
   const tasks = topics.find(({ name }) => name === plan.tasksTopic)?.partitions.length;
   if (tasks !== undefined) await checkIsNoSource(client, plan, tasks);
-  await deleteStoppedGroup(admin, plan.name, [plan.tasksTopic, ...plan.sources.map(({ topic }) => topic.name)]);
+  await deleteStoppedGroup(admin, plan.name, [plan.tasksTopic, ...plan.sourceTopics]);
   // A purged input goes too: the rest of a scheduler's requests would repeat some jobs and not others.
   const purged = plan.sources.flatMap(({ topic, isPurged }) => (isPurged ? topic.name : []));
   const all = new Set([...plan.changelogs, ...purged, plan.lateTopic, ...listed]);

@@ -8,11 +8,13 @@ import { ChangelogReader } from '../state/changelog-reader.ts';
 import { entryOf } from '../state/changelog-record.ts';
 import type { LocalState } from '../state/local-state.ts';
 import { Task } from '../task/task.ts';
-import { needsReset, readRecord } from '../task/task-records.ts';
+import { needsReset, progressKey, readRecord } from '../task/task-records.ts';
 import type { RunParts } from './run-parts.ts';
 
 export interface TaskHost extends RunParts {
   readonly consumer: Consumer;
+  /** Whether that group member has only the partitions of the tasks topic. */
+  readonly isDetached: boolean;
   /** The fraction of the process's memory between checkpoints that one restore may use. */
   readonly share: () => number;
 }
@@ -43,7 +45,7 @@ async function attempt(
   const { client, environment, topics, committer, options, share } = parts;
   const { layout, ports } = environment;
   const logs = layout.plan.changelogs.map((topic) => ({ topic, partition }));
-  const sources = layout.sourcesOf(partition).map(({ topic }) => ({ topic: topic.name, partition }));
+  const sources = layout.partitionsOf(partition);
   const beganAt = ports.clock.wall();
   await unlessAborted(topics.refresh(), signal);
   // The last stable offset can be behind a transaction that is already committed.
@@ -64,12 +66,14 @@ async function attempt(
   const reader = new ChangelogReader(client, { state, changelogs, entryOf, share, signal });
   await reader.catchUp(onProgress).finally(() => reader.consumer.close());
   state.completeAt(beganAt);
-  await unlessAborted(checkGroupOffsets(parts, state, sources), signal);
+  await unlessAborted(checkGroupOffsets(parts, partition, state, sources), signal);
   const [starts, highWatermarks] = await Promise.all([
     offsetsAt(client, sources, 'beginning', signal),
     offsetsAt(client, sources, 'end', signal),
   ]);
-  const bounds = new Map(sources.map(({ topic }, at) => [topic, { start: starts[at]!, end: highWatermarks[at]! }]));
+  const bounds = new Map(
+    sources.map((source, at) => [partitionName(source), { start: starts[at]!, end: highWatermarks[at]! }]),
+  );
   return new Task(environment, {
     partition,
     state,
@@ -84,13 +88,14 @@ async function attempt(
 /** A task resumes at its own offsets. Those of the group show whether it has lost them, or an operator expects others. */
 async function checkGroupOffsets(
   { consumer, environment: { layout, ports } }: TaskHost,
+  task: number,
   state: LocalState,
   sources: readonly TopicPartition[],
 ): Promise<void> {
   const { name, tasksTopic } = layout.plan;
   const progress = new Map(readRecord(state.store(tasksTopic), 'progress'));
   for (const [index, offset] of (await consumer.committed(sources)).entries()) {
-    const own = progress.get(sources[index]!.topic)?.offset;
+    const own = progress.get(progressKey(sources[index]!, task))?.offset;
     if (offset === undefined || offset === own) continue;
     const what = `the group ${name} has offset ${offset} in ${partitionName(sources[index]!)}, but ${tasksTopic} has ${own ?? 'none'}`;
     if (progress.size === 0) throw needsReset(what, "if the group is another application's, rename the topology; or ");

@@ -1,5 +1,5 @@
 import { MoldauError, type NewTopic } from '@moldau/client';
-import { type LibraryClient, usageError } from '@moldau/client/internal';
+import type { LibraryClient } from '@moldau/client/internal';
 import { isRecordError, maxOf } from '@moldau/core';
 import { CHANGELOG, ensureTopics, PURGED } from '../runtime/internal-topics.ts';
 import type { TopicLimits } from '../runtime/record-limits.ts';
@@ -14,7 +14,7 @@ import {
   missingTopics,
   type TopicFacts,
 } from '../runtime/topic-descriptions.ts';
-import { Layout } from '../task/layout.ts';
+import { type KeyTasks, Layout, LayoutChange } from '../task/layout.ts';
 import { needsReset, type TopicIds } from '../task/task-records.ts';
 import type { Plan } from '../topology/plan.ts';
 
@@ -22,13 +22,12 @@ import type { Plan } from '../topology/plan.ts';
 const LOOKUP_MS = { found: 60_000, failed: 1000 } as const;
 /** Space for the headers and the key that an internal topic adds to a record. */
 const ADDED_BYTES = 1024;
-const AFTER_GROWTH =
-  'an input that has gained partitions has the records of one key in two of them, so add a keyBy() before its first stateful step, or produce its records to a new topic; then ';
 
 export interface TopicsOptions {
   readonly plan: Plan;
   readonly deadLetterTopic: string | undefined;
   readonly replicationFactor: number | undefined;
+  readonly keyTasks: KeyTasks | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -46,12 +45,12 @@ export class Topics {
   #isRecovering = false;
 
   private constructor(client: LibraryClient, layout: Layout, facts: Map<string, TopicFacts>, signal: AbortSignal) {
-    const { sources, changelogs, tasksTopic } = layout.plan;
+    const { sourceTopics, changelogs, tasksTopic } = layout.plan;
     this.layout = layout;
     this.#client = client;
     this.#facts = facts;
     this.#signal = signal;
-    const topics = [...sources.map(({ topic }) => topic.name), ...changelogs];
+    const topics = [...sourceTopics, ...changelogs];
     this.ids = { cluster: this.get(tasksTopic).clusterId, topics: topics.map((name) => [name, this.get(name).id]) };
   }
 
@@ -69,11 +68,11 @@ export class Topics {
       await confirmMissing(client, missing, signal);
       throw missingTopics(missing, `'${plan.name}'`);
     }
-    const layout = new Layout(plan, (name) => facts.get(name)!.partitions);
-    if (client.ports.isKafka && inputs.some((input) => layout.partitionsOf(input) !== layout.tasks)) {
-      const what = `over Kafka's protocol all inputs need the same partition count, but ${layout.describe(inputs)}`;
-      throw usageError('INVALID_CONFIG', what, 'use a topology for each count, or openTable() for a table');
-    }
+    const tasks = (await describeTopics(client, [plan.tasksTopic], signal, 0)).get(plan.tasksTopic)?.partitions;
+    const counts = new Map(Array.from(facts, ([name, { partitions }]) => [name, partitions]));
+    const layout = new Layout(plan, (name) => counts.get(name)!, tasks, options.keyTasks);
+    // After the first run, only the state of a task shows how its inputs have grown.
+    if (tasks === undefined) layout.check();
     const { replicationFactor = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.replicas)) } = options;
     const largest = maxOf(inputs.map(({ topic }) => facts.get(topic.name)!.recordBytes));
     const size = largest >= DEFAULT_LIMITS.recordBytes && { 'max.message.bytes': String(largest + ADDED_BYTES) };
@@ -81,15 +80,21 @@ export class Topics {
       return { name, configs: { ...configs, ...size }, partitions: layout.tasks, replicationFactor };
     });
     const unknown = inputs.find(({ topic }) => facts.get(topic.name)!.cleanupPolicy === undefined)?.topic.name;
-    if (unknown !== undefined && (await describeTopics(client, [plan.tasksTopic], signal, 0)).size === 0)
+    if (unknown !== undefined && tasks === undefined)
       client.ports.warn?.(
         `the internal topics of '${plan.name}' do not get the max.message.bytes of ${unknown}, because the client lacks the permission DESCRIBE_CONFIGS on it`,
       );
     const isInherited = options.replicationFactor === undefined;
-    for (const [name, found] of await ensureTopics(client, internal, signal, isInherited)) {
+    // The tasks topic comes first, because a broker with stale metadata may not have known it.
+    const first = await ensureTopics(client, internal.slice(0, 1), signal, isInherited);
+    if (first.get(plan.tasksTopic)!.partitions !== layout.tasks) throw new LayoutChange();
+    for (const [name, found] of [...first, ...(await ensureTopics(client, internal.slice(1), signal, isInherited))]) {
       facts.set(name, found);
       if (name !== plan.lateTopic && found.partitions !== layout.tasks)
-        throw needsReset(`${name} has ${found.partitions} partitions, but ${layout.describe(inputs)}`, AFTER_GROWTH);
+        throw needsReset(
+          `${name} has ${found.partitions} partitions, but '${plan.name}' has ${layout.tasks} tasks`,
+          'if no version has used that topic yet, delete it; or ',
+        );
       if (plan.changelogs.includes(name)) checkIsCompacted(name, found);
     }
     for (const [name, found] of facts)
@@ -105,18 +110,14 @@ export class Topics {
     return this.#needMargin.has(name) ? withTimestampMargin(this.get(name)) : this.get(name);
   }
 
-  /** Reads the settings again. Throws if a topic is missing, or if one that the tasks read has been replaced or has grown. */
+  /** Reads the settings again. Throws if a topic is missing, or if one that the tasks read has been replaced. One that has grown is a LayoutChange. */
   async refresh(): Promise<void> {
     const { name: application } = this.layout.plan;
     const current = await describeTopics(this.#client, [...this.#facts.keys()], this.#signal);
     for (const [name, id] of this.ids.topics) {
       const [before, now] = [this.get(name).partitions, current.get(name) ?? this.get(name)];
       if (now.id !== id) throw needsReset(`${name} was deleted after '${application}' had used it`);
-      if (now.partitions > before)
-        throw needsReset(
-          `${name} has grown from ${before} to ${now.partitions} partitions, which moves its keys`,
-          AFTER_GROWTH,
-        );
+      if (now.partitions > before) throw new LayoutChange();
     }
     for (const [name, facts] of current) if (facts.cleanupPolicy !== undefined) this.#facts.set(name, facts);
     for (const name of this.layout.plan.changelogs) checkIsCompacted(name, this.get(name));

@@ -9,13 +9,18 @@ import { retry } from '../runtime/retry.ts';
 import { recordBytesOf } from '../runtime/topic-descriptions.ts';
 import type { StateDirectory } from '../state/state-file.ts';
 import type { Environment } from '../task/environment.ts';
+import { type KeyTasks, LayoutChange } from '../task/layout.ts';
 import { TopologyReporter } from '../task/topology-reporter.ts';
 import type { Plan } from '../topology/plan.ts';
 import { Assignment } from './assignment.ts';
 import type { CheckedRunOptions } from './check-options.ts';
+import { checkNoEarlierMembers } from './earlier-members.ts';
 import { Maintenance } from './maintenance.ts';
 import { ProcessingLoop } from './processing-loop.ts';
 import { Topics } from './topics.ts';
+
+/** A report goes to every task, so with more tasks a busy sender reports less often than it commits. */
+const REPORT_MS_PER_TASK = 6;
 
 export interface RunCall {
   readonly client: LibraryClient;
@@ -39,7 +44,15 @@ export class TopologyRun {
     this.#lifetime = new Lifetime(call.client, call.plan.name);
     this.done = this.#lifetime.run(call.options.signal, async () => {
       const directory = await call.openDirectory();
-      await this.#process(directory).finally(() => directory.close());
+      try {
+        for (let keyTasks: KeyTasks | undefined; ;) {
+          const change = await this.#process(directory, keyTasks);
+          if (change === undefined || this.#lifetime.ending.aborted) return;
+          keyTasks = change.keyTasks ?? keyTasks;
+        }
+      } finally {
+        await directory.close();
+      }
     });
   }
 
@@ -47,19 +60,30 @@ export class TopologyRun {
     return { isRunning: this.#lifetime.isRunning, tasks: this.#assignment?.status ?? [], ...this.#reporter.counts };
   }
 
-  async #process(directory: StateDirectory): Promise<void> {
+  /** Resolves when the run ends, or to the reason why it starts over. */
+  async #process(directory: StateDirectory, keyTasks: KeyTasks | undefined): Promise<LayoutChange | undefined> {
     const { client, plan, options } = this.#call;
     const { deadLetterTopic, replicationFactor, instanceId } = options;
-    const { ending: signal, abandoned, fail } = this.#lifetime;
+    const { ending, abandoned } = this.#lifetime;
+    const restart = new AbortController();
+    const signal = AbortSignal.any([ending, restart.signal]);
+    const fail = (error: unknown) =>
+      error instanceof LayoutChange ? restart.abort(error) : this.#lifetime.fail(error);
+    for (const { label } of keyTasks === undefined ? plan.ordering.circular : [])
+      client.ports.warn?.(
+        `the records of ${label} keep their order of arrival, because they meet a stream that feeds it; a replay may give other results`,
+      );
     const reporting = { ...client, reporter: this.#reporter };
     const committer = new Committer(reporting, plan.name, instanceId, options.producer ?? {});
     try {
       const starting = retry(reporting, signal, async () => {
         await committer.prepare();
-        return await Topics.prepare(client, { plan, deadLetterTopic, replicationFactor, signal });
+        const topics = await Topics.prepare(client, { plan, deadLetterTopic, replicationFactor, keyTasks, signal });
+        await checkNoEarlierMembers(client, topics.layout, instanceId, signal);
+        return topics;
       });
       const topics = await unlessAborted(starting, signal);
-      const environment = this.#environmentOf(topics);
+      const environment = this.#environmentOf(topics, signal);
       const parts = { client, options, environment, topics, committer, directory, fail };
       const assignment = new Assignment(parts);
       this.#assignment = assignment;
@@ -70,9 +94,10 @@ export class TopologyRun {
       else fail(error);
     }
     await Promise.all([this.#assignment?.close(LEAVE_TIMEOUT_MS), committer.close()]);
+    return restart.signal.reason;
   }
 
-  #environmentOf(topics: Topics): Environment {
+  #environmentOf(topics: Topics, ending: AbortSignal): Environment {
     const { client, plan, options } = this.#call;
     const environment: Environment = {
       layout: topics.layout,
@@ -81,7 +106,9 @@ export class TopologyRun {
       reporter: this.#reporter,
       deadLetterTopic: options.deadLetterTopic,
       idleMs: options.idleMs,
-      ending: this.#lifetime.ending,
+      acceptDataLoss: options.acceptDataLoss === true,
+      reportIntervalMs: topics.layout.tasks * REPORT_MS_PER_TASK,
+      ending,
       slots: new Map(),
       skipsBackoff: false,
       recordBytes: recordBytesOf(options.producer),

@@ -1,6 +1,6 @@
 import { type Codec, CodecError, type ConsumerRecord, type EncodeContext } from '@moldau/client';
 import { andThen, decodePart, encodePart, isPromise, isUsageError, usageError } from '@moldau/client/internal';
-import type { KeyState } from '../operators/operator.ts';
+import type { KeyState, Operator } from '../operators/operator.ts';
 import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import { ENTRY_OVERHEAD_BYTES } from '../state/changelog-record.ts';
 import type { Entry } from '../state/state-file.ts';
@@ -8,10 +8,21 @@ import type { Store } from '../state/store.ts';
 import { loadValue, storedRecord } from '../state/stored-value.ts';
 import { shownKey } from '../step-error.ts';
 import type { StatefulStep } from '../topology/step.ts';
+import type { OutputBudget } from './output-budget.ts';
 import type { StageHost } from './stage.ts';
 
 /** Separates a key from its slot, which never contains it. */
-export const SLOT_SEPARATOR = '@';
+const SLOT_SEPARATOR = '@';
+/** An estimate of the objects of one pair of a join. */
+const PAIR_OBJECT_BYTES = 500;
+
+export function entryKeyOf(key: Binary, slot: string): Binary {
+  return slot === '' ? key : (`${key}${SLOT_SEPARATOR}${slot}` as Binary);
+}
+
+export function keyOfEntry(entryKey: Binary, { hasSlots }: Operator): Binary {
+  return hasSlots ? (entryKey.slice(0, entryKey.lastIndexOf(SLOT_SEPARATOR)) as Binary) : entryKey;
+}
 
 /** Collects what an operator does for one record or timer. */
 export class KeyUpdate implements KeyState {
@@ -19,12 +30,15 @@ export class KeyUpdate implements KeyState {
   readonly changes: { readonly key: Binary; readonly entry: Entry | null }[] = [];
   readonly outputs: { readonly value: unknown; readonly time: number | undefined }[] = [];
   isLate = false;
+  pairBytes = 0;
+  readonly #budget: OutputBudget;
   readonly #host: StageHost;
   readonly #step: StatefulStep;
   readonly #store: Store;
   readonly #key: Binary;
 
-  constructor(host: StageHost, step: StatefulStep, store: Store, key: Binary, closedTo: number) {
+  constructor(host: StageHost, step: StatefulStep, store: Store, key: Binary, closedTo: number, budget: OutputBudget) {
+    this.#budget = budget;
     this.#host = host;
     this.#step = step;
     this.#store = store;
@@ -33,19 +47,24 @@ export class KeyUpdate implements KeyState {
   }
 
   get(slot: string): Entry | undefined {
-    return this.#store.get(this.#keyOf(slot));
+    return this.#store.get(entryKeyOf(this.#key, slot));
   }
 
   set(slot: string, value: Binary, timerAt: number | undefined): void {
-    this.#change(this.#keyOf(slot), { value, timerAt });
+    this.#change(entryKeyOf(this.#key, slot), { value, timerAt });
   }
 
   delete(slot: string): void {
-    this.#change(this.#keyOf(slot), null);
+    this.#change(entryKeyOf(this.#key, slot), null);
   }
 
   emit(value: unknown, time?: number): void {
     this.outputs.push({ value, time });
+  }
+
+  countPair(bytes: number): void {
+    this.pairBytes += PAIR_OBJECT_BYTES + bytes;
+    this.#budget.check(this.pairBytes);
   }
 
   late(): void {
@@ -75,10 +94,6 @@ export class KeyUpdate implements KeyState {
   decodeKey(): unknown {
     const { codec, topic } = this.#step.key;
     return this.#decode(codec, storedRecord(topic, toBuffer(this.#key), null), 'key');
-  }
-
-  #keyOf(slot: string): Binary {
-    return slot === '' ? this.#key : (`${this.#key}${SLOT_SEPARATOR}${slot}` as Binary);
   }
 
   #change(key: Binary, entry: Entry | null): void {

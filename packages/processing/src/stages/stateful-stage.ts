@@ -1,72 +1,116 @@
 import type { Timestamp } from '@moldau/client';
-import { partitionOfKey, usageError } from '@moldau/client/internal';
-import { partitionName } from '@moldau/core';
-import { type Binary, toBuffer, toContent } from '../state/binary.ts';
+import { type Binary, toBuffer } from '../state/binary.ts';
 import type { Entry } from '../state/state-file.ts';
 import type { Store } from '../state/store.ts';
 import { storedRecord } from '../state/stored-value.ts';
-import { shownKey } from '../step-error.ts';
-import { type Batch, END_OF_TIME, type Item, NO_TIME, type Progress } from '../topology/item.ts';
+import { type Batch, END_OF_TIME, type Item, NO_TIME, type Progress, TIMER_ORDER } from '../topology/item.ts';
 import type { StatefulStep } from '../topology/step.ts';
-import { KeyUpdate, SLOT_SEPARATOR } from './key-update.ts';
+import { entryKeyOf, KeyUpdate, keyOfEntry } from './key-update.ts';
+import { OutputBudget } from './output-budget.ts';
+import { PlacementCheck } from './placement-check.ts';
 import type { Round, StageHost } from './stage.ts';
 
 /** A round fires this many timers for each record that it may take. A join has up to two. */
 const TIMERS_PER_RECORD = 2;
-/** How many more it fires for one record, so that the timers of its key precede it. */
+/** How many more it fires to keep their order: for the key of one record, or among those that the round has set. */
 const EXTRA_TIMERS_MAX = 10_000;
 /** A timer of the wall clock waits for the records that were acknowledged at least this long before its time. */
 const UNREAD_MS_MAX = 1000;
 
+/** The place of a result among the other records. */
+type Place = Pick<Item, 'sortTime' | 'order' | 'watermark'>;
+
 /** Runs an operator on the store of one task, and fires its timers between the records. */
 export class StatefulStage {
   readonly step: StatefulStep;
+  /** Whether the results of its timers are later ordered among other records. */
+  readonly hasOrderedTimers: boolean;
   /** The progress of the step's input in the last round. */
   progress: Progress | undefined;
   /** Whether the last round has left due timers for the next. */
   hasDueTimers = false;
   readonly #host: StageHost;
   readonly #store: Store;
-  /** The partition count against which keys are checked, if the step has several inputs. */
-  readonly #partitions: number | undefined;
+  readonly #placement: PlacementCheck | undefined;
+  /** How far the watermark of the step's input is behind the sort time. */
+  readonly #delayMs: number;
+  readonly #timerOrder: number;
+  /** Up to this time, timers belong to windows that were opened when they were emitted only at their close. */
+  readonly #unemittedTo: number;
   #closedTo: number;
   #items: Item[] = [];
-  #timersLeft = 0;
+  #budget = new OutputBudget(false);
+  #timers = { fired: 0, left: 0, extra: 0, before: 0 };
 
-  constructor(host: StageHost, step: StatefulStep, store: Store, [closedTo = NO_TIME]: readonly number[]) {
-    const { layout } = host.environment;
+  constructor(host: StageHost, step: StatefulStep, store: Store, times: readonly number[]) {
+    const [closedTo = NO_TIME, unemittedTo = NO_TIME] = times;
+    const { plan } = host.environment.layout;
     this.step = step;
+    this.hasOrderedTimers =
+      plan.ordering.isMerged(step) && step.operator.clock === 'event' && step.operator.onTimer !== undefined;
     this.#host = host;
     this.#store = store;
+    this.#placement = PlacementCheck.of(host, step, store);
+    this.#delayMs = plan.ordering.holdBackMs(step.parents[0]!);
+    this.#timerOrder = TIMER_ORDER * (plan.steps.indexOf(step) + 1);
     this.#closedTo = closedTo;
-    this.#partitions = layout.plan.sourcesOf(step).length > 1 ? layout.partitionsAt(step) : undefined;
+    const lastTimer = () => store.entries().reduce((last, [, { timerAt = last }]) => Math.max(last, timerAt), NO_TIME);
+    this.#unemittedTo =
+      step.operator.emit === 'final' ? END_OF_TIME : unemittedTo === END_OF_TIME ? lastTimer() : unemittedTo;
   }
 
   /** What the task commits with the state, and passes to the constructor after a restore. */
   get times(): readonly number[] {
-    return [this.#closedTo];
+    return this.#unemittedTo === NO_TIME ? [this.#closedTo] : [this.#closedTo, this.#unemittedTo];
   }
 
-  async run({ items: inputs, ...progress }: Batch, round: Round): Promise<Batch> {
+  /** The sort time at which the first timer that the last round has left is due. */
+  get leftFrom(): number {
+    return this.hasDueTimers && this.hasOrderedTimers
+      ? this.#store.timersFrom + this.#delayMs
+      : Number.POSITIVE_INFINITY;
+  }
+
+  hasTimerBy(sortTime: number): boolean {
+    return this.#store.timersFrom + this.#delayMs <= sortTime;
+  }
+
+  /** The sort time at which more timers are due than a round of this size fires. */
+  crowdedAt(size: number): number {
+    return this.#store.timeAfter(size * TIMERS_PER_RECORD) + this.#delayMs;
+  }
+
+  /** `leftFrom` is that of the earlier steps of the subtopology, whose timers come first. */
+  async run({ items: inputs, ...progress }: Batch, round: Round, leftFrom: number): Promise<Batch> {
     const { watermark, idleUpTo } = progress;
     const { clock } = this.step.operator;
-    this.#timersLeft = round.size * TIMERS_PER_RECORD;
+    this.#budget = new OutputBudget(round.size > 1);
+    this.#timers = {
+      fired: 0,
+      left: round.size * TIMERS_PER_RECORD,
+      extra: this.hasOrderedTimers ? EXTRA_TIMERS_MAX : 0,
+      before: this.hasOrderedTimers ? leftFrom - this.#delayMs : Number.POSITIVE_INFINITY,
+    };
     for (const item of inputs) {
-      if (clock === 'event' && this.#store.timersFrom <= item.watermark) await this.#fireBefore(item);
+      if (clock === 'event' && this.#store.timersFrom <= item.watermark)
+        await this.#fireUpTo(item.watermark, item.watermark);
+      const place = { sortTime: item.sortTime, order: item.order, watermark: this.#heldBack(item.watermark) };
+      if (this.#overdueSlots(item, item.streamTime)?.length) await this.#fireOverdue(item, item.streamTime, place);
       try {
         if (item.keyBytes === null) throw new TypeError('the record has no key');
-        if (this.#partitions !== undefined) this.#checkPartition(item, item.keyBytes, this.#partitions);
+        this.#placement?.check(item, item.keyBytes);
         const update = this.#updateOf(item.keyBytes);
         const handling = this.step.operator.handle(item, update);
         if (handling !== undefined) await handling;
-        this.#apply(update, item);
+        this.#apply(update, item, place, item.streamTime - this.step.operator.holdBackMs);
       } catch (error) {
         this.#host.output.fail(this.step.label, item.origin, error);
       }
+      // A timer that is set to a time that has passed follows its record at once.
+      if (this.#overdueSlots(item, item.watermark)?.length) await this.#fireOverdue(item, item.watermark, place);
     }
-    const last = { watermark, order: Number.POSITIVE_INFINITY };
     const wall = Math.min(this.#host.environment.ports.clock.wall(), progress.readUpTo + UNREAD_MS_MAX);
-    if (clock !== undefined) await this.#fireUpTo(clock === 'event' ? watermark : wall, last);
+    if (clock !== undefined) await this.#fireUpTo(clock === 'event' ? watermark : wall, watermark);
     this.progress = progress;
     const passed = idleUpTo === undefined ? undefined : this.#heldBack(idleUpTo);
     return { ...progress, items: this.#items.splice(0), watermark: this.#heldBack(watermark), idleUpTo: passed };
@@ -74,58 +118,70 @@ export class StatefulStage {
 
   /** Returns the watermark to pass on, so that no later output of this step is late. */
   #heldBack(watermark: number): number {
-    const { clock, onTimer, holdBackMs } = this.step.operator;
-    const reached = clock === 'event' && onTimer ? Math.min(watermark, this.#store.timersFrom - 1) : watermark;
+    const { clock, holdBackMs } = this.step.operator;
+    const reached =
+      clock === 'event' && this.#timersHaveResults ? Math.min(watermark, this.#store.timersFrom - 1) : watermark;
     return reached === END_OF_TIME ? reached : Math.max(reached - holdBackMs, NO_TIME);
   }
 
-  /** Equal partition counts do not prove that two producers hash their keys alike. */
-  #checkPartition({ origin }: Item, key: Binary, partitions: number): void {
-    const expected = partitionOfKey(toContent(key), partitions);
-    if (expected === this.#host.partition) return;
-    const found = `the key ${shownKey(toBuffer(key))} is in ${partitionName(origin)}, but belongs in partition ${expected}`;
-    const hint =
-      "use keyBy() on that stream, or write the topic with the partitioner of Kafka's Java client (murmur2) and never add partitions to it";
-    throw usageError('INVALID_CONFIG', `the inputs of ${this.step.label} are not co-partitioned: ${found}`, hint);
+  get #timersHaveResults(): boolean {
+    return (
+      this.step.operator.onTimer !== undefined || (this.#closedTo <= this.#unemittedTo && this.#unemittedTo !== NO_TIME)
+    );
   }
 
-  /** The timers of the record's own key fire even beyond the round's limit, or its size would change the result. */
-  async #fireBefore(item: Item): Promise<void> {
-    await this.#fireUpTo(item.watermark, item);
-    const key = item.keyBytes;
-    if (!this.hasDueTimers || this.step.operator.hasSlots || key === null) return;
+  #overdueSlots(item: Item, time: number): readonly string[] | undefined {
+    const { overdueSlots } = this.step.operator;
+    if (overdueSlots === undefined || item.keyBytes === null || this.#store.timersFrom > time) return undefined;
+    return overdueSlots(item, time, (slot) => this.#store.get(entryKeyOf(item.keyBytes!, slot)));
+  }
+
+  /** Fires timers of the record's key, although the watermark may wait for another input, or the round be at its limit. */
+  async #fireOverdue(item: Item, time: number, place: Place): Promise<void> {
     for (let fired = 0; fired < EXTRA_TIMERS_MAX; fired++) {
-      const entry = this.#store.get(key);
-      if (entry?.timerAt === undefined || entry.timerAt > item.watermark) return;
-      await this.#fire(key, entry, item);
+      const slots = this.#overdueSlots(item, time) ?? [];
+      if (slots.length === 0) return;
+      for (const slot of slots) {
+        const key = entryKeyOf(item.keyBytes!, slot);
+        const entry = this.#store.get(key);
+        if (entry?.timerAt !== undefined && entry.timerAt <= time) await this.#fire(key, entry, place, true);
+      }
     }
   }
 
-  async #fireUpTo(time: number, before: Pick<Item, 'watermark' | 'order'>): Promise<void> {
-    for (; ; this.#timersLeft--) {
+  /** The results of a timer precede the records of its time. */
+  async #fireUpTo(time: number, watermark: number): Promise<void> {
+    for (const timers = this.#timers; ; timers.left--) {
       const timer = this.#store.firstTimer();
       this.hasDueTimers = timer !== undefined && timer.at <= time;
-      if (!this.hasDueTimers || this.#timersLeft <= 0) return;
-      await this.#fire(timer!.key, timer!.entry, before);
+      if (timer === undefined || !this.hasDueTimers || timers.left <= 0 || timer.at >= timers.before) return;
+      const reached = Math.min(watermark, timer.at);
+      const sortTime = reached + this.#delayMs - 0.5;
+      await this.#fire(
+        timer.key,
+        timer.entry,
+        { sortTime, order: this.#timerOrder + timers.fired++, watermark: this.#heldBack(reached) },
+        false,
+      );
     }
   }
 
-  async #fire(entryKey: Binary, entry: Entry, before: Pick<Item, 'watermark' | 'order'>): Promise<void> {
+  async #fire(entryKey: Binary, entry: Entry, place: Place, isEarly: boolean): Promise<void> {
     const { operator, changelog, label } = this.step;
     const time = Math.max(entry.timerAt!, operator.clock === 'wall' ? this.#host.environment.ports.clock.wall() : 0);
-    this.#closedTo = Math.max(this.#closedTo, time);
-    if (operator.onTimer === undefined) return this.#store.set(entryKey, null);
-    const keyEnd = operator.hasSlots ? entryKey.lastIndexOf(SLOT_SEPARATOR) : entryKey.length;
-    const keyBytes = entryKey.slice(0, keyEnd) as Binary;
+    if (!isEarly) this.#closedTo = Math.max(this.#closedTo, time);
+    const isUnemitted = time <= this.#unemittedTo;
+    const onTimer = operator.onTimer ?? (isUnemitted ? operator.onUnemitted : undefined);
+    if (onTimer === undefined) return this.#store.set(entryKey, null);
+    const keyBytes = keyOfEntry(entryKey, operator);
     const stored = storedRecord(changelog, toBuffer(entryKey), toBuffer(entry.value));
     const origin = { ...stored, partition: this.#host.partition, timestamp: time as Timestamp };
     try {
       const update = this.#updateOf(keyBytes);
       const key = await update.decodeKey();
-      const [watermark, order] = [Math.min(before.watermark, time), before.order];
-      const timer = { key, keyBytes, value: undefined, time, streamTime: time, watermark, order, origin };
-      await operator.onTimer(timer, entryKey.slice(keyEnd + 1), entry, update);
-      this.#apply(update, timer);
+      const item = { key, keyBytes, value: undefined, time, streamTime: time, origin, ...place };
+      await onTimer({ item, slot: entryKey.slice(keyBytes.length + 1), entry, isEarly, isUnemitted }, update);
+      this.#apply(update, item, place, NO_TIME);
     } catch (error) {
       this.#host.output.fail(label, origin, error);
       // No later record reaches a closed window, whose state is now in the dead letter.
@@ -134,18 +190,27 @@ export class StatefulStage {
   }
 
   #updateOf(key: Binary): KeyUpdate {
-    return new KeyUpdate(this.#host, this.step, this.#store, key, this.#closedTo);
+    return new KeyUpdate(this.#host, this.step, this.#store, key, this.#closedTo, this.#budget);
   }
 
-  #apply({ changes, outputs, isLate }: KeyUpdate, item: Item): void {
+  /** No result has a stream time below `lowest`. The pair of two delayed records could be older than a join's watermark. */
+  #apply(
+    { changes, outputs, isLate, pairBytes }: KeyUpdate,
+    item: Item,
+    { sortTime, order, watermark }: Place,
+    lowest: number,
+  ): void {
     if (isLate) this.#host.output.late(this.step, item);
-    for (const { key, entry } of changes) this.#store.set(key, entry);
-    const { key, keyBytes, order, origin } = item;
+    this.#budget.use(pairBytes);
+    for (const { key, entry } of changes) {
+      this.#store.set(key, entry);
+      if (entry?.timerAt !== undefined && this.#timers.extra-- > 0) this.#timers.left++;
+    }
+    const { key, keyBytes, origin } = item;
     for (const { value, time: ownTime } of outputs) {
       const time = ownTime ?? item.time;
-      const streamTime = ownTime ?? item.streamTime;
-      const watermark = Math.min(this.#heldBack(item.watermark), streamTime);
-      this.#items.push({ key, keyBytes, value, time, streamTime, watermark, order, origin });
+      const streamTime = ownTime === undefined ? item.streamTime : Math.max(ownTime, lowest);
+      this.#items.push({ key, keyBytes, value, time, streamTime, sortTime, watermark, order, origin });
     }
   }
 }

@@ -20,7 +20,8 @@ export function transformStage(host: StageHost, { apply, label }: TransformStep)
   };
 }
 
-export function mergeStage(): Stage {
+/** `holdBackMs` is that of the step. A watermark beyond the sort time would depend on how far a round looks ahead. */
+export function mergeStage(holdBackMs: number): Stage {
   const watermarks = new Watermarks([0, 1].map(() => ({ watermark: NO_TIME, heldBy: '' })));
   return (batches) => {
     const items: Item[] = [];
@@ -34,10 +35,14 @@ export function mergeStage(): Stage {
     for (;;) {
       const [left, right] = [nextOf(0), nextOf(1)];
       if (left === undefined) nextOf(0); // An idle side is lifted to the other's new watermark.
-      const side = left !== undefined && (right === undefined || left.order <= right.order) ? 0 : 1;
+      const side =
+        left !== undefined && (right === undefined || (left.sortTime - right.sortTime || left.order - right.order) <= 0)
+          ? 0
+          : 1;
       const item = side === 0 ? left : right;
       if (item === undefined) return { ...watermarks.takeProgress(), items };
-      items.push({ ...item, watermark: watermarks.watermark });
+      const reached = Math.max(Math.floor(item.sortTime) - holdBackMs, NO_TIME);
+      items.push({ ...item, watermark: Math.min(watermarks.watermark, reached) });
       taken[side]!++;
     }
   };

@@ -37,6 +37,18 @@ export class Watermarks {
     return this.#slowest.effective;
   }
 
+  /** The watermark that a sender has reported. */
+  of(index: number): number {
+    return this.#senders[index]!.own;
+  }
+
+  /** Notes that a sender has at least this watermark. */
+  raise(index: number, watermark: number): void {
+    const sender = this.#senders[index]!;
+    sender.own = Math.max(sender.own, watermark);
+    sender.effective = Math.max(sender.effective, watermark);
+  }
+
   /** Notes the watermark of a sender's record, which ends its idleness. */
   record(index: number, watermark: number): void {
     const sender = this.#senders[index]!;

@@ -13,7 +13,7 @@ export class Store {
   readonly #name: string;
   readonly #file: StateFile;
   /** The timers of the changes, and those of the file up to `#lastRead`. One that differs from its entry's is stale. */
-  readonly #timers = new TimeHeap<KeyTimer>();
+  readonly #timers = new TimeHeap<KeyTimer>(hasLowerKey);
   /** The committed changes since the last checkpoint began, and those that it is still writing. */
   #unflushed = new Map<Binary, Entry | null>();
   #flushing: Changes = new Map();
@@ -61,7 +61,7 @@ export class Store {
 
   /** No timer is earlier than this. It costs less than `firstTimer`. */
   get timersFrom(): number {
-    if (!this.#hasReadAll && (this.#timers.first?.at ?? Number.POSITIVE_INFINITY) > (this.#lastRead?.at ?? -1)) {
+    if (!this.#hasReadAll && this.#mayLackFirst) {
       const page = this.#file.timers(this.#name, this.#lastRead, TIMER_PAGE);
       for (const timer of page) this.#timers.push(timer);
       this.#lastRead = page.at(-1);
@@ -70,7 +70,28 @@ export class Store {
     return this.#timers.first?.at ?? Number.POSITIVE_INFINITY;
   }
 
-  /** The earliest timer with its entry. It stays the first until that entry changes. */
+  get #mayLackFirst(): boolean {
+    const [first, last] = [this.#timers.first, this.#lastRead];
+    return (
+      first === undefined ||
+      last === undefined ||
+      first.at > last.at ||
+      (first.at === last.at && hasLowerKey(last, first))
+    );
+  }
+
+  /** At most `count` timers are earlier than the time that it returns. */
+  timeAfter(count: number): number {
+    if (this.#hasReadAll && this.#timers.size <= count) return Number.POSITIVE_INFINITY;
+    const earlier: KeyTimer[] = [];
+    for (; this.timersFrom !== Number.POSITIVE_INFINITY && earlier.length < count; this.#timers.dropFirst())
+      earlier.push(this.#timers.first!);
+    const time = this.timersFrom;
+    for (const timer of earlier) this.#timers.push(timer);
+    return time;
+  }
+
+  /** The earliest timer with its entry, and of those the one with the lowest key. It stays the first until that entry changes. */
   firstTimer(): (KeyTimer & { readonly entry: Entry }) | undefined {
     for (; this.timersFrom !== Number.POSITIVE_INFINITY; this.#timers.dropFirst()) {
       const { at, key } = this.#timers.first!;
@@ -122,6 +143,10 @@ export class Store {
     for (const changes of [this.#flushing, this.#unflushed, this.uncommitted])
       for (const [key, entry] of changes) this.#index(key, entry, undefined);
   }
+}
+
+function hasLowerKey(one: KeyTimer, other: KeyTimer): boolean {
+  return one.key < other.key;
 }
 
 function sizeOf(key: Binary, entry: Entry | null | undefined): number {

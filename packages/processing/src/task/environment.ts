@@ -13,6 +13,10 @@ export interface Environment {
   readonly reporter: TopologyReporter;
   readonly deadLetterTopic: string | undefined;
   readonly idleMs: number;
+  /** Whether any number of misplaced records may become dead letters. */
+  readonly acceptDataLoss: boolean;
+  /** The shortest time between two reports of a sender's offsets. */
+  readonly reportIntervalMs: number;
   /** Aborts when the run begins to end. Nothing is retried from then on. */
   readonly ending: AbortSignal;
   /** Limits the calls of each async step in all tasks together. */

@@ -1,9 +1,13 @@
 import type { ConsumerRecord, TopicPartition } from '@moldau/client';
-import { RECORD_OBJECT_BYTES, sizeOf } from '@moldau/client/internal';
+import { maxOf, minOf, partitionName } from '@moldau/core';
+import { senderOf } from '../stages/repartition-record.ts';
+import { InputQueue } from './input-queue.ts';
 
 /** A partition with this much unprocessed input is paused. */
-const BUFFERED_MAX = { records: 2000, bytes: 1024 * 1024 } as const;
+const WAITING_BYTES_MAX = 1024 * 1024;
 const ENDS_MAX = 100;
+/** Reading so many offsets again costs less than a seek past them. */
+const SEEK_GAP_MIN = 1000;
 
 /** What the consumer knows about a partition. */
 export interface Observation {
@@ -18,21 +22,36 @@ export interface Observation {
   readonly isCurrent: boolean;
 }
 
-/** The polled records of one partition. It keeps them until they are committed, so a rewind needs no fetch. */
+export interface InputOptions extends TopicPartition {
+  /** The offset of each queue. */
+  readonly offsets: readonly number[];
+  /** Whether each sender of a repartition has a queue. Otherwise every queue receives all records. */
+  readonly isBySender: boolean;
+  /** The high watermark when the task was restored. */
+  readonly backlogEnd: number;
+  readonly idleMs: number;
+}
+
+/**
+ * One partition of a task. An ordered repartition has a queue for each sender, and a table that is joined before and after
+ * a repartition has one for each side. Reading must not stop at a full queue, because the record for which it waits may
+ * come later in the same partition. So the topic is the buffer: a queue drops records, and a seek fetches them again.
+ */
 export class Input implements TopicPartition {
   readonly topic: string;
   readonly partition: number;
-  /** The high watermark when the task was restored. */
+  readonly name: string;
+  readonly queues: readonly InputQueue[];
   readonly backlogEnd: number;
   committedOffset: number;
-  /** The number and size of the records that are processed but not committed. */
-  taken = 0;
-  takenBytes = 0;
   /** The offset of a failed record, before which processing stops. */
-  stopAt: number = Number.POSITIVE_INFINITY;
+  stopAt: number | undefined;
+  /** The memory that the waiting records of several queues may have together. */
+  limitBytes: number = Number.POSITIVE_INFINITY;
+  readonly #isBySender: boolean;
   readonly #idleMs: number;
-  #records: ConsumerRecord[] = [];
-  #bytes = 0;
+  /** The queue for which the last seek was made, until it has its share of the memory. */
+  #refilling: InputQueue | undefined;
   #observed: Observation;
   /** The latest observation of each high watermark, from the last one that is committed. */
   #ends: Observation[] = [];
@@ -40,14 +59,17 @@ export class Input implements TopicPartition {
   #quietMs = 0;
   #uncountedIdleMs = 0;
 
-  constructor({ topic, partition }: TopicPartition, offset: number, backlogEnd: number, idleMs: number) {
+  constructor({ topic, partition, offsets, isBySender, backlogEnd, idleMs }: InputOptions) {
     this.topic = topic;
     this.partition = partition;
-    this.committedOffset = offset;
+    this.name = partitionName(this);
+    this.queues = offsets.map((offset) => new InputQueue(offset));
+    this.committedOffset = this.offset;
     this.backlogEnd = backlogEnd;
+    this.#isBySender = isBySender && offsets.length > 1;
     this.#idleMs = idleMs;
     this.#observed = {
-      position: offset,
+      position: this.offset,
       lag: undefined,
       end: undefined,
       fetchedAt: Number.NEGATIVE_INFINITY,
@@ -55,34 +77,49 @@ export class Input implements TopicPartition {
     };
   }
 
-  get next(): ConsumerRecord | undefined {
-    const record = this.#records[this.taken];
-    return record !== undefined && record.offset < this.stopAt ? record : undefined;
+  /** All records below this offset are processed. */
+  get offset(): number {
+    return minOf(this.queues.map(({ offset }) => offset));
   }
 
-  /** The offset at which processing continues. */
-  get offset(): number {
-    return this.#records[this.taken]?.offset ?? this.#observed.position;
+  /** The offset of the consumer's next record. */
+  get position(): number {
+    return this.#observed.position;
+  }
+
+  /** The partition is known to have all offsets below this one. */
+  get knownEnd(): number {
+    return maxOf([this.backlogEnd, this.#observed.end ?? 0, ...this.queues.map(({ readTo }) => readTo)]);
   }
 
   get lag(): number | undefined {
-    const { lag } = this.#observed;
-    return lag === undefined ? undefined : lag + this.#records.length - this.taken;
+    const { lag, position } = this.#observed;
+    const dropped = position - minOf(this.queues.map(({ readTo }) => readTo));
+    return lag === undefined ? undefined : lag + dropped + this.#sum(({ waiting }) => waiting);
   }
 
-  /** The records that are polled but not committed. */
-  get records(): readonly ConsumerRecord[] {
-    return this.#records;
+  get hasWaiting(): boolean {
+    return this.queues.some(({ waiting }) => waiting > 0);
   }
 
   /** The memory of the records that are not processed yet. */
   get waitingBytes(): number {
-    return this.#bytes - this.takenBytes + (this.#records.length - this.taken) * RECORD_OBJECT_BYTES;
+    return this.#sum(({ waitingBytes }) => waitingBytes);
+  }
+
+  /** The number of records that are processed but not committed. */
+  get taken(): number {
+    return this.#isBySender ? this.#sum(({ taken }) => taken) : this.queues[0]!.taken;
+  }
+
+  get takenBytes(): number {
+    return this.#sum(({ takenBytes }) => takenBytes);
   }
 
   get isFull(): boolean {
-    const { records, bytes } = BUFFERED_MAX;
-    return this.#records.length - this.taken >= records || this.#bytes - this.takenBytes >= bytes;
+    if (this.#refilling !== undefined || this.queues.some((queue) => queue.isAwaited && queue.waiting === 0))
+      return false;
+    return this.waitingBytes >= Math.min(WAITING_BYTES_MAX, this.limitBytes / 2);
   }
 
   get isIdle(): boolean {
@@ -104,17 +141,27 @@ export class Input implements TopicPartition {
   }
 
   get #lastEndReached(): number {
-    return this.#ends.findLastIndex(({ end }) => end! <= this.offset);
+    const { offset } = this;
+    return this.#ends.findLastIndex(({ end }) => end! <= offset);
+  }
+
+  /** Whether the queue has records to fetch. For a sender that is known only if it has missed some of the polled ones. */
+  isBehind({ readTo }: InputQueue): boolean {
+    const { position, lag } = this.#observed;
+    return readTo < position + (this.#isBySender ? 0 : (lag ?? Number.POSITIVE_INFINITY));
   }
 
   add(record: ConsumerRecord): void {
-    this.#records.push(record);
-    this.#bytes += sizeOf(record);
+    if (this.#isBySender) this.#offer(this.queues[senderOf(record)] ?? this.queues[0]!, record);
+    else for (const queue of this.queues) this.#offer(queue, record);
   }
 
   /** Called after each poll, once its records are added. */
   observe(observed: Observation, elapsedMs: number): void {
+    for (const queue of this.queues)
+      if (queue.readTo >= this.position) queue.readTo = Math.max(queue.readTo, observed.position);
     this.#observed = observed;
+    if (this.queues.length > 1) this.#trim();
     this.#observedMs += elapsedMs;
     if (observed.end !== undefined) {
       if (this.#ends.at(-1)?.end === observed.end || this.#ends.length === ENDS_MAX) this.#ends.pop();
@@ -126,6 +173,18 @@ export class Input implements TopicPartition {
     } else this.#quietMs = this.#uncountedIdleMs = 0;
   }
 
+  /** Moves the position to the empty queue that is furthest behind. Returns whether the consumer must seek to it. */
+  reposition(): boolean {
+    if (this.queues.length === 1 || this.#refilling !== undefined) return false;
+    const empty = this.queues.filter(({ waiting }) => waiting === 0);
+    const to = minOf(empty.map(({ readTo }) => readTo));
+    const { position, lag } = this.#observed;
+    if (to >= position && (to < position + SEEK_GAP_MIN || !empty.some(({ isAwaited }) => isAwaited))) return false;
+    this.#refilling = empty.find(({ readTo }) => readTo === to);
+    this.#observed = { ...this.#observed, position: to, lag: lag === undefined ? lag : lag + position - to };
+    return true;
+  }
+
   /** Returns for how long the partition has been idle since the last call. */
   takeIdleMs(): number {
     const idleMs = Math.floor(this.#uncountedIdleMs);
@@ -133,20 +192,36 @@ export class Input implements TopicPartition {
     return idleMs;
   }
 
-  take(): void {
-    this.takenBytes += sizeOf(this.#records[this.taken++]!);
-  }
-
   commit(): void {
     this.committedOffset = this.offset;
     this.#ends = this.#ends.slice(Math.max(this.#lastEndReached, 0));
-    this.#records = this.#records.slice(this.taken);
-    this.#bytes -= this.takenBytes;
-    this.taken = this.takenBytes = 0;
+    for (const queue of this.queues) queue.commit();
   }
 
   rewind(): void {
-    if (this.taken > 0) this.#quietMs = this.#uncountedIdleMs = 0;
-    this.taken = this.takenBytes = 0;
+    if (this.queues.some(({ taken }) => taken > 0)) this.#quietMs = this.#uncountedIdleMs = 0;
+    for (const queue of this.queues) queue.rewind();
+  }
+
+  /** A queue that has missed records takes none until a seek returns to them. */
+  #offer(queue: InputQueue, record: ConsumerRecord): void {
+    if (queue.readTo >= this.#observed.position && record.offset >= queue.readTo) queue.add(record);
+  }
+
+  /** Each queue keeps its next record, so that the task can always continue. */
+  #trim(): void {
+    while (this.waitingBytes > this.limitBytes) {
+      const long = this.queues.filter(({ waiting }) => waiting > 1);
+      if (long.length === 0) break;
+      long.reduce((one, other) => (other.waitingBytes > one.waitingBytes ? other : one)).dropHalf();
+    }
+    const queue = this.#refilling;
+    if (queue === undefined) return;
+    const hasShare = queue.waitingBytes >= this.limitBytes / (2 * this.queues.length);
+    if (hasShare || queue.readTo < this.position || this.#observed.lag === 0) this.#refilling = undefined;
+  }
+
+  #sum(of: (queue: InputQueue) => number): number {
+    return this.queues.reduce((sum, queue) => sum + of(queue), 0);
   }
 }

@@ -3,11 +3,13 @@ import { isUsageError, sizeOf, uncompressedLetters } from '@moldau/client/intern
 import type { LateRecord } from '../run-contract.ts';
 import type { TopicLimits } from '../runtime/record-limits.ts';
 import { rejectionOf, sizeError } from '../runtime/record-limits.ts';
+import { RoundTooLarge } from '../stages/output-budget.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { StepError } from '../step-error.ts';
 import type { Item } from '../topology/item.ts';
 import type { StatefulStep } from '../topology/step.ts';
 import type { Environment } from './environment.ts';
+import { originalTimestamp } from './redriven.ts';
 
 /** A redrive would send a letter with these headers to its origin, and that of a timer is a changelog. */
 const ORIGIN = /^x-original-(?:topic|partition|offset)$/;
@@ -39,7 +41,8 @@ export class TaskOutput {
   /** Writes a dead letter (SP7). Throws if there is no topic for it, or if the record is not the cause of the error. */
   fail(label: string, record: ConsumerRecord, error: unknown, attempts = 1): void {
     const isInterruption = this.#interrupted.aborted && error === this.#interrupted.reason;
-    if (isInterruption || isUsageError(error) || error instanceof CorruptStateError) throw error;
+    if (isInterruption || isUsageError(error) || error instanceof CorruptStateError || error instanceof RoundTooLarge)
+      throw error;
     const { deadLetterTopic } = this.#environment;
     if (deadLetterTopic === undefined)
       throw new StepError(label, record, error, 'fix the step, or pass a deadLetterTopic to continue without it');
@@ -68,7 +71,16 @@ export class TaskOutput {
 
   #sendLetter(topic: string, label: string, failure: RecordFailure): void {
     const limits = this.#environment.limitsOf(topic);
-    for (const letter of uncompressedLetters({ ...failure, topic, group: this.#environment.layout.plan.name })) {
+    const record = {
+      ...failure.record,
+      timestamp: originalTimestamp(failure.record, this.#environment.ports.clock.wall()),
+    };
+    for (const letter of uncompressedLetters({
+      ...failure,
+      record,
+      topic,
+      group: this.#environment.layout.plan.name,
+    })) {
       const kept = letter.headers!.filter(([name]) => failure.record.offset >= 0 || !ORIGIN.test(name));
       if (this.#trySend({ ...letter, headers: [...kept, ['x-step', label]] }, limits) === undefined) return;
     }

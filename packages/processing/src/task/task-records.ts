@@ -1,5 +1,5 @@
 // The two records that a task keeps in its partition of `APPLICATION.tasks`, as JSON.
-import type { MoldauError } from '@moldau/client';
+import type { MoldauError, TopicPartition } from '@moldau/client';
 import { usageError } from '@moldau/client/internal';
 import type { Shape } from '../operators/operator.ts';
 import { SOURCE_POSITION_KEY } from '../runtime/internal-topics.ts';
@@ -7,9 +7,11 @@ import { type Binary, toBinary, toBuffer } from '../state/binary.ts';
 import type { LocalState } from '../state/local-state.ts';
 import type { Store } from '../state/store.ts';
 import type { StatefulStep } from '../topology/step.ts';
-import type { Layout } from './layout.ts';
+import type { Environment } from './environment.ts';
+import { type KeyTasks, type Layout, LayoutChange } from './layout.ts';
 
-const FORMAT = 1;
+/** The second format has several offsets in one partition. A task keeps it, and only a topology that needs it gets it. */
+const FORMATS = { oneOffset: 1, severalOffsets: 2 } as const;
 
 /** What a task has committed for an input, a repartition topic or a changelog. */
 export interface TopicProgress {
@@ -19,6 +21,12 @@ export interface TopicProgress {
   readonly times: readonly number[];
   /** Whether the last version of the topology lacked this input. If its offset is lost by now, it counts as new. */
   readonly isUnread?: boolean;
+  /** For an ordered repartition, the next offset of each sender. `offset` is the lowest. */
+  readonly senders?: readonly number[];
+  /** For an ordered repartition, the offsets that the senders have reported for each partition of their topics. */
+  readonly upstream?: readonly (readonly [topic: string, offsets: readonly number[]])[];
+  /** For a table with several positions, that of each join. A new join has no offset. */
+  readonly joins?: readonly { readonly name: string; readonly offset?: number; readonly times: readonly number[] }[];
 }
 
 /** The ids that show whether a topic was created again. */
@@ -29,8 +37,30 @@ export interface TopicIds {
 
 /** Users choose the names, so they are kept in pairs and never become the keys of an object. */
 export interface TaskRecords {
-  readonly topology: TopicIds & { readonly format: number; readonly steps: readonly (readonly [string, Shape])[] };
-  readonly progress: readonly (readonly [topic: string, TopicProgress])[];
+  readonly topology: TopicIds & {
+    readonly format: number;
+    readonly steps: readonly (readonly [string, Shape])[];
+    /** Earlier releases store neither of these. */
+    readonly tasks?: number;
+    readonly narrowInputs?: Layout['narrowInputs'];
+  };
+  readonly progress: readonly (readonly [key: string, TopicProgress])[];
+}
+
+export interface Continuation {
+  readonly topology: TaskRecords['topology'];
+  readonly progress: Map<string, TopicProgress>;
+  /** The topics that the last version has read. */
+  readonly readTopics: ReadonlySet<string>;
+}
+
+/** The key of a partition in a task's progress. That of the task's own number is the name of its topic. */
+export function progressKey({ topic, partition }: TopicPartition, task: number): string {
+  return partition === task ? topic : `${topic}:${partition}`;
+}
+
+function topicOf(progressKey: string): string {
+  return progressKey.split(':', 1)[0]!;
 }
 
 export function readRecord<Key extends keyof TaskRecords>(store: Store, key: Key): TaskRecords[Key] | undefined {
@@ -53,46 +83,93 @@ export function belongsToSource(tasksTopic: string): MoldauError {
 
 /**
  * Returns the records with which this topology continues from the restored state. They keep the inputs that it does not
- * read, because another version may. Throws INVALID_CONFIG if it cannot continue.
+ * read, because another version may. Throws INVALID_CONFIG if it cannot continue, and a LayoutChange if it needs another layout.
  */
 export function continuation(
-  layout: Layout,
+  { layout, ports }: Pick<Environment, 'layout' | 'ports'>,
   state: LocalState,
   ids: TopicIds,
   dropSteps: readonly string[],
-): { readonly topology: TaskRecords['topology']; readonly progress: Map<string, TopicProgress> } {
-  const { plan, shapes } = layout;
+): Continuation {
+  const { plan, shapes, tasks, narrowInputs } = layout;
   const stored = readRecord(state.store(plan.tasksTopic), 'topology');
   if (state.store(plan.tasksTopic).get(SOURCE_POSITION_KEY as Binary)) throw belongsToSource(plan.tasksTopic);
+  if (stored !== undefined && stored.format !== FORMATS.oneOffset && stored.format !== FORMATS.severalOffsets)
+    throw usageError('INVALID_CONFIG', `${plan.tasksTopic} has the unknown format ${stored.format}`, 'upgrade Moldau');
+  const keyTasks = keyTasksOf(layout, stored);
+  if (String(layout.with(keyTasks).check().narrowInputs) !== String(narrowInputs)) throw new LayoutChange(keyTasks);
   const added = addedSteps(layout, stored, dropSteps);
   for (const { label, changelog } of added)
     if (state.store(changelog).entries().some(Boolean))
       throw needsReset(`${label} is new, but ${changelog} has the state of an earlier step`, 'rename the step, or ');
-  const used = [...plan.changelogs, ...plan.sources.map(({ topic }) => topic.name)];
-  const isKept = ([topic]: readonly [string, unknown]) => !plan.isInternal(topic) || used.includes(topic);
+  const used = [...plan.changelogs, ...plan.sourceTopics];
+  const isKept = ([key]: readonly [string, unknown]) => !plan.isInternal(key) || used.includes(key);
   const progress = new Map(readRecord(state.store(plan.tasksTopic), 'progress')?.filter(isKept));
-  for (const [topic, known] of progress) if (!used.includes(topic)) progress.set(topic, { ...known, isUnread: true });
+  const keysOf = (topic: string) => [...progress.keys()].filter((key) => topicOf(key) === topic);
+  const forget = (topic: string) => {
+    for (const key of keysOf(topic)) progress.delete(key);
+  };
+  for (const [key, known] of progress)
+    if (!used.includes(topicOf(key))) progress.set(key, { ...known, isUnread: true });
+  const readTopics = new Set(stored?.topics.flatMap(([topic]) => (progress.get(topic)?.isUnread ? [] : topic)));
   // A mirror gives topics new ids, and keeps their offsets.
   const topics = new Map(stored?.cluster === ids.cluster ? stored.topics : []);
   for (const [topic, id] of ids.topics) {
     const isReplaced = (topics.get(topic) ?? id) !== id;
     if (isReplaced && !progress.get(topic)?.isUnread)
       throw needsReset(`${topic} was deleted after '${plan.name}' had used it`);
-    if (isReplaced) progress.delete(topic);
+    if (isReplaced) forget(topic);
     topics.set(topic, id);
   }
   // A new table join needs all rows, so it reads its topic again.
-  for (const { topic } of plan.stepsOf('table')) {
-    const joins = plan.stepsOf('stateful').filter(({ operator }) => operator.shape.table === topic.name);
+  for (const table of plan.stepsOf('table')) {
+    const [topic, joins] = [table.topic.name, plan.joinsOf(table)];
     const fresh = joins.filter((join) => added.includes(join));
-    if (fresh.length === joins.length) progress.delete(topic.name);
-    else if (fresh.length > 0)
+    if (fresh.length === 0) continue;
+    if (fresh.length < joins.length)
       throw needsReset(
         `${fresh[0]!.label} is new, and would lack the earlier rows`,
-        `rename the other joins with ${topic.name}, or `,
+        `rename the other joins with ${topic}, or `,
       );
+    if (layout.hasGrown(topic) && stored !== undefined)
+      ports.warn?.(
+        `${fresh[0]!.label} loads ${topic}, which has gained partitions; a row that was deleted afterward returns if compaction has removed its tombstone`,
+      );
+    for (const key of keysOf(topic)) {
+      const known = progress.get(key)!;
+      progress.set(key, {
+        ...known,
+        joins: [...fresh.map(({ name }) => ({ name, times: [] })), ...(known.joins ?? [])],
+      });
+    }
   }
-  return { topology: { format: FORMAT, steps: [...shapes], ...ids, topics: [...topics].filter(isKept) }, progress };
+  const format = Math.max(stored?.format ?? 0, layout.hasSeveralOffsets ? FORMATS.severalOffsets : FORMATS.oneOffset);
+  const narrow = new Map([...(stored?.narrowInputs ?? []), ...narrowInputs]);
+  const topology = {
+    format,
+    steps: [...shapes],
+    ...ids,
+    topics: [...topics].filter(isKept),
+    tasks,
+    narrowInputs: [...narrow],
+  };
+  return { topology, progress, readTopics };
+}
+
+/** The stored steps show among how many tasks the keys of their inputs are divided, even after those have grown. */
+function keyTasksOf({ plan, tasks }: Layout, stored: TaskRecords['topology'] | undefined): KeyTasks {
+  const [keyTasks, shapes] = [new Map<string, number>(), new Map(stored?.steps)];
+  const inputs = plan.stepsOf('stream', 'table');
+  for (const step of plan.stepsOf('stateful')) {
+    const partitions = shapes.get(step.name)?.partitions;
+    for (const { kind, topic } of partitions === undefined ? [] : plan.sourcesOf(step))
+      if (kind !== 'receive' && stored!.topics.some(([name]) => name === topic.name))
+        keyTasks.set(topic.name, Number(partitions));
+  }
+  const before = stored?.tasks ?? (inputs.length === 1 ? keyTasks.get(inputs[0]!.topic.name) : undefined) ?? tasks;
+  if (before !== tasks)
+    throw needsReset(`${plan.tasksTopic} has grown from ${before} to ${tasks} partitions, which divides the state`);
+  return new Map([...keyTasks, ...(stored?.narrowInputs ?? [])]);
 }
 
 /** Throws INVALID_CONFIG for a step that is changed or missing. */
@@ -101,8 +178,6 @@ function addedSteps(
   stored: TaskRecords['topology'] | undefined,
   dropSteps: readonly string[],
 ): StatefulStep[] {
-  if (stored !== undefined && stored.format !== FORMAT)
-    throw usageError('INVALID_CONFIG', `${plan.tasksTopic} has the unknown format ${stored.format}`, 'upgrade Moldau');
   const former = new Map(stored?.steps);
   for (const [name, before] of former) {
     const [step, now] = [`the step '${name}' of '${plan.name}'`, shapes.get(name)];

@@ -1,47 +1,40 @@
 import type { AnyProducerRecord } from '@moldau/client';
 import { isPromise } from '@moldau/client/internal';
+import { partitionName } from '@moldau/core';
 import type { TaskStatus } from '../run-contract.ts';
 import { retry } from '../runtime/retry.ts';
+import { RoundTooLarge } from '../stages/output-budget.ts';
+import type { Wait } from '../stages/source-merge.ts';
 import type { Round } from '../stages/stage.ts';
 import { changelogRecord } from '../state/changelog-record.ts';
 import type { LocalState } from '../state/local-state.ts';
 import type { Store } from '../state/store.ts';
 import { StepError } from '../step-error.ts';
 import { END_OF_TIME, NO_TIME } from '../topology/item.ts';
+import type { EndQuery } from './catch-up.ts';
 import type { Environment } from './environment.ts';
-import { Input } from './input.ts';
+import type { Input } from './input.ts';
+import { type OpenOptions, openInputs } from './open-inputs.ts';
 import { type RoundResult, Stages, type StagesHost } from './stages.ts';
 import { TaskOutput } from './task-output.ts';
-import {
-  continuation,
-  needsReset,
-  type TaskRecords,
-  type TopicIds,
-  type TopicProgress,
-  writeRecord,
-} from './task-records.ts';
+import { continuation, type TaskRecords, type TopicIds, type TopicProgress, writeRecord } from './task-records.ts';
 
 /** A task without changes still commits this often. That stores its idle time, and keeps its checkpoint usable. */
 const COMMIT_AT_LEAST_EVERY_MS = 60_000;
 
-export interface TaskOptions {
-  readonly partition: number;
-  /** It must be restored. */
-  readonly state: LocalState;
+export interface TaskOptions extends OpenOptions {
   readonly ids: TopicIds;
   readonly dropSteps: readonly string[];
-  readonly acceptDataLoss?: boolean | undefined;
-  /** The log start offset and the high watermark of each of the task's sources. */
-  readonly bounds: ReadonlyMap<string, { readonly start: number; readonly end: number }>;
   readonly lost: AbortSignal;
 }
 
-/** Processes one partition of every input. It does no I/O: its owner adds the input, and commits the records. */
+/** Processes its partitions of every input. It does no I/O: its owner adds the input, and commits the records. */
 export class Task implements StagesHost {
   readonly environment: Environment;
   readonly partition: number;
   readonly state: LocalState;
-  readonly inputs: Map<string, Input> = new Map();
+  /** By the name of their partition. */
+  readonly inputs: ReadonlyMap<string, Input>;
   readonly output: TaskOutput;
   readonly lost: AbortSignal;
   readonly interrupted: AbortSignal;
@@ -50,15 +43,16 @@ export class Task implements StagesHost {
   #stages: Stages;
   /** Kept in memory, so that neither a rewind nor a commit can fail on the state file. */
   #progress: ReadonlyMap<string, TopicProgress>;
+  /** Lowered when a round has collected too many pairs of a join. */
+  #roundSizeMax = Number.POSITIVE_INFINITY;
   #committedAt = Number.NEGATIVE_INFINITY;
 
   /** Throws INVALID_CONFIG if the topology or its topics do not fit the state. */
-  constructor(
-    environment: Environment,
-    { partition, state, ids, dropSteps, acceptDataLoss, bounds, lost }: TaskOptions,
-  ) {
-    const { layout, idleMs, ending } = environment;
-    const { progress: committed, topology } = continuation(layout, state, ids, dropSteps);
+  constructor(environment: Environment, options: TaskOptions) {
+    const { layout, ending } = environment;
+    const { partition, state, ids, dropSteps, lost } = options;
+    const continued = continuation(environment, state, ids, dropSteps);
+    const { progress: committed, topology } = continued;
     this.environment = environment;
     this.partition = partition;
     this.state = state;
@@ -68,45 +62,30 @@ export class Task implements StagesHost {
     this.#topology = topology;
     this.#records = state.store(layout.plan.tasksTopic);
     this.#progress = committed;
-    const reportLoss = (topic: string, from: number, to: number) => {
-      const what = `${topic}-${partition} has lost the offsets ${from} to ${to - 1}, which '${layout.plan.name}' needs`;
-      if (acceptDataLoss !== true)
-        throw needsReset(
-          what,
-          'to continue without them, delete the state directory of every process, and run once with acceptDataLoss: true; or ',
-        );
-      environment.ports.warn?.(`${what}; it continues without them`);
-    };
-    for (const topic of layout.plan.changelogs) {
-      const [end, needed] = [state.position({ topic, partition }), committed.get(topic)?.offset ?? 0];
-      if (end < needed) reportLoss(topic, end, needed);
-    }
-    for (const { topic, from } of layout.sourcesOf(partition)) {
-      const { start, end } = bounds.get(topic.name)!;
-      const known = committed.get(topic.name);
-      if (known?.isUnread && known.offset < start) {
-        environment.ports.warn?.(
-          `${topic.name}-${partition} has lost records since a version last read it, so it is read from its ${from}`,
-        );
-        committed.delete(topic.name);
-      }
-      const offset = committed.get(topic.name)?.offset ?? (from === 'end' ? end : start);
-      if (offset < start) reportLoss(topic.name, offset, start);
-      if (offset > end) reportLoss(topic.name, end, offset);
-      const nearest = Math.min(Math.max(offset, start), end);
-      this.inputs.set(topic.name, new Input({ topic: topic.name, partition }, nearest, end, idleMs));
-    }
+    this.inputs = openInputs(environment, options, continued);
     this.#stages = new Stages(this, committed);
   }
 
   get hasWork(): boolean {
-    return this.#stages.hasDueTimers || this.inputs.values().some(({ next }) => next !== undefined);
+    return this.#stages.hasDueTimers || this.inputs.values().some(({ hasWaiting }) => hasWaiting);
+  }
+
+  /** The high watermarks without which waiting records cannot continue. */
+  get endQueries(): EndQuery[] {
+    return [...this.#stages.merges.values()].flatMap(({ endQuery }) => endQuery ?? []);
+  }
+
+  get waits(): Wait[] {
+    return [...this.#stages.merges.values()].flatMap(({ wait }) => wait ?? []);
   }
 
   get needsCommit(): boolean {
     return (
       this.output.records.length > 0 ||
-      this.inputs.values().some(({ offset, committedOffset }) => offset !== committedOffset) ||
+      this.#stages.senders.some(({ isReportDue }) => isReportDue) ||
+      this.inputs
+        .values()
+        .some(({ offset, committedOffset, takenBytes }) => offset !== committedOffset || takenBytes > 0) ||
       this.state.stores.values().some(({ uncommitted }) => uncommitted.size > 0) ||
       this.environment.ports.clock.now() >= this.#committedAt + COMMIT_AT_LEAST_EVERY_MS
     );
@@ -144,17 +123,31 @@ export class Task implements StagesHost {
    * the records before a failed one again.
    */
   async process(round: Round): Promise<RoundResult> {
+    const size = Math.min(round.size, this.#roundSizeMax);
     try {
-      return await this.#stages.run(round);
+      return await this.#stages.run({ ...round, size });
     } catch (error) {
       this.rewind();
+      if (error instanceof RoundTooLarge) {
+        this.#roundSizeMax = Math.ceil(size / 4);
+        return await this.process(round);
+      }
       if (this.interrupted.aborted && error === this.interrupted.reason) return 'empty';
       if (!(error instanceof StepError) || error.record === undefined) throw error;
-      const input = this.inputs.get(error.record.topic)!;
-      input.stopAt = error.record.offset;
-      while (input.next !== undefined && (await this.process(round)) !== 'empty');
+      this.inputs.get(partitionName(error.record))!.stopAt = error.record.offset;
+      while (!this.#hasReached(error.record) && (await this.process(round)) !== 'empty');
       throw error;
     }
+  }
+
+  #hasReached(record: NonNullable<StepError['record']>): boolean {
+    return this.inputs.get(partitionName(record))!.queues.some(({ offset }) => offset === record.offset);
+  }
+
+  /** Returns the output to commit, after adding the reports that are due. */
+  outputRecords(): readonly AnyProducerRecord[] {
+    for (const sender of this.#stages.senders) if (sender.isReportDue) sender.report();
+    return this.output.records;
   }
 
   /** Returns the changes of each changelog, including the progress. One transaction writes them with the output (SP1). */
@@ -175,6 +168,7 @@ export class Task implements StagesHost {
       input.commit();
     }
     this.#progress = this.#currentProgress();
+    this.#roundSizeMax = Math.ceil(this.#roundSizeMax * 1.25);
     this.#committedAt = ports.clock.now();
     this.output.committed();
   }
@@ -184,15 +178,10 @@ export class Task implements StagesHost {
     for (const store of this.state.stores.values()) store.discard();
     for (const input of this.inputs.values()) input.rewind();
     this.output.discard();
-    this.#stages = new Stages(this, this.#progress);
+    this.#stages = new Stages(this, this.#progress, this.#stages);
   }
 
   #currentProgress(): Map<string, TopicProgress> {
-    const progress = new Map(this.#progress);
-    for (const [topic, { times }] of this.#stages.timed) {
-      const offset = this.inputs.get(topic)?.offset ?? this.state.position({ topic, partition: this.partition });
-      progress.set(topic, { offset, times });
-    }
-    return progress;
+    return new Map([...this.#progress, ...this.#stages.progress]);
   }
 }

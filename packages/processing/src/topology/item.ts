@@ -6,6 +6,9 @@ export const NO_TIME = -1;
 /** The watermark of an input that never holds a step back: a table, or a partition that does not exist. */
 export const END_OF_TIME: number = Number.MAX_SAFE_INTEGER;
 
+/** The orders of timers follow those of all records, and each step has a range of this size. */
+export const TIMER_ORDER: number = 2 ** 30;
+
 /** A record on its way through the steps of a task. Branches share it, so it never changes. */
 export interface Item {
   readonly key: unknown;
@@ -15,9 +18,14 @@ export interface Item {
   readonly time: number;
   /** The highest event time of its input partition when it was read. It decides whether the record is late. */
   readonly streamTime: number;
+  /**
+   * Orders it among the records of other inputs and senders. It is the stream time of its input record. For the result of
+   * a timer it lies just before the stream time at which the inputs make the timer due.
+   */
+  readonly sortTime: number;
   /** Neither this item nor a later one from the same step has a lower stream time, unless an input was idle. */
   readonly watermark: number;
-  /** The rank of its input record in the round. A merge keeps this order. */
+  /** The rank of its input record in the round, which decides between equal sort times. */
   readonly order: number;
   /** The input record. For the output of a timer it has the changelog's name, the state, and the offset -1. */
   readonly origin: ConsumerRecord;

@@ -1,7 +1,8 @@
 import type { ConsumerRecord, NewTopic } from '@moldau/client';
-import { invalidConfig } from '@moldau/core';
+import { invalidConfig, maxOf } from '@moldau/core';
 import { checkApplicationName } from '../runtime/argument-checks.ts';
-import type { InputStep, SourceStep, Step } from './step.ts';
+import { Ordering } from './ordering.ts';
+import type { InputStep, SourceStep, StatefulStep, Step } from './step.ts';
 
 /** It has no dot, so that no internal topic of one application can be mistaken for that of another. */
 const STEP_NAME = /^[\w-]{1,100}$/;
@@ -17,6 +18,9 @@ export class Plan {
   /** The default of the option. */
   deadLetterTopic: string | undefined;
   readonly #sources = new Map<Step, readonly SourceStep[]>();
+  /** The most repartitions before the joins of each table step. */
+  readonly #tableDepths = new Map<Step, number>();
+  #ordering: Ordering | undefined;
   #isSealed = false;
 
   constructor(name: string) {
@@ -48,14 +52,36 @@ export class Plan {
     return this.#sources.get(step)!;
   }
 
-  /** The groups of sources whose records meet in a merge or a join. */
-  get subtopologies(): SourceStep[][] {
-    let groups: SourceStep[][] = [];
-    for (const sources of this.#sources.values()) {
-      const met = groups.filter((group) => group.some((source) => sources.includes(source)));
-      groups = [...groups.filter((group) => !met.includes(group)), [...new Set([...met.flat(), ...sources])]];
-    }
-    return groups;
+  /** The names of the topics that tasks read. */
+  get sourceTopics(): string[] {
+    return [...new Set(this.sources.map(({ topic }) => topic.name))];
+  }
+
+  /** Read it only after `seal`. */
+  get ordering(): Ordering {
+    this.#ordering ??= new Ordering(this.steps, (step) => this.sourcesOf(step));
+    return this.#ordering;
+  }
+
+  /** The steps that read a topic. Only a table can have several. */
+  readersOf(topic: string): SourceStep[] {
+    return this.sources.filter((source) => source.topic.name === topic);
+  }
+
+  /** The table joins whose rows this step reads. */
+  joinsOf(table: SourceStep): StatefulStep[] {
+    if (table.kind !== 'table') return [];
+    return this.stepsOf('stateful').filter(({ parents: [merge] }) => merge!.parents[1]?.parents[0] === table);
+  }
+
+  /** Whether an input reaches a step whose results depend on event time. */
+  usesTimeOf(source: SourceStep): boolean {
+    return this.stepsOf('stateful', 'receive').some((step) =>
+      step.kind === 'receive'
+        ? this.sourcesOf(step.send).includes(source) && this.usesTimeOf(step)
+        : this.sourcesOf(step).includes(source) &&
+          (step.operator.clock === 'event' || step.operator.shape.kind === 'joinTable'),
+    );
   }
 
   /** Whether the record was sent back from a dead letter of a step that follows the one with this label. */
@@ -77,8 +103,11 @@ export class Plan {
     return step;
   }
 
-  /** A task reads each partition once, so equal inputs share a step. */
-  addInput(input: InputStep): SourceStep {
+  /**
+   * Equal inputs share a step. But a table has one for each number of repartitions before the stream that is `joined` with
+   * it. Otherwise the first join would wait for the second, which waits for its results.
+   */
+  addInput(input: InputStep, joined?: Step): SourceStep {
     const { kind, topic, time, from } = input;
     if (this.isInternal(topic.name))
       throw invalidConfig(
@@ -86,11 +115,22 @@ export class Plan {
         'rename the topic or the topology',
       );
     const known = this.stepsOf('stream', 'table').find((step) => step.topic.name === topic.name);
-    if (known === undefined) return this.add(input);
-    const hasSameCodecs = known.topic.key === topic.key && known.topic.value === topic.value;
-    if (hasSameCodecs && known.kind === kind && known.time === time && known.from === from) return known;
-    const hint = 'read it once and use that stream several times, or look values up with openTable()';
-    throw invalidConfig(`'${this.name}' reads ${topic.name} in two different ways`, hint);
+    const hasSameCodecs = known?.topic.key === topic.key && known.topic.value === topic.value;
+    if (known !== undefined && !(hasSameCodecs && known.kind === kind && known.time === time && known.from === from)) {
+      const hint = 'read it once and use that stream several times, or look values up with openTable()';
+      throw invalidConfig(`'${this.name}' reads ${topic.name} in two different ways`, hint);
+    }
+    if (joined === undefined) return known ?? this.add(input);
+    const depth = this.#depthOf(joined);
+    const step = this.readersOf(topic.name).find((each) => this.#tableDepths.get(each) === depth) ?? this.add(input);
+    this.#tableDepths.set(step, depth);
+    return step;
+  }
+
+  #depthOf(step: Step): number {
+    return maxOf(
+      this.sourcesOf(step).map((source) => (source.kind === 'receive' ? this.#depthOf(source.send) + 1 : 0)),
+    );
   }
 
   /** Checks the name of a new step, and returns the name of its topic. */

@@ -32,6 +32,9 @@ export interface ReceiveStep extends Common {
   readonly topic: Topic;
   /** The name of an input of the first half. */
   readonly upstream: string;
+  readonly send: SendStep;
+  /** The option of that name. By default the following steps decide. */
+  readonly ordered: boolean | undefined;
   readonly from: 'beginning';
   readonly isPurged: true;
 }

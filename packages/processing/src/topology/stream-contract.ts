@@ -1,4 +1,4 @@
-import type { Backoff, Codec, ConsumerRecord, EncodeContext, HandlerContext } from '@moldau/client';
+import type { Backoff, Codec, ConsumerRecord, EncodeContext, HandlerContext, OutgoingRecord } from '@moldau/client';
 
 /** A codec that can encode every `Value`. */
 export interface Accepts<Value> {
@@ -28,6 +28,14 @@ export interface RecordContext<Key> {
   readonly time: number;
   /** The headers of the input record. The output of a timer or of a final window has none. */
   readonly headers: ConsumerRecord['headers'];
+}
+
+/** Options for {@link Stream.to}. */
+export interface OutputOptions<Key, Value, NewKey = Key> {
+  /** Returns the key to write instead of the record's. */
+  readonly key?: ((value: Value, context: RecordContext<Key>) => NewKey) | undefined;
+  /** Returns headers to write. They replace those of the input record that have their names. */
+  readonly headers?: ((value: Value, context: RecordContext<Key>) => OutgoingRecord['headers']) | undefined;
 }
 
 /** The second argument of the function of {@link Stream.mapAsync}. */
@@ -63,6 +71,13 @@ export interface ProcessResult<State, Output> {
   readonly output?: readonly Output[] | undefined;
 }
 
+/** The type of the values in the `output` of a handler's result. */
+export type OutputIn<Result> = Result extends { readonly output?: readonly (infer Output)[] | undefined }
+  ? unknown extends Output
+    ? never
+    : Output
+  : never;
+
 /** Options for {@link Stream.process}. */
 export interface ProcessOptions<Key, Value, State, Output, TimerOutput = Output> {
   /** The codec of the state. */
@@ -81,13 +96,13 @@ export interface ProcessOptions<Key, Value, State, Output, TimerOutput = Output>
 }
 
 /** Options for {@link Stream.aggregate}. */
-export interface AggregateOptions<Key, Value, State> {
+export interface AggregateOptions<Key, Value, State, Deletion extends null = never> {
   /** The codec of the aggregate. */
   readonly state: Codec<State, never>;
   /** Returns the aggregate of no records. */
   readonly initial: () => NewState<State>;
   /** Returns the aggregate with one more record. */
-  readonly add: (state: NoInfer<State>, value: Value, context: RecordContext<Key>) => NewState<State>;
+  readonly add: (state: NoInfer<State>, value: Value, context: RecordContext<Key>) => NewState<State> | Deletion;
 }
 
 /** The options of all windows. */
@@ -104,6 +119,24 @@ export interface FixedWindowOptions<Key, Value, State> extends WindowOptions<Key
   readonly sizeMs: number;
   /** The time between the starts of two windows. Defaults to `sizeMs`, and must be at least a thousandth of it. */
   readonly advanceMs?: number | undefined;
+}
+
+/** Options for windows of calendar days, weeks or months. They follow the changes of daylight saving time. */
+export interface CalendarWindowOptions<Key, Value, State> extends WindowOptions<Key, Value, State> {
+  /** The length of a window, which begins at midnight. */
+  readonly period: 'day' | 'week' | 'month';
+  /** An IANA name such as `'Europe/Prague'`. Defaults to `'UTC'`. */
+  readonly timeZone?: string | undefined;
+  /** Defaults to `'monday'`. */
+  readonly firstDayOfWeek?:
+    | 'monday'
+    | 'tuesday'
+    | 'wednesday'
+    | 'thursday'
+    | 'friday'
+    | 'saturday'
+    | 'sunday'
+    | undefined;
 }
 
 /** Options for session windows. */

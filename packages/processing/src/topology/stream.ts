@@ -15,10 +15,16 @@ import type {
   Accepts,
   AggregateOptions,
   AsyncContext,
+  CalendarWindowOptions,
   FixedWindowOptions,
   JoinOptions,
   MapAsyncOptions,
+  NewState,
+  OutputIn,
+  OutputOptions,
+  ProcessContext,
   ProcessOptions,
+  ProcessResult,
   RecordContext,
   SessionWindowOptions,
   TableJoinOptions,
@@ -97,13 +103,33 @@ export class Stream<Key, Value> {
   }
 
   /** Writes each record to an existing topic, with its event time as the timestamp and the headers of its input record. */
-  to(topic: Topic & { readonly key: Accepts<Key>; readonly value: Accepts<Value> }): void {
+  to(
+    topic: Topic & { readonly key: Accepts<Key>; readonly value: Accepts<Value> },
+    options?: Pick<OutputOptions<Key, Value>, 'headers'>,
+  ): void;
+  /** The same with another key. It needs no repartition, but the records of several tasks reach that key in no fixed order. */
+  to<NewKey>(
+    topic: Topic & { readonly key: Accepts<NewKey>; readonly value: Accepts<Value> },
+    options: OutputOptions<Key, Value, NoInfer<NewKey>> & { readonly key: object },
+  ): void;
+  to(topic: Topic, options: OutputOptions<Key, Value, unknown> = {}): void {
     checkTopic(topic, 'to()');
     const { plan, step } = this.#parts;
     const label = `to '${topic.name}'`;
     if (plan.isInternal(topic.name))
       throw invalidConfig(`${topic.name} is an internal topic of '${plan.name}'`, 'write to a topic with another name');
-    const toRecord = ({ key, value, time }: Item) => ({ topic: topic as Topic, key, value, timestamp: time });
+    checkOptions(options, { key: true, headers: true });
+    const { key: keyOf, headers: headersOf } = options;
+    if (keyOf !== undefined) checkFunction(keyOf, `\`key\` of ${label}`);
+    if (headersOf !== undefined) checkFunction(headersOf, `\`headers\` of ${label}`);
+    const toRecord = (item: Item) => {
+      const value = item.value as Value;
+      const key = keyOf === undefined ? item.key : synchronous(keyOf(value, contextOf(item)), label);
+      if (keyOf !== undefined && key === undefined)
+        throw new TypeError('the new key is undefined; return null for no key');
+      const headers = headersOf && synchronous(headersOf(value, contextOf(item)), label);
+      return { topic, key, value, timestamp: item.time, ...(headers !== undefined && { headers }) };
+    };
     plan.add({ kind: 'sink', label, parents: [step], topic: topic.name, toRecord });
   }
 
@@ -111,6 +137,8 @@ export class Stream<Key, Value> {
    * Gives each record a new key, and sends it to that key's task through the topic `APPLICATION.NAME.repartition`.
    *
    * @param codecs `key` defaults to `text`. `value` is needed unless the values are still those of a topic.
+   *   `ordered` says whether the records arrive in the order of their stream time. By default they do, unless only final
+   *   windows other than sessions follow.
    */
   keyBy<NewKey = string, NewValue = Value>(
     name: string,
@@ -118,20 +146,30 @@ export class Stream<Key, Value> {
     codecs: {
       readonly key?: Codec<NewKey, never> | undefined;
       readonly value?: (Codec<NewValue, never> & Accepts<Value>) | undefined;
+      readonly ordered?: boolean | undefined;
     } = {},
-  ): Stream<NoInfer<NewKey>, NoInfer<NewValue>> {
+  ): Stream<NoInfer<NewKey>, unknown extends NewValue ? Value : NoInfer<NewValue>> {
     const { plan, step } = this.#parts;
     const topicName = plan.topicOf(name, 'repartition');
     const label = `keyBy '${name}'`;
     checkFunction(select, `the function of ${label}`);
-    checkOptions(codecs, { key: true, value: true });
+    checkOptions(codecs, { key: true, value: true, ordered: true });
+    const { ordered } = codecs;
+    checkChoice('ordered', ordered ?? true, [true, false], label);
     const side = sideOf(this.#parts, codecs.value, `\`value\` of ${label}`);
     const topic = defineTopic(topicName, { key: (codecs.key ?? text) as Codec, value: side.codec });
     const keyOf = (item: Item) => synchronous(select(item.value as Value, contextOf(item)), label);
-    plan.add({ kind: 'send', label, parents: [step], topic, select: keyOf, keepsBytes: side.topic !== undefined });
+    const send = plan.add({
+      kind: 'send',
+      label,
+      parents: [step],
+      topic,
+      select: keyOf,
+      keepsBytes: side.topic !== undefined,
+    });
     const source = plan.sourcesOf(step)[0]!;
     const upstream = source.kind === 'receive' ? source.upstream : source.topic.name;
-    const reading = { topic, upstream, from: 'beginning', isPurged: true } as const;
+    const reading = { topic, upstream, send, ordered, from: 'beginning', isPurged: true } as const;
     return streamOf(plan, plan.add({ kind: 'receive', name, label, parents: [], ...reading }));
   }
 
@@ -139,12 +177,27 @@ export class Stream<Key, Value> {
   process<State, Output = never, TimerOutput = never>(
     name: string,
     options: ProcessOptions<Key, Value, State, Output, TimerOutput>,
-  ): Stream<Key, Output | TimerOutput> {
+  ): Stream<Key, Output | TimerOutput>;
+  /** The same for handlers that return outputs of several shapes. */
+  process<
+    State,
+    Result extends ProcessResult<NewState<State>, unknown> | undefined,
+    TimerResult extends ProcessResult<NewState<State>, unknown> | undefined = undefined,
+  >(
+    name: string,
+    options: Omit<ProcessOptions<Key, Value, State, never>, 'handle' | 'onTimer'> & {
+      readonly handle: (value: Value, context: ProcessContext<Key, NoInfer<State> | undefined>) => Result;
+      readonly onTimer?: ((context: ProcessContext<Key, NoInfer<State>>) => TimerResult) | undefined;
+    },
+  ): Stream<Key, OutputIn<Result | TimerResult>>;
+  process(name: string, options: object): Stream<Key, unknown> {
     return this.#stateful('process', name, (label) => processOperator(label, options as never));
   }
 
   /** Keeps an aggregate for each key, and emits it after each record. If `add` returns null, the key starts over. */
-  aggregate<State>(name: string, options: AggregateOptions<Key, Value, State>): Stream<Key, State> {
+  aggregate<State>(name: string, options: AggregateOptions<Key, Value, State>): Stream<Key, State>;
+  aggregate<State>(name: string, options: AggregateOptions<Key, Value, State, null>): Stream<Key, State | null>;
+  aggregate<State>(name: string, options: AggregateOptions<Key, Value, State, null>): Stream<Key, State | null> {
     return this.#stateful('aggregate', name, (label) => aggregateOperator(label, options as never));
   }
 
@@ -159,7 +212,10 @@ export class Stream<Key, Value> {
   /** Aggregates the records of each key in windows of event time. A late record goes to the topic `APPLICATION.late`. */
   window<State>(
     name: string,
-    options: FixedWindowOptions<Key, Value, State> | SessionWindowOptions<Key, Value, State>,
+    options:
+      | FixedWindowOptions<Key, Value, State>
+      | CalendarWindowOptions<Key, Value, State>
+      | SessionWindowOptions<Key, Value, State>,
   ): Stream<Key, Windowed<State>> {
     return this.#stateful('window', name, (label) => windowOperator(label, options as never));
   }
@@ -185,7 +241,9 @@ export class Stream<Key, Value> {
       checkChoice('left', left, [true, false], label);
       return tableJoinOperator(label, table, left, join as Joiner);
     };
-    return this.#stateful('joinTable', name, operator, () => plan.addInput(inputStep('table', table, { time })));
+    return this.#stateful('joinTable', name, operator, () =>
+      plan.addInput(inputStep('table', table, { time }), this.#parts.step),
+    );
   }
 
   /** Joins each record with those of another stream that have its key and are close in event time. */

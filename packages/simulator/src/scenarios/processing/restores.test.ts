@@ -168,7 +168,7 @@ test('an old state directory does not revive a key whose tombstone is compacted 
   });
 });
 
-test('a run notices that its input has grown while another topic is missing', async () => {
+test('a run starts over when its input has grown, even while another topic is missing', async () => {
   await onNode(async (client, ports) => {
     const running = runDuring(
       client,
@@ -180,7 +180,7 @@ test('a run notices that its input has grown while another topic is missing', as
         await sleep(ports, 40_000);
       },
     );
-    await expect(running).rejects.toThrow('input has grown');
+    await expect(running).rejects.toThrow("'app' needs output");
   });
 });
 

@@ -1,0 +1,68 @@
+// Decides where a restored task continues in each of its partitions.
+import { partitionName } from '@moldau/core';
+import type { LocalState } from '../state/local-state.ts';
+import type { Environment } from './environment.ts';
+import { Input } from './input.ts';
+import { type Continuation, needsReset, progressKey } from './task-records.ts';
+
+export interface OpenOptions {
+  readonly partition: number;
+  /** It must be restored. */
+  readonly state: LocalState;
+  readonly acceptDataLoss?: boolean | undefined;
+  /** The log start offset and the high watermark of each of the task's partitions, by its name. */
+  readonly bounds: ReadonlyMap<string, { readonly start: number; readonly end: number }>;
+}
+
+/** Returns the inputs by their names. Throws INVALID_CONFIG if records that the task needs are lost. */
+export function openInputs(
+  { layout, ports, idleMs }: Environment,
+  { partition: task, state, acceptDataLoss, bounds }: OpenOptions,
+  { progress: committed, readTopics }: Continuation,
+): Map<string, Input> {
+  const { plan } = layout;
+  const reportLoss = (name: string, from: number, to: number) => {
+    const what = `${name} has lost the offsets ${from} to ${to - 1}, which '${plan.name}' needs`;
+    if (acceptDataLoss !== true)
+      throw needsReset(
+        what,
+        'to continue without them, delete the state directory of every process, and run once with acceptDataLoss: true; or ',
+      );
+    ports.warn?.(`${what}; it continues without them`);
+  };
+  for (const topic of plan.changelogs) {
+    const [end, needed] = [state.position({ topic, partition: task }), committed.get(topic)?.offset ?? 0];
+    if (end < needed) reportLoss(partitionName({ topic, partition: task }), end, needed);
+  }
+  const inputs = new Map<string, Input>();
+  for (const partition of layout.partitionsOf(task)) {
+    const [name, key, readers] = [
+      partitionName(partition),
+      progressKey(partition, task),
+      plan.readersOf(partition.topic),
+    ];
+    const { start, end } = bounds.get(name)!;
+    const source = readers[0]!;
+    // A partition that was added to a known topic has only new records.
+    const from = readTopics.has(partition.topic) ? 'beginning' : source.from;
+    if (committed.get(key)?.isUnread && committed.get(key)!.offset < start) {
+      ports.warn?.(`${name} has lost records since a version last read it, so it is read from its ${from}`);
+      committed.delete(key);
+    }
+    const known = committed.get(key);
+    const isBySender = plan.ordering.ordered.has(source);
+    const stored = isBySender
+      ? Array.from({ length: layout.tasks }, (_, sender) => known?.senders?.[sender] ?? known?.offset)
+      : readers.map(
+          (reader) =>
+            (known?.joins?.find((join) => plan.joinsOf(reader).some(({ name }) => name === join.name)) ?? known)
+              ?.offset,
+        );
+    const wanted = stored.map((offset) => offset ?? (from === 'end' ? end : start));
+    if (Math.min(...wanted) < start) reportLoss(name, Math.min(...wanted), start);
+    if (Math.max(...wanted) > end) reportLoss(name, end, Math.max(...wanted));
+    const offsets = wanted.map((offset) => Math.min(Math.max(offset, start), end));
+    inputs.set(name, new Input({ ...partition, offsets, isBySender, backlogEnd: end, idleMs }));
+  }
+  return inputs;
+}
