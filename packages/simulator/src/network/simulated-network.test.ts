@@ -133,6 +133,30 @@ describe('a simulated stream', () => {
     ]);
   });
 
+  test.each(['process', 'power', 'reset', 'cancel'] as const)(
+    'a server that accepts it after it has broken (%s) reads its messages and is then notified',
+    async (how) => {
+      const server: string[] = [];
+      const { scheduler, network, a, b, open } = twoMachines(1, (stream) => stream.receive(recorder(server)));
+      scheduler.hold(b, 1000);
+      const stream = open([]);
+      stream.send(Buffer.from('1'));
+      await scheduler.runUntil(900);
+      // A paused or dead client does not close its own side before the server resumes.
+      scheduler.hold(a, 1000);
+      if (how === 'cancel') stream.cancel();
+      else if (how === 'reset') network.breakConnections('a', 'b');
+      else {
+        a.alive = false;
+        network.ended(a, how);
+      }
+      await scheduler.runUntil(2000);
+      expect(server.includes('closed unavailable')).toBe(how !== 'power');
+      await scheduler.runUntil(20_000);
+      expect(server).toEqual(['1', 'closed unavailable']);
+    },
+  );
+
   test('cancel ends it for both', async () => {
     const [client, server]: [string[], string[]] = [[], []];
     const { scheduler, open } = twoMachines(1, (stream) => stream.receive(recorder(server)));

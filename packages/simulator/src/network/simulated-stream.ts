@@ -56,6 +56,8 @@ export class SimulatedStream implements MessageStream {
   #ended = false;
   /** Whether the connection is broken, even if this side does not know yet. Messages sent now are dropped. */
   #severed = false;
+  /** Set if the connection broke before the peer accepted it. The peer cannot notice that before this time. */
+  #breakNoticeAt: number | undefined;
   #closed = false;
 
   constructor(scheduler: Scheduler, side: StreamSide) {
@@ -95,7 +97,10 @@ export class SimulatedStream implements MessageStream {
     this.#inbox.length = 0;
     this.#severed = true;
     this.#closeSoon({ kind: 'cancelled' });
-    if (this.#peer === undefined) return;
+    if (this.#peer === undefined) {
+      this.#breakNoticeAt ??= this.#scheduler.now;
+      return;
+    }
     const reportsReason = this.side.role === 'server' && reason !== undefined;
     const end: StreamEnd = reportsReason ? { kind: 'failed', message: reason } : { kind: 'cancelled' };
     this.#peer.#drop(0);
@@ -121,6 +126,9 @@ export class SimulatedStream implements MessageStream {
     const sent = this.#inFlight.splice(0, this.#inFlight.findLastIndex(({ arrival }) => arrival <= now) + 1);
     for (const packet of this.#inFlight) this.#dispatch(packet, packet.arrival);
     for (const packet of sent) peer.#arrive(packet);
+    if (this.#breakNoticeAt === undefined) return;
+    this.#severed = peer.#severed = true;
+    peer.closeAt(Math.max(this.#lastArrival, this.#breakNoticeAt), BROKEN);
   }
 
   /**
@@ -129,8 +137,11 @@ export class SimulatedStream implements MessageStream {
    */
   sever(random: SeededRandom, delays: () => { survivorsMs: number; noticeMs: number }): void {
     const other = this.#peer;
-    if (other === undefined) this.closeAt(this.#scheduler.now + delays().noticeMs, BROKEN);
-    else
+    if (other === undefined) {
+      const noticeAt = this.#scheduler.now + delays().noticeMs;
+      this.#breakNoticeAt ??= noticeAt;
+      this.closeAt(noticeAt, BROKEN);
+    } else
       for (const [from, to] of [[this, other] as const, [other, this] as const])
         from.#breakDirection(to, random, delays());
   }
