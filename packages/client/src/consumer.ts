@@ -265,6 +265,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       limitPolls: (intake) => {
         machine.intake = intake;
       },
+      wake: () => this.#wake(),
       compact: (waiting) => this.#compactor.compact(waiting),
     };
   }

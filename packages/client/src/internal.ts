@@ -5,7 +5,7 @@ export { durable, uncompressedLetters } from './consumer/dead-letters.ts';
 export { describeFailure } from './consumer/describe-failure.ts';
 export { libraryConsumerOf } from './consumer/library-consumer.ts';
 export { sharesOf } from './consumer/memory-budget.ts';
-export { RECORD_OBJECT_BYTES } from './consumer/record-memory.ts';
+export { detachRecords, memoryBytesOf, RECORD_OBJECT_BYTES } from './consumer/record-memory.ts';
 export { isTransient } from './consumer/result-writer.ts';
 export { Retrier } from './consumer/retrier.ts';
 export { checkBackoff } from './consumer/run-options.ts';

@@ -18,6 +18,8 @@ export interface PollOptions {
 export interface Intake {
   /** The bytes that a poll may take from this partition. The last record may exceed them. */
   bytesOf(partition: TopicPartition): number;
+  /** The bytes that a poll may take from all partitions together. The last record may exceed them. */
+  totalBytes?(): number;
   /** Whether the reader could start work on further records now. Only then do blocked partitions lose their buffers. */
   isIdle(): boolean;
   /** Whether a blocked partition continues by itself when a handler or a write ends, so that it keeps its buffer a while. */

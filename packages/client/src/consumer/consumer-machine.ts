@@ -25,6 +25,7 @@ import { FETCHES_MAX, FetchLink } from './fetch-link.ts';
 import { type FetchSize, FetchSizes } from './fetch-sizes.ts';
 import { MemoryBudget } from './memory-budget.ts';
 import type { PartitionReader } from './partition-reader.ts';
+import { detachRecords } from './record-memory.ts';
 
 type PartitionResponse = messages.client.PartitionRecords;
 
@@ -35,6 +36,8 @@ const NOT_LEADER_BACKOFF_MS = 20;
 const PREFERRED_REPLICA_TTL_MS = 5 * 60_000;
 /** How long a partition keeps its buffer while its records wait for slow work, although others lack the memory. */
 const BLOCKED_MS = 1000;
+/** How long it keeps a decoded batch. That limits the repeated decoding to ten times the decoded share per second. */
+const DECODED_TURN_MS = 100;
 
 /** The consumer's state machine, which does no I/O. It fetches from the leaders into buffers that share a budget. */
 export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
@@ -82,11 +85,12 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   take(maxRecords: number, roomOf?: (partition: PartitionReader) => number): ConsumerRecord[] {
     const records: ConsumerRecord[] = [];
     const allowance = { bytes: 0 };
-    let bytesLeft = this.budget.limits.poll;
+    let bytesLeft = Math.min(this.budget.limits.poll, this.intake?.totalBytes?.() ?? Number.POSITIVE_INFINITY);
     const visit = (reader: PartitionReader) => {
       const bytes = Math.min(this.intake?.bytesOf(reader) ?? bytesLeft, bytesLeft);
       reader.isDeclined = bytes <= 0;
       allowance.bytes = bytes;
+      const { length } = records;
       let room = 0;
       try {
         if (reader.isWanted) room = roomOf?.(reader) ?? maxRecords;
@@ -96,8 +100,16 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
         this.#fail(reader, error);
       }
       if (room <= 0) this.budget.stopWaiting(reader.buffer);
+      // The partition may now lose its decoded batch, which a slow handler's record must not keep alive.
+      if (
+        records.length > length &&
+        allowance.bytes <= 0 &&
+        this.intake?.hasSlowWork &&
+        this.budget.decoding !== 'idle'
+      )
+        detachRecords(records.slice(length));
       bytesLeft -= bytes - allowance.bytes;
-      return records.length < maxRecords && bytesLeft > 0;
+      return records.length < maxRecords && (bytesLeft > 0 || records.length === 0);
     };
     // A partition's turn to decode may come after it was visited.
     do this.assignment.visitRoundRobin(visit);
@@ -253,22 +265,30 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
     }
   }
 
-  /** Frees buffers of paused and stuck partitions, until the others have the memory to continue. */
+  /** Frees memory of paused, slow and stuck partitions, until the others have the memory to continue. */
   #evictBlocked(): void {
     if (this.#sizes.room !== 'full' && this.budget.decoding !== 'blocked') return;
     const readers = [...this.assignment];
     const awaitsFetch = readers.some((reader) => reader.isWanted && reader.awaitsMemory);
     const isIdle = this.intake?.isIdle() ?? true;
-    const graceMs = this.intake?.hasSlowWork ? BLOCKED_MS : 0;
-    for (const reader of readers) {
-      if (reader.isWanted || reader.buffer.isEmpty) continue;
-      const blocksDecoding = this.budget.decoding === 'blocked' && reader.buffer.hasDecoded;
-      if (!blocksDecoding && !(awaitsFetch && this.#sizes.room === 'full')) continue;
-      reader.blockedSince ??= this.#now;
-      const dueAt = isIdle ? instantAfter(reader.blockedSince, graceMs) : instantAfter(this.#now, BLOCKED_MS);
-      if (dueAt <= this.#now) reader.evict();
+    const isDue = (since: Instant, graceMs: number): boolean => {
+      const dueAt = isIdle ? instantAfter(since, graceMs) : instantAfter(this.#now, BLOCKED_MS);
       // After an eviction that is at once, so that the others are fetched.
       this.#wakeAt(Math.max(dueAt, this.#now) as Instant);
+      return dueAt <= this.#now;
+    };
+    for (const reader of readers) {
+      const { buffer } = reader;
+      if (reader.isWanted || buffer.isEmpty) continue;
+      const hasGrace = this.intake?.hasSlowWork === true && !reader.isPaused;
+      if (awaitsFetch && this.#sizes.room === 'full') {
+        reader.blockedSince ??= this.#now;
+        if (isDue(reader.blockedSince, hasGrace ? BLOCKED_MS : 0)) reader.evict();
+      }
+      if (this.budget.decoding === 'blocked' && buffer.hasDecoded) {
+        buffer.blocksSince ??= this.#now;
+        if (isDue(buffer.blocksSince, hasGrace ? DECODED_TURN_MS : 0)) buffer.dropDecoded();
+      }
     }
   }
 

@@ -13,6 +13,8 @@ export interface LibraryConsumer {
   keepAlive(): void;
   /** Limits all later polls to what the library's backlog can take. */
   limitPolls(intake: Intake): void;
+  /** Call it when the backlog has room again, so that a waiting poll continues. */
+  wake(): void;
   /** Call it after each poll with the library's backlog, so that its records keep little more than their size alive. */
   compact(waiting: () => Iterable<ConsumerRecord>): void;
 }

@@ -158,6 +158,41 @@ describe('partitions that deliver nothing', () => {
   });
 });
 
+describe('partitions that take turns to decode', () => {
+  const shape = { partitions: 40, batches: 2, records: 250, valueBytes: KiB, compression: 'gzip' } as const;
+  const fetchBufferBytes = 4 * MiB;
+
+  test.each([
+    { others: 'slow', withinMs: 2000 },
+    { others: 'stuck', withinMs: 2000 },
+    { others: 'paused', withinMs: 200 },
+  ])('delay a healthy one only briefly if they are $others', async ({ others, withinMs }) => {
+    const { world, until, brokers, consumer, see, next, isRead, storedBytes } = startBacklog(shape);
+    const before = bufferBytes();
+    const reader = consumer({ fetchBufferBytes });
+    const recovered = Promise.withResolvers<void>();
+    let isRecovered = false;
+    const handle = (record: ConsumerRecord) => {
+      see(record);
+      if (isRecovered || record.partition === shape.partitions - 1) return undefined;
+      if (others === 'paused') return reader.pause([record]);
+      const work = others === 'slow' ? new Promise<void>((resolve) => world.after(100, resolve)) : recovered.promise;
+      return work.then(() => void record);
+    };
+    void reader.run({ concurrency: shape.partitions, handle });
+    await until(() => next.some((offset) => offset > 0));
+    const startedAt = world.now;
+    await until(() => !next.includes(0));
+    expect(world.now - startedAt).toBeLessThan(withinMs);
+    expect(bufferBytes() - before).toBeLessThan(1.25 * fetchBufferBytes);
+    isRecovered = true;
+    recovered.resolve();
+    reader.resume();
+    await until(isRead);
+    expect(brokers.fetchedBytes, 'nothing is fetched twice').toBe(storedBytes);
+  });
+});
+
 test('a partition that waits for memory does not count as unserved', async () => {
   const { world, consumer } = startBacklog(plain);
   const reader = consumer({ fetchBufferBytes: MiB, maxPollRecords: 1 });

@@ -8,14 +8,15 @@
 //
 // The last eighth is for the memory that the backlog's records keep alive beyond their own (backlog-compactor.ts).
 // A batch is never split, so each stage may exceed its share by one. The first two stages are only a cache: a partition
-// that delivers nothing loses its buffer if another needs the memory, and is fetched again later.
+// that delivers nothing gives up the memory that another needs, and its batches are decoded or fetched again later.
 import { RECORD_OBJECT_BYTES } from './record-memory.ts';
 
 /** The memory of a decoded batch. */
 export interface DecodedMemory {
-  /** What the keys and values are views of. Undefined if the records have no bytes. */
-  readonly memory: ArrayBufferLike | undefined;
-  readonly isDecompressed: boolean;
+  /** The batch as it was fetched. It is kept so that it can be decoded again. */
+  readonly fetched: Buffer;
+  /** What the keys and values of a compressed batch are views of. Undefined if the records have no bytes. */
+  readonly decompressed: ArrayBufferLike | undefined;
   readonly count: number;
 }
 
@@ -94,13 +95,15 @@ export class MemoryBudget {
     if (this.#waiting.size > 0) this.#waiting.delete(buffer);
   }
 
-  holdDecoded({ memory, isDecompressed, count }: DecodedMemory): void {
+  holdDecoded({ fetched, decompressed, count }: DecodedMemory): void {
     this.#decodedRecords += count;
-    if (memory !== undefined) (isDecompressed ? this.#decompressed : this.fetched).hold(memory);
+    this.fetched.hold(fetched.buffer);
+    if (decompressed !== undefined) this.#decompressed.hold(decompressed);
   }
 
-  releaseDecoded({ memory, isDecompressed, count }: DecodedMemory): void {
+  releaseDecoded({ fetched, decompressed, count }: DecodedMemory): void {
     this.#decodedRecords -= count;
-    if (memory !== undefined) (isDecompressed ? this.#decompressed : this.fetched).release(memory);
+    this.fetched.release(fetched.buffer);
+    if (decompressed !== undefined) this.#decompressed.release(decompressed);
   }
 }

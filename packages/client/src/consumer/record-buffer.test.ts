@@ -90,6 +90,16 @@ test('aborted records and markers are skipped, but earlier and later records of 
   expect(read(0)).toEqual(['a', 'b', 'c', 'd']);
   // A fetch that starts within an aborted transaction also lists that transaction.
   expect(read(5)).toEqual(['d']);
+  // Batches that are decoded again remain what they were.
+  const buffer = new RecordBuffer({ topic: 'web', partition: 3 });
+  buffer.add(Buffer.concat(log), new AbortedBatches([{ producerId: 1, firstOffset: 2 }]));
+  const records: ConsumerRecord[] = [];
+  for (let position = 0 as Offset; !buffer.isEmpty;) {
+    buffer.peek(position, 3);
+    buffer.dropDecoded();
+    position = buffer.take(position, records.length + 1, records);
+  }
+  expect(records.map(({ value }) => String(value))).toEqual(['a', 'b', 'c', 'd']);
 });
 
 /** A batch at offset 0 with one record for each of these offset deltas, followed by a valid batch. */

@@ -1,4 +1,4 @@
-import { MoldauError, type Offset, unpooledCopy } from '@moldau/core';
+import { type Instant, MoldauError, type Offset, unpooledCopy } from '@moldau/core';
 import {
   type AbortedBatches,
   baseOffset,
@@ -17,13 +17,14 @@ import { allocationOf, memoryBytesOf } from './record-memory.ts';
 
 interface Chunk {
   readonly bytes: Buffer;
-  readonly aborted: AbortedBatches | undefined;
+  readonly aborted: Pick<AbortedBatches, 'includes'> | undefined;
 }
 
 interface DecodedBatch extends DecodedMemory {
   readonly baseOffset: number;
   readonly nextOffset: number;
   readonly leaderEpoch: number;
+  readonly isHidden: boolean;
 }
 
 /** The bytes that may still be taken. Taking a record lowers them, perhaps below zero. */
@@ -41,6 +42,8 @@ const COPY_BELOW_FRACTION = 1 / 32;
 export class RecordBuffer {
   /** The leader epoch of the batch from which the last record was taken. Undefined if none was taken since `clear`. */
   takenEpoch: number | undefined;
+  /** When its last decoded batch was first found to keep other partitions from decoding. */
+  blocksSince: Instant | undefined;
   readonly #partition: TopicPartition;
   readonly #budget: MemoryBudget | undefined;
   readonly #chunks: Chunk[] = [];
@@ -87,6 +90,22 @@ export class RecordBuffer {
     this.takenEpoch = undefined;
     this.#records = [];
     this.#at = this.#bytes = this.#next = this.#end = 0;
+  }
+
+  /** Frees the decoded batches, and keeps their fetched bytes. The next `take` decodes them again. */
+  dropDecoded(): void {
+    const [first] = this.#chunks;
+    if (first !== undefined) this.#chunks[0] = { ...first, bytes: first.bytes.subarray(this.#at) };
+    for (const batch of this.#decoded.splice(0).reverse()) {
+      const { fetched, isHidden } = batch;
+      // `AbortedBatches` has moved past this batch, so it cannot be asked again.
+      this.#chunks.unshift({ bytes: fetched, aborted: { includes: () => isHidden } });
+      this.#bytes += fetched.length;
+      this.#budget?.fetched.hold(fetched.buffer);
+      this.#budget?.releaseDecoded(batch);
+    }
+    this.#records = [];
+    this.#at = this.#next = this.#end = 0;
   }
 
   /**
@@ -161,7 +180,7 @@ export class RecordBuffer {
     this.#records = isHidden ? [] : this.#decode(chunk, at);
     this.#next = 0;
     this.#end = nextOffset(chunk, at);
-    this.#hold(chunk, at);
+    this.#hold(chunk, at, isHidden);
     this.#bytes -= batchBytes(chunk, at);
     this.#at += batchBytes(chunk, at);
     if (this.#at < chunk.length) return;
@@ -171,17 +190,19 @@ export class RecordBuffer {
   }
 
   /** Charges the batch that was just decoded to the budget. */
-  #hold(chunk: Buffer, at: number): void {
+  #hold(chunk: Buffer, at: number, isHidden: boolean): void {
     const withBytes = this.#records.find((record) => allocationOf(record) !== undefined);
     const batch = {
-      memory: withBytes && allocationOf(withBytes),
-      isDecompressed: compressionOf(chunk, at) !== 'none',
+      fetched: chunk.subarray(at, at + batchBytes(chunk, at)),
+      decompressed: withBytes && compressionOf(chunk, at) !== 'none' ? allocationOf(withBytes) : undefined,
+      isHidden,
       count: this.#records.length,
       baseOffset: baseOffset(chunk, at),
       nextOffset: this.#end,
       leaderEpoch: leaderEpochOf(chunk, at),
     };
     this.#decoded.push(batch);
+    this.blocksSince = undefined;
     this.#budget?.holdDecoded(batch);
     this.#budget?.stopWaiting(this);
   }

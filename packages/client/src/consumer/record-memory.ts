@@ -31,6 +31,18 @@ export function copyRecords(records: readonly ConsumerRecord[]): ConsumerRecord[
   }));
 }
 
+/** Moves records into memory of their own if they keep more than twice their size alive. They keep their identity. */
+export function detachRecords(records: readonly ConsumerRecord[]): void {
+  const allocations = new Set<ArrayBufferLike | undefined>();
+  let excess = 0;
+  for (const record of records) {
+    allocations.add(allocationOf(record));
+    excess -= 2 * memoryBytesOf(record);
+  }
+  for (const memory of allocations) excess += memory?.byteLength ?? 0;
+  if (excess > 0) for (const [index, copy] of copyRecords(records).entries()) Object.assign(records[index]!, copy);
+}
+
 function payloadBytesOf({ key, value, headers }: ConsumerRecord): number {
   let bytes = (key?.length ?? 0) + (value?.length ?? 0);
   for (const [, content] of headers) bytes += content?.length ?? 0;
