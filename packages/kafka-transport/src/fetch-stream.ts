@@ -160,7 +160,7 @@ export class FetchStream implements StreamServer<FetchRequest> {
 function runsOf(partitions: FetchRequest['partitions']): FetchRequest['partitions'][] {
   const runs: FetchRequest['partitions'][number][][] = [];
   for (const partition of partitions)
-    if (runs.at(-1)?.[0]!.topicId.equals(partition.topicId)) runs.at(-1)!.push(partition);
+    if (runs.at(-1)?.[0]?.topicId.equals(partition.topicId)) runs.at(-1)!.push(partition);
     else runs.push([partition]);
   return runs;
 }
