@@ -28,7 +28,6 @@ export class Maintenance {
     for (let isSuspect = false; ;) {
       await sleepUnlessAborted(environment.ports, INTERVAL_MS, environment.ending);
       await directory.removeUnused(UNUSED_STATE_KEPT_MS);
-      await this.#purge();
       try {
         await topics.refresh();
         isSuspect = false;
@@ -38,6 +37,7 @@ export class Maintenance {
         else if (isSuspect || !isUsageError(error)) throw error;
         else isSuspect = true; // The broker's metadata may be stale.
       }
+      if (!isSuspect) await this.#purge();
     }
   }
 

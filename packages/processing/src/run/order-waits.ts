@@ -6,7 +6,7 @@ import type { Task } from '../task/task.ts';
 import type { RunParts } from './run-parts.ts';
 
 const STALL_MS = 10_000;
-/** A partition without a leader delays the lookup of the others for this long. */
+/** A partition without a leader delays the lookup of the others for this long. It doubles while all brokers are slower. */
 const LOOKUP_TIMEOUT_MS = 1000;
 
 /** Serves the tasks whose records wait for other inputs: it looks up high watermarks for them, and reports a long wait. */
@@ -15,6 +15,7 @@ export class OrderWaits {
   lookup: Promise<object> | undefined;
   readonly #parts: RunParts;
   #hasNews = false;
+  #timeoutMs = LOOKUP_TIMEOUT_MS;
   #retryAt = 0;
   #stalledSince: number | undefined;
 
@@ -47,7 +48,7 @@ export class OrderWaits {
     const wanted = distinct(queries.flatMap(({ partitions }) => partitions));
     const ends = new Map<string, number>();
     try {
-      const options = { readCommitted: false, signal: environment.ending, timeoutMs: LOOKUP_TIMEOUT_MS };
+      const options = { readCommitted: false, signal: environment.ending, timeoutMs: this.#timeoutMs };
       const results = await client.admin.listOffsets(
         wanted.map((partition) => ({ ...partition, at: 'end' })),
         options,
@@ -58,6 +59,8 @@ export class OrderWaits {
     } catch (error) {
       if (!mayPass(error) && !environment.ending.aborted) fail(error);
     }
+    const longerMs = Math.min(2 * this.#timeoutMs, client.configuration['request.timeout.ms']);
+    this.#timeoutMs = Math.max(ends.size === 0 ? longerMs : 0, LOOKUP_TIMEOUT_MS);
     if (ends.size < wanted.length) this.#retryAt = client.ports.clock.now() + client.configuration['retry.backoff.ms'];
     for (const { catchUp, partitions } of queries)
       for (const name of partitions.map(partitionName)) if (ends.has(name)) catchUp.ends.set(name, ends.get(name)!);

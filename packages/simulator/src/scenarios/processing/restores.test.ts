@@ -184,6 +184,24 @@ test('a run starts over when its input has grown, even while another topic is mi
   });
 });
 
+test('a repartition topic is purged while another topic is missing', async () => {
+  await onNode(async (client, ports) => {
+    const define = (app: Topology) =>
+      app
+        .stream(input)
+        .keyBy('all', () => 'all')
+        .filter((value) => value === 1)
+        .to(output);
+    await runDuring(client, define, async () => {
+      await sendAndAwait(client, 1, 1)();
+      await client.admin.deleteTopics([output.name]);
+      await sleep(ports, 40_000);
+      const [start] = await client.admin.listOffsets([{ topic: 'app.all.repartition', partition: 0, at: 'beginning' }]);
+      expect(start!.offset).toBeGreaterThan(0);
+    });
+  });
+});
+
 test('slow calls are committed soon, even after many records that needed none', async () => {
   await onNode(async (client, ports) => {
     await client.producer().sendMany(Array.from({ length: 1600 }, (_, value) => ({ topic: input, key: 'a', value })));
