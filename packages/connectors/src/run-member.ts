@@ -16,6 +16,21 @@ const CHECK_EVERY_MS = 10_000;
 /** A broker keeps a paused process in the group for this long, if its connection stays open. */
 const POLL_INTERVAL_MAX_MS = 30_000;
 
+/** The polled records that a task keeps. */
+export interface TaskBacklog {
+  /** The records that wait for the next write. */
+  readonly waiting: readonly ConsumerRecord[];
+  /** The memory of those records, and of the ones that are being written. */
+  readonly bytes: number;
+  /** The bytes that the next poll may add. */
+  readonly room: number;
+}
+
+/** The limit for the backlogs of all tasks together. */
+export function backlogBytesOf({ configuration }: ConnectorRun): number {
+  return configuration['fetch.buffer.bytes'] / 2;
+}
+
 /** What differs between the member of a source and that of a sink. */
 export interface MemberRole<Task> {
   readonly topics: readonly string[];
@@ -24,8 +39,7 @@ export interface MemberRole<Task> {
   checkTopics(): Promise<unknown>;
   /** Called for every task after each poll. With an error, the task's partition may need a seek. */
   polled?(task: Task, records: readonly ConsumerRecord[], error: unknown): void;
-  /** The records that a task keeps, and the bytes that the next poll may add to them. */
-  backlogOf?(task: Task): { readonly waiting: readonly ConsumerRecord[]; readonly room: number };
+  backlogOf?(task: Task): TaskBacklog;
 }
 
 /** Resolves when the run has ended and the member has left the group. */
@@ -63,9 +77,18 @@ class Member<Task extends PartitionTask> {
         const task = this.#taskOf(partition);
         return (task && role.backlogOf?.(task).room) ?? Number.POSITIVE_INFINITY;
       },
-      isIdle: () => true,
+      totalBytes: () => this.#room,
+      isIdle: () => this.#room > 0,
       hasSlowWork: true,
     });
+  }
+
+  /** No task can use it up alone, so that one stuck write of a huge record does not stop the other partitions. */
+  get #room(): number {
+    const limit = backlogBytesOf(this.#run);
+    let room = limit;
+    for (const task of this.#tasks.values()) room -= Math.min(this.#role.backlogOf?.(task).bytes ?? 0, limit - 1);
+    return room;
   }
 
   async runUntilEnded(): Promise<void> {

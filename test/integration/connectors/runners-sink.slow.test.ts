@@ -35,6 +35,47 @@ test('a write that hangs blocks neither other partitions nor the shutdown', asyn
   expect(sink.numbers.flat()).toEqual([7]);
 });
 
+const KiB = 1024;
+
+test.for([
+  { name: 'small', partitions: 4, count: 100, bytes: 4 * KiB },
+  { name: 'large', partitions: 40, count: 2, bytes: 100 * KiB },
+])('the writes of $name records stay within half of the budget', async ({ name, partitions, count, bytes }) => {
+  const { sink, send } = await setUp(name, [], partitions);
+  const values = upTo(count).map((number) => String(number).padEnd(bytes));
+  await Promise.all(upTo(partitions).map((partition) => send(values, partition)));
+  await using small = await cluster.client({ fetchBufferBytes: 1024 * KiB });
+  let [writing, peak] = [0, 0];
+  sink.beforeWrite = async ({ records }) => {
+    writing += records.length * bytes;
+    peak = Math.max(peak, writing);
+    await admin.describeGroups([name]);
+    writing -= records.length * bytes;
+  };
+  await using running = start((options) => runSink(small, name, [name], sink, options));
+  await running.until(() => sink.numbers.flat().length === partitions * count);
+  expect(sink.numbers).toEqual(upTo(partitions).map(() => upTo(count)));
+  expect(peak).toBeLessThanOrEqual(512 * KiB + bytes);
+});
+
+test('a write that hangs with a record larger than the budget does not block other partitions', async () => {
+  const name = 'oversized';
+  const { sink, send } = await setUp(name, ['0'.padEnd(100 * KiB)], 2);
+  const [stuck, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  sink.beforeWrite = ({ partition }) => {
+    if (partition !== 0) return undefined;
+    stuck.resolve();
+    return released.promise;
+  };
+  await using small = await cluster.client({ fetchBufferBytes: 64 * KiB });
+  await using running = start((options) => runSink(small, name, [name], sink, options));
+  await stuck.promise;
+  await send(upTo(5), 1);
+  await running.until(() => sink.offsets[1] === 5);
+  released.resolve();
+  await running.until(() => sink.offsets[0] === 1);
+});
+
 test('a long outage keeps the membership, and repeats no dead letter', async () => {
   const { name, sink, run, isDone } = await setUp('outage', ['{', 1]);
   const members = new Set<string | undefined>();

@@ -1,11 +1,12 @@
 import type { AnyConsumerRecord, Consumer, ConsumerRecord, Topic, TopicPartition } from '@moldau/client';
 import {
   decodeRecord,
+  detachRecords,
   isPromise,
   isUsageError,
   libraryConsumerOf,
+  memoryBytesOf,
   rawOf,
-  sizeOf,
   usageError,
 } from '@moldau/client/internal';
 import { partitionName, runAfter, unlessAborted, within } from '@moldau/core';
@@ -14,8 +15,9 @@ import { type ConnectorRun, outageOf } from '../connector-run.ts';
 import type { Sink, SinkPartition } from '../contract.ts';
 import { InvalidDataError, RetriableError } from '../errors.ts';
 import { PartitionTask } from '../partition-task.ts';
+import { backlogBytesOf, type TaskBacklog } from '../run-member.ts';
 
-/** A batch is also full when it has its partition's share of half of `fetch.buffer.bytes`. */
+/** A batch is also full when it has its partition's share of the member's memory. */
 const BATCH_BYTES_MAX = 8 * 1024 * 1024;
 /** A failover of the other system can move the stored offset back, and only a write or `open` shows that. */
 const IDLE_MS = 30_000;
@@ -35,15 +37,17 @@ interface Backlog {
   readonly seek: { readonly offset: number };
   readonly records: ConsumerRecord[];
   bytes: number;
+  /** The size of the records that the sink is writing. They count against the share too. */
+  writingBytes: number;
   /** The consumer's position, which also passes transaction markers and aborted records. */
   next: number;
   dueAt: number;
-  readonly maxBytes: number;
+  readonly shareBytes: number;
   failure?: Error;
 }
 
 /** Writes one partition to a sink, one batch at a time. */
-export class SinkTask extends PartitionTask {
+export class SinkTask extends PartitionTask implements TaskBacklog {
   readonly #parts: SinkParts;
   /** The offsets of the dead letters since the last write, so that an outage of the sink does not repeat them. */
   readonly #deadLetters = new Set<number>();
@@ -64,15 +68,18 @@ export class SinkTask extends PartitionTask {
     parts.consumer.pause([partition]);
   }
 
-  /** The records that wait for the next write. */
   get waiting(): readonly ConsumerRecord[] {
     return this.#backlog?.records ?? [];
   }
 
-  /** The bytes that would fill the next batch. */
+  get bytes(): number {
+    return this.#backlog === undefined ? 0 : this.#backlog.bytes + this.#backlog.writingBytes;
+  }
+
   get room(): number {
     const backlog = this.#backlog;
-    return backlog === undefined ? Number.POSITIVE_INFINITY : Math.max(backlog.maxBytes - backlog.bytes, 1);
+    if (backlog === undefined || this.#isFull(backlog)) return 0;
+    return Math.min(BATCH_BYTES_MAX, backlog.shareBytes - backlog.writingBytes) - backlog.bytes;
   }
 
   polled(records: readonly ConsumerRecord[], cause: unknown): void {
@@ -90,43 +97,33 @@ export class SinkTask extends PartitionTask {
     for (const record of records) backlog.records.push(record);
     backlog.bytes += bytesOf(records);
     backlog.next = next;
-    if (this.#isFull(backlog)) consumer.pause([this.partition]);
     this.wake();
   }
 
   protected async attempt(): Promise<void> {
-    const { consumer, maxRecords } = this.#parts;
+    const { consumer } = this.#parts;
     const { ports } = this.run;
     try {
       await unlessAborted(this.#locate(), this.stopping);
-      const shareBytes = this.run.configuration['fetch.buffer.bytes'] / 2 / consumer.assignment.length;
-      const maxBytes = Math.min(BATCH_BYTES_MAX, shareBytes);
       const backlog: Backlog = {
         seek: { offset: this.#from },
         records: [],
         bytes: 0,
+        writingBytes: 0,
         next: this.#from,
         dueAt: 0,
-        maxBytes,
+        shareBytes: backlogBytesOf(this.run) / consumer.assignment.length,
       };
       consumer.seek(this.partition, backlog.seek);
-      consumer.resume([this.partition]);
       this.#backlog = backlog;
+      consumer.resume([this.partition]);
       this.#committing ??= this.#commit();
       while (!this.stopping.aborted) {
         if (backlog.failure !== undefined) throw backlog.failure;
         const waitMs = backlog.records.length === 0 || this.#isFull(backlog) ? 0 : backlog.dueAt - ports.clock.now();
         if (backlog.next === this.#from) await this.#idle();
         else if (waitMs > 0) await within(ports, Math.ceil(waitMs), this.changed());
-        else {
-          const limit = this.#recordsMax;
-          const records = backlog.records.splice(0, limit);
-          if (records.length > 0) this.#recordsMax = Math.ceil(records.length / 2);
-          backlog.bytes = backlog.records.length === 0 ? 0 : backlog.bytes - bytesOf(records);
-          if (!this.#isFull(backlog)) consumer.resume([this.partition]);
-          await unlessAborted(this.#deliver(records, backlog.records[0]?.offset ?? backlog.next), this.lost);
-          this.#recordsMax = Math.min(Math.ceil(limit * 1.25), maxRecords);
-        }
+        else await this.#deliverNext(backlog);
       }
     } finally {
       this.#backlog = undefined;
@@ -137,6 +134,22 @@ export class SinkTask extends PartitionTask {
   protected override async finished(): Promise<void> {
     await this.done;
     await this.#committing;
+  }
+
+  /** This is not part of `attempt`, whose variables would keep the last batch alive while the task waits. */
+  async #deliverNext(backlog: Backlog): Promise<void> {
+    const { wake } = libraryConsumerOf(this.#parts.consumer);
+    const limit = this.#recordsMax;
+    const records = backlog.records.splice(0, limit);
+    if (records.length > 0) this.#recordsMax = Math.ceil(records.length / 2);
+    detachRecords(records);
+    backlog.writingBytes = bytesOf(records);
+    backlog.bytes -= backlog.writingBytes;
+    if (this.room > 0) wake();
+    await unlessAborted(this.#deliver(records, backlog.records[0]?.offset ?? backlog.next), this.lost);
+    this.#recordsMax = Math.min(Math.ceil(limit * 1.25), this.#parts.maxRecords);
+    backlog.writingBytes = 0;
+    wake();
   }
 
   async #idle(): Promise<void> {
@@ -155,8 +168,8 @@ export class SinkTask extends PartitionTask {
       throw new RetriableError(`the stored offset of ${partitionName(this.partition)} has changed`, { cause });
   }
 
-  #isFull({ records, bytes, maxBytes }: Backlog): boolean {
-    return records.length >= this.#parts.maxRecords || bytes >= maxBytes;
+  #isFull({ records, bytes, shareBytes }: Backlog): boolean {
+    return records.length >= this.#parts.maxRecords || bytes >= Math.min(BATCH_BYTES_MAX, shareBytes);
   }
 
   get #reached(): SinkPartition {
@@ -274,5 +287,5 @@ export class SinkTask extends PartitionTask {
 }
 
 function bytesOf(records: readonly ConsumerRecord[]): number {
-  return records.reduce((sum, record) => sum + sizeOf(record), 0);
+  return records.reduce((sum, record) => sum + memoryBytesOf(record), 0);
 }
