@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import {
   BROKER_1,
   BROKER_2,
+  BROKER_3,
   IDLE_MS,
   idBytes,
   metadataWith,
@@ -151,6 +152,27 @@ test('a topic is created at the controller if only that accepts it, and is await
   expect((await kafka.call(Admin.CreateTopics, { topics })).topics).toMatchObject([{ error: 0, id: idBytes(1) }]);
   expect(kafka.received('createTopics').map(({ address }) => address)).toEqual([BROKER_1, BROKER_2]);
   expect(kafka.brokers.time.now() - startedAt).toBeGreaterThanOrEqual(300);
+});
+
+test.each([
+  { slow: [BROKER_1, BROKER_2, BROKER_3], lagMs: 12_000, waitMs: 12_000 },
+  { slow: [BROKER_1, BROKER_2, BROKER_3], lagMs: 60_000, waitMs: 25_000 },
+  { slow: [BROKER_3], lagMs: 60_000, waitMs: 5000 },
+])('a creation that $slow.length brokers show after $lagMs ms takes $waitMs ms', async ({ slow, lagMs, waitMs }) => {
+  const kafka: ScriptedTransport = new ScriptedTransport({
+    createTopics: () => ({
+      throttleTimeMs: 0,
+      topics: [{ name: 'orders', errorCode: Errors.NONE, errorMessage: null, topicId: topicId(1), numPartitions: 1 }],
+    }),
+    metadata: (_, { address }) => {
+      const isLagging = slow.includes(address) && kafka.brokers.time.now() < startedAt + lagMs;
+      return metadataWith([topicMetadata('orders', isLagging ? 0 : 1)]);
+    },
+  });
+  const startedAt = kafka.brokers.time.now();
+  const topics = [{ name: 'orders', partitions: 1, replicationFactor: 1, assignment: [], configs: new Map() }];
+  expect((await kafka.call(Admin.CreateTopics, { topics, timeoutMs: 60_000 })).topics).toMatchObject([{ error: 0 }]);
+  expect(kafka.brokers.time.now() - startedAt).toBeCloseTo(waitMs, -3);
 });
 
 test.each([

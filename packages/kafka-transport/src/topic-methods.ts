@@ -10,6 +10,8 @@ type TopicResults = Sendable<messages.client.TopicResults>;
 
 /** How long a change waits for the brokers' metadata to show it. The change is committed either way. */
 const PROPAGATION_MS_MAX = 5000;
+/** The wait for a new topic ends this long before the request's timeout, after which the SDK would send it again. */
+const TIMEOUT_MARGIN_MS = 5000;
 const POLL_MS = 20;
 
 export async function describeMetadata(
@@ -56,6 +58,10 @@ export async function createTopics(
   request: messages.client.CreateTopicsRequest,
   broker: BrokerCalls,
 ): Promise<TopicResults> {
+  const { ports, options } = broker.parts;
+  const timeoutMs = Math.min(request.timeoutMs || translation.DEFAULT_TIMEOUT_MS, options.settings.requestTimeoutMs);
+  // A busy broker needs many seconds for hundreds of partitions, and a producer soon takes an unknown topic for missing.
+  const firstShownBy = ports.clock.now() + timeoutMs - TIMEOUT_MARGIN_MS;
   const names = request.topics.map(({ name }) => name);
   const created = await atController(broker, names, async (controller) => {
     const { topics, throttleTimeMs } = await controller.request(
@@ -65,10 +71,11 @@ export async function createTopics(
     return { topics: topics.map(translation.topicResult), throttle: translation.throttleOf(throttleTimeMs) };
   });
   if (request.validateOnly) return created;
-  return await propagated(broker, created, request.timeoutMs, (topic, result) => {
+  const isShown = (topic: TopicMetadata, result: TopicResult): boolean => {
     const id = uuidFromBytes(result.id as Buffer);
     return hasLeaders(topic, result.partitions) && (id === ZERO_UUID || id === topic.topicId);
-  });
+  };
+  return await propagated(broker, created, request.timeoutMs, isShown, firstShownBy);
 }
 
 export async function createPartitions(
@@ -136,12 +143,16 @@ function hasLeaders({ errorCode, partitions }: TopicMetadata, count: number): bo
   return errorCode === Errors.NONE && partitions.length >= count && partitions.every(({ leaderId }) => leaderId >= 0);
 }
 
-/** Waits until every reachable broker shows the successful changes, and completes their results from the metadata. */
+/**
+ * Waits until every reachable broker shows the successful changes, and completes their results from the metadata. While
+ * no broker shows one of them, the wait continues until `firstShownBy`.
+ */
 async function propagated(
   { parts: { pool, ports }, connection }: BrokerCalls,
   results: TopicResults,
   timeoutMs: number,
   isShown: (topic: TopicMetadata, result: TopicResult) => boolean,
+  firstShownBy = 0,
 ): Promise<TopicResults> {
   const changed = new Map(results.topics.filter(({ error }) => error === Errors.NONE).map((each) => [each.name, each]));
   if (changed.size === 0) return results;
@@ -149,7 +160,9 @@ async function propagated(
   const described = new Map<string, TopicMetadata>();
   // A failure here must not fail the call, because the SDK would send the change again.
   const listed = await readMetadata(connection, []).then(addressesOf, () => []);
-  for (let lagging = [connection.address, ...listed]; lagging.length > 0 && ports.clock.now() < deadline;) {
+  const addresses = [connection.address, ...listed];
+  const isUnknown = () => described.size < changed.size && ports.clock.now() < firstShownBy;
+  for (let lagging = addresses; isUnknown() || (lagging.length > 0 && ports.clock.now() < deadline);) {
     const responses = await pool.queryAll(lagging, (each) => readMetadata(each, [...changed.keys()]));
     lagging = [];
     for (const [address, { topics }] of responses) {
@@ -157,6 +170,7 @@ async function propagated(
       for (const topic of shown) described.set(topic.name!, topic);
       if (shown.length < topics.length) lagging.push(address);
     }
+    if (isUnknown()) lagging = addresses; // Also those that were too busy to respond.
     if (lagging.length > 0) await pool.sleep(POLL_MS);
   }
   const topics = results.topics.map((result) => {
