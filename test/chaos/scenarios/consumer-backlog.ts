@@ -49,6 +49,9 @@ async function measure(bootstrap: string, { scale }: ScenarioContext): Promise<s
   await using client = await connect({ bootstrap });
   using directory = mkdtempDisposableSync(join(tmpdir(), 'moldau-backlog-'));
   const program = await bundleProgram(join(import.meta.dirname, '../kit/backlog-consumer.ts'), directory.path);
+  // One at a time, because a busy Kafka needs longer for all their partitions than `createTopic` waits.
+  for (const name of ['none-small', 'none-large', 'zstd-small', 'zstd-large'])
+    await client.admin.createTopic({ name, partitions: PARTITIONS });
   const consume = async (compression: 'none' | 'zstd', size: keyof typeof BACKLOGS): Promise<Peak> => {
     const topic = `${compression}-${size}`;
     // Even a scaled backlog must exceed the consumer's budget, after compression too.
@@ -72,7 +75,6 @@ async function measure(bootstrap: string, { scale }: ScenarioContext): Promise<s
 
 /** Writes values that zstd shrinks to about a fifth, and returns their number. */
 async function fill(client: Cluster, topic: string, compressionType: 'none' | 'zstd', bytes: number): Promise<number> {
-  await client.admin.createTopic({ name: topic, partitions: PARTITIONS });
   await using producer = client.producer({ compressionType, batchSize: 262_144 });
   const values = Array.from({ length: RUN_LENGTH }, () => Buffer.alloc(VALUE_BYTES, randomBytes(VALUE_BYTES / 5)));
   const runs = Math.ceil(bytes / VALUE_BYTES / RUN_LENGTH);
