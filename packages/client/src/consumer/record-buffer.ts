@@ -98,7 +98,7 @@ export class RecordBuffer {
     if (first !== undefined) this.#chunks[0] = { ...first, bytes: first.bytes.subarray(this.#at) };
     for (const batch of this.#decoded.splice(0).reverse()) {
       const { fetched, isHidden } = batch;
-      // `AbortedBatches` has moved past this batch, so it cannot be asked again.
+      // `AbortedBatches` has moved past this batch, so it cannot be queried again.
       this.#chunks.unshift({ bytes: fetched, aborted: { includes: () => isHidden } });
       this.#bytes += fetched.length;
       this.#budget?.fetched.hold(fetched.buffer);
