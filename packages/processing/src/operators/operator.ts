@@ -35,8 +35,6 @@ export interface DueTimer {
   readonly item: Item;
   readonly slot: string;
   readonly entry: Entry;
-  /** A record of its key has made it due, perhaps before the watermark. */
-  readonly isEarly: boolean;
   /** Its window was opened with `emit: 'final'`, or while such a window was open. */
   readonly isUnemitted: boolean;
 }
@@ -59,8 +57,6 @@ export interface Operator {
   readonly onTimer?: ((timer: DueTimer, state: KeyState) => Promise<void>) | undefined;
   /** Takes the place of a missing `onTimer` for an unemitted window. */
   readonly onUnemitted?: Operator['onTimer'];
-  /** Returns the slots of the record's key whose timers are due by `time`, and would change its result if they waited. */
-  readonly overdueSlots?: ((item: Item, time: number, get: KeyState['get']) => readonly string[]) | undefined;
 }
 
 export function contextOf<Key>({ key, time, origin }: Item): RecordContext<Key> {

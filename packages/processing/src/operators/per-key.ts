@@ -55,10 +55,6 @@ export function processOperator(label: string, options: ProcessOptions<unknown, 
     async onTimer({ item, entry }, state) {
       await apply(checkResult(onTimer!(await withState(item, entry, state)), label), item, entry, state, entry.timerAt);
     },
-    overdueSlots:
-      onTimer && clock === 'event'
-        ? (_, time, get) => ((get('')?.timerAt ?? Number.POSITIVE_INFINITY) <= time ? [''] : [])
-        : undefined,
   };
 }
 

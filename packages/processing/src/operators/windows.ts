@@ -86,13 +86,9 @@ function boundedWindows(
  * Time is divided into buckets so short that all records of one belong to the same session. Each bucket has an entry
  * for its part of the session, and a part that closes is merged into the next. So a record costs one entry, however many
  * sessions of its key are open.
- *
- * A record that is delayed beyond the grace period must not extend a session that its stream time has closed. If the
- * watermark has not closed it yet, that session waits for its timer in a negative bucket, which has no neighbor.
  */
 function sessionWindows(label: string, options: Session, graceMs: number, emit: Emit): Operator {
   const { state: codec, gapMs, merge } = options;
-  const bucketOf = (time: number) => Math.floor(time / (gapMs + 1));
   checkIntegers({ gapMs }, 1, label);
   checkFunction(merge, `\`merge\` of ${label}`);
   const add = adder(label, options);
@@ -120,38 +116,26 @@ function sessionWindows(label: string, options: Session, graceMs: number, emit: 
     async handle(item, state) {
       const { time } = item;
       if (isLate(item, time + gapMs + graceMs + 1, state)) return state.late();
-      const bucket = bucketOf(time);
+      const bucket = Math.floor(time / (gapMs + 1));
       const { start = time, end = time, value } = partIn(bucket, state) ?? {};
       let session = { start: Math.min(start, time), end: Math.max(end, time), value: await add(value, item, state) };
       await write(bucket, session, state);
       if (emit === 'final') return;
       for (const direction of [-1, 1])
-        for (let next = bucket + direction; next >= 0; next += direction) {
+        for (let next = bucket + direction; ; next += direction) {
           const longer = await extended(session, next, state);
           if (longer === undefined) break;
           session = longer;
         }
       state.emit(session, time);
     },
-    async onTimer({ slot, isEarly, isUnemitted }, state) {
+    async onTimer({ slot, isUnemitted }, state) {
       const bucket = Number(slot);
       const session = await decoded(partIn(bucket, state)!, state);
       const longer = await extended(session, bucket + 1, state);
-      const closed = -2 * (session.end + 1);
       if (longer !== undefined) await write(bucket + 1, longer, state);
-      else if (isEarly && state.get(String(closed)) === undefined) await write(closed, session, state);
       else if (isUnemitted) state.emit(session, session.end);
       state.delete(slot);
-    },
-    overdueSlots({ time }, reached, get) {
-      if (reached <= time + graceMs || reached > time + gapMs + graceMs) return [];
-      const isOverdue = (bucket: number) =>
-        bucket >= 0 && (get(String(bucket))?.timerAt ?? Number.POSITIVE_INFINITY) <= reached;
-      const own = bucketOf(time);
-      let first = own;
-      while (isOverdue(first - 1)) first--;
-      const last = isOverdue(own) ? own : own - 1;
-      return Array.from({ length: last - first + 1 }, (_, index) => String(first + index));
     },
   };
 }

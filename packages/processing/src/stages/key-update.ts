@@ -16,7 +16,7 @@ const SLOT_SEPARATOR = '@';
 /** An estimate of the objects of one pair of a join. */
 const PAIR_OBJECT_BYTES = 500;
 
-export function entryKeyOf(key: Binary, slot: string): Binary {
+function entryKeyOf(key: Binary, slot: string): Binary {
   return slot === '' ? key : (`${key}${SLOT_SEPARATOR}${slot}` as Binary);
 }
 

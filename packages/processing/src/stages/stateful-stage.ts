@@ -5,7 +5,7 @@ import type { Store } from '../state/store.ts';
 import { storedRecord } from '../state/stored-value.ts';
 import { type Batch, END_OF_TIME, type Item, NO_TIME, type Progress, TIMER_ORDER } from '../topology/item.ts';
 import type { StatefulStep } from '../topology/step.ts';
-import { entryKeyOf, KeyUpdate, keyOfEntry } from './key-update.ts';
+import { KeyUpdate, keyOfEntry } from './key-update.ts';
 import { OutputBudget } from './output-budget.ts';
 import { PlacementCheck } from './placement-check.ts';
 import type { Round, StageHost } from './stage.ts';
@@ -14,6 +14,8 @@ import type { Round, StageHost } from './stage.ts';
 const TIMERS_PER_RECORD = 2;
 /** How many more it fires to keep their order: for the key of one record, or among those that the round has set. */
 const EXTRA_TIMERS_MAX = 10_000;
+/** Fewer if their results may need slow calls, because a round is committed only when those have ended. */
+const EXTRA_CALLS_PER_RECORD = 50;
 /** A timer of the wall clock waits for the records that were acknowledged at least this long before its time. */
 const UNREAD_MS_MAX = 1000;
 
@@ -23,7 +25,7 @@ type Place = Pick<Item, 'sortTime' | 'order' | 'watermark'>;
 /** Runs an operator on the store of one task, and fires its timers between the records. */
 export class StatefulStage {
   readonly step: StatefulStep;
-  /** Whether the results of its timers are later ordered among other records. */
+  /** Whether it matters that no record overtakes one of its timers. */
   readonly hasOrderedTimers: boolean;
   /** The progress of the step's input in the last round. */
   progress: Progress | undefined;
@@ -37,6 +39,7 @@ export class StatefulStage {
   readonly #timerOrder: number;
   /** Up to this time, timers belong to windows that were opened when they were emitted only at their close. */
   readonly #unemittedTo: number;
+  readonly #hasCalls: boolean;
   #closedTo: number;
   #items: Item[] = [];
   #budget = new OutputBudget(false);
@@ -46,8 +49,10 @@ export class StatefulStage {
     const [closedTo = NO_TIME, unemittedTo = NO_TIME] = times;
     const { plan } = host.environment.layout;
     this.step = step;
+    const { clock, onTimer, isOrderFree } = step.operator;
     this.hasOrderedTimers =
-      plan.ordering.isMerged(step) && step.operator.clock === 'event' && step.operator.onTimer !== undefined;
+      clock === 'event' && onTimer !== undefined && (!isOrderFree || plan.ordering.isMerged(step));
+    this.#hasCalls = plan.stepsOf('async').length > 0;
     this.#host = host;
     this.#store = store;
     this.#placement = PlacementCheck.of(host, step, store);
@@ -88,14 +93,14 @@ export class StatefulStage {
     this.#timers = {
       fired: 0,
       left: round.size * TIMERS_PER_RECORD,
-      extra: this.hasOrderedTimers ? EXTRA_TIMERS_MAX : 0,
+      extra: this.hasOrderedTimers ? (this.#hasCalls ? round.size * EXTRA_CALLS_PER_RECORD : EXTRA_TIMERS_MAX) : 0,
       before: this.hasOrderedTimers ? leftFrom - this.#delayMs : Number.POSITIVE_INFINITY,
     };
     for (const item of inputs) {
       if (clock === 'event' && this.#store.timersFrom <= item.watermark)
         await this.#fireUpTo(item.watermark, item.watermark);
       const place = { sortTime: item.sortTime, order: item.order, watermark: this.#heldBack(item.watermark) };
-      if (this.#overdueSlots(item, item.streamTime)?.length) await this.#fireOverdue(item, item.streamTime, place);
+      if (this.#isOverdue(item, item.streamTime)) await this.#fireOverdue(item, item.streamTime, place);
       try {
         if (item.keyBytes === null) throw new TypeError('the record has no key');
         this.#placement?.check(item, item.keyBytes);
@@ -107,7 +112,7 @@ export class StatefulStage {
         this.#host.output.fail(this.step.label, item.origin, error);
       }
       // A timer that is set to a time that has passed follows its record at once.
-      if (this.#overdueSlots(item, item.watermark)?.length) await this.#fireOverdue(item, item.watermark, place);
+      if (this.#isOverdue(item, item.watermark)) await this.#fireOverdue(item, item.watermark, place);
     }
     const wall = Math.min(this.#host.environment.ports.clock.wall(), progress.readUpTo + UNREAD_MS_MAX);
     if (clock !== undefined) await this.#fireUpTo(clock === 'event' ? watermark : wall, watermark);
@@ -130,23 +135,18 @@ export class StatefulStage {
     );
   }
 
-  #overdueSlots(item: Item, time: number): readonly string[] | undefined {
-    const { overdueSlots } = this.step.operator;
-    if (overdueSlots === undefined || item.keyBytes === null || this.#store.timersFrom > time) return undefined;
-    return overdueSlots(item, time, (slot) => this.#store.get(entryKeyOf(item.keyBytes!, slot)));
+  /** Whether the single timer of the record's key is due by this time. */
+  #isOverdue({ keyBytes }: Item, time: number): boolean {
+    const { clock, onTimer, hasSlots } = this.step.operator;
+    if (clock !== 'event' || onTimer === undefined || hasSlots || keyBytes === null || this.#store.timersFrom > time)
+      return false;
+    return (this.#store.get(keyBytes)?.timerAt ?? Number.POSITIVE_INFINITY) <= time;
   }
 
-  /** Fires timers of the record's key, although the watermark may wait for another input, or the round be at its limit. */
+  /** Fires it, although the watermark may wait for another input, or the round be at its limit. */
   async #fireOverdue(item: Item, time: number, place: Place): Promise<void> {
-    for (let fired = 0; fired < EXTRA_TIMERS_MAX; fired++) {
-      const slots = this.#overdueSlots(item, time) ?? [];
-      if (slots.length === 0) return;
-      for (const slot of slots) {
-        const key = entryKeyOf(item.keyBytes!, slot);
-        const entry = this.#store.get(key);
-        if (entry?.timerAt !== undefined && entry.timerAt <= time) await this.#fire(key, entry, place, true);
-      }
-    }
+    for (let fired = 0; fired < EXTRA_TIMERS_MAX && this.#isOverdue(item, time); fired++)
+      await this.#fire(item.keyBytes!, this.#store.get(item.keyBytes!)!, place);
   }
 
   /** The results of a timer precede the records of its time. */
@@ -157,19 +157,18 @@ export class StatefulStage {
       if (timer === undefined || !this.hasDueTimers || timers.left <= 0 || timer.at >= timers.before) return;
       const reached = Math.min(watermark, timer.at);
       const sortTime = reached + this.#delayMs - 0.5;
-      await this.#fire(
-        timer.key,
-        timer.entry,
-        { sortTime, order: this.#timerOrder + timers.fired++, watermark: this.#heldBack(reached) },
-        false,
-      );
+      await this.#fire(timer.key, timer.entry, {
+        sortTime,
+        order: this.#timerOrder + timers.fired++,
+        watermark: this.#heldBack(reached),
+      });
     }
   }
 
-  async #fire(entryKey: Binary, entry: Entry, place: Place, isEarly: boolean): Promise<void> {
+  async #fire(entryKey: Binary, entry: Entry, place: Place): Promise<void> {
     const { operator, changelog, label } = this.step;
     const time = Math.max(entry.timerAt!, operator.clock === 'wall' ? this.#host.environment.ports.clock.wall() : 0);
-    if (!isEarly) this.#closedTo = Math.max(this.#closedTo, time);
+    this.#closedTo = Math.max(this.#closedTo, time);
     const isUnemitted = time <= this.#unemittedTo;
     const onTimer = operator.onTimer ?? (isUnemitted ? operator.onUnemitted : undefined);
     if (onTimer === undefined) return this.#store.set(entryKey, null);
@@ -180,7 +179,7 @@ export class StatefulStage {
       const update = this.#updateOf(keyBytes);
       const key = await update.decodeKey();
       const item = { key, keyBytes, value: undefined, time, streamTime: time, origin, ...place };
-      await onTimer({ item, slot: entryKey.slice(keyBytes.length + 1), entry, isEarly, isUnemitted }, update);
+      await onTimer({ item, slot: entryKey.slice(keyBytes.length + 1), entry, isUnemitted }, update);
       this.#apply(update, item, place, NO_TIME);
     } catch (error) {
       this.#host.output.fail(label, origin, error);

@@ -172,13 +172,13 @@ export function sessions(
   { gapMs, graceMs, emit }: WindowShape & { gapMs: number },
 ): Timed {
   let all: { key: string; start: number; end: number; ids: Ids }[] = [];
-  return step.run(rows, (row) => {
+  return step.run(rows, (row, reached) => {
     const { key, time, streamTime } = row;
     if (streamTime > time + gapMs + graceMs) return void step.late++;
     const met = all.filter(
       (each) =>
         each.key === key &&
-        streamTime <= each.end + gapMs + graceMs &&
+        reached <= each.end + gapMs + graceMs &&
         Math.max(each.start - time, time - each.end) <= gapMs,
     );
     const [start, end] = [
