@@ -1,15 +1,15 @@
 import type { Mutant } from './mutant.ts';
 
-/** Bugs with which a topology loses state or records, or repeats a result. */
+/** Bugs with which a topology loses state or records, repeats a result, or takes records out of order. */
 export const processingMutants: readonly Mutant[] = [
   {
     id: 550,
     name: 'a record loses its stream time in a repartition',
     edits: [
       {
-        file: 'processing/src/stages/sources.ts',
-        from: 'this.add({ key, value, time, streamTime, watermark: this.#watermarks',
-        to: 'this.add({ key, value, time, streamTime: Math.max(...this.times), watermark: this.#watermarks',
+        file: 'processing/src/stages/repartition-source.ts',
+        from: 'this.add({ key, value, time, streamTime, ',
+        to: 'this.add({ key, value, time, streamTime: Math.max(...this.#watermarks.own), ',
       },
     ],
     profile: 'processing',
@@ -19,9 +19,9 @@ export const processingMutants: readonly Mutant[] = [
     name: 'a restored task forgets its stream time',
     edits: [
       {
-        file: 'processing/src/stages/sources.ts',
-        from: 'this.#streamTime = streamTime;',
-        to: 'this.#streamTime = NO_TIME;',
+        file: 'processing/src/stages/input-source.ts',
+        from: 'const [streamTime = NO_TIME, idleMs = 0] =',
+        to: 'const streamTime = NO_TIME;\nconst [, idleMs = 0] =',
       },
     ],
     profile: 'processing',
@@ -51,13 +51,25 @@ export const processingMutants: readonly Mutant[] = [
     profile: 'processing',
   },
   {
+    id: 557,
+    name: 'a record behind a keyBy does not wait for a sender that is behind',
+    edits: [
+      {
+        file: 'processing/src/stages/repartition-source.ts',
+        from: '.find((each) => !this.#hasReached(catchUp, each))',
+        to: '.find(() => false)',
+      },
+    ],
+    profile: 'processing',
+  },
+  {
     id: 558,
     name: 'a transaction has offsets only for the inputs that its tasks have read',
     edits: [
       {
         file: 'processing/src/run/commit-tasks.ts',
-        from: '[...read, { ...own, offset: state.position(own) }]',
-        to: 'read.filter(({ topic, offset }) => offset !== inputs.get(topic)!.committedOffset)',
+        from: '[...read, ...own]',
+        to: 'tasks.flatMap(({ inputs }) => [...inputs.values()]).flatMap(({ topic, partition, offset, committedOffset }) => offset === committedOffset ? [] : { topic, partition, offset })',
       },
     ],
     profile: 'processing',

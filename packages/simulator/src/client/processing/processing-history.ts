@@ -36,7 +36,17 @@ export class ProcessingHistory {
   readonly #times = check('SP5 no time falls, and a timer fires once');
   readonly #windows = check('SP6 the input determines the windows and joins');
   readonly #letters = check('SP7 a record is processed, late or a dead letter');
-  readonly checks = [this.#once, this.#files, this.#restored, this.#fenced, this.#times, this.#windows, this.#letters];
+  readonly #order = check("SP9 each key's records reach a step in the order of their stream time");
+  readonly checks = [
+    this.#once,
+    this.#files,
+    this.#restored,
+    this.#fenced,
+    this.#times,
+    this.#windows,
+    this.#letters,
+    this.#order,
+  ];
   readonly #expected: readonly string[];
   readonly #missing: Set<string>;
   readonly #logs = new Map<string, Logged[]>();
@@ -111,7 +121,15 @@ export class ProcessingHistory {
   }
 
   #checkResult(line: string): void {
-    const bySteps = { total: this.#once, timer: this.#times, window: this.#windows, join: this.#windows };
+    const bySteps = {
+      total: this.#once,
+      timer: this.#times,
+      window: this.#windows,
+      join: this.#windows,
+      price: this.#order,
+      first: this.#order,
+      sequence: this.#order,
+    };
     const due = Object.entries(bySteps).find(([step]) => line.startsWith(step))?.[1] ?? this.#letters;
     due.compared++;
     if (this.#missing.delete(line)) return;
