@@ -1,4 +1,5 @@
 import { SeededRandom } from '@moldau/test-kit';
+import { isTreatedAlike } from './delays.ts';
 
 type Emit = 'final' | 'updates';
 
@@ -68,20 +69,27 @@ export function randomCase(seed: number): Case & { readonly seed: number; readon
   const sides: CaseRecord['side'][] = 'left' in last ? ['left', 'right'] : ['left'];
   const [keys, disorderMs] = [1 + random.integer(3), disorderOf(before, last)];
   let streamTime = random.oneIn(4) ? 0 : 100;
-  const records = Array.from({ length: 10 + random.integer(30) }, (_, index): CaseRecord => {
-    const behind = random.oneIn(3) ? disorderMs : random.integer(disorderMs + 1);
+  const records: CaseRecord[] = [];
+  for (const length = 10 + random.integer(30); records.length < length;) {
+    const limitMs = disorderMs[random.integer(disorderMs.length)]!;
+    const behind = random.oneIn(3) ? limitMs : random.integer(limitMs + 1);
     const time = Math.max(streamTime + (random.oneIn(2) ? random.integer(random.oneIn(4) ? 20 : 5) : -behind), 0);
-    streamTime = Math.max(streamTime, time);
     const side = sides[random.integer(sides.length)]!;
-    const value = last.type === 'joinTable' && side === 'right' && random.oneIn(3) ? null : String(index + 1);
-    return { side, key: `k${random.integer(keys)}`, value, time, restarts: random.oneIn(10) };
-  });
+    const value = last.type === 'joinTable' && side === 'right' && random.oneIn(3) ? null : String(records.length + 1);
+    const record = { side, key: `k${random.integer(keys)}`, value, time, restarts: random.oneIn(10) };
+    if (streamTime - time > ('graceMs' in last ? last.graceMs : 0) && !isTreatedAlike(last, records, record)) continue;
+    streamTime = Math.max(streamTime, time);
+    records.push(record);
+  }
   const closing = sides.map((side) => ({ ...CLOSING, side, restarts: random.oneIn(2) }));
   return { seed, kind, steps: [...before, last], records: [...records, ...closing] };
 }
 
-/** Returns how far a record may be behind. It is late only where the libraries have the same rule: see differences.ts. */
-function disorderOf(before: readonly CaseStep[], last: CaseStep): number {
-  if (!('graceMs' in last)) return 20;
-  return last.graceMs + (last.type === 'window' && before.every(({ type }) => type === 'map') ? last.sizeMs : 0);
+/** Returns the limits of how far a record may be behind. After a step that drops records, the stream times differ. */
+function disorderOf(before: readonly CaseStep[], last: CaseStep): number[] {
+  if (!('graceMs' in last)) return [20];
+  if (before.some(({ type }) => type !== 'map')) return [last.graceMs];
+  if (last.type === 'window') return [last.graceMs + last.sizeMs];
+  const openMs = last.graceMs + (last.type === 'session' ? last.gapMs : last.withinMs);
+  return [last.graceMs, openMs, openMs + 1, 2 * openMs];
 }

@@ -39,8 +39,12 @@ async function compareKind(cases: ReturnType<typeof randomCase>[], bySeed: Resul
     lateRecords += late;
   }
   assert(compared > 0, 'no results were compared; raise --cases');
-  const expectsLate = cases[0]!.steps.at(-1)!.type === 'window';
-  assert.equal(lateRecords > 0, expectsLate, `${lateRecords} records were late; only fixed windows must have some`);
+  const expectsLate = 'graceMs' in cases[0]!.steps.at(-1)!;
+  assert.equal(
+    lateRecords > 0,
+    expectsLate,
+    `${lateRecords} records were late; only windows and stream joins must have some`,
+  );
   return `${cases.length} cases, ${compared} results, ${lateRecords} late records`;
 }
 
