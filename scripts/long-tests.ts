@@ -48,6 +48,6 @@ export const longTests: readonly string[] = [
   ...filesIn('test/kubernetes', 'alerts examples rendered-nodes templates upgrade'),
   ...filesIn(
     'test/released',
-    'bucket format-13 format-17 journal-downgrade mirror-downgrade second-directory share-groups',
+    'bucket format-13 format-17 former-topology journal-downgrade mirror-downgrade second-directory share-groups',
   ),
 ];
