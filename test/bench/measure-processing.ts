@@ -8,6 +8,7 @@ import { startKafkaNodes } from '../kit/clusters/apache-kafka.ts';
 import { startMoldau } from '../kit/clusters/start-moldau.ts';
 import { bundleProgram } from '../kit/programs/bundle-program.ts';
 import { jobs, kills } from './processing/fault-scenarios.ts';
+import { ordered, orderLatency } from './processing/order-scenarios.ts';
 import { manyKeys, restore, throughput } from './processing/peer-scenarios.ts';
 import { type BenchOptions, type Brokers, ProcessingBench, type Row } from './processing/processing-bench.ts';
 import { calls, idle, replay, scaleOut } from './processing/time-scenarios.ts';
@@ -23,6 +24,8 @@ const scenarios: Readonly<Record<string, Scenario>> = {
   'kills-on-kafka': { run: kills, start: startKafka },
   jobs: { run: jobs },
   replay: { run: replay },
+  order: { run: ordered },
+  'order-latency': { run: orderLatency },
   idle: { run: idle, start: () => startMoldau(3, 'fsync') },
   calls: { run: calls },
   'scale-out': { run: scaleOut },

@@ -19,6 +19,8 @@ export interface BenchOptions {
 }
 
 interface Input {
+  /** Replaces the topic that `write` is given. */
+  readonly topic?: string;
   readonly key: string;
   readonly value: string;
   readonly timestamp?: number;

@@ -16,7 +16,7 @@ export const SHORT_WINDOW = { sizeMs: 2000, graceMs: 1000 };
 const typed = <Value>(name: string) => topic(name, { key: text, value: json<Value>() });
 const totals = { state: json<number>(), initial: () => 0, add: (sum: number, { cents }: Order) => sum + cents };
 
-/** The inputs are the topics `INPUT-orders` and `INPUT-payments`. */
+/** The inputs are the topics `INPUT-orders`, `INPUT-payments` and `INPUT-prices`. */
 export function topologies(client: Cluster, app: Topology, name: string, input: string) {
   const out = typed<unknown>(`${name}-out`);
   const orders = app.stream(typed<Order>(`${input}-orders`), { time: ({ placedAt }) => placedAt });
@@ -25,6 +25,12 @@ export function topologies(client: Cluster, app: Topology, name: string, input: 
       .keyBy('grouped', keyOf)
       .window('totals', { ...size, ...totals })
       .map(({ start, value }) => ({ start, cents: value }))
+      .to(out);
+  const latest = (options: { ordered?: boolean }) =>
+    orders
+      .keyBy('grouped', ({ customer }) => customer, options)
+      .aggregate('latest', { ...totals, add: (_, { cents }) => cents })
+      .map((cents) => ({ cents }))
       .to(out);
   return {
     sum: () =>
@@ -42,6 +48,15 @@ export function topologies(client: Cluster, app: Topology, name: string, input: 
     },
     history: () => windows(({ customer }) => customer.slice(-1), { sizeMs: 60_000, graceMs: 300_000 }),
     short: () => windows(() => 'all', SHORT_WINDOW),
+    priced: () =>
+      orders
+        .keyBy('grouped', ({ customer }) => customer)
+        .joinTable('price', typed<number>(`${input}-prices`), ({ cents }, price) => [cents, price ?? null], {
+          left: true,
+        })
+        .to(out),
+    latest: () => latest({}),
+    latestUnordered: () => latest({ ordered: false }),
     unpaid: () =>
       orders
         .map(({ cents }) => ({ cents }))
