@@ -27,7 +27,7 @@ export async function checkNoEarlierMembers(
   const stored = (await readLastCommit(client, log, offset, signal)).get('progress');
   const progress: TaskRecords['progress'] | undefined = stored === undefined ? undefined : JSON.parse(stored);
   if (progress === undefined || progress.some(([, { senders, joins }]) => senders ?? joins)) return;
-  const what = `'${name}' waits for the processes that run it without ordering its repartitions, such as those of Moldau 0.2.0`;
+  const what = `'${name}' waits for the processes that run it without ordering its repartitions, as earlier releases do`;
   throw new MoldauError('OFFSET_NOT_AVAILABLE', what, {
     hint: 'stop all of them, and this process starts by itself',
     isLocal: true,
