@@ -19,7 +19,7 @@ export { BY_KEY, partitionOfKey } from './producer/record-partitioner.ts';
 export type { LibraryTransaction } from './producer/transaction.ts';
 export { typeName, validateRecord } from './producer/validate-record.ts';
 export { checkCodec, isTextCodec } from './topic/codec.ts';
-export { decodePart, decodeRecord, encodePart, encodeRecord } from './topic/convert-record.ts';
+export { decodePart, decodeRecord, encodePart, encodeRecord, headerPairs } from './topic/convert-record.ts';
 export { CODEC_SCHEMA, KEY_LOOKUP, SCHEMA_ID_HEADERS } from './topic/registry-codecs.ts';
 export { isTopic, rawOf } from './topic/topic.ts';
 export { isUsageError, registryOutage, usageError } from './usage-error.ts';

@@ -21,6 +21,9 @@ const PARTITION = 'x-original-partition';
 /** The prefix of the headers that a broker adds to the dead letter of a share group (KIP-1191). */
 const QUEUE = '__dlq.errors.';
 
+/** The `x-exception-class` of a record that has failed because its key belongs in another partition. */
+export const MISPLACED_RECORD = 'MisplacedRecordError';
+
 /** Returns how often a record has been redriven. */
 export function timesRedriven(record: Pick<Letter, 'headers'>): number {
   const times = Number(headerOf(record, COUNT));
@@ -79,11 +82,12 @@ export function describeOmission(record: Letter): string | undefined {
 
 /**
  * Builds the record that redrives a dead letter. It keeps its original partition if `topic` is its origin and still has
- * that partition. All headers are kept, and the redrive count is incremented.
+ * that partition, unless it was misplaced there. All headers are kept, and the redrive count is incremented.
  */
 export function redrivenRecord(record: Letter, topic: string, partitions: number): RedrivenRecord {
   const header = isFromQueue(record) ? `${QUEUE}partition` : PARTITION;
-  const partition = originOf(record) === topic ? headerOf(record, header) : undefined;
+  const isMisplaced = !isFromQueue(record) && headerOf(record, 'x-exception-class') === MISPLACED_RECORD;
+  const partition = originOf(record) === topic && !isMisplaced ? headerOf(record, header) : undefined;
   const isThere = partition !== undefined && /^\d+$/.test(partition) && Number(partition) < partitions;
   return {
     topic,

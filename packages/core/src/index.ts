@@ -25,6 +25,7 @@ export * from './configuration/index.ts';
 export {
   describeOmission,
   errorTextOf,
+  MISPLACED_RECORD,
   namesOrigin,
   originOf,
   queueOf,

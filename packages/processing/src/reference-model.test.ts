@@ -71,8 +71,10 @@ async function forSeeds(seeds: number, checkSeed: (random: SeededRandom) => Prom
 test('each key has the same sequence of results live, in a replay, in the test driver and in the next topology', async () => {
   await forSeeds(scaled(60, 10_000), async (random) => {
     const isSet = () => random.integer(2) === 0;
-    const faults = () => ({ starves: isSet(), restarts: isSet(), hasTransactions: isSet() });
     const drawn = new RandomTopology('first', random, 1 + random.integer(3), isSet());
+    // Sorted tables need no look-ahead, so their queues can be short enough to drop rows.
+    const lookAheadBytes = drawn.isLive ? 700 : undefined;
+    const faults = () => ({ starves: isSet(), restarts: isSet(), hasTransactions: isSet(), lookAheadBytes });
     const last = drawn.draw(1 + random.integer(4));
     last.stream.to(topic('first-out', codecs));
     const output = await check(drawn, last, drawn.records, faults(), random);

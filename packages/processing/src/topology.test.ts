@@ -134,6 +134,14 @@ describe('outputs', () => {
     expect(letters(driver, 'keyed')).toEqual([{ kept: 'yes', from: 'a', trace: 'new' }]);
   });
 
+  test('fail with a message if their headers are malformed', async () => {
+    const app = topology('app');
+    app.stream(numbers).to(out, { headers: () => new Map() as never });
+    await expect(testDriver(app).send(numbers, records(1))).rejects.toThrow(
+      'instead of an object or an array of pairs',
+    );
+  });
+
   test('have the types of their steps', () => {
     const input = topology('app').stream(numbers);
     expectTypeOf(input.aggregate('sum', sum)).toEqualTypeOf<Stream<string | null, number>>();
@@ -177,6 +185,7 @@ describe('calendar windows', () => {
     [{ period: 'days' }, 'use day or week or month'],
     [{ period: 'day', timeZone: 'BST' }, 'abbreviation'],
     [{ period: 'day', timeZone: 'Europe/Praha' }, 'IANA'],
+    [{ period: 'day', timeZone: 'SystemV/EST5' }, 'IANA'],
     [{ period: 'day', sizeMs: 5 }, 'sizeMs'],
     [{ sizeMs: 86_400_000, timeZone: 'Europe/Prague' }, "pass period: 'day'"],
   ])('%o is rejected', (calendar, message) => {
@@ -270,6 +279,14 @@ describe('bad input', () => {
       await driver.send(numbers, records(1));
       expect(values(driver)).toEqual(['right']);
       expect(letters(driver)[0]!['x-exception-message']).toMatch(/offset 0 of names-.*murmur2_random/);
+    });
+
+    test('reaches its task with a redrive', async () => {
+      const driver = drive(steps, { partitions: 2, deadLetterTopic: 'failed' });
+      await driver.send(names, misplaced);
+      await driver.producer.send(redrivenRecord(driver.read('failed')[0]!, 'names', 2));
+      await driver.send(numbers, records(1));
+      expect(values(driver)).toEqual(['wrong']);
     });
 
     test('ends the run if it is the rule', async () => {

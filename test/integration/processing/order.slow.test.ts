@@ -100,6 +100,38 @@ test('a record waits for a row behind an open transaction, and a long wait is a 
   await expect.poll(() => values(priced)).toEqual(['tea at 2']);
 });
 
+test('a record sees its row although a later row of another key precedes that', async () => {
+  const { orders, prices, priced, define } = await shop('delayed', 1);
+  await sendNow([
+    { topic: prices, key: 'coffee', value: '1', timestamp: 12 },
+    { topic: prices, key: 'tea', value: '2', timestamp: 10 },
+    ...['tea', 'coffee'].map((key) => ({ topic: orders, key, value: key, timestamp: 11 })),
+  ]);
+  start(define());
+  await expect.poll(() => values(priced)).toEqual(['tea at 2', 'coffee at none']);
+});
+
+test('an input that returns after it has grown is read from where it stopped', async () => {
+  const { orders, prices, priced } = await shop('returned', 1);
+  const run = async (inputs: readonly Topic<string, typeof text>[], during: () => Promise<void>) => {
+    const app = topology('returned');
+    for (const input of inputs) app.stream(input, { from: 'end' }).map(String).to(priced);
+    const stop = start(app);
+    await expect.poll(() => isRunning(app, 1)).toBe(true);
+    await during();
+    await stop();
+  };
+  const pass = (count: number) => async () => {
+    await sendNow([{ topic: prices, key: 'a', value: 'price' }]);
+    await expect.poll(() => values(priced)).toHaveLength(count);
+  };
+  await run([orders, prices], pass(1));
+  await run([prices], pass(2));
+  await admin.createPartitions(orders, 3);
+  await sendNow(keys.map((key) => ({ topic: orders, key, value: key })));
+  await run([orders, prices], pass(3 + keys.length));
+});
+
 test('a process that orders a repartition waits for those that do not, and either kind continues its offsets', async () => {
   const { orders, priced, define } = await shop('mixed', 2);
   const send = (round: number) => sendNow(keys.map((key) => ({ topic: orders, key, value: `${key} ${round}` })));
@@ -197,10 +229,14 @@ test('a scheduler keeps its jobs when its requests gain partitions, and a mispla
   await admin.createPartitions('jobs.requests', 4);
   await using fresh = await cluster.client();
   for (const id of canceled) await jobs.cancel(fresh.producer(), id);
+  // A producer with the former partition count cancels a job that is in an added partition.
+  const id = keys.map((key) => `y${key}`).find((each) => partitionOfKey(each, 4) >= 2)!;
+  await schedule([id], 0);
+  await fresh.producer().send({ topic: 'jobs.requests', partition: partitionOfKey(id, 2), key: id, value: null });
   start(jobs);
   await expect.poll(async () => (await values(due)).sort()).toEqual(keys.slice(20).sort());
   await expect.poll(() => cluster.records('jobs.failed')).toHaveLength(1);
   const stored = async () =>
     new Map((await cluster.records('jobs.waiting.changelog')).map(({ key, value }) => [String(key), value]));
-  await expect.poll(async () => [...(await stored()).values()]).toEqual(keys.map(() => null));
+  await expect.poll(async () => [...(await stored()).values()]).toEqual([...keys, id].map(() => null));
 });

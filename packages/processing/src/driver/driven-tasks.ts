@@ -3,6 +3,7 @@ import type { ClientPorts } from '@moldau/client';
 import { clientConfiguration, minOf, partitionName } from '@moldau/core';
 import type { CheckedOptions } from '../run/check-options.ts';
 import { DEFAULT_LIMITS } from '../runtime/topic-descriptions.ts';
+import { LOOK_AHEAD_BYTES } from '../stages/row-look-ahead.ts';
 import { toBinary } from '../state/binary.ts';
 import { entryOf } from '../state/changelog-record.ts';
 import { LocalState } from '../state/local-state.ts';
@@ -21,6 +22,7 @@ export interface DrivenParts {
   readonly ports: ClientPorts;
   readonly emitter: EventEmitter;
   readonly options: CheckedOptions;
+  readonly lookAheadBytes?: number | undefined;
 }
 
 /** All tasks of a topology on topics in memory. It takes the place of the consumer and the transactions. */
@@ -42,6 +44,7 @@ export class DrivenTasks {
       slots: new Map(),
       skipsBackoff: true,
       acceptDataLoss: false,
+      lookAheadBytes: parts.lookAheadBytes ?? LOOK_AHEAD_BYTES,
       reportIntervalMs: 0,
       recordBytes: DEFAULT_LIMITS.recordBytes,
       limitsOf: () => DEFAULT_LIMITS,

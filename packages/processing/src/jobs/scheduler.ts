@@ -10,6 +10,7 @@ import {
 } from '@moldau/client';
 import { andThen, BY_KEY, encodeRecord, libraryClientOf, sizeOf, validateRecord } from '@moldau/client/internal';
 import { checkOptions, invalidConfig, mistakenTime, topicNameError } from '@moldau/core';
+import { DURATION_MS_MAX, REAL_TIMES_FROM } from '../operators/per-key.ts';
 import { checkIntegers, checkTexts } from '../runtime/argument-checks.ts';
 import { ensureTopics, PURGED } from '../runtime/internal-topics.ts';
 import type { OpenStateDirectory } from '../state/state-file.ts';
@@ -25,8 +26,6 @@ import { nextCronTime } from './cron.ts';
 import { recordOf, type StoredJob, storedContents, storedJobs } from './stored-job.ts';
 
 const WRITING = 'writing a job';
-/** A number of milliseconds below this, ten years, is a duration rather than a time. */
-const DURATION_MAX_MS = 3650 * 86_400_000;
 
 /** Options for {@link scheduler}. They apply when its topics are created. */
 export interface SchedulerOptions {
@@ -147,10 +146,10 @@ function firstTime({ at, delayMs, cron, timeZone }: ScheduledJob, now: number): 
   }
   if (timeZone !== undefined) throw invalidConfig('a job with `timeZone` but no `cron`', 'remove the time zone');
   // The clock of a test may start near 0, where times and durations look alike.
-  const isRealClock = now > 2 * DURATION_MAX_MS;
+  const isRealClock = now > 2 * DURATION_MS_MAX;
   if (delayMs !== undefined) {
     checkIntegers({ delayMs: typeof delayMs === 'number' ? Math.ceil(delayMs) : delayMs }, 0, 'a job');
-    if (isRealClock && Math.abs(delayMs - now) < DURATION_MAX_MS)
+    if (isRealClock && Math.abs(delayMs - now) < DURATION_MS_MAX)
       throw invalidConfig(`a job with delayMs=${delayMs}, which is decades`, 'use `at` for a time');
     return now + Math.ceil(delayMs);
   }
@@ -158,7 +157,7 @@ function firstTime({ at, delayMs, cron, timeZone }: ScheduledJob, now: number): 
     const time = Math.ceil(timeOf(at, 'it'));
     const mistake = mistakenTime(time, now);
     if (mistake !== undefined) throw new RangeError(mistake);
-    if (isRealClock && time > 0 && time < DURATION_MAX_MS)
+    if (isRealClock && time > 0 && time < DURATION_MS_MAX)
       throw new RangeError(
         `${time} ms are in the year ${new Date(time).getUTCFullYear()}; use \`delayMs\` for a duration`,
       );
@@ -173,20 +172,20 @@ function checkTarget(plan: Plan, requests: string, topic: string): void {
     throw invalidConfig(`a job for ${topic}, which is a topic of the scheduler`, 'name another topic');
 }
 
-/** Event time plays no part, so the clock of a request's producer may be wrong. */
+/** Event time only orders the requests of a task's partitions, so the clock of their producer may be wrong. */
 function addSteps(plan: Plan, requests: string): void {
   const input = inputStep('stream', defineTopic(requests, { key: text, value: nullable(storedJobs) }), {
-    time: () => 0,
+    time: (_, { timestamp }) => (timestamp >= REAL_TIMES_FROM && timestamp < Date.UTC(5000, 0) ? timestamp : 0),
   });
   streamOf<string, StoredJob | null>(plan, plan.add({ ...input, isPurged: true })).process('waiting', {
     state: storedJobs,
     clock: 'wall',
-    handle(job, { state, timerAt, headers }) {
+    handle(job, { state, time, timerAt, headers }) {
       if (job === null) return { state: null };
       checkTarget(plan, requests, job.topic);
       // A redriven letter stands for one write. Its id may have been canceled or scheduled again since.
       if (headers.some(([name, step]) => name === 'x-step' && String(step) === WRITING)) return { output: [job] };
-      if (job.cron === undefined) return { state: job, timerAt: job.at };
+      if (job.cron === undefined) return { state: job, timerAt: time > 0 && job.at < DURATION_MS_MAX ? 0 : job.at };
       nextCronTime(job.cron, job.timeZone ?? 'UTC', job.at - 1); // Throws if another client has sent an invalid one.
       // Applications register their repeating jobs at each start. That must neither skip nor repeat a time.
       const isSame = job.cron === state?.cron && job.timeZone === state.timeZone;

@@ -12,9 +12,9 @@ import { contextOf, type KeyState, type Operator } from './operator.ts';
 type Result = ProcessResult<unknown, unknown>;
 export type AnyAggregate = AggregateOptions<unknown, unknown, unknown>;
 
-const REAL_TIMES_FROM = Date.UTC(1990, 0);
+export const REAL_TIMES_FROM: number = Date.UTC(1990, 0);
 /** A smaller number is a duration, or a time in seconds. */
-const DURATION_MS_MAX = Date.UTC(1971, 0);
+export const DURATION_MS_MAX: number = 3650 * 86_400_000;
 
 export const PER_KEY = { hasSlots: false, rejectsLateRecords: false, holdBackMs: 0, clock: undefined } as const;
 
@@ -63,7 +63,7 @@ function checkTimerUnit(timerAt: number, time: number): void {
   if (time < REAL_TIMES_FROM) return;
   const mistake =
     timerAt > 0 && timerAt < DURATION_MS_MAX
-      ? 'it is in 1970; add a duration to `time`, and multiply seconds by 1000'
+      ? 'it is before 1980; add a duration to `time`, and multiply seconds by 1000'
       : timerAt > time && mistakenTime(timerAt, time);
   if (mistake) throw new RangeError(`timerAt=${timerAt} is not in milliseconds since 1970: ${mistake}`);
 }

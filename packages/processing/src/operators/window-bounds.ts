@@ -50,7 +50,7 @@ export function calendarBounds(label: string, options: CalendarWindowOptions<nev
   checkTexts({ timeZone }, label);
   checkTimeZone(timeZone);
   try {
-    new Intl.DateTimeFormat('en', { timeZone });
+    Temporal.Instant.fromEpochMilliseconds(0).toZonedDateTimeISO(timeZone);
   } catch {
     throw invalidConfig(`${label} with the unknown timeZone '${timeZone}'`, "use an IANA name such as 'Europe/London'");
   }

@@ -75,7 +75,9 @@ export class InputReader {
   #bytesOf(partition: TopicPartition): number {
     if (this.#inputBytes === Number.POSITIVE_INFINITY) return this.#inputBytes;
     const input = this.#inputs.get(partitionName(partition));
-    return input?.queues.length === 1 ? this.#inputBytes - input.waitingBytes : Number.POSITIVE_INFINITY;
+    return input?.queues.length === 1 && !(input.isAwaited && input.hasWaiting)
+      ? this.#inputBytes - input.waitingBytes
+      : Number.POSITIVE_INFINITY;
   }
 
   #steer(input: Input): void {

@@ -66,7 +66,6 @@ async function attempt(
   const reader = new ChangelogReader(client, { state, changelogs, entryOf, share, signal });
   await reader.catchUp(onProgress).finally(() => reader.consumer.close());
   state.completeAt(beganAt);
-  await unlessAborted(checkGroupOffsets(parts, partition, state, sources), signal);
   const [starts, highWatermarks] = await Promise.all([
     offsetsAt(client, sources, 'beginning', signal),
     offsetsAt(client, sources, 'end', signal),
@@ -74,7 +73,7 @@ async function attempt(
   const bounds = new Map(
     sources.map((source, at) => [partitionName(source), { start: starts[at]!, end: highWatermarks[at]! }]),
   );
-  return new Task(environment, {
+  const task = new Task(environment, {
     partition,
     state,
     ids: topics.ids,
@@ -83,6 +82,8 @@ async function attempt(
     bounds,
     lost: signal,
   });
+  await unlessAborted(checkGroupOffsets(parts, partition, state, sources), signal);
+  return task;
 }
 
 /** A task resumes at its own offsets. Those of the group show whether it has lost them, or an operator expects others. */

@@ -7,6 +7,7 @@ import { Committer } from '../runtime/committer.ts';
 import { LEAVE_TIMEOUT_MS, Lifetime } from '../runtime/lifetime.ts';
 import { retry } from '../runtime/retry.ts';
 import { recordBytesOf } from '../runtime/topic-descriptions.ts';
+import { LOOK_AHEAD_BYTES } from '../stages/row-look-ahead.ts';
 import type { StateDirectory } from '../state/state-file.ts';
 import type { Environment } from '../task/environment.ts';
 import { type KeyTasks, LayoutChange } from '../task/layout.ts';
@@ -107,6 +108,7 @@ export class TopologyRun {
       deadLetterTopic: options.deadLetterTopic,
       idleMs: options.idleMs,
       acceptDataLoss: options.acceptDataLoss === true,
+      lookAheadBytes: LOOK_AHEAD_BYTES,
       reportIntervalMs: topics.layout.tasks * REPORT_MS_PER_TASK,
       ending,
       slots: new Map(),

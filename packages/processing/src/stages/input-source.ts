@@ -1,5 +1,5 @@
-import { type ConsumerRecord, nullable, type Topic, type TypedRecord } from '@moldau/client';
-import { andThen } from '@moldau/client/internal';
+import { CodecError, type ConsumerRecord, nullable, type Topic, type TypedRecord } from '@moldau/client';
+import { andThen, partitionOfKey } from '@moldau/client/internal';
 import { isInFuture, mistakenTime } from '@moldau/core';
 import type { Input } from '../task/input.ts';
 import { originalTimestamp } from '../task/redriven.ts';
@@ -8,6 +8,7 @@ import { synchronous, timeOf } from '../topology/check-arguments.ts';
 import { END_OF_TIME, NO_TIME, type Progress } from '../topology/item.ts';
 import type { InputStep } from '../topology/step.ts';
 import type { SenderPosition } from './repartition-record.ts';
+import { RowLookAhead } from './row-look-ahead.ts';
 import { type Channel, type Head, Source } from './source.ts';
 import type { StageHost } from './stage.ts';
 import { Watermarks } from './watermarks.ts';
@@ -52,8 +53,10 @@ export class InputSource extends Source<InputStep> {
         label: step.label,
         streamTime,
         idleMs,
+        lookAhead: queue.lookAheadBytes > 0 ? new RowLookAhead(queue, (row) => this.#timeOfRow(input, row)) : undefined,
+        takeEarly: (row, sortTime, order) => this.#takeEarly(row, sortTime, order),
         read: (record) => andThen(this.decode(this.#topic, record), (decoded) => this.#headOf(channel, decoded)),
-        behindIn: (catchUp) => (catchUp.isReached(input.name, queue.offset) ? undefined : input),
+        behindIn: (catchUp) => (catchUp.isReached(input.name, queue.readTo) ? undefined : input),
       };
       return channel;
     });
@@ -115,6 +118,34 @@ export class InputSource extends Source<InputStep> {
       this.add({ key, value, time, streamTime, sortTime: streamTime, watermark, order, origin });
     };
     return { sortTime: streamTime, advance, take };
+  }
+
+  /** A row that will fail must wait for its turn, so that it fails once. */
+  #timeOfRow(input: Input, row: ConsumerRecord): number | undefined {
+    const { environment, partition } = this.host;
+    const now = environment.ports.clock.wall();
+    const time = originalTimestamp(row, now);
+    if (row.key === null || row.offset === input.stopAt || time < 0 || isInFuture(time, now)) return undefined;
+    const isPlaced = partitionOfKey(row.key, environment.layout.tasksOf(input.topic)) === partition;
+    return isPlaced && mistakenTime(time, now) === undefined ? time : undefined;
+  }
+
+  async #takeEarly(origin: ConsumerRecord, sortTime: number, order: number): Promise<void> {
+    try {
+      const { key, value } = await this.decode(this.#topic, origin);
+      this.add({
+        key,
+        value,
+        time: origin.timestamp,
+        streamTime: sortTime,
+        sortTime,
+        watermark: END_OF_TIME,
+        order: order - 0.5,
+        origin,
+      });
+    } catch (error) {
+      if (!(error instanceof CodecError)) throw error; // It becomes a dead letter in its turn.
+    }
   }
 
   #eventTime(value: unknown, record: ConsumerRecord, now: number): number {

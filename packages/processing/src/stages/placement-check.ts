@@ -1,5 +1,5 @@
 import { partitionOfKey, usageError } from '@moldau/client/internal';
-import { getOrCreate, partitionName } from '@moldau/core';
+import { getOrCreate, MISPLACED_RECORD, partitionName } from '@moldau/core';
 import { type Binary, toBuffer, toContent } from '../state/binary.ts';
 import type { Store } from '../state/store.ts';
 import { shownKey } from '../step-error.ts';
@@ -52,7 +52,12 @@ export class PlacementCheck {
       ++counts.misplaced >= MISPLACED_MAX.records && counts.misplaced > counts.all * MISPLACED_MAX.fraction;
     // Records that were written between two partition counts that fit are misplaced in bulk.
     if (deadLetterTopic !== undefined && (!isRule || acceptDataLoss || layout.hasGrown(origin.topic)))
-      throw new RangeError(`${found}; ${cure}`);
+      throw Object.assign(
+        new RangeError(
+          `${found}; a redrive sends it there${layout.hasGrown(origin.topic) ? '' : `. To avoid this, ${cure}`}`,
+        ),
+        { name: MISPLACED_RECORD },
+      );
     const option = deadLetterTopic === undefined ? 'a deadLetterTopic' : 'acceptDataLoss: true';
     const what = `the inputs of ${this.#label} are not co-partitioned: ${found}`;
     throw usageError('INVALID_CONFIG', what, `${cure}; to make dead letters of the misplaced records, pass ${option}`);

@@ -87,7 +87,12 @@ export class RepartitionSource extends Source<ReceiveStep> {
     if ('heldBy' in carried) {
       const take = () => this.#takeReport(sender, carried);
       if (!this.#isOrdered) return { sortTime: NO_TIME, take };
-      return { sortTime: lowest, advance: (sortTime) => this.#watermarks.raise(sender, reachedAt(sortTime)), take };
+      return {
+        sortTime: lowest,
+        isReport: true,
+        advance: (sortTime) => this.#watermarks.raise(sender, reachedAt(sortTime)),
+        take,
+      };
     }
     const { time, streamTime, sortTime = Math.max(streamTime, lowest) } = carried;
     const advance = (to: number) =>

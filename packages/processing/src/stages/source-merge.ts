@@ -1,5 +1,6 @@
 // Takes the records of one subtopology in the order of their sort times (SP9). An empty channel may still have an earlier
-// record, so it holds the others back until it has a record or has caught up with them (task/catch-up.ts).
+// record, so it holds the others back until it has a record or has caught up with them (task/catch-up.ts). So does a
+// table with fewer rows than it looks ahead (row-look-ahead.ts). Both are called short.
 import type { TopicPartition } from '@moldau/client';
 import { isPromise } from '@moldau/client/internal';
 import { minOf } from '@moldau/core';
@@ -41,6 +42,7 @@ export class SourceMerge {
   readonly #steps: readonly SourceStep[];
   readonly #sources: ReadonlyMap<SourceStep, Source>;
   readonly #entries: readonly Entry[];
+  readonly #tables: readonly Channel[];
   readonly #timed: readonly StatefulStage[];
   readonly #hasRepeatingTimers: boolean;
   /** The highest sort time to which the channels have been advanced. */
@@ -58,6 +60,7 @@ export class SourceMerge {
     this.#sources = sources;
     const channels = steps.flatMap((step) => sources.get(step)?.channels ?? []);
     this.#entries = channels.map((channel) => ({ channel, head: undefined, covering: undefined, reached: undefined }));
+    this.#tables = channels.filter(({ lookAhead }) => lookAhead !== undefined);
     this.#timed = stateful.filter(({ hasOrderedTimers }) => hasOrderedTimers);
     this.#hasRepeatingTimers = stateful.some(
       ({ step: { operator } }) => operator.clock === 'event' && operator.shape.kind === 'process',
@@ -88,10 +91,10 @@ export class SourceMerge {
     let crowdedAt: number | undefined;
     for (; taken < limit; taken++) {
       let first: Entry | undefined;
-      let hasEmpty = false;
+      let hasShort = false;
       for (const entry of this.#entries) {
-        if (entry.channel.queue.next === undefined) hasEmpty = true;
-        else {
+        hasShort ||= entry.channel.queue.isShort;
+        if (entry.channel.queue.next !== undefined) {
           const head = entry.head ?? this.#read(entry.channel);
           entry.head = isPromise(head) ? await head : head;
           if (first === undefined || entry.head.sortTime < first.head!.sortTime) first = entry;
@@ -103,7 +106,7 @@ export class SourceMerge {
       }
       const { channel, head } = first;
       const { sortTime } = head!;
-      if (hasEmpty && sortTime !== NO_TIME) awaited = this.#awaitedBy(first);
+      if (hasShort && sortTime !== NO_TIME) awaited = this.#awaitedBy(first);
       if (awaited !== undefined || channel.queue.offset === channel.input.stopAt) break;
       if (crowdedAt === undefined && this.#timed.some((stage) => stage.hasTimerBy(sortTime)))
         crowdedAt = minOf(this.#timed.map((stage) => stage.crowdedAt(limit)));
@@ -115,7 +118,10 @@ export class SourceMerge {
         taken++;
         break;
       }
-      head!.take(taken);
+      if (channel.lookAhead === undefined && !head!.isReport && sortTime !== NO_TIME)
+        for (const table of this.#tables)
+          for (const row of table.lookAhead!.takeUpTo(sortTime)) await table.takeEarly!(row, sortTime, taken);
+      if (!channel.lookAhead?.pass(channel.queue.next!) || sortTime === NO_TIME) head!.take(taken);
       first.head = undefined;
       channel.queue.take();
     }
@@ -145,13 +151,13 @@ export class SourceMerge {
     }
   }
 
-  /** Marks the empty channels for which this one's next record must wait, and returns a partition that one of them needs. */
+  /** Marks the short channels for which this one's next record must wait, and returns a partition that one of them needs. */
   #awaitedBy(first: Entry): Omit<Wait, 'since'> | undefined {
     const catchUp = this.#catchUpOf(first);
     let partition: TopicPartition | undefined;
     for (const entry of this.#entries) {
       const { input, queue, behindIn } = entry.channel;
-      if (queue.next !== undefined) continue;
+      if (!queue.isShort || entry === first) continue;
       const behind = input.isBehind(queue) ? input : entry.reached === catchUp ? undefined : behindIn(catchUp);
       if (behind === undefined) entry.reached = catchUp;
       else queue.isAwaited = true;

@@ -8,12 +8,14 @@ import type { TopicProgress } from '../task/task-records.ts';
 import type { Batch, Item, Progress } from '../topology/item.ts';
 import type { SourceStep } from '../topology/step.ts';
 import type { SenderPosition } from './repartition-record.ts';
+import type { RowLookAhead } from './row-look-ahead.ts';
 import type { StageHost } from './stage.ts';
 
 /** The next record of a channel, decoded as far as is needed to order it. */
 export interface Head {
   /** With NO_TIME it waits for no other channel. */
   readonly sortTime: number;
+  readonly isReport?: boolean;
   /** Advances the channel's watermark to the sort time of the record that is taken next, which may be another's. */
   advance?(sortTime: number): void;
   take(order: number): void;
@@ -25,6 +27,10 @@ export interface Channel {
   readonly queue: InputQueue;
   /** The label of the source's step. */
   readonly label: string;
+  /** A table has it if its times are timestamps. */
+  readonly lookAhead?: RowLookAhead | undefined;
+  /** Takes a row that `lookAhead` has returned, just before the record of this sort time and order. */
+  takeEarly?(row: ConsumerRecord, sortTime: number, order: number): Promise<void>;
   read(record: ConsumerRecord): Head | Promise<Head>;
   /** Returns a partition that has not been processed up to its end in `catchUp`, if there is one. */
   behindIn(catchUp: CatchUp): TopicPartition | undefined;

@@ -15,6 +15,8 @@ export interface Environment {
   readonly idleMs: number;
   /** Whether any number of misplaced records may become dead letters. */
   readonly acceptDataLoss: boolean;
+  /** How far a table looks ahead for delayed rows. */
+  readonly lookAheadBytes: number;
   /** The shortest time between two reports of a sender's offsets. */
   readonly reportIntervalMs: number;
   /** Aborts when the run begins to end. Nothing is retried from then on. */

@@ -5,7 +5,7 @@ import { RECORD_OBJECT_BYTES, sizeOf } from '@moldau/client/internal';
 export class InputQueue {
   /** The queue has received all its records below this offset. */
   readTo: number;
-  /** It is empty, and the task cannot continue without its next record. */
+  /** It is short, and the task cannot continue without its next record. */
   isAwaited = false;
   /** The number and size of the records that are processed but not committed. */
   taken = 0;
@@ -13,7 +13,11 @@ export class InputQueue {
   #records: ConsumerRecord[] = [];
   #bytes = 0;
 
-  constructor(offset: number) {
+  /** Its reader needs to see this much memory of waiting records, unless the partition ends before. */
+  readonly lookAheadBytes: number;
+
+  constructor(offset: number, lookAheadBytes: number) {
+    this.lookAheadBytes = lookAheadBytes;
     this.readTo = offset;
   }
 
@@ -40,6 +44,10 @@ export class InputQueue {
     return this.#bytes - this.takenBytes + this.waiting * RECORD_OBJECT_BYTES;
   }
 
+  get isShort(): boolean {
+    return this.waiting === 0 || this.waitingBytes < this.lookAheadBytes;
+  }
+
   add(record: ConsumerRecord): void {
     this.#records.push(record);
     this.#bytes += sizeOf(record);
@@ -50,11 +58,15 @@ export class InputQueue {
     this.takenBytes += sizeOf(this.#records[this.taken++]!);
   }
 
-  /** Forgets the newer half of at least two waiting records. They are fetched again later. */
-  dropHalf(): void {
-    const dropped = this.#records.splice(this.taken + Math.ceil(this.waiting / 2));
+  /** Forgets the newer half of the waiting records, but does not become short. Returns whether there were any to forget. */
+  dropHalf(): boolean {
+    let end = this.taken;
+    for (let bytes = 0; bytes < this.lookAheadBytes && end < this.#records.length; end++)
+      bytes += RECORD_OBJECT_BYTES + sizeOf(this.#records[end]!);
+    const dropped = this.#records.splice(Math.max(end, this.taken + Math.ceil(this.waiting / 2)));
     for (const record of dropped) this.#bytes -= sizeOf(record);
-    this.readTo = dropped[0]!.offset;
+    this.readTo = dropped[0]?.offset ?? this.readTo;
+    return dropped.length > 0;
   }
 
   commit(): void {

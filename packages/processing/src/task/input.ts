@@ -30,6 +30,7 @@ export interface InputOptions extends TopicPartition {
   /** The high watermark when the task was restored. */
   readonly backlogEnd: number;
   readonly idleMs: number;
+  readonly lookAheadBytes: number;
 }
 
 /**
@@ -59,11 +60,11 @@ export class Input implements TopicPartition {
   #quietMs = 0;
   #uncountedIdleMs = 0;
 
-  constructor({ topic, partition, offsets, isBySender, backlogEnd, idleMs }: InputOptions) {
+  constructor({ topic, partition, offsets, isBySender, backlogEnd, idleMs, lookAheadBytes }: InputOptions) {
     this.topic = topic;
     this.partition = partition;
     this.name = partitionName(this);
-    this.queues = offsets.map((offset) => new InputQueue(offset));
+    this.queues = offsets.map((offset) => new InputQueue(offset, lookAheadBytes));
     this.committedOffset = this.offset;
     this.backlogEnd = backlogEnd;
     this.#isBySender = isBySender && offsets.length > 1;
@@ -116,9 +117,13 @@ export class Input implements TopicPartition {
     return this.#sum(({ takenBytes }) => takenBytes);
   }
 
+  /** Whether a task waits for its next records. */
+  get isAwaited(): boolean {
+    return this.queues.some(({ isAwaited, isShort }) => isAwaited && isShort);
+  }
+
   get isFull(): boolean {
-    if (this.#refilling !== undefined || this.queues.some((queue) => queue.isAwaited && queue.waiting === 0))
-      return false;
+    if (this.#refilling !== undefined || this.isAwaited) return false;
     return this.waitingBytes >= Math.min(WAITING_BYTES_MAX, this.limitBytes / 2);
   }
 
@@ -173,14 +178,14 @@ export class Input implements TopicPartition {
     } else this.#quietMs = this.#uncountedIdleMs = 0;
   }
 
-  /** Moves the position to the empty queue that is furthest behind. Returns whether the consumer must seek to it. */
+  /** Moves the position to the short queue that is furthest behind. Returns whether the consumer must seek to it. */
   reposition(): boolean {
     if (this.queues.length === 1 || this.#refilling !== undefined) return false;
-    const empty = this.queues.filter(({ waiting }) => waiting === 0);
-    const to = minOf(empty.map(({ readTo }) => readTo));
+    const short = this.queues.filter(({ isShort }) => isShort);
+    const to = minOf(short.map(({ readTo }) => readTo));
     const { position, lag } = this.#observed;
-    if (to >= position && (to < position + SEEK_GAP_MIN || !empty.some(({ isAwaited }) => isAwaited))) return false;
-    this.#refilling = empty.find(({ readTo }) => readTo === to);
+    if (to >= position && (to < position + SEEK_GAP_MIN || !short.some(({ isAwaited }) => isAwaited))) return false;
+    this.#refilling = short.find(({ readTo }) => readTo === to);
     this.#observed = { ...this.#observed, position: to, lag: lag === undefined ? lag : lag + position - to };
     return true;
   }
@@ -211,13 +216,12 @@ export class Input implements TopicPartition {
   /** Each queue keeps its next record, so that the task can always continue. */
   #trim(): void {
     while (this.waitingBytes > this.limitBytes) {
-      const long = this.queues.filter(({ waiting }) => waiting > 1);
-      if (long.length === 0) break;
-      long.reduce((one, other) => (other.waitingBytes > one.waitingBytes ? other : one)).dropHalf();
+      const longestFirst = this.queues.toSorted((one, other) => other.waitingBytes - one.waitingBytes);
+      if (!longestFirst.some((queue) => queue.dropHalf())) break;
     }
     const queue = this.#refilling;
     if (queue === undefined) return;
-    const hasShare = queue.waitingBytes >= this.limitBytes / (2 * this.queues.length);
+    const hasShare = !queue.isShort && queue.waitingBytes >= this.limitBytes / (2 * this.queues.length);
     if (hasShare || queue.readTo < this.position || this.#observed.lag === 0) this.#refilling = undefined;
   }
 

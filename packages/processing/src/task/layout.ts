@@ -92,7 +92,12 @@ export class Layout {
 
   /** The number of tasks among which a step's keys are divided. */
   tasksAt(step: StatefulStep): number {
-    return this.#keyTasks.get(this.plan.sourcesOf(step)[0]!.topic.name)!;
+    return this.tasksOf(this.plan.sourcesOf(step)[0]!.topic.name);
+  }
+
+  /** The same for a topic that the tasks read. */
+  tasksOf(topic: string): number {
+    return this.#keyTasks.get(topic)!;
   }
 
   /** Whether a task has several partitions of this topic. */

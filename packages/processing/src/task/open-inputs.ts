@@ -16,7 +16,7 @@ export interface OpenOptions {
 
 /** Returns the inputs by their names. Throws INVALID_CONFIG if records that the task needs are lost. */
 export function openInputs(
-  { layout, ports, idleMs }: Environment,
+  { layout, ports, idleMs, lookAheadBytes }: Environment,
   { partition: task, state, acceptDataLoss, bounds }: OpenOptions,
   { progress: committed, readTopics }: Continuation,
 ): Map<string, Input> {
@@ -44,8 +44,9 @@ export function openInputs(
     const { start, end } = bounds.get(name)!;
     const source = readers[0]!;
     // A partition that was added to a known topic has only new records.
-    const from = readTopics.has(partition.topic) ? 'beginning' : source.from;
+    let from = readTopics.has(partition.topic) ? 'beginning' : source.from;
     if (committed.get(key)?.isUnread && committed.get(key)!.offset < start) {
+      from = source.from;
       ports.warn?.(`${name} has lost records since a version last read it, so it is read from its ${from}`);
       committed.delete(key);
     }
@@ -62,7 +63,9 @@ export function openInputs(
     if (Math.min(...wanted) < start) reportLoss(name, Math.min(...wanted), start);
     if (Math.max(...wanted) > end) reportLoss(name, end, Math.max(...wanted));
     const offsets = wanted.map((offset) => Math.min(Math.max(offset, start), end));
-    inputs.set(name, new Input({ ...partition, offsets, isBySender, backlogEnd: end, idleMs }));
+    const looksAhead = source.kind === 'table' && source.time === undefined;
+    const reading = { offsets, isBySender, backlogEnd: end, idleMs, lookAheadBytes: looksAhead ? lookAheadBytes : 0 };
+    inputs.set(name, new Input({ ...partition, ...reading }));
   }
   return inputs;
 }

@@ -50,7 +50,7 @@ export interface TaskRecords {
 export interface Continuation {
   readonly topology: TaskRecords['topology'];
   readonly progress: Map<string, TopicProgress>;
-  /** The topics that the last version has read. */
+  /** The topics that an earlier version has read. */
   readonly readTopics: ReadonlySet<string>;
 }
 
@@ -108,10 +108,11 @@ export function continuation(
   const keysOf = (topic: string) => [...progress.keys()].filter((key) => topicOf(key) === topic);
   const forget = (topic: string) => {
     for (const key of keysOf(topic)) progress.delete(key);
+    readTopics.delete(topic);
   };
   for (const [key, known] of progress)
     if (!used.includes(topicOf(key))) progress.set(key, { ...known, isUnread: true });
-  const readTopics = new Set(stored?.topics.flatMap(([topic]) => (progress.get(topic)?.isUnread ? [] : topic)));
+  const readTopics = new Set(stored?.topics.map(([topic]) => topic));
   // A mirror gives topics new ids, and keeps their offsets.
   const topics = new Map(stored?.cluster === ids.cluster ? stored.topics : []);
   for (const [topic, id] of ids.topics) {
@@ -159,14 +160,14 @@ export function continuation(
 /** The stored steps show among how many tasks the keys of their inputs are divided, even after those have grown. */
 function keyTasksOf({ plan, tasks }: Layout, stored: TaskRecords['topology'] | undefined): KeyTasks {
   const [keyTasks, shapes] = [new Map<string, number>(), new Map(stored?.steps)];
-  const inputs = plan.stepsOf('stream', 'table');
+  const inputs = stored?.topics.filter(([topic]) => !plan.isInternal(topic)) ?? [];
   for (const step of plan.stepsOf('stateful')) {
     const partitions = shapes.get(step.name)?.partitions;
     for (const { kind, topic } of partitions === undefined ? [] : plan.sourcesOf(step))
       if (kind !== 'receive' && stored!.topics.some(([name]) => name === topic.name))
         keyTasks.set(topic.name, Number(partitions));
   }
-  const before = stored?.tasks ?? (inputs.length === 1 ? keyTasks.get(inputs[0]!.topic.name) : undefined) ?? tasks;
+  const before = stored?.tasks ?? (inputs.length === 1 ? keyTasks.get(inputs[0]![0]) : undefined) ?? tasks;
   if (before !== tasks)
     throw needsReset(`${plan.tasksTopic} has grown from ${before} to ${tasks} partitions, which divides the state`);
   return new Map([...keyTasks, ...(stored?.narrowInputs ?? [])]);

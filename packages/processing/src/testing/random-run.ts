@@ -29,6 +29,7 @@ export interface Conditions {
   /** Transactions hide the ends of partitions for a while. */
   readonly hasTransactions?: boolean;
   readonly idleMs?: number;
+  readonly lookAheadBytes?: number | undefined;
 }
 
 export class RandomRun {
@@ -54,6 +55,7 @@ export class RandomRun {
       layout: new Layout(planOf(app)!, () => partitions),
       topics: this.topics,
       ports: { clock, timers: systemTimers, random: systemRandom } as ClientPorts,
+      lookAheadBytes: conditions.lookAheadBytes,
       emitter: new EventEmitter(),
       options: { idleMs: conditions.idleMs ?? Number.POSITIVE_INFINITY, dropSteps: [], deadLetterTopic: undefined },
     });
@@ -132,7 +134,11 @@ export class RandomRun {
       },
       elapsedMs,
     );
-    const isBounded = input.waitingBytes <= input.limitBytes || input.queues.every(({ waiting }) => waiting <= 1);
+    const isBounded =
+      input.waitingBytes <= input.limitBytes ||
+      input.queues.every(
+        ({ waiting, waitingBytes, lookAheadBytes }) => waiting <= 1 || waitingBytes < 2 * lookAheadBytes,
+      );
     assert(input.queues.length === 1 || isBounded, `the queues of ${input.name} exceed their limit`);
   }
 

@@ -135,9 +135,13 @@ export class RandomTopology {
   }
 
   joinTable(before: Drawn): Drawn {
-    if (this.#tables.length === 0 || this.#below(3) === 0) {
+    // Which delayed rows the result of a timer sees depends on the last record before it.
+    if (this.#tables.length === 0 || before.hasTimers || this.#below(3) === 0) {
       const name = this.#name();
-      this.#tables.unshift({ topic: topic(name, codecs), tasks: rowsOf(this.#write(name, true), -1) });
+      this.#tables.unshift({
+        topic: topic(name, codecs),
+        tasks: rowsOf(this.#write(name, true, this.isLive || before.hasTimers), -1),
+      });
     }
     const [table, left] = [this.#tables[0]!, this.#below(2) === 0];
     const stream = before.stream.joinTable(
@@ -210,7 +214,7 @@ export class RandomTopology {
   }
 
   /** Draws the records of a topic, and returns those of each partition. */
-  #write(name: string, isTable: boolean): Pick<Row, 'key' | 'ids' | 'time'>[][] {
+  #write(name: string, isTable: boolean, isSorted = this.isLive): Pick<Row, 'key' | 'ids' | 'time'>[][] {
     const partitions = Array.from({ length: this.partitions }, (): Pick<Row, 'key' | 'ids' | 'time'>[] => []);
     for (let count = 8 + this.#below(20), now = 100; count > 0; count--) {
       now += this.#below(8);
@@ -218,7 +222,7 @@ export class RandomTopology {
       const [key, ids] = [`k@${this.#below(4)}é`, isTable && this.#below(5) === 0 ? [] : [this.records.length]];
       const [partition, time] = [
         partitionOfKey(key, this.partitions),
-        this.isLive ? now : now - this.#below(2) * this.#below(25),
+        isSorted ? now : now - this.#below(2) * this.#below(25),
       ];
       this.records.push({
         topic: name,

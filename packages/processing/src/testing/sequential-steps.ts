@@ -98,11 +98,17 @@ export function distinct(rows: readonly Row[], forMs: number): Row[] {
 /** A row without ids is a tombstone. */
 export function joinTable(rows: readonly Row[], table: readonly Row[], isLeft: boolean): Row[] {
   const current = new Map<string, Ids>();
-  return merged(table, rows).flatMap((row) => {
-    const found = current.get(row.key) ?? [];
-    if (table.includes(row)) current.set(row.key, row.ids);
-    else if (isLeft || found.length > 0) return { ...row, ids: [mix(0, [...row.ids, ...found])] };
-    return [];
+  const unapplied = new Set(table);
+  const apply = (row: Row) => unapplied.delete(row) && current.set(row.key, row.ids);
+  return rows.flatMap((event) => {
+    // A record also sees delayed rows, up to the first later one of each key.
+    const blocked = new Set<string>();
+    for (const row of unapplied)
+      if (row.streamTime <= event.sortTime) apply(row);
+      else if (row.time > event.sortTime || blocked.has(row.key)) blocked.add(row.key);
+      else apply(row);
+    const found = current.get(event.key) ?? [];
+    return isLeft || found.length > 0 ? { ...event, ids: [mix(0, [...event.ids, ...found])] } : [];
   });
 }
 

@@ -1,5 +1,5 @@
 import { type Codec, topic as defineTopic, type OutputOf, type Topic, text } from '@moldau/client';
-import { checkBackoff, checkCodec, typeName } from '@moldau/client/internal';
+import { checkBackoff, checkCodec, headerPairs, typeName } from '@moldau/client/internal';
 import { checkOptions, invalidConfig } from '@moldau/core';
 import { type Joiner, type JoinSide, RightValue, streamJoinOperator, tableJoinOperator } from '../operators/joins.ts';
 import { contextOf, type Operator } from '../operators/operator.ts';
@@ -128,6 +128,8 @@ export class Stream<Key, Value> {
       if (keyOf !== undefined && key === undefined)
         throw new TypeError('the new key is undefined; return null for no key');
       const headers = headersOf && synchronous(headersOf(value, contextOf(item)), label);
+      if (headers !== undefined && headerPairs(headers) === undefined)
+        throw new TypeError(`\`headers\` returned ${typeName(headers)} instead of an object or an array of pairs`);
       return { topic, key, value, timestamp: item.time, ...(headers !== undefined && { headers }) };
     };
     plan.add({ kind: 'sink', label, parents: [step], topic: topic.name, toRecord });
