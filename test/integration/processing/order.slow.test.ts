@@ -107,8 +107,17 @@ test('a record sees its row although a later row of another key precedes that', 
     { topic: prices, key: 'tea', value: '2', timestamp: 10 },
     ...['tea', 'coffee'].map((key) => ({ topic: orders, key, value: key, timestamp: 11 })),
   ]);
-  start(define());
+  const app = define();
+  start(app);
   await expect.poll(() => values(priced)).toEqual(['tea at 2', 'coffee at none']);
+  await sendNow([{ topic: prices, key: 'coffee', value: '3', timestamp: 22 }]);
+  await expect.poll(() => app.status().processed).toBe(5);
+  await client.producer({ transactionalId: 'delayed' }).transaction((tx) => {
+    void tx.send({ topic: prices, key: 'tea', value: '4', timestamp: 20 });
+    void tx.send({ topic: orders, key: 'tea', value: 'tea', timestamp: 21 });
+  });
+  await expect.poll(async () => (await values(priced)).length).toBe(3);
+  expect((await values(priced))[2]).toBe('tea at 4');
 });
 
 test('an input that returns after it has grown is read from where it stopped', async () => {

@@ -75,9 +75,8 @@ export class InputReader {
   #bytesOf(partition: TopicPartition): number {
     if (this.#inputBytes === Number.POSITIVE_INFINITY) return this.#inputBytes;
     const input = this.#inputs.get(partitionName(partition));
-    return input?.queues.length === 1 && !(input.isAwaited && input.hasWaiting)
-      ? this.#inputBytes - input.waitingBytes
-      : Number.POSITIVE_INFINITY;
+    if (input?.queues.length !== 1) return Number.POSITIVE_INFINITY;
+    return Math.max(this.#inputBytes, input.isAwaited ? input.queues[0]!.lookAheadBytes : 0) - input.waitingBytes;
   }
 
   #steer(input: Input): void {

@@ -53,7 +53,14 @@ export class InputSource extends Source<InputStep> {
         label: step.label,
         streamTime,
         idleMs,
-        lookAhead: queue.lookAheadBytes > 0 ? new RowLookAhead(queue, (row) => this.#timeOfRow(input, row)) : undefined,
+        lookAhead:
+          queue.lookAheadBytes > 0
+            ? new RowLookAhead(
+                queue,
+                () => channel.streamTime,
+                (row) => this.#timeOfRow(input, row),
+              )
+            : undefined,
         takeEarly: (row, sortTime, order) => this.#takeEarly(row, sortTime, order),
         read: (record) => andThen(this.decode(this.#topic, record), (decoded) => this.#headOf(channel, decoded)),
         behindIn: (catchUp) => (catchUp.isReached(input.name, queue.readTo) ? undefined : input),

@@ -20,17 +20,19 @@ interface DelayedRow {
 export class RowLookAhead {
   readonly #queue: InputQueue;
   readonly #timeOf: (record: ConsumerRecord) => number | undefined;
+  readonly #streamTime: () => number;
   readonly #delayed = new TimeHeap<DelayedRow>();
   /** The offsets of the rows that `takeUpTo` has returned, until their turn comes. */
   readonly #early = new Set<number>();
-  /** The waiting rows that it has seen: their number, their memory, and their highest time. */
+  /** The waiting rows that it has seen: their number, their memory, and the highest time of the partition up to them. */
   #count = 0;
   #bytes = 0;
   #latest = Number.NEGATIVE_INFINITY;
 
   /** `timeOf` returns undefined for a row that must wait for its turn. */
-  constructor(queue: InputQueue, timeOf: (record: ConsumerRecord) => number | undefined) {
+  constructor(queue: InputQueue, streamTime: () => number, timeOf: (record: ConsumerRecord) => number | undefined) {
     this.#queue = queue;
+    this.#streamTime = streamTime;
     this.#timeOf = timeOf;
   }
 
@@ -42,6 +44,7 @@ export class RowLookAhead {
 
   /** Returns the waiting rows up to this time, except those that follow a later row of their own key. */
   takeUpTo(time: number): ConsumerRecord[] {
+    this.#latest = Math.max(this.#latest, this.#streamTime());
     const { records, taken, offset, lookAheadBytes } = this.#queue;
     for (; this.#bytes < lookAheadBytes && taken + this.#count < records.length; this.#count++) {
       const record = records[taken + this.#count]!;
