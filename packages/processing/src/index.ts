@@ -7,10 +7,12 @@
 // run/        The start and the shutdown: topology-run.ts. Options: check-options.ts. The checks of topics: topics.ts.
 //             Rebalances: assignment.ts, assigned-task.ts. Polls and their memory: input-reader.ts. Restoring state:
 //             restore-task.ts. Commits: commit-tasks.ts. Purging repartition topics: maintenance.ts. Resets: reset.ts.
+//             Looking up high watermarks for waiting records, and their stalls: order-waits.ts.
 // task/       One task: task.ts. Its partitions, also added ones: layout.ts. Its polled records: input.ts. Its output and
-//             dead letters: task-output.ts. Its stored progress: task-records.ts, open-inputs.ts.
-// stages/     The order of records, and when one waits for another input: source-merge.ts, with task/catch-up.ts and
-//             run/order-waits.ts. Decoding, event time and idle partitions: input-source.ts. Repartitioning: send-stage.ts,
+//             dead letters: task-output.ts. Its stored progress: task-records.ts, open-inputs.ts. Whether an input has
+//             caught up: catch-up.ts.
+// stages/     The order of records, and when one waits for another input: source-merge.ts. Delayed rows of a table:
+//             row-look-ahead.ts. Decoding, event time and idle partitions: input-source.ts. Repartitioning: send-stage.ts,
 //             repartition-source.ts. Watermarks of several inputs: watermarks.ts. Maps, filters and async steps:
 //             stateless-stages.ts. Timers: stateful-stage.ts. Misplaced keys: placement-check.ts. Output: sinks.ts.
 // operators/  Windows: windows.ts, window-bounds.ts. Joins: joins.ts. `process`, `aggregate` and `distinct`: per-key.ts.

@@ -4,7 +4,7 @@ import { type ConsumerRecord, topic } from '@moldau/client';
 import { SeededRandom, scaled, seedFailure, testSeeds } from '@moldau/test-kit';
 import { expect, test } from 'vitest';
 import { testDriver } from './index.ts';
-import { type Conditions, RandomRun } from './testing/random-run.ts';
+import { type Conditions, RandomRun } from './testing/io/random-run.ts';
 import { CLOSING_TIME, codecs, type Drawn, type InputRecord, RandomTopology } from './testing/random-topology.ts';
 import { type Ids, type Row, union } from './testing/sequential-steps.ts';
 import { planOf } from './topology.ts';

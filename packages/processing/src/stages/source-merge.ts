@@ -88,7 +88,7 @@ export class SourceMerge {
     for (const { channel } of this.#entries) channel.queue.isAwaited = false;
     let taken = 0;
     let awaited: Omit<Wait, 'since'> | undefined;
-    let crowdedAt: number | undefined;
+    let timerLimitAt: number | undefined;
     for (; taken < limit; taken++) {
       let first: Entry | undefined;
       let hasShort = false;
@@ -108,13 +108,13 @@ export class SourceMerge {
       const { sortTime } = head!;
       if (hasShort && sortTime !== NO_TIME) awaited = this.#awaitedBy(first);
       if (awaited !== undefined || channel.queue.offset === channel.input.stopAt) break;
-      if (crowdedAt === undefined && this.#timed.some((stage) => stage.hasTimerBy(sortTime)))
-        crowdedAt = minOf(this.#timed.map((stage) => stage.crowdedAt(limit)));
+      if (timerLimitAt === undefined && this.#timed.some((stage) => stage.hasTimerBy(sortTime)))
+        timerLimitAt = minOf(this.#timed.map((stage) => stage.timerLimitAt(limit)));
       // A round fires a limited number of timers, and no record may overtake the rest.
-      const isCrowded = crowdedAt !== undefined && crowdedAt > this.#reached && crowdedAt <= sortTime;
+      const isAtTimerLimit = timerLimitAt !== undefined && timerLimitAt > this.#reached && timerLimitAt <= sortTime;
       const isLeap = this.#hasRepeatingTimers && sortTime - this.#reached > LEAP_MS;
-      this.#advance(isCrowded ? crowdedAt! : sortTime);
-      if (isCrowded || isLeap) {
+      this.#advance(isAtTimerLimit ? timerLimitAt! : sortTime);
+      if (isAtTimerLimit || isLeap) {
         taken++;
         break;
       }

@@ -81,7 +81,7 @@ export class StatefulStage {
   }
 
   /** The sort time at which more timers are due than a round of this size fires. */
-  crowdedAt(size: number): number {
+  timerLimitAt(size: number): number {
     return this.#store.timeAfter(size * TIMERS_PER_RECORD) + this.#delayMs;
   }
 

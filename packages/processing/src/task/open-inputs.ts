@@ -1,5 +1,5 @@
 // Decides where a restored task continues in each of its partitions.
-import { partitionName } from '@moldau/core';
+import { maxOf, minOf, partitionName } from '@moldau/core';
 import type { LocalState } from '../state/local-state.ts';
 import type { Environment } from './environment.ts';
 import { Input } from './input.ts';
@@ -60,8 +60,8 @@ export function openInputs(
               ?.offset,
         );
     const wanted = stored.map((offset) => offset ?? (from === 'end' ? end : start));
-    if (Math.min(...wanted) < start) reportLoss(name, Math.min(...wanted), start);
-    if (Math.max(...wanted) > end) reportLoss(name, end, Math.max(...wanted));
+    if (minOf(wanted) < start) reportLoss(name, minOf(wanted), start);
+    if (maxOf(wanted) > end) reportLoss(name, end, maxOf(wanted));
     const offsets = wanted.map((offset) => Math.min(Math.max(offset, start), end));
     const looksAhead = source.kind === 'table' && source.time === undefined;
     const reading = { offsets, isBySender, backlogEnd: end, idleMs, lookAheadBytes: looksAhead ? lookAheadBytes : 0 };

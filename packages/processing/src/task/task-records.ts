@@ -105,9 +105,8 @@ export function continuation(
   const used = [...plan.changelogs, ...plan.sourceTopics];
   const isKept = ([key]: readonly [string, unknown]) => !plan.isInternal(key) || used.includes(key);
   const progress = new Map(readRecord(state.store(plan.tasksTopic), 'progress')?.filter(isKept));
-  const keysOf = (topic: string) => [...progress.keys()].filter((key) => topicOf(key) === topic);
   const forget = (topic: string) => {
-    for (const key of keysOf(topic)) progress.delete(key);
+    for (const key of keysOf(progress, topic)) progress.delete(key);
     readTopics.delete(topic);
   };
   for (const [key, known] of progress)
@@ -122,28 +121,7 @@ export function continuation(
     if (isReplaced) forget(topic);
     topics.set(topic, id);
   }
-  // A new table join needs all rows, so it reads its topic again.
-  for (const table of plan.stepsOf('table')) {
-    const [topic, joins] = [table.topic.name, plan.joinsOf(table)];
-    const fresh = joins.filter((join) => added.includes(join));
-    if (fresh.length === 0) continue;
-    if (fresh.length < joins.length)
-      throw needsReset(
-        `${fresh[0]!.label} is new, and would lack the earlier rows`,
-        `rename the other joins with ${topic}, or `,
-      );
-    if (layout.hasGrown(topic) && stored !== undefined)
-      ports.warn?.(
-        `${fresh[0]!.label} loads ${topic}, which has gained partitions; a row that was deleted afterward returns if compaction has removed its tombstone`,
-      );
-    for (const key of keysOf(topic)) {
-      const known = progress.get(key)!;
-      progress.set(key, {
-        ...known,
-        joins: [...fresh.map(({ name }) => ({ name, times: [] })), ...(known.joins ?? [])],
-      });
-    }
-  }
+  reloadTables({ layout, ports }, added, progress);
   const format = Math.max(stored?.format ?? 0, layout.hasSeveralOffsets ? FORMATS.severalOffsets : FORMATS.oneOffset);
   const narrow = new Map([...(stored?.narrowInputs ?? []), ...narrowInputs]);
   const topology = {
@@ -155,6 +133,40 @@ export function continuation(
     narrowInputs: [...narrow],
   };
   return { topology, progress, readTopics };
+}
+
+function keysOf(progress: ReadonlyMap<string, TopicProgress>, topic: string): string[] {
+  return [...progress.keys()].filter((key) => topicOf(key) === topic);
+}
+
+/** A new table join needs all rows, so it reads its topic again. */
+function reloadTables(
+  { layout, ports }: Pick<Environment, 'layout' | 'ports'>,
+  added: readonly StatefulStep[],
+  progress: Map<string, TopicProgress>,
+): void {
+  const { plan } = layout;
+  for (const table of plan.stepsOf('table')) {
+    const [topic, joins] = [table.topic.name, plan.joinsOf(table)];
+    const fresh = joins.filter((join) => added.includes(join));
+    if (fresh.length === 0) continue;
+    if (fresh.length < joins.length)
+      throw needsReset(
+        `${fresh[0]!.label} is new, and would lack the earlier rows`,
+        `rename the other joins with ${topic}, or `,
+      );
+    if (layout.hasGrown(topic) && progress.size > 0)
+      ports.warn?.(
+        `${fresh[0]!.label} loads ${topic}, which has gained partitions; a row that was deleted afterward returns if compaction has removed its tombstone`,
+      );
+    for (const key of keysOf(progress, topic)) {
+      const known = progress.get(key)!;
+      progress.set(key, {
+        ...known,
+        joins: [...fresh.map(({ name }) => ({ name, times: [] })), ...(known.joins ?? [])],
+      });
+    }
+  }
 }
 
 /** The stored steps show among how many tasks the keys of their inputs are divided, even after those have grown. */

@@ -1,5 +1,6 @@
 // What each step must do, as plain functions over the complete input of one task. They know nothing of watermarks, rounds,
 // queues or stores.
+import { maxOf, minOf } from '@moldau/core';
 
 /** The ids of the input records that a value comes from, or numbers that are computed from them. */
 export type Ids = number[];
@@ -188,8 +189,14 @@ export function sessions(
         Math.max(each.start - time, time - each.end) <= gapMs,
     );
     const [start, end] = [
-      Math.min(time, ...met.map((each) => each.start)),
-      Math.max(time, ...met.map((each) => each.end)),
+      minOf(
+        met.map((each) => each.start),
+        time,
+      ),
+      maxOf(
+        met.map((each) => each.end),
+        time,
+      ),
     ];
     const ids = met.reduce((sum, each) => union(sum, each.ids), row.ids);
     all = [...all.filter((each) => !met.includes(each)), { key, start, end, ids }];
@@ -204,29 +211,29 @@ export function join(
   step: Timed,
   { withinMs, graceMs, left }: { withinMs: number; graceMs: number; left: boolean },
 ): Timed {
-  const rights = new Set(sides[1]!.map((row) => ({ ...row })));
+  const rightRows = new Set(sides[1]!.map((row) => ({ ...row })));
   const stored: Row[] = [];
   const names = new Map<Row, string>();
   const bucketOf = ({ time }: Row) => Math.floor(time / (withinMs + 1));
-  return step.run(merged(sides[0]!, [...rights]), (row) => {
+  return step.run(merged(sides[0]!, [...rightRows]), (row) => {
     const { key, time, streamTime } = row;
     const isKept = (each: Row) => streamTime <= each.time + withinMs + graceMs;
     if (!isKept(row)) return void step.late++;
     const { own = [], other = [] } = Object.groupBy(
       stored.filter((each) => each.key === key),
-      (each) => (rights.has(each) === rights.has(row) ? 'own' : 'other'),
+      (each) => (rightRows.has(each) === rightRows.has(row) ? 'own' : 'other'),
     );
     const partners = other.filter((each) => isKept(each) && Math.abs(each.time - time) <= withinMs);
     for (const partner of partners.sort((a, b) => bucketOf(a) - bucketOf(b))) {
       const [pairTime, ids] = [
         Math.max(time, partner.time),
-        rights.has(row) ? [...partner.ids, ...row.ids] : [...row.ids, ...partner.ids],
+        rightRows.has(row) ? [...partner.ids, ...row.ids] : [...row.ids, ...partner.ids],
       ];
       step.emit(row, key, [mix(0, ids)], pairTime, Math.max(pairTime, streamTime - graceMs - (left ? withinMs : 0)));
       step.cancel(names.get(partner) ?? '');
     }
     stored.push(row);
-    if (!left || rights.has(row) || partners.length > 0) return;
+    if (!left || rightRows.has(row) || partners.length > 0) return;
     names.set(row, `${key}@${bucketOf(row)}.${own.filter((each) => bucketOf(each) === bucketOf(row)).length}`);
     step.set(names.get(row)!, time + withinMs + graceMs + 1, (place) => step.emit(place, key, [mix(0, row.ids)], time));
   });

@@ -88,7 +88,7 @@ export function expectedProductLines(input: readonly ProductInput[]): string[] {
         continue;
       }
       if (time >= firstAt + DISTINCT_MS) firstAt = time;
-      lines.push(`price of ${id} is ${price}`, `sequence ${last}${id}`, ...(firstAt === time ? [`first ${id}`] : []));
+      lines.push(`price of ${id} is ${price}`, `sequence ${last}${id}`, ...(firstAt === time ? [`first ${id}`] : [])); // bounded: one line
       last = `${id},`;
     }
     return lines;

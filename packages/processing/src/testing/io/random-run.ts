@@ -6,14 +6,14 @@ import type { ClientPorts } from '@moldau/client';
 import { systemRandom, systemTimers } from '@moldau/client/system';
 import { partitionName } from '@moldau/core';
 import type { SeededRandom } from '@moldau/test-kit';
-import { DrivenTasks } from '../driver/driven-tasks.ts';
-import { MemoryTopics } from '../driver/memory-topics.ts';
-import type { LocalState } from '../state/local-state.ts';
-import type { Input } from '../task/input.ts';
-import { Layout } from '../task/layout.ts';
-import type { Task } from '../task/task.ts';
-import { planOf, type Topology } from '../topology.ts';
-import type { InputRecord } from './random-topology.ts';
+import { DrivenTasks } from '../../driver/driven-tasks.ts';
+import { MemoryTopics } from '../../driver/memory-topics.ts';
+import type { LocalState } from '../../state/local-state.ts';
+import type { Input } from '../../task/input.ts';
+import { Layout } from '../../task/layout.ts';
+import type { Task } from '../../task/task.ts';
+import { planOf, type Topology } from '../../topology.ts';
+import type { InputRecord } from '../random-topology.ts';
 
 /** Each restart causes reports, which a starved task could never finish. */
 const FAULTY_STEPS = 400;
