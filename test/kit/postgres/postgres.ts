@@ -53,6 +53,16 @@ export async function hasPostgres(build?: PostgresBuild): Promise<boolean> {
   }
 }
 
+/** Whether the selected build has at least this major version. Otherwise it prints that the test of `feature` is skipped. */
+export async function hasPostgresVersion(major: number, feature: string): Promise<boolean> {
+  if (!(await hasPostgres())) return false;
+  const version = await installPostgres();
+  if (Number.parseInt(version, 10) >= major) return true;
+  const remedy = 'POSTGRES_BUILD=conda selects the newest';
+  process.stderr.write(`SKIPPED: the test of ${feature} needs PostgreSQL ${major}, not ${version}: ${remedy}\n`);
+  return false;
+}
+
 /** A PostgreSQL server with logical decoding, on a free loopback port and in a temporary directory. */
 export class Postgres implements AsyncDisposable {
   readonly port: number;
