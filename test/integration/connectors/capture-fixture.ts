@@ -28,6 +28,14 @@ export interface Servers {
   client: Client;
 }
 
+export interface OpenTransaction {
+  readonly pid: number;
+  /** Whether another process waits for it. */
+  isBlocking(): Promise<boolean>;
+  /** Runs a last statement, and commits. */
+  commit(last?: string): Promise<void>;
+}
+
 /** Runs between the source and the runner, which receives the batch afterward. */
 type Tap = (batch: SourceBatch<Position>) => unknown;
 
@@ -86,6 +94,19 @@ export class Capture implements AsyncDisposable {
     this.#sessions.push(session);
     await session.connect();
     return session;
+  }
+
+  /** Opens a transaction that has run `statements`. */
+  async transaction(statements = 'select pg_current_xact_id()'): Promise<OpenTransaction> {
+    const session = await this.session();
+    const { pid } = (await session.query('select pg_backend_pid() as pid')).rows[0];
+    await session.query(`begin; ${statements}`);
+    const blocked = `select 1 from pg_locks where not granted and ${pid} = any(pg_blocking_pids(pid))`;
+    return {
+      pid,
+      isBlocking: async () => (await this.sql(blocked)).length > 0,
+      commit: (last = '') => session.query(`${last}; commit`).then(() => session.end()),
+    };
   }
 
   async slotColumn(column: string): Promise<string | undefined> {

@@ -1,7 +1,10 @@
 import { RetriableError, type SnapshotProgress } from '@moldau/connectors';
 import { describe, expect, test } from 'vitest';
 import { hasPostgres } from '../../kit/postgres/postgres.ts';
-import { Capture, crashAtSecondBatch, ITEMS, insert, sharedServers, TOASTED } from './capture-fixture.ts';
+import { until } from '../../kit/until.ts';
+import { Capture, crashAtSecondBatch, ITEMS, insert, range, sharedServers, TOASTED } from './capture-fixture.ts';
+
+const SECOND = 'create table second (like items including all); insert into second values (9);';
 
 describe.skipIf(!(await hasPostgres()))('the snapshot', () => {
   const servers = sharedServers();
@@ -84,5 +87,62 @@ describe.skipIf(!(await hasPostgres()))('the snapshot', () => {
     await started;
     expect(await shop.operations()).toEqual(['c1', 'r1']);
     expect(shop.reads).toBe(2);
+  });
+
+  test('ends although write transactions overlap, and names each that it waits for', async () => {
+    await using shop = await Capture.create(servers, ITEMS + SECOND);
+    await shop.start().then(() => shop.stop());
+    await using other = await Capture.create(servers);
+    let open = await other.transaction();
+    const started = shop.start({ tables: { items: shop.name, second: shop.name } });
+    for (const id of [1, 2]) {
+      await shop.until(() => shop.warnings.join().includes(`process ${open.pid} (database ${other.name},`));
+      await shop.sql(insert(id));
+      expect(await shop.operations()).toEqual(range(id, 'c'));
+      const next = await other.transaction();
+      await open.commit();
+      open = next;
+    }
+    await started;
+    expect([await shop.operations(), shop.stalls]).toEqual([['c1', 'c2', 'r9'], []]);
+  });
+
+  test('leaves no slot behind if the source stops while it waits', async () => {
+    await using shop = await Capture.create(servers);
+    await shop.start({ tables: {} }).then(() => shop.stop());
+    const open = await shop.transaction();
+    void shop.run();
+    await shop.until(open.isBlocking);
+    await shop.stop();
+    await expect.poll(() => shop.sql('select slot_name from pg_replication_slots where temporary')).toEqual([]);
+  });
+
+  test('starts and emits changes while open subtransactions postpone it', async () => {
+    await using shop = await Capture.create(servers, `${ITEMS} ${insert(1)} create table other ()`);
+    const savepoints = 'savepoint s; insert into other default values;'.repeat(400);
+    let isBusy = true;
+    let open = await shop.transaction(savepoints);
+    const load = (async () => {
+      while (isBusy) {
+        await until('a slot waits', async () => !isBusy || (await open.isBlocking()));
+        const next = await shop.transaction(savepoints);
+        await shop.sql('insert into other default values');
+        await open.commit();
+        open = next;
+      }
+      await open.commit();
+    })();
+    const started = shop.start();
+    try {
+      await shop.until(() => shop.stalls.length > 0 || shop.warnings.join().includes('subtransactions'));
+      expect(shop.stalls).toEqual([]);
+      await shop.sql(insert(2));
+      expect(await shop.operations()).toEqual(['c2']);
+    } finally {
+      isBusy = false;
+      await load;
+    }
+    await started;
+    expect(await shop.operations()).toEqual(['c2', 'r1', 'r2']);
   });
 });

@@ -32,6 +32,8 @@ export class ChangeStream {
   #lsn: bigint;
   #count: number;
   #committedLsn: bigint;
+  /** The commit LSN of the last change that was converted. */
+  #emittedLsn = 0n;
   #transaction: Transaction | undefined;
   /** The changes received of this transaction. PostgreSQL repeats the first `count` after a restart. */
   #received = 0;
@@ -53,6 +55,11 @@ export class ChangeStream {
 
   get position(): Position {
     return { ...this.#start, lsn: formatLsn(this.#lsn), count: this.#count, tables: this.tables };
+  }
+
+  /** Whether a change was emitted that a snapshot at `lsn` does not see. */
+  hasEmittedSince(lsn: bigint): boolean {
+    return this.#emittedLsn >= lsn;
   }
 
   async start(): Promise<void> {
@@ -114,6 +121,7 @@ export class ChangeStream {
         batch.add(isPromise(built) ? await built : built);
         if (this.#transaction === undefined) this.#lsn = event.lsn;
         else this.#count++;
+        this.#emittedLsn = this.#transaction?.lsn ?? this.#emittedLsn;
       }
     }
   }

@@ -56,6 +56,7 @@ export class Connection {
   #bytes = 0;
   #isDone = false;
   #wake = () => {};
+  #lastRun: Promise<unknown> = Promise.resolve();
 
   private constructor(client: unknown) {
     this.#client = client as Client & Internals;
@@ -124,7 +125,14 @@ export class Connection {
     return this.#items.splice(0) as Item[];
   }
 
-  async run(command: string): Promise<TextRow[]> {
+  /** Waits for the earlier calls, and then resolves to all rows of a command. */
+  run(command: string): Promise<TextRow[]> {
+    const rows = this.#lastRun.then(() => this.#run(command));
+    this.#lastRun = rows.catch(() => {}); // A failure closes the connection, so the later calls fail too.
+    return rows;
+  }
+
+  async #run(command: string): Promise<TextRow[]> {
     this.start(command);
     const batches = [await this.take()];
     while (batches.at(-1)!.length > 0) batches.push(await this.take());

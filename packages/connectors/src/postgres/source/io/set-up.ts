@@ -1,6 +1,8 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { nameOf } from '../../../connector-run.ts';
 import type { SourceBatch, SourceContext } from '../../../contract.ts';
 import { RetriableError } from '../../../errors.ts';
+import { codeOf } from '../../sql.ts';
 import type { Settings, SlotStatus } from '../options.ts';
 import {
   continued,
@@ -18,11 +20,11 @@ import {
   readPublication,
   readSlot,
   readTables,
-  SERVER_VERSION,
   type Slot,
   type Table,
 } from './catalog.ts';
-import { type Connection, literal } from './connection.ts';
+import { Connection, literal } from './connection.ts';
+import { blockerOf, createSlot, FEWER_SUBTRANSACTIONS, processOf, SLOW_SLOT_MS, TOO_MANY_SUBTRANSACTIONS } from './slot-creation.ts';
 
 export type Batches<Result = void> = AsyncGenerator<SourceBatch<Position>, Result>;
 
@@ -34,9 +36,6 @@ export interface Session {
   /** How long a paused owner keeps the slot. */
   readonly timeoutMs: number;
 }
-
-export const BEGIN_SNAPSHOT = 'BEGIN READ ONLY ISOLATION LEVEL REPEATABLE READ';
-const SLOW_SLOT_MS = 10_000;
 
 /** Yields a position and waits for its commit, which also proves that this process still owns the source. */
 async function* commit({ db }: Session, position: Position): Batches {
@@ -73,10 +72,12 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
   const since = start.lsn === null ? '0/0' : walEnd;
   const positions = tables.map((table) => positionOf(session, table, findTable(kept, table), since));
   await db.run('COMMIT');
-  const created = slot === undefined ? await awaitSlot(session, settings.slot) : undefined;
-  for (const [index, table] of positions.entries())
-    if (table.name === settings.outboxTable && table.snapshot !== null && table.backlog === undefined)
-      positions[index] = { ...table, ...(created ?? (await awaitSlot(session))) };
+  const outbox = positions.findIndex(
+    ({ name, snapshot, backlog }) => name === settings.outboxTable && snapshot !== null && backlog === undefined,
+  );
+  const created = slot === undefined ? await awaitSlot(session, settings.slot, outbox >= 0) : undefined;
+  if (outbox >= 0)
+    positions[outbox] = { ...positions[outbox]!, ...(created ?? (await awaitSlot(session, undefined, true))) };
   const position = { ...start, lsn: start.lsn ?? slot?.confirmedLsn ?? created!.since, tables: positions };
   yield* commit(session, position);
   return { position, tables };
@@ -159,28 +160,37 @@ async function publish({ db, settings }: Session, listed: readonly Table[], isNe
   return tables;
 }
 
-/** Creates a slot, however long that takes. */
-async function awaitSlot({ db, context }: Session, name?: string): Promise<{ since: string; backlog: string }> {
-  const { silenceMs } = db;
-  await db.run(`SET lock_timeout = 0`);
+/** Creates a slot, however long that takes. Only the backlog of an outbox table needs its snapshot. */
+async function awaitSlot(
+  session: Session,
+  name: string | undefined,
+  hasBacklog: boolean,
+): Promise<Pick<TablePosition, 'since' | 'backlog'>> {
+  const { db } = session;
+  const [{ silenceMs }, ended] = [db, new AbortController()];
+  warnOfBlockers(session, await processOf(db), ended.signal).catch(() => {}); // The slot does not depend on it.
   db.silenceMs = Number.POSITIVE_INFINITY;
-  const timer = setTimeout(
-    () => context.warn('The source cannot start until the open write transactions have ended.'),
-    SLOW_SLOT_MS,
-  );
-  const since = await beginAtSlot(db, name).finally(() => clearTimeout(timer));
-  db.silenceMs = silenceMs;
-  const [backlog] = (await db.run('SELECT pg_current_snapshot(); COMMIT'))[0]!;
-  return { since, backlog: backlog! };
+  try {
+    const since = await createSlot(db, name, hasBacklog);
+    if (!hasBacklog) return { since };
+    return { since, backlog: (await db.run('SELECT pg_current_snapshot(); COMMIT'))[0]![0]! };
+  } catch (error) {
+    const { cause } = error as Error;
+    if (codeOf(cause) !== TOO_MANY_SUBTRANSACTIONS) throw error;
+    throw new RetriableError(`The snapshot of the outbox table waits for ${FEWER_SUBTRANSACTIONS}.`, { cause });
+  } finally {
+    ended.abort();
+    db.silenceMs = silenceMs;
+  }
 }
 
-/** Begins a transaction that sees exactly the commits before the returned LSN. Only a slot with a name is kept. */
-export async function beginAtSlot(db: Connection, name?: string): Promise<string> {
-  const [pid, version] = (await db.run(`SELECT pg_backend_pid(), ${SERVER_VERSION}`))[0]!;
-  const slot = name === undefined ? `moldau_snapshot_${pid} TEMPORARY` : `"${name}"`;
-  const options = name !== undefined && Number(version) >= 170_000 ? `(SNAPSHOT 'use', FAILOVER)` : 'USE_SNAPSHOT';
-  await db.run(BEGIN_SNAPSHOT);
-  const [created, lsn] = (await db.run(`CREATE_REPLICATION_SLOT ${slot} LOGICAL pgoutput ${options}`))[0]!;
-  if (name === undefined) await db.run(`DROP_REPLICATION_SLOT ${created}`);
-  return lsn!;
+async function warnOfBlockers({ settings, context }: Session, pid: number, signal: AbortSignal): Promise<never> {
+  await sleep(SLOW_SLOT_MS, undefined, { signal });
+  context.warn('The source cannot start until the open write transactions have ended.');
+  const db = await Connection.open(settings.connection, signal, false);
+  for (let reported: string | undefined; ; await sleep(SLOW_SLOT_MS, undefined, { signal })) {
+    const blocker = await blockerOf(db, pid);
+    if (blocker !== undefined && blocker !== reported) context.warn(`The source waits for ${blocker}.`);
+    reported = blocker;
+  }
 }

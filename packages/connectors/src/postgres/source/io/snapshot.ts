@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isPromise } from '@moldau/client/internal';
 import { codeOf, quoteName } from '../../sql.ts';
 import { BatchRecords } from '../batch-records.ts';
@@ -6,14 +7,17 @@ import { continued, findTable, parseLsn, type TablePosition } from '../position.
 import { readTables, type Table } from './catalog.ts';
 import type { ChangeStream, OpenRound } from './change-stream.ts';
 import { Connection, literal, type TextRow } from './connection.ts';
-import { type Batches, BEGIN_SNAPSHOT, beginAtSlot, type Session } from './set-up.ts';
+import type { Batches, Session } from './set-up.ts';
+import { BEGIN_SNAPSHOT, blockerOf, createSlot, detectClosedClient, FEWER_SUBTRANSACTIONS, processOf, SLOW_SLOT_MS, TOO_MANY_SUBTRANSACTIONS } from './slot-creation.ts';
 
 /** The stream's next inspection ends the round, up to five seconds later. */
 const ROUND_MS = 55_000;
 const RETRY_MS = 10_000;
+const POLL_MS = 200;
 /** What postpones a round, by SQLSTATE. */
 const OBSTACLES: Readonly<Record<string, string>> = {
   '55P03': 'an open write transaction or a lock',
+  [TOO_MANY_SUBTRANSACTIONS]: FEWER_SUBTRANSACTIONS,
   '53300': 'a free WAL sender (max_wal_senders)',
   '53400': 'a free replication slot (max_replication_slots)',
 };
@@ -36,9 +40,10 @@ export async function* snapshot(session: Session, stream: ChangeStream, tables: 
     let db: Connection | undefined;
     try {
       db = await Connection.open(session.settings.connection, session.db.closed);
-      const lsn = parseLsn(outbox?.since ?? (await beginAtSlot(db)));
-      if (outbox === undefined) yield* stream.read({ lsn });
-      else await db.run(BEGIN_SNAPSHOT);
+      const pid = await processOf(db);
+      const lsn = outbox === undefined ? yield* beginAtSlot(session, stream, db, pid) : parseLsn(outbox.since);
+      if (outbox !== undefined) await db.run(`SET lock_timeout = '10s'; ${BEGIN_SNAPSHOT}`);
+      else await db.run(`SET lock_timeout = '10s'`);
       stream.round = await openRound(db, stream);
       const round = { session, stream, db, lsn };
       for (const position of outbox === undefined ? pending : [outbox])
@@ -48,7 +53,7 @@ export async function* snapshot(session: Session, stream: ChangeStream, tables: 
       const obstacle = OBSTACLES[codeOf((error as Error).cause ?? error)];
       // An error of `onInvalid` may have such a code too, but it leaves the connection open.
       if (obstacle === undefined || outbox !== undefined || db?.closed.aborted === false) throw error;
-      session.context.warn(`The snapshot waits for ${obstacle}. The source emits changes meanwhile.`);
+      warnOfWait(session, obstacle);
       yield* stream.read({ ms: RETRY_MS });
     } finally {
       stream.round = undefined;
@@ -58,6 +63,36 @@ export async function* snapshot(session: Session, stream: ChangeStream, tables: 
 }
 
 class RoundEnded extends Error {}
+
+/** Begins the transaction of a round, and emits exactly the changes that it sees. They flow while its slot waits. */
+async function* beginAtSlot(session: Session, stream: ChangeStream, db: Connection, pid: number): Batches<bigint> {
+  const [{ silenceMs }, began] = [db, performance.now()];
+  const creation = createSlot(db, undefined, true);
+  const ended = Promise.allSettled([creation]);
+  let reported: string | undefined;
+  while (!(await Promise.race([ended, sleep(POLL_MS)]))) {
+    const [flushed] = (await session.db.run('SELECT pg_current_wal_flush_lsn()'))[0]!;
+    // A slot that still waits for a transaction begins behind the LSN that was read before.
+    const blocker = await blockerOf(session.db, pid);
+    if (blocker === undefined) continue;
+    const waitedMs = performance.now() - began;
+    db.silenceMs = waitedMs + silenceMs;
+    if (waitedMs >= SLOW_SLOT_MS && blocker !== reported) {
+      warnOfWait(session, blocker);
+      reported = blocker;
+    }
+    yield* stream.read({ lsn: parseLsn(flushed!), ms: SLOW_SLOT_MS });
+  }
+  db.silenceMs = silenceMs;
+  const lsn = parseLsn(await creation);
+  if (stream.hasEmittedSince(lsn)) throw new RoundEnded();
+  yield* stream.read({ lsn });
+  return lsn;
+}
+
+function warnOfWait({ context }: Session, obstacle: string): void {
+  context.warn(`The snapshot waits for ${obstacle}. The source emits changes meanwhile.`);
+}
 
 /** A round is overdue only when it has emitted rows, or a query that is slow to begin would never return any. */
 async function openRound(db: Connection, stream: ChangeStream): Promise<OpenRound> {
