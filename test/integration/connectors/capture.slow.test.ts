@@ -90,6 +90,7 @@ describe.skipIf(!(await hasPostgres())).concurrent('change capture', () => {
       ['price', 'numeric', '12.340'],
       ['nan', 'float8', 'NaN'],
       ['sum', 'float8', '0.30000000000000004', 0.1 + 0.2],
+      ['zero', 'float8', '-0', -0],
       ['flag', 'bool', 'no', false],
       ['day', 'date', '2026-01-02'],
       ['never', 'timestamp', 'infinity'],
@@ -121,6 +122,17 @@ describe.skipIf(!(await hasPostgres())).concurrent('change capture', () => {
     const expected = columns.map(([name, , input, output = input]) => [name, output]);
     expect(rows.map((row) => Object.entries(row as object))).toEqual([expected, expected]);
     expect(shop.warnings.join()).toContain('generated columns: twice');
+  });
+
+  test('keeps a negative zero for a typed topic, but not in the key, where it equals zero', async () => {
+    await using shop = await Capture.create(
+      servers,
+      `create table items (id float8 primary key, v real); insert into items values ('-0', '-0')`,
+    );
+    const value = nullable(change(z.object({ id: z.number(), v: z.number() })));
+    await shop.start({ tables: { items: topic(shop.name, { key: json(), value }) } });
+    const [record] = await shop.records();
+    expect([record!.key, record!.value!.after]).toEqual([{ id: 0 }, { id: -0, v: -0 }]);
   });
 
   test('captures partitions as their table, and warns of a truncated one', async () => {

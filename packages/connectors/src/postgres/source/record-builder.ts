@@ -237,7 +237,17 @@ function rowOf({ columns }: Relation, tuple: Tuple | undefined): Row | null {
   tuple.forEach((text, index) => {
     if (text !== undefined) setColumn(row, columns[index]!.name, text && jsonValue(text, columns[index]!.type));
   });
+  if (tuple.includes('-0') && !Object.hasOwn(row, 'toJSON'))
+    Object.defineProperty(row, 'toJSON', { value: withNegativeZeros });
   return row;
+}
+
+/** `JSON.stringify` writes -0 as 0. A key keeps that form, because both are equal in SQL. */
+function withNegativeZeros(this: Row): Row {
+  const negativeZero = (JSON as JSON & { rawJSON(text: string): unknown }).rawJSON('-0');
+  return Object.fromEntries(
+    Object.entries(this).map(([name, value]) => [name, Object.is(value, -0) ? negativeZero : value]),
+  );
 }
 
 function setColumn(row: Row, name: string, value: unknown): void {
