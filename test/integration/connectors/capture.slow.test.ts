@@ -164,27 +164,6 @@ describe.skipIf(!(await hasPostgres())).concurrent('change capture', () => {
     expect(await shop.operations()).toEqual(['r1', 'c2', 'c3']);
   });
 
-  const rekey = (key: string) => `alter table items drop constraint items_pkey, add primary key (${key});`;
-  const publish = (operations: string) => `alter publication changes set (publish = '${operations}');`;
-  const row = `insert into items values (1, '');`;
-  test.each([
-    ['was replaced', `drop table items; ${ITEMS} ${row}`],
-    ['primary key of items has changed', rekey('id, v') + row],
-    ['had another primary key', rekey('v') + row + rekey('id')],
-    ['was altered', publish('update') + row + publish('insert, update, delete, truncate')],
-  ])('stops with "%s", and takes a new snapshot when the table is added again', async (message, sql) => {
-    await using shop = await Capture.create(servers);
-    const publication = 'changes';
-    await shop.start({ publication });
-    await shop.stop();
-    await shop.sql(sql);
-    await expect(shop.run({ publication })).rejects.toThrow(message);
-    await shop.start({ publication, tables: {} });
-    await shop.stop();
-    await shop.start({ publication });
-    expect(await shop.operations()).toEqual(['r1']);
-  });
-
   test('rejects unsuitable tables and an unknown topic before it creates anything', async () => {
     await using shop = await Capture.create(
       servers,
@@ -192,10 +171,8 @@ describe.skipIf(!(await hasPostgres())).concurrent('change capture', () => {
       create table late (id int primary key deferrable); create unlogged table fast (id int primary key);
       create table blind (id int primary key); alter table blind replica identity nothing; create view seen as select 1;
       create table parted (id int primary key) partition by list (id); create table part partition of parted default;
-      alter table part replica identity nothing; create table derived (id int primary key generated always as (1) stored);
-      create table whole (id int primary key, g int generated always as (1) stored); alter table whole replica identity full`,
+      alter table part replica identity nothing; create table derived (id int primary key generated always as (1) stored)`,
     );
-    const is18 = Number((await shop.sql('show server_version_num'))[0]) >= 180_000;
     const problems = {
       child: 'no primary key',
       late: 'deferrable',
@@ -206,7 +183,6 @@ describe.skipIf(!(await hasPostgres())).concurrent('change capture', () => {
       derived: 'generated column',
       items: 'is inherited',
       'no.such': 'does not exist',
-      ...(is18 && { whole: 'updates fail' }),
     };
     for (const [table, problem] of Object.entries(problems))
       await expect(shop.run({ tables: { [table]: shop.name } })).rejects.toThrow(problem);

@@ -11,7 +11,11 @@ export interface Position {
   /** The changes of that transaction that have been read, before any filter. */
   readonly count: number;
   readonly tables: readonly TablePosition[];
+  /** The topics that tables have left, oldest first. They still have records with those keys. */
+  readonly formerTopics?: readonly FormerTopic[] | undefined;
 }
+
+type FormerTopic = Pick<TablePosition, 'name' | 'oid' | 'topic' | 'keyDefinition'>;
 
 /** What must stay the same for a table's changes to be complete. */
 export interface TableIdentity {
@@ -37,9 +41,17 @@ export interface TablePosition extends TableIdentity {
   readonly backlog?: string;
 }
 
-export const START_AGAIN =
-  'Call dropSource and start again. The new snapshot lacks the deletes and outbox messages in between.';
+export const NEW_TOPICS =
+  'The new snapshot lacks the deletes and outbox messages in between, so give the tables new topics, and empty their copies.';
+export const START_AGAIN = `Call dropSource and start again. ${NEW_TOPICS}`;
 export const ADD_AGAIN = 'Start the source once without the table, and then add it again for a new snapshot.';
+export const REBUILD =
+  'Start the source once without the table. Then empty its copies, and add it again with a new topic, because the old one keeps outdated rows.';
+
+/** Every commit stores them. */
+const FORMER_TOPICS_MAX = 100;
+/** The oids of `smallint` and `varchar`, with those of `integer` and `text`, whose values have the same JSON. */
+const WIDER_TYPES: Readonly<Record<string, string>> = { 21: '23', 1043: '25' };
 
 export function parseLsn(text: string): bigint {
   const [high, low] = text.split('/');
@@ -51,32 +63,69 @@ export function formatLsn(lsn: bigint): string {
 }
 
 /** A renamed table keeps its oid, and a table that is created again keeps its name. */
-export function findTable<Table extends TableIdentity>(
+export function findTable<Table extends Pick<TableIdentity, 'name' | 'oid'>>(
   tables: readonly Table[],
-  wanted: TableIdentity,
+  wanted: Pick<TableIdentity, 'name' | 'oid'>,
 ): Table | undefined {
   return tables.find(({ name }) => name === wanted.name) ?? tables.find(({ oid }) => oid === wanted.oid);
 }
 
 /** Returns the table's position under its current name. Throws if the stream may lack some of its changes. */
 export function continued(stored: TablePosition, now: TableIdentity, warn: (message: string) => void): TablePosition {
-  const { name, files } = now;
-  if (stored.oid !== now.oid) throw new Error(`The table ${name} was replaced by another of that name. ${ADD_AGAIN}`);
-  if (stored.keyDefinition !== now.keyDefinition)
-    throw new Error(`The primary key of ${name} has changed. ${ADD_AGAIN}`);
+  const { name, files, keyDefinition } = now;
+  const remedy = stored.topic === undefined ? ADD_AGAIN : REBUILD;
+  if (stored.membership.split(' ')[0] !== now.membership.split(' ')[0])
+    throw new Error(`The publication of ${name} was dropped and created again. ${START_AGAIN}`);
+  if (stored.oid !== now.oid) throw new Error(`The table ${name} was replaced by another of that name. ${remedy}`);
+  // An unfinished snapshot continues behind its last key, so it also needs the same order.
+  if (!isSameKey(stored.keyDefinition, keyDefinition, stored.snapshot !== null))
+    throw new Error(`The primary key of ${name} has changed. ${remedy}`);
   if (stored.membership !== now.membership)
-    throw new Error(`The publication of ${name} was altered, so changes may be missing. ${ADD_AGAIN}`);
-  if (stored.files === files) return { ...stored, name };
+    throw new Error(`The publication of ${name} was altered, so changes may be missing. ${remedy}`);
+  if (stored.files === files) return { ...stored, name, keyDefinition };
   // A rewrite renews the xmin by which the snapshot recognizes those rows.
   if (stored.backlog !== undefined && stored.snapshot !== null)
     throw new Error(
       `The outbox table ${name} was rewritten, or its partitions changed, before its existing rows were read. ${ADD_AGAIN} That repeats delivered rows, and loses unread ones that are already deleted.`,
     );
-  const remedy = stored.topic === undefined ? '' : ` If rows have changed: ${ADD_AGAIN}`;
+  const repair = stored.topic === undefined ? '' : ` If rows have changed: ${REBUILD}`;
   warn(
-    `The table ${name} was rewritten, or its partitions have changed. PostgreSQL reports no rows for such commands, nor while a table is unlogged or detached.${remedy}`,
+    `The table ${name} was rewritten, or its partitions have changed. PostgreSQL reports no rows for such commands, nor while a table is unlogged or detached.${repair}`,
   );
-  return { ...stored, name, files };
+  return { ...stored, name, keyDefinition, files };
+}
+
+/** Whether two definitions give each row's key the same bytes. */
+function isSameKey(one: string, other: string, needsSameOrder: boolean): boolean {
+  const normalize = (definition: string) =>
+    definition.replace(
+      / (\d+) (\d+)(?=,|$)/g,
+      (_, type, collation) => ` ${WIDER_TYPES[type] ?? type} ${needsSameOrder ? collation : ''}`,
+    );
+  return normalize(one) === normalize(other);
+}
+
+/**
+ * Returns the topics that tables have left. Throws if a table returns to one with another key, because no
+ * tombstone or compaction would remove its old records.
+ */
+export function formerTopicsOf(start: Position, listed: readonly FormerTopic[]): Pick<Position, 'formerTopics'> {
+  const writerOf = (former: FormerTopic) =>
+    findTable(
+      listed.filter(({ topic }) => topic === former.topic),
+      former,
+    );
+  for (const former of start.formerTopics ?? []) {
+    const table = writerOf(former);
+    if (table !== undefined && !isSameKey(former.keyDefinition, table.keyDefinition, false))
+      throw new Error(
+        `The topic ${table.topic} has records of ${table.name} with another key, which no later record replaces. Empty the table's copies, and give it a new topic with another name.`,
+      );
+  }
+  const left = [...(start.formerTopics ?? []), ...start.tables]
+    .filter((former) => former.topic !== undefined && writerOf(former) === undefined)
+    .map(({ name, oid, topic, keyDefinition }) => ({ name, oid, topic, keyDefinition }));
+  return { formerTopics: left.length > 0 ? left.slice(-FORMER_TOPICS_MAX) : undefined };
 }
 
 export function originOf(system: string, database: string, { slot, publication }: Settings): string {

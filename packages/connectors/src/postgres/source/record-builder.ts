@@ -7,7 +7,7 @@ import type { ChangeSource } from './change.ts';
 import type { Settings } from './options.ts';
 import { OUTBOX_COLUMNS, OUTBOX_PREFIX, parseOutboxMessage } from './outbox.ts';
 import type { Relation, RowChange, StreamChange, Transaction, Tuple } from './pgoutput.ts';
-import { ADD_AGAIN, formatLsn } from './position.ts';
+import { ADD_AGAIN, formatLsn, REBUILD } from './position.ts';
 
 export interface Route {
   readonly name: string;
@@ -65,7 +65,7 @@ export class RecordBuilder {
         .find((route) => route?.topic !== undefined);
       if (route === undefined || this.#settings.truncate === 'ignore') return [];
       throw new Error(
-        `The table ${route.name} was truncated at LSN ${formatLsn(change.lsn)}, but its topic still has the rows. Set truncate: 'ignore' to continue.`,
+        `The table ${route.name} was truncated at LSN ${formatLsn(change.lsn)}, but its topic still has the rows. Set truncate: 'ignore' to continue with them. To remove them: ${REBUILD}`,
       );
     }
     const route = this.#route(change.relation.oid, transaction!);
@@ -210,7 +210,7 @@ function checkKey(route: Route, { relation: { identity, columns }, lsn }: RowCha
 
 function keyChanged({ name }: Route, lsn: bigint): Error {
   return new Error(
-    `The table ${name} had another primary key or replica identity at LSN ${formatLsn(lsn)}. ${ADD_AGAIN}`,
+    `The table ${name} had another primary key or replica identity at LSN ${formatLsn(lsn)}. ${REBUILD}`,
   );
 }
 

@@ -1,6 +1,7 @@
 import type { Source, SourceContext } from '../../../contract.ts';
+import { codeOf } from '../../sql.ts';
 import { checkSourceOptions, type PostgresSourceOptions, settingsOf } from '../options.ts';
-import { findTable, type Position, parseLsn } from '../position.ts';
+import { findTable, type Position, parseLsn, START_AGAIN } from '../position.ts';
 import { RecordBuilder, type Route } from '../record-builder.ts';
 import { checkDatabase } from './catalog.ts';
 import { ChangeStream } from './change-stream.ts';
@@ -51,6 +52,10 @@ async function* read(context: SourceContext<Position>, options: PostgresSourceOp
         context.warn(`The records of ${name} lack its generated columns: ${generated.join(', ')}.`);
     if (settings.snapshot !== false) yield* snapshot(session, stream, tables);
     yield* stream.read({});
+  } catch (cause) {
+    // Before version 18, PostgreSQL cannot decode a change from a time at which the publication did not exist.
+    if (codeOf(cause) !== '42704' || Object(cause).routine !== 'get_publication_oid') throw cause;
+    throw new Error(`The publication ${settings.publication} was dropped before an unread change. ${START_AGAIN}`, { cause });
   } finally {
     db.close();
   }

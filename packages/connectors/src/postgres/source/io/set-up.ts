@@ -7,6 +7,8 @@ import type { Settings, SlotStatus } from '../options.ts';
 import {
   continued,
   findTable,
+  formerTopicsOf,
+  NEW_TOPICS,
   originOf,
   type Position,
   parseLsn,
@@ -64,7 +66,8 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
   if (slot?.pid) throw new RetriableError(`Another connection still uses the replication slot ${settings.slot}.`);
   const listed = await readTables(db, settings);
   const kept = start.tables.filter((table) => findTable(listed, table) !== undefined);
-  yield* commit(session, { ...start, tables: kept });
+  const formerTopics = formerTopicsOf(start, listed.map((table) => ({ ...table, topic: topicOf(settings, table) })));
+  yield* commit(session, { ...start, tables: kept, ...formerTopics });
   for (const table of start.tables)
     if (!kept.includes(table)) context.warn(`The source no longer captures ${table.name}.`);
   if (start.lsn !== null) checkSlot(settings, slot, start.lsn);
@@ -78,9 +81,14 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
   const created = slot === undefined ? await awaitSlot(session, settings.slot, outbox >= 0) : undefined;
   if (outbox >= 0)
     positions[outbox] = { ...positions[outbox]!, ...(created ?? (await awaitSlot(session, undefined, true))) };
-  const position = { ...start, lsn: start.lsn ?? slot?.confirmedLsn ?? created!.since, tables: positions };
+  const lsn = start.lsn ?? slot?.confirmedLsn ?? created!.since;
+  const position = { ...start, lsn, tables: positions, ...formerTopics };
   yield* commit(session, position);
   return { position, tables };
+}
+
+function topicOf({ outboxTable, tables }: Settings, { name }: Table): string | undefined {
+  return name === outboxTable ? undefined : nameOf(tables![name]!);
 }
 
 /** A table that is new to the source, or that has another topic now, needs a snapshot. */
@@ -91,7 +99,7 @@ function positionOf(
   since: string,
 ): TablePosition {
   const { name, oid, keyDefinition, membership, files } = table;
-  const topic = name === settings.outboxTable ? undefined : nameOf(settings.tables![name]!);
+  const topic = topicOf(settings, table);
   const snapshot = settings.snapshot === false ? null : { rows: 0, lastKey: null };
   const fresh = { name, oid, keyDefinition, membership, files, topic, snapshot, since };
   const known = stored === undefined ? fresh : continued(stored, table, context.warn);
@@ -111,7 +119,7 @@ async function identify({ db, settings, context }: Session): Promise<{ start: Po
     throw new Error(`The source's position has the unknown version ${stored.version}. Upgrade Moldau.`);
   if (stored.origin !== origin)
     throw new Error(
-      `The source's position belongs to ${stored.origin}, but it is connected to ${origin}. If that is intended, call dropSource with the former options, or resetSource if that server is gone. The new snapshot lacks the deletes and outbox messages in between.`,
+      `The source's position belongs to ${stored.origin}, but it is connected to ${origin}. If that is intended, call dropSource with the former options, or resetSource if that server is gone. ${NEW_TOPICS}`,
     );
   let end = timeline === stored.timeline ? walEnd : undefined;
   if (timeline > stored.timeline) {
