@@ -228,8 +228,8 @@ const SNAPSHOT_RULES: readonly Rule[] = [
   ['row_security_active(c.oid)', 'hides rows from a snapshot. Run ALTER ROLE with BYPASSRLS.'],
 ];
 
-/** Throws if a table cannot be captured. */
-export async function readTables(db: Connection, settings: Settings): Promise<Table[]> {
+/** Reads the listed tables, or only the one with this oid. Throws if a table cannot be captured. */
+export async function readTables(db: Connection, settings: Settings, oid?: number): Promise<Table[]> {
   const listed = tableNames(settings).map((name) => {
     const { schema, table } = parseTableName(name);
     return `(${literal(name)}, to_regclass(${literal((schema ? `${quoteName(schema)}.` : '') + quoteName(table))})::oid)`;
@@ -265,7 +265,8 @@ export async function readTables(db: Connection, settings: Settings): Promise<Ta
       WHERE indrelid = c.oid AND indisprimary AND attrelid = c.oid AND attnum = indkey[i] AND o.oid = indclass[i]) k,
     LATERAL (SELECT array_agg(attname) FILTER (WHERE attgenerated = '') AS names,
         array_agg(attname) FILTER (WHERE attgenerated <> '') AS generated
-      FROM pg_attribute WHERE attrelid = c.oid AND NOT attisdropped) a`);
+      FROM pg_attribute WHERE attrelid = c.oid AND NOT attisdropped) a
+    WHERE ${oid === undefined ? 'true' : `c.oid = ${oid}`}`);
   const problems = tables.flatMap(({ name, problem }) => (problem === null ? [] : `The table ${name} ${problem}`));
   if (problems.length > 0) throw new Error(problems.join(' '));
   return tables;

@@ -12,19 +12,9 @@ import { type Batches, checkSlot, type Session } from './set-up.ts';
 const STATUS_MS = 1000;
 const INSPECTION_MS = 5000;
 
-/** A round of a snapshot, which holds locks and old row versions until it ends. */
-export interface OpenRound {
-  /** The server's process that reads the rows. */
-  readonly pid: number;
-  isOverdue(): boolean;
-  end(): void;
-}
-
 /** Reads the slot, keeps the position, and confirms what has been committed (CN2). */
 export class ChangeStream {
   tables: Position['tables'];
-  /** The inspection ends it, because its reader is suspended for as long as the cluster takes no commit. */
-  round: OpenRound | undefined;
   readonly builder: RecordBuilder;
   readonly #session: Session;
   readonly #connection: Connection;
@@ -155,8 +145,6 @@ export class ChangeStream {
     const tables = await readTables(db, settings);
     checkPublication(settings, await readPublication(db, settings), tables);
     this.tables = this.tables.map((table) => continued(table, findTable(tables, table)!, context.warn));
-    const { round } = this;
-    if (round !== undefined && (round.isOverdue() || (await blocksOthers(db, round)))) round.end();
     const slot = await readSlot(db, settings);
     const status = checkSlot(settings, slot, formatLsn(this.#committedLsn));
     this.#standbyWaits = slot!.awaitsStandby && this.#inspectedLsn === this.#lsn ? this.#standbyWaits + 1 : 0;
@@ -164,9 +152,4 @@ export class ChangeStream {
     if (this.#standbyWaits === 2) context.warn('The source waits for a standby in synchronized_standby_slots.');
     Promise.resolve(settings.onSlot?.(status)).catch((error) => db.close(error));
   }
-}
-
-/** Whether a command such as ALTER TABLE waits for the round. The application's writes queue behind that command. */
-async function blocksOthers(db: Connection, { pid }: OpenRound): Promise<boolean> {
-  return (await db.run(`SELECT FROM pg_locks WHERE NOT granted AND ${pid} = ANY(pg_blocking_pids(pid))`)).length > 0;
 }

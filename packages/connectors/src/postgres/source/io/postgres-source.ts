@@ -50,7 +50,7 @@ async function* read(context: SourceContext<Position>, options: PostgresSourceOp
     for (const { name, generated } of tables)
       if (generated.length > 0)
         context.warn(`The records of ${name} lack its generated columns: ${generated.join(', ')}.`);
-    if (settings.snapshot !== false) yield* snapshot(session, stream, tables);
+    if (settings.snapshot !== false) yield* snapshot(session, stream);
     yield* stream.read({});
   } catch (cause) {
     // Before version 18, PostgreSQL cannot decode a change from a time at which the publication did not exist.

@@ -56,8 +56,7 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
   const { db, settings, context } = session;
   const { start, walEnd } = await identify(session);
   // A former owner cannot commit below. If it pauses after that commit, its successor waits for this lock.
-  await db.run(`BEGIN; SET LOCAL idle_in_transaction_session_timeout = ${session.timeoutMs};
-    SELECT pg_advisory_xact_lock(hashtextextended('moldau ${settings.publication}', 0))`);
+  await db.run(`${begin(session)}; SELECT pg_advisory_lock(hashtextextended('moldau ${settings.publication}', 0))`);
   const slot = await readSlot(db, settings);
   if (slot !== undefined && context.position === undefined)
     throw new Error(
@@ -74,7 +73,7 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
   const tables = await publish(session, listed, start.lsn === null && slot === undefined);
   const since = start.lsn === null ? '0/0' : walEnd;
   const positions = tables.map((table) => positionOf(session, table, findTable(kept, table), since));
-  await db.run('COMMIT');
+  await db.run('COMMIT; SELECT pg_advisory_unlock_all()');
   const outbox = positions.findIndex(
     ({ name, snapshot, backlog }) => name === settings.outboxTable && snapshot !== null && backlog === undefined,
   );
@@ -85,6 +84,11 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
   const position = { ...start, lsn, tables: positions, ...formerTopics };
   yield* commit(session, position);
   return { position, tables };
+}
+
+/** The server ends the connection of a process that pauses in this transaction. */
+function begin({ timeoutMs }: Session): string {
+  return `BEGIN; SET LOCAL idle_in_transaction_session_timeout = ${timeoutMs}`;
 }
 
 function topicOf({ outboxTable, tables }: Settings, { name }: Table): string | undefined {
@@ -147,7 +151,8 @@ export function checkSlot(settings: Settings, slot: Slot | undefined, lsn: strin
   return { slot: settings.slot, confirmedLsn, retainedBytes };
 }
 
-async function publish({ db, settings }: Session, listed: readonly Table[], isNew: boolean): Promise<Table[]> {
+async function publish(session: Session, listed: readonly Table[], isNew: boolean): Promise<Table[]> {
+  const { db, settings } = session;
   const publication = `PUBLICATION "${settings.publication}"`;
   const found = await readPublication(db, settings);
   if (found === undefined) {
@@ -157,12 +162,17 @@ async function publish({ db, settings }: Session, listed: readonly Table[], isNe
   }
   const { isManaged = true, tables: members = [] } = found ?? {};
   const alter = async (verb: string, tables: typeof members, except: typeof members) => {
-    const names = tables.filter(({ oid }) => !except.some((table) => table.oid === oid)).map(({ sql }) => sql);
-    if (isManaged && names.length > 0) await db.run(`ALTER ${publication} ${verb} TABLE ${names}`);
+    for (const { oid, sql } of isManaged ? tables : []) {
+      if (except.some((table) => table.oid === oid)) continue;
+      await db.run(`ALTER ${publication} ${verb} TABLE ${sql}`);
+      // An added table is locked now, so it cannot lose its primary key between this check and the commit.
+      if (verb === 'ADD') await readTables(db, settings, oid);
+      // Waiting for the next table while this one is locked could end a migration with a deadlock.
+      await db.run(`COMMIT; ${begin(session)}`);
+    }
   };
   await alter('DROP', members, listed);
   await alter('ADD', listed, members);
-  // The added tables are locked now, so none can lose its primary key between this check and the commit.
   const tables = await readTables(db, settings);
   checkPublication(settings, await readPublication(db, settings), tables);
   return tables;

@@ -5,18 +5,17 @@ import { BatchRecords } from '../batch-records.ts';
 import { type Relation, TYPE_NAMES } from '../pgoutput.ts';
 import { continued, findTable, parseLsn, type TablePosition } from '../position.ts';
 import { readTables, type Table } from './catalog.ts';
-import type { ChangeStream, OpenRound } from './change-stream.ts';
+import type { ChangeStream } from './change-stream.ts';
 import { Connection, literal, type TextRow } from './connection.ts';
 import type { Batches, Session } from './set-up.ts';
 import { BEGIN_SNAPSHOT, blockerOf, createSlot, detectClosedClient, FEWER_SUBTRANSACTIONS, processOf, SLOW_SLOT_MS, TOO_MANY_SUBTRANSACTIONS } from './slot-creation.ts';
 
-/** The stream's next inspection ends the round, up to five seconds later. */
-const ROUND_MS = 55_000;
+const ROUND_MS = 60_000;
 const RETRY_MS = 10_000;
 const POLL_MS = 200;
+const LOCK_NOT_AVAILABLE = '55P03';
 /** What postpones a round, by SQLSTATE. */
 const OBSTACLES: Readonly<Record<string, string>> = {
-  '55P03': 'an open write transaction or a lock',
   [TOO_MANY_SUBTRANSACTIONS]: FEWER_SUBTRANSACTIONS,
   '53300': 'a free WAL sender (max_wal_senders)',
   '53400': 'a free replication slot (max_replication_slots)',
@@ -30,7 +29,7 @@ interface Round {
 }
 
 /** Reads the existing rows in rounds. Each round emits its rows at the point of the stream where they were current (CN3). */
-export async function* snapshot(session: Session, stream: ChangeStream, tables: readonly Table[]): Batches {
+export async function* snapshot(session: Session, stream: ChangeStream): Batches {
   for (;;) {
     const pending = stream.tables.filter(({ snapshot }) => snapshot !== null);
     if (pending.length === 0) return;
@@ -42,21 +41,26 @@ export async function* snapshot(session: Session, stream: ChangeStream, tables: 
       db = await Connection.open(session.settings.connection, session.db.closed);
       const pid = await processOf(db);
       const lsn = outbox === undefined ? yield* beginAtSlot(session, stream, db, pid) : parseLsn(outbox.since);
-      if (outbox !== undefined) await db.run(`SET lock_timeout = '10s'; ${BEGIN_SNAPSHOT}`);
-      else await db.run(`SET lock_timeout = '10s'`);
-      stream.round = await openRound(db, stream);
+      if (outbox !== undefined) await db.run(BEGIN_SNAPSHOT);
+      // A round that waited for a lock while it holds another could end a migration with a deadlock.
+      await db.run(`SET lock_timeout = 1; ${detectClosedClient(POLL_MS)}`);
       const round = { session, stream, db, lsn };
+      watchRound(round, pid).catch(() => {}); // It fails only when the round's connection has closed.
+      const tables = await readTables(db, session.settings);
       for (const position of outbox === undefined ? pending : [outbox])
         if (!(yield* readTable(round, findTable(tables, position)!, position))) break;
     } catch (error) {
       if (error instanceof RoundEnded) continue;
-      const obstacle = OBSTACLES[codeOf((error as Error).cause ?? error)];
       // An error of `onInvalid` may have such a code too, but it leaves the connection open.
-      if (obstacle === undefined || outbox !== undefined || db?.closed.aborted === false) throw error;
+      if (outbox !== undefined || db?.closed.aborted === false) throw error;
+      const code = codeOf((error as Error).cause ?? error);
+      // An exclusive lock needs a transaction id, so the next slot waits for its owner and names it.
+      if (code === LOCK_NOT_AVAILABLE) continue;
+      const obstacle = OBSTACLES[code];
+      if (obstacle === undefined) throw error;
       warnOfWait(session, obstacle);
       yield* stream.read({ ms: RETRY_MS });
     } finally {
-      stream.round = undefined;
       db?.close();
     }
   }
@@ -94,16 +98,19 @@ function warnOfWait({ context }: Session, obstacle: string): void {
   context.warn(`The snapshot waits for ${obstacle}. The source emits changes meanwhile.`);
 }
 
-/** A round is overdue only when it has emitted rows, or a query that is slow to begin would never return any. */
-async function openRound(db: Connection, stream: ChangeStream): Promise<OpenRound> {
-  const pid = Number((await db.run('SELECT pg_backend_pid()'))[0]![0]);
+/**
+ * Ends a round that is overdue, or that a command such as ALTER TABLE waits for. Its reader cannot do that, because it
+ * is suspended for as long as the cluster takes no commit.
+ */
+async function watchRound({ session, stream, db }: Round, pid: number): Promise<void> {
   const progress = () => JSON.stringify(stream.tables.map(({ snapshot }) => snapshot?.rows));
   const [before, deadline] = [progress(), performance.now() + ROUND_MS];
-  return {
-    pid,
-    isOverdue: () => performance.now() > deadline && progress() !== before,
-    end: () => db.close(new RoundEnded()),
-  };
+  // A round is overdue only when it has emitted rows, or a query that is slow to begin would never return any.
+  const isOverdue = () => performance.now() > deadline && progress() !== before;
+  const waiters = `SELECT FROM pg_locks WHERE NOT granted AND ${pid} = ANY(pg_blocking_pids(pid))`;
+  do await sleep(POLL_MS, undefined, { signal: db.closed });
+  while (!isOverdue() && (await session.db.run(waiters)).length === 0);
+  db.close(new RoundEnded());
 }
 
 /** Resolves to false if the table needs another round. */
@@ -157,12 +164,12 @@ async function* readTable({ session, stream, db, lsn }: Round, table: Table, sta
 }
 
 async function checkBacklog(
-  { settings, context }: Session,
+  { context }: Session,
   db: Connection,
   table: Table,
   start: TablePosition,
 ): Promise<void> {
-  continued(start, findTable(await readTables(db, settings), start)!, context.warn);
+  continued(start, table, context.warn);
   if (start.snapshot!.rows > 0 || /^(?:integer|bigint)$/.test(table.keyTypes[0]!)) return;
   if ((await db.run(`SELECT FROM ${table.sql} WHERE ${unread(table, start)} LIMIT 2`)).length > 1)
     context.warn(
@@ -173,7 +180,7 @@ async function checkBacklog(
 /** A table that was rewritten after the snapshot began looks empty. The catalog shows its old files, and the functions its new ones. */
 async function lockUnchanged(db: Connection, { sql, oid }: Table): Promise<boolean> {
   const table = `${literal(sql.replace(/^ONLY /, ''))}::regclass`;
-  const differences = await db.run(`LOCK ${sql} IN ACCESS SHARE MODE;
+  const differences = await db.run(`LOCK ${sql} IN ACCESS SHARE MODE NOWAIT;
     SELECT FROM (SELECT ${table} AS id UNION SELECT relid FROM pg_partition_tree(${table})) tree
       LEFT JOIN pg_class ON oid = id
     WHERE ${table}::oid <> ${oid} OR nullif(relfilenode, 0) IS DISTINCT FROM pg_relation_filenode(id)`);
