@@ -9,7 +9,7 @@
 // postgres/            Table names, quoting, and which errors of PostgreSQL are temporary: sql.ts.
 // postgres/source/     pgoutput.ts decodes the replication stream, and record-builder.ts turns changes into records,
 //                      with their keys and values. `sendOutbox`: outbox.ts. The codec `change`: change.ts. Options:
-//                      options.ts.
+//                      options.ts. Excluded and generated columns: columns.ts.
 // postgres/source/io/  Checks of the server, the tables and the slot: catalog.ts. Creating the slot and the
 //                      publication: set-up.ts. What a new slot waits for: slot-creation.ts.
 //                      Existing rows: snapshot.ts. Reading and confirming the slot:

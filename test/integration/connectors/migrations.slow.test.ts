@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { hasPostgres } from '../../kit/postgres/postgres.ts';
+import { hasPostgres, hasPostgresVersion } from '../../kit/postgres/postgres.ts';
 import { Capture, ITEMS, insert, type OpenTransaction, sharedServers, TOASTED } from './capture-fixture.ts';
 
 const SECOND = 'create table second (like items including all); insert into second values (9);';
 const PARTED = `create table parted (id int primary key) partition by list (id);
   create table part partition of parted for values in (1); create table loose (id int primary key);`;
 const STORED = 'add twice int generated always as (id * 2) stored';
+const has18 = await hasPostgresVersion(18, 'published generated columns');
 
 /** The forms of ALTER TABLE after which the source continues. */
 const FORMS = [
@@ -106,5 +107,37 @@ describe.skipIf(!(await hasPostgres()))('migrations of captured tables', () => {
       await expect(shop.sql(`alter table items ${form}; delete from items`)).rejects.toThrow('replica identity');
     await shop.start({ tables: {} });
     await shop.sql('alter table items drop constraint items_pkey, set unlogged; delete from items');
+  });
+
+  test('a stored generated column lets updates succeed, and stays out of the records', async () => {
+    await using shop = await Capture.create(servers, `${ITEMS} ${insert(1)} alter table items replica identity full`);
+    await shop.start();
+    await shop.sql(`alter table items ${STORED}; update items set v = 'added'`);
+    await shop.caughtUp().then(() => shop.stop());
+    await shop.sql(`update items set v = 'unread'; alter table items drop twice`);
+    await shop.start();
+    await shop.sql(`alter table items ${STORED}; update items set v = 'again'`);
+    await shop.caughtUp();
+    await shop.sql('alter table items alter twice drop expression; update items set twice = 7');
+    const values = (await shop.records()).map(({ value }) => value!);
+    expect(values.map(({ after }) => after)).toEqual([
+      ...[null, 'added', 'unread', 'again'].map((v) => ({ id: 1, v })),
+      { id: 1, v: 'again', twice: 7 },
+    ]);
+    expect(values[2]!.before).toEqual({ id: 1, v: 'added' });
+  });
+
+  test.runIf(has18)('a generated column that cannot be published is rejected under REPLICA IDENTITY FULL', async () => {
+    await using shop = await Capture.create(
+      servers,
+      `${ITEMS} ${SECOND} alter table items ${STORED}, replica identity full; ${insert(1)}
+      alter table second ${STORED.replace('stored', 'virtual')}, replica identity full; create publication own for table items`,
+    );
+    await expect(shop.run({ tables: { second: shop.name } })).rejects.toThrow('REPLICA IDENTITY DEFAULT');
+    await expect(shop.run({ publication: 'own' })).rejects.toThrow('REPLICA IDENTITY DEFAULT');
+    await shop.sql('alter publication own set (publish_generated_columns = stored)');
+    await shop.start({ publication: 'own' });
+    await shop.sql('update items set v = null');
+    expect((await shop.records()).map(({ value }) => value!.after)).toEqual(Array(2).fill({ id: 1, v: null }));
   });
 });

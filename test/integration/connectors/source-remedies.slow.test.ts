@@ -91,6 +91,14 @@ describe.skipIf(!(await hasPostgres())).concurrent("the source's remedies", () =
     await expect(shop.start()).rejects.toThrow('with another key');
   });
 
+  test('no record with the new key reaches the old topic while the source runs', async () => {
+    await using shop = await afterStop('');
+    await shop.start();
+    await shop.sql(`alter table items alter id type bigint; ${WRITES}`);
+    await expect(shop.result).rejects.toThrow('has changed');
+    expect(await servers.cluster.records(shop.name)).toHaveLength(20);
+  });
+
   test.each([
     ['varchar(9)', 'text collate "C"'],
     ['smallint', 'integer'],
@@ -170,9 +178,14 @@ describe.skipIf(!(await hasPostgres())).concurrent("the source's remedies", () =
   test('a corrected schema or limit lets an invalid row through', async () => {
     await using shop = await afterStop(`insert into items values (30, null), (31, repeat('x', 1100000))`);
     const value = nullable(change(z.object({ v: z.string() })));
-    await expect(shop.run({ tables: { items: topic(shop.name, { key: json(), value }) } })).rejects.toThrow('{"id":30}');
+    await expect(shop.run({ tables: { items: topic(shop.name, { key: json(), value }) } })).rejects.toThrow(
+      '{"id":30}',
+    );
     await expect(shop.run()).rejects.toThrow('{"id":31}');
-    await servers.client.admin.alterConfigs({ type: 'topic', name: shop.name }, { set: { 'max.message.bytes': '2000000' } });
+    await servers.client.admin.alterConfigs(
+      { type: 'topic', name: shop.name },
+      { set: { 'max.message.bytes': '2000000' } },
+    );
     await shop.start();
     await expectEqualCopy(shop, shop.name);
   });

@@ -18,6 +18,8 @@ export interface SlotOptions {
 export interface PostgresSourceOptions extends SlotOptions {
   /** The topic of each table, by its name in SQL. A topic that is given by name receives plain JSON. */
   readonly tables?: Readonly<Record<string, string | Topic>> | undefined;
+  /** The columns that no record contains, by their table's name as in `tables`. Each must exist, and be outside the primary key. */
+  readonly excludeColumns?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The topics that outbox events may go to. */
   readonly outbox?: readonly (string | Topic)[] | undefined;
   /** A table whose inserts are events for the topics `outbox.event.AGGREGATETYPE`, which `outbox` must list. */
@@ -89,6 +91,7 @@ export function checkSourceOptions(options: PostgresSourceOptions): void {
     ...SLOT_OPTIONS,
     ...callbacks,
     tables: true,
+    excludeColumns: true,
     outbox: true,
     outboxTable: true,
     snapshot: true,
@@ -105,10 +108,28 @@ export function checkSourceOptions(options: PostgresSourceOptions): void {
   for (const to of Object.values(tables ?? {}))
     if (isTopic(to) && !to.value.isNullable)
       throw invalidConfig(`the topic ${to.name} rejects tombstones`, 'write value: nullable(change(schema))');
+  checkExcludeColumns(options);
   for (const name of Object.keys(callbacks) as (keyof typeof callbacks)[])
     if (options[name] !== undefined) checkFunction(options[name], `\`${name}\` of postgresSource()`);
   if (typeof snapshot !== 'boolean') throw invalidConfig(`snapshot=${snapshot}`, 'pass true or false');
   if (!['stop', 'ignore'].includes(truncate)) throw invalidConfig(`truncate=${truncate}`, "pass 'stop' or 'ignore'");
+}
+
+function checkExcludeColumns({ tables = {}, excludeColumns = {} }: PostgresSourceOptions): void {
+  const areNames = (list: unknown) => Array.isArray(list) && list.every((name) => typeof name === 'string');
+  const isObject =
+    typeof excludeColumns === 'object' && excludeColumns !== null && !(Symbol.iterator in excludeColumns);
+  if (!isObject || !Object.values(excludeColumns).every(areNames))
+    throw invalidConfig(
+      '`excludeColumns` does not map tables to lists of columns',
+      "write excludeColumns: { users: ['password_hash'] }",
+    );
+  for (const name of Object.keys(excludeColumns))
+    if (!Object.hasOwn(tables, name))
+      throw invalidConfig(
+        `\`excludeColumns\` names ${name}, which \`tables\` does not list`,
+        'write the same name in both',
+      );
 }
 
 export function settingsOf(name: string, options: PostgresSourceOptions): Settings {

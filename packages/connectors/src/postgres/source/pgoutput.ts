@@ -8,6 +8,7 @@ export interface Column {
   readonly name: string;
   /** The name of the type, or of a domain's base type, if its values are converted. */
   readonly type: string | undefined;
+  readonly typeOid: number;
   readonly isIdentity?: boolean;
 }
 
@@ -125,7 +126,7 @@ export class PgoutputDecoder {
     const [oid, schema, table, identity] = [this.#uint(4), this.#name(), this.#name(), this.#letter()];
     const columns = Array.from({ length: this.#uint(2) }, () => {
       const [flags, name, type] = [this.#uint(1), this.#name(), this.#uint(4), this.#skip(4)];
-      return { name, type: this.#types[type], isIdentity: flags === 1 };
+      return { name, type: this.#types[type], typeOid: type, isIdentity: flags === 1 };
     });
     this.#relations.set(oid, { oid, schema, table, identity, columns });
   }

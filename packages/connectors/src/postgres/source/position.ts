@@ -39,6 +39,19 @@ export interface TablePosition extends TableIdentity {
   readonly snapshot: { readonly rows: number; readonly lastKey: readonly string[] | null } | null;
   /** For an outbox table, the `pg_snapshot` at `since`. It separates the existing rows from those in the stream. */
   readonly backlog?: string;
+  /** The columns that the source removes from the changes. */
+  readonly omitted?: readonly OmittedColumn[] | undefined;
+}
+
+/** An excluded column, or a generated one that the stream contains. */
+export interface OmittedColumn {
+  /** As in `pg_attribute.attnum`. */
+  readonly number: number;
+  readonly name: string;
+  /** The column is omitted only because it is generated. */
+  readonly isGenerated?: true;
+  /** The column was renamed or dropped, so only the transactions that commit before this LSN have this name. */
+  readonly until?: string;
 }
 
 export const NEW_TOPICS =

@@ -4,6 +4,7 @@ import { namesOrigin } from '@moldau/core';
 import type { SourceContext } from '../../contract.ts';
 import { InvalidDataError } from '../../errors.ts';
 import type { ChangeSource } from './change.ts';
+import { ColumnFilter } from './columns.ts';
 import type { Settings } from './options.ts';
 import { OUTBOX_COLUMNS, OUTBOX_PREFIX, parseOutboxMessage } from './outbox.ts';
 import type { Relation, RowChange, StreamChange, Transaction, Tuple } from './pgoutput.ts';
@@ -27,6 +28,7 @@ const ERROR_LENGTH_MAX = 500;
 export class RecordBuilder {
   /** The oids of the tables whose snapshot has not ended. */
   readonly pendingSnapshots: Set<number> = new Set();
+  readonly columns: ColumnFilter;
   readonly #context: SourceContext<unknown>;
   readonly #settings: Settings;
   readonly #routes: ReadonlyMap<number, Route>;
@@ -35,6 +37,7 @@ export class RecordBuilder {
   readonly #warnings = new Set<string>();
 
   constructor(context: SourceContext<unknown>, settings: Settings, routes: ReadonlyMap<number, Route>) {
+    this.columns = new ColumnFilter((warning) => this.#ignore(warning));
     this.#context = context;
     this.#settings = settings;
     this.#routes = routes;
@@ -70,7 +73,8 @@ export class RecordBuilder {
     }
     const route = this.#route(change.relation.oid, transaction!);
     if (route === undefined) return [];
-    if (route.topic !== undefined) return this.#envelopes(route, change, transaction!, nowMs);
+    if (route.topic !== undefined)
+      return this.#envelopes(route, this.#captured(route, change, transaction!), transaction!, nowMs);
     if (change.op === 'u') return this.#ignore(`The source ignores updates of the outbox table ${route.name}.`);
     if (change.op === 'd') return [];
     const event = outboxEvent(route, change);
@@ -88,12 +92,22 @@ export class RecordBuilder {
     return [];
   }
 
+  /** Whether the catalog must be read again before this change is built. */
+  needsCatalog({ relation }: RowChange, transaction: Transaction): boolean {
+    return this.#route(relation.oid, transaction)?.topic !== undefined && this.columns.needsUpdate(relation);
+  }
+
+  /** Checks a change's key, and removes the omitted columns. A snapshot does not select them. */
+  #captured(route: Route, change: RowChange, { lsn }: Transaction): RowChange {
+    if (!this.#checked.has(change.relation)) {
+      checkKey(route, change);
+      this.#checked.add(change.relation);
+    }
+    return change.op === 'r' ? change : this.columns.apply(change, lsn);
+  }
+
   #envelopes(route: Route, change: RowChange, transaction: Transaction, nowMs: number): Encoded[] {
     const { relation, op, lsn } = change;
-    if (!this.#checked.has(relation)) {
-      checkKey(route, change);
-      this.#checked.add(relation);
-    }
     const source: ChangeSource = {
       connector: 'postgresql',
       name: this.#context.name,

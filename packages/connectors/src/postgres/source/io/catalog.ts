@@ -1,12 +1,12 @@
 // Reads and checks the server, the slot, the tables and the publication. Nothing here changes the database.
 import { RetriableError } from '../../../errors.ts';
 import { codeOf, parseTableName, quoteName } from '../../sql.ts';
+import { checkExcluded, type TableColumns } from '../columns.ts';
 import { MARK_PREFIX, type Settings, type SlotStatus } from '../options.ts';
 import { OUTBOX_COLUMNS } from '../outbox.ts';
-import type { TableIdentity } from '../position.ts';
 import { Connection, literal } from './connection.ts';
 
-export interface Table extends TableIdentity {
+export interface Table extends TableColumns {
   readonly database: string;
   readonly schema: string;
   readonly table: string;
@@ -16,7 +16,6 @@ export interface Table extends TableIdentity {
   readonly keyTypes: readonly string[];
   /** The schemas of the operators that order the key. */
   readonly keySchemas: string;
-  readonly generated: readonly string[];
   readonly estimatedRows: number;
   readonly snapshotProblem: string | null;
   readonly isOwned: boolean;
@@ -44,6 +43,10 @@ export interface Publication {
 type Rule = readonly [condition: string, problem: string];
 
 export const SERVER_VERSION = `current_setting('server_version_num')::int`;
+
+/** Whether the stream contains a column of `pg_attribute`. `p` is the publication, which is null until the source creates it. */
+const IS_PUBLISHED = `(attgenerated = '' OR attgenerated = 's' AND ${SERVER_VERSION} >= 180000
+  AND coalesce(to_json(p)->>'pubgencols', 's') = 's')`;
 
 const SYNCHRONOUS_STANDBY: Rule = [
   `regexp_split_to_array(lower(current_setting('synchronous_standby_names')), '[ ,()"]+') && ARRAY['*', nullif(lower(current_setting('application_name')), '')]`,
@@ -141,8 +144,7 @@ export async function readPublication(
 ): Promise<Publication | undefined> {
   const [found] = await db.select<Publication & { comment: string | null }>(`
     SELECT obj_description(oid, 'pg_publication') AS comment,
-      pubinsert AND pubupdate AND pubdelete AND pubtruncate
-        AND coalesce(to_json(p)->>'pubgencols', 'n') = 'n' AS "isComplete",
+      pubinsert AND pubupdate AND pubdelete AND pubtruncate AS "isComplete",
       ARRAY(SELECT json_build_object('oid', prrelid::int8, 'sql', 'ONLY ' || prrelid::regclass)
         FROM pg_publication_rel WHERE prpubid = p.oid) AS tables
     FROM pg_publication p WHERE pubname = '${publication}'`);
@@ -160,9 +162,7 @@ export function checkPublication(
 ): void {
   if (found === undefined) throw new Error(`The publication ${publication} was dropped.`);
   if (!found.isComplete && tables.length > 0)
-    throw new Error(
-      `The publication ${publication} must publish insert, update, delete and truncate, and no generated columns. Alter it.`,
-    );
+    throw new Error(`The publication ${publication} must publish insert, update, delete and truncate. Alter it.`);
   const missing = tables.find(({ isPublished }) => !isPublished);
   if (missing !== undefined)
     throw new Error(
@@ -204,13 +204,10 @@ function tableRules({ outboxTable = '' }: Settings): Rule[] {
       `NOT tree.identities <@ '{d,f}' OR c.relreplident = 'f' AND 'd' = ANY(tree.identities)`,
       'needs REPLICA IDENTITY DEFAULT or FULL, and its partitions need the same, which a new one does not inherit. Run ALTER TABLE.',
     ],
+    ['k.names && a.generated', 'has a generated column in its primary key, which records omit. Choose another key.'],
     [
-      'k.names && a.generated',
-      'has a generated column in its primary key, which is not published. Choose another key.',
-    ],
-    [
-      `${SERVER_VERSION} >= 180000 AND 'f' = ANY(tree.identities) AND tree.generates`,
-      'has a generated column, so publishing it would make its updates fail. Set REPLICA IDENTITY DEFAULT.',
+      `${SERVER_VERSION} >= 180000 AND 'f' = ANY(tree.identities) AND tree.omits`,
+      'has a generated column that its publication omits, so PostgreSQL rejects its updates and deletes while it is published. Set REPLICA IDENTITY DEFAULT.',
     ],
     [
       `c.relkind = 'r' AND EXISTS (SELECT FROM pg_inherits WHERE inhparent = c.oid AND inhrelid NOT IN (TABLE ids))`,
@@ -242,7 +239,8 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
     SELECT name, c.oid::int8, current_database() AS database, nspname AS schema, c.relname AS table,
       CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || quote_ident(nspname) || '.' || quote_ident(c.relname) AS sql,
       k.names AS key, k.types AS "keyTypes", k.schemas AS "keySchemas", k.definition AS "keyDefinition",
-      coalesce(a.generated, '{}') AS generated, tree.rows AS "estimatedRows", tree.files,
+      coalesce(a.columns, '[]') AS columns, pg_current_wal_insert_lsn() AS "readAt",
+      tree.rows AS "estimatedRows", tree.files,
       pg_has_role(c.relowner, 'USAGE') AS "isOwned", concat_ws(' ', p.oid, p.xmin, r.oid) AS membership,
       (puballtables OR r.oid IS NOT NULL) AND CASE WHEN NOT pubviaroot THEN c.relkind = 'r' ELSE NOT EXISTS (
         SELECT FROM pg_partition_ancestors(c.oid) WHERE relid <> c.oid
@@ -253,7 +251,7 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
       LEFT JOIN pg_publication p ON pubname = '${settings.publication}'
       LEFT JOIN pg_publication_rel r ON prpubid = p.oid AND prrelid = c.oid,
     LATERAL (SELECT bool_or(relpersistence <> 'p') AS unlogged, array_agg(relreplident::text) AS identities,
-        bool_or(EXISTS (SELECT FROM pg_attribute WHERE attrelid = t.oid AND attgenerated <> '')) AS generates,
+        bool_or(EXISTS (SELECT FROM pg_attribute WHERE attrelid = t.oid AND NOT attisdropped AND NOT ${IS_PUBLISHED})) AS omits,
         coalesce(sum(reltuples::int8) FILTER (WHERE relkind = 'r' AND reltuples > 0), 0) AS rows,
         sum(hashtextextended(concat(relfilenode, ARRAY(SELECT xmin FROM pg_inherits WHERE inhrelid = t.oid)), 0))::text AS files
       FROM parts JOIN pg_class t ON t.oid = parts.id WHERE root = c.oid) tree,
@@ -264,10 +262,18 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
       FROM pg_index, generate_series(0, indnkeyatts - 1) i, pg_attribute, pg_opclass o
       WHERE indrelid = c.oid AND indisprimary AND attrelid = c.oid AND attnum = indkey[i] AND o.oid = indclass[i]) k,
     LATERAL (SELECT array_agg(attname) FILTER (WHERE attgenerated = '') AS names,
-        array_agg(attname) FILTER (WHERE attgenerated <> '') AS generated
-      FROM pg_attribute WHERE attrelid = c.oid AND NOT attisdropped) a
+        array_agg(attname) FILTER (WHERE attgenerated <> '') AS generated,
+        json_agg(json_build_object('number', attnum, 'name', attname, 'typeOid', atttypid::int8,
+          'isGenerated', attgenerated <> '', 'isPublished', ${IS_PUBLISHED}) ORDER BY attnum) AS columns
+      FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped) a
     WHERE ${oid === undefined ? 'true' : `c.oid = ${oid}`}`);
   const problems = tables.flatMap(({ name, problem }) => (problem === null ? [] : `The table ${name} ${problem}`));
   if (problems.length > 0) throw new Error(problems.join(' '));
-  return tables;
+  return tables.map((table) => withExcluded(table, settings));
+}
+
+function withExcluded(table: Table, { excludeColumns = {} }: Settings): Table {
+  const excluded = Object.hasOwn(excludeColumns, table.name) ? excludeColumns[table.name]! : [];
+  checkExcluded(table, excluded);
+  return { ...table, columns: table.columns.map((each) => ({ ...each, isExcluded: excluded.includes(each.name) })) };
 }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isPromise } from '@moldau/client/internal';
 import { RetriableError } from '../../../errors.ts';
 import { BatchRecords } from '../batch-records.ts';
+import { withOmitted } from '../columns.ts';
 import { PgoutputDecoder, type StreamChange, type StreamEvent, statusUpdate, type Transaction } from '../pgoutput.ts';
 import { continued, findTable, formatLsn, type Position, parseLsn, START_AGAIN } from '../position.ts';
 import type { RecordBuilder } from '../record-builder.ts';
@@ -11,6 +12,7 @@ import { type Batches, checkSlot, type Session } from './set-up.ts';
 
 const STATUS_MS = 1000;
 const INSPECTION_MS = 5000;
+const VISIBILITY_POLL_MS = 50;
 
 /** Reads the slot, keeps the position, and confirms what has been committed (CN2). */
 export class ChangeStream {
@@ -107,6 +109,10 @@ export class ChangeStream {
       const event = this.#events.pop()!;
       if (event.kind === 'begin' || event.kind === 'commit' || event.kind === 'keepalive') this.#advance(event);
       else if (this.#transaction === undefined || ++this.#received > this.#count) {
+        if (event.kind === 'row' && this.builder.needsCatalog(event, this.#transaction!)) {
+          await this.#awaitVisibility(this.#transaction!);
+          await this.#inspectTables();
+        }
         const built = this.builder.build(event, this.#transaction, now);
         batch.add(isPromise(built) ? await built : built);
         if (this.#transaction === undefined) this.#lsn = event.lsn;
@@ -138,13 +144,30 @@ export class ChangeStream {
     }
   }
 
+  /** The stream has a commit before other sessions see it, for example while it waits for a synchronous standby. */
+  async #awaitVisibility({ id }: Transaction): Promise<void> {
+    const { db } = this.#session;
+    const lock = `SELECT FROM pg_locks WHERE transactionid = '${id}'::xid AND mode = 'ExclusiveLock'`;
+    while ((await db.run(lock)).length > 0) await sleep(VISIBILITY_POLL_MS, undefined, { signal: db.closed });
+  }
+
   /** The stream does not show that a table or the publication was dropped or altered. */
+  async #inspectTables(): Promise<void> {
+    const { db, settings, context } = this.#session;
+    const publication = await readPublication(db, settings);
+    const tables = await readTables(db, settings);
+    checkPublication(settings, publication, tables);
+    this.tables = this.tables.map((stored) => {
+      const table = findTable(tables, stored)!;
+      return withOmitted(continued(stored, table, context.warn), table, formatLsn(this.#lsn));
+    });
+    this.builder.columns.update(tables, this.tables);
+  }
+
   async #inspect(): Promise<void> {
     const { db, settings, context } = this.#session;
     await checkMayStream(db);
-    const tables = await readTables(db, settings);
-    checkPublication(settings, await readPublication(db, settings), tables);
-    this.tables = this.tables.map((table) => continued(table, findTable(tables, table)!, context.warn));
+    await this.#inspectTables();
     const slot = await readSlot(db, settings);
     const status = checkSlot(settings, slot, formatLsn(this.#committedLsn));
     this.#standbyWaits = slot!.awaitsStandby && this.#inspectedLsn === this.#lsn ? this.#standbyWaits + 1 : 0;

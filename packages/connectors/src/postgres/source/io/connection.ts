@@ -47,7 +47,7 @@ export function literal(text: string): string {
 /** Runs one command at a time, and reads its result in batches. It bypasses the type parsers of `pg`. */
 export class Connection {
   /** The columns of the current result. */
-  fields: readonly { name: string; dataTypeID: number }[] = [];
+  fields: readonly { name: string; columnID: number; dataTypeID: number }[] = [];
   /** How long `take` waits before it considers the connection dead. */
   silenceMs = SILENCE_MS;
   readonly #client: Client & Internals;

@@ -47,15 +47,19 @@ async function* read(context: SourceContext<Position>, options: PostgresSourceOp
       context.warn(
         `While the source is stopped, the slot ${settings.slot} can fill the database's disk. Set max_slot_wal_keep_size.`,
       );
-    for (const { name, generated } of tables)
+    for (const { name, columns } of tables) {
+      const generated = columns.filter((each) => each.isGenerated && !each.isExcluded).map((each) => each.name);
       if (generated.length > 0)
         context.warn(`The records of ${name} lack its generated columns: ${generated.join(', ')}.`);
+    }
     if (settings.snapshot !== false) yield* snapshot(session, stream);
     yield* stream.read({});
   } catch (cause) {
     // Before version 18, PostgreSQL cannot decode a change from a time at which the publication did not exist.
     if (codeOf(cause) !== '42704' || Object(cause).routine !== 'get_publication_oid') throw cause;
-    throw new Error(`The publication ${settings.publication} was dropped before an unread change. ${START_AGAIN}`, { cause });
+    throw new Error(`The publication ${settings.publication} was dropped before an unread change. ${START_AGAIN}`, {
+      cause,
+    });
   } finally {
     db.close();
   }

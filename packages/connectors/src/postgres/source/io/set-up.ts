@@ -3,6 +3,7 @@ import { nameOf } from '../../../connector-run.ts';
 import type { SourceBatch, SourceContext } from '../../../contract.ts';
 import { RetriableError } from '../../../errors.ts';
 import { codeOf } from '../../sql.ts';
+import { withOmitted } from '../columns.ts';
 import type { Settings, SlotStatus } from '../options.ts';
 import {
   continued,
@@ -22,11 +23,19 @@ import {
   readPublication,
   readSlot,
   readTables,
+  SERVER_VERSION,
   type Slot,
   type Table,
 } from './catalog.ts';
 import { Connection, literal } from './connection.ts';
-import { blockerOf, createSlot, FEWER_SUBTRANSACTIONS, processOf, SLOW_SLOT_MS, TOO_MANY_SUBTRANSACTIONS } from './slot-creation.ts';
+import {
+  blockerOf,
+  createSlot,
+  FEWER_SUBTRANSACTIONS,
+  processOf,
+  SLOW_SLOT_MS,
+  TOO_MANY_SUBTRANSACTIONS,
+} from './slot-creation.ts';
 
 export type Batches<Result = void> = AsyncGenerator<SourceBatch<Position>, Result>;
 
@@ -65,7 +74,10 @@ export async function* setUp(session: Session): Batches<{ position: Position; ta
   if (slot?.pid) throw new RetriableError(`Another connection still uses the replication slot ${settings.slot}.`);
   const listed = await readTables(db, settings);
   const kept = start.tables.filter((table) => findTable(listed, table) !== undefined);
-  const formerTopics = formerTopicsOf(start, listed.map((table) => ({ ...table, topic: topicOf(settings, table) })));
+  const formerTopics = formerTopicsOf(
+    start,
+    listed.map((table) => ({ ...table, topic: topicOf(settings, table) })),
+  );
   yield* commit(session, { ...start, tables: kept, ...formerTopics });
   for (const table of start.tables)
     if (!kept.includes(table)) context.warn(`The source no longer captures ${table.name}.`);
@@ -106,10 +118,10 @@ function positionOf(
   const topic = topicOf(settings, table);
   const snapshot = settings.snapshot === false ? null : { rows: 0, lastKey: null };
   const fresh = { name, oid, keyDefinition, membership, files, topic, snapshot, since };
-  const known = stored === undefined ? fresh : continued(stored, table, context.warn);
-  const position = known.topic === topic ? known : { ...fresh, since: known.since };
+  const known: TablePosition = stored === undefined ? fresh : continued(stored, table, context.warn);
+  const position = known.topic === topic ? known : { ...fresh, since: known.since, omitted: known.omitted };
   if (position.snapshot !== null && settings.snapshot !== false) checkIsReadable(table);
-  return position;
+  return withOmitted(position, table, context.position?.lsn ?? null);
 }
 
 /** Checks that the stored position is part of this server's history. */
@@ -157,7 +169,10 @@ async function publish(session: Session, listed: readonly Table[], isNew: boolea
   const found = await readPublication(db, settings);
   if (found === undefined) {
     if (!isNew) throw new Error(`The publication ${settings.publication} was dropped. ${START_AGAIN}`);
-    await db.run(`CREATE ${publication} WITH (publish_via_partition_root = true);
+    // From version 18 on, an unpublished generated column makes updates fail under REPLICA IDENTITY FULL.
+    const [version] = (await db.run(`SELECT ${SERVER_VERSION}`))[0]!;
+    const generated = Number(version) >= 180_000 ? ', publish_generated_columns = stored' : '';
+    await db.run(`CREATE ${publication} WITH (publish_via_partition_root = true${generated});
       COMMENT ON ${publication} IS ${literal(settings.mark)}`);
   }
   const { isManaged = true, tables: members = [] } = found ?? {};

@@ -2,13 +2,23 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isPromise } from '@moldau/client/internal';
 import { codeOf, quoteName } from '../../sql.ts';
 import { BatchRecords } from '../batch-records.ts';
-import { type Relation, TYPE_NAMES } from '../pgoutput.ts';
+import { type CatalogColumn, withOmitted } from '../columns.ts';
+import { type Column, type Relation, TYPE_NAMES } from '../pgoutput.ts';
 import { continued, findTable, parseLsn, type TablePosition } from '../position.ts';
 import { readTables, type Table } from './catalog.ts';
 import type { ChangeStream } from './change-stream.ts';
 import { Connection, literal, type TextRow } from './connection.ts';
 import type { Batches, Session } from './set-up.ts';
-import { BEGIN_SNAPSHOT, blockerOf, createSlot, detectClosedClient, FEWER_SUBTRANSACTIONS, processOf, SLOW_SLOT_MS, TOO_MANY_SUBTRANSACTIONS } from './slot-creation.ts';
+import {
+  BEGIN_SNAPSHOT,
+  blockerOf,
+  createSlot,
+  detectClosedClient,
+  FEWER_SUBTRANSACTIONS,
+  processOf,
+  SLOW_SLOT_MS,
+  TOO_MANY_SUBTRANSACTIONS,
+} from './slot-creation.ts';
 
 const ROUND_MS = 60_000;
 const RETRY_MS = 10_000;
@@ -116,17 +126,14 @@ async function watchRound({ session, stream, db }: Round, pid: number): Promise<
 /** Resolves to false if the table needs another round. */
 async function* readTable({ session, stream, db, lsn }: Round, table: Table, start: TablePosition): Batches<boolean> {
   if (!(await lockUnchanged(db, table))) return false;
+  continued(start, table, () => {}); // The stream's inspection reports the warning.
   if (start.backlog !== undefined) await checkBacklog(session, db, table, start);
-  const generated = (
-    await db.run(`SELECT attname FROM pg_attribute WHERE attrelid = ${table.oid} AND attgenerated <> ''`)
-  ).flat();
   // Without the key's own operators, as for citext, WHERE and ORDER BY would disagree.
   await db.run(`SET enable_sort = off; SET max_parallel_workers_per_gather = 0;
     SELECT set_config('search_path', concat_ws(',', nullif(current_setting('search_path'), ''), ${literal(table.keySchemas)}), true);
     SELECT * FROM ${table.sql} LIMIT 0`);
-  const columns = db.fields
-    .filter(({ name }) => !generated.includes(name))
-    .map(({ name, dataTypeID }) => ({ name, type: TYPE_NAMES[dataTypeID] }));
+  const columns = capturedColumns(db, table, start);
+  if (columns === undefined) return false;
   const relation: Relation = { ...table, columns };
   const names = columns.map(({ name }) => name);
   const transaction = { lsn, id: null, timeMs: Date.now() };
@@ -163,13 +170,22 @@ async function* readTable({ session, stream, db, lsn }: Round, table: Table, sta
   return true;
 }
 
-async function checkBacklog(
-  { context }: Session,
-  db: Connection,
-  table: Table,
-  start: TablePosition,
-): Promise<void> {
-  continued(start, table, context.warn);
+/** Returns undefined if the columns of the last query differ from those of the table when the round began. */
+function capturedColumns({ fields }: Connection, table: Table, start: TablePosition): Column[] | undefined {
+  const isSame = ({ name, number }: CatalogColumn, at: number) =>
+    fields[at]!.name === name && fields[at]!.columnID === number;
+  if (fields.length !== table.columns.length || !table.columns.every(isSame)) return undefined;
+  const { omitted = [] } = withOmitted(start, table, null);
+  return fields
+    .filter(
+      ({ columnID }, at) =>
+        !table.columns[at]!.isGenerated &&
+        !omitted.some(({ number, until }) => number === columnID && until === undefined),
+    )
+    .map(({ name, dataTypeID }) => ({ name, type: TYPE_NAMES[dataTypeID], typeOid: dataTypeID }));
+}
+
+async function checkBacklog({ context }: Session, db: Connection, table: Table, start: TablePosition): Promise<void> {
   if (start.snapshot!.rows > 0 || /^(?:integer|bigint)$/.test(table.keyTypes[0]!)) return;
   if ((await db.run(`SELECT FROM ${table.sql} WHERE ${unread(table, start)} LIMIT 2`)).length > 1)
     context.warn(
