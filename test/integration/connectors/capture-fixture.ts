@@ -43,7 +43,7 @@ type Tap = (batch: SourceBatch<Position>) => unknown;
 export function sharedServers(): Servers {
   const [servers, stack] = [{} as Servers, new AsyncDisposableStack()];
   beforeAll(async () => {
-    const settings = { fsync: 'off', max_replication_slots: 100, max_wal_senders: 40 };
+    const settings = { fsync: 'off', max_replication_slots: 100, max_wal_senders: 40, max_prepared_transactions: 1 };
     servers.postgres = stack.use(await Postgres.start({ settings }));
     servers.cluster = stack.use(await startCluster({ brokers: 1 }));
     servers.client = await servers.cluster.client({ logger: { debug() {}, info() {}, warn() {}, error() {} } });

@@ -107,6 +107,16 @@ describe.skipIf(!(await hasPostgres()))('the snapshot', () => {
     expect([await shop.operations(), shop.stalls]).toEqual([['c1', 'c2', 'r9'], []]);
   });
 
+  test('names a prepared transaction that the first start waits for', async () => {
+    await using shop = await Capture.create(servers);
+    await shop.sql(`begin; ${insert(1)} prepare transaction 'it''s open'`);
+    const started = shop.start();
+    await shop.until(() => shop.warnings.join().includes("waits for the prepared transaction 'it''s open'"));
+    await shop.sql(`commit prepared 'it''s open'`);
+    await started;
+    expect(await shop.operations()).toEqual(['r1']);
+  });
+
   test('leaves no slot behind if the source stops while it waits', async () => {
     await using shop = await Capture.create(servers);
     await shop.start({ tables: {} }).then(() => shop.stop());
@@ -117,32 +127,48 @@ describe.skipIf(!(await hasPostgres()))('the snapshot', () => {
     await expect.poll(() => shop.sql('select slot_name from pg_replication_slots where temporary')).toEqual([]);
   });
 
-  test('starts and emits changes while open subtransactions postpone it', async () => {
-    await using shop = await Capture.create(servers, `${ITEMS} ${insert(1)} create table other ()`);
+  /** Keeps 400 subtransactions open whenever a slot is created, until `work` has ended. */
+  async function underSavepoints(shop: Capture, work: () => Promise<void>): Promise<void> {
     const savepoints = 'savepoint s; insert into other default values;'.repeat(400);
-    let isBusy = true;
+    await shop.sql('create table other ()');
     let open = await shop.transaction(savepoints);
-    const load = (async () => {
-      while (isBusy) {
-        await until('a slot waits', async () => !isBusy || (await open.isBlocking()));
-        const next = await shop.transaction(savepoints);
-        await shop.sql('insert into other default values');
-        await open.commit();
-        open = next;
-      }
+    let isBusy = true;
+    const done = work().finally(() => (isBusy = false));
+    done.catch(() => {});
+    while (isBusy) {
+      await until('a slot waits', async () => !isBusy || (await open.isBlocking()));
+      const next = await shop.transaction(savepoints);
+      await shop.sql('insert into other default values');
       await open.commit();
-    })();
-    const started = shop.start();
-    try {
+      open = next;
+    }
+    await open.commit();
+    await done;
+  }
+
+  test('starts and emits changes while open subtransactions postpone it', async () => {
+    await using shop = await Capture.create(servers, ITEMS + insert(1));
+    await underSavepoints(shop, async () => {
+      void shop.run();
       await shop.until(() => shop.stalls.length > 0 || shop.warnings.join().includes('subtransactions'));
       expect(shop.stalls).toEqual([]);
       await shop.sql(insert(2));
       expect(await shop.operations()).toEqual(['c2']);
-    } finally {
-      isBusy = false;
-      await load;
-    }
-    await started;
+    });
+    await shop.until(() => shop.position!.tables[0]!.snapshot === null);
     expect(await shop.operations()).toEqual(['c2', 'r1', 'r2']);
+  });
+
+  test('reports that open subtransactions delay the start with an outbox table', async () => {
+    await using shop = await Capture.create(
+      servers,
+      'create table outbox (id int primary key, aggregatetype text, aggregateid text, payload json)',
+    );
+    await underSavepoints(shop, async () => {
+      void shop.run({ tables: {}, outboxTable: 'outbox', outbox: [shop.name] });
+      await shop.until(() => shop.stalls.length > 0);
+      expect(shop.stalls[0]).toContain('subtransactions');
+    });
+    await shop.until(() => shop.position!.tables[0]?.snapshot === null);
   });
 });
