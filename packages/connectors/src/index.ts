@@ -11,9 +11,9 @@
 //                      with their keys and values. `sendOutbox`: outbox.ts. The codec `change`: change.ts. Options:
 //                      options.ts. Excluded and generated columns: columns.ts.
 // postgres/source/io/  Checks of the server, the tables and the slot: catalog.ts. Creating the slot and the
-//                      publication: set-up.ts. What a new slot waits for: slot-creation.ts.
-//                      Existing rows: snapshot.ts. Reading and confirming the slot:
-//                      change-stream.ts. The connection: connection.ts. Removing a source: drop-source.ts.
+//                      publication: set-up.ts. What a new slot waits for: slot-creation.ts. Existing rows: snapshot.ts.
+//                      Reading and confirming the slot: change-stream.ts. The connection: connection.ts. Removing a
+//                      source: drop-source.ts.
 // postgres/sink/       Whether a record inserts, updates or deletes, and which columns it writes: rows.ts. The table's
 //                      definition and the text of its statements: table.ts. Stored offsets: offsets.ts.
 // postgres/sink/io/    The sink: postgres-sink.ts. Lost connections: transactions.ts. Resets: reset-sink.ts.

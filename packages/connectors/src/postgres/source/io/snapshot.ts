@@ -61,8 +61,9 @@ export async function* snapshot(session: Session, stream: ChangeStream): Batches
         if (!(yield* readTable(round, findTable(tables, position)!, position))) break;
     } catch (error) {
       if (error instanceof RoundEnded) continue;
-      // An error of `onInvalid` may have such a code too, but it leaves the connection open.
-      if (outbox !== undefined || db?.closed.aborted === false) throw error;
+      // The session and `onInvalid` can fail with the same codes, and the stream cannot continue after that.
+      const isOfRound = !session.db.closed.aborted && (db === undefined || db.closed.reason === error);
+      if (outbox !== undefined || !isOfRound) throw error;
       const code = codeOf((error as Error).cause ?? error);
       // An exclusive lock needs a transaction id, so the next slot waits for its owner and names it.
       if (code === LOCK_NOT_AVAILABLE) continue;
