@@ -1,6 +1,6 @@
-import { json, text, topic } from '@moldau/client';
-import { sendOutbox } from '@moldau/connectors';
-import { describe, expect, test } from 'vitest';
+import { json, MoldauError, text, topic } from '@moldau/client';
+import { postgresSource, runSource, sendOutbox } from '@moldau/connectors';
+import { describe, expect, test, vi } from 'vitest';
 import { hasPostgres } from '../../kit/postgres/postgres.ts';
 import { Capture, crashAtSecondBatch, sharedServers } from './capture-fixture.ts';
 
@@ -66,12 +66,70 @@ describe.skipIf(!(await hasPostgres())).concurrent('the outbox', () => {
     expect(letters.map((letter) => letter.header('x-exception-message'))).toEqual(reasons);
     expect([String(letters[0]!.value), letters.filter((letter) => letter.header('x-omitted')).length]).toEqual([
       '{',
-      2,
+      1,
     ]);
     expect((await servers.cluster.records(shop.name)).map(({ value }) => String(value))).toEqual(['valid']);
     await shop.sql(`do $$ begin execute (select 'revoke execute on function ' || string_agg(oid::regprocedure::text, ',')
       || ' from public' from pg_proc where proname = 'pg_logical_emit_message'); end $$`);
     await expect(emit(message())).rejects.toThrow('permission denied');
+  });
+
+  test('keeps the whole of an event that is too large for its topic, and the start of a message that is not parsed', async () => {
+    await using shop = await Capture.create(servers, '');
+    await shop.start({ tables: undefined, outbox: [shop.name] });
+    const db = await shop.session();
+    const value = 'x'.repeat(8e6);
+    await db.query('begin');
+    await sendOutbox(db, { topic: shop.name, key: 'A-17', value, headers: { trace: '7' } });
+    await db.query('commit');
+    await shop.caughtUp();
+    const limit = { set: { 'max.message.bytes': '9000000' } };
+    await servers.client.admin.alterConfigs({ type: 'topic', name: shop.name }, limit);
+    await (await servers.client.planRedrive(`${shop.name}.failed`)).execute();
+    expect((await servers.cluster.records(shop.name)).map((record) => record.value!.length)).toEqual([value.length]);
+    await db.query(`select pg_logical_emit_message(true, 'moldau.outbox', '{"key":"A-18",' || repeat(' ', 9000000))`);
+    await shop.caughtUp();
+    const [whole, cut] = await servers.cluster.records(topic(`${shop.name}.failed`, { key: text, value: text }));
+    expect([whole!.key, whole!.value.length, whole!.header('trace')]).toEqual(['A-17', value.length, '7']);
+    expect(whole!.header('x-omitted')).toBeUndefined();
+    expect([cut!.value, cut!.header('x-omitted')]).toEqual(['{"key":"A-18",'.padEnd(1000), 'value']);
+  });
+
+  test("keeps the key and the headers that fit into an existing dead-letter topic's limit", async () => {
+    await using shop = await Capture.create(servers, '');
+    const failed = topic(`${shop.name}.failed`, { key: text, value: text });
+    await servers.client.admin.createTopic({ name: failed.name, partitions: 1 });
+    await shop.start({ tables: undefined, outbox: [shop.name] });
+    const [db, large] = [await shop.session(), 'x'.repeat(1.2e6)];
+    await db.query('begin');
+    for (const part of [{ value: large }, { headers: { trace: large } }, { key: large }])
+      await sendOutbox(db, { topic: shop.name, key: 'A-17', value: 'v', headers: { trace: '7' }, ...part });
+    await db.query('commit');
+    await shop.caughtUp();
+    const letters = await servers.cluster.records(failed);
+    expect(letters.map((each) => [each.key, each.value, each.header('trace'), each.header('x-omitted')])).toEqual([
+      ['A-17', '', '7', 'value'],
+      ['A-17', '', undefined, 'value,headers'],
+      [letters[2]!.header('x-original-lsn'), '', undefined, 'key,value,headers'],
+    ]);
+    expect(shop.warnings).toContainEqual(expect.stringContaining(`max.message.bytes of ${failed.name}`));
+  });
+
+  test("creates the dead-letter topic with the default limit if a broker's policy rejects a higher one", async () => {
+    await using shop = await Capture.create(servers, '');
+    await using client = await servers.cluster.client();
+    const create = client.admin.createTopics.bind(client.admin);
+    const rejected: string[] = [];
+    vi.spyOn(client.admin, 'createTopics').mockImplementation(async (topics, options) => {
+      const { name, configs } = [...topics][0]!;
+      if (configs?.['max.message.bytes'] === undefined) return create(topics, options);
+      rejected.push(name);
+      return [{ name, error: new MoldauError('POLICY_VIOLATION', name) }] as never;
+    });
+    const started = new AbortController();
+    const source = postgresSource({ connection: shop.url, outbox: [shop.name], onSlot: () => started.abort() });
+    await runSource(client, shop.name, source, { signal: started.signal });
+    expect([rejected, await servers.cluster.records(`${shop.name}.failed`)]).toEqual([[`${shop.name}.failed`], []]);
   });
 
   test.each(['new', 'running'])('routes old and new rows of an outbox table once, for a %s source', async (type) => {

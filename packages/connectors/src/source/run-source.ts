@@ -1,6 +1,6 @@
 import { type Cluster, MoldauError } from '@moldau/client';
 import { libraryClientOf } from '@moldau/client/internal';
-import { checkOptions, invalidConfig, maxOf } from '@moldau/core';
+import { checkOptions, DEAD_LETTER_TOPIC_CONFIGS, invalidConfig, maxOf } from '@moldau/core';
 import {
   CHANGELOG,
   Committer,
@@ -106,7 +106,7 @@ async function prepare(
   check(tasks);
   let known = decodePosition(tasksTopic, stored?.encoded).topics;
   if (source.hasDeadLetters)
-    outputs.set(deadLetterTopic, await ensure(deadLetterTopic, { 'cleanup.policy': 'delete' }));
+    outputs.set(deadLetterTopic, await withLargeRecords((configs) => ensure(deadLetterTopic, configs)));
   const encoder = new RecordEncoder(run, outputs, options.producer ?? {});
   const checkTopics = async () => {
     const found = (await describeTopics(run, [tasksTopic], signal)).get(tasksTopic);
@@ -118,6 +118,18 @@ async function prepare(
     known = current;
   };
   return { source, deadLetterTopic, committer, encoder, checkTopics, topics: () => known };
+}
+
+/** A dead letter may be the only copy of a record that was too large. A hosted Kafka may not allow such a limit. */
+async function withLargeRecords(ensure: (configs: Record<string, string>) => Promise<TopicFacts>): Promise<TopicFacts> {
+  const configs = { 'cleanup.policy': 'delete' };
+  try {
+    return await ensure({ ...configs, 'max.message.bytes': DEAD_LETTER_TOPIC_CONFIGS['max.message.bytes'] });
+  } catch (error) {
+    if (error instanceof MoldauError && ['POLICY_VIOLATION', 'INVALID_CONFIG'].includes(error.error))
+      return ensure(configs);
+    throw error;
+  }
 }
 
 function warnOfChanges({ name, ports }: ConnectorRun, before: TopicIdentities, after: TopicIdentities): void {

@@ -6,7 +6,7 @@ import { InvalidDataError } from '../../errors.ts';
 import type { ChangeSource } from './change.ts';
 import { ColumnFilter } from './columns.ts';
 import type { Settings } from './options.ts';
-import { OUTBOX_COLUMNS, OUTBOX_PREFIX, parseOutboxMessage } from './outbox.ts';
+import { MESSAGE_BYTES_MAX, OUTBOX_COLUMNS, OUTBOX_PREFIX, parseOutboxMessage } from './outbox.ts';
 import type { Relation, RowChange, StreamChange, Transaction, Tuple } from './pgoutput.ts';
 import { ADD_AGAIN, formatLsn, REBUILD } from './position.ts';
 
@@ -23,6 +23,7 @@ type Row = Record<string, unknown>;
 type Encoded = AnyProducerRecord | Promise<AnyProducerRecord>;
 
 const ERROR_LENGTH_MAX = 500;
+const MESSAGE_START_BYTES = 1000;
 
 /** Turns changes into encoded records. It creates a promise only for an async codec or an invalid record. */
 export class RecordBuilder {
@@ -193,13 +194,31 @@ export class RecordBuilder {
       // A redrive writes to this topic with an operator's permissions, so no sender may choose an unlisted one.
       if (event !== undefined && this.#outbox.has(event.topic)) cause.push(['x-original-topic', event.topic]);
       this.#context.warn(`The outbox event at LSN ${lsn} is invalid, and goes to ${topic}.`);
-      const { key, value, headers = [] } = event ?? { key: lsn, value: content };
-      return this.#encode(
-        () => ({ topic, key, value, headers: [...headers.filter(([name]) => !namesOrigin(name)), ...cause] }),
-        () =>
-          this.#context.encode({ topic, key: lsn, value: '', headers: [...cause, ['x-omitted', 'key,value,headers']] }),
-      );
+      const { key = null, value, headers = [] } = event ?? { key: lsn, value: content };
+      const kept = [...headers.filter(([name]) => !namesOrigin(name)), ...cause];
+      // The start of a message that was not parsed is all that identifies it.
+      const start = event === undefined && content !== null ? content.subarray(0, MESSAGE_START_BYTES) : '';
+      const letters: AnyProducerRecord[] = [
+        { topic, key, value, headers: kept },
+        { topic, key, value: start, headers: [...kept, ['x-omitted', 'value']] },
+        { topic, key, value: '', headers: [...cause, ['x-omitted', 'value,headers']] },
+        { topic, key: lsn, value: '', headers: [...cause, ['x-omitted', 'key,value,headers']] },
+      ];
+      // The decoder has cut off a larger message.
+      if (content !== null && content.length > MESSAGE_BYTES_MAX) letters.shift();
+      return this.#firstThatFits(letters, lsn);
     });
+  }
+
+  #firstThatFits([letter, ...smaller]: readonly AnyProducerRecord[], lsn: string): Encoded {
+    if (smaller.length === 0) return this.#context.encode(letter!);
+    return this.#encode(
+      () => letter!,
+      (error) => {
+        this.#context.warn(`The dead letter of the outbox event at LSN ${lsn} is shortened: ${error.message}`);
+        return this.#firstThatFits(smaller, lsn);
+      },
+    );
   }
 
   #encode(create: () => OutgoingRecord, ifInvalid: (error: Error) => Encoded): Encoded {
