@@ -20,7 +20,10 @@ export const longTests: readonly string[] = [
     typed-input unfit-settings unmatchable unreachable-brokers up-grows up-schema-registry up-settings`,
   ),
   ...filesIn('test/integration/client', 'blocked-worker examples killed-worker schema-registry transactional-run'),
-  ...filesIn('test/integration/connectors', 'examples guards migrations outbox-redrive slot snapshot source-remedies'),
+  ...filesIn(
+    'test/integration/connectors',
+    'examples guards migrations outbox-recipes outbox-redrive slot snapshot source-remedies',
+  ),
   ...filesIn('test/integration/docs', 'first-programs processing-tutorial'),
   ...filesIn('test/integration/founding', 'founding growing joining'),
   ...filesIn('test/integration/handover', 'older-nodes planned-changes'),

@@ -12,8 +12,9 @@ const JSON_VALUES_MAX = 10_000;
 /** The mark lasts until the end of the transaction. Without it, the second statement fails with an error that has this name. */
 const NO_TRANSACTION = 'moldau_no_transaction';
 const MARK = `SELECT set_config('${OUTBOX_PREFIX}', 'on', true)`;
+/** Prisma 7 cannot read a result of the type pg_lsn. */
 const EMIT = `SELECT pg_logical_emit_message(
-  coalesce(nullif(current_setting('${OUTBOX_PREFIX}', true), ''), '${NO_TRANSACTION}')::boolean, '${OUTBOX_PREFIX}', $1::bytea)`;
+  coalesce(nullif(current_setting('${OUTBOX_PREFIX}', true), ''), '${NO_TRANSACTION}')::boolean, '${OUTBOX_PREFIX}', $1::bytea)::text`;
 
 /**
  * Adds a record to a database transaction. A {@link postgresSource} writes it to its topic if the transaction commits.
