@@ -132,6 +132,28 @@ describe.skipIf(!(await hasPostgres())).concurrent('the outbox', () => {
     expect([rejected, await servers.cluster.records(`${shop.name}.failed`)]).toEqual([[`${shop.name}.failed`], []]);
   });
 
+  test('maxMessageBytes rejects exactly the events that a topic with that limit would', async () => {
+    await using shop = await Capture.create(servers, '');
+    const maxMessageBytes = 2000;
+    const limit = { set: { 'max.message.bytes': String(maxMessageBytes) } };
+    await servers.client.admin.alterConfigs({ type: 'topic', name: shop.name }, limit);
+    await shop.start({ tables: undefined, outbox: [shop.name] });
+    const db = await shop.session();
+    const send = (bytes: number, options = {}) =>
+      sendOutbox(db, { topic: shop.name, key: 'é', value: Buffer.alloc(bytes), headers: { größe: '7' } }, options);
+    await db.query('begin');
+    await expect(send(1, { maxMessageBytes: '1 MB' })).rejects.toThrow('maxMessageBytes');
+    await expect(send(1, { maxMessageBytes: Number.NaN })).rejects.toThrow('maxMessageBytes');
+    await expect(send(maxMessageBytes, { maxMessageBytes })).rejects.toMatchObject({ error: 'MESSAGE_TOO_LARGE' });
+    let bytes = maxMessageBytes;
+    while (await send(bytes, { maxMessageBytes }).catch(() => bytes > 0)) bytes--;
+    await send(bytes + 1);
+    await db.query('commit');
+    await shop.caughtUp();
+    const sizesIn = async (name: string) => (await servers.cluster.records(name)).map(({ value }) => value!.length);
+    expect([await sizesIn(shop.name), await sizesIn(`${shop.name}.failed`)]).toEqual([[bytes], [bytes + 1]]);
+  });
+
   test.each(['new', 'running'])('routes old and new rows of an outbox table once, for a %s source', async (type) => {
     const add = (from: number, to = from) =>
       `insert into outbox select n, '${type}', 'key', to_jsonb(repeat('x', 1000)) from generate_series(${from}, ${to}) n;`;

@@ -32,9 +32,7 @@ class EncodedRecord {
     if (typeof key !== 'string') own.key = copyOf(key);
     if (typeof value !== 'string') own.value = copyOf(value);
     if (headers?.length) own.headers = headers.map(([name, content]) => [name, copyOf(content)]);
-    this.#bytes =
-      headers?.reduce((sum, [name]) => sum + Buffer.byteLength(name) - name.length + HEADER_MARGIN_BYTES, bytes) ??
-      bytes;
+    this.#bytes = withHeaderMargins(record, bytes);
   }
 
   get bytes(): number {
@@ -125,6 +123,13 @@ export class RecordEncoder {
       return (error as MoldauError).message;
     }
   }
+}
+
+/** Returns the size that is compared with a topic's limit. `bytes` is the estimate of `sizeOf`. */
+export function withHeaderMargins({ headers }: AnyProducerRecord, bytes: number): number {
+  return (
+    headers?.reduce((sum, [name]) => sum + Buffer.byteLength(name) - name.length + HEADER_MARGIN_BYTES, bytes) ?? bytes
+  );
 }
 
 function copyOf(content: AnyProducerRecord['key']): AnyProducerRecord['value'] {

@@ -1,8 +1,10 @@
 import { isUtf8 } from 'node:buffer';
 import type { AnyProducerRecord, OutgoingRecord, Topic } from '@moldau/client';
 import { encodeRecord, sizeOf, validateRecord } from '@moldau/client/internal';
-import { checkOptions, invalidCall, type Timestamp } from '@moldau/core';
+import { checkOptions, invalidCall, MoldauError, type Timestamp } from '@moldau/core';
+import { checkIntegers, recordBytesOf } from '@moldau/processing/runtime';
 import { InvalidDataError } from '../../errors.ts';
+import { withHeaderMargins } from '../../source/record-encoder.ts';
 
 export const OUTBOX_PREFIX = 'moldau.outbox';
 export const OUTBOX_COLUMNS = ['id', 'aggregatetype', 'aggregateid', 'payload'];
@@ -16,15 +18,26 @@ const MARK = `SELECT set_config('${OUTBOX_PREFIX}', 'on', true)`;
 const EMIT = `SELECT pg_logical_emit_message(
   coalesce(nullif(current_setting('${OUTBOX_PREFIX}', true), ''), '${NO_TRANSACTION}')::boolean, '${OUTBOX_PREFIX}', $1::bytea)::text`;
 
+/** Options for {@link sendOutbox}. */
+export interface OutboxOptions {
+  /**
+   * The topic's `max.message.bytes`. A larger record is then rejected, and does not become a dead letter. The limit of
+   * 8 MiB for the whole message always applies.
+   */
+  readonly maxMessageBytes?: number | undefined;
+}
+
 /**
  * Adds a record to a database transaction. A {@link postgresSource} writes it to its topic if the transaction commits.
  * The source must have started once before, or the record is lost.
  *
  * @param db The client that runs the transaction.
+ * @throws MESSAGE_TOO_LARGE if the record does not fit into `maxMessageBytes`.
  */
 export async function sendOutbox<To extends Topic>(
   db: { query(text: string, values: unknown[]): PromiseLike<unknown> },
   record: OutgoingRecord<To>,
+  options: OutboxOptions = {},
 ): Promise<void> {
   const hint =
     'pass the client that runs the transaction, or { query } with a function that uses it, and await the call';
@@ -38,9 +51,11 @@ export async function sendOutbox<To extends Topic>(
     partition: true,
     timestamp: true,
   });
+  checkOptions(options, { maxMessageBytes: 'number' });
   const { timestamp, ...encoded } = await encodeRecord(record as OutgoingRecord, undefined);
   const invalid = validateRecord(encoded, sizeOf(encoded), 0 as Timestamp, 0 as Timestamp);
   if (invalid !== undefined) throw invalid;
+  if (options.maxMessageBytes !== undefined) checkSize(encoded, options.maxMessageBytes);
   const { topic, key, value, partition } = encoded;
   const headers = encoded.headers?.map(([name, content]) => [name, toJson(content)]);
   const message = { version: 1, topic, key: toJson(key), value: toJson(value), headers, partition, timestamp };
@@ -54,6 +69,16 @@ export async function sendOutbox<To extends Topic>(
       ? invalidCall('sendOutbox() outside a transaction', { hint })
       : cause;
   }
+}
+
+/** Measures the record as the source will. */
+function checkSize(record: AnyProducerRecord, maxMessageBytes: number): void {
+  checkIntegers({ maxMessageBytes }, 1, 'sendOutbox()');
+  const bytes = withHeaderMargins(record, sizeOf(record));
+  if (bytes <= recordBytesOf({ maxRequestSize: maxMessageBytes })) return;
+  const what = `a record of ${bytes} bytes for ${record.topic} does not fit into maxMessageBytes=${maxMessageBytes}`;
+  const hint = "send a smaller record, or raise both the topic's max.message.bytes and this option";
+  throw new MoldauError('MESSAGE_TOO_LARGE', what, { hint, isLocal: true });
 }
 
 function toJson(content: string | Uint8Array | null = null): string | { base64: string } | null {
