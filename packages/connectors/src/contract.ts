@@ -33,6 +33,8 @@ export interface SourceContext<Position> extends ConnectorContext {
   encode(record: OutgoingRecord): AnyProducerRecord | Promise<AnyProducerRecord>;
   /** Reports a problem that does not stop the source. */
   warn(message: string): void;
+  /** Writes to the client's log at the level `info`. It is missing if the client has no `logger`. */
+  readonly info?: ((fields: object, message: string) => void) | undefined;
 }
 
 /** Records that are committed together with their position. A transaction may contain several batches. */

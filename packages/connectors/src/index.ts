@@ -9,11 +9,13 @@
 // postgres/            Table names, quoting, and which errors of PostgreSQL are temporary: sql.ts.
 // postgres/source/     pgoutput.ts decodes the replication stream, and record-builder.ts turns changes into records,
 //                      with their keys and values. `sendOutbox`: outbox.ts. The codec `change`: change.ts. Options:
-//                      options.ts. Excluded and generated columns: columns.ts.
+//                      options.ts. Excluded and generated columns: columns.ts. The forms of `connection`, and its
+//                      settings that `pg` ignores: connection-options.ts.
 // postgres/source/io/  Checks of the server, the tables and the slot: catalog.ts. Creating the slot and the
 //                      publication: set-up.ts. What a new slot waits for: slot-creation.ts. Existing rows: snapshot.ts.
-//                      Reading and confirming the slot: change-stream.ts. The connection: connection.ts. Removing a
-//                      source: drop-source.ts.
+//                      Reading and confirming the slot: change-stream.ts. The connection: connection.ts. Its client of
+//                      `pg`: create-client.ts. The schemas that names resolve to: resolved-names.ts. Removing a source:
+//                      drop-source.ts.
 // postgres/sink/       Whether a record inserts, updates or deletes, and which columns it writes: rows.ts. The table's
 //                      definition and the text of its statements: table.ts. Stored offsets: offsets.ts.
 // postgres/sink/io/    The sink: postgres-sink.ts. Lost connections: transactions.ts. Resets: reset-sink.ts.

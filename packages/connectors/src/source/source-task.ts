@@ -117,7 +117,9 @@ export class SourceTask extends PartitionTask {
     const { name, ports } = this.run;
     const { encode } = encoder;
     const stored = this.#stored.position;
-    const context = { name, partition: this.partition.partition, deadLetterTopic, encode, signal };
+    const { log } = ports;
+    const info = log && ((fields: object, message: string) => log.info({ group: name, ...fields }, message));
+    const context = { name, partition: this.partition.partition, deadLetterTopic, encode, signal, info };
     const start = stored === undefined ? undefined : JSON.parse(stored);
     for await (const batch of source.read({ ...context, position: start, warn: (message) => ports.warn?.(message) })) {
       checkIsList(batch?.records, 'yield { records: [record], position }');

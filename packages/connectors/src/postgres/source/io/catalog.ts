@@ -5,6 +5,7 @@ import { checkExcluded, type TableColumns } from '../columns.ts';
 import { MARK_PREFIX, type Settings, type SlotStatus } from '../options.ts';
 import { OUTBOX_COLUMNS } from '../outbox.ts';
 import { Connection, literal } from './connection.ts';
+import { checkSchemas } from './resolved-names.ts';
 
 export interface Table extends TableColumns {
   readonly database: string;
@@ -95,6 +96,7 @@ export async function checkDatabase(settings: Settings, signal: AbortSignal): Pr
       if (codeOf(cause) !== '42501') throw cause;
       throw new Error('The role may not replicate. Run ALTER ROLE with REPLICATION for it.', { cause });
     });
+    await checkSchemas(db, tableNames(settings));
     const isNew = (await readSlot(db, settings)) === undefined;
     const publication = await readPublication(db, settings);
     const tables = await readTables(db, settings);

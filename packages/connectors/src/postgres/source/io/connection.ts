@@ -1,8 +1,9 @@
 import type { Duplex } from 'node:stream';
-import { invalidConfig } from '@moldau/core';
-import type { Client, ClientConfig } from 'pg';
+import type { Client } from 'pg';
 import { RetriableError } from '../../../errors.ts';
 import { classified } from '../../sql.ts';
+import type { ConnectionTarget } from '../connection-options.ts';
+import { createClient } from './create-client.ts';
 
 export type TextRow = readonly (string | null)[];
 
@@ -50,6 +51,7 @@ export class Connection {
   fields: readonly { name: string; columnID: number; dataTypeID: number }[] = [];
   /** How long `take` waits before it considers the connection dead. */
   silenceMs = SILENCE_MS;
+  readonly target: ConnectionTarget;
   readonly #client: Client & Internals;
   readonly #closed = new AbortController();
   #items: unknown[] = [];
@@ -58,7 +60,8 @@ export class Connection {
   #wake = () => {};
   #lastRun: Promise<unknown> = Promise.resolve();
 
-  private constructor(client: unknown) {
+  private constructor({ client, target }: { client: unknown; target: ConnectionTarget }) {
+    this.target = target;
     this.#client = client as Client & Internals;
     this.#client.connectionParameters.query_timeout = 0;
     this.#client.on('error', (error) => this.close(error));
@@ -66,7 +69,7 @@ export class Connection {
 
   /** The connection closes when `signal` aborts, and after any error. */
   static async open(target: string | object, signal?: AbortSignal, isReplication = true): Promise<Connection> {
-    const opened = new Connection(await createClient(target, isReplication));
+    const opened = new Connection(await createClient(target, isReplication, SILENCE_MS));
     signal?.throwIfAborted();
     signal?.addEventListener('abort', () => opened.close(signal.reason), { signal: opened.closed });
     await opened.#client.connect().catch((error) => opened.close(error));
@@ -154,36 +157,5 @@ export class Connection {
     this.#client.connection.end();
     this.#client.connection.stream.destroy();
     this.#wake();
-  }
-}
-
-/** Its errors do not repeat `target`, which may contain a password. */
-async function createClient(target: string | object, isReplication: boolean): Promise<Client> {
-  const { default: pg } = await import('pg').catch((cause) => {
-    throw new Error('A PostgreSQL source needs the package pg. Run: npm install pg', { cause });
-  });
-  const config: ClientConfig =
-    typeof target === 'string' || target instanceof URL ? { connectionString: String(target) } : target;
-  const invalid = () =>
-    invalidConfig(
-      '`connection` is neither a URL nor a client configuration with connectionString, host or database',
-      'write postgres://USER:PASSWORD@HOST:PORT/DATABASE, and percent-encode special characters',
-    );
-  if (!(config instanceof Object) || 'query' in config) throw invalid();
-  // With a misspelled or undefined option, `pg` would connect to its default database.
-  if (!(config.connectionString || config.host || config.database)) throw invalid();
-  if (!/^(?:postgres(?:ql)?:\/\/|socket:|\/)/.test(config.connectionString ?? '/')) throw invalid();
-  const defaults = {
-    fallback_application_name: 'moldau',
-    connectionTimeoutMillis: SILENCE_MS,
-    keepAlive: true,
-    keepAliveInitialDelayMillis: SILENCE_MS,
-  };
-  // The password of a pool's options is not enumerable.
-  const fixed = { password: config.password, pipeline: false, replication: isReplication ? 'database' : undefined };
-  try {
-    return new pg.Client({ ...defaults, ...config, ...fixed });
-  } catch (error) {
-    throw error instanceof TypeError || error instanceof URIError ? invalid() : error;
   }
 }

@@ -6,6 +6,7 @@ import { RecordBuilder, type Route } from '../record-builder.ts';
 import { checkDatabase } from './catalog.ts';
 import { ChangeStream } from './change-stream.ts';
 import { Connection } from './connection.ts';
+import { reportNames } from './resolved-names.ts';
 import { type Batches, setUp } from './set-up.ts';
 import { snapshot } from './snapshot.ts';
 
@@ -35,6 +36,7 @@ async function* read(context: SourceContext<Position>, options: PostgresSourceOp
     )[0]!;
     const session = { context, settings, db, timeoutMs: Number(timeout) || DEFAULT_TIMEOUT_MS };
     const { position, tables } = yield* setUp(session);
+    reportNames(session, tables);
     const routes = new Map<number, Route>();
     for (const table of tables) {
       const since = parseLsn(findTable(position.tables, table)!.since);
