@@ -2,7 +2,8 @@
 // machine that machine.ts drives, or replicated-machine.ts if a log stores its state. Error codes and their texts:
 // errors.ts. Addresses: address.ts. Backoffs: backoff-delay.ts. Deadlines: deadline-scheduler.ts. Framing of sockets:
 // frame-reader.ts. Timestamps in a wrong unit: mistaken-time.ts. Headers of dead letters: dead-letter-headers.ts. Parts
-// of a node that an error has stopped: stopped-parts.ts.
+// of a node that an error has stopped: stopped-parts.ts. Whether a stored position has missed a truncation or a
+// tombstone: log-position.ts.
 //
 // configuration/  Each setting is a row of a table, with its default and bounds, as in log-settings.ts,
 //                 topic-settings.ts and client-settings.ts. resolve-configuration.ts merges a node's file
@@ -45,6 +46,7 @@ export { getOrCreate } from './get-or-create.ts';
 export * from './identity.ts';
 export * from './ids.ts';
 export * from './invariant.ts';
+export * from './log-position.ts';
 export { maxOf, minOf, pushAll, totalLength } from './long-lists.ts';
 export * from './long-strings.ts';
 export { isLoopback } from './loopback.ts';

@@ -84,6 +84,7 @@ export class Partition {
   producedBytes = 0;
   /** Whether the topic has `compression.type=zstd`. */
   isZstd = false;
+  isCompacted = false;
   /** Set if the partition is, or once was, a copy of one in another cluster. */
   mirror: MirrorReplica | undefined;
   /** Set if the topic has tiered storage. */
@@ -383,6 +384,7 @@ export class Partition {
     this.isThrottled = isThrottled(settings, 'follower', this.partition, this.#host.nodeId);
     this.commitPosition = isOverridden || settings['log.durability'] === 'fsync' ? 'flushedOffset' : 'writtenOffset';
     this.isZstd = settings['compression.type'] === 'zstd';
+    this.isCompacted = settings['cleanup.policy'].includes('compact');
     if (this.#role.kind === 'leader') this.#role.commitPosition = this.commitPosition;
     this.#updateHighWatermark();
     if (this.commitPosition !== commitPosition) this.#notifyWatchers('role'); // The followers must learn of the new durability.

@@ -37,6 +37,10 @@ export function partitionAck(partition: ProducedPartition): messages.client.Part
   });
 }
 
+function compactionOf({ compaction }: FetchedPartition): messages.client.LogCompaction | undefined {
+  return (compaction?.removedTo ?? -1) < 0 ? undefined : (compaction as messages.client.LogCompaction);
+}
+
 /** `records` are the partition's, which a broker may pass as file regions. */
 export function partitionRecords<Records extends Bytes>(
   topicId: Buffer,
@@ -56,6 +60,7 @@ export function partitionRecords<Records extends Bytes>(
     leaderEpoch: partition.currentLeader?.leaderEpoch ?? -1,
     preferredReadReplica: partition.preferredReadReplica ?? -1,
     aborted: (partition.abortedTransactions ?? []) as messages.client.AbortedTransaction[],
+    compaction: compactionOf(partition),
     records,
   };
 }

@@ -1,6 +1,9 @@
 import { INT64_MAX } from '@moldau/records';
 import { defineApi } from '../api.ts';
-import { array, int8, int16, int32, int64, records, string, struct, uuid } from '../schema.ts';
+import { array, bool, int8, int16, int32, int64, records, string, struct, uuid } from '../schema.ts';
+
+/** Moldau's own tagged fields, which Kafka skips. A response has its field only if the request has one. */
+const MOLDAU_ONLY = { from: 12, tag: 10_000 } as const;
 
 /**
  * Reads record batches. Version 7 adds incremental fetch sessions (KIP-227), 11 the consumer's rack (KIP-392), 12
@@ -48,6 +51,7 @@ export const fetch = defineApi({
       { from: 7 },
     ),
     rackId: string({ from: 11, default: '', ignorable: true }),
+    wantsCompaction: bool({ ...MOLDAU_ONLY, default: false }),
   },
   response: {
     throttleTimeMs: int32({ ignorable: true }),
@@ -71,6 +75,10 @@ export const fetch = defineApi({
           { from: 12, tag: 1 },
         ),
         snapshotId: struct({ endOffset: int64({ default: -1 }), epoch: int32({ default: -1 }) }, { from: 12, tag: 2 }),
+        compaction: struct(
+          { removedTo: int64({ default: -1 }), compactedTo: int64({ default: -1 }), gapsBelow: int64({ default: -1 }) },
+          MOLDAU_ONLY,
+        ),
         abortedTransactions: array({ producerId: int64(), firstOffset: int64() }, { nullable: true, ignorable: true }),
         preferredReadReplica: int32({ from: 11, default: -1 }),
         records: records({ nullable: true }),

@@ -15,6 +15,7 @@ import {
 import { nothingAt } from '@moldau/storage';
 import type { Partition, PartitionWatcher } from '../partition.ts';
 import type { PartitionEvent } from '../partition-watchers.ts';
+import type { ReplicaLog } from '../replica-log.ts';
 import { awaitAcknowledged } from './await-acknowledged.ts';
 import { FetchAllowance } from './fetch-allowance.ts';
 import type { Leadership } from './leadership.ts';
@@ -51,6 +52,8 @@ export interface PartitionFetchResult {
   readonly highWatermark: Offset;
   readonly lastStableOffset: Offset;
   readonly logStartOffset: Offset;
+  /** Only where it can matter to the reader, as for a compacted topic. */
+  readonly cleaned?: ReplicaLog['cleaned'] | undefined;
 }
 
 /** Confirms that this broker still leads, before a response that depends on where the log ends. */
@@ -179,6 +182,7 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
       // Take the offsets in the same synchronous step as the records, so that they are consistent with them.
       const { highWatermark, lastStableOffset } = partition?.log ?? NO_OFFSETS;
       const logStartOffset = partition?.logStartOffset ?? NONE;
+      const cleaned = partition && cleanedOf(partition, read);
       if (read.kind === 'served') {
         bytes += read.bytes;
         if (read.next < (requested.readCommitted ? lastStableOffset : highWatermark)) isLeftOver = true;
@@ -188,8 +192,10 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
       const isIdle =
         read.kind === 'served' && requested.fetchOffset >= highWatermark && !requested.rack && !requested.lacksZstd;
       requested.idle =
-        isIdle && role?.kind === 'leader' ? { read, highWatermark, lastStableOffset, logStartOffset, role } : undefined;
-      results.push(requested.idle ?? { read, highWatermark, lastStableOffset, logStartOffset });
+        isIdle && role?.kind === 'leader'
+          ? { read, highWatermark, lastStableOffset, logStartOffset, cleaned, role }
+          : undefined;
+      results.push(requested.idle ?? { read, highWatermark, lastStableOffset, logStartOffset, cleaned });
     }
     // Whole batches seldom fill the limit exactly. If records are left over, waiting cannot enlarge the response.
     if ((isLeftOver && bytes > 0) || allowance.isExhausted) isUrgent = true;
@@ -296,6 +302,10 @@ export class DelayedFetch implements PartitionWatcher, IterationTask, CoalescedT
       this.#read();
     });
   }
+}
+
+function cleanedOf({ isCompacted, log: { cleaned } }: Partition, read: PartitionRead): PartitionFetchResult['cleaned'] {
+  return isCompacted || cleaned.gapsBelow > 0 || read.kind === 'diverging' ? cleaned : undefined;
 }
 
 function isStillIdle(

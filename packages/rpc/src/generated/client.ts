@@ -1226,6 +1226,20 @@ export const AbortedTransaction = message<AbortedTransaction>('AbortedTransactio
   [2, 'firstOffset', 'int64'],
 ]);
 
+export interface LogCompaction {
+  /** the offset after the last tombstone or transaction marker that was removed */
+  removedTo: number;
+  /** the log has no record that a tombstone below this offset deletes */
+  compactedTo: number;
+  /** below this offset, batches and whole leader epochs may be missing */
+  gapsBelow: number;
+}
+export const LogCompaction = message<LogCompaction>('LogCompaction', [
+  [1, 'removedTo', 'int64'],
+  [2, 'compactedTo', 'int64'],
+  [3, 'gapsBelow', 'int64'],
+]);
+
 export interface PartitionRecords {
   topicId: Buffer;
   partition: number;
@@ -1241,6 +1255,8 @@ export interface PartitionRecords {
   /** -1: keep fetching from this broker */
   preferredReadReplica: number;
   aborted: AbortedTransaction[];
+  /** for a compacted log, and with diverging_end_offset; older brokers omit it */
+  compaction?: LogCompaction | undefined;
   /** the first batch may begin below fetch_offset */
   records: Buffer;
 }
@@ -1257,6 +1273,7 @@ export const PartitionRecords = message<PartitionRecords>('PartitionRecords', [
   [10, 'leaderEpoch', 'int32'],
   [11, 'preferredReadReplica', 'int32'],
   [12, 'aborted', AbortedTransaction, 'repeated'],
+  [14, 'compaction', LogCompaction],
   [13, 'records', 'bytes'],
 ]);
 

@@ -102,6 +102,7 @@ function toFetch(request: FetchRequest): RequestOf<'fetch'> {
     })),
     forgottenTopicsData: [],
     rackId: request.rack,
+    wantsCompaction: true,
   };
 }
 

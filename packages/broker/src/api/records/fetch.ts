@@ -1,4 +1,5 @@
 import {
+  type Compaction,
   type ErrorCode,
   Errors,
   type Hold,
@@ -10,7 +11,7 @@ import {
   ZERO_UUID,
 } from '@moldau/core';
 import type { RequestOf, ResponseInputOf } from '@moldau/kafka-protocol';
-import type { FetchTarget, PartitionFetchResult } from '@moldau/replication';
+import type { FetchTarget, PartitionFetchResult, ReplicaLog } from '@moldau/replication';
 import { type ApiHandler, apiHandler, type RequestContext } from '../../requests/api-handler.ts';
 import type { ApiBroker } from '../api-broker.ts';
 import { missingPartitionError, type RequestedTopic, resolveTopicId } from '../requested-topic.ts';
@@ -37,6 +38,7 @@ const BY_RACK = /RackAwareReplicaSelector$/;
 interface ResponseFormat {
   readonly isolationLevel: number;
   readonly usesTopicIds: boolean;
+  readonly wantsCompaction: boolean;
 }
 
 /** The read parameters that all partitions of a request share. */
@@ -45,7 +47,7 @@ type ReadOptions = Pick<FetchTarget, 'fromFollowers' | 'lacksZstd' | 'readCommit
 /** Reads committed records. Waits up to `maxWaitMs` for `minBytes` to be available (F3, F4). */
 export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
   return apiHandler('fetch', (request, context, reply) => {
-    const { maxWaitMs, isolationLevel } = request;
+    const { maxWaitMs, isolationLevel, wantsCompaction } = request;
     const usesTopicIds = context.apiVersion >= TOPIC_IDS_SINCE;
     const fetchContext = broker.fetchSessions.begin(
       request,
@@ -65,7 +67,7 @@ export function fetch(broker: ApiBroker): ApiHandler<'fetch'> {
       const topicId = denials?.[i] === undefined ? resolveTopicId(broker.image, requested.topic) : ZERO_UUID;
       return targetOf(requested, topicId, options);
     });
-    const format = { isolationLevel, usesTopicIds };
+    const format = { isolationLevel, usesTopicIds, wantsCompaction };
     const respond = context.guard((reads: readonly PartitionFetchResult[]) => {
       const leaders = new LeaderHints(broker, context, LEADER_HINT_SINCE);
       const holds: Hold[] = [];
@@ -157,7 +159,7 @@ function partitionResponse(
   respond: PartitionFetchResult,
   format: ResponseFormat,
 ): FetchedPartition['response'] {
-  const { read, highWatermark, lastStableOffset, logStartOffset } = respond;
+  const { read, highWatermark, lastStableOffset, logStartOffset, cleaned } = respond;
   if (read.kind === 'error') return partitionError(broker, topic, index, read.error, format);
   const response = {
     partitionIndex: index,
@@ -167,9 +169,15 @@ function partitionResponse(
     logStartOffset,
     abortedTransactions: format.isolationLevel === READ_COMMITTED ? abortedIn(read) : null,
     records: read.kind === 'served' ? read.batches : [],
+    ...(cleaned && format.wantsCompaction && { compaction: compactionOf(cleaned) }),
   };
   if (read.kind === 'preferred-replica') return { ...response, preferredReadReplica: read.replica };
   return read.kind === 'diverging' ? { ...response, divergingEpoch: read.end } : response;
+}
+
+/** A replica that has copied a compacted log may not have cleaned it yet. */
+function compactionOf({ goneTo, cleanedTo = goneTo, gapsBelow }: ReplicaLog['cleaned']): Compaction {
+  return { removedTo: goneTo, compactedTo: Math.max(cleanedTo, goneTo), gapsBelow };
 }
 
 function abortedIn(read: PartitionFetchResult['read']) {
