@@ -260,6 +260,9 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
     return {
       fetchedAt: (partition) => machine.assignment.get(partition)?.fetchedAt ?? Number.NEGATIVE_INFINITY,
       lastSeek: (partition) => machine.assignment.get(partition)?.lastSeek,
+      positionOf: (partition) => machine.assignment.get(partition)?.fullPosition,
+      committedPosition: (partition) => machine.assignment.get(partition)?.committedPosition,
+      takeLoss: (partition) => machine.assignment.get(partition)?.takeLoss(),
       wasReplaced: (topic) => machine.assignment.wasReplaced(topic),
       keepAlive: () => this.#group?.pollEnded(),
       limitPolls: (intake) => {

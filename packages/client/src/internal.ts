@@ -3,7 +3,7 @@ export { checkSignal } from './check-signal.ts';
 export { ConsumerReporter } from './consumer/consumer-reporter.ts';
 export { durable, uncompressedLetters } from './consumer/dead-letters.ts';
 export { describeFailure } from './consumer/describe-failure.ts';
-export { libraryConsumerOf } from './consumer/library-consumer.ts';
+export { type LogLoss, libraryConsumerOf, type ReaderPosition } from './consumer/library-consumer.ts';
 export { sharesOf } from './consumer/memory-budget.ts';
 export { detachRecords, memoryBytesOf, RECORD_OBJECT_BYTES } from './consumer/record-memory.ts';
 export { isTransient } from './consumer/result-writer.ts';

@@ -84,8 +84,14 @@ export interface TopicPartition {
 /**
  * A position to read from: the log start (`'beginning'`), the log end (`'end'`), an offset, or the first record at or
  * after a timestamp in milliseconds since 1970. A timestamp later than every record means the log end.
+ *
+ * `lastEpoch` is the `leaderEpoch` of the record before the offset. With it, the consumer detects a truncation below the offset.
  */
-export type StartingPoint = 'beginning' | 'end' | { readonly offset: number } | { readonly timestamp: number };
+export type StartingPoint =
+  | 'beginning'
+  | 'end'
+  | { readonly offset: number; readonly lastEpoch?: number | undefined }
+  | { readonly timestamp: number };
 
 /** Formats an invalid offset for an error message. KafkaJS has offsets as strings, which would look valid. */
 export function shownOffset(given: unknown): string {

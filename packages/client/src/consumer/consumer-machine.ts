@@ -401,7 +401,9 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
           until: instantAfter(this.#now, PREFERRED_REPLICA_TTL_MS),
         };
       else if (response.divergingEndOffset >= 0) this.#onTruncation(reader, response);
-      else if (reader.receive(response.records, response.aborted, this.#noteBatch)) {
+      else {
+        reader.noteCompaction(response.compaction);
+        if (!reader.receive(response.records, response.aborted, this.#noteBatch)) continue;
         reader.lastFilled = correlation;
         hasRecords = true;
       }
@@ -446,6 +448,7 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
   }
 
   #onOutOfRange(reader: PartitionReader): void {
+    reader.outOfRange();
     const policy = this.#configuration['auto.offset.reset'];
     if (policy !== 'none') return reader.seek(this.assignment.resetTo);
     const what = `offset ${reader.fetchOffset} of ${reader.topic}-${reader.partition}`;
@@ -467,10 +470,11 @@ export class ConsumerMachine implements Machine<ConsumerInput, ConsumerEffect> {
    * Handles a log truncation: after an unclean election, the new leader lacks records that were already fetched
    * (KIP-320).
    */
-  #onTruncation(reader: PartitionReader, { divergingEndOffset, divergingEpoch }: PartitionResponse): void {
+  #onTruncation(reader: PartitionReader, response: PartitionResponse): void {
+    const { divergingEndOffset, divergingEpoch: epoch, logStartOffset, compaction } = response;
     const { position = 0 } = reader;
     const lost = position > divergingEndOffset && this.#configuration['auto.offset.reset'] === 'none';
-    reader.truncated(divergingEndOffset as Offset, divergingEpoch);
+    reader.truncated({ epoch, endOffset: divergingEndOffset, logStartOffset, gapsBelow: compaction?.gapsBelow });
     if (!lost) return;
     const what = `${reader.topic}-${reader.partition} was truncated to offset ${divergingEndOffset}, below the position ${position}`;
     this.#fail(reader, new MoldauError('OFFSET_OUT_OF_RANGE', what, { hint: 'call seek(), or set auto.offset.reset' }));

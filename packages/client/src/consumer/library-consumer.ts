@@ -1,5 +1,16 @@
+import type { Divergence, LogPosition } from '@moldau/core';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../record.ts';
 import type { Intake } from './consumer-contract.ts';
+
+/** A position in the topic that the consumer reads. `seek` takes it. */
+export type ReaderPosition = Omit<LogPosition, 'topicId'>;
+
+/** What fetch responses have shown to be gone from a log. The library decides whether it had applied any of that. */
+export interface LogLoss {
+  readonly divergence?: Divergence;
+  /** Compaction has removed a tombstone or a marker that the consumer had not fetched, just below this offset. */
+  readonly removedTo?: number;
+}
 
 /** What a library that drives a consumer needs besides its public methods. */
 export interface LibraryConsumer {
@@ -7,6 +18,12 @@ export interface LibraryConsumer {
   fetchedAt(partition: TopicPartition): number;
   /** The object that was passed to `seek`, unless a new assignment or a new topic has moved the position since. */
   lastSeek(partition: TopicPartition): StartingPoint | undefined;
+  /** The position after the delivered records. Undefined while it is being looked up. */
+  positionOf(partition: TopicPartition): ReaderPosition | undefined;
+  /** The group's offset at the assignment, if its leader epoch can check the log. */
+  committedPosition(partition: TopicPartition): ReaderPosition | undefined;
+  /** Returns what was found since the last call. Call it before applying the records of a poll. */
+  takeLoss(partition: TopicPartition): LogLoss | undefined;
   /** Whether the consumer has started over in a new topic of this name. */
   wasReplaced(topic: string): boolean;
   /** Restarts `max.poll.interval.ms` without a poll. */

@@ -1,7 +1,8 @@
-import type { Instant, Offset } from '@moldau/core';
+import { type Compaction, type Divergence, type Instant, lacksTombstones, markAfter, type Offset } from '@moldau/core';
 import { AbortedBatches, batchBytes, HEADER_BYTES, leaderEpochOf, nextOffset } from '@moldau/records';
 import type { messages } from '@moldau/rpc';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../record.ts';
+import type { LogLoss, ReaderPosition } from './library-consumer.ts';
 import type { MemoryBudget } from './memory-budget.ts';
 import { type Allowance, RecordBuffer } from './record-buffer.ts';
 
@@ -79,6 +80,12 @@ export class PartitionReader implements TopicPartition {
   #lastEpoch = -1;
   /** What `#lastEpoch` was when the buffer was last cleared. */
   #startEpoch = -1;
+  /** The position and the epoch that the group has committed, if the reader began there. */
+  #committed: ReaderPosition | undefined;
+  /** The epoch comes from a seek, and not from a commit, which may have been copied from another cluster. */
+  #hasSoughtEpoch = false;
+  #deletionMark: number | undefined;
+  #loss: LogLoss | undefined;
   #request = NO_REQUEST;
 
   constructor({ topic, partition }: TopicPartition, from: StartingPoint, budget: MemoryBudget) {
@@ -91,6 +98,22 @@ export class PartitionReader implements TopicPartition {
   /** The offset of the next record to deliver. Undefined while it is being looked up. */
   get position(): Offset | undefined {
     return this.pendingReset === undefined ? this.#position : undefined;
+  }
+
+  get fullPosition(): ReaderPosition | undefined {
+    const { position: offset, buffer } = this;
+    if (offset === undefined) return undefined;
+    return { offset, lastEpoch: buffer.takenEpoch ?? this.#startEpoch, compactedTo: this.#deletionMark };
+  }
+
+  get committedPosition(): ReaderPosition | undefined {
+    return (this.#committed?.lastEpoch ?? -1) <= this.leaderEpoch ? this.#committed : undefined;
+  }
+
+  takeLoss(): LogLoss | undefined {
+    const loss = this.#loss;
+    this.#loss = undefined;
+    return loss;
   }
 
   get fetchOffset(): Offset {
@@ -116,7 +139,7 @@ export class PartitionReader implements TopicPartition {
     return !this.isPaused && !this.isWithheld && !this.isStuck;
   }
 
-  /** The leader epoch of the last fetched batch or of the commit, or -1 after a seek. It reveals a log truncation. */
+  /** The leader epoch of the last fetched batch or of the commit, or that of a seek. It reveals a log truncation. */
   get lastEpoch(): number {
     return this.#lastEpoch;
   }
@@ -132,6 +155,7 @@ export class PartitionReader implements TopicPartition {
   /** Called before the first fetch, with the leader epoch that the group has committed with the position. */
   startsAtCommit(epoch: number): void {
     this.#lastEpoch = this.#startEpoch = epoch;
+    this.#committed = { offset: this.#position, lastEpoch: epoch };
   }
 
   hasStaleLeader(now: Instant): boolean {
@@ -145,7 +169,11 @@ export class PartitionReader implements TopicPartition {
     this.isLocating = false;
     this.isStuck = false;
     this.pendingReset = undefined;
-    if (typeof to === 'object' && 'offset' in to) this.#goTo(Math.trunc(to.offset) as Offset, -1);
+    const { lastEpoch = -1, compactedTo }: Partial<ReaderPosition> = Object(to);
+    this.#hasSoughtEpoch = lastEpoch >= 0;
+    this.#deletionMark = compactedTo;
+    if (this.#hasSoughtEpoch) this.clearPreferredReplica(); // Only the leader reports a truncation.
+    if (typeof to === 'object' && 'offset' in to) this.#goTo(Math.trunc(to.offset) as Offset, lastEpoch);
     else {
       this.pendingReset = to;
       this.#request = NO_REQUEST;
@@ -160,10 +188,28 @@ export class PartitionReader implements TopicPartition {
   }
 
   /**
-   * Called when the leader's log diverges from the fetched records at `end`. Discards the buffer, and fetches again.
+   * Called when the leader's log diverges from the fetched records. Discards the buffer, and fetches again.
    */
-  truncated(end: Offset, epoch: number): void {
-    this.#goTo(Math.min(this.#position, end) as Offset, epoch);
+  truncated(divergence: Divergence): void {
+    this.#loss = { ...this.#loss, divergence };
+    this.#goTo(Math.min(this.#position, divergence.endOffset) as Offset, divergence.epoch);
+  }
+
+  /** A leader that has not reached the epoch of the position has another history, as after a restore. */
+  outOfRange(): void {
+    const { leaderEpoch: epoch } = this;
+    const divergence = { epoch, endOffset: Number.POSITIVE_INFINITY, logStartOffset: 0, gapsBelow: 0 };
+    if (epoch >= 0 && this.#lastEpoch > epoch) this.#loss = { ...this.#loss, divergence };
+  }
+
+  /** Called before `receive`. A log without a report may be compacted later, and may have any deleted record. */
+  noteCompaction(compaction: Compaction | undefined): void {
+    this.#deletionMark ??= compaction?.compactedTo ?? 0;
+    if (compaction === undefined) return;
+    const { removedTo } = compaction;
+    if (lacksTombstones({ offset: this.#fetchOffset, compactedTo: this.#deletionMark }, removedTo))
+      this.#loss = { ...this.#loss, removedTo };
+    this.#deletionMark = markAfter(this.#deletionMark, compaction);
   }
 
   /** Frees the buffer. The next fetch begins at the position, and still reveals a log truncation below it. */
@@ -218,7 +264,8 @@ export class PartitionReader implements TopicPartition {
   startFetch(request: number): void {
     this.#request = request;
     // A committed epoch that the partition has never reached says nothing about its log.
-    if (this.#lastEpoch > this.leaderEpoch && this.end === undefined) this.#lastEpoch = this.#startEpoch = -1;
+    const isForeign = !this.#hasSoughtEpoch && this.#lastEpoch > this.leaderEpoch && this.end === undefined;
+    if (isForeign) this.#lastEpoch = this.#startEpoch = -1;
   }
 
   awaits(request: number): boolean {

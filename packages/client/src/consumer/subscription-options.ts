@@ -128,8 +128,8 @@ function checkTopicNames(partitions: readonly { readonly topic: string }[], wher
 /** Throws INVALID_CONFIG if the value is not a starting point. */
 export function checkStart(start: StartingPoint): void {
   if (start === 'beginning' || start === 'end') return;
-  const { offset, timestamp } = Object(start) as { readonly offset?: unknown; readonly timestamp?: unknown };
-  if (Number.isFinite(offset ?? timestamp)) return;
+  const { offset, timestamp, lastEpoch = -1 } = Object(start) as Readonly<Record<string, unknown>>;
+  if (Number.isFinite(offset ?? timestamp) && Number.isInteger(lastEpoch)) return;
   throw invalidConfig(
     `the position ${JSON.stringify(start)} in seek() or the \`from\` option`,
     "write 'beginning', 'end', { offset: 5 } or { timestamp: Date.now() }",
