@@ -9,6 +9,9 @@ import type {
   Topic,
   TopicPartition,
 } from '@moldau/client';
+import type { LogPosition } from '@moldau/core';
+
+export type { LogPosition };
 
 /** What a runner passes to a source or a sink. */
 export interface ConnectorContext {
@@ -81,6 +84,13 @@ export interface SinkPartition extends TopicPartition {
 export interface OpenedPartition extends SinkPartition {
   /** The first offset that the log still has. */
   readonly logStartOffset: number;
+  /**
+   * A sink that stores the `position` of its batches calls it with the stored one, or with undefined if there is none.
+   * The runner checks the log against it, unless its offset is not the one that `open` returns.
+   */
+  readonly checkPosition?: ((stored: LogPosition | undefined) => void) | undefined;
+  /** Reports a problem that does not stop the sink. A run logs each message once. */
+  readonly warn?: ((message: string) => void) | undefined;
 }
 
 /** The records between two offsets, without dead letters. */
@@ -89,6 +99,8 @@ export interface SinkBatch<Received> extends SinkPartition {
   readonly records: readonly Received[];
   /** The offset to store. */
   readonly next: number;
+  /** A JSON value to store with `next`. It is present if `open` has called `checkPosition`. */
+  readonly position?: LogPosition | undefined;
 }
 
 /** Writes to another system. */
@@ -133,4 +145,6 @@ export interface SinkOptions extends ConnectorOptions {
   readonly maxRecords?: number | undefined;
   /** How long a record waits for its batch to fill. Defaults to 0. */
   readonly lingerMs?: number | undefined;
+  /** Continues with a warning if compaction has removed tombstones that the sink has not read. Defaults to false. */
+  readonly acceptMissedDeletions?: boolean | undefined;
 }

@@ -6,6 +6,7 @@
 // source/              `runSource` and its topics: run-source.ts. Reading and committing: source-task.ts. Encoding and
 //                      the limits of records: record-encoder.ts. Stored positions: positions.ts.
 // sink/                `runSink`: run-sink.ts. Batches, retries, offsets and dead letters: sink-task.ts.
+//                      Truncations and missed tombstones: check-position.ts.
 // postgres/            Table names, quoting, and which errors of PostgreSQL are temporary: sql.ts.
 // postgres/source/     pgoutput.ts decodes the replication stream, and record-builder.ts turns changes into records,
 //                      with their keys and values. `sendOutbox`: outbox.ts. The codec `change`: change.ts. Options:

@@ -3,7 +3,16 @@
 import { randomBytes } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import { bytes, Cluster, type OutgoingRecord, topic as typedTopic } from '@moldau/client';
-import { InvalidDataError, RetriableError, resetSource, runSink, runSource, type Source } from '@moldau/connectors';
+import {
+  InvalidDataError,
+  type LogPosition,
+  type OpenedPartition,
+  RetriableError,
+  resetSource,
+  runSink,
+  runSource,
+  type Source,
+} from '@moldau/connectors';
 import { type Ports, sleep } from '@moldau/core';
 import { openTable, Topology } from '@moldau/processing';
 import { expect, test, vi } from 'vitest';
@@ -68,6 +77,32 @@ test('a sink ends at a truncated log that has grown past its offset again', asyn
   await send(nodes, [7, 8, 9]);
   await nodes.until('the sink has reacted', () => errors.length > 0 || sink.offsets[0] !== 3);
   expect([sink.numbers, errors]).toEqual([[upTo(3)], [expect.stringContaining('the log was truncated to 1')]]);
+});
+
+test('a stopped sink ends at a restored log that has not reached the leader epoch of its position', async () => {
+  const [nodes, sink] = [await startNode(), new NumberSink()];
+  let position: LogPosition | undefined;
+  sink.beforeWrite = (batch) => (position = batch.position);
+  sink.open = async ({ checkPosition }: OpenedPartition) => {
+    checkPosition?.(position);
+    return sink.offsets[0];
+  };
+  const restart = async (disk?: string) => {
+    nodes.machine('a').crash('power');
+    if (disk !== undefined) nodes.copyDisk(disk, 'a');
+    nodes.start('a', SETTINGS);
+    await nodes.ready('a');
+  };
+  nodes.copyDisk('a', 'backup');
+  for (const value of [0, 1, 2]) await restart().then(() => send(nodes, [value]));
+  startSink(nodes, sink);
+  await nodes.until('the sink has written', () => sink.offsets[0] === 3);
+  nodes.machine('sink').crash('process');
+  await restart('backup');
+  await send(nodes, [6, 7, 8, 9]);
+  const errors = startSink(nodes, sink);
+  await nodes.until('the sink has reacted', () => errors.length > 0 || sink.offsets[0] !== 3);
+  expect([sink.numbers, errors]).toEqual([[upTo(3)], [expect.stringContaining('the log was truncated below it')]]);
 });
 
 test('an idle sink writes again what a failover of its database has lost', async () => {

@@ -23,7 +23,8 @@ const CALL = 'runSink()';
  * @returns A promise that resolves when the signal has aborted or the client is closed.
  * @throws An {@link InvalidDataError} for a rejected record if there is no `deadLetterTopic`, and any other error of the
  *   sink that is not retriable.
- * @throws OFFSET_OUT_OF_RANGE if the stored offset is outside the log.
+ * @throws OFFSET_OUT_OF_RANGE if the stored offset is outside the log, or the log has lost records or tombstones that
+ *   the sink needs.
  * @throws INVALID_CONFIG for an invalid option, or if a topic is created again.
  */
 export async function runSink<From extends string | Topic>(
@@ -33,9 +34,9 @@ export async function runSink<From extends string | Topic>(
   sink: Sink<SinkRecord<From>>,
   options: SinkOptions = {},
 ): Promise<void> {
-  checkOptions(options, { ...commonOptions, maxRecords: 'number', lingerMs: 'number' });
+  checkOptions(options, { ...commonOptions, maxRecords: 'number', lingerMs: 'number', acceptMissedDeletions: true });
   const run = connectorRun(client, name, options, CALL);
-  const { maxRecords = 2000, lingerMs = 0 } = options;
+  const { maxRecords = 2000, lingerMs = 0, acceptMissedDeletions = false } = options;
   const names = namesOf(topics, CALL);
   checkFunction(sink?.write, 'the `write` of a sink');
   checkIntegers({ maxRecords }, 1, CALL);
@@ -55,7 +56,13 @@ export async function runSink<From extends string | Topic>(
     // The tasks of an assignment start together, and share one request.
     let checking: Promise<void> | undefined;
     const checkTopics = () => (checking ??= checkIds().finally(() => (checking = undefined)));
-    const shared = { checkTopics, sink: sink as Sink<AnyConsumerRecord>, maxRecords, lingerMs };
+    const warned = new Set<string>();
+    const warn = (message: string) => {
+      if (!warned.has(message)) run.ports.warn?.(message);
+      warned.add(message);
+    };
+    const settings = { maxRecords, lingerMs, acceptMissedDeletions };
+    const shared = { ...settings, checkTopics, warn, sink: sink as Sink<AnyConsumerRecord> };
     await runMember(run, {
       topics: names,
       newTask: (consumer, partition) => {

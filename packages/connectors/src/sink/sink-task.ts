@@ -4,18 +4,20 @@ import {
   detachRecords,
   isPromise,
   isUsageError,
+  type LogLoss,
   libraryConsumerOf,
   memoryBytesOf,
+  type ReaderPosition,
   rawOf,
-  usageError,
 } from '@moldau/client/internal';
 import { partitionName, runAfter, unlessAborted, within } from '@moldau/core';
 import { offsetsAt, retry } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf } from '../connector-run.ts';
-import type { Sink, SinkPartition } from '../contract.ts';
+import type { LogPosition, Sink, SinkPartition } from '../contract.ts';
 import { InvalidDataError, RetriableError } from '../errors.ts';
 import { PartitionTask } from '../partition-task.ts';
 import { backlogBytesOf, type TaskBacklog } from '../run-member.ts';
+import { checkedPosition } from './check-position.ts';
 
 /** A batch is also full when it has its partition's share of the member's memory. */
 const BATCH_BYTES_MAX = 8 * 1024 * 1024;
@@ -29,18 +31,20 @@ export interface SinkParts {
   readonly topicId: string;
   readonly maxRecords: number;
   readonly lingerMs: number;
+  readonly acceptMissedDeletions: boolean;
   readonly checkTopics: () => Promise<void>;
+  readonly warn: (message: string) => void;
 }
 
 /** What the consumer has delivered since a seek, and the sink has not received yet. */
 interface Backlog {
-  readonly seek: { readonly offset: number };
+  readonly seek: ReaderPosition;
   readonly records: ConsumerRecord[];
   bytes: number;
   /** The size of the records that the sink is writing. They count against the share too. */
   writingBytes: number;
   /** The consumer's position, which also passes transaction markers and aborted records. */
-  next: number;
+  next: ReaderPosition;
   dueAt: number;
   readonly shareBytes: number;
   failure?: Error;
@@ -52,11 +56,12 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
   /** The offsets of the dead letters since the last write, so that an outage of the sink does not repeat them. */
   readonly #deadLetters = new Set<number>();
   #backlog: Backlog | undefined;
-  /** The offset that the sink has reached, or -1 before it is known. */
-  #from = -1;
+  /** What the sink has reached. The offset is -1 before it is known. */
+  #position: ReaderPosition = { offset: -1 };
+  #storesPositions = false;
   #logStartOffset = 0;
-  /** Where the log has left the history that the consumer had read, as after an unclean leader election. */
-  #truncatedTo: number | undefined;
+  /** What has ended the last attempt. The next one compares it with the sink's position. */
+  #loss: LogLoss | undefined;
   /** A failed write halves it, because a smaller batch may end before the sink's timeout. */
   #recordsMax: number;
   #committing: Promise<void> | undefined;
@@ -66,6 +71,10 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     this.#parts = parts;
     this.#recordsMax = parts.maxRecords;
     parts.consumer.pause([partition]);
+  }
+
+  get #from(): number {
+    return this.#position.offset;
   }
 
   get waiting(): readonly ConsumerRecord[] {
@@ -85,14 +94,15 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
   polled(records: readonly ConsumerRecord[], cause: unknown): void {
     const [{ consumer, lingerMs }, backlog] = [this.#parts, this.#backlog];
     if (backlog === undefined) return;
-    const next = consumer.position(this.partition) ?? -1;
-    const wasMoved = libraryConsumerOf(consumer).lastSeek(this.partition) !== backlog.seek;
-    if (!wasMoved && next >= 0 && next < backlog.next) this.#truncatedTo = next;
-    if (cause !== undefined || next < backlog.next || wasMoved)
+    const { positionOf, lastSeek, takeLoss } = libraryConsumerOf(consumer);
+    const next = positionOf(this.partition) ?? { offset: -1 };
+    const wasMoved = lastSeek(this.partition) !== backlog.seek;
+    if (!wasMoved) this.#loss ??= takeLoss(this.partition);
+    if (cause !== undefined || this.#loss !== undefined || next.offset < backlog.next.offset || wasMoved)
       backlog.failure = new RetriableError(`the consumer has lost its position in ${partitionName(this.partition)}`, {
         cause,
       });
-    else if (next === backlog.next) return;
+    else if (next.offset === backlog.next.offset) return;
     if (backlog.records.length === 0) backlog.dueAt = this.run.ports.clock.now() + lingerMs;
     for (const record of records) backlog.records.push(record);
     backlog.bytes += bytesOf(records);
@@ -106,22 +116,23 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     try {
       await unlessAborted(this.#locate(), this.stopping);
       const backlog: Backlog = {
-        seek: { offset: this.#from },
+        seek: { ...this.#position },
         records: [],
         bytes: 0,
         writingBytes: 0,
-        next: this.#from,
+        next: this.#position,
         dueAt: 0,
         shareBytes: backlogBytesOf(this.run) / consumer.assignment.length,
       };
       consumer.seek(this.partition, backlog.seek);
+      libraryConsumerOf(consumer).takeLoss(this.partition); // It was found at another position.
       this.#backlog = backlog;
       consumer.resume([this.partition]);
       this.#committing ??= this.#commit();
       while (!this.stopping.aborted) {
         if (backlog.failure !== undefined) throw backlog.failure;
         const waitMs = backlog.records.length === 0 || this.#isFull(backlog) ? 0 : backlog.dueAt - ports.clock.now();
-        if (backlog.next === this.#from) await this.#idle();
+        if (backlog.next.offset === this.#from) await this.#idle();
         else if (waitMs > 0) await within(ports, Math.ceil(waitMs), this.changed());
         else await this.#deliverNext(backlog);
       }
@@ -146,7 +157,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     backlog.writingBytes = bytesOf(records);
     backlog.bytes -= backlog.writingBytes;
     if (this.room > 0) wake();
-    await unlessAborted(this.#deliver(records, backlog.records[0]?.offset ?? backlog.next), this.lost);
+    await unlessAborted(this.#deliver(records, before(backlog.records[0], backlog.next)), this.lost);
     this.#recordsMax = Math.min(Math.ceil(limit * 1.25), this.#parts.maxRecords);
     backlog.writingBytes = 0;
     wake();
@@ -164,7 +175,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
   }
 
   async #checkStoredOffset(cause?: Error): Promise<void> {
-    if ((await this.#open()) !== this.#from)
+    if ((await this.#open()).from !== this.#from)
       throw new RetriableError(`the stored offset of ${partitionName(this.partition)} has changed`, { cause });
   }
 
@@ -176,26 +187,28 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     return { ...this.partition, name: this.run.name, topicId: this.#parts.topicId, from: this.#from };
   }
 
-  /** Finds the offset at which the sink continues, and checks that the log has it. */
+  /** Finds the offset at which the sink continues, and checks that the log still fits it. */
   async #locate(): Promise<void> {
     const { run, partition } = this;
     const start = await this.#offsetAt('beginning');
     this.#logStartOffset = start;
-    const from = await this.#open();
+    const { from, stored } = await this.#open();
     await this.#parts.checkTopics();
     const end = await this.#offsetAt('end');
-    const isTruncated = from > (this.#truncatedTo ?? from);
-    if (from < start || from > end || isTruncated) {
-      const log = isTruncated ? `was truncated to ${this.#truncatedTo}` : `begins at ${start} and ends at ${end}`;
-      const what = `'${run.name}' has reached offset ${from} of ${partitionName(partition)}, but the log ${log}`;
-      throw usageError(
-        'OFFSET_OUT_OF_RANGE',
-        what,
-        "before the next start, reset the sink's offset of this partition only",
-      );
-    }
-    this.#truncatedTo = undefined;
-    this.#from = from;
+    const { consumer, acceptMissedDeletions, warn } = this.#parts;
+    const committed = libraryConsumerOf(consumer).committedPosition(partition);
+    const lastEpoch = (stored ?? (committed?.offset === from ? committed : undefined))?.lastEpoch;
+    // Without a deletion mark, a sink that has read anything may need every later tombstone.
+    const compactedTo = stored?.compactedTo ?? (from > start ? 0 : undefined);
+    const position = from === this.#from ? this.#position : { offset: from, lastEpoch, compactedTo };
+    this.#position = checkedPosition(position, {
+      reached: `'${run.name}' has reached offset ${from} of ${partitionName(partition)}`,
+      log: { start, end },
+      loss: this.#loss,
+      needsTombstones: stored?.compactedTo !== undefined && acceptMissedDeletions !== true,
+      warn,
+    });
+    this.#loss = undefined;
     if (from === end) this.progressed();
   }
 
@@ -204,18 +217,26 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
   }
 
   /** It fetches the group's offset each time, or a former owner could undo a reset. */
-  async #open(): Promise<number> {
-    const { sink, consumer } = this.#parts;
-    if (sink.open === undefined && this.#from >= 0) return this.#from;
+  async #open(): Promise<{ readonly from: number; readonly stored?: LogPosition | undefined }> {
+    const { sink, consumer, topicId, warn } = this.#parts;
+    if (sink.open === undefined && this.#from >= 0) return { from: this.#from };
     const logStartOffset = this.#logStartOffset;
     const from = (await consumer.committed([this.partition]))[0] ?? logStartOffset;
     this.lost.throwIfAborted();
-    const stored = (await sink.open?.({ ...this.#reached, from, logStartOffset }, this.lost)) ?? from;
-    if (Number.isSafeInteger(stored)) return stored;
-    throw new TypeError(`the \`open\` of a sink returned the ${typeof stored} ${stored}, but an offset is an integer`);
+    const positions: (LogPosition | undefined)[] = [];
+    const checkPosition = (stored: LogPosition | undefined) => void positions.push(stored);
+    const offset =
+      (await sink.open?.({ ...this.#reached, from, logStartOffset, checkPosition, warn }, this.lost)) ?? from;
+    if (!Number.isSafeInteger(offset))
+      throw new TypeError(
+        `the \`open\` of a sink returned the ${typeof offset} ${offset}, but an offset is an integer`,
+      );
+    this.#storesPositions = positions.length > 0;
+    // An earlier version, or an operator, may have changed only the offset.
+    return { from: offset, stored: positions.find((each) => each?.offset === offset && each.topicId === topicId) };
   }
 
-  async #deliver(records: readonly ConsumerRecord[], next: number): Promise<void> {
+  async #deliver(records: readonly ConsumerRecord[], next: ReaderPosition): Promise<void> {
     const { topic } = this.#parts;
     if (typeof topic === 'string') return await this.#write(records, next);
     const decoded: AnyConsumerRecord[] = [];
@@ -224,7 +245,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
         const result = decodeRecord(topic, record, this.run.ports.warn);
         decoded.push(isPromise(result) ? await result : result);
       } catch (error) {
-        if (decoded.length > 0) await this.#write(decoded.splice(0), record.offset);
+        if (decoded.length > 0) await this.#write(decoded.splice(0), before(record, next));
         if (outageOf(error) !== undefined || isUsageError(error)) throw error;
         await this.#reject(record, error as Error);
       }
@@ -232,20 +253,22 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
   }
 
   /** Writes the halves of a rejected batch in order, until the invalid records are alone. */
-  async #write(records: readonly AnyConsumerRecord[], next: number): Promise<void> {
+  async #write(records: readonly AnyConsumerRecord[], next: ReaderPosition): Promise<void> {
+    const { sink, topicId } = this.#parts;
+    const stored = this.#storesPositions && { position: { topicId, ...next } };
     this.lost.throwIfAborted();
     try {
-      await this.#parts.sink.write({ ...this.#reached, records: [...records], next }, this.lost);
+      await sink.write({ ...this.#reached, records: [...records], next: next.offset, ...stored }, this.lost);
     } catch (cause) {
       if (!(cause instanceof InvalidDataError) || records.length === 0) throw cause;
       await this.#checkStoredOffset(cause);
       const half = Math.ceil(records.length / 2);
       if (records.length === 1) await this.#reject(rawOf(records[0]!), cause);
-      else await this.#write(records.slice(0, half), records[half]!.offset);
+      else await this.#write(records.slice(0, half), before(records[half], next));
       return await this.#write(records.slice(half), next);
     }
     this.lost.throwIfAborted();
-    this.#from = next;
+    this.#position = next;
     this.#deadLetters.clear();
     this.progressed();
     this.#committing ??= this.#commit();
@@ -284,6 +307,11 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     }
     this.#committing = undefined;
   }
+}
+
+/** The position of a record that precedes `next`. Its own leader epoch is not lower than that of the batch before it. */
+function before(record: AnyConsumerRecord | undefined, next: ReaderPosition): ReaderPosition {
+  return record === undefined ? next : { ...next, offset: record.offset, lastEpoch: record.leaderEpoch };
 }
 
 function bytesOf(records: readonly ConsumerRecord[]): number {

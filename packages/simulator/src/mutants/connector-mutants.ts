@@ -47,7 +47,7 @@ export const connectorMutants: readonly Mutant[] = [
   {
     id: 578,
     name: 'the first half of a split batch stores the offset of the whole',
-    edits: [{ file: sink, from: 'records[half]!.offset', to: 'next' }],
+    edits: [{ file: sink, from: 'before(records[half], next)', to: 'next' }],
     profile: 'connectors',
   },
   {
@@ -57,7 +57,7 @@ export const connectorMutants: readonly Mutant[] = [
       {
         file: sink,
         from: 'if (!(cause instanceof InvalidDataError) ||',
-        to: 'if (cause instanceof RetriableError) { this.#from = next; this.#committing ??= this.#commit(); return; }\nif (!(cause instanceof InvalidDataError) ||',
+        to: 'if (cause instanceof RetriableError) { this.#position = next; this.#committing ??= this.#commit(); return; }\nif (!(cause instanceof InvalidDataError) ||',
       },
     ],
     profile: 'connectors',

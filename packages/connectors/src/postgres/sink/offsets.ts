@@ -1,4 +1,4 @@
-import type { OpenedPartition, SinkBatch, SinkPartition } from '../../contract.ts';
+import type { LogPosition, OpenedPartition, SinkBatch, SinkPartition } from '../../contract.ts';
 import { RetriableError } from '../../errors.ts';
 import { codeOf, type Queryable } from '../sql.ts';
 
@@ -7,7 +7,9 @@ export const VERSION = 1;
 export const EARLIEST = -2;
 const CREATE = `CREATE TABLE IF NOT EXISTS moldau_offsets (
   connector text, topic text, partition integer, topic_id text, next_offset bigint NOT NULL,
-  version integer NOT NULL, PRIMARY KEY (connector, topic, partition))`;
+  version integer NOT NULL, log_position jsonb, PRIMARY KEY (connector, topic, partition))`;
+/** Earlier versions ignore the column, so `version` stays. */
+const MIGRATE = 'ALTER TABLE moldau_offsets ADD COLUMN IF NOT EXISTS log_position jsonb';
 const OF_PARTITION = 'connector = $1 AND topic = $2 AND partition = $3';
 
 export async function createOffsetsTable(db: Queryable): Promise<void> {
@@ -20,9 +22,34 @@ export async function createOffsetsTable(db: Queryable): Promise<void> {
   });
 }
 
-/** Returns the stored offset. The upsert waits for a commit that is still under way. */
-export async function openOffset(db: Queryable, opened: OpenedPartition): Promise<number> {
+/** Adds the column of positions, or returns why it cannot. While it waits for its lock, all other sinks wait too. */
+async function migrate(db: Queryable): Promise<string | undefined> {
+  const { rows } = await db.query(
+    `SELECT pg_has_role(relowner, 'USAGE')::text AS owns FROM pg_class c WHERE oid = 'moldau_offsets'::regclass
+     AND NOT EXISTS (SELECT FROM pg_attribute WHERE attrelid = c.oid AND attname = 'log_position')`,
+  );
+  if (rows.length === 0) return undefined;
+  if (rows[0]!.owns !== 'true') return 'its role does not own the table';
+  try {
+    await db.query(`SAVEPOINT migration; SET LOCAL lock_timeout = 500; ${MIGRATE}; SET LOCAL lock_timeout TO DEFAULT`);
+    return undefined;
+  } catch (error) {
+    await db.query('ROLLBACK TO migration');
+    return (error as Error).message;
+  }
+}
+
+/**
+ * Returns the stored offset. The upsert waits for a commit that is still under way. A sink that never deletes has no
+ * use for the deletion mark.
+ */
+export async function openOffset(db: Queryable, opened: OpenedPartition, deletes: boolean): Promise<number> {
   const { name, topic, partition, topicId, from, logStartOffset } = opened;
+  const obstacle = await migrate(db);
+  if (obstacle !== undefined)
+    opened.warn?.(
+      `Sink '${name}' cannot alter moldau_offsets: ${obstacle}. So missed deletes do not stop it, and it can overlook a truncated log. Run as the owner:\n${MIGRATE}`,
+    );
   const known = await db.query(`SELECT FROM moldau_offsets WHERE ${OF_PARTITION}`, [name, topic, partition]);
   if (known.rowCount === 0 && from > logStartOffset)
     throw new Error(
@@ -34,7 +61,8 @@ export async function openOffset(db: Queryable, opened: OpenedPartition): Promis
     `INSERT INTO moldau_offsets AS stored (connector, topic, partition, topic_id, next_offset, version)
      VALUES ($1, $2, $3, $4, $5, ${VERSION}) ON CONFLICT (connector, topic, partition)
      DO UPDATE SET topic_id = coalesce(stored.topic_id, $4),
-       next_offset = coalesce(nullif(stored.next_offset, ${EARLIEST}), $5) RETURNING *`,
+       next_offset = coalesce(nullif(stored.next_offset, ${EARLIEST}), $5)
+     RETURNING *, to_jsonb(stored) ->> 'log_position' AS position_text`,
     [name, topic, partition, topicId, logStartOffset],
   );
   const stored = rows[0]!;
@@ -45,6 +73,11 @@ export async function openOffset(db: Queryable, opened: OpenedPartition): Promis
       `Topic '${topic}' has the id ${topicId}, but sink '${name}' stored its offsets for ${stored.topic_id}. ` +
         `Call resetSink with only: ['${topic}'], and with to: 'earliest' if the topic was created again, ` +
         "'stored' after a mirror's promotion, or 'group' after a failover, a restore or a copy.",
+    );
+  const position: LogPosition | null = JSON.parse(String(stored.position_text ?? null));
+  if ('log_position' in stored)
+    opened.checkPosition?.(
+      position === null ? undefined : { ...position, ...(!deletes && { compactedTo: undefined }) },
     );
   return Number(stored.next_offset);
 }
@@ -62,11 +95,11 @@ async function disconnectPausedOwner(db: Queryable, { name, topic, partition }: 
 
 /** Stores `next` if the stored offset is `from`. The row's lock excludes other owners until the commit (CN4). */
 export async function advanceOffset(db: Queryable, batch: SinkBatch<unknown>): Promise<void> {
-  const { name, topic, partition, topicId, from, next } = batch;
+  const { name, topic, partition, topicId, from, next, position } = batch;
   const { rowCount } = await db.query(
-    `UPDATE moldau_offsets SET next_offset = $6
+    `UPDATE moldau_offsets SET next_offset = $6${position ? ', log_position = $7' : ''}
      WHERE ${OF_PARTITION} AND topic_id = $4 AND next_offset = $5 AND version = ${VERSION}`,
-    [name, topic, partition, topicId, from, next],
+    [name, topic, partition, topicId, from, next, ...(position ? [JSON.stringify(position)] : [])],
   );
   if (rowCount !== 1) throw new RetriableError(`The stored offset of ${topic}-${partition} is no longer ${from}.`);
 }

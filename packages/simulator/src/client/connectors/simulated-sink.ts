@@ -1,4 +1,10 @@
-import { InvalidDataError, RetriableError, type Sink, type SinkBatch } from '@moldau/connectors/internal';
+import {
+  InvalidDataError,
+  type LogPosition,
+  RetriableError,
+  type Sink,
+  type SinkBatch,
+} from '@moldau/connectors/internal';
 import { getOrCreate } from '@moldau/core';
 import type { DatabaseLink } from './database-link.ts';
 
@@ -7,16 +13,20 @@ export interface Row {
   readonly value: string;
 }
 
-/** A database that stores the rows of one topic together with an offset for each partition. */
+/** A database that stores the rows of one topic together with an offset and a position for each partition. */
 export class SimulatedSink {
   onStored: ((batch: SinkBatch<Row>) => void) | undefined;
   onStale: (() => void) | undefined;
   readonly #offsets = new Map<number, number>();
+  readonly #positions = new Map<number, LogPosition | undefined>();
 
   connect(link: DatabaseLink): Required<Sink<Row>> {
     return {
-      open: ({ partition, logStartOffset }) =>
-        link.call(() => getOrCreate(this.#offsets, partition, () => logStartOffset)),
+      open: ({ partition, logStartOffset, checkPosition }) =>
+        link.call(() => {
+          checkPosition?.(this.#positions.get(partition));
+          return getOrCreate(this.#offsets, partition, () => logStartOffset);
+        }),
       write: (batch) => link.call(() => this.#write(batch)),
     };
   }
@@ -29,6 +39,7 @@ export class SimulatedSink {
     }
     if (records.some(({ value }) => value === 'invalid')) throw new InvalidDataError('a row violates a constraint');
     this.#offsets.set(partition, next);
+    this.#positions.set(partition, batch.position);
     this.onStored?.(batch);
   }
 }

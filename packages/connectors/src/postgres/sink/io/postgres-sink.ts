@@ -31,7 +31,7 @@ export function postgresSink<Received extends { readonly key: unknown }>(
       transactions.run(async (db) => {
         await write([], db); // reports a wrong table before anything is created
         await createOffsetsTable(db);
-        return openOffset(db, partition);
+        return openOffset(db, partition, 'handle' in options || options.key !== undefined);
       }, signal),
     async write(batch, signal) {
       try {
