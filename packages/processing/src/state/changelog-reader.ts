@@ -1,6 +1,6 @@
 import { type Consumer, type ConsumerRecord, MoldauError } from '@moldau/client';
 import { type LibraryClient, libraryConsumerOf } from '@moldau/client/internal';
-import { sleep } from '@moldau/core';
+import { partitionName, sleep, truncationBelow } from '@moldau/core';
 import type { RestoreProgress } from '../run-contract.ts';
 import { FETCHING, POLL_MS } from '../runtime/log-reads.ts';
 import { toBinary } from './binary.ts';
@@ -12,6 +12,9 @@ export const FETCH_VALID_MS = 1500;
 /** The lowest valid `fetch.buffer.bytes`. */
 const FETCH_BUFFER_MIN = 1024;
 
+/** The log has lost records that the state has, or tombstones that it lacks. */
+export class OutdatedStateError extends Error {}
+
 export interface ReaderOptions {
   readonly state: LocalState;
   readonly changelogs: readonly Changelog[];
@@ -19,6 +22,8 @@ export interface ReaderOptions {
   /** The fraction of the process's memory between checkpoints that the state may use. */
   readonly share: () => number;
   readonly signal: AbortSignal;
+  /** Whether it keeps whole positions, and throws an {@link OutdatedStateError} if the log no longer fits them. */
+  readonly checksLog?: boolean;
 }
 
 /** Applies the committed records of changelogs to local state, from its positions on. */
@@ -32,7 +37,7 @@ export class ChangelogReader {
     this.#client = client;
     this.#options = options;
     const assignments = options.changelogs.map(({ topic, partition }) => {
-      return { topic, partition, from: { offset: options.state.position({ topic, partition }) } };
+      return { topic, partition, from: options.state.fullPosition({ topic, partition }) };
     });
     // The tasks that restore at the same time divide one budget.
     const shareBytes = Math.ceil(client.configuration['fetch.buffer.bytes'] * options.share());
@@ -56,22 +61,47 @@ export class ChangelogReader {
     for (;;) {
       const remaining = left();
       onProgress({ restored: total - remaining, total });
-      if (remaining === 0) return;
+      if (remaining === 0 && this.#isChecked()) return;
       await this.poll();
     }
   }
 
   async poll(): Promise<void> {
-    const { state, changelogs, entryOf, share, signal } = this.#options;
-    const records = await this.consumer.poll({ timeoutMs: this.#waitMs });
+    const { state, changelogs, entryOf, share, signal, checksLog } = this.#options;
+    const polled = this.consumer.poll({ timeoutMs: this.#waitMs });
+    const records = await (checksLog ? polled.finally(() => this.#checkLog()) : polled);
     signal.throwIfAborted();
     const replaced = changelogs.find(({ topic }) => libraryConsumerOf(this.consumer).wasReplaced(topic));
     if (replaced !== undefined) throw new MoldauError('UNKNOWN_TOPIC_ID', `${replaced.topic} was created again`);
     this.#waitMs = records.length > 0 ? POLL_MS.first : Math.min(2 * this.#waitMs, POLL_MS.max);
     for (const record of records)
       if (record.key !== null) state.store(record.topic).restore(toBinary(record.key), entryOf(record));
-    for (const changelog of changelogs) state.advance(changelog, this.consumer.position(changelog) ?? 0);
+    for (const changelog of changelogs) {
+      const position = libraryConsumerOf(this.consumer).positionOf(changelog);
+      state.advance(changelog, position?.offset ?? 0, checksLog ? position : undefined);
+    }
     if (state.load() >= share()) await state.beginCheckpoint();
     if (records.length > 0) await sleep(this.#client.ports, 0);
+  }
+
+  /** A log that has grown back to a position ends there, so only a fetch shows its truncation. */
+  #isChecked(): boolean {
+    const { changelogs, state, checksLog } = this.#options;
+    if (!checksLog) return true;
+    this.#checkLog();
+    const { fetchedAt } = libraryConsumerOf(this.consumer);
+    return changelogs.every((log) => state.position(log) === 0 || Number.isFinite(fetchedAt(log)));
+  }
+
+  #checkLog(): void {
+    for (const changelog of this.#options.changelogs) {
+      const loss = libraryConsumerOf(this.consumer).takeLoss(changelog);
+      if (loss === undefined) continue;
+      const [name, position] = [partitionName(changelog), this.#options.state.fullPosition(changelog)];
+      if (loss.divergence && truncationBelow(position, loss.divergence) !== 'none')
+        throw new OutdatedStateError(`${name} was truncated below offset ${position.offset}`);
+      if (loss.removedTo !== undefined)
+        throw new OutdatedStateError(`${name} may have lost tombstones beyond offset ${position.offset}`);
+    }
   }
 }

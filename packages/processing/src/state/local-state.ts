@@ -1,5 +1,6 @@
 import type { TopicPartition } from '@moldau/client';
-import { getOrCreate, partitionName } from '@moldau/core';
+import type { ReaderPosition } from '@moldau/client/internal';
+import { getOrCreate, type LogPosition, partitionName, tombstonesMayHaveExpired } from '@moldau/core';
 import type { StateFile } from './state-file.ts';
 import { Store } from './store.ts';
 
@@ -15,7 +16,7 @@ interface Checkpoint {
   /** The wall-clock time at which the state was last known to be complete. */
   completeAt: number;
   /** By partition name. The state has every committed change below the offset. */
-  readonly positions: Record<string, { readonly topicId: string; offset: number }>;
+  readonly positions: Record<string, LogPosition>;
 }
 
 /**
@@ -63,11 +64,10 @@ export class LocalState {
   /** Whether reading on from its positions gives the state of these changelogs. */
   canFollow(changelogs: readonly Changelog[], wall: number): boolean {
     const byName = new Map(changelogs.map((changelog) => [partitionName(changelog), changelog]));
-    const age = Math.abs(wall - this.#checkpoint.completeAt);
     return Object.entries(this.#checkpoint.positions).every(([name, { topicId, offset }]) => {
       const changelog = byName.get(name);
       if (changelog?.topicId !== topicId || offset > changelog.end) return false;
-      return age <= changelog.deleteRetentionMs / 2; // Compaction removes older tombstones.
+      return !tombstonesMayHaveExpired(this.#checkpoint.completeAt, wall, changelog.deleteRetentionMs / 2);
     });
   }
 
@@ -88,12 +88,17 @@ export class LocalState {
   }
 
   position(changelog: TopicPartition): number {
-    return this.#checkpoint.positions[partitionName(changelog)]?.offset ?? 0;
+    return this.fullPosition(changelog).offset;
   }
 
-  advance(changelog: TopicPartition, offset: number): void {
-    const position = this.#checkpoint.positions[partitionName(changelog)]!;
-    position.offset = Math.max(position.offset, offset);
+  fullPosition(changelog: TopicPartition): ReaderPosition {
+    return this.#checkpoint.positions[partitionName(changelog)] ?? { offset: 0 };
+  }
+
+  /** Only a table passes the leader epoch and the deletion mark. */
+  advance(changelog: TopicPartition, offset: number, details?: ReaderPosition): void {
+    const [{ positions }, name] = [this.#checkpoint, partitionName(changelog)];
+    if (offset > positions[name]!.offset) positions[name] = { topicId: positions[name]!.topicId, ...details, offset };
   }
 
   completeAt(wall: number): void {

@@ -5,7 +5,7 @@ import { offsetsAt } from '../runtime/log-reads.ts';
 import { retry } from '../runtime/retry.ts';
 import { checkIsCompacted, confirmMissing, describeTopics, missingTopics } from '../runtime/topic-descriptions.ts';
 import type { Binary } from '../state/binary.ts';
-import { ChangelogReader } from '../state/changelog-reader.ts';
+import { ChangelogReader, OutdatedStateError } from '../state/changelog-reader.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { CHECKPOINT_AT, type Changelog, LocalState } from '../state/local-state.ts';
 import type { Entry, StateDirectory } from '../state/state-file.ts';
@@ -100,9 +100,9 @@ export class TableFollower {
     const state = new LocalState(await directory.open('table'));
     while (!signal.aborted)
       await retry(this.#client, signal, () => this.#follow(state, onProgress)).catch((error) => {
-        return error instanceof CorruptStateError && !this.#store ? state.clear() : this.#closing.abort(error);
+        return needsRebuild(error) && !this.#store ? state.clear() : this.#closing.abort(error);
       });
-    const isUnusable = signal.reason instanceof CorruptStateError || this.#rows?.hasConflict;
+    const isUnusable = needsRebuild(signal.reason) || this.#rows?.hasConflict;
     await (isUnusable ? state.clear() : state.checkpoint());
   }
 
@@ -122,7 +122,14 @@ export class TableFollower {
     const rows = new TableRows(state, this.#topic, described.length, () => clock.wall());
     this.#rows = rows;
     const { entryOf } = rows;
-    const reader = new ChangelogReader(this.#client, { state, changelogs, entryOf, share: () => 1, signal });
+    const reader = new ChangelogReader(this.#client, {
+      state,
+      changelogs,
+      entryOf,
+      share: () => 1,
+      signal,
+      checksLog: true,
+    });
     this.#reader = reader;
     try {
       await reader.catchUp(onProgress);
@@ -174,6 +181,10 @@ export class TableFollower {
 function whileOpen(partition: Omit<Changelog, 'end'>): Changelog {
   const deleteRetentionMs = Math.max(partition.deleteRetentionMs, 3_600_000);
   return { ...partition, deleteRetentionMs, end: Number.POSITIVE_INFINITY };
+}
+
+function needsRebuild(error: unknown): boolean {
+  return error instanceof CorruptStateError || error instanceof OutdatedStateError;
 }
 
 function outdated(): Error {
