@@ -32,7 +32,7 @@ export const longTests: readonly string[] = [
   ...filesIn('test/integration/log-dirs', 'bad-input cluster recovery returning-disk'),
   ...filesIn(
     'test/integration/mirroring',
-    'bad-input completeness copy migration patterns permissions selection verify',
+    'bad-input completeness copy migration patterns permissions selection source-losses verify',
   ),
   ...filesIn('test/integration/processing', 'run'),
   ...filesIn('test/integration/queues', 'authorization scenarios selected-redrive'),

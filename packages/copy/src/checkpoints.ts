@@ -22,6 +22,8 @@ export interface Position extends Checkpoint {
   readonly targetTopicId: Uuid;
   /** The leader epoch of the source's last batch before `sourceOffset`, or -1. */
   readonly sourceEpoch: number;
+  /** The deletion mark of a `LogPosition`, if the source reports its compaction. */
+  readonly compactedTo?: number | undefined;
   /** The copy's producer id, which identifies the batches of its aborted transactions. */
   readonly producerId: number;
   /** Whether the copy has written records, so that a transaction marker follows `targetOffset`. */

@@ -1,4 +1,11 @@
-import { partitionName, type TopicPartition } from '@moldau/core';
+import {
+  type Compaction,
+  lacksTombstones,
+  markAfter,
+  partitionName,
+  type TopicPartition,
+  tombstonesMayHaveExpired,
+} from '@moldau/core';
 import type { RecordContent } from '@moldau/records';
 import { type Checkpoint, checkpointRecord, type Position, positionRecord } from './checkpoints.ts';
 import type { ConvertedBatch } from './convert-batches.ts';
@@ -75,14 +82,17 @@ export class PartitionCopy {
       this.#obsolete = [...history.keys()];
       this.#openCheckpoints = [{ sourceOffset: position.sourceOffset, targetOffset: position.targetOffset }];
     }
-    const isEmpty = !position.hasRecords && position.promotionOffset === 0;
-    if (isEmpty && plan.isSourceCompacted) this.update({ syncedAt: plan.plannedAt });
+    if (this.#isEmpty && plan.isSourceCompacted) this.update({ syncedAt: plan.plannedAt });
     this.noteSourceEnd(plan.sourceEnd, plan.plannedAt);
   }
 
   /** Whether compaction has removed every record between the position and `sourceEnd`. */
   get isDrained(): boolean {
     return this.plan.isSourceCompacted && this.idleFetches >= IDLE_FETCHES;
+  }
+
+  get #isEmpty(): boolean {
+    return !this.position.hasRecords && this.position.promotionOffset === 0;
   }
 
   get hasChanges(): boolean {
@@ -113,15 +123,26 @@ export class PartitionCopy {
   }
 
   /**
-   * Whether compaction may have removed a tombstone beyond the position. What this session has established holds for a
-   * minute in any case, or a topic with a tiny `delete.retention.ms` could never be copied.
+   * Whether compaction may have removed a tombstone beyond the position. Without the source's report or a mark, the clock
+   * decides. What this session has established then holds for a minute in any case, or a topic with a tiny
+   * `delete.retention.ms` could never be copied.
    */
-  mayMissDeletions(now: number): boolean {
+  mayMissDeletions(now: number, compaction: Compaction | undefined): boolean {
+    const { sourceOffset: offset, compactedTo } = this.position;
+    if (compaction !== undefined && (compactedTo !== undefined || compaction.removedTo <= offset))
+      return lacksTombstones({ offset, compactedTo }, compaction.removedTo);
     const { isSourceCompacted, deleteRetentionMs, plannedAt } = this.plan;
     const syncedAt = Math.max(this.#syncedAt, this.position.syncedAt);
-    return (
-      isSourceCompacted && now - syncedAt > Math.max(deleteRetentionMs, syncedAt >= plannedAt ? SYNCED_INTERVAL_MS : 0)
-    );
+    const retentionMs = Math.max(deleteRetentionMs, syncedAt >= plannedAt ? SYNCED_INTERVAL_MS : 0);
+    return isSourceCompacted && tombstonesMayHaveExpired(syncedAt, now, retentionMs);
+  }
+
+  /** Returns the deletion mark after a response. A copy that began without one gets it beyond the compacted records. */
+  markAfter(compaction: Compaction | undefined): number | undefined {
+    const { sourceOffset, compactedTo } = this.position;
+    if (compaction === undefined) return compactedTo;
+    const isKnown = compactedTo !== undefined || this.#isEmpty || sourceOffset >= compaction.compactedTo;
+    return isKnown ? markAfter(compactedTo, compaction) : undefined;
   }
 
   /** Continues at the source's log start. A checkpoint follows, because records cannot be counted across the gap. */

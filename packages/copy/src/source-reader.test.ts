@@ -15,9 +15,10 @@ async function read(
   position: Partial<Position>,
   script: Script = {},
   plan: Partial<PartitionPlan> = {},
+  mayMissDeletions = false,
 ) {
   const { brokers, client } = scriptedLogs([log], script);
-  const options = { source: client, clock: brokers.time, notify() {} } as unknown as CopyOptions;
+  const options = { source: client, clock: brokers.time, mayMissDeletions, notify() {} } as unknown as CopyOptions;
   const [state, copy] = [new CopyState(options), resumedCopy(position, plan)];
   const reader = new SourceReader(options, state, new Map([[copy.name, copy]]));
   const ranges = [];
@@ -52,6 +53,15 @@ it('stops when the source has lost the whole epoch of the last copied batch', as
     ranges: [],
     faults: [expect.stringContaining('orders-0 stops at offset 3: the source has truncated its log')],
   });
+});
+
+it('stops, unless that is accepted, if a compacted source has neither that epoch nor a batch in its place', async () => {
+  const [position, plan] = [{ sourceOffset: 3, sourceEpoch: 5 }, { isSourceCompacted: true }];
+  expect(await read([LOG[1]!], position, epochEndsAt(3, 4), plan)).toMatchObject({
+    faults: [expect.stringMatching(/may have truncated its log.*--accept-missed-deletions/)],
+    position: 3,
+  });
+  expect(await read([LOG[1]!], position, epochEndsAt(3, 4), plan, true)).toMatchObject({ faults: [], position: 5 });
 });
 
 it.each([

@@ -1,4 +1,4 @@
-import { byTopic, Errors, getOrCreate, MoldauError, partitionName, ZERO_UUID } from '@moldau/core';
+import { byTopic, type Compaction, Errors, getOrCreate, MoldauError, partitionName, ZERO_UUID } from '@moldau/core';
 import {
   brokerError,
   EARLIEST,
@@ -15,7 +15,7 @@ import type { CopyOptions } from './copy-options.ts';
 import type { CopyState } from './copy-state.ts';
 import { type FetchedBatch, type FetchedPartition, fetchedBatches } from './fetched-batches.ts';
 import type { PartitionCopy } from './partition-copy.ts';
-import { FETCH_BY_NAME } from './scan-log.ts';
+import { FETCH_BY_NAME, scanLog } from './scan-log.ts';
 import { recreatedMessage } from './survey-topics.ts';
 
 export interface ReadBatch extends ConvertedBatch {
@@ -29,6 +29,8 @@ interface Reading {
   readonly leaderEpoch: number;
   readonly copy: PartitionCopy;
 }
+
+type EpochEnd = ResponseOf<'offsetForLeaderEpoch'>['topics'][number]['partitions'][number];
 
 const MAX_WAIT_MS = 500;
 const POLL_MS = 250;
@@ -198,18 +200,29 @@ export class SourceReader {
         partitions.map((result) => [partitionName({ topic, partition: result.partition }), result] as const),
       ),
     );
+    const steps: (() => unknown)[] = [];
+    for (const reading of led) steps.push(await this.#checkEpoch(reading, results.get(reading.copy.name)));
     return () => {
-      for (const { copy, leaderEpoch } of led) {
-        const { errorCode = Errors.NONE, endOffset = -1, leaderEpoch: found = -1 } = results.get(copy.name) ?? {};
-        // A replica that copied a compacted log does not know the epochs whose batches are all gone.
-        const lacksEpoch = found >= 0 && found < copy.position.sourceEpoch && !copy.plan.isSourceCompacted;
-        if (errorCode !== Errors.NONE) this.#onError(copy, errorCode);
-        else if (endOffset >= 0 && endOffset < copy.position.sourceOffset) this.#onTruncated(copy, endOffset);
-        else if (lacksEpoch) this.#onTruncated(copy, undefined);
-        else this.#checkedEpochs.set(copy, leaderEpoch);
-      }
+      for (const step of steps) step();
       return [];
     };
+  }
+
+  /** Returns the step that applies the result. */
+  async #checkEpoch({ copy, leaderEpoch }: Reading, end: EpochEnd | undefined): Promise<() => unknown> {
+    const { errorCode = Errors.NONE, endOffset = -1, leaderEpoch: found = -1 } = end ?? {};
+    const { sourceOffset, sourceEpoch } = copy.position;
+    const pass = () => this.#checkedEpochs.set(copy, leaderEpoch);
+    if (errorCode !== Errors.NONE) return () => this.#onError(copy, errorCode);
+    if (endOffset >= 0 && endOffset < sourceOffset) return () => this.#onTruncated(copy, endOffset);
+    if (found < 0 || found >= sourceEpoch) return pass;
+    // A replica that copied a compacted log does not know the epochs whose batches are all gone. But if it has a batch in
+    // place of the last copied one, that is of another epoch.
+    const batches = scanLog(this.#client, copy.plan.source, sourceOffset - 1, sourceOffset, 'read_uncommitted');
+    if (!copy.plan.isSourceCompacted || !(await batches.next()).done) return () => this.#onTruncated(copy, undefined);
+    if (this.#options.mayMissDeletions) return pass;
+    const cause = 'the source has neither the last copied batch nor its leader epoch, so it may have truncated its log';
+    return () => this.#stop(copy, `${cause}; ${copyWholeRemedy(copy)}`);
   }
 
   #take(copy: PartitionCopy, fetched: FetchedPartition, isIdle: boolean): ReadBatch[] {
@@ -230,14 +243,16 @@ export class SourceReader {
     if (all.length === 0 && problem !== undefined) this.#stop(copy, `cannot read a batch of the source: ${problem}`);
     const spansLimit = all.length > 0 && batches.length === 0;
     const endsInGap = spansLimit || (copy.isDrained && from < copy.sourceEnd);
-    if ((endsInGap || hasGaps(batches, from)) && this.#stopsAtGap(copy)) return [];
+    const compaction = fetched.compaction.removedTo < 0 ? undefined : fetched.compaction;
+    if ((endsInGap || hasGaps(batches, from)) && this.#stopsAtGap(copy, compaction)) return [];
     if (spansLimit) copy.update({ sourceOffset: limit, sourceEpoch: -1 }); // A gap spans the limit.
     const last = batches.at(-1)?.bytes;
     if (last === undefined) return [];
     try {
       const visible = batches.filter(({ isVisible }) => isVisible).map(({ bytes }) => bytes);
       const converted = convertBatches(visible, { from, end: limit }, copy.plan.maxBatchBytes);
-      copy.update({ sourceOffset: Math.min(nextOffset(last), limit), sourceEpoch: leaderEpochOf(last) });
+      const compactedTo = copy.markAfter(compaction);
+      copy.update({ sourceOffset: Math.min(nextOffset(last), limit), sourceEpoch: leaderEpochOf(last), compactedTo });
       return converted.map((batch) => ({ ...batch, copy }));
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
@@ -247,12 +262,11 @@ export class SourceReader {
   }
 
   /** A key whose tombstone is gone would keep its old value on the target. */
-  #stopsAtGap(copy: PartitionCopy): boolean {
-    if (this.#options.mayMissDeletions || !copy.mayMissDeletions(this.#options.clock.wall())) return false;
-    const remedy = `delete '${copy.plan.target.topic}' on the target and copy it whole, or add --accept-missed-deletions`;
+  #stopsAtGap(copy: PartitionCopy, compaction?: Compaction): boolean {
+    if (this.#options.mayMissDeletions || !copy.mayMissDeletions(this.#options.clock.wall(), compaction)) return false;
     this.#stop(
       copy,
-      `the source has compacted records that are older than its delete.retention.ms, so deleted keys may keep their values on the target; ${remedy}`,
+      `the source has compacted records that are older than its delete.retention.ms, so deleted keys may keep their values on the target; ${copyWholeRemedy(copy)}`,
     );
     copy.idleFetches = 0;
     return true;
@@ -299,6 +313,10 @@ export class SourceReader {
   }
 }
 
+function copyWholeRemedy({ plan }: PartitionCopy): string {
+  return `delete '${plan.target.topic}' on the target and copy it whole, or add --accept-missed-deletions`;
+}
+
 /** Whether an offset from `from` up to the end of the batches has no record. */
 function hasGaps(batches: readonly FetchedBatch[], from: number): boolean {
   let next = from;
@@ -328,6 +346,7 @@ function fetchRequest(led: readonly Reading[], bytes: number) {
       minBytes: 1,
       maxBytes: Math.min(bytes, RESPONSE_BYTES),
       isolationLevel: READ_COMMITTED,
+      wantsCompaction: led.some(({ copy }) => copy.plan.isSourceCompacted),
       topics,
     },
     options: hasIds ? {} : { maxVersion: FETCH_BY_NAME },

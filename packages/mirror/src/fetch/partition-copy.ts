@@ -9,6 +9,7 @@ import {
   type Offset,
   type Timestamp,
   type TopicConfiguration,
+  tombstonesMayHaveExpired,
   uuidToBytes,
 } from '@moldau/core';
 import { GAPS_ACCEPTED, type MirrorFault, MirrorStart, type MirrorTopic, type SourceEpoch } from '@moldau/metadata';
@@ -37,6 +38,8 @@ export interface Fetched {
   readonly records: Buffer;
   readonly highWatermark: Offset;
   readonly logStartOffset: Offset;
+  /** The offset after the last tombstone or marker that the source has removed, or -1 if it does not report that. */
+  readonly removedTo: number;
   /** No earlier partition of the response has records, so the source had to send a whole batch, if it has one. */
   readonly isFirst: boolean;
   /** No other partition and no quota can have displaced this one's records. */
@@ -196,7 +199,7 @@ export class PartitionCopy {
     const { records, highWatermark, requestedAt } = fetched;
     const isEmpty = log.startOffset === log.endOffset;
     if (isEmpty && progress.syncedAt < requestedAt) progress.syncedAt = requestedAt;
-    const mayMissDeletions = !isEmpty && this.#mayMissDeletions();
+    const mayMissDeletions = !isEmpty && this.#mayMissDeletions(fetched);
     const { runs, stop } = selectBatches(records, {
       endOffset: log.endOffset,
       mayOverlap: isEmpty && log.bytes === 0,
@@ -308,11 +311,11 @@ export class PartitionCopy {
     return 'done';
   }
 
-  #mayMissDeletions(): boolean {
+  #mayMissDeletions({ removedTo, fetchOffset }: Fetched): boolean {
     const { syncedAt } = this.progress;
     if (!this.isCompacted || syncedAt === GAPS_ACCEPTED) return false;
-    // A time in the future means that a clock has jumped, and so proves nothing.
-    return Math.abs(this.#host.clock.wall() - syncedAt) > this.#settings['delete.retention.ms'];
+    if (removedTo >= 0 && removedTo <= fetchOffset) return false;
+    return tombstonesMayHaveExpired(syncedAt, this.#host.clock.wall(), this.#settings['delete.retention.ms']);
   }
 
   #isSyncedAtStale(): boolean {

@@ -78,7 +78,7 @@ export class SourceBroker {
         partitionMaxBytes,
       })),
     }));
-    const request = { maxWaitMs, minBytes: 1, maxBytes, isolationLevel: 0, topics };
+    const request = { maxWaitMs, minBytes: 1, maxBytes, isolationLevel: 0, topics, wantsCompaction: true };
     const response = await this.connection.request('fetch', request, hasIds ? {} : { maxVersion: FETCH_IDS_SINCE - 1 });
     if (response.errorCode !== Errors.NONE) throw brokerError(response.errorCode, 'cannot fetch from the source');
     const requested = new Map(partitions.map((p) => [keyOf(p.topic, p.mirrorTopic.sourceTopicId, p.partition), p]));
