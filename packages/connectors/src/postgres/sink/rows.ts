@@ -19,6 +19,16 @@ export interface TableSinkOptions<Received> {
   readonly deleteKey?: ((record: Received) => SinkRow) | undefined;
 }
 
+/** `update` rejects a missing row. `updateIfPresent` leaves it to the record of the snapshot. */
+type Operation = 'delete' | 'upsert' | 'update' | 'updateIfPresent';
+
+interface Statement {
+  readonly operation: Operation;
+  readonly columns: readonly Column[];
+  /** The JSON of each row, by its key. */
+  readonly rows: Map<unknown, string>;
+}
+
 const STATEMENT_LENGTH_MAX = 8 << 20;
 
 /**
@@ -31,8 +41,8 @@ export async function writeRows<Received extends { readonly key: unknown }>(
   records: readonly Received[],
   { row: rowOf, deleteKey = ({ key }) => keyColumnsOf(key, table) }: TableSinkOptions<Received>,
 ): Promise<void> {
-  let pending: { shape: string; sql: string; rows: Map<unknown, string>; length: number } | undefined;
-  const flush = () => pending && db.query(pending.sql, [`[${[...pending.rows.values()]}]`]);
+  let pending: (Statement & { shape: string; length: number }) | undefined;
+  const flush = () => pending && runStatement(db, table, pending);
   for (const [index, record] of records.entries()) {
     const row = rowOf(record);
     if (row === null && table.key.length === 0) throw new TypeError('`row` returned null, but a delete needs `key`.');
@@ -40,18 +50,11 @@ export async function writeRows<Received extends { readonly key: unknown }>(
     const missing = table.key.find(({ name }) => (cells[name] ?? null) === null);
     if (missing !== undefined) throw new InvalidDataError(`The key column '${missing.name}' has no value.`);
     const names = Object.keys(cells);
-    const mayInsert = !awaitsSnapshot(record, cells, table);
-    const shape = row === null ? '' : [mayInsert, ...names.sort()].join('\0');
+    const operation = row === null ? 'delete' : operationOf(record, row, cells, table);
+    const shape = row === null ? '' : [operation, ...names.sort()].join('\0');
     if (pending?.shape !== shape || pending.length > STATEMENT_LENGTH_MAX) {
       await flush();
-      const sql =
-        row === null
-          ? table.delete()
-          : table.upsert(
-              names.map((name) => table.column(name)),
-              mayInsert,
-            );
-      pending = { shape, sql, rows: new Map(), length: 0 };
+      pending = { shape, operation, columns: names.map((name) => table.column(name)), rows: new Map(), length: 0 };
     }
     const id = table.key.length === 0 ? index : JSON.stringify(table.key.map(({ name }) => cells[name]));
     const json = JSON.stringify(cells);
@@ -62,11 +65,50 @@ export async function writeRows<Received extends { readonly key: unknown }>(
   await flush();
 }
 
-/** Whether a captured change is too incomplete for an insert, and the snapshot's record will write the same row. */
-function awaitsSnapshot(record: object, cells: Record<string, unknown>, table: Table): boolean {
+/** A captured change that omits a large value must not insert its row, or that value would be lost. */
+function operationOf(record: object, row: SinkRow, cells: Record<string, unknown>, table: Table): Operation {
   const { key, value } = Object(record);
-  if (value?.isSnapshotPending !== true || table.key.length === 0 || !table.lacksRequired(cells)) return false;
-  return table.key.every(({ name }) => Object.values(Object(key)).map(String).includes(String(cells[name])));
+  if (!Array.isArray(value?.unchanged) || table.key.length === 0) return 'upsert';
+  // A table with another key, such as a history, has a row for each change.
+  const keyValues = Object.values(Object(key)).map(String);
+  if (!table.key.every(({ name }) => keyValues.includes(String(cells[name])))) return 'upsert';
+  // If `row` gives the omitted value to a column of another name, that property is undefined.
+  const lacksValue = [...value.unchanged, ...Object.keys(row)].some(
+    (name) => table.isWritable(name) && !Object.hasOwn(cells, name),
+  );
+  if (value.isSnapshotPending !== true) return lacksValue ? 'update' : 'upsert';
+  return lacksValue || table.lacksRequired(cells) ? 'updateIfPresent' : 'upsert';
+}
+
+async function runStatement(db: Queryable, table: Table, { operation, columns, rows }: Statement): Promise<void> {
+  const batch = `[${[...rows.values()]}]`;
+  const finds = async (sql: string, ...values: unknown[]) => (await db.query(sql, [batch, ...values])).rowCount !== 0;
+  if (operation === 'delete') {
+    const { rowCount } = await db.query(table.delete(), [batch]);
+    if (table.hasRowSecurity && rowCount !== rows.size && (await finds(table.findUndeleted(), table.sql)))
+      throw new Error(
+        `Row-level security has prevented a delete from ${table.sql}. Add a policy for DELETE, or give the sink's role BYPASSRLS.`,
+      );
+    return;
+  }
+  if (operation === 'update' && (await finds(table.findMissing())))
+    throw new InvalidDataError(
+      `Table ${table.sql} lacks the row, and the change omits a large value. ` +
+        "Rewrite each large value of the row in the source table, as in SET body = body || ''.",
+    );
+  for (const column of columns) {
+    const alter = `ALTER TABLE ${table.sql} ALTER ${column.sql}`;
+    if (column.isGenerated)
+      throw new Error(
+        `Column '${column.name}' is generated, but the row has a value for it. Leave it out in \`row\`, or run:\n${alter} DROP EXPRESSION;`,
+      );
+    const isFixed = column.isAlwaysIdentity && table.key.length > 0 && !table.key.includes(column);
+    if (isFixed && (await finds(table.findDifferent(column))))
+      throw new InvalidDataError(
+        `The identity column '${column.name}' has another value, which no update can change. Before you repair the row, run:\n${alter} SET GENERATED BY DEFAULT`,
+      );
+  }
+  await db.query(table.upsert(columns, operation !== 'updateIfPresent'), [batch]);
 }
 
 function keyColumnsOf(key: unknown, table: Table): SinkRow {

@@ -8,38 +8,46 @@ export interface Column {
   readonly output: string;
   readonly isArray: boolean;
   readonly isAlwaysIdentity: boolean;
+  readonly isGenerated: boolean;
   readonly isRequired: boolean;
 }
 
-/** A table's current columns, and the statements that write it. Their only parameter is a JSON array of rows. */
+/** A table's current columns, and the statements that write it. Their first parameter is a JSON array of rows. */
 export class Table {
-  readonly #sql: string;
+  readonly sql: string;
   readonly #columns: ReadonlyMap<string, Column>;
   readonly key: readonly Column[];
+  readonly hasRowSecurity: boolean;
 
   static async read(db: Queryable, sql: string, key: readonly string[]): Promise<Table> {
     const { rows } = await db.query(
       `SELECT attname AS name, format_type(atttypid, atttypmod) AS type, attidentity = 'a' AS "isAlwaysIdentity",
          coalesce(element.typoutput, own.typoutput)::text AS output, own.typcategory = 'A' AS "isArray",
-         (attnotnull OR own.typnotnull) AND NOT atthasdef AND attidentity = '' AS "isRequired"
+         (attnotnull OR own.typnotnull) AND NOT atthasdef AND attidentity = '' AS "isRequired",
+         attgenerated <> '' AS "isGenerated", row_security_active(attrelid) AS "hasRowSecurity"
        FROM pg_attribute JOIN pg_type own ON own.oid = atttypid LEFT JOIN pg_type element ON element.oid = own.typelem
        WHERE attrelid = $1::regclass AND attnum > 0`,
       [sql],
     );
     const columns = rows.map((row) => ({ ...row, sql: quoteName(String(row.name)) }) as Column);
-    return new Table(sql, columns, key);
+    return new Table(sql, columns, key, rows[0]?.hasRowSecurity === true);
   }
 
-  private constructor(sql: string, columns: readonly Column[], key: readonly string[]) {
-    this.#sql = sql;
+  private constructor(sql: string, columns: readonly Column[], key: readonly string[], hasRowSecurity: boolean) {
+    this.sql = sql;
     this.#columns = new Map(columns.map((column) => [column.name, column]));
     this.key = key.map((name) => this.column(name));
+    this.hasRowSecurity = hasRowSecurity;
   }
 
   column(name: string): Column {
     const column = this.#columns.get(name);
     if (column !== undefined) return column;
-    throw new Error(`Table ${this.#sql} has no column '${name}'. It has ${[...this.#columns.keys()].join(', ')}.`);
+    throw new Error(`Table ${this.sql} has no column '${name}'. It has ${[...this.#columns.keys()].join(', ')}.`);
+  }
+
+  isWritable(name: string): boolean {
+    return this.#columns.get(name)?.isGenerated === false;
   }
 
   lacksRequired(cells: object): boolean {
@@ -47,14 +55,31 @@ export class Table {
   }
 
   delete(): string {
-    return `${batchOf(this.key)} DELETE FROM ${this.#sql} target USING moldau_batch WHERE ${this.#hasSameKey()}`;
+    return `${batchOf(this.key)} DELETE FROM ${this.sql} target USING moldau_batch WHERE ${this.#hasSameKey()}`;
+  }
+
+  /** Selects a row of the batch that the table lacks. */
+  findMissing(): string {
+    return `${batchOf(this.key)} SELECT FROM moldau_batch WHERE NOT EXISTS (SELECT FROM ${this.sql} target WHERE ${this.#hasSameKey()}) LIMIT 1`;
+  }
+
+  /** Selects a row whose value in this column differs from that of the batch. */
+  findDifferent(column: Column): string {
+    return `${this.#find([...this.key, column])} AND target.${column.sql} IS DISTINCT FROM moldau_batch.${column.sql} LIMIT 1`;
+  }
+
+  /** Selects a row that a delete has left, unless a BEFORE DELETE row trigger or a rule may have kept it. `$2` is the table. */
+  findUndeleted(): string {
+    return `${this.#find(this.key)}
+      AND NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = target.tableoid AND tgtype & 11 = 11 AND ${isEnabled('tgenabled')})
+      AND NOT EXISTS (SELECT FROM pg_rewrite WHERE ev_class = $2::regclass AND ev_type = '4' AND ${isEnabled('ev_enabled')}) LIMIT 1`;
   }
 
   upsert(columns: readonly Column[], mayInsert: boolean): string {
     const names = columns.map(({ sql }) => sql);
-    const insert = `INSERT INTO ${this.#sql} AS target (${names}) OVERRIDING SYSTEM VALUE SELECT ${names} FROM moldau_batch`;
+    const insert = `INSERT INTO ${this.sql} AS target (${names}) OVERRIDING SYSTEM VALUE SELECT ${names} FROM moldau_batch`;
     if (this.key.length === 0) return `${batchOf(columns)} ${insert}`;
-    const changed = columns.filter((column) => !(column.isAlwaysIdentity && this.key.includes(column)));
+    const changed = columns.filter(({ isAlwaysIdentity }) => !isAlwaysIdentity);
     const set = (from: string) => `SET ${changed.map(({ sql }) => `${sql} = ${from}.${sql}`)}`;
     const action = changed.length === 0 ? 'NOTHING' : `UPDATE ${set('excluded')}`;
     const conflict = `ON CONFLICT (${this.key.map(({ sql }) => sql)}) DO ${action}`;
@@ -63,16 +88,25 @@ export class Table {
     const matches = `moldau_batch WHERE ${this.#hasSameKey()}`;
     const update =
       changed.length === 0
-        ? `SELECT moldau_row FROM ${this.#sql} target, ${matches}`
-        : `UPDATE ${this.#sql} target ${set('moldau_batch')} FROM ${matches} RETURNING moldau_row`;
+        ? `SELECT moldau_row FROM ${this.sql} target, ${matches}`
+        : `UPDATE ${this.sql} target ${set('moldau_batch')} FROM ${matches} RETURNING moldau_row`;
     if (!mayInsert) return `${batchOf(columns)} ${update}`;
     return `${batchOf(columns)}, moldau_updated AS (${update})
       ${insert} WHERE moldau_row NOT IN (TABLE moldau_updated) ${conflict}`;
   }
 
+  #find(columns: readonly Column[]): string {
+    return `${batchOf(columns)} SELECT FROM ${this.sql} target, moldau_batch WHERE ${this.#hasSameKey()}`;
+  }
+
   #hasSameKey(): string {
     return this.key.map(({ sql }) => `target.${sql} = moldau_batch.${sql}`).join(' AND ');
   }
+}
+
+/** Returns the condition that a trigger or a rule fires in this transaction. `mode` is its `tgenabled` or `ev_enabled`. */
+export function isEnabled(mode: string): string {
+  return `${mode}::text IN ('A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END)`;
 }
 
 /** A crash empties an unlogged table, and keeps the stored offset. */

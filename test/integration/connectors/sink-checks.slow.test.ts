@@ -1,0 +1,135 @@
+// Opens a sink on tables that can make a copy differ, and follows the remedy of each message.
+import { InvalidDataError, postgresSink, type TableSinkOptions } from '@moldau/connectors';
+import type pg from 'pg';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { hasPostgres, Postgres } from '../../kit/postgres/postgres.ts';
+
+interface Received {
+  readonly key: object;
+  readonly value: { after: Record<string, unknown>; unchanged?: string[]; isSnapshotPending?: true } | null;
+}
+
+const { signal } = new AbortController();
+/** The names need quotes, and the schema is not on the search path. */
+const TABLE = `"My $1"."it's ""a"";"`;
+const PLAIN = `CREATE TABLE ${TABLE} (id int PRIMARY KEY, n int);`;
+const POLICIES = `ALTER TABLE ${TABLE} ENABLE ROW LEVEL SECURITY; CREATE POLICY r ON ${TABLE} FOR SELECT USING (true);
+  CREATE POLICY c ON ${TABLE} FOR INSERT WITH CHECK (true); CREATE POLICY u ON ${TABLE} FOR UPDATE USING (true);`;
+
+const upsert = (after: Record<string, unknown>, rest = {}): Received => ({
+  key: { id: after.id },
+  value: { after, ...rest },
+});
+const deletion = (id: number): Received => ({ key: { id }, value: null });
+const CHANGES = [upsert({ id: 1, n: 7 }), upsert({ id: 2, n: 7 }), upsert({ id: 3, n: 7 }), deletion(3)];
+const RESULT = ['1,7', '2,7'];
+
+describe.skipIf(!(await hasPostgres()))('the table of a postgresSink', async () => {
+  let postgres: Postgres;
+  let pool: pg.Pool;
+  beforeAll(async () => {
+    postgres = await Postgres.start({ settings: { fsync: 'off' } });
+    await postgres.query(`CREATE USER "Copy's"; ALTER DEFAULT PRIVILEGES GRANT ALL ON TABLES TO "Copy's"`);
+    pool = postgres.pool(postgres.url.replace('postgres@', "Copy's@"));
+  });
+  afterAll(() => postgres[Symbol.asyncDispose]());
+  beforeEach(async () => {
+    await postgres.query(`DROP SCHEMA IF EXISTS public, "My $1" CASCADE; CREATE SCHEMA public; CREATE SCHEMA "My $1";
+      GRANT ALL ON SCHEMA public, "My $1" TO PUBLIC; ALTER ROLE "Copy's" NOBYPASSRLS;
+      GRANT SET ON PARAMETER session_replication_role TO "Copy's";
+      CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN new.n = -1; RETURN new; END'`);
+  });
+
+  /** `store` opens the sink before it writes, as the runner does after a failure. */
+  function sinkOf(options: Partial<TableSinkOptions<Received>> & { pool?: pg.Pool } = {}) {
+    const warnings: string[] = [];
+    const row = ({ value }: Received) => value?.after ?? null;
+    const sink = postgresSink<Received>({ pool, table: TABLE, key: ['id'], row, ...options });
+    const partition = { name: 'copy', topic: 'items', partition: 0, topicId: 'first', from: 0 };
+    const open = () => sink.open({ ...partition, logStartOffset: 0, warn: (text) => warnings.push(text) }, signal);
+    const store = async (...records: Received[]) => {
+      const from = (await open())!;
+      await sink.write({ ...partition, records, from, next: from + records.length }, signal);
+    };
+    return { warnings, open, store };
+  }
+  const rowsOf = async (table = TABLE) => (await postgres.query(`TABLE ${table} ORDER BY 1`)).map(String);
+  const failureOf = (work: Promise<unknown>) =>
+    work.then(
+      () => expect.unreachable(),
+      (error: Error) => error,
+    );
+  /** A message ends with its SQL, on a line of its own. */
+  const follow = (message: string) => postgres.query(message.slice(message.indexOf('\n')));
+
+  test.for([
+    ['BYPASSRLS', `ALTER ROLE "Copy's" BYPASSRLS`],
+    ['a policy for DELETE', `CREATE POLICY d ON ${TABLE} FOR DELETE USING (true)`],
+  ] as const)('a delete that row-level security prevents ends the run until it has %s', async ([remedy, sql]) => {
+    await postgres.query(PLAIN + POLICIES);
+    const sink = sinkOf();
+    await sink.store(deletion(9), ...CHANGES.slice(0, 3));
+    const error = await failureOf(sink.store(deletion(3)));
+    expect(error).not.toBeInstanceOf(InvalidDataError);
+    expect(error.message).toContain(remedy);
+    await postgres.query(sql);
+    await sink.store(deletion(3));
+    expect(await rowsOf()).toEqual(RESULT);
+  });
+
+  test('a sink continues under policies that allow deletes, also if a trigger keeps the row', async () => {
+    await postgres.query(`${PLAIN + POLICIES} CREATE POLICY d ON ${TABLE} FOR DELETE USING (true)`);
+    await sinkOf().store(...CHANGES, deletion(3));
+    await postgres.query(`CREATE FUNCTION keep() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+      CREATE TRIGGER keep BEFORE DELETE ON ${TABLE} FOR EACH ROW EXECUTE FUNCTION keep()`);
+    await sinkOf().store(deletion(2));
+    expect(await rowsOf()).toEqual(RESULT);
+  });
+
+  test('an identity column outside the key is copied, and another value is rejected until the remedy', async () => {
+    await postgres.query(`CREATE TABLE ${TABLE} (id int PRIMARY KEY, n bigint GENERATED ALWAYS AS IDENTITY, v text)`);
+    const sink = sinkOf();
+    await sink.store(upsert({ id: 1, n: 7, v: 'a' }), upsert({ id: 2, n: '8' }));
+    await sink.store(upsert({ id: 1, n: '7', v: 'b' }), upsert({ id: 2, n: 8 }));
+    for (const after of [{ n: 9, v: 'c' }, { n: null }])
+      await expect(sink.store(upsert({ id: 1, ...after }))).rejects.toThrow(InvalidDataError);
+    expect(await rowsOf()).toEqual(['1,7,b', '2,8,']);
+    await follow((await failureOf(sink.store(upsert({ id: 1, n: 9 })))).message);
+    await sink.store(upsert({ id: 1, n: 9 }));
+    expect(await rowsOf()).toEqual(['1,9,b', '2,8,']);
+  });
+
+  test('a generated column is computed, and a value for it ends the run until the remedy', async () => {
+    await postgres.query(`CREATE TABLE ${TABLE} (id int PRIMARY KEY, n int NOT NULL GENERATED ALWAYS AS (id) STORED)`);
+    const sink = sinkOf();
+    await sink.store(upsert({ id: 1 }), upsert({ id: 2 }));
+    expect(await rowsOf()).toEqual(['1,1', '2,2']);
+    await follow((await failureOf(sink.store(...CHANGES))).message);
+    await sink.store(...CHANGES);
+    expect(await rowsOf()).toEqual(RESULT);
+  });
+
+  describe('an update that omits a large value', () => {
+    const update = (id: number, rest = {}) => upsert({ id, n: 8 }, { unchanged: ['body'], ...rest });
+    const renamed = ({ value }: Received) => ({ id: value!.after.id, n: value!.after.n, content: value!.after.body });
+
+    test.for<[column: string, options?: { row: typeof renamed }]>([
+      ['body text'],
+      ["body text NOT NULL DEFAULT ''"],
+      ['content text', { row: renamed }],
+    ])('never inserts a row with the column %s', async ([column, options]) => {
+      await postgres.query(`CREATE TABLE ${TABLE} (id int PRIMARY KEY, n int, ${column})`);
+      const sink = sinkOf(options);
+      await sink.store(upsert({ id: 1, n: 7, body: 'large' }), update(1), update(2, { isSnapshotPending: true }));
+      await expect(sink.store(update(1), update(3))).rejects.toThrow(InvalidDataError);
+      expect(await rowsOf()).toEqual(['1,8,large']);
+    });
+
+    test('inserts a row that does not need the value', async () => {
+      await postgres.query(`${PLAIN} CREATE TABLE history (version int PRIMARY KEY, body text)`);
+      await sinkOf().store(update(1), update(2, { isSnapshotPending: true }));
+      await sinkOf({ table: 'history', key: ['version'], row: () => ({ version: 5 }) }).store(update(1));
+      expect([...(await rowsOf()), ...(await rowsOf('history'))]).toEqual(['1,8', '2,8', '5,']);
+    });
+  });
+});
