@@ -19,6 +19,7 @@
 //                      drop-source.ts.
 // postgres/sink/       Whether a record inserts, updates or deletes, and which columns it writes: rows.ts. The table's
 //                      definition and the text of its statements: table.ts. Stored offsets: offsets.ts.
+//                      Warnings about triggers, constraints and row-level security: table-checks.ts.
 // postgres/sink/io/    The sink: postgres-sink.ts. Lost connections: transactions.ts. Resets: reset-sink.ts.
 
 export * from './internal.ts';

@@ -2,7 +2,7 @@
 import { InvalidDataError, postgresSink, type TableSinkOptions } from '@moldau/connectors';
 import type pg from 'pg';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { hasPostgres, Postgres } from '../../kit/postgres/postgres.ts';
+import { hasPostgres, hasPostgresVersion, Postgres } from '../../kit/postgres/postgres.ts';
 
 interface Received {
   readonly key: object;
@@ -13,6 +13,11 @@ const { signal } = new AbortController();
 /** The names need quotes, and the schema is not on the search path. */
 const TABLE = `"My $1"."it's ""a"";"`;
 const PLAIN = `CREATE TABLE ${TABLE} (id int PRIMARY KEY, n int);`;
+const PARTITIONED = `CREATE TABLE ${TABLE} (id int PRIMARY KEY, n int) PARTITION BY LIST (id);
+  CREATE TABLE middle PARTITION OF ${TABLE} DEFAULT PARTITION BY LIST (id); CREATE TABLE leaf PARTITION OF middle DEFAULT;`;
+const trigger = (table: string) =>
+  `CREATE TRIGGER "Touch; it" BEFORE INSERT OR UPDATE ON ${table} FOR EACH ROW EXECUTE FUNCTION touch();`;
+const rule = (event: string) => `CREATE RULE "No; way" AS ON ${event} TO ${TABLE} DO INSTEAD NOTHING;`;
 const POLICIES = `ALTER TABLE ${TABLE} ENABLE ROW LEVEL SECURITY; CREATE POLICY r ON ${TABLE} FOR SELECT USING (true);
   CREATE POLICY c ON ${TABLE} FOR INSERT WITH CHECK (true); CREATE POLICY u ON ${TABLE} FOR UPDATE USING (true);`;
 
@@ -62,6 +67,94 @@ describe.skipIf(!(await hasPostgres()))('the table of a postgresSink', async () 
   /** A message ends with its SQL, on a line of its own. */
   const follow = (message: string) => postgres.query(message.slice(message.indexOf('\n')));
 
+  /** Expects one warning, and none after its remedy. */
+  async function followWarning(text: string, options: Parameters<typeof sinkOf>[0] = {}): Promise<void> {
+    const first = sinkOf(options);
+    await first.open();
+    expect(first.warnings).toEqual([expect.stringContaining(text)]);
+    await follow(first.warnings[0]!);
+    const second = sinkOf(options);
+    await second.open();
+    expect(second.warnings).toEqual([]);
+  }
+
+  const skippable: [name: string, schema: string, warning: string][] = [
+    ['a trigger', PLAIN + trigger(TABLE), 'trigger "Touch; it"'],
+    ['a trigger that partitions inherit', PARTITIONED + trigger(TABLE), 'trigger "Touch; it"'],
+    ['the trigger of one partition', PARTITIONED + trigger('leaf'), 'public.leaf'],
+    ['a rule', PLAIN + rule('DELETE'), 'rule "No; way"'],
+    [
+      'a foreign key',
+      `${PARTITIONED} CREATE TABLE other (n int PRIMARY KEY); ALTER TABLE ${TABLE} ADD FOREIGN KEY (n) REFERENCES other`,
+      'foreign key',
+    ],
+    [
+      'a cascading foreign key that points to it',
+      `${PARTITIONED} CREATE TABLE other (id int REFERENCES ${TABLE} ON DELETE CASCADE);
+        INSERT INTO ${TABLE} VALUES (3); INSERT INTO other VALUES (3)`,
+      'public.other',
+    ],
+  ];
+
+  test.for<[name: string, schema: string, warning: string, options?: { skipTriggers: boolean }]>([
+    ...skippable,
+    [
+      'a trigger that cannot be skipped',
+      `${PLAIN + trigger(TABLE)} ALTER TABLE ${TABLE} ENABLE ALWAYS TRIGGER "Touch; it"`,
+      'trigger "Touch; it"',
+      { skipTriggers: true },
+    ],
+    ['a rule that prevents upserts', PLAIN + rule('UPDATE'), 'rule "No; way"', { skipTriggers: true }],
+    ['row-level security', PLAIN + POLICIES, 'row-level security'],
+    ['a second unique constraint', `${PARTITIONED} ALTER TABLE leaf ADD UNIQUE (n)`, 'leaf_n_key'],
+    ['a unique index', `${PLAIN} CREATE UNIQUE INDEX "N" ON ${TABLE} (abs(n)) INCLUDE (id)`, '"N"'],
+    ['an exclusion constraint', `${PLAIN} ALTER TABLE ${TABLE} ADD EXCLUDE (n WITH =)`, '_n_excl'],
+    ['a check that old rows may violate', `${PLAIN} ALTER TABLE ${TABLE} ADD CHECK (n < 7) NOT VALID`, 'NOT VALID'],
+    ['a deferrable key', `CREATE TABLE ${TABLE} (id int PRIMARY KEY DEFERRABLE, n int)`, 'cannot upsert'],
+    ['a table that inherits', `${PLAIN} CREATE TABLE child () INHERITS (${TABLE})`, 'public.child'],
+  ])('the copy is right after the SQL in the warning about %s', async ([, schema, warning, options]) => {
+    await postgres.query(schema);
+    await followWarning(warning, options);
+    await sinkOf(options).store(...CHANGES);
+    expect(await rowsOf()).toEqual(RESULT);
+  });
+
+  test.for(skippable)('skipTriggers makes the copy right despite %s', async ([name, schema]) => {
+    await postgres.query(schema);
+    const [wanted, skipping] = [sinkOf({ skipTriggers: false }), sinkOf({ skipTriggers: true })];
+    await wanted.open();
+    await skipping.store(...CHANGES);
+    expect([...wanted.warnings, ...skipping.warnings]).toEqual([]);
+    expect(await rowsOf()).toEqual(RESULT);
+    if (name.includes('cascading')) expect(await rowsOf('other')).toEqual(['3']);
+    expect((await pool.query('SHOW session_replication_role')).rows).toEqual([{ session_replication_role: 'origin' }]);
+  });
+
+  test('triggers fire by default, and harmless definitions cause no warning', async () => {
+    await postgres.query(`${PLAIN + trigger(TABLE)} CREATE UNIQUE INDEX ON ${TABLE} (n, id); CREATE INDEX ON ${TABLE} (n);
+      CREATE TABLE prices (serial int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, id int UNIQUE, n int CHECK (n > 0));
+      CREATE TRIGGER emptied AFTER TRUNCATE ON prices EXECUTE FUNCTION touch();
+      CREATE TABLE log (id int PRIMARY KEY, n int UNIQUE); CREATE TABLE notes (id int REFERENCES log)`);
+    const sinks = [sinkOf(), sinkOf({ table: 'prices' }), sinkOf({ table: 'log', key: undefined })];
+    for (const sink of sinks) await sink.store(CHANGES[0]!);
+    expect(sinks.map(({ warnings }) => warnings.length)).toEqual([1, 0, 0]);
+    expect(await rowsOf()).toEqual(['1,-1']);
+  });
+
+  test('skipTriggers names the privilege that it needs, and rejects a view', async () => {
+    await postgres.query(`${PLAIN + trigger(TABLE)} CREATE VIEW shown AS TABLE ${TABLE};
+      REVOKE SET ON PARAMETER session_replication_role FROM "Copy's"`);
+    const sink = sinkOf({ skipTriggers: true });
+    await follow((await failureOf(sink.open())).message);
+    await sink.store(...CHANGES);
+    expect(await rowsOf()).toEqual(RESULT);
+    await expect(sinkOf({ table: 'shown', skipTriggers: true }).open()).rejects.toThrow('is not a table');
+    const view = sinkOf({ table: 'shown' });
+    await view.store(...CHANGES);
+    expect(view.warnings).toEqual([expect.stringContaining('cannot check')]);
+    expect(() => sinkOf({ skipTriggers: 'false' as never })).toThrow('skipTriggers');
+  });
+
   test.for([
     ['BYPASSRLS', `ALTER ROLE "Copy's" BYPASSRLS`],
     ['a policy for DELETE', `CREATE POLICY d ON ${TABLE} FOR DELETE USING (true)`],
@@ -107,6 +200,13 @@ describe.skipIf(!(await hasPostgres()))('the table of a postgresSink', async () 
     await follow((await failureOf(sink.store(...CHANGES))).message);
     await sink.store(...CHANGES);
     expect(await rowsOf()).toEqual(RESULT);
+  });
+
+  test.skipIf(!(await hasPostgresVersion(18, 'WITHOUT OVERLAPS')))('a temporal key is replaced', async () => {
+    await postgres.query(`CREATE TABLE ${TABLE} (id int4range, t int4range, PRIMARY KEY (id, t WITHOUT OVERLAPS))`);
+    await followWarning('cannot upsert', { key: ['id', 't'] });
+    await sinkOf({ key: ['id', 't'] }).store(upsert({ id: '[1,2)', t: '[1,5)' }));
+    expect(await rowsOf()).toEqual(['[1,2),[1,5)']);
   });
 
   describe('an update that omits a large value', () => {

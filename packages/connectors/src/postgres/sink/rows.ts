@@ -17,6 +17,8 @@ export interface TableSinkOptions<Received> {
   readonly row: (record: Received) => SinkRow | null;
   /** Returns the key columns of a row to delete. By default they come from the record's key. */
   readonly deleteKey?: ((record: Received) => SinkRow) | undefined;
+  /** Whether the sink's writes skip triggers, rules and foreign keys. By default they do not, and `false` also ends the warnings about them. */
+  readonly skipTriggers?: boolean | undefined;
 }
 
 /** `update` rejects a missing row. `updateIfPresent` leaves it to the record of the snapshot. */

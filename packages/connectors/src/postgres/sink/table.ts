@@ -109,20 +109,6 @@ export function isEnabled(mode: string): string {
   return `${mode}::text IN ('A', CASE current_setting('session_replication_role') WHEN 'replica' THEN 'R' ELSE 'O' END)`;
 }
 
-/** A crash empties an unlogged table, and keeps the stored offset. */
-export async function checkIsLogged(db: Queryable, sql: string): Promise<void> {
-  const { rows } = await db.query(
-    `WITH RECURSIVE parts (id) AS (SELECT $1::regclass::oid UNION SELECT inhrelid FROM parts
-       JOIN pg_inherits ON inhparent = id JOIN pg_class ON oid = inhrelid AND relispartition)
-     SELECT oid::regclass::text AS name FROM parts JOIN pg_class ON oid = id WHERE relkind = 'r' AND relpersistence <> 'p' LIMIT 1`,
-    [sql],
-  );
-  if (rows.length > 0)
-    throw new Error(
-      `Table ${rows[0]!.name} is unlogged or temporary, so it would lose rows that the sink does not write again. Run ALTER TABLE with SET LOGGED.`,
-    );
-}
-
 /** Unlike a cast, `json_to_recordset` never truncates a value. JSON columns pass as text, so that a string is parsed. */
 function batchOf(columns: readonly Column[]): string {
   const given = columns.map(({ sql, type, output, isArray }) =>

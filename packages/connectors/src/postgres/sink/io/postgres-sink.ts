@@ -4,7 +4,8 @@ import { InvalidDataError } from '../../../errors.ts';
 import { codeOf, parseTableName, type Queryable, quoteName } from '../../sql.ts';
 import { advanceOffset, createOffsetsTable, openOffset } from '../offsets.ts';
 import { type TableSinkOptions, writeRows } from '../rows.ts';
-import { checkIsLogged, Table } from '../table.ts';
+import { Table } from '../table.ts';
+import { checkTable, SKIP_TRIGGERS } from '../table-checks.ts';
 import { type PoolOptions, Transactions } from './transactions.ts';
 
 /** The options of a {@link postgresSink} that runs the application's SQL. */
@@ -16,6 +17,12 @@ export interface HandlerSinkOptions<Received> {
 /** Options for {@link postgresSink}. */
 export type PostgresSinkOptions<Received> = PoolOptions & (TableSinkOptions<Received> | HandlerSinkOptions<Received>);
 
+interface Writer<Received> {
+  /** Returns the warnings about the table. */
+  check?(db: Queryable): Promise<string[]>;
+  readonly write: HandlerSinkOptions<Received>['handle'];
+}
+
 /** A row that is written twice (21), invalid values (22) except an exhausted sequence, constraints (23), and size limits (54). */
 const DATA_STATE = /^(?!2200H)(?:2[123]\w{3}|5400[01])$/;
 const NO_COMMIT = '`handle` must not commit or roll back, because the sink commits its rows with the offset.';
@@ -24,12 +31,14 @@ const NO_COMMIT = '`handle` must not commit or roll back, because the sink commi
 export function postgresSink<Received extends { readonly key: unknown }>(
   options: PostgresSinkOptions<Received>,
 ): Required<Sink<Received>> {
-  const write = 'handle' in options ? handlerWriter(options) : tableWriter(options);
+  const { check, write }: Writer<Received> =
+    'handle' in options ? { write: handlerWriter(options) } : tableWriter(options);
   const transactions = new Transactions(options);
   return {
     open: (partition, signal) =>
       transactions.run(async (db) => {
-        await write([], db); // reports a wrong table before anything is created
+        // This reports a wrong table before anything is created, and again after each crash of the server.
+        for (const warning of (await check?.(db)) ?? []) partition.warn?.(warning);
         await createOffsetsTable(db);
         return openOffset(db, partition, 'handle' in options || options.key !== undefined);
       }, signal),
@@ -47,18 +56,30 @@ export function postgresSink<Received extends { readonly key: unknown }>(
 
 function tableWriter<Received extends { readonly key: unknown }>(
   options: PoolOptions & TableSinkOptions<Received>,
-): HandlerSinkOptions<Received>['handle'] {
-  checkOptions(options, { pool: true, timeoutMs: 'number', table: true, key: true, row: true, deleteKey: true });
-  const { key, row, deleteKey } = options;
+): Writer<Received> {
+  checkOptions(options, {
+    pool: true,
+    timeoutMs: 'number',
+    table: true,
+    key: true,
+    row: true,
+    deleteKey: true,
+    skipTriggers: true,
+  });
+  const { key, row, deleteKey, skipTriggers } = options;
   if (typeof options.table !== 'string' || typeof row !== 'function')
     throw new TypeError('postgresSink needs either `table` and the function `row`, or the function `handle`.');
   if ((key ?? deleteKey) !== undefined && !(Array.isArray(key) && key.length > 0))
     throw new TypeError("`key` must list at least one column, such as ['id'].");
+  if (![undefined, true, false].includes(skipTriggers)) throw new TypeError('`skipTriggers` must be true or false.');
   const { schema, table } = parseTableName(options.table);
   const sql = schema === undefined ? quoteName(table) : `${quoteName(schema)}.${quoteName(table)}`;
-  return async (records, db) => {
-    if (records.length === 0) await checkIsLogged(db, sql); // `open` follows each crash of the server.
-    await writeRows(db, await Table.read(db, sql, key ?? []), records, options);
+  return {
+    check: async (db) => checkTable(db, await Table.read(db, sql, key ?? []), skipTriggers),
+    async write(records, db) {
+      if (skipTriggers) await db.query(SKIP_TRIGGERS);
+      await writeRows(db, await Table.read(db, sql, key ?? []), records, options);
+    },
   };
 }
 
