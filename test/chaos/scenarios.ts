@@ -42,6 +42,7 @@ import {
   postgresTransaction,
 } from './scenarios/postgres-captured.ts';
 import { postgresCopied } from './scenarios/postgres-copied.ts';
+import { postgresTwin } from './scenarios/postgres-twin.ts';
 import { powerLost, powerLostUnflushed } from './scenarios/power-lost.ts';
 import { quorumMigrated, quorumMigratedKraft1 } from './scenarios/quorum-migrated.ts';
 import { restartedAtOnce } from './scenarios/restarted-at-once.ts';
@@ -126,6 +127,7 @@ export const scenarios: readonly Scenario[] = [
   historyOnKafka,
   workersKilled,
   postgresCopied,
+  postgresTwin,
   postgresTransaction,
   postgresSnapshot,
   postgresOutbox,

@@ -2,14 +2,21 @@ import { join } from 'node:path';
 import type { Cluster, ConnectOptions } from '@moldau/client';
 import type { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { ApplicationProcesses } from '../kit/application-processes.ts';
-import type { Table } from './row-versions.ts';
 
 const PROGRAM = join(import.meta.dirname, 'connector-program.ts');
+
+export interface CopiedTable {
+  /** Also the name of its topic. */
+  readonly name: string;
+  readonly key: string | readonly string[];
+  readonly isInsertOnly?: boolean;
+}
 
 export interface ConnectorSpec {
   readonly kind: 'source' | 'sink';
   readonly connection: string;
-  readonly tables: readonly Table[];
+  readonly tables: readonly CopiedTable[];
+  readonly skipTriggers?: boolean;
   readonly outbox?: readonly string[];
   readonly transactionTimeoutMs?: number;
   readonly credentials?: ConnectOptions;

@@ -5,7 +5,7 @@ import pg from 'pg';
 import { applicationSpec, connectApplication, log } from '../kit/application.ts';
 import type { ConnectorSpec } from './connector-processes.ts';
 
-const { kind, connection, tables, outbox, transactionTimeoutMs } = applicationSpec<ConnectorSpec>();
+const { kind, connection, tables, skipTriggers, outbox, transactionTimeoutMs } = applicationSpec<ConnectorSpec>();
 await using client = await connectApplication();
 
 if (kind === 'source') {
@@ -23,7 +23,8 @@ if (kind === 'source') {
       postgresSink({
         pool,
         table: name,
-        ...(!isInsertOnly && { key: [key] }),
+        ...(!isInsertOnly && { key: [key].flat() }),
+        skipTriggers,
         row: ({ value }) => value?.after ?? null,
       }),
     ),

@@ -54,7 +54,7 @@ export function runPgbench(pipeline: Pipeline, perSecond: number, ...options: st
 }
 
 /** Waits until the target's table equals the source's. */
-export async function untilEqual(pipeline: Pipeline, target: Postgres, table: Table): Promise<void> {
+export async function untilEqual(pipeline: Pipeline, target: Postgres, table: Pick<Table, 'name'>): Promise<void> {
   const expected = await digestOf(pipeline.database, table);
   await pipeline.until(`the copy of ${table.name} has ${expected}`, async () => {
     const actual = await digestOf(target, table);
@@ -64,7 +64,7 @@ export async function untilEqual(pipeline: Pipeline, target: Postgres, table: Ta
 }
 
 /** The number of rows and a hash of all their columns. */
-async function digestOf(database: Postgres, { name }: Table): Promise<string> {
+async function digestOf(database: Postgres, { name }: Pick<Table, 'name'>): Promise<string> {
   return String(
     await database.query(
       `select count(*) || ' rows with hash ' || coalesce(sum(hashtextextended(t::text, 0)), 0) from ${name} t`,
