@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Cluster } from '@moldau/client';
+import { type Cluster, connect } from '@moldau/client';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openKafkaClient } from '../../packages/cli/src/client/open-kafka-client.ts';
@@ -124,6 +124,16 @@ describe.each([
     expect(
       offsets.map(({ partition, offset }) => copied.get(partition)!.filter((record) => record.offset >= offset).length),
     ).toEqual(Array(PARTITIONS).fill(1));
+  });
+
+  it("copies a compacted topic, whose Fetch requests have Moldau's own tagged field", async () => {
+    await using source = await connect({ bootstrap: kafka.bootstrap, protocol: 'kafka' });
+    await source.admin.createTopic({ name: 'prices', partitions: 1, configs: { 'cleanup.policy': 'compact' } });
+    await source.producer().send({ topic: 'prices', key: 'tea', value: '3' });
+    const clusters = ['--from', kafka.bootstrap, '--to', cluster.bootstrap];
+    const result = await moldau(['copy', ...clusters, '--topics', 'prices', '--name', 'prices', '--until-end']);
+    expect(result.code, result.stderr).toBe(0);
+    expect((await cluster.records('prices')).map(({ value }) => String(value))).toEqual(['3']);
   });
 
   it('follows its source through a crash of Kafka, and finds a new topic and a new partition', async () => {
