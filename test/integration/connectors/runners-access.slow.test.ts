@@ -1,7 +1,7 @@
 // The permissions that docs/connectors/running.md lists are sufficient, and each is necessary.
 import { InvalidDataError, resetSource, runSink, runSource } from '@moldau/connectors';
 import { startCluster } from '@moldau/testing';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { NumberSink, NumberSource, start } from '../../kit/connectors/runners.ts';
 import { SECURED, userOf } from '../../kit/plain-users.ts';
 
@@ -57,4 +57,17 @@ test('the listed permissions are sufficient', async () => {
 test.concurrent.each(permissions)('a connector fails without: %s', async (missing) => {
   const granted = permissions.filter((line) => line !== missing);
   await expect(runWith(`without${permissions.indexOf(missing)}`, granted)).rejects.toThrow('AUTHORIZATION_FAILED');
+});
+
+test("a sink without DescribeConfigs only warns over Kafka's protocol", async () => {
+  const [name, logger] = ['hidden', { debug() {}, info() {}, error() {}, warn: vi.fn() }];
+  await admin.createTopic({ name, partitions: 1, configs: { 'cleanup.policy': 'compact' } });
+  const read = { principal: 'User:viewer', operation: 'read', resourceName: name, pattern: 'literal' };
+  await admin.addAcls(['topic', 'group'].map((resourceType) => ({ ...read, resourceType })));
+  await (await userOf(cluster, 'root')).producer().send({ topic: name, key: 'a', value: '1' });
+  await using viewer = await userOf(cluster, 'viewer', { protocol: 'kafka', logger });
+  const sink = new NumberSink();
+  await using writing = start((options) => runSink(viewer, name, [name], sink, options));
+  await writing.until(() => sink.offsets[0] === 1);
+  expect(logger.warn).toHaveBeenCalledWith(expect.anything(), expect.stringContaining('lacks DescribeConfigs'));
 });

@@ -1,8 +1,7 @@
 import { type LogLoss, type ReaderPosition, usageError } from '@moldau/client/internal';
 import { lacksTombstones, truncationBelow } from '@moldau/core';
 
-const RELOAD =
-  "if the topics still have all rows, empty the copy and reset the sink to the start of each log (resetSink with to: 'earliest')";
+const RELOAD = `if the topics still have all rows, rebuild the table as in the section "Repair a copy" of docs/connectors/postgres-sink.md, which resets the sink to the start of each log (resetSink with to: 'earliest')`;
 
 export interface PositionCheck {
   /** Such as `'copy' has reached offset 5 of orders-0`. */
@@ -11,6 +10,8 @@ export interface PositionCheck {
   /** What the consumer has found since the last seek. */
   readonly loss: LogLoss | undefined;
   readonly needsTombstones: boolean;
+  /** Whether `removedTo` is only the end of a gap that the sink has reached too late. */
+  readonly isEstimate: boolean;
   warn(message: string): void;
 }
 
@@ -35,7 +36,10 @@ export function checkedPosition(position: ReaderPosition, check: PositionCheck):
     );
   const checked = truncation === 'none' && offset > log.start ? position : { ...position, lastEpoch: -1 };
   if (!lacksTombstones(position, removedTo)) return checked;
-  const finding = `was compacted up to offset ${removedTo} before the sink read that far, so it may have missed deletes`;
+  const cause = check.isEstimate
+    ? `has a gap below offset ${removedTo}, and the sink was behind for longer than delete.retention.ms`
+    : `was compacted up to offset ${removedTo} before the sink read that far`;
+  const finding = `${cause}, so it may have missed deletes`;
   if (check.needsTombstones) throw outOfRange(finding, 'pass acceptMissedDeletions, which may keep deleted rows');
   if (offset > log.start) warn(`${reached}, but the log ${finding}; ${RELOAD}`);
   return { ...checked, compactedTo: undefined };

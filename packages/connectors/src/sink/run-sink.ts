@@ -1,7 +1,8 @@
 import type { AnyConsumerRecord, Cluster, Topic } from '@moldau/client';
 import { checkOptions, invalidConfig } from '@moldau/core';
-import { checkFunction, checkIntegers } from '@moldau/processing/runtime';
+import { checkFunction, checkIntegers, type TopicFacts } from '@moldau/processing/runtime';
 import {
+  type ConnectorRun,
   checkTopicId,
   commonOptions,
   connectorRun,
@@ -13,6 +14,7 @@ import {
 import type { Sink, SinkOptions, SinkRecord } from '../contract.ts';
 import { runMember } from '../run-member.ts';
 import { SinkTask } from './sink-task.ts';
+import { TombstoneClock } from './tombstone-clock.ts';
 
 const CALL = 'runSink()';
 
@@ -66,8 +68,9 @@ export async function runSink<From extends string | Topic>(
     await runMember(run, {
       topics: names,
       newTask: (consumer, partition) => {
-        const [topic, topicId] = [topics[names.indexOf(partition.topic)]!, facts.get(partition.topic)!.id];
-        return new SinkTask(run, { ...shared, consumer, topic, topicId }, partition);
+        const [topic, described] = [topics[names.indexOf(partition.topic)]!, facts.get(partition.topic)!];
+        const tombstones = tombstoneClockOf(run, partition.topic, described, warn);
+        return new SinkTask(run, { ...shared, consumer, topic, topicId: described.id, tombstones }, partition);
       },
       checkTopics,
       polled: (task, records, error) => task.polled(records, error),
@@ -75,4 +78,17 @@ export async function runSink<From extends string | Topic>(
     });
   };
   await run.lifetime.run(options.signal, () => work().catch(run.lifetime.fail));
+}
+
+/** Over Kafka's protocol, the consumer receives no report of removed tombstones. */
+function tombstoneClockOf(
+  { name, ports }: ConnectorRun,
+  topic: string,
+  { cleanupPolicy, deleteRetentionMs }: TopicFacts,
+  warn: (message: string) => void,
+): TombstoneClock | undefined {
+  if (!ports.isKafka) return undefined;
+  if (cleanupPolicy === undefined)
+    warn(`'${name}' lacks DescribeConfigs on ${topic}. If that topic is compacted, the sink can overlook deletes.`);
+  return cleanupPolicy?.includes('compact') ? new TombstoneClock(deleteRetentionMs) : undefined;
 }

@@ -10,7 +10,7 @@ import {
   type ReaderPosition,
   rawOf,
 } from '@moldau/client/internal';
-import { partitionName, runAfter, unlessAborted, within } from '@moldau/core';
+import { lacksTombstones, partitionName, runAfter, unlessAborted, within } from '@moldau/core';
 import { offsetsAt, retry } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf } from '../connector-run.ts';
 import type { LogPosition, Sink, SinkPartition } from '../contract.ts';
@@ -18,6 +18,7 @@ import { InvalidDataError, RetriableError } from '../errors.ts';
 import { PartitionTask } from '../partition-task.ts';
 import { backlogBytesOf, type TaskBacklog } from '../run-member.ts';
 import { checkedPosition } from './check-position.ts';
+import type { TombstoneClock } from './tombstone-clock.ts';
 
 /** A batch is also full when it has its partition's share of the member's memory. */
 const BATCH_BYTES_MAX = 8 * 1024 * 1024;
@@ -29,6 +30,8 @@ export interface SinkParts {
   readonly consumer: Consumer;
   readonly topic: string | Topic;
   readonly topicId: string;
+  /** Undefined if the topic is not compacted, or the broker reports removed tombstones. */
+  readonly tombstones: TombstoneClock | undefined;
   readonly maxRecords: number;
   readonly lingerMs: number;
   readonly acceptMissedDeletions: boolean;
@@ -97,7 +100,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     const { positionOf, lastSeek, takeLoss } = libraryConsumerOf(consumer);
     const next = positionOf(this.partition) ?? { offset: -1 };
     const wasMoved = lastSeek(this.partition) !== backlog.seek;
-    if (!wasMoved) this.#loss ??= takeLoss(this.partition);
+    if (!wasMoved) this.#loss ??= takeLoss(this.partition) ?? this.#lossByClock(backlog, records.length, next.offset);
     if (cause !== undefined || this.#loss !== undefined || next.offset < backlog.next.offset || wasMoved)
       backlog.failure = new RetriableError(`the consumer has lost its position in ${partitionName(this.partition)}`, {
         cause,
@@ -108,6 +111,19 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     backlog.bytes += bytesOf(records);
     backlog.next = next;
     this.wake();
+  }
+
+  /** A removed tombstone leaves a gap in the offsets, which a transaction marker does too. */
+  #lossByClock(backlog: Backlog, records: number, next: number): LogLoss | undefined {
+    const [{ consumer, tombstones }, { clock }] = [this.#parts, this.run.ports];
+    if (tombstones === undefined || next < backlog.next.offset) return undefined;
+    const hasGap = next - backlog.next.offset > records;
+    if (hasGap && lacksTombstones(this.#position, next) && tombstones.hasExpired(clock.wall()))
+      return { removedTo: next };
+    const lag = consumer.lag(this.partition);
+    const at = Math.floor(clock.wall() - (clock.now() - libraryConsumerOf(consumer).fetchedAt(this.partition)));
+    if (lag !== undefined && Number.isFinite(at)) tombstones.noteEnd(next + lag, at, this.#from);
+    return undefined;
   }
 
   protected async attempt(): Promise<void> {
@@ -164,6 +180,8 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
   }
 
   async #idle(): Promise<void> {
+    if (this.#storesPositions && this.#parts.tombstones?.isStoredTimeOld)
+      return await unlessAborted(this.#write([], this.#position), this.lost);
     let isDue = false;
     const timer = runAfter(this.run.ports, IDLE_MS, () => {
       isDue = true;
@@ -194,21 +212,25 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     this.#logStartOffset = start;
     const { from, stored } = await this.#open();
     await this.#parts.checkTopics();
-    const end = await this.#offsetAt('end');
-    const { consumer, acceptMissedDeletions, warn } = this.#parts;
+    const [queriedAt, end] = [run.ports.clock.wall(), await this.#offsetAt('end')];
+    const { consumer, tombstones, acceptMissedDeletions, warn } = this.#parts;
     const committed = libraryConsumerOf(consumer).committedPosition(partition);
     const lastEpoch = (stored ?? (committed?.offset === from ? committed : undefined))?.lastEpoch;
     // Without a deletion mark, a sink that has read anything may need every later tombstone.
     const compactedTo = stored?.compactedTo ?? (from > start ? 0 : undefined);
     const position = from === this.#from ? this.#position : { offset: from, lastEpoch, compactedTo };
+    if (from !== this.#from) tombstones?.restore(stored?.completeAt);
     this.#position = checkedPosition(position, {
       reached: `'${run.name}' has reached offset ${from} of ${partitionName(partition)}`,
       log: { start, end },
       loss: this.#loss,
       needsTombstones: stored?.compactedTo !== undefined && acceptMissedDeletions !== true,
+      isEstimate: tombstones !== undefined,
       warn,
     });
     this.#loss = undefined;
+    if (this.#position.compactedTo === undefined) tombstones?.restore(undefined);
+    tombstones?.noteEnd(end, queriedAt, from);
     if (from === end) this.progressed();
   }
 
@@ -254,8 +276,9 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
 
   /** Writes the halves of a rejected batch in order, until the invalid records are alone. */
   async #write(records: readonly AnyConsumerRecord[], next: ReaderPosition): Promise<void> {
-    const { sink, topicId } = this.#parts;
-    const stored = this.#storesPositions && { position: { topicId, ...next } };
+    const { sink, topicId, tombstones } = this.#parts;
+    const completeAt = tombstones?.completeAt(next.offset);
+    const stored = this.#storesPositions && { position: { topicId, ...next, ...(tombstones && { completeAt }) } };
     this.lost.throwIfAborted();
     try {
       await sink.write({ ...this.#reached, records: [...records], next: next.offset, ...stored }, this.lost);
@@ -269,6 +292,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     }
     this.lost.throwIfAborted();
     this.#position = next;
+    tombstones?.written(next.offset, completeAt);
     this.#deadLetters.clear();
     this.progressed();
     this.#committing ??= this.#commit();
