@@ -6,7 +6,7 @@
 // source/              `runSource` and its topics: run-source.ts. Reading and committing: source-task.ts. Encoding and
 //                      the limits of records: record-encoder.ts. Stored positions: positions.ts.
 // sink/                `runSink`: run-sink.ts. Batches, retries, offsets and dead letters: sink-task.ts.
-//                      Truncations and missed tombstones: check-position.ts.
+//                      Truncations and missed tombstones: check-position.ts. Their estimate on Kafka: tombstone-clock.ts.
 // postgres/            Table names, quoting, and which errors of PostgreSQL are temporary: sql.ts.
 // postgres/source/     pgoutput.ts decodes the replication stream, and record-builder.ts turns changes into records,
 //                      with their keys and values. `sendOutbox`: outbox.ts. The codec `change`: change.ts. Options:
@@ -21,6 +21,7 @@
 //                      definition and the text of its statements: table.ts. Stored offsets: offsets.ts.
 //                      Warnings about triggers, constraints and row-level security: table-checks.ts.
 // postgres/sink/io/    The sink: postgres-sink.ts. Lost connections: transactions.ts. Resets: reset-sink.ts.
+//                      A schema that `pg` ignores: ignored-schema.ts.
 
 export * from './internal.ts';
 export * from './postgres/sink/index.ts';

@@ -47,7 +47,7 @@ describe.skipIf(!(await hasPostgres()))('the position of a sink', () => {
   }
 
   async function reload(name: string): Promise<void> {
-    await postgres.query(`TRUNCATE ${name}`);
+    await postgres.query(`BEGIN; SET LOCAL session_replication_role = replica; DELETE FROM ${name}; COMMIT`);
     await resetSink(cluster.client, name, { pool, to: 'earliest' });
     await drain(name);
     await expectEqual(name);
@@ -103,7 +103,7 @@ describe.skipIf(!(await hasPostgres()))('the position of a sink', () => {
     await drain('deleted');
     await cluster.write('deleted', { a: null });
     await cluster.compact('deleted', 'a', 0, 0);
-    await expect(drain('deleted')).rejects.toThrow(/may have missed deletes.*'earliest'.*acceptMissedDeletions/);
+    await expect(drain('deleted')).rejects.toThrow(/missed deletes.*Repair a copy.*'earliest'.*acceptMissedDel/);
     await reload('deleted');
     expect(warningsOf('deleted')).toEqual([]);
 
@@ -153,6 +153,35 @@ describe.skipIf(!(await hasPostgres()))('the position of a sink', () => {
     await cluster.compact('granted', 'a', 0, 0);
     await expect(drain('granted', sink)).rejects.toThrow('may have missed deletes');
     expect(warningsOf('granted')).toHaveLength(1);
+  });
+
+  test('is not reset through a pool whose schema pg ignores', async () => {
+    await create('lodger', { a: '1' });
+    await postgres.query('CREATE SCHEMA lodging; ALTER TABLE lodger SET SCHEMA lodging');
+    const own = postgres.pool(`${postgres.url}?schema=lodging&options=-c%20search_path%3Dlodging`);
+    await drain('lodger', copyInto('lodger', own));
+    const reset = (through: pg.Pool) => resetSink(cluster.client, 'lodger', { pool: through, to: 'earliest' });
+    await expect(reset(postgres.pool(`${postgres.url}?schema=lodging`))).rejects.toThrow(
+      /pg ignores `schema`.* lodging.moldau_offsets.*search_path/,
+    );
+    expect(await reset(own)).toHaveLength(1);
+    expect(warningsOf('lodger')).toEqual([]);
+  });
+
+  test('needs a reset after the sink has written to another table than that of the schema in its URL', async () => {
+    await create('rented', { a: '1' });
+    const prisma = postgres.pool(`${postgres.url}?schema=tenant`);
+    await drain('rented', copyInto('rented', prisma));
+    await drain('rented', postgresSink({ pool: prisma, handle: async () => {} }));
+    expect(warningsOf('rented')).toEqual(Array(2).fill(expect.stringMatching(/pg ignores `schema`.* public/)));
+    await postgres.query('CREATE SCHEMA tenant; CREATE TABLE tenant.rented (LIKE rented INCLUDING ALL)');
+    await postgres.query('CREATE TABLE tenant.moldau_offsets (LIKE moldau_offsets INCLUDING ALL)');
+    await expect(drain('rented', copyInto('rented', prisma))).rejects.toThrow(/write tenant.rented .*'earliest'/);
+    await drain('rented', copyInto('public.rented', prisma));
+    await resetSink(cluster.client, 'rented', { pool: prisma, to: 'earliest' });
+    await drain('rented', copyInto('tenant.rented', prisma));
+    expect(await copyOf('tenant.rented')).toEqual(await rowsIn(cluster.client, 'rented'));
+    expect(warningsOf('rented')).toHaveLength(2);
   });
 
   test('does not wait for a backup to migrate moldau_offsets', async () => {

@@ -92,9 +92,12 @@ export function targetOf(config: ClientSettings, resolved: Resolved, service: st
   }
   if (service && !stated.has('database'))
     warnings.push(`pg ignores PGSERVICE, and connects with the database ${database}. Name it in \`connection\`.`);
-  const schema = settings.findLast((setting) => isNamed(setting, 'schema'));
-  const searchPath = schema && { key: schema.key, schemas: schemasIn(String(schema.value), String(user)) };
-  return { host, port, database, user, searchPath, warnings };
+  return { host, port, database, user, searchPath: searchPathOf(config, String(user)), warnings };
+}
+
+export function searchPathOf(config: ClientSettings, user: string): ConnectionTarget['searchPath'] {
+  const schema = settingsIn(config).findLast((setting) => isNamed(setting, 'schema'));
+  return schema && { key: schema.key, schemas: schemasIn(String(schema.value), user) };
 }
 
 function checkHost(host: unknown): void {

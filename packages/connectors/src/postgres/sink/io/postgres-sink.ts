@@ -6,6 +6,7 @@ import { advanceOffset, createOffsetsTable, openOffset } from '../offsets.ts';
 import { type TableSinkOptions, writeRows } from '../rows.ts';
 import { Table } from '../table.ts';
 import { checkTable, SKIP_TRIGGERS } from '../table-checks.ts';
+import { checkSinkSchema } from './ignored-schema.ts';
 import { type PoolOptions, Transactions } from './transactions.ts';
 
 /** The options of a {@link postgresSink} that runs the application's SQL. */
@@ -37,6 +38,8 @@ export function postgresSink<Received extends { readonly key: unknown }>(
   return {
     open: (partition, signal) =>
       transactions.run(async (db) => {
+        const ignored = await checkSinkSchema(db, options.pool, 'handle' in options ? undefined : options.table);
+        if (ignored !== undefined) partition.warn?.(`Sink '${partition.name}': ${ignored}`);
         // This reports a wrong table before anything is created, and again after each crash of the server.
         for (const warning of (await check?.(db)) ?? []) partition.warn?.(warning);
         await createOffsetsTable(db);

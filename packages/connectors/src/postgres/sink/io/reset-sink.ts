@@ -3,6 +3,7 @@ import { isTopic } from '@moldau/client/internal';
 import { checkIsList, checkOptions, partitionName } from '@moldau/core';
 import { nameOf } from '../../../connector-run.ts';
 import { createOffsetsTable, EARLIEST, VERSION } from '../offsets.ts';
+import { checkOffsetsSchema } from './ignored-schema.ts';
 import { type PoolOptions, Transactions } from './transactions.ts';
 
 /** Options for {@link resetSink}. */
@@ -31,6 +32,7 @@ export async function resetSink(client: Cluster, name: string, options: ResetSin
     // The rows are locked before the group is checked, so a sink that starts meanwhile waits for the result.
     const select = 'SELECT topic, partition, next_offset AS offset FROM moldau_offsets WHERE connector = $1 FOR UPDATE';
     const stored = byPartition((await db.query(select, [name])).rows as unknown as StoredOffset[]);
+    if (stored.size === 0) await checkOffsetsSchema(db, options.pool);
     const { members, error } = (await client.admin.describeGroups([name]))[0]!;
     if (error !== undefined && error.error !== 'GROUP_ID_NOT_FOUND') throw error;
     if (members.length > 0) throw new Error(`Sink '${name}' is running. Stop its processes before the reset.`);

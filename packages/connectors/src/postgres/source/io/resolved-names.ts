@@ -9,21 +9,31 @@ import { type Connection, literal } from './connection.ts';
 export async function checkSchemas(db: Connection, names: readonly string[]): Promise<void> {
   const { searchPath } = db.target;
   if (searchPath === undefined) return;
-  const schemas = `ARRAY[${searchPath.schemas.map(literal)}]::name[]`;
   for (const name of names) {
-    const { schema, table } = parseTableName(name);
-    if (schema !== undefined) continue;
-    const [meant] = await db.select<{ sql: string; isFound: boolean | null }>(`
-      SELECT format('%I.%I', nspname, relname) AS sql, c.oid = to_regclass(quote_ident(relname)) AS "isFound"
-      FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-      WHERE relname = ${literal(table)} AND nspname = ANY(${schemas})
-      ORDER BY array_position(${schemas}, nspname) LIMIT 1`);
-    if (meant !== undefined && !meant.isFound)
+    const meant = await hiddenTable((query) => db.select(query), searchPath.schemas, name);
+    if (meant !== undefined)
       throw invalidConfig(
-        `pg ignores \`${searchPath.key}\` in \`connection\`, so the table ${name} is not ${meant.sql}`,
-        `write ${meant.sql} in the options, or name the schema of the other table`,
+        `pg ignores \`${searchPath.key}\` in \`connection\`, so the table ${name} is not ${meant}`,
+        `write ${meant} in the options, or name the schema of the other table`,
       );
   }
+}
+
+/** Returns the table that the name has in these schemas, unless the name has a schema or resolves to that table. */
+export async function hiddenTable(
+  select: (query: string) => Promise<Record<string, unknown>[]>,
+  searched: readonly string[],
+  name: string,
+): Promise<string | undefined> {
+  const { schema, table } = parseTableName(name);
+  if (schema !== undefined) return undefined;
+  const schemas = `ARRAY[${searched.map(literal)}]::name[]`;
+  const [meant] = await select(`
+    SELECT format('%I.%I', nspname, relname) AS sql, (c.oid = to_regclass(quote_ident(relname)))::text AS found
+    FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+    WHERE relname = ${literal(table)} AND nspname = ANY(${schemas})
+    ORDER BY array_position(${schemas}, nspname) LIMIT 1`);
+  return meant === undefined || meant.found === 'true' ? undefined : String(meant.sql);
 }
 
 export function reportNames(
