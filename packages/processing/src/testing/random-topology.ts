@@ -187,7 +187,14 @@ export class RandomTopology {
     ]);
     const tasks = this.#timed(before, (rows, step, task) => sequential.join([rows, second.tasks[task]!], step, shape));
     const delayMs = before.delayMs + shape.graceMs + (shape.left ? shape.withinMs : 0);
-    return { ...before, stream, tasks, delayMs, isIrregular: !this.isLive };
+    return {
+      ...before,
+      stream,
+      tasks,
+      delayMs,
+      hasTimers: !!before.hasTimers || shape.left,
+      isIrregular: !this.isLive,
+    };
   }
 
   #other(first: Drawn): Drawn {
