@@ -17,7 +17,7 @@ export interface LogPosition {
 
 /** What a broker of Moldau reports about the compaction of its log. Apache Kafka reports nothing. */
 export interface Compaction {
-  /** The offset after the last tombstone or transaction marker that was removed. */
+  /** The offset after the last tombstone that was removed. */
   readonly removedTo: number;
   /** The log has no record that a tombstone below this offset deletes. */
   readonly compactedTo: number;

@@ -62,6 +62,8 @@ export interface ReplicaLog {
     readonly gapsBelow: Offset;
     /** The offset after the last tombstone or transaction marker that was removed. */
     readonly goneTo: Offset;
+    /** The same for tombstones alone, if it is known. */
+    readonly tombstonesGoneTo?: Offset;
     /** The first dirty offset. */
     readonly cleanedTo?: Offset;
     /** An earlier release may have removed tombstones here without the values that they deleted. */

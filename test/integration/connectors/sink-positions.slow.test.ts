@@ -114,6 +114,21 @@ describe.skipIf(!(await hasPostgres()))('the position of a sink', () => {
     expect(warningsOf('deleted')).toEqual([expect.stringContaining('may have missed deletes')]);
   });
 
+  test('continues if compaction has removed only transaction markers that it has not read', async () => {
+    const { client } = cluster;
+    await create('marked', { a: '1' });
+    await drain('marked');
+    await using producer = client.producer({ transactionalId: 'marked' });
+    // A marker is removed by a cleaning pass after the one that has removed its records.
+    for (const value of 'abcdefgh') {
+      await producer.transaction((tx) => tx.send({ topic: 'marked', key: 'a', value }));
+      await cluster.compact('marked', 'a', 1, 0);
+    }
+    await drain('marked');
+    await expectEqual('marked');
+    expect(warningsOf('marked')).toEqual([]);
+  });
+
   test('only warns of that if the sink has no key', async () => {
     const sink = postgresSink({ pool, table: 'history', row: ({ key }: Received) => ({ key }) });
     await postgres.query('CREATE TABLE history (key text)');

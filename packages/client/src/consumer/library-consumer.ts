@@ -8,7 +8,7 @@ export type ReaderPosition = Omit<LogPosition, 'topicId'>;
 /** What fetch responses have shown to be gone from a log. The library decides whether it had applied any of that. */
 export interface LogLoss {
   readonly divergence?: Divergence;
-  /** Compaction has removed a tombstone or a marker that the consumer had not fetched, just below this offset. */
+  /** Compaction has removed a tombstone that the consumer had not fetched, just below this offset. */
   readonly removedTo?: number;
 }
 

@@ -76,7 +76,12 @@ export const fetch = defineApi({
         ),
         snapshotId: struct({ endOffset: int64({ default: -1 }), epoch: int32({ default: -1 }) }, { from: 12, tag: 2 }),
         compaction: struct(
-          { removedTo: int64({ default: -1 }), compactedTo: int64({ default: -1 }), gapsBelow: int64({ default: -1 }) },
+          {
+            removedTo: int64({ default: -1 }),
+            compactedTo: int64({ default: -1 }),
+            gapsBelow: int64({ default: -1 }),
+            goneTo: int64({ default: -1 }),
+          },
           MOLDAU_ONLY,
         ),
         abortedTransactions: array({ producerId: int64(), firstOffset: int64() }, { nullable: true, ignorable: true }),

@@ -159,7 +159,7 @@ export class BrokerFetcher {
       const isFirst = bytes === 0;
       const step = () =>
         result.errorCode === Errors.NONE
-          ? copy.accept({ ...fetched, isFirst, removedTo: result.compaction.removedTo })
+          ? copy.accept({ ...fetched, isFirst, removedTo: result.compaction.goneTo })
           : fetchFailed(source, copy, result.errorCode, fetchOffset);
       if (isFirst && records.length >= HEADER_BYTES) firstBytes = Math.min(batchBytes(records), records.length);
       bytes += records.length;

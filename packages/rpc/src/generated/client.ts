@@ -1227,7 +1227,7 @@ export const AbortedTransaction = message<AbortedTransaction>('AbortedTransactio
 ]);
 
 export interface LogCompaction {
-  /** the offset after the last tombstone or transaction marker that was removed */
+  /** the offset after the last tombstone that was removed */
   removedTo: number;
   /** the log has no record that a tombstone below this offset deletes */
   compactedTo: number;

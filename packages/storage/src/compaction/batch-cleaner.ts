@@ -42,6 +42,8 @@ export interface CleaningRules {
 export class BatchCleaner {
   /** The offset after the last tombstone or marker that was removed. */
   goneTo = 0 as Offset;
+  /** The same for tombstones alone. */
+  tombstonesGoneTo = 0 as Offset;
   readonly #rules: CleaningRules;
   #epoch: LeaderEpoch = NO_EPOCH;
   /** The producers whose current transaction has a retained batch. */
@@ -113,7 +115,7 @@ export class BatchCleaner {
       if (transactions.isAborted(batch, at))
         return filterRecords(batch, at, (offset) => offset >= upTo, undefined, { meter });
       const cleaned = filterRecords(batch, at, isRetained, undefined, { meter });
-      this.goneTo = goneTo;
+      if (goneTo > this.goneTo) this.goneTo = this.tombstonesGoneTo = goneTo;
       return tombstones > 0 && horizon !== undefined
         ? filterRecords(cleaned, 0, () => true, horizon, { meter })
         : cleaned;

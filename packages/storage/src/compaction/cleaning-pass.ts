@@ -166,7 +166,8 @@ export class CleaningPass {
       const cleanedTo = Math.min(group.at(-1)!.nextOffset, upTo) as Offset;
       if (isChanged || group.length > 1) {
         await copy.finish();
-        await this.#swapIn(group, copy, { gapsBelow: upTo, goneTo: cleaner.goneTo, cleanedTo });
+        const { goneTo, tombstonesGoneTo } = cleaner;
+        await this.#swapIn(group, copy, { gapsBelow: upTo, goneTo, tombstonesGoneTo, cleanedTo });
         isSwapped = true;
       } else if (this.#generation === this.#log.generation) cleanup.markCleaned(cleanedTo);
       else throw LOG_CHANGED;

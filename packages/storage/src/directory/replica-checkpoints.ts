@@ -10,6 +10,8 @@ export interface CompactionOffsets {
   readonly cleanedTo: Offset;
   /** The offset after the last tombstone or transaction marker that compaction removed. */
   readonly goneTo: Offset;
+  /** The same for tombstones alone, because a consumer needs no removed marker. Without it, `goneTo` counts. */
+  readonly tombstonesGoneTo?: Offset;
   /** The first dirty offset that version 0.1.0 had stored. If it was right, no key occurs twice below it. */
   readonly formerCleanedTo?: Offset;
   /** `formerCleanedTo` was too high, and tombstones that were removed meanwhile may not have deleted their keys. */
@@ -164,12 +166,13 @@ function keyOf(checkpoint: Pick<ReplicaCheckpoint, 'topicId' | 'partition'>): st
 }
 
 export function compactionOffsetsOf(checkpoint: ReplicaCheckpoint): CompactionOffsets {
-  const { gapsBelow, cleanedTo, goneTo, formerCleanedTo, mayHaveDeletedKeys } = checkpoint;
+  const { gapsBelow, cleanedTo, goneTo, tombstonesGoneTo, formerCleanedTo, mayHaveDeletedKeys } = checkpoint;
   return {
     ...NEVER_CLEANED,
     ...(gapsBelow && { gapsBelow }),
     ...(cleanedTo && { cleanedTo }),
     ...(goneTo && { goneTo }),
+    ...(tombstonesGoneTo !== undefined && { tombstonesGoneTo }),
     ...(formerCleanedTo && { formerCleanedTo }),
     ...(mayHaveDeletedKeys && { mayHaveDeletedKeys }),
   };

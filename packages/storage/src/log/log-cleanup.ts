@@ -145,6 +145,8 @@ export class LogCleanup {
       ...cleaned,
       gapsBelow: larger(gapsBelow, cleaned.gapsBelow),
       goneTo: larger(goneTo, cleaned.goneTo),
+      // The leader does not say whether it has removed tombstones or only markers.
+      ...(goneTo > cleaned.goneTo && { tombstonesGoneTo: goneTo }),
     };
     this.#writer.run(() => this.#persistGaps());
   }
@@ -205,11 +207,14 @@ export class LogCleanup {
       {
         deleteDelayMs: this.#log.settings['file.delete.delay.ms'],
         begin: (range) => {
-          const { gapsBelow, goneTo } = this.cleaned;
+          const { gapsBelow, goneTo, tombstonesGoneTo = goneTo } = this.cleaned;
           this.cleaned = {
             ...this.cleaned,
             gapsBelow: larger(part.gapsBelow, gapsBelow),
             goneTo: larger(part.goneTo, goneTo),
+            ...(part.goneTo > 0 && {
+              tombstonesGoneTo: larger(part.tombstonesGoneTo ?? part.goneTo, tombstonesGoneTo),
+            }),
           };
           this.swapping = range;
           return this.#persistGaps();

@@ -176,8 +176,9 @@ function partitionResponse(
 }
 
 /** A replica that has copied a compacted log may not have cleaned it yet. */
-function compactionOf({ goneTo, cleanedTo = goneTo, gapsBelow }: ReplicaLog['cleaned']): Compaction {
-  return { removedTo: goneTo, compactedTo: Math.max(cleanedTo, goneTo), gapsBelow };
+function compactionOf(cleaned: ReplicaLog['cleaned']): Compaction & { readonly goneTo: number } {
+  const { goneTo, tombstonesGoneTo = goneTo, cleanedTo = goneTo, gapsBelow } = cleaned;
+  return { removedTo: tombstonesGoneTo, compactedTo: Math.max(cleanedTo, goneTo), gapsBelow, goneTo };
 }
 
 function abortedIn(read: PartitionFetchResult['read']) {
