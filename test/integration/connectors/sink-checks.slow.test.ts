@@ -225,6 +225,28 @@ describe.skipIf(!(await hasPostgres()))('the table of a postgresSink', async () 
       expect(await rowsOf()).toEqual(['1,8,large']);
     });
 
+    const bytes = (json: unknown) => Buffer.from(JSON.stringify(json));
+    test.for<[form: string, encode: (record: Received) => object]>([
+      ['a key in bytes', ({ key, value }) => ({ key: bytes(key), value })],
+      ['a key in text', ({ key, value }) => ({ key: JSON.stringify(key), value })],
+      ['a key in another format', ({ value }) => ({ key: Buffer.of(0, 2), value })],
+      ['a key and a value in bytes', ({ key, value }) => ({ key: bytes(key), value: bytes(value) })],
+      ['a value in text', ({ key, value }) => ({ key, value: JSON.stringify(value) })],
+    ])('never inserts a row if the record has %s', async ([, encode]) => {
+      await postgres.query(`CREATE TABLE ${TABLE} (id int PRIMARY KEY, n int, body text)`);
+      const row = ({ value }: Received) => value!.after ?? JSON.parse(String(value)).after;
+      const store = (...records: Received[]) => sinkOf({ row }).store(...(records.map(encode) as Received[]));
+      await store(upsert({ id: 1, n: 7, body: 'large' }), update(1), update(2, { isSnapshotPending: true }));
+      await expect(store(update(30))).rejects.toThrow('omits a large value');
+      expect(await rowsOf()).toEqual(['1,8,large']);
+    });
+
+    test('never inserts a row whose key is a Date', async () => {
+      await postgres.query(`CREATE TABLE ${TABLE} (id timestamptz PRIMARY KEY, body text)`);
+      const record = upsert({ id: new Date(0) }, { unchanged: ['body'] });
+      await expect(sinkOf().store(record)).rejects.toThrow('omits a large value');
+    });
+
     test('inserts a row that does not need the value', async () => {
       await postgres.query(`${PLAIN} CREATE TABLE history (version int PRIMARY KEY, body text)`);
       await sinkOf().store(update(1), update(2, { isSnapshotPending: true }));

@@ -69,10 +69,14 @@ export async function writeRows<Received extends { readonly key: unknown }>(
 
 /** A captured change that omits a large value must not insert its row, or that value would be lost. */
 function operationOf(record: object, row: SinkRow, cells: Record<string, unknown>, table: Table): Operation {
-  const { key, value } = Object(record);
-  if (!Array.isArray(value?.unchanged) || table.key.length === 0) return 'upsert';
-  // A table with another key, such as a history, has a row for each change.
-  const keyValues = Object.values(Object(key)).map(String);
+  if (table.key.length === 0) return 'upsert';
+  const { key, value: received } = Object(record);
+  const value = textOf(received)?.includes('"unchanged"') ? objectOf(received) : received;
+  if (!Array.isArray(value?.unchanged)) return 'upsert';
+  // A table with another key, such as a history, has a row for each change. An unreadable key may be any of the columns.
+  const keyValues = Object.values(objectOf(key) ?? Object(value.after)).map((each) =>
+    String(each instanceof Date ? each.toJSON() : each),
+  );
   if (!table.key.every(({ name }) => keyValues.includes(String(cells[name])))) return 'upsert';
   // If `row` gives the omitted value to a column of another name, that property is undefined.
   const lacksValue = [...value.unchanged, ...Object.keys(row)].some(
@@ -80,6 +84,23 @@ function operationOf(record: object, row: SinkRow, cells: Record<string, unknown
   );
   if (value.isSnapshotPending !== true) return lacksValue ? 'update' : 'upsert';
   return lacksValue || table.lacksRequired(cells) ? 'updateIfPresent' : 'upsert';
+}
+
+/** Returns the text of a key or value that no codec has parsed. */
+function textOf(data: unknown): string | undefined {
+  if (data instanceof Uint8Array) return Buffer.from(data.buffer, data.byteOffset, data.length).toString();
+  return typeof data === 'string' ? data : undefined;
+}
+
+/** Returns a key or value as an object, also if it is still JSON. */
+function objectOf(data: unknown): object | undefined {
+  const text = textOf(data);
+  try {
+    const parsed: unknown = text === undefined ? data : JSON.parse(text);
+    return typeof parsed === 'object' && parsed !== null && !(parsed instanceof Date) ? parsed : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 async function runStatement(db: Queryable, table: Table, { operation, columns, rows }: Statement): Promise<void> {
@@ -114,8 +135,7 @@ async function runStatement(db: Queryable, table: Table, { operation, columns, r
 }
 
 function keyColumnsOf(key: unknown, table: Table): SinkRow {
-  const text = key instanceof Uint8Array ? Buffer.from(key).toString() : key;
-  if (typeof text === 'string' && text.startsWith('{"') && table.key[0]!.output !== 'byteaout')
+  if (textOf(key)?.startsWith('{"') && table.key[0]!.output !== 'byteaout')
     throw new TypeError(
       'The sink cannot delete a row by an undecoded JSON key. Give the topic the key codec json(), or pass `deleteKey`.',
     );
