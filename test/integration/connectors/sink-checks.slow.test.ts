@@ -1,14 +1,18 @@
 // Opens a sink on tables that can make a copy differ, and follows the remedy of each message.
+import { delimiter, join } from 'node:path';
 import { InvalidDataError, postgresSink, type TableSinkOptions } from '@moldau/connectors';
 import type pg from 'pg';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { codeOf } from '../../kit/package/pages.ts';
 import { hasPostgres, hasPostgresVersion, Postgres } from '../../kit/postgres/postgres.ts';
+import { runProgram } from '../../kit/run-program.ts';
 
 interface Received {
   readonly key: object;
   readonly value: { after: Record<string, unknown>; unchanged?: string[]; isSnapshotPending?: true } | null;
 }
 
+const MANUAL = join(import.meta.dirname, '../../../docs/connectors/postgres-sink.md');
 const { signal } = new AbortController();
 /** The names need quotes, and the schema is not on the search path. */
 const TABLE = `"My $1"."it's ""a"";"`;
@@ -108,6 +112,19 @@ describe.skipIf(!(await hasPostgres()))('the table of a postgresSink', async () 
     ['row-level security', PLAIN + POLICIES, 'row-level security'],
     ['a second unique constraint', `${PARTITIONED} ALTER TABLE leaf ADD UNIQUE (n)`, 'leaf_n_key'],
     ['a unique index', `${PLAIN} CREATE UNIQUE INDEX "N" ON ${TABLE} (abs(n)) INCLUDE (id)`, '"N"'],
+    [
+      'a unique constraint that a foreign key refers to',
+      `${PLAIN} ALTER TABLE ${TABLE} ADD UNIQUE (n); CREATE TABLE other (n int REFERENCES ${TABLE} (n))`,
+      '_n_key',
+      { skipTriggers: true },
+    ],
+    [
+      'a unique index that a foreign key refers to',
+      `${PLAIN} CREATE UNIQUE INDEX "N" ON ${TABLE} (n); CREATE TABLE other (n int REFERENCES ${TABLE} (n)) PARTITION BY LIST (n);
+        CREATE TABLE part PARTITION OF other DEFAULT`,
+      '"N"',
+      { skipTriggers: true },
+    ],
     ['an exclusion constraint', `${PLAIN} ALTER TABLE ${TABLE} ADD EXCLUDE (n WITH =)`, '_n_excl'],
     ['a check that old rows may violate', `${PLAIN} ALTER TABLE ${TABLE} ADD CHECK (n < 7) NOT VALID`, 'NOT VALID'],
     ['a deferrable key', `CREATE TABLE ${TABLE} (id int PRIMARY KEY DEFERRABLE, n int)`, 'cannot upsert'],
@@ -117,6 +134,29 @@ describe.skipIf(!(await hasPostgres()))('the table of a postgresSink', async () 
     await followWarning(warning, options);
     await sinkOf(options).store(...CHANGES);
     expect(await rowsOf()).toEqual(RESULT);
+  });
+
+  test('the SQL of all warnings succeeds although several drop the same foreign key', async () => {
+    await postgres.query(`${PLAIN} ALTER TABLE ${TABLE} ADD UNIQUE (n);
+      CREATE TABLE other (id int PRIMARY KEY, n int REFERENCES ${TABLE} (n))`);
+    const sinks = [sinkOf(), sinkOf({ table: 'other' })];
+    for (const sink of sinks) await sink.open();
+    const warnings = sinks.flatMap((sink) => sink.warnings);
+    expect(warnings).toHaveLength(3);
+    for (const warning of warnings) await follow(warning);
+  });
+
+  test("the manual's pg_dump command succeeds with an extension that a superuser has installed", async () => {
+    const [source, copy] = ['original', 'twin'].map((name) => new URL(name, postgres.url).href) as [string, string];
+    for (const sql of ['USER reports', 'DATABASE original', 'DATABASE twin OWNER reports'])
+      await postgres.query(`CREATE ${sql}`);
+    await postgres.query('CREATE EXTENSION citext; CREATE TABLE customers (email citext PRIMARY KEY)', source);
+    await postgres.query('CREATE EXTENSION citext', copy);
+    const PATH = postgres.programPath('.') + delimiter + process.env.PATH;
+    const env = { PATH, SOURCE_URL: source, COPY_URL: copy.replace('postgres@', 'reports@') };
+    const dump = codeOf(MANUAL, 'sh').find((code) => code.startsWith('pg_dump'))!;
+    await runProgram('bash', ['-o', 'pipefail', '-c', dump], { env });
+    expect(await postgres.query('TABLE customers', copy)).toEqual([]);
   });
 
   test.for(skippable)('skipTriggers makes the copy right despite %s', async ([name, schema]) => {
@@ -203,8 +243,9 @@ describe.skipIf(!(await hasPostgres()))('the table of a postgresSink', async () 
   });
 
   test.skipIf(!(await hasPostgresVersion(18, 'WITHOUT OVERLAPS')))('a temporal key is replaced', async () => {
-    await postgres.query(`CREATE TABLE ${TABLE} (id int4range, t int4range, PRIMARY KEY (id, t WITHOUT OVERLAPS))`);
-    await followWarning('cannot upsert', { key: ['id', 't'] });
+    await postgres.query(`CREATE TABLE ${TABLE} (id int4range, t int4range, PRIMARY KEY (id, t WITHOUT OVERLAPS));
+      CREATE TABLE other (id int4range, t int4range, FOREIGN KEY (id, PERIOD t) REFERENCES ${TABLE})`);
+    await followWarning('cannot upsert', { key: ['id', 't'], skipTriggers: true });
     await sinkOf({ key: ['id', 't'] }).store(upsert({ id: '[1,2)', t: '[1,5)' }));
     expect(await rowsOf()).toEqual(['[1,2),[1,5)']);
   });

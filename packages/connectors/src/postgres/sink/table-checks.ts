@@ -8,8 +8,12 @@ type Check = readonly [find: string, problem: (name: string) => string];
 export const SKIP_TRIGGERS = 'SET LOCAL session_replication_role = replica';
 
 const qualified = (oid: string): string => `(pg_identify_object('pg_class'::regclass, ${oid}, 0)).identity`;
-const NAME_AND_DROP = `format('%I of %s', conname, ${qualified('conrelid')}),
-  format('ALTER TABLE %s DROP CONSTRAINT %I', ${qualified('conrelid')}, conname)`;
+const NAME = `format('%I of %s', conname, ${qualified('conrelid')})`;
+/** Several warnings may drop the same foreign key. */
+const DROP = `format('ALTER TABLE %s DROP CONSTRAINT IF EXISTS %I', ${qualified('conrelid')}, conname)`;
+/** Foreign keys prevent dropping the index that they refer to. CASCADE would not name them, and could drop views. */
+const DROP_REFERENCES = `(SELECT coalesce(string_agg(${DROP} || '; ', ''), '') FROM pg_constraint
+  WHERE contype = 'f' AND conparentid = 0 AND (conindid = indexrelid OR conindid IN (SELECT relid FROM pg_partition_tree(indexrelid))))`;
 const PARTS = `WITH RECURSIVE parts (id) AS (SELECT $1::regclass::oid UNION SELECT inhrelid FROM parts
   JOIN pg_inherits ON inhparent = id JOIN pg_class ON oid = inhrelid AND relispartition)`;
 /** `$2` is the sink's key. Without one, the sink only inserts. */
@@ -42,7 +46,7 @@ const CHECKS: readonly Check[] = [
     (name) => `The rule ${name} can change or prevent the sink's writes.`,
   ],
   [
-    `SELECT ${NAME_AND_DROP}, true FROM pg_constraint WHERE oid IN (TABLE foreign_keys) AND conparentid = 0`,
+    `SELECT ${NAME}, ${DROP}, true FROM pg_constraint WHERE oid IN (TABLE foreign_keys) AND conparentid = 0`,
     (name) => `The foreign key ${name} can reject a change that arrives before another, or cascade it to other rows.`,
   ],
   [
@@ -51,19 +55,20 @@ const CHECKS: readonly Check[] = [
     (name) => `The row-level security of ${name} can hide rows from the sink, unless its role has BYPASSRLS.`,
   ],
   [
-    `SELECT ${qualified('indexrelid')}, CASE WHEN conname IS NULL THEN 'DROP INDEX ' || ${qualified('indexrelid')}
-       ELSE format('ALTER TABLE %s DROP CONSTRAINT %I', ${qualified('conrelid')}, conname) END, false
+    `SELECT ${qualified('indexrelid')}, ${DROP_REFERENCES} ||
+       CASE WHEN conname IS NULL THEN 'DROP INDEX ' || ${qualified('indexrelid')} ELSE ${DROP} END, false
      FROM indexes WHERE NOT indisprimary AND (indisexclusion OR indisunique AND NOT has_key)`,
     (name) =>
       `The index ${name} can reject a value that moves between rows, because their changes have no common order.`,
   ],
   [
-    `SELECT ${NAME_AND_DROP} || format(', ADD PRIMARY KEY (%s)', (SELECT string_agg(quote_ident(name), ', ') FROM unnest($2::name[]) name)), false
+    `SELECT ${NAME}, ${DROP_REFERENCES} || ${DROP} ||
+       format(', ADD PRIMARY KEY (%s)', (SELECT string_agg(quote_ident(name), ', ') FROM unnest($2::name[]) name)), false
      FROM indexes WHERE indisprimary AND has_key AND (indisexclusion OR NOT indimmediate)`,
     (name) => `The sink cannot upsert by the primary key ${name}, because it is deferrable or WITHOUT OVERLAPS.`,
   ],
   [
-    `SELECT ${NAME_AND_DROP}, false FROM pg_constraint
+    `SELECT ${NAME}, ${DROP}, false FROM pg_constraint
      WHERE conrelid IN (TABLE parts) AND contype IN ('c', 'n') AND NOT convalidated AND coninhcount = 0`,
     (name) => `The constraint ${name} is NOT VALID, so it can reject old rows that a source still has.`,
   ],
