@@ -73,6 +73,60 @@ describe.skipIf(!(await hasPostgres())).concurrent('excluded columns', () => {
     ]);
   });
 
+  test.each([
+    [
+      'the column that is replaced',
+      `alter table items rename "It's" to old; alter table items add "It's" text;
+      update items set "It's" = old, v = 'b'; alter table items drop old`,
+      { v: 'b' },
+    ],
+    [
+      'its replacement',
+      `alter table items add new text; update items set new = "It's", v = 'b';
+      alter table items drop "It's"; alter table items rename new to "It's"`,
+      { v: 'b' },
+    ],
+    [
+      'a copy',
+      `alter table items add tmp text; update items set tmp = "It's", v = 'b'; alter table items drop tmp`,
+      { v: 'b' },
+    ],
+    [
+      'a column that borrows the name of another',
+      `alter table items rename v to w; alter table items rename "It's" to v; update items set w = 'b';
+      alter table items rename v to "It's"; alter table items rename w to v`,
+      { w: 'b' },
+    ],
+  ])('stay out under the temporary name of %s', async (_, migration, expected) => {
+    await using shop = await Capture.create(servers, USERS);
+    await shop.start(without("It's"));
+    await shop.sql(migration);
+    await shop.caughtUp().then(() => shop.stop());
+    await shop.sql(migration);
+    await shop.start(without("It's"));
+    await shop.sql(write('c'));
+    const after = await rows(shop);
+    expect([after[1], after[3]]).toEqual([expected, { v: 'c' }].map((row) => ({ id: 1, ...row })));
+    expect(shop.warnings.join()).toContain('may be an excluded column');
+  });
+
+  test('do not hide the other columns of a table that has dropped some', async () => {
+    await using shop = await Capture.create(
+      servers,
+      `create table items (a int, id int primary key, b int, "It's" text, c int, v text);
+      alter table items drop a, drop b; insert into items values (1, 'secret', 0, 'a')`,
+    );
+    await shop.start(without("It's")).then(() => shop.stop());
+    await shop.sql(`${write('b')} alter table items drop c; ${write('c')} alter table items add n int; ${write('d')}`);
+    await shop.start(without("It's"));
+    expect(await rows(shop)).toEqual([
+      { id: 1, c: 0, v: 'a' },
+      { id: 1, v: 'b' },
+      { id: 1, v: 'c' },
+      { id: 1, v: 'd', n: null },
+    ]);
+  });
+
   test('are not captured under a new name that only the stream shows so far', { concurrent: false }, async () => {
     await using shop = await Capture.create(servers, USERS);
     await shop.start(without("It's"));

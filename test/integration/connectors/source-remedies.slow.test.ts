@@ -100,8 +100,49 @@ describe.skipIf(!(await hasPostgres())).concurrent("the source's remedies", () =
   });
 
   test.each([
+    ['char(3)', `'1'`, 'char(5)'],
+    ['char(3)[]', `'{1}'`, 'char(5)[]'],
+    ['numeric(8,1)', '1', 'numeric(10,2)'],
+    ['numeric', '1', 'numeric(10,2)'],
+    ['bit(3)', `'101'`, 'bit(5) using id::bit(5)'],
+    ['timestamptz', `'2026-01-01 00:00:00.123456'`, 'timestamptz(3)'],
+    ['time(3)', `'00:00:00.123'`, 'time(0)'],
+    ['interval', `'1 day 1 hour'`, 'interval day'],
+    ['three', `'1'`, 'five'],
+  ])('the modifier of a key of %s with the value %s cannot become %s', async (from, id, to) => {
+    await using shop = await Capture.create(
+      servers,
+      `create domain three as char(3); create domain five as char(5);
+      ${ITEMS.replace('int', from)} insert into items values (${id}, '9')`,
+    );
+    await shop.start();
+    await shop.sql(`alter table items alter id type ${to}; ${WRITES}`);
+    await expect(shop.caughtUp()).rejects.toThrow(/primary key of items has changed.* a new topic/);
+    expect(await servers.cluster.records(shop.name)).toHaveLength(1);
+    if (from !== 'char(3)') return;
+    await shop.start({ tables: {} }).then(() => shop.stop());
+    await expect(shop.start()).rejects.toThrow('with another key');
+    await addAgain(shop);
+  });
+
+  test.each([
+    ['timestamp(0)', `'2026-01-01 00:00:01'`, 'timestamp(3)'],
+    ['interval(0)', `'1 second'`, 'interval(3)'],
+    ['varbit(3)', `'101'`, 'varbit(5)'],
+  ])('the modifier of a key of %s with the value %s can become %s', async (from, id, to) => {
+    await using shop = await Capture.create(servers, `${ITEMS.replace('int', from)} insert into items values (${id})`);
+    await shop.start();
+    await shop.sql(`alter table items alter id type ${to}; ${WRITES}`);
+    const [read, updated] = await shop.records();
+    expect(updated!.key).toEqual(read!.key);
+  });
+
+  test.each([
     ['varchar(9)', 'text collate "C"'],
     ['smallint', 'integer'],
+    ['varchar(9)', 'varchar(20)'],
+    ['numeric(8,1)', 'numeric(10,1)'],
+    ['numeric(8,1)', 'numeric'],
   ])('a key that changes from %s to %s keeps its topic', async (from, to) => {
     await using shop = await afterStop(`${WRITES} alter table items alter id type ${to}`, ITEMS.replace('int', from));
     await shop.start();

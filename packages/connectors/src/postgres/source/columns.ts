@@ -1,13 +1,22 @@
 // The source removes columns itself, because a publication's column list can make PostgreSQL reject updates. The stream
 // has only the names that columns had at the time of a change, and does not mark generated columns.
-import type { Relation, RowChange, Tuple } from './pgoutput.ts';
-import { findTable, type OmittedColumn, parseLsn, type TableIdentity, type TablePosition } from './position.ts';
+import type { Column, Relation, RowChange, Tuple } from './pgoutput.ts';
+import {
+  findTable,
+  type OmittedColumn,
+  parseLsn,
+  REBUILD,
+  type TableIdentity,
+  type TablePosition,
+} from './position.ts';
 
 export interface CatalogColumn {
   /** As in `pg_attribute.attnum`. A renamed column keeps it, and no later column gets it. */
   readonly number: number;
   readonly name: string;
   readonly typeOid: number;
+  /** As in `pg_attribute.atttypmod`. */
+  readonly typeModifier: number;
   readonly isGenerated: boolean;
   readonly isExcluded: boolean;
   /** Whether the stream contains it. */
@@ -17,11 +26,12 @@ export interface CatalogColumn {
 /** A table's columns at one reading of the catalog. */
 export interface TableColumns extends TableIdentity {
   readonly columns: readonly CatalogColumn[];
+  readonly key: readonly string[];
   /** Every change that has other columns because of an earlier ALTER TABLE commits before this LSN. */
   readonly readAt: string;
 }
 
-export function checkExcluded(table: TableColumns & { key: readonly string[] }, excluded: readonly string[]): void {
+export function checkExcluded(table: TableColumns, excluded: readonly string[]): void {
   for (const column of excluded) {
     const name = JSON.stringify(column);
     if (!table.columns.some((each) => each.name === column))
@@ -64,7 +74,10 @@ interface Projection {
   readonly until: bigint | undefined;
 }
 
-/** Removes the excluded and the generated columns from the changes of the stream. */
+/**
+ * Removes the excluded and the generated columns from the changes of the stream. If a table has excluded columns, its
+ * changes keep only the columns that are identified as others.
+ */
 export class ColumnFilter {
   readonly #tables = new Map<number, TableColumns & { omitted: readonly OmittedColumn[] }>();
   readonly #projections = new WeakMap<Relation, Projection>();
@@ -84,8 +97,8 @@ export class ColumnFilter {
     if (this.#projections.has(relation)) return false;
     const table = this.#tables.get(relation.oid);
     if (table === undefined) return false;
-    const describe = (columns: readonly { name: string; typeOid: number }[]) =>
-      JSON.stringify(columns.map(({ name, typeOid }) => [name, typeOid]));
+    const describe = (columns: readonly Pick<Column, 'name' | 'typeOid' | 'typeModifier'>[]) =>
+      JSON.stringify(columns.map(({ name, typeOid, typeModifier }) => [name, typeOid, typeModifier]));
     const published = table.columns.filter(({ isPublished }) => isPublished);
     return table.omitted.length > 0 || describe(published) !== describe(relation.columns);
   }
@@ -105,24 +118,32 @@ export class ColumnFilter {
   #project(relation: Relation, commitLsn: bigint): Projection {
     const table = this.#tables.get(relation.oid)!;
     const omitted = table.omitted.filter(({ until }) => until === undefined || commitLsn < parseLsn(until));
-    const names = relation.columns.map(({ name }) => name);
-    const hidden = new Set(omitted.map(({ name }) => name));
-    const accounted = new Set([
-      ...omitted.filter(({ name, isGenerated }) => isGenerated || names.includes(name)).map(({ number }) => number),
-      ...table.columns.filter(({ isPublished }) => !isPublished).map(({ number }) => number),
-    ]);
-    // An excluded column that is missing was not yet added, was already dropped, or had a name that was never seen.
-    if (omitted.some(({ number }) => !accounted.has(number)))
-      for (const name of names) {
-        if (hidden.has(name) || table.columns.some((column) => column.name === name)) continue;
-        hidden.add(name);
-        this.#warn(
-          `Some changes of ${table.name} lack its former column ${JSON.stringify(name)}, which may be an excluded column under another name.`,
-        );
-      }
-    const isKept = names.map((name) => !hidden.has(name));
+    const hasExcluded = omitted.some(({ isGenerated }) => !isGenerated);
+    const isKept = relation.columns.map(({ name }, index) => {
+      if (omitted.some((column) => column.name === name)) return false;
+      if (!hasExcluded || table.key.includes(name)) return true;
+      const column = identify(table, name, index);
+      if (column !== undefined && !column.isExcluded) return !column.isGenerated;
+      this.#warn(
+        `Some changes of ${table.name} lack its former column ${JSON.stringify(name)}, which may be an excluded column under another name. If the copies need its values: ${REBUILD}`,
+      );
+      return false;
+    });
     const columns = relation.columns.filter((_, index) => isKept[index]);
     const [until] = omitted.flatMap(({ until }) => (until ? parseLsn(until) : [])).sort((a, b) => Number(a - b));
     return { relation: isKept.includes(false) ? { ...relation, columns } : relation, isKept, until };
   }
+}
+
+/**
+ * Returns the catalog's column that a change has at this index. The stream lists columns in the order of their numbers,
+ * so the index identifies a column unless an earlier one was dropped. Then its name must match too.
+ */
+function identify({ columns }: TableColumns, name: string, index: number): CatalogColumn | undefined {
+  return columns
+    .filter(({ isPublished }) => isPublished)
+    .find((column, earlier) => {
+      const dropped = column.number - 1 - columns.indexOf(column);
+      return index >= earlier && index <= earlier + dropped && (dropped === 0 || column.name === name);
+    });
 }

@@ -9,6 +9,8 @@ export interface Column {
   /** The name of the type, or of a domain's base type, if its values are converted. */
   readonly type: string | undefined;
   readonly typeOid: number;
+  /** As in `pg_attribute.atttypmod`. A snapshot has none. */
+  readonly typeModifier?: number;
   readonly isIdentity?: boolean;
 }
 
@@ -125,8 +127,9 @@ export class PgoutputDecoder {
   #relation(): undefined {
     const [oid, schema, table, identity] = [this.#uint(4), this.#name(), this.#name(), this.#letter()];
     const columns = Array.from({ length: this.#uint(2) }, () => {
-      const [flags, name, type] = [this.#uint(1), this.#name(), this.#uint(4), this.#skip(4)];
-      return { name, type: this.#types[type], typeOid: type, isIdentity: flags === 1 };
+      const [flags, name, type] = [this.#uint(1), this.#name(), this.#uint(4)];
+      const typeModifier = this.#bytes.readInt32BE(this.#skip(4));
+      return { name, type: this.#types[type], typeOid: type, typeModifier, isIdentity: flags === 1 };
     });
     this.#relations.set(oid, { oid, schema, table, identity, columns });
   }

@@ -1,3 +1,4 @@
+import { isSameKey, type Key } from './key.ts';
 import type { Settings } from './options.ts';
 
 /** The stored position of a PostgreSQL source. Its property names are part of the data format. */
@@ -15,15 +16,13 @@ export interface Position {
   readonly formerTopics?: readonly FormerTopic[] | undefined;
 }
 
-type FormerTopic = Pick<TablePosition, 'name' | 'oid' | 'topic' | 'keyDefinition'>;
+type FormerTopic = Pick<TablePosition, 'name' | 'oid' | 'topic'> & Key;
 
 /** What must stay the same for a table's changes to be complete. */
-export interface TableIdentity {
+export interface TableIdentity extends Key {
   /** The name in the options. */
   readonly name: string;
   readonly oid: number;
-  /** The names, types and collations of the primary key's columns. */
-  readonly keyDefinition: string;
   /** The versions of the catalog rows that publish the table. */
   readonly membership: string;
   /** A hash of the files of the table and its partitions, and of the transactions that have attached those. */
@@ -63,8 +62,6 @@ export const REBUILD =
 
 /** Every commit stores them. */
 const FORMER_TOPICS_MAX = 100;
-/** The oids of `smallint` and `varchar`, with those of `integer` and `text`, whose values have the same JSON. */
-const WIDER_TYPES: Readonly<Record<string, string>> = { 21: '23', 1043: '25' };
 
 export function parseLsn(text: string): bigint {
   const [high, low] = text.split('/');
@@ -85,17 +82,17 @@ export function findTable<Table extends Pick<TableIdentity, 'name' | 'oid'>>(
 
 /** Returns the table's position under its current name. Throws if the stream may lack some of its changes. */
 export function continued(stored: TablePosition, now: TableIdentity, warn: (message: string) => void): TablePosition {
-  const { name, files, keyDefinition } = now;
+  const { name, files, keyDefinition, keyModifiers } = now;
   const remedy = stored.topic === undefined ? ADD_AGAIN : REBUILD;
   if (stored.membership.split(' ')[0] !== now.membership.split(' ')[0])
     throw new Error(`The publication of ${name} was dropped and created again. ${START_AGAIN}`);
   if (stored.oid !== now.oid) throw new Error(`The table ${name} was replaced by another of that name. ${remedy}`);
   // An unfinished snapshot continues behind its last key, so it also needs the same order.
-  if (!isSameKey(stored.keyDefinition, keyDefinition, stored.snapshot !== null))
+  if (!isSameKey(stored, now, stored.snapshot !== null))
     throw new Error(`The primary key of ${name} has changed. ${remedy}`);
   if (stored.membership !== now.membership)
     throw new Error(`The publication of ${name} was altered, so changes may be missing. ${remedy}`);
-  if (stored.files === files) return { ...stored, name, keyDefinition };
+  if (stored.files === files) return { ...stored, name, keyDefinition, keyModifiers };
   // A rewrite renews the xmin by which the snapshot recognizes those rows.
   if (stored.backlog !== undefined && stored.snapshot !== null)
     throw new Error(
@@ -105,17 +102,7 @@ export function continued(stored: TablePosition, now: TableIdentity, warn: (mess
   warn(
     `The table ${name} was rewritten, or its partitions have changed. PostgreSQL reports no rows for such commands, nor while a table is unlogged or detached.${repair}`,
   );
-  return { ...stored, name, keyDefinition, files };
-}
-
-/** Whether two definitions give each row's key the same bytes. */
-function isSameKey(one: string, other: string, needsSameOrder: boolean): boolean {
-  const normalize = (definition: string) =>
-    definition.replace(
-      / (\d+) (\d+)(?=,|$)/g,
-      (_, type, collation) => ` ${WIDER_TYPES[type] ?? type} ${needsSameOrder ? collation : ''}`,
-    );
-  return normalize(one) === normalize(other);
+  return { ...stored, name, keyDefinition, keyModifiers, files };
 }
 
 /**
@@ -130,14 +117,14 @@ export function formerTopicsOf(start: Position, listed: readonly FormerTopic[]):
     );
   for (const former of start.formerTopics ?? []) {
     const table = writerOf(former);
-    if (table !== undefined && !isSameKey(former.keyDefinition, table.keyDefinition, false))
+    if (table !== undefined && !isSameKey(former, table, false))
       throw new Error(
         `The topic ${table.topic} has records of ${table.name} with another key, which no later record replaces. Empty the table's copies, and give it a new topic with another name.`,
       );
   }
   const left = [...(start.formerTopics ?? []), ...start.tables]
     .filter((former) => former.topic !== undefined && writerOf(former) === undefined)
-    .map(({ name, oid, topic, keyDefinition }) => ({ name, oid, topic, keyDefinition }));
+    .map(({ name, oid, topic, keyDefinition, keyModifiers }) => ({ name, oid, topic, keyDefinition, keyModifiers }));
   return { formerTopics: left.length > 0 ? left.slice(-FORMER_TOPICS_MAX) : undefined };
 }
 

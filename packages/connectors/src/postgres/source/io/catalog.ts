@@ -13,7 +13,6 @@ export interface Table extends TableColumns {
   readonly table: string;
   /** The name for a statement. It covers partitions, but no inheriting tables. */
   readonly sql: string;
-  readonly key: readonly string[];
   readonly keyTypes: readonly string[];
   /** The schemas of the operators that order the key. */
   readonly keySchemas: string;
@@ -241,7 +240,7 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
     SELECT name, c.oid::int8, current_database() AS database, nspname AS schema, c.relname AS table,
       CASE c.relkind WHEN 'r' THEN 'ONLY ' ELSE '' END || quote_ident(nspname) || '.' || quote_ident(c.relname) AS sql,
       k.names AS key, k.types AS "keyTypes", k.schemas AS "keySchemas", k.definition AS "keyDefinition",
-      coalesce(a.columns, '[]') AS columns, pg_current_wal_insert_lsn() AS "readAt",
+      k.modifiers AS "keyModifiers", coalesce(a.columns, '[]') AS columns, pg_current_wal_insert_lsn() AS "readAt",
       tree.rows AS "estimatedRows", tree.files,
       pg_has_role(c.relowner, 'USAGE') AS "isOwned", concat_ws(' ', p.oid, p.xmin, r.oid) AS membership,
       (puballtables OR r.oid IS NOT NULL) AND CASE WHEN NOT pubviaroot THEN c.relkind = 'r' ELSE NOT EXISTS (
@@ -258,14 +257,14 @@ export async function readTables(db: Connection, settings: Settings, oid?: numbe
         sum(hashtextextended(concat(relfilenode, ARRAY(SELECT xmin FROM pg_inherits WHERE inhrelid = t.oid)), 0))::text AS files
       FROM parts JOIN pg_class t ON t.oid = parts.id WHERE root = c.oid) tree,
     LATERAL (SELECT array_agg(attname ORDER BY i) AS names, bool_or(NOT indimmediate) AS deferred, bool_and(indisvalid) AS valid,
-        array_agg(format_type(atttypid, atttypmod) ORDER BY i) AS types,
+        array_agg(format_type(atttypid, atttypmod) ORDER BY i) AS types, array_agg(atttypmod ORDER BY i) AS modifiers,
         string_agg(concat_ws(' ', attname, atttypid, attcollation), ',' ORDER BY i) AS definition,
         string_agg(opcnamespace::regnamespace::text, ',') AS schemas
       FROM pg_index, generate_series(0, indnkeyatts - 1) i, pg_attribute, pg_opclass o
       WHERE indrelid = c.oid AND indisprimary AND attrelid = c.oid AND attnum = indkey[i] AND o.oid = indclass[i]) k,
     LATERAL (SELECT array_agg(attname) FILTER (WHERE attgenerated = '') AS names,
         array_agg(attname) FILTER (WHERE attgenerated <> '') AS generated,
-        json_agg(json_build_object('number', attnum, 'name', attname, 'typeOid', atttypid::int8,
+        json_agg(json_build_object('number', attnum, 'name', attname, 'typeOid', atttypid::int8, 'typeModifier', atttypmod,
           'isGenerated', attgenerated <> '', 'isPublished', ${IS_PUBLISHED}) ORDER BY attnum) AS columns
       FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped) a
     WHERE ${oid === undefined ? 'true' : `c.oid = ${oid}`}`);
