@@ -75,6 +75,16 @@ describe.skipIf(!(await hasPostgres())).concurrent('a copy equals its source aft
     expect(await rowsOf(shop, 'orders_copy')).toEqual(expected);
   }
 
+  /** The source starts again without `snapshot: false`. */
+  async function expectRebuild(shop: Capture): Promise<void> {
+    await shop.sql(EMPTY);
+    const from = `${shop.name}-2`;
+    await servers.client.admin.createTopic({ name: from, partitions: 1 });
+    await shop.stop();
+    await shop.start({ tables: { orders: from } });
+    await expectRepair(shop, { from });
+  }
+
   test('the dead letter of a new row, and that of a changed large value', async () => {
     await using shop = await capture();
     await shop.sql(`${insert(7, 'sent')} update orders set state = 'sent', body = reverse(body) where id = 1`);
@@ -140,12 +150,23 @@ describe.skipIf(!(await hasPostgres())).concurrent('a copy equals its source aft
     await shop.sql("delete from orders where id = 1; update orders set state = 'paid'");
     const { offset } = (await shop.records()).at(-1)!;
     await servers.client.admin.deleteRecords([{ topic: shop.name, partition: 0, offset }]);
-    await shop.sql(EMPTY);
-    const from = `${shop.name}-2`;
-    await servers.client.admin.createTopic({ name: from, partitions: 1 });
-    await shop.stop();
-    await shop.start({ tables: { orders: from } });
-    await expectRepair(shop, { from });
+    await expectRebuild(shop);
+  });
+
+  test('a table whose columns have changed since its snapshot, by a new topic', async () => {
+    await using shop = await capture();
+    await drain(shop);
+    for (const table of ['orders_copy', 'orders'])
+      await shop.sql(`alter table ${table} add tier text default 'free', drop details;
+        alter table ${table} alter tier drop default`);
+    await expectRebuild(shop);
+  });
+
+  test('a table that was captured with snapshot: false, by a new topic', async () => {
+    await using shop = await capture('', false);
+    await shop.sql(insert(7));
+    await drain(shop);
+    await expectRebuild(shop);
   });
 
   test('an unlogged table that has lost its rows', async () => {

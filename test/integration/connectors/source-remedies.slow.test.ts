@@ -4,6 +4,7 @@ import { change, dropSource, postgresSink, resetSource, runSink } from '@moldau/
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { hasPostgres } from '../../kit/postgres/postgres.ts';
+import { until } from '../../kit/until.ts';
 import { Capture, ITEMS, sharedServers } from './capture-fixture.ts';
 
 const FILL = `insert into items select n, n from generate_series(1, 20) n;`;
@@ -135,6 +136,23 @@ describe.skipIf(!(await hasPostgres())).concurrent("the source's remedies", () =
     await shop.sql(`alter table items alter id type ${to}; ${WRITES}`);
     const [read, updated] = await shop.records();
     expect(updated!.key).toEqual(read!.key);
+  });
+
+  test('a new topic repairs the table of a source that had snapshot: false', async () => {
+    await using shop = await Capture.create(servers, ITEMS + FILL);
+    await shop.start({ snapshot: false });
+    await shop.sql(`truncate items; ${FILL}`);
+    await expect(shop.result).rejects.toThrow(/a new topic.* Remove `snapshot: false`/);
+    await addAgain(shop);
+  });
+
+  test('dropSource and new topics repair a publication that is dropped while the source runs', async () => {
+    await using shop = await afterStop('');
+    await shop.start();
+    await shop.sql(`drop publication ${shop.slot}`);
+    await expect(shop.result).rejects.toThrow(/was dropped.*dropSource.* new topics/);
+    await until('the slot is released', async () => (await shop.slotColumn('active')) === 'f');
+    await startAgain(shop);
   });
 
   test.each([

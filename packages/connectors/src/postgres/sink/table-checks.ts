@@ -117,7 +117,8 @@ async function checkIsLogged(db: Queryable, sql: string): Promise<void> {
   if (rows.length > 0)
     throw new Error(
       `Table ${rows[0]!.name} is unlogged or temporary, so it would lose rows that the sink does not write again. ` +
-        `If a crash has emptied it, also call resetSink with to: 'earliest'. Run:\nALTER TABLE ${rows[0]!.name} SET LOGGED;`,
+        'If a crash has emptied it, also rebuild it from a new topic with a new snapshot. ' +
+        `Calling resetSink with to: 'earliest' is enough only if the topic has every row with the current columns. Run:\nALTER TABLE ${rows[0]!.name} SET LOGGED;`,
     );
 }
 

@@ -53,12 +53,11 @@ export interface OmittedColumn {
   readonly until?: string;
 }
 
-export const NEW_TOPICS =
-  'The new snapshot lacks the deletes and outbox messages in between, so give the tables new topics, and empty their copies.';
+const WITH_SNAPSHOT = 'Remove `snapshot: false` first, if the source has it.';
+export const NEW_TOPICS = `The new snapshot lacks the deletes and outbox messages in between, so give the tables new topics, and empty their copies. ${WITH_SNAPSHOT}`;
 export const START_AGAIN = `Call dropSource and start again. ${NEW_TOPICS}`;
 export const ADD_AGAIN = 'Start the source once without the table, and then add it again for a new snapshot.';
-export const REBUILD =
-  'Start the source once without the table. Then empty its copies, and add it again with a new topic, because the old one keeps outdated rows.';
+export const REBUILD = `Start the source once without the table. Then empty its copies, and add it again with a new topic, because the old one keeps outdated rows. ${WITH_SNAPSHOT}`;
 
 /** Every commit stores them. */
 const FORMER_TOPICS_MAX = 100;

@@ -4,6 +4,7 @@ import { codeOf, parseTableName, quoteName } from '../../sql.ts';
 import { checkExcluded, type TableColumns } from '../columns.ts';
 import { MARK_PREFIX, type Settings, type SlotStatus } from '../options.ts';
 import { OUTBOX_COLUMNS } from '../outbox.ts';
+import { START_AGAIN } from '../position.ts';
 import { Connection, literal } from './connection.ts';
 import { checkSchemas } from './resolved-names.ts';
 
@@ -161,7 +162,7 @@ export function checkPublication(
   found: Publication | undefined,
   tables: readonly Table[],
 ): void {
-  if (found === undefined) throw new Error(`The publication ${publication} was dropped.`);
+  if (found === undefined) throw new Error(`The publication ${publication} was dropped. ${START_AGAIN}`);
   if (!found.isComplete && tables.length > 0)
     throw new Error(`The publication ${publication} must publish insert, update, delete and truncate. Alter it.`);
   const missing = tables.find(({ isPublished }) => !isPublished);
