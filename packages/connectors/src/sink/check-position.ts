@@ -1,7 +1,7 @@
 import { type LogLoss, type ReaderPosition, usageError } from '@moldau/client/internal';
 import { lacksTombstones, truncationBelow } from '@moldau/core';
 
-const RELOAD = `if the topics still have all rows, rebuild the table as in the section "Repair a copy" of docs/connectors/postgres-sink.md, which resets the sink to the start of each log (resetSink with to: 'earliest')`;
+const RELOAD = `rebuild the table as in the section "Repair a copy" of docs/connectors/postgres-sink.md; resetSink with to: 'earliest' is enough only if the topics have every row with the current columns`;
 
 export interface PositionCheck {
   /** Such as `'copy' has reached offset 5 of orders-0`. */
