@@ -46,7 +46,7 @@ describe.runIf(await hasPostgres())('a sink on Kafka', async () => {
     await running.until(() => hasNoLag(client, name));
   }
 
-  /** Its marker leaves a gap between the offsets of the records, as compaction does. */
+  /** Its marker has an offset but no record, which must not be taken for a gap that compaction has left. */
   async function sendTransaction(name: string): Promise<void> {
     await using transactional = client.producer({ transactionalId: name });
     await transactional.transaction((transaction) => transaction.send({ topic: name, key: 'd', value: '1' }));
@@ -54,6 +54,11 @@ describe.runIf(await hasPostgres())('a sink on Kafka', async () => {
       const [end] = await client.admin.listOffsets([{ topic: name, partition: 0, at: 'end' }], { readCommitted: true });
       return end!.offset > 4;
     });
+  }
+
+  async function leaveGap(name: string): Promise<void> {
+    for (const value of ['1', '2']) await send(name, 'e', value);
+    await compactUntil(client, name, 'e', 1, 0);
   }
 
   async function deleteUnnoticed(name: string, key: string): Promise<void> {
@@ -99,8 +104,9 @@ describe.runIf(await hasPostgres())('a sink on Kafka', async () => {
 
   test.for([
     ['gapless', 'compact', age],
+    ['marked', 'compact', (name: string) => age(name).then(() => sendTransaction(name))],
     ['uncompacted', 'delete', (name: string) => age(name).then(() => sendTransaction(name))],
-    ['timeless', 'compact', (name: string) => changePosition(name, "- 'completeAt'").then(() => sendTransaction(name))],
+    ['timeless', 'compact', (name: string) => changePosition(name, "- 'completeAt'").then(() => leaveGap(name))],
   ] as const)('continues from the position of the sink %s', async ([name, policy, prepare]) => {
     await create(name, policy);
     await drain(name);

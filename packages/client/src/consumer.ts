@@ -263,6 +263,7 @@ export class Consumer<Received extends AnyConsumerRecord = ConsumerRecord>
       positionOf: (partition) => machine.assignment.get(partition)?.fullPosition,
       committedPosition: (partition) => machine.assignment.get(partition)?.committedPosition,
       takeLoss: (partition) => machine.assignment.get(partition)?.takeLoss(),
+      gapTo: (partition) => machine.assignment.get(partition)?.gapTo ?? 0,
       wasReplaced: (topic) => machine.assignment.wasReplaced(topic),
       keepAlive: () => this.#group?.pollEnded(),
       limitPolls: (intake) => {

@@ -24,6 +24,8 @@ export interface LibraryConsumer {
   committedPosition(partition: TopicPartition): ReaderPosition | undefined;
   /** Returns what was found since the last call. Call it before applying the records of a poll. */
   takeLoss(partition: TopicPartition): LogLoss | undefined;
+  /** The offset after the last gap that compaction has left in the fetched batches, or 0. A marker is no gap. */
+  gapTo(partition: TopicPartition): number;
   /** Whether the consumer has started over in a new topic of this name. */
   wasReplaced(topic: string): boolean;
   /** Restarts `max.poll.interval.ms` without a poll. */

@@ -1,5 +1,13 @@
 import { type Compaction, type Divergence, type Instant, lacksTombstones, markAfter, type Offset } from '@moldau/core';
-import { AbortedBatches, batchBytes, HEADER_BYTES, leaderEpochOf, nextOffset } from '@moldau/records';
+import {
+  AbortedBatches,
+  baseOffset,
+  batchBytes,
+  HEADER_BYTES,
+  leaderEpochOf,
+  nextOffset,
+  recordCountOf,
+} from '@moldau/records';
 import type { messages } from '@moldau/rpc';
 import type { ConsumerRecord, StartingPoint, TopicPartition } from '../record.ts';
 import type { LogLoss, ReaderPosition } from './library-consumer.ts';
@@ -70,6 +78,8 @@ export class PartitionReader implements TopicPartition {
   isLocating = false;
   /** The end of the backoff after a lookup that reached another topic of the same name. */
   locateAt = 0 as Instant;
+  /** Compaction has removed a record below this offset from what was fetched since the last seek. 0 if it has not. */
+  gapTo = 0;
   /** The argument of the last seek. */
   lastSeek: StartingPoint | undefined;
   #position = 0 as Offset;
@@ -165,6 +175,7 @@ export class PartitionReader implements TopicPartition {
 
   seek(to: StartingPoint): void {
     this.lastSeek = to;
+    this.gapTo = 0;
     this.lookup = undefined;
     this.isLocating = false;
     this.isStuck = false;
@@ -301,7 +312,10 @@ export class PartitionReader implements TopicPartition {
       const bytes = batchBytes(records, end);
       onBatch(bytes);
       if (end + bytes > records.length) break;
-      this.#fetchOffset = nextOffset(records, end);
+      const [first, next] = [baseOffset(records, end), nextOffset(records, end)];
+      if (recordCountOf(records, end) < next - first) this.gapTo = next;
+      else if (first > this.#fetchOffset) this.gapTo = first;
+      this.#fetchOffset = next;
       this.#lastEpoch = leaderEpochOf(records, end);
       end += Math.max(bytes, HEADER_BYTES);
     }

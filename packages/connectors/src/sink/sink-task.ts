@@ -100,7 +100,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     const { positionOf, lastSeek, takeLoss } = libraryConsumerOf(consumer);
     const next = positionOf(this.partition) ?? { offset: -1 };
     const wasMoved = lastSeek(this.partition) !== backlog.seek;
-    if (!wasMoved) this.#loss ??= takeLoss(this.partition) ?? this.#lossByClock(backlog, records.length, next.offset);
+    if (!wasMoved) this.#loss ??= takeLoss(this.partition) ?? this.#lossByClock(backlog, next.offset);
     if (cause !== undefined || this.#loss !== undefined || next.offset < backlog.next.offset || wasMoved)
       backlog.failure = new RetriableError(`the consumer has lost its position in ${partitionName(this.partition)}`, {
         cause,
@@ -113,13 +113,13 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     this.wake();
   }
 
-  /** A removed tombstone leaves a gap in the offsets, which a transaction marker does too. */
-  #lossByClock(backlog: Backlog, records: number, next: number): LogLoss | undefined {
+  /** A removed tombstone leaves a gap in the offsets. */
+  #lossByClock(backlog: Backlog, next: number): LogLoss | undefined {
     const [{ consumer, tombstones }, { clock }] = [this.#parts, this.run.ports];
     if (tombstones === undefined || next < backlog.next.offset) return undefined;
-    const hasGap = next - backlog.next.offset > records;
-    if (hasGap && lacksTombstones(this.#position, next) && tombstones.hasExpired(clock.wall()))
-      return { removedTo: next };
+    const gapTo = libraryConsumerOf(consumer).gapTo(this.partition);
+    if (gapTo > backlog.next.offset && lacksTombstones(this.#position, gapTo) && tombstones.hasExpired(clock.wall()))
+      return { removedTo: gapTo };
     const lag = consumer.lag(this.partition);
     const at = Math.floor(clock.wall() - (clock.now() - libraryConsumerOf(consumer).fetchedAt(this.partition)));
     if (lag !== undefined && Number.isFinite(at)) tombstones.noteEnd(next + lag, at, this.#from);
