@@ -21,6 +21,7 @@ function coldPartitions(count: number) {
     read: () =>
       inMemory === index ? { kind: 'served', batches: [BATCH], bytes: BATCH.length, next: 1 } : { kind: 'cold' },
     log: {
+      cleaned: { gapsBelow: 0, goneTo: 0 },
       startOffset: 0,
       reader: {
         load: (_from: Offset, _maxBytes: number, done: (error: IoError | null) => void) =>
@@ -85,7 +86,7 @@ function fetchNewest(...followed: { isHigh: boolean; hasRecords: boolean }[]) {
   let tookRegions: boolean | undefined;
   const partitions = followed.map(({ isHigh, hasRecords }) => ({
     fanOut: { isHigh, reached() {} },
-    log: { highWatermark: Number(hasRecords) },
+    log: { highWatermark: Number(hasRecords), cleaned: { gapsBelow: 0, goneTo: 0 } },
     watch() {},
     unwatch() {},
     read({ takesRegions }: PartitionFetch) {
