@@ -105,6 +105,16 @@ test('a stream that meets its own repartition loses no record', async () => {
   });
 });
 
+test('a record that ends the idleness of its partition keeps its place behind a keyBy', async () => {
+  await forSeeds(scaled(20, 2000), async (random) => {
+    const drawn = new RandomTopology('first', random, 2 + random.integer(2), true);
+    const last = drawn.aggregate(drawn.joinTable(drawn.keyBy(drawn.input())));
+    last.stream.to(topic('first-out', codecs));
+    const conditions = { isLive: true, starves: random.integer(2) === 0, restarts: true, idleMs: 5 };
+    await check(drawn, last, drawn.records, conditions, random);
+  });
+});
+
 test('with idle inputs, each window is emitted once, and each record is in one window or late', async () => {
   await forSeeds(scaled(40, 2000), async (random) => {
     const drawn = new RandomTopology('first', random, 1 + random.integer(3), false);

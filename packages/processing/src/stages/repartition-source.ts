@@ -86,7 +86,8 @@ export class RepartitionSource extends Source<ReceiveStep> {
     const reachedAt = (sortTime: number) => Math.min(watermark, Math.floor(sortTime) - this.#holdBackMs);
     if ('heldBy' in carried) {
       const take = () => this.#takeReport(sender, carried);
-      if (!this.#isOrdered) return { sortTime: NO_TIME, take };
+      // The watermark of an idle sender has advanced with the clock, and its next record may be earlier.
+      if (!this.#isOrdered || carried.idleUpTo !== undefined) return { sortTime: NO_TIME, take };
       return {
         sortTime: lowest,
         isReport: true,
