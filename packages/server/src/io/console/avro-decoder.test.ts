@@ -36,6 +36,10 @@ test('types may lack a name, as in the schemas that avsc infers', () => {
   expect(shown(schema, '0400')).toBe('{"a":{"a":{"enum":"RED"}}}');
 });
 
+test('a field may have a name outside ASCII', () => {
+  expect(shown({ type: 'record', name: 'R', fields: [{ name: 'größe', type: 'int' }] }, '02')).toBe('{"größe":1}');
+});
+
 test('a schema may be larger and deeper than the built-in registry allows', () => {
   expect(shown({ ...record('R', 'int'), doc: 'x'.repeat(2 ** 21) }, '02')).toBe('{"a":1}');
   const deep = Array.from({ length: 50 }).reduce((type, _, level) => record(`R${level}`, type), 'int');
