@@ -4,8 +4,8 @@
 // json-format.ts, and zod-options.ts for zod's types.
 //
 // io/        HTTP requests, credentials and failover: registry-client.ts.
-// avro/      write-avro.ts encodes, and avro-reader.ts decodes with schema resolution. JavaScript's values for Avro's
-//            types: avro-values.ts.
+// avro/      write-avro.ts encodes, and avro-reader.ts decodes with schema resolution. Both build closures once for a
+//            schema, over the primitives of avro-binary.ts. JavaScript's values for Avro's types: avro-values.ts.
 // protobuf/  protobuf-format.ts encodes and decodes, and message-indexes.ts names the message within its file.
 
 export type * from './codec-options.ts';

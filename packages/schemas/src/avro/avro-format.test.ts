@@ -128,3 +128,39 @@ test.each<[Schema, unknown, string]>([
 test('a block may state its size', () => {
   expect(decode(array('int'), array('int'), Buffer.from('03040204020600', 'hex'))).toEqual([1, 2, 3]);
 });
+
+test('integers keep their value on both sides of each power of two', () => {
+  const powers = Array.from({ length: 63 }, (_, exponent) => 2n ** BigInt(exponent));
+  const longs = powers.flatMap((power) => [power - 1n, power, -power, -power - 1n]);
+  const ints = longs.filter((long) => BigInt.asIntN(32, long) === long);
+  expect(decode(array('long'), array('long'), encode(array('long'), longs))).toEqual(longs);
+  expect(encode(array('int'), ints.map(Number))).toEqual(encode(array('long'), ints));
+  expect(decode(array('int'), array('int'), encode(array('long'), ints))).toEqual(ints.map(Number));
+});
+
+test('strings of each length keep their last character', () => {
+  const strings = ['\x7f', '\x80', '😀'].flatMap((last) => Array.from({ length: 70 }, (_, n) => 'a'.repeat(n) + last));
+  const data = encode(array('string'), strings);
+  const inUtf8 = strings.map((text) => Buffer.from(text));
+  expect(data).toEqual(encode(array('bytes'), inUtf8));
+  expect(decode(array('string'), array('string'), data)).toEqual(strings);
+});
+
+test("a record has its fields in the reader's order", () => {
+  const [a, b, c] = ['a', 'b', 'c'].map((name) => ({ name, type: 'int', default: 0 }));
+  const value = decode(record('R', c!, b!), record('R', a!, b!, c!), Buffer.from('0204', 'hex'));
+  expect(JSON.stringify(value)).toBe('{"a":0,"b":2,"c":1}');
+});
+
+test('neither a later value, a failed one nor a getter that encodes changes the bytes of a value', () => {
+  const schema = record('R', { name: 'first', type: 'int' }, count);
+  const data = encode(schema, {
+    first: 1,
+    get count() {
+      return encode('string', 'ab').length;
+    },
+  });
+  expect(() => encode(schema, { first: 5 })).toThrow('missing');
+  expect(encode(schema, { first: 2, count: 2 }).toString('hex')).toBe('0404');
+  expect(data.toString('hex')).toBe('0206');
+});

@@ -1,4 +1,4 @@
-import { andThen, usageError } from '@moldau/client/internal';
+import { isPromise, usageError } from '@moldau/client/internal';
 import { getOrCreate } from '@moldau/core';
 import { type AvroType, parseAvro } from '@moldau/schema-formats/avro';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
@@ -9,7 +9,7 @@ import type { CodecFormat } from '../registry-codec.ts';
 import type { LocalSchema } from '../registry-contract.ts';
 import { AvroReader } from './avro-reader.ts';
 import { checked } from './avro-values.ts';
-import { writeAvro } from './write-avro.ts';
+import { avroWriter } from './write-avro.ts';
 
 export function avroFormat<Value, Input>(
   schema: object | string,
@@ -30,14 +30,18 @@ export function avroFormat<Value, Input>(
     if (source.schemaType !== 'AVRO') throw new TypeError(`the writer's schema is ${source.schemaType}, not AVRO`);
     const writer = parse(source, "the writer's");
     const reader = new AvroReader(writer, own);
-    return (payload: Buffer) => reader.read(writer.kind === 'bytes' ? writeAvro(writer, payload) : payload);
+    const withLength = writer.kind === 'bytes' ? avroWriter(writer) : undefined;
+    return (payload: Buffer) => reader.read(withLength?.(payload) ?? payload);
   };
+  const read = (source: SchemaSource, payload: Buffer): Value =>
+    getOrCreate(readers, source, () => readerOf(source))(payload) as Value;
   return {
     ...local,
-    encode: (value) => (own.kind === 'bytes' ? Buffer.from(checked(own, value) as Uint8Array) : writeAvro(own, value)),
+    encode: own.kind === 'bytes' ? (value) => Buffer.from(checked(own, value) as Uint8Array) : avroWriter(own),
     decode(payload, _context, writer) {
       if (writer === undefined) throw new TypeError('neither a prefix nor a header names the schema of this Avro data');
-      return andThen(writer(), (source) => getOrCreate(readers, source, () => readerOf(source))(payload) as Value);
+      const source = writer();
+      return isPromise(source) ? source.then((fetched) => read(fetched, payload)) : read(source, payload);
     },
   };
 }

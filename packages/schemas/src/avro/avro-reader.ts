@@ -2,22 +2,42 @@
 // a writer's and a reader's schema that Apache Avro accepts.
 import { getOrCreate } from '@moldau/core';
 import { type AvroType, branchName, type Field, readerIndex, typeName } from '@moldau/schema-formats/avro';
-import { at, defaultOf, inUnion, Mismatch, type Union } from './avro-values.ts';
+import { AvroInput } from './avro-binary.ts';
+import { defaultOf, isAmbiguous, named, reject, type Union, under } from './avro-values.ts';
 
-type Read = () => unknown;
+type Read = (input: AvroInput) => unknown;
+
+/** Reads one field of a record. */
+interface Step {
+  readonly name: string;
+  readonly read: Read;
+  /** False for a field that only the writer has. */
+  readonly isKept: boolean;
+  /** Whether it reads the same data as the step before it, which aliases can cause. */
+  readonly repeats: boolean;
+}
 
 /** Returns the function that converts the values of a scalar with a logical type, or undefined to keep them as they are. */
 export type LogicalTypes = (type: AvroType) => ((underlying: never) => unknown) | undefined;
 
-/** Items such as null take no bytes, so a record's length does not limit their number. */
-const EMPTY_ITEMS_MAX = 1_000_000;
 /** A second attempt at a union counts as this many items, which limits the attempts in nested unions. */
 const ATTEMPT_COST = 10;
 
-const CORRUPT = 'the data is truncated or corrupt';
+const OWN_PROPERTY: PropertyDescriptor = { value: null, writable: true, enumerable: true, configurable: true };
+
+const PRIMITIVES: Readonly<Record<string, Read>> = {
+  null: () => null,
+  boolean: (input) => input.boolean(),
+  int: (input) => input.int(),
+  long: (input) => input.long(),
+  float: (input) => input.float(),
+  double: (input) => input.double(),
+  bytes: (input) => input.bytes(),
+  string: (input) => input.string(),
+};
 
 /** Converts a promoted value, by the reader's kind. */
-const CONVERSIONS: Readonly<Record<string, (value: never) => unknown>> = {
+const PROMOTIONS: Readonly<Record<string, (value: never) => unknown>> = {
   long: BigInt,
   float: (value) => Math.fround(Number(value)),
   double: Number,
@@ -27,171 +47,170 @@ const CONVERSIONS: Readonly<Record<string, (value: never) => unknown>> = {
 
 /** Reads the data of one writer by the rules of schema resolution, which it shares with the registry. */
 export class AvroReader {
-  readonly #reads = new Map<AvroType, Map<AvroType, Read>>();
-  readonly #logicalTypes: LogicalTypes;
   readonly #root: Read;
-  #bytes: Buffer | undefined;
-  #offset = 0;
-  #itemsLeft = 0;
 
   constructor(writer: AvroType, reader: AvroType, logicalTypes: LogicalTypes = () => undefined) {
-    this.#logicalTypes = logicalTypes;
-    this.#root = this.#resolve(writer, reader);
+    this.#root = new Resolver(logicalTypes).resolve(writer, reader);
   }
 
   read(bytes: Buffer): unknown {
-    [this.#bytes, this.#offset, this.#itemsLeft] = [bytes, 0, bytes.length + EMPTY_ITEMS_MAX];
-    try {
-      const value = this.#root();
-      if (this.#offset < bytes.length) throw new Mismatch("the data is longer than its writer's schema allows");
-      return value;
-    } finally {
-      this.#bytes = undefined; // It would keep a whole fetch response in memory.
-    }
+    const input = new AvroInput(bytes);
+    const value = this.#root(input);
+    input.end();
+    return value;
+  }
+}
+
+/** Builds one closure for each pair of a writer's and a reader's type. */
+class Resolver {
+  readonly #reads = new Map<AvroType, Map<AvroType, Read>>();
+  readonly #logicalTypes: LogicalTypes;
+
+  constructor(logicalTypes: LogicalTypes) {
+    this.#logicalTypes = logicalTypes;
   }
 
-  /** A pair is resolved when data first reaches it, so types may be recursive, and an unused branch does no harm. */
-  #resolve(writer: AvroType, reader: AvroType): Read {
+  /** Most pairs are resolved when data first reaches them, so types may be recursive, and an unused branch does no harm. */
+  resolve(writer: AvroType, reader: AvroType): Read {
+    if (writer.kind === 'union') return this.#fromUnion(writer, reader);
+    if (writer.kind === reader.kind && writer.kind in PRIMITIVES) return this.#scalar(writer, reader);
     let read: Read | undefined;
     const ofWriter = getOrCreate(this.#reads, writer, () => new Map());
-    return getOrCreate(ofWriter, reader, () => () => {
+    return getOrCreate(ofWriter, reader, () => (input: AvroInput) => {
       read ??= this.#compile(writer, reader);
-      return read();
+      return read(input);
     });
   }
 
   #compile(writer: AvroType, reader: AvroType): Read {
-    if (writer.kind === 'union') {
-      const branches = writer.branches.map((branch) => this.#resolve(branch, reader));
-      return () => (branches[this.#int()] ?? reject('the data names no branch of the union'))();
-    }
     const matches = readerIndex(reader)(writer).filter(
       ({ kind, attributes }) => kind !== 'fixed' || attributes.size === writer.attributes.size,
     );
     if (matches.length === 0) reject(`the writer's ${branchName(writer)} cannot be read as ${typeName(reader)}`);
     if (reader.kind === 'union') return this.#intoUnion(writer, reader, matches);
     if (writer.kind === 'record' && reader.kind === 'record') return this.#record(writer.fields, reader.fields);
-    if ('element' in writer && 'element' in reader) {
-      const item = this.#resolve(writer.element, reader.element);
-      if (writer.kind === 'array') return () => this.#blocks((index) => at(index, item));
-      return () => Object.fromEntries(this.#blocks(() => [this.#string(), item()]));
-    }
+    if ('element' in writer && 'element' in reader)
+      return (writer.kind === 'array' ? arrayReader : mapReader)(this.resolve(writer.element, reader.element));
     if (writer.kind === 'enum' && reader.kind === 'enum') {
       const symbols = [...writer.symbols.keys()];
-      return () => {
-        const symbol = symbols[this.#int()] ?? reject('the data names no symbol of the enum');
+      return (input) => {
+        const symbol = symbols[input.int()] ?? reject('the data names no symbol of the enum');
         if (reader.symbols.has(symbol)) return symbol;
         return reader.attributes.default ?? reject(`${reader.name} has no symbol ${symbol}, and no default`);
       };
     }
-    const written = () => this.#scalar(writer);
-    const read = writer.kind === reader.kind ? written : () => CONVERSIONS[reader.kind]!(written() as never);
-    const convert = this.#logicalTypes(reader);
-    return convert === undefined ? read : () => convert(read() as never);
+    return this.#scalar(writer, reader);
+  }
+
+  #scalar(writer: AvroType, reader: AvroType): Read {
+    const size = writer.attributes.size as number;
+    const written: Read = PRIMITIVES[writer.kind] ?? ((input) => input.fixed(size));
+    const read = writer.kind === reader.kind ? written : mapped(written, PROMOTIONS[reader.kind]);
+    return mapped(read, this.#logicalTypes(reader));
+  }
+
+  #fromUnion({ branches }: Union, reader: AvroType): Read {
+    const reads: Read[] = [];
+    return (input) => {
+      const index = input.int();
+      const branch = branches[index] ?? reject('the data names no branch of the union');
+      reads[index] ??= reader.kind === 'union' ? this.#compile(branch, reader) : this.resolve(branch, reader);
+      return reads[index](input);
+    };
   }
 
   /** Several branches may have the writer's name or alias, and Apache Avro requires only that one of them fits. */
   #intoUnion(writer: AvroType, union: Union, matches: readonly AvroType[]): Read {
     const rank = (branch: AvroType) =>
       branchName(branch) === branchName(writer) ? -1 : union.branches.indexOf(branch);
-    const branches = matches.toSorted((one, other) => rank(one) - rank(other));
-    const reads = branches.map((branch) => this.#resolve(writer, branch));
     // A converted value does not look like its underlying type, so its branch makes no union ambiguous.
-    const unconverted = { ...union, branches: union.branches.filter((branch) => !this.#logicalTypes(branch)) };
-    return () => {
-      for (let index = 0, start = this.#offset; ; index++, this.#offset = start)
+    const needsName = isAmbiguous({
+      ...union,
+      branches: union.branches.filter((branch) => !this.#logicalTypes(branch)),
+    });
+    const reads = matches
+      .toSorted((one, other) => rank(one) - rank(other))
+      .map((branch) => mapped(this.resolve(writer, branch), needsName ? (value) => named(branch, value) : undefined));
+    if (reads.length === 1 || !('name' in writer)) return reads[0]!;
+    return (input) => {
+      for (let index = 0, start = input.offset; ; index++, input.offset = start)
         try {
-          return inUnion(unconverted, branches[index]!, reads[index]!());
+          return reads[index]!(input);
         } catch (error) {
-          this.#itemsLeft -= ATTEMPT_COST;
-          if (index === reads.length - 1 || this.#itemsLeft < 0) throw error;
+          input.itemsLeft -= ATTEMPT_COST;
+          if (index === reads.length - 1 || input.itemsLeft < 0) throw error;
         }
     };
   }
 
   #record(writer: ReadonlyMap<string, Field>, reader: ReadonlyMap<string, Field>): Read {
     const targets = Map.groupBy(reader, ([name, { aliases }]) => [name, ...aliases].find((each) => writer.has(each)));
-    const steps = [...writer].map(([source, field]) =>
-      (targets.get(source) ?? [[source, field] as const]).map(([name, { type }]) => ({
-        name,
-        read: this.#resolve(field.type, type),
-        isKept: targets.has(source),
-      })),
+    const steps = [...writer].flatMap(([source, field]) =>
+      (targets.get(source) ?? [[source, field] as const]).map(
+        ([name, { type }], index): Step => ({
+          name,
+          read: this.resolve(field.type, type),
+          isKept: targets.has(source),
+          repeats: index > 0,
+        }),
+      ),
     );
-    // Its own properties give the reader's order, and make `__proto__` an ordinary field.
-    const blank: Record<string, unknown> = Object.fromEntries(reader.keys().map((name) => [name, null]));
-    return () => {
-      const record = { ...blank };
-      for (const uses of steps) {
-        const start = this.#offset;
-        for (const { name, read, isKept } of uses) {
-          this.#offset = start;
-          const value = at(name, read);
-          if (isKept) record[name] = value;
-        }
-      }
-      for (const [name, field] of targets.get(undefined) ?? []) record[name] = at(name, () => defaultOf(field));
-      return record;
-    };
-  }
-
-  #blocks<Item>(read: (index: number) => Item): Item[] {
-    const items: Item[] = [];
-    for (let count = this.#int(); count !== 0; count = this.#int()) {
-      if (count < 0) this.#int(); // The block's size in bytes follows a negative count.
-      this.#itemsLeft -= Math.abs(count);
-      if (!(this.#itemsLeft >= 0)) reject('the data announces more items than it can contain');
-      for (let left = Math.abs(count); left > 0; left--) items.push(read(items.length));
-    }
-    return items;
-  }
-
-  #scalar({ kind, attributes }: AvroType): unknown {
-    const bytes = this.#bytes!;
-    if (kind === 'null') return null;
-    if (kind === 'int') return this.#int();
-    if (kind === 'long') return this.#long();
-    if (kind === 'string') return this.#string();
-    if (kind === 'boolean') return bytes[this.#skip(1)] !== 0;
-    if (kind === 'float') return bytes.readFloatLE(this.#skip(4));
-    if (kind === 'double') return bytes.readDoubleLE(this.#skip(8));
-    const start = this.#skip(kind === 'fixed' ? (attributes.size as number) : this.#int());
-    return Buffer.from(bytes.subarray(start, this.#offset));
-  }
-
-  #string(): string {
-    const start = this.#skip(this.#int());
-    return this.#bytes!.toString('utf8', start, this.#offset);
-  }
-
-  #int(): number {
-    // Most lengths, counts and indexes have one byte, and a bigint would be the main cost of reading them.
-    const first = this.#bytes![this.#offset];
-    if (first !== undefined && first < 0x80) {
-      this.#offset++;
-      return (first >> 1) ^ -(first & 1);
-    }
-    const value = Number(this.#long());
-    return (value | 0) === value ? value : reject(CORRUPT);
-  }
-
-  /** Reads a zigzag varint. */
-  #long(): bigint {
-    for (let value = 0n, shift = 0n; shift < 64n; shift += 7n) {
-      const byte = this.#bytes![this.#skip(1)]!;
-      value |= BigInt(byte & 0x7f) << shift;
-      if (byte < 0x80 && value >> 64n === 0n) return (value >> 1n) ^ -(value & 1n);
-    }
-    return reject(CORRUPT);
-  }
-
-  /** Returns the offset of the skipped bytes. */
-  #skip(length: number): number {
-    this.#offset += length;
-    return length >= 0 && this.#offset <= this.#bytes!.length ? this.#offset - length : reject(CORRUPT);
+    for (const [name, field] of targets.get(undefined) ?? [])
+      steps.push({ name, read: () => defaultOf(field), isKept: true, repeats: false });
+    return recordReader([...reader.keys()], steps);
   }
 }
 
-function reject(message: string): never {
-  throw new Mismatch(message);
+function mapped(read: Read, convert: ((value: never) => unknown) | undefined): Read {
+  return convert === undefined ? read : (input) => convert(read(input) as never);
+}
+
+function recordReader(names: readonly string[], steps: readonly Step[]): Read {
+  // Its own properties give the reader's order, and make `__proto__` an ordinary field.
+  const blank: Record<string, unknown> = Object.fromEntries(names.map((name) => [name, null]));
+  // Copying it is a large part of a small record's cost, and the steps of most records give the same result without it.
+  const kept = steps.filter(({ isKept }) => isKept);
+  const needsBlank = names.some((name, index) => name !== kept[index]!.name || name in Object.prototype);
+  return (input) => {
+    const record = needsBlank ? { ...blank } : {};
+    let start = 0;
+    for (let index = 0; index < steps.length; index++) {
+      const { name, read, isKept, repeats } = steps[index]!;
+      try {
+        if (repeats) input.offset = start;
+        start = input.offset;
+        const value = read(input);
+        if (isKept) record[name] = value;
+      } catch (error) {
+        throw under(name, error);
+      }
+    }
+    return record;
+  };
+}
+
+function arrayReader(read: Read): Read {
+  return (input) => {
+    const items: unknown[] = [];
+    for (let left = input.blockCount(); left > 0; left = left - 1 || input.blockCount())
+      try {
+        items.push(read(input));
+      } catch (error) {
+        throw under(items.length, error);
+      }
+    return items;
+  };
+}
+
+function mapReader(read: Read): Read {
+  return (input) => {
+    const map: Record<string, unknown> = {};
+    for (let left = input.blockCount(); left > 0; left = left - 1 || input.blockCount()) {
+      const key = input.string();
+      // An assignment to `__proto__` would set the prototype.
+      if (key in Object.prototype) Object.defineProperty(map, key, OWN_PROPERTY);
+      map[key] = read(input);
+    }
+    return map;
+  };
 }

@@ -10,14 +10,14 @@ export class Mismatch extends Error {
   readonly issues = [{ message: this.message, path: [] as PropertyKey[] }];
 }
 
-/** Calls `work`, and adds `step` to the path of its Mismatch. */
-export function at<Result>(step: PropertyKey, work: () => Result): Result {
-  try {
-    return work();
-  } catch (error) {
-    if (error instanceof Mismatch) error.issues[0]!.path.unshift(step);
-    throw error;
-  }
+export function reject(message: string): never {
+  throw new Mismatch(message);
+}
+
+/** Adds `step` to the path of a Mismatch, and returns the error. */
+export function under(step: PropertyKey, error: unknown): unknown {
+  if (error instanceof Mismatch) error.issues[0]!.path.unshift(step);
+  return error;
 }
 
 const FORMS: Readonly<Record<string, string>> = {
@@ -32,37 +32,27 @@ const FORMS: Readonly<Record<string, string>> = {
 };
 const ambiguous = new WeakMap<AvroType, boolean>();
 
-function formOfType(type: AvroType): string {
+export function formOfType(type: AvroType): string {
   return FORMS[type.kind] ?? type.kind;
 }
 
-function formOfValue(value: unknown): string {
+export function formOfValue(value: unknown): string {
   if (typeof value !== 'object') return typeof value;
-  return types.isUint8Array(value) ? 'bytes' : Object.prototype.toString.call(value).slice(8, -1).toLowerCase();
-}
-
-function isAmbiguous(union: Union): boolean {
-  return getOrCreate(ambiguous, union, () => new Set(union.branches.map(formOfType)).size < union.branches.length);
+  if (value === null) return 'null';
+  if (Array.isArray(value)) return 'array';
+  if (types.isUint8Array(value)) return 'bytes';
+  const tag = Object.prototype.toString.call(value);
+  return tag === '[object Object]' ? 'object' : tag.slice(8, -1).toLowerCase();
 }
 
 /** A value names its branch only if two branches of the union look alike in JavaScript. */
-export function inUnion(union: Union, branch: AvroType, value: unknown): unknown {
-  return value !== null && isAmbiguous(union) ? { [branchName(branch)]: value } : value;
+export function isAmbiguous(union: Union): boolean {
+  return getOrCreate(ambiguous, union, () => new Set(union.branches.map(formOfType)).size < union.branches.length);
 }
 
-/** The reverse of `inUnion`. */
-export function outOfUnion(union: Union, given: unknown): [branch: AvroType, value: unknown] {
-  const { branches } = union;
-  const form = formOfValue(given);
-  const isNamed = given !== null && isAmbiguous(union);
-  const names = isNamed && form === 'object' ? Object.keys(given as object) : [];
-  const branch = isNamed
-    ? branches.find((each) => names.length === 1 && branchName(each) === names[0])
-    : (branches.find((each) => formOfType(each) === form) ??
-      branches.find(({ kind }) => form === 'number' && kind === 'long'));
-  if (branch !== undefined) return [branch, isNamed ? Object(given)[names[0]!] : given];
-  const expected = branches.map(branchName).map((name) => (isNamed && name !== 'null' ? `{ '${name}': … }` : name));
-  throw new Mismatch(`expected ${expected.join(' or ')}, but got ${form}`);
+/** Returns a union's value with the name of its branch. Null needs none. */
+export function named(branch: AvroType, value: unknown): unknown {
+  return value === null ? null : { [branchName(branch)]: value };
 }
 
 /** Checks a value, but not its items or fields. Returns a long as a bigint. */
@@ -93,7 +83,8 @@ function fromJson(type: AvroType, json: Json): unknown {
   if (type.kind === 'union')
     for (const branch of type.branches)
       try {
-        return inUnion(type, branch, fromJson(branch, json));
+        const value = fromJson(branch, json);
+        return isAmbiguous(type) ? named(branch, value) : value;
       } catch (error) {
         if (!(error instanceof Mismatch) || branch === type.branches.at(-1)) throw error;
       }

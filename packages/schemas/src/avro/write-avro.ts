@@ -1,68 +1,146 @@
-import type { AvroType } from '@moldau/schema-formats/avro';
-import { at, checked, defaultOf, fieldOf, outOfUnion } from './avro-values.ts';
+// Writes Avro's binary encoding, with one closure for each type of a schema.
+import { getOrCreate } from '@moldau/core';
+import { type AvroType, branchName, type Field } from '@moldau/schema-formats/avro';
+import { AvroOutput } from './avro-binary.ts';
+import {
+  checked,
+  defaultOf,
+  fieldOf,
+  formOfType,
+  formOfValue,
+  isAmbiguous,
+  reject,
+  type Union,
+  under,
+} from './avro-values.ts';
 
-/** No number takes more. */
-const NUMBER_BYTES_MAX = 10;
+type Write = (output: AvroOutput, value: unknown) => void;
 
-/** Returns a value in Avro's binary encoding, with the defaults of its missing fields. Throws a Mismatch. */
-export function writeAvro(type: AvroType, value: unknown): Buffer {
-  const writer = new Writer();
-  writer.write(type, value);
-  return writer.bytes.subarray(0, writer.length);
+/** An output that has grown beyond this is not kept for the next value. */
+const SPARE_BYTES_MAX = 64 * 1024;
+
+/** It is taken while in use, because a value's getter may encode another value. */
+let spare: AvroOutput | undefined;
+
+/** The function that this returns fills in the defaults of missing fields, and throws a Mismatch for an invalid value. */
+export function avroWriter(type: AvroType): (value: unknown) => Buffer {
+  const write = new Writers().of(type);
+  return (value) => {
+    const output = spare ?? new AvroOutput();
+    spare = undefined;
+    write(output, value);
+    if (output.capacity <= SPARE_BYTES_MAX) spare = output;
+    return output.take();
+  };
 }
 
-class Writer {
-  bytes = Buffer.allocUnsafe(128);
-  length = 0;
+class Writers {
+  readonly #writes = new Map<AvroType, Write>();
 
-  write(type: AvroType, given: unknown): void {
-    const value = type.kind === 'union' ? given : checked(type, given);
-    if (type.kind === 'union') {
-      const [branch, item] = outOfUnion(type, value);
-      this.#integer(type.branches.indexOf(branch));
-      this.write(branch, item);
-    } else if (type.kind === 'record')
-      for (const [name, field] of type.fields) {
-        const item = fieldOf(value as Record<string, unknown>, name);
-        at(name, () => this.write(field.type, item === undefined ? defaultOf(field) : item));
+  of(type: AvroType): Write {
+    return getOrCreate(this.#writes, type, () => {
+      if (type.kind === 'union') return this.#union(type);
+      if (type.kind === 'record') return this.#record(type, type.fields);
+      if ('element' in type) return (type.kind === 'array' ? arrayWriter : mapWriter)(type, this.of(type.element));
+      return scalarWriter(type);
+    });
+  }
+
+  #union(union: Union): Write {
+    const branches = union.branches.map((type, index) => ({ type, index, write: this.of(type) }));
+    const byName = new Map(branches.map((branch) => [branchName(branch.type), branch]));
+    const byForm = new Map(branches.map((branch) => [formOfType(branch.type), branch]));
+    if (!byForm.has('number') && byForm.has('bigint')) byForm.set('number', byForm.get('bigint')!);
+    const needsName = isAmbiguous(union);
+    return (output, given) => {
+      const form = formOfValue(given);
+      const isNamed = needsName && given !== null;
+      const names = isNamed && form === 'object' ? Object.keys(given as object) : undefined;
+      const branch = isNamed ? names?.length === 1 && byName.get(names[0]!) : byForm.get(form);
+      if (!branch) reject(`expected ${alternatives(union, isNamed)}, but got ${form}`);
+      output.int(branch.index);
+      branch.write(output, isNamed ? Object(given)[names![0]!] : given);
+    };
+  }
+
+  /** The fields are built for the first value, so that a record may contain itself. */
+  #record(type: AvroType, fields: ReadonlyMap<string, Field>): Write {
+    let steps: { name: string; field: Field; write: Write }[] | undefined;
+    return (output, given) => {
+      const record = (formOfValue(given) === 'object' ? given : checked(type, given)) as Record<string, unknown>;
+      steps ??= [...fields].map(([name, field]) => ({ name, field, write: this.of(field.type) }));
+      for (const { name, field, write } of steps) {
+        const value = fieldOf(record, name);
+        try {
+          write(output, value === undefined ? defaultOf(field) : value);
+        } catch (error) {
+          throw under(name, error);
+        }
       }
-    else if ('element' in type) this.#block(type.element, value as object);
-    else if (type.kind === 'enum') this.#integer(type.symbols.get(value as string)!);
-    else if (type.kind === 'int' || type.kind === 'long') this.#integer(value as number | bigint);
-    else if (type.kind === 'boolean') this.length = this.#room().writeUInt8(Number(value), this.length);
-    else if (type.kind === 'float') this.length = this.#room().writeFloatLE(value as number, this.length);
-    else if (type.kind === 'double') this.length = this.#room().writeDoubleLE(value as number, this.length);
-    else if (type.kind !== 'null') this.#content(value as string | Uint8Array, type.kind !== 'fixed');
+    };
   }
+}
 
-  #block(element: AvroType, items: object): void {
-    const entries = Array.isArray(items) ? [...items.entries()] : Object.entries(items);
-    if (entries.length > 0) this.#integer(entries.length);
-    for (const [key, item] of entries) {
-      if (typeof key === 'string') this.#content(key, true);
-      at(key, () => this.write(element, item));
-    }
-    this.#integer(0);
-  }
+function alternatives({ branches }: Union, isNamed: boolean): string {
+  const names = branches.map(branchName);
+  return names.map((name) => (isNamed && name !== 'null' ? `{ '${name}': … }` : name)).join(' or ');
+}
 
-  #content(content: string | Uint8Array, hasLength: boolean): void {
-    const length = Buffer.byteLength(content);
-    if (hasLength) this.#integer(length);
-    if (typeof content === 'string') this.#room(length).write(content, this.length);
-    else this.#room(length).set(content, this.length);
-    this.length += length;
-  }
+function arrayWriter(type: AvroType, write: Write): Write {
+  return (output, given) => {
+    const items = (Array.isArray(given) ? given : checked(type, given)) as readonly unknown[];
+    const count = items.length;
+    if (count > 0) output.int(count);
+    for (let index = 0; index < count; index++)
+      try {
+        write(output, items[index]);
+      } catch (error) {
+        throw under(index, error);
+      }
+    output.int(0);
+  };
+}
 
-  /** Writes a zigzag varint. */
-  #integer(value: number | bigint): void {
-    const bytes = this.#room();
-    let rest = (BigInt(value) << 1n) ^ (value < 0 ? -1n : 0n);
-    for (; rest > 0x7fn; rest >>= 7n) bytes[this.length++] = Number(rest & 0x7fn) | 0x80;
-    bytes[this.length++] = Number(rest);
-  }
+function mapWriter(type: AvroType, write: Write): Write {
+  return (output, given) => {
+    const map = checked(type, given) as Record<string, unknown>;
+    const keys = Object.keys(map);
+    if (keys.length > 0) output.int(keys.length);
+    for (const key of keys)
+      try {
+        output.string(key);
+        write(output, map[key]);
+      } catch (error) {
+        throw under(key, error);
+      }
+    output.int(0);
+  };
+}
 
-  #room(needed = NUMBER_BYTES_MAX): Buffer {
-    if (this.length + needed > this.bytes.length) this.bytes = Buffer.concat([this.bytes], 2 * this.length + needed);
-    return this.bytes;
+/** A quick test accepts the usual values of the common types, and `checked` decides about all others. */
+function scalarWriter(type: AvroType): Write {
+  const check = <Value>(value: unknown) => checked(type, value) as Value;
+  switch (type.kind) {
+    case 'null':
+      return (_output, value) => value === null || check(value);
+    case 'boolean':
+      return (output, value) => output.boolean(typeof value === 'boolean' ? value : check(value));
+    case 'int':
+      return (output, value) => output.int(typeof value === 'number' && (value | 0) === value ? value : check(value));
+    case 'long':
+      return (output, value) =>
+        output.long(typeof value === 'bigint' && BigInt.asIntN(64, value) === value ? value : check(value));
+    case 'float':
+      return (output, value) => output.float(check(value));
+    case 'double':
+      return (output, value) => output.double(typeof value === 'number' ? value : check(value));
+    case 'string':
+      return (output, value) => output.string(typeof value === 'string' ? value : check(value));
+    case 'enum':
+      return (output, value) => output.int(type.symbols.get(value as string) ?? check(value));
+    case 'bytes':
+      return (output, value) => output.bytes(check(value));
+    default:
+      return (output, value) => output.fixed(check(value));
   }
 }
