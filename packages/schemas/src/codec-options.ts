@@ -51,6 +51,8 @@ export interface JsonReference extends Pick<JsonCodecOptions, 'jsonSchema' | 're
 export interface AvroCodecOptions extends SchemaCodecOptions {
   /** The types that the schema names without defining them. */
   readonly references?: readonly AvroReference[] | undefined;
+  /** Whether timestamps, dates and times are a Date or Temporal's objects, and decimals are strings. Defaults to false. */
+  readonly logicalTypes?: boolean | undefined;
 }
 
 /** A named Avro type that has its own subject. */

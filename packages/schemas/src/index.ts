@@ -6,6 +6,7 @@
 // io/        HTTP requests, credentials and failover: registry-client.ts.
 // avro/      write-avro.ts encodes, and avro-reader.ts decodes with schema resolution. Both build closures once for a
 //            schema, over the primitives of avro-binary.ts. JavaScript's values for Avro's types: avro-values.ts.
+//            The option that converts logical types: logical-types.ts.
 // protobuf/  protobuf-format.ts encodes and decodes, and message-indexes.ts names the message within its file.
 
 export type * from './codec-options.ts';

@@ -3,7 +3,17 @@
 import { getOrCreate } from '@moldau/core';
 import { type AvroType, branchName, type Field, readerIndex, typeName } from '@moldau/schema-formats/avro';
 import { AvroInput } from './avro-binary.ts';
-import { defaultOf, isAmbiguous, named, reject, type Union, under } from './avro-values.ts';
+import {
+  type Conversions,
+  defaultOf,
+  isAmbiguous,
+  NO_CONVERSIONS,
+  named,
+  reject,
+  Unconvertible,
+  type Union,
+  under,
+} from './avro-values.ts';
 
 type Read = (input: AvroInput) => unknown;
 
@@ -17,8 +27,7 @@ interface Step {
   readonly repeats: boolean;
 }
 
-/** Returns the function that converts the values of a scalar with a logical type, or undefined to keep them as they are. */
-export type LogicalTypes = (type: AvroType) => ((underlying: never) => unknown) | undefined;
+export type { Conversions };
 
 /** A second attempt at a union counts as this many items, which limits the attempts in nested unions. */
 const ATTEMPT_COST = 10;
@@ -49,8 +58,8 @@ const PROMOTIONS: Readonly<Record<string, (value: never) => unknown>> = {
 export class AvroReader {
   readonly #root: Read;
 
-  constructor(writer: AvroType, reader: AvroType, logicalTypes: LogicalTypes = () => undefined) {
-    this.#root = new Resolver(logicalTypes).resolve(writer, reader);
+  constructor(writer: AvroType, reader: AvroType, conversions: Conversions = NO_CONVERSIONS) {
+    this.#root = new Resolver(conversions).resolve(writer, reader);
   }
 
   read(bytes: Buffer): unknown {
@@ -64,10 +73,13 @@ export class AvroReader {
 /** Builds one closure for each pair of a writer's and a reader's type. */
 class Resolver {
   readonly #reads = new Map<AvroType, Map<AvroType, Read>>();
-  readonly #logicalTypes: LogicalTypes;
+  readonly #conversions: Conversions;
+  /** Reads the fields that the reader lacks, so that their values cannot fail a conversion. */
+  readonly #unconverted: Resolver;
 
-  constructor(logicalTypes: LogicalTypes) {
-    this.#logicalTypes = logicalTypes;
+  constructor(conversions: Conversions) {
+    this.#conversions = conversions;
+    this.#unconverted = conversions === NO_CONVERSIONS ? this : new Resolver(NO_CONVERSIONS);
   }
 
   /** Most pairs are resolved when data first reaches them, so types may be recursive, and an unused branch does no harm. */
@@ -106,7 +118,7 @@ class Resolver {
     const size = writer.attributes.size as number;
     const written: Read = PRIMITIVES[writer.kind] ?? ((input) => input.fixed(size));
     const read = writer.kind === reader.kind ? written : mapped(written, PROMOTIONS[reader.kind]);
-    return mapped(read, this.#logicalTypes(reader));
+    return mapped(read, this.#conversions.converterOf(writer, reader));
   }
 
   #fromUnion({ branches }: Union, reader: AvroType): Read {
@@ -123,11 +135,7 @@ class Resolver {
   #intoUnion(writer: AvroType, union: Union, matches: readonly AvroType[]): Read {
     const rank = (branch: AvroType) =>
       branchName(branch) === branchName(writer) ? -1 : union.branches.indexOf(branch);
-    // A converted value does not look like its underlying type, so its branch makes no union ambiguous.
-    const needsName = isAmbiguous({
-      ...union,
-      branches: union.branches.filter((branch) => !this.#logicalTypes(branch)),
-    });
+    const needsName = isAmbiguous(union, this.#conversions);
     const reads = matches
       .toSorted((one, other) => rank(one) - rank(other))
       .map((branch) => mapped(this.resolve(writer, branch), needsName ? (value) => named(branch, value) : undefined));
@@ -138,7 +146,7 @@ class Resolver {
           return reads[index]!(input);
         } catch (error) {
           input.itemsLeft -= ATTEMPT_COST;
-          if (index === reads.length - 1 || input.itemsLeft < 0) throw error;
+          if (index === reads.length - 1 || input.itemsLeft < 0 || error instanceof Unconvertible) throw error;
         }
     };
   }
@@ -149,14 +157,14 @@ class Resolver {
       (targets.get(source) ?? [[source, field] as const]).map(
         ([name, { type }], index): Step => ({
           name,
-          read: this.resolve(field.type, type),
+          read: (targets.has(source) ? this : this.#unconverted).resolve(field.type, type),
           isKept: targets.has(source),
           repeats: index > 0,
         }),
       ),
     );
     for (const [name, field] of targets.get(undefined) ?? [])
-      steps.push({ name, read: () => defaultOf(field), isKept: true, repeats: false });
+      steps.push({ name, read: () => defaultOf(field, this.#conversions), isKept: true, repeats: false });
     return recordReader([...reader.keys()], steps);
   }
 }

@@ -9,10 +9,13 @@ import {
   formOfType,
   formOfValue,
   isAmbiguous,
+  type LogicalType,
+  NO_CONVERSIONS,
   reject,
   type Union,
   under,
 } from './avro-values.ts';
+import { logicalConversions, logicalTypeOf } from './logical-types.ts';
 
 type Write = (output: AvroOutput, value: unknown) => void;
 
@@ -23,8 +26,8 @@ const SPARE_BYTES_MAX = 64 * 1024;
 let spare: AvroOutput | undefined;
 
 /** The function that this returns fills in the defaults of missing fields, and throws a Mismatch for an invalid value. */
-export function avroWriter(type: AvroType): (value: unknown) => Buffer {
-  const write = new Writers().of(type);
+export function avroWriter(type: AvroType, logicalTypes = false): (value: unknown) => Buffer {
+  const write = new Writers(logicalTypes).of(type);
   return (value) => {
     const output = spare ?? new AvroOutput();
     spare = undefined;
@@ -34,33 +37,61 @@ export function avroWriter(type: AvroType): (value: unknown) => Buffer {
   };
 }
 
+/** Returns the underlying value for a value of the logical type, or the value itself if there is no such type. */
+export function underlying(logical: LogicalType | undefined, value: unknown): unknown {
+  if (logical === undefined) return value;
+  const form = formOfValue(value);
+  if (!logical.forms.includes(form)) reject(`expected ${logical.expected}, but got ${form}`);
+  return logical.store(value as never);
+}
+
 class Writers {
   readonly #writes = new Map<AvroType, Write>();
+  readonly #logicalTypes: boolean;
+  /** Writes the defaults, which a schema gives as underlying values. */
+  readonly #unconverted: Writers;
+
+  constructor(logicalTypes: boolean) {
+    this.#logicalTypes = logicalTypes;
+    this.#unconverted = logicalTypes ? new Writers(false) : this;
+  }
 
   of(type: AvroType): Write {
     return getOrCreate(this.#writes, type, () => {
       if (type.kind === 'union') return this.#union(type);
       if (type.kind === 'record') return this.#record(type, type.fields);
       if ('element' in type) return (type.kind === 'array' ? arrayWriter : mapWriter)(type, this.of(type.element));
-      return scalarWriter(type);
+      const [write, logical] = [scalarWriter(type), this.#logicalTypeOf(type)];
+      return logical === undefined ? write : (output, value) => write(output, underlying(logical, value));
     });
+  }
+
+  #logicalTypeOf(type: AvroType): LogicalType | undefined {
+    return this.#logicalTypes ? logicalTypeOf(type) : undefined;
   }
 
   #union(union: Union): Write {
     const branches = union.branches.map((type, index) => ({ type, index, write: this.of(type) }));
     const byName = new Map(branches.map((branch) => [branchName(branch.type), branch]));
-    const byForm = new Map(branches.map((branch) => [formOfType(branch.type), branch]));
+    const formsOf = (type: AvroType) => this.#logicalTypeOf(type)?.forms ?? [formOfType(type)];
+    const byForm = new Map(branches.flatMap((branch) => formsOf(branch.type).map((form) => [form, branch] as const)));
     if (!byForm.has('number') && byForm.has('bigint')) byForm.set('number', byForm.get('bigint')!);
-    const needsName = isAmbiguous(union);
+    const needsName = isAmbiguous(union, this.#logicalTypes ? logicalConversions : NO_CONVERSIONS);
     return (output, given) => {
       const form = formOfValue(given);
       const isNamed = needsName && given !== null;
       const names = isNamed && form === 'object' ? Object.keys(given as object) : undefined;
       const branch = isNamed ? names?.length === 1 && byName.get(names[0]!) : byForm.get(form);
-      if (!branch) reject(`expected ${alternatives(union, isNamed)}, but got ${form}`);
+      if (!branch)
+        reject(`expected ${union.branches.map((type) => this.#expected(type, isNamed)).join(' or ')}, but got ${form}`);
       output.int(branch.index);
       branch.write(output, isNamed ? Object(given)[names![0]!] : given);
     };
+  }
+
+  #expected(branch: AvroType, isNamed: boolean): string {
+    if (isNamed && branch.kind !== 'null') return `{ '${branchName(branch)}': … }`;
+    return this.#logicalTypeOf(branch)?.expected ?? branchName(branch);
   }
 
   /** The fields are built for the first value, so that a record may contain itself. */
@@ -72,18 +103,14 @@ class Writers {
       for (const { name, field, write } of steps) {
         const value = fieldOf(record, name);
         try {
-          write(output, value === undefined ? defaultOf(field) : value);
+          if (value !== undefined) write(output, value);
+          else this.#unconverted.of(field.type)(output, defaultOf(field, NO_CONVERSIONS));
         } catch (error) {
           throw under(name, error);
         }
       }
     };
   }
-}
-
-function alternatives({ branches }: Union, isNamed: boolean): string {
-  const names = branches.map(branchName);
-  return names.map((name) => (isNamed && name !== 'null' ? `{ '${name}': … }` : name)).join(' or ');
 }
 
 function arrayWriter(type: AvroType, write: Write): Write {

@@ -63,9 +63,9 @@ export function schemaRegistry(options: SchemaRegistryOptions): SchemaRegistry {
       return registryCodec(host, jsonFormat(schema, { references, jsonSchema, largeIntegers }), common);
     },
     avro(schema, given = {}) {
-      checkOptions(given, { ...CODEC_OPTIONS, references: true });
-      const { references, ...common } = given;
-      return registryCodec(host, avroFormat(schema, references), common);
+      checkOptions(given, { ...CODEC_OPTIONS, references: true, logicalTypes: true });
+      const { references, logicalTypes, ...common } = given;
+      return registryCodec(host, avroFormat(schema, references, logicalTypes), common);
     },
     protobuf: (schema, given) => registryCodec(host, protobufFormat(loadPeer, schema), given),
   };

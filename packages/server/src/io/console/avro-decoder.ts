@@ -1,6 +1,6 @@
 import { parseForeignAvro } from '@moldau/schema-formats/avro';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
-import { AvroReader } from '@moldau/schemas/avro';
+import { AvroReader, type Conversions } from '@moldau/schemas/avro';
 import { converterOf } from './avro-logical-types.ts';
 import { AvroTime } from './avro-time.ts';
 import { Decimal } from './decimal.ts';
@@ -8,10 +8,16 @@ import { Decimal } from './decimal.ts';
 /** With `logicalTypes` decimals, times and the like are converted. Otherwise they keep their underlying types. */
 export type AvroDecoder = (value: Buffer, logicalTypes: boolean) => unknown;
 
+const conversions: Conversions = {
+  // A converted value looks like no other, so its branch makes no union ambiguous.
+  formOf: (type) => converterOf(type) && `converted ${type.id}`,
+  converterOf: (_writer, reader) => converterOf(reader),
+};
+
 /** Throws for an invalid schema. */
 export function avroDecoder(source: Pick<SchemaSource, 'schema' | 'dependencies'>): AvroDecoder {
   const root = parseForeignAvro(source);
-  const [underlying, logical] = [new AvroReader(root, root), new AvroReader(root, root, converterOf)];
+  const [underlying, logical] = [new AvroReader(root, root), new AvroReader(root, root, conversions)];
   return (value, logicalTypes) => {
     try {
       return plainData((logicalTypes ? logical : underlying).read(value));
