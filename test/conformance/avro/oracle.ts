@@ -4,6 +4,7 @@ import { ParsedSchema } from '@moldau/schema-formats';
 import { mavenJars } from '../../kit/installation.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import type { ConformanceTest } from '../conformance-test.ts';
+import { compareLogicalValues } from './logical-values.ts';
 import { randomPair } from './random-pair.ts';
 
 const VERSION = '1.12.2';
@@ -15,7 +16,13 @@ const jars = (): Promise<string> => mavenJars(`avro-${VERSION}`, join(import.met
 export const avroOracle: ConformanceTest = {
   name: 'avro-oracle',
   install: () => jars().then(() => VERSION),
-  begin: async () => ({ steps: [{ scenario: 'random pairs', apis: [], run: compareVerdicts }], end: async () => {} }),
+  begin: async () => ({
+    steps: [
+      { scenario: 'random pairs', apis: [], run: compareVerdicts },
+      { scenario: 'logical types', apis: [], run: async () => compareLogicalValues(await jars()) },
+    ],
+    end: async () => {},
+  }),
 };
 
 async function compareVerdicts(): Promise<string> {
