@@ -111,6 +111,17 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
     expect(await valuesOf(client, name)).toEqual(['once']);
   });
 
+  test('a retried creation does not take an existing topic for its own', async () => {
+    const { client, name } = await start();
+    const holding = proxy.hold(name, 'createTopics');
+    const creation = client.admin.createTopic({ name, partitions: 6 });
+    const loseResponse = holding.then((held) => {
+      held.disconnect();
+      return held.release();
+    });
+    await Promise.all([loseResponse, expect(creation).rejects.toMatchObject({ error: 'TOPIC_ALREADY_EXISTS' })]);
+  });
+
   test('nothing waits behind a fetch that has no records (KT5)', async () => {
     const { client, name: topic, sent } = await start(2);
     const assignments = [0, 1].map((partition) => ({ topic, partition }));
@@ -145,22 +156,27 @@ describe.each(kafkaVersions)('Apache Kafka %s', (version) => {
   });
 
   test('a group receives the records of a recreated topic once', async () => {
-    const { client, name: topic } = await start(1, { heartbeatIntervalMs: 2000 });
+    const { client, name: topic, sent } = await start(1, { heartbeatIntervalMs: 2000, metadataMaxAgeMs: 200 });
+    await using other = await connect({ bootstrap: proxy.address, protocol: 'kafka' });
     const values: string[] = [];
     const consumer = client.consumer({ group: topic, topics: [topic], from: 'beginning' });
     void consumer.run({ handle: ({ value }) => void values.push(String(value)) });
-    const write = async (value: string) => {
-      await using producer = client.producer();
-      await producer.send({ topic, value });
-      await until(`${value} is committed`, async () => {
+    const hasCommitted = (value: string) =>
+      until(`${value} is committed`, async () => {
         await consumer.commit().catch(() => {});
-        return values.includes(value) && (await consumer.committed([{ topic, partition: 0 }]))[0] === 1;
+        return values.includes(value) && (await other.admin.groupOffsets(topic))[0]?.offset === 1;
       });
-    };
-    await write('old');
-    await client.admin.deleteTopics([topic]);
-    await until('the topic is created again', () => client.admin.createTopic({ name: topic }).catch(() => undefined));
-    await write('new');
+    await other.producer().send({ topic, value: 'old' });
+    await hasCommitted('old');
+    // The member must see the new topic in the metadata before its group assigns it.
+    const heartbeat = await proxy.hold(topic, version === '3.9.1' ? 'heartbeat' : 'consumerGroupHeartbeat');
+    await other.admin.deleteTopics([topic]);
+    await until('the topic is created again', () => other.admin.createTopic({ name: topic }).catch(() => undefined));
+    await other.producer().send({ topic, value: 'new' });
+    const lookups = sent('metadata').length;
+    await until('the member has refreshed its metadata', () => sent('metadata').length >= lookups + 5);
+    await heartbeat.release();
+    await hasCommitted('new');
     expect(values).toEqual(['old', 'new']);
   });
 
