@@ -156,7 +156,7 @@ export class AnyBroker {
 }
 
 const AUTHENTICATION_HINT =
-  'check security.protocol, sasl.mechanism, username and password; the command line takes them from --config FILE or --user NAME';
+  'check security.protocol, sasl.mechanism, and the token or username and password; the command line takes them from --config FILE or --user NAME';
 
 type Attempt<Response> = (
   address: string,

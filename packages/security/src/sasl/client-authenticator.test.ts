@@ -74,6 +74,18 @@ test.each(['a\x01auth=b', undefined])('the token function cannot return the exte
   await expect(authenticate('a:9092')).rejects.toThrow('pool has no valid value');
 });
 
+test.each([[new Map([['pool', 'a']])], [['pool=a']], ['pool=a']])(
+  'extensions as %o are rejected',
+  async (extensions) => {
+    const authenticate = authenticatorWith({}, () => ({ token: 't', extensions: extensions as never }));
+    await expect(authenticate('a:9092')).rejects.toThrow('not a plain object');
+  },
+);
+
+test('a token with extensions needs a function', () => {
+  expect(() => authenticatorWith({}, { token: 't', extensions: {} } as never)).toThrow('token: () => ({ token,');
+});
+
 test('extensions are rejected with a password, which cannot send them', () => {
   const login = { username: '$ConnectionString', password: 'Endpoint=sb://a/;SharedAccessKey=b=' };
   expect(authenticatorWith(login)).toBeDefined();

@@ -176,6 +176,11 @@ function checkExtensions(extensions: Extensions): void {
 }
 
 function tokenExchangeFactory(source: TokenSource | undefined, configured: Extensions): ExchangeFactory {
+  if (typeof source === 'object' && source !== null)
+    throw invalidConfig(
+      'token is an object, but must be a string or a function',
+      'to send extensions, write token: () => ({ token, extensions })',
+    );
   if (typeof source !== 'function' && (typeof source !== 'string' || source === ''))
     throw invalidConfig(
       'sasl.mechanism is OAUTHBEARER, but no token is set',
@@ -187,6 +192,11 @@ function tokenExchangeFactory(source: TokenSource | undefined, configured: Exten
     const { token: text, extensions } = typeof provided === 'string' ? { token: provided } : { ...provided };
     if (typeof text !== 'string' || text.trim() === '')
       throw new Error('the OAUTHBEARER token function or file returned no token');
+    if (Symbol.iterator in Object(extensions))
+      throw invalidConfig(
+        'the token function returned extensions that are not a plain object',
+        'write { name: value }',
+      );
     const all = { ...configured, ...extensions };
     checkExtensions(all);
     const exchange = bearerClient(new Secret(text.trim()), all);
