@@ -17,7 +17,8 @@ const POLL_MS = 1000;
 
 const SETTINGS = {
   'offsets.retention.minutes': EXPIRY_MS / 60_000,
-  'transactional.id.expiration.ms': EXPIRY_MS,
+  // An idle task commits once a minute, which must not be what keeps its id alive.
+  'transactional.id.expiration.ms': 45_000,
   'producer.id.expiration.ms': EXPIRY_MS,
   'connections.max.idle.ms': EXPIRY_MS,
   'offsets.retention.check.interval.ms': CHECK_MS,
