@@ -6,17 +6,17 @@ import type { Task } from '../task/task.ts';
 import type { RunParts } from './run-parts.ts';
 
 const STALL_MS = 10_000;
-/** A partition without a leader delays the lookup of the others for this long. It doubles while all brokers are slower. */
+/** A slow or missing leader delays the lookup of the other partitions for this long, once. */
 const LOOKUP_TIMEOUT_MS = 1000;
 
 /** Serves the tasks whose records wait for other inputs: it looks up high watermarks for them, and reports a long wait. */
 export class OrderWaits {
-  /** The lookup that is in flight. It never rejects. */
+  /** The shared lookup that is in flight. It never rejects. */
   lookup: Promise<object> | undefined;
   readonly #parts: RunParts;
+  /** The partitions that have missed a lookup, and when each may begin one of its own. A quick response removes it. */
+  readonly #slow = new Map<string, number>();
   #hasNews = false;
-  #timeoutMs = LOOKUP_TIMEOUT_MS;
-  #retryAt = 0;
   #stalledSince: number | undefined;
 
   constructor(parts: RunParts) {
@@ -26,13 +26,11 @@ export class OrderWaits {
   /** Called after each round. */
   serve(tasks: readonly Task[]): void {
     const now = this.#parts.client.ports.clock.now();
-    const queries =
-      this.lookup === undefined && now >= this.#retryAt ? tasks.flatMap(({ endQueries }) => endQueries) : [];
-    if (queries.length > 0)
-      this.lookup = this.#lookUp(queries).then(() => {
-        [this.lookup, this.#hasNews] = [undefined, true];
-        return {};
-      });
+    if (this.lookup === undefined)
+      this.#start(
+        tasks.flatMap(({ endQueries }) => endQueries),
+        now,
+      );
     this.#watch(tasks, now);
   }
 
@@ -43,12 +41,30 @@ export class OrderWaits {
     return hasNews;
   }
 
-  async #lookUp(queries: readonly EndQuery[]): Promise<void> {
+  #start(queries: readonly EndQuery[], now: number): void {
+    if (queries.length === 0) return;
+    const shared: TopicPartition[] = [];
+    for (const partition of distinct(queries.flatMap(({ partitions }) => partitions))) {
+      const retryAt = this.#slow.get(partitionName(partition));
+      if (retryAt === undefined) shared.push(partition);
+      else if (now >= retryAt) {
+        this.#slow.set(partitionName(partition), Number.POSITIVE_INFINITY);
+        void this.#lookUp(queries, [partition], this.#parts.client.configuration['request.timeout.ms']);
+      }
+    }
+    if (shared.length > 0)
+      this.lookup = this.#lookUp(queries, shared, LOOKUP_TIMEOUT_MS).then(() => {
+        this.lookup = undefined;
+        return {};
+      });
+  }
+
+  async #lookUp(queries: readonly EndQuery[], wanted: readonly TopicPartition[], timeoutMs: number): Promise<void> {
     const { client, environment, fail } = this.#parts;
-    const wanted = distinct(queries.flatMap(({ partitions }) => partitions));
+    const began = client.ports.clock.now();
     const ends = new Map<string, number>();
     try {
-      const options = { readCommitted: false, signal: environment.ending, timeoutMs: this.#timeoutMs };
+      const options = { readCommitted: false, signal: environment.ending, timeoutMs };
       const results = await client.admin.listOffsets(
         wanted.map((partition) => ({ ...partition, at: 'end' })),
         options,
@@ -59,9 +75,12 @@ export class OrderWaits {
     } catch (error) {
       if (!mayPass(error) && !environment.ending.aborted) fail(error);
     }
-    const longerMs = Math.min(2 * this.#timeoutMs, client.configuration['request.timeout.ms']);
-    this.#timeoutMs = Math.max(ends.size === 0 ? longerMs : 0, LOOKUP_TIMEOUT_MS);
-    if (ends.size < wanted.length) this.#retryAt = client.ports.clock.now() + client.configuration['retry.backoff.ms'];
+    const now = client.ports.clock.now();
+    for (const name of wanted.map(partitionName))
+      if (!ends.has(name)) this.#slow.set(name, now + client.configuration['retry.backoff.ms']);
+      else if (now - began < LOOKUP_TIMEOUT_MS) this.#slow.delete(name);
+      else if (this.#slow.has(name)) this.#slow.set(name, now);
+    this.#hasNews = true;
     for (const { catchUp, partitions } of queries)
       for (const name of partitions.map(partitionName)) if (ends.has(name)) catchUp.ends.set(name, ends.get(name)!);
   }
