@@ -1,10 +1,23 @@
-import { RetriableError, type SnapshotProgress } from '@moldau/connectors';
+import { json, nullable, topic } from '@moldau/client';
+import { change, type PostgresSourceOptions, RetriableError, type SnapshotProgress } from '@moldau/connectors';
+import pg from 'pg';
 import { describe, expect, test } from 'vitest';
-import { hasPostgres } from '../../kit/postgres/postgres.ts';
+import { z } from 'zod';
+import { hasPostgres, Postgres } from '../../kit/postgres/postgres.ts';
 import { until } from '../../kit/until.ts';
-import { Capture, crashAtSecondBatch, ITEMS, insert, range, sharedServers, TOASTED } from './capture-fixture.ts';
+import {
+  Capture,
+  crashAtSecondBatch,
+  ITEMS,
+  insert,
+  type OpenTransaction,
+  range,
+  sharedServers,
+  TOASTED,
+} from './capture-fixture.ts';
 
 const SECOND = 'create table second (like items including all); insert into second values (9);';
+const OUTBOX = 'create table outbox (id int primary key, aggregatetype text, aggregateid text, payload json)';
 
 describe.skipIf(!(await hasPostgres()))('the snapshot', () => {
   const servers = sharedServers();
@@ -127,6 +140,75 @@ describe.skipIf(!(await hasPostgres()))('the snapshot', () => {
     await expect.poll(() => shop.sql('select slot_name from pg_replication_slots where temporary')).toEqual([]);
   });
 
+  /** Starts a round whose slot waits for the returned transaction, while the row 2 arrives through the stream. */
+  async function startWaiting(shop: Capture, options: Partial<PostgresSourceOptions> = {}): Promise<OpenTransaction> {
+    await shop.start({ tables: {} }).then(() => shop.stop());
+    const open = await shop.transaction();
+    void shop.run(options);
+    await shop.until(open.isBlocking);
+    await shop.sql(insert(2));
+    return open;
+  }
+
+  test('discards a round whose slot begins before a change that was emitted', async () => {
+    // The stream passes a slot only in a race. This function lets it read too far for some seconds.
+    await using shop = await Capture.create(
+      servers,
+      `${ITEMS} create function public.pg_current_wal_flush_lsn() returns pg_lsn return 'FFFF/0'::pg_lsn`,
+    );
+    await shop.sql(`alter database ${shop.name} set search_path = public, pg_catalog`);
+    const open = await startWaiting(shop);
+    await shop.caughtUp();
+    await open.commit();
+    const begun = `select 1 from pg_stat_activity where datname = '${shop.name}' and query like 'DROP_REPLICATION_SLOT%'`;
+    const isDone = () => shop.position!.tables[0]!.snapshot === null;
+    await shop.until(async () => isDone() || (await shop.sql(begun)).length > 0);
+    await shop.sql(`update items set v = 'new'`);
+    await shop.until(isDone);
+    expect((await shop.records()).at(-1)!.value!.after).toEqual({ id: 2, v: 'new' });
+  });
+
+  test.each(['55P03', '53300'])("skips no change if onInvalid fails with a round's SQLSTATE %s", async (code) => {
+    await using shop = await Capture.create(servers);
+    const items = topic(shop.name, { key: json(), value: nullable(change(z.object({ v: z.string() }))) });
+    let calls = 0;
+    const onInvalid = () => {
+      if (++calls === 1) throw Object.assign(new RetriableError('its own query has failed'), { code });
+      return { topic: shop.name, key: '{"id":2}', value: null };
+    };
+    await startWaiting(shop, { tables: { items }, onInvalid });
+    await shop.until(() => calls > 0);
+    expect(await shop.operations()).toEqual(['-2']);
+  });
+
+  test("does not take the end of its session for a round's obstacle", async () => {
+    await using shop = await Capture.create(servers);
+    const onSlot = () => Promise.reject(Object.assign(new Error('too many connections'), { code: '53300' }));
+    void shop.run({ onSlot });
+    await shop.until(() => shop.reads > 1);
+    expect(shop.warnings.join()).not.toContain('The snapshot waits');
+  });
+
+  test("emits no event before an outbox table's rows while their round lacks a WAL sender", async () => {
+    await using postgres = await Postgres.start({ settings: { fsync: 'off', max_wal_senders: 3 } });
+    await using shop = await Capture.create({ ...servers, postgres }, OUTBOX);
+    const event = (id: number) => `insert into outbox values (${id}, '${shop.name}', 'key', '${id}')`;
+    const name = `outbox.event.${shop.name}`;
+    await Promise.all([shop.sql(event(1)), servers.client.admin.createTopic({ name, partitions: 1 })]);
+    const other = new pg.Client(`${shop.url}?replication=database`).on('error', () => {});
+    await other.connect();
+    let written: Promise<unknown> | undefined;
+    void shop.run({ tables: {}, outboxTable: 'outbox', outbox: [name] }, async ({ position }) => {
+      if (position.lsn !== null) written ??= shop.sql(event(2));
+      await written;
+    });
+    const events = async () => (await servers.cluster.records(name)).map(({ value }) => String(value));
+    await shop.until(async () => (written && shop.reads > 1) || (await events()).length > 0);
+    await other.end();
+    await shop.until(async () => (await events()).length === 2);
+    expect(await events()).toEqual(['1', '2']);
+  });
+
   /** Keeps 400 subtransactions open whenever a slot is created, until `work` has ended. */
   async function underSavepoints(shop: Capture, work: () => Promise<void>): Promise<void> {
     const savepoints = 'savepoint s; insert into other default values;'.repeat(400);
@@ -160,10 +242,7 @@ describe.skipIf(!(await hasPostgres()))('the snapshot', () => {
   });
 
   test('reports that open subtransactions delay the start with an outbox table', async () => {
-    await using shop = await Capture.create(
-      servers,
-      'create table outbox (id int primary key, aggregatetype text, aggregateid text, payload json)',
-    );
+    await using shop = await Capture.create(servers, OUTBOX);
     await underSavepoints(shop, async () => {
       void shop.run({ tables: {}, outboxTable: 'outbox', outbox: [shop.name] });
       await shop.until(() => shop.stalls.length > 0);
