@@ -84,6 +84,15 @@ describe.skipIf(!(await hasPostgres()))('the position of a sink', () => {
     await reload('flapped');
   });
 
+  test('ends at a topic that was created again', async () => {
+    await create('replaced', { a: '1' });
+    await drain('replaced');
+    await cluster.client.admin.deleteTopics(['replaced']);
+    await cluster.create('replaced', { b: '2', c: '2' });
+    await expect(drain('replaced')).rejects.toThrow(/'earliest' if the topic was created again.* empty it/);
+    await reload('replaced');
+  });
+
   test("is checked with the group's epoch if the sink stores only an offset, or nothing", async () => {
     const seen: string[] = [];
     const sink: Sink<Received> = { write: async ({ records }) => void seen.push(...records.map(({ key }) => key)) };

@@ -25,6 +25,7 @@ const CHILD = (action: string) =>
 
 interface DrainOptions {
   readonly from?: string;
+  readonly key?: string[];
   readonly skipTriggers?: boolean;
   readonly hasDeadLetters?: boolean;
 }
@@ -41,7 +42,7 @@ describe.skipIf(!(await hasPostgres())).concurrent('a copy equals its source aft
 
   /** Runs the sink until it has passed the last change, and resolves to the messages of its warnings and dead letters. */
   async function drain(shop: Capture, options: DrainOptions = {}): Promise<string[]> {
-    const { from = shop.name, skipTriggers, hasDeadLetters = true } = options;
+    const { from = shop.name, key = ['id'], skipTriggers, hasDeadLetters = true } = options;
     const changes = topic(from, { key: json(), value: nullable(change()) });
     await shop.caughtUp();
     const { offset } = (await servers.cluster.records(changes)).at(-1)!;
@@ -53,7 +54,7 @@ describe.skipIf(!(await hasPostgres())).concurrent('a copy equals its source aft
       client,
       `${shop.name}-copy`,
       [changes],
-      postgresSink({ pool, table: 'orders_copy', key: ['id'], skipTriggers, row: ({ value }) => value?.after ?? null }),
+      postgresSink({ pool, table: 'orders_copy', key, skipTriggers, row: ({ value }) => value?.after ?? null }),
       { signal: end.signal, deadLetterTopic: hasDeadLetters ? `${shop.name}-failed` : undefined },
     ).finally(() => end.abort());
     const stored = () => shop.sql(`select next_offset from moldau_offsets where topic = '${from}'`);
@@ -64,7 +65,7 @@ describe.skipIf(!(await hasPostgres())).concurrent('a copy equals its source aft
 
   const reset = (shop: Capture) =>
     resetSink(servers.client, `${shop.name}-copy`, { pool: servers.postgres.pool(shop.url), to: 'earliest' });
-  const rowsOf = (shop: Capture, table: string) => shop.sql(`select id, md5(t::text) from ${table} t order by id`);
+  const rowsOf = (shop: Capture, table: string) => shop.sql(`select id, md5(t::text) from ${table} t order by 1, 2`);
   const including = (text: string) => expect.arrayContaining([expect.stringContaining(text)]);
 
   /** The copy must differ before the sink runs, and be equal afterward. */
@@ -160,6 +161,24 @@ describe.skipIf(!(await hasPostgres())).concurrent('a copy equals its source aft
       await shop.sql(`alter table ${table} add tier text default 'free', drop details;
         alter table ${table} alter tier drop default`);
     await expectRebuild(shop);
+  });
+
+  test('a table whose key has changed, by a new topic', async () => {
+    await using shop = await capture(insert(7));
+    await drain(shop);
+    const rekey = (table: string) =>
+      shop.sql(`alter table ${table} drop constraint ${table}_pkey, add primary key (id, number)`);
+    await shop.stop();
+    await rekey('orders');
+    await shop.sql(`${insert(7, 'paid')} delete from orders where id = 1`);
+    await shop.sql(EMPTY);
+    const from = `${shop.name}-2`;
+    await servers.client.admin.createTopic({ name: from, partitions: 1 });
+    await expect(shop.run({ tables: { orders: from } })).rejects.toThrow('once without the table');
+    await shop.start({ tables: {} }).then(() => shop.stop());
+    await rekey('orders_copy');
+    await shop.start({ tables: { orders: from } });
+    await expectRepair(shop, { from, key: ['id', 'number'] });
   });
 
   test('a table that was captured with snapshot: false, by a new topic', async () => {

@@ -3,7 +3,8 @@ import { json, nullable, topic } from '@moldau/client';
 import { change, dropSource, postgresSink, resetSource, runSink } from '@moldau/connectors';
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
-import { hasPostgres } from '../../kit/postgres/postgres.ts';
+import { hasPostgres, Postgres } from '../../kit/postgres/postgres.ts';
+import { runProgram } from '../../kit/run-program.ts';
 import { until } from '../../kit/until.ts';
 import { Capture, ITEMS, sharedServers } from './capture-fixture.ts';
 
@@ -17,8 +18,8 @@ describe.skipIf(!(await hasPostgres())).concurrent("the source's remedies", () =
   const servers = sharedServers();
 
   /** Captures 20 rows, and then runs `statements` in separate transactions while the source is stopped. */
-  async function afterStop(statements: string, schema = ITEMS): Promise<Capture> {
-    const shop = await Capture.create(servers, schema + FILL);
+  async function afterStop(statements: string, schema = ITEMS, postgres = servers.postgres): Promise<Capture> {
+    const shop = await Capture.create({ ...servers, postgres }, schema + FILL);
     await shop.start().then(() => shop.stop());
     for (const sql of statements.replaceAll('SLOT', shop.slot).split(';')) await shop.sql(sql);
     return shop;
@@ -191,6 +192,65 @@ describe.skipIf(!(await hasPostgres())).concurrent("the source's remedies", () =
     await using shop = await afterStop(statements);
     await expect(shop.run()).rejects.toThrow(new RegExp(`${problem}.*dropSource.* new topics`));
     await startAgain(shop);
+  });
+
+  test('dropSource and new topics repair a slot that was invalidated', async () => {
+    await using postgres = await Postgres.start({ settings: { fsync: 'off', max_slot_wal_keep_size: 0 } });
+    await using shop = await afterStop(WRITES, ITEMS, postgres);
+    await until('the slot is lost', async () => {
+      await shop.sql('select pg_switch_wal(); checkpoint');
+      return (await shop.slotColumn('wal_status')) === 'lost';
+    });
+    await expect(shop.run()).rejects.toThrow(/was invalidated.*dropSource.* new topics/);
+    await startAgain(shop);
+  });
+
+  test('dropSource and new topics repair a source whose server has lost WAL in a restore', async () => {
+    await using postgres = await Postgres.start({ settings: { fsync: 'off' } });
+    await using shop = await afterStop('', ITEMS, postgres);
+    const whileDown = async (script: string) => {
+      await postgres.kill();
+      await runProgram('sh', ['-ec', script], { cwd: postgres.directory });
+      await postgres.restart();
+    };
+    await whileDown('tar -cf backup.tar *');
+    await shop.start();
+    await shop.sql(`select pg_switch_wal(); insert into items values (30, 'lost'); delete from items where id = 20`);
+    await shop.caughtUp().then(() => shop.stop());
+    await whileDown('rm -r base global pg_*/; tar -xf backup.tar');
+    await expect(shop.run()).rejects.toThrow(/has lost in a failover or restore.*dropSource.* new topics/);
+    await startAgain(shop);
+    expect(await shop.sql('select id from copy where id >= 20')).toEqual(['20']);
+  });
+
+  test('resetSource and new topics repair a source whose server was replaced', async () => {
+    await using shop = await Capture.create(servers, ITEMS + FILL);
+    {
+      await using former = await Postgres.start({ settings: { fsync: 'off' } });
+      const connection = new URL(shop.name, former.url).href;
+      await former.query(`create database ${shop.name}`);
+      await former.query(`${ITEMS} insert into items values (30, 'lost')`, connection);
+      await shop.start({ connection }).then(() => shop.stop());
+    }
+    await expect(shop.run()).rejects.toThrow(/resetSource if that server is gone.* new topics/);
+    await expect(dropSource(servers.client, shop.name, { connection: shop.url })).rejects.toThrow('call resetSource');
+    await resetSource(servers.client, shop.name);
+    await startAgain(shop);
+  });
+
+  test('a new topic repairs a table whose changes lack a former column', async () => {
+    await using shop = await Capture.create(servers, `${ITEMS} ${FILL} alter table items add secret text`);
+    const excludeColumns = { items: ['secret'] };
+    await shop.start({ excludeColumns }).then(() => shop.stop());
+    await shop.sql(`alter table items add new text; update items set new = v || '?';
+      alter table items drop v; alter table items rename new to v`);
+    await shop.start({ excludeColumns });
+    await shop.caughtUp().then(() => shop.stop());
+    expect(shop.warnings.join()).toMatch(/lack its former column "new".* a new topic/);
+    await shop.start({ tables: {} }).then(() => shop.stop());
+    const items = await newTopic(shop);
+    await shop.start({ tables: { items }, excludeColumns });
+    await expectEqualCopy(shop, items);
   });
 
   test('dropSource and new topics repair a source without a position', async () => {

@@ -72,7 +72,8 @@ export async function openOffset(db: Queryable, opened: OpenedPartition, deletes
     throw new Error(
       `Topic '${topic}' has the id ${topicId}, but sink '${name}' stored its offsets for ${stored.topic_id}. ` +
         `Call resetSink with only: ['${topic}'], and with to: 'earliest' if the topic was created again, ` +
-        "'stored' after a mirror's promotion, or 'group' after a failover, a restore or a copy.",
+        "'stored' after a mirror's promotion, or 'group' after a failover, a restore or a copy. " +
+        'A table keeps the rows of the former topic, so empty it if it must equal one that was created again.',
     );
   const position: LogPosition | null = JSON.parse(String(stored.position_text ?? null));
   if ('log_position' in stored)
