@@ -258,6 +258,8 @@ describe.concurrent('a copy', () => {
       ['old'],
       ['one', 'two'],
     ]);
+    expect(await copy('again', '--topics', 'again.a', '--prefix', 'new.')).toMatchObject({ code: 0 });
+    expect(values(await target.records('new.again.a'))).toEqual(['new 1', 'new 2']);
     await to.admin.deleteTopics(['again.a']);
     expect(await copy('again', '--topics', 'again\\..')).toMatchObject({ code: 0 });
     expect(values(await target.records('again.a'))).toEqual(['new 1', 'new 2']);
@@ -273,6 +275,9 @@ describe.concurrent('a copy', () => {
       [expect.stringMatching(/^tight-0 stops at offset 40: .*MESSAGE_TOO_LARGE/)],
     ]);
     expect(values(await target.records('tight'))).toEqual(texts.slice(0, 40));
+    await to.admin.alterConfigs({ type: 'topic', name: 'tight' }, { set: { 'max.message.bytes': '10000' } });
+    expect(await copy('tight', '--topics', 'tight')).toMatchObject({ code: 0 });
+    expect(values(await target.records('tight'))).toEqual(texts);
   });
 
   it('returns to the source of a promoted mirror with only the records since the promotion', async () => {
@@ -308,6 +313,23 @@ describe.concurrent('a copy', () => {
     expect(await copy('grown', '--topics', 'grown', '--after-promotion')).toMatchObject({ code: 0 });
     expect(values(await target.records('grown'))).toEqual(['added']);
     expect(await mirror.ok('verify grown')).toContain('no differences');
+  });
+
+  it('returns with the whole topic if the former source has lost it', async () => {
+    await to.admin.createTopic({ name: 'whole', partitions: 1 });
+    await write(to, 'whole', numbers(0, 3));
+    const mirror = new MirrorCommand(source);
+    await mirror.ok(`create whole --source ${target.bootstrap} --topics whole --groups whole --wait`);
+    await mirror.ok('promote whole --all');
+    await write(from, 'whole', numbers(3, 5));
+    const back = async () => (await copy('whole', '--topics', 'whole', '--after-promotion')).stderr;
+    await to.admin.deleteTopics(['whole']);
+    await to.admin.createTopic({ name: 'whole', partitions: 1 });
+    expect(await back()).toMatch(/below its promotion offset 3; delete the topic.* without --after-promotion/);
+    await to.admin.deleteTopics(['whole']);
+    expect(await back()).toMatch(/no longer has topic 'whole'.* without --after-promotion/);
+    expect(await copy('whole', '--topics', 'whole')).toMatchObject({ code: 0 });
+    expect(values(await target.records('whole'))).toEqual(numbers(0, 5));
   });
 
   it('returns a second time, after a second promotion', async () => {

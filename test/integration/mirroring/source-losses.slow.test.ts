@@ -1,4 +1,4 @@
-// `moldau copy` and mirrors on a compacted source that loses records or tombstones.
+// `moldau copy` and mirrors on a compacted source that loses records or tombstones, and a target that loses records.
 import { startCluster } from '@moldau/testing';
 import { afterAll, expect, test } from 'vitest';
 import { LosingCluster, rowsIn } from '../../kit/clusters/losing-cluster.ts';
@@ -41,7 +41,29 @@ test('the copy stops if the source has another batch, of an older epoch, in plac
   expect(await copy('flapped')).toMatchObject({ code: 0 });
   await source.electUncleanly('flapped');
   expect(await copy('flapped', '--accept-missed-deletions')).toMatchObject(stopped('has truncated its log'));
+  expect(await copy('flapped', '--prefix', 'new.')).toMatchObject({ code: 0 });
+  expect(await rowsIn(to, 'new.flapped')).toEqual(await rowsIn(source.client, 'flapped'));
   await copyAgain('flapped');
+});
+
+test('the copy stops if the source has neither the last copied batch nor its epoch, and both remedies work', async () => {
+  const name = 'unknown';
+  // Compaction keeps the first batch of each epoch, and the last batches of an idempotent producer.
+  await using producer = source.client.producer({ enableIdempotence: false });
+  await source.create(name, { a: '1' });
+  await source.stopFollower();
+  for (const value of ['1', '2', '3']) await producer.send({ topic: name, key: 'b', value });
+  await source.electUncleanly(name);
+  // The lost records are overwritten, so a copy that accepts the risk misses nothing.
+  for (const b of ['lost', 'lost too']) await source.write(name, { b });
+  for (const words of [[], ['--prefix', 'accepted.']]) expect(await copy(name, ...words)).toMatchObject({ code: 0 });
+  await source.electUncleanly(name);
+  await source.compact(name, 'b', 1, 86_400_000);
+  for (const words of [[], ['--prefix', 'accepted.']])
+    expect(await copy(name, ...words)).toMatchObject(stopped('it may have truncated its log'));
+  expect(await copy(name, '--prefix', 'accepted.', '--accept-missed-deletions')).toMatchObject({ code: 0 });
+  expect(await rowsIn(to, 'accepted.unknown')).toEqual(await rowsIn(source.client, name));
+  await copyAgain(name);
 });
 
 test('the copy stops if the source has removed a tombstone that it lacks, however recently it ran', async () => {
@@ -69,4 +91,22 @@ test('a copy and a mirror pass a gap after delete.retention.ms if the source has
   expect(await copy('copied')).toMatchObject({ code: 0 });
   await expectEqual('copied');
   await expect.poll(() => rowsIn(to, 'mirrored')).toEqual(await rowsIn(source.client, 'mirrored'));
+});
+
+test('the copy stops if its target has lost records', async () => {
+  await using losing = await LosingCluster.start();
+  const words = ['--from', target.bootstrap, '--to', losing.bootstrap, '--topics', 'lost', '--until-end'];
+  await to.admin.createTopic({ name: 'lost', partitions: 1 });
+  await to.producer().sendMany([...'abc'].map((key) => ({ topic: 'lost', key, value: '1' })));
+  await losing.create('lost', {});
+  // The checkpoints and the transaction log belong on the node that stays.
+  for (const name of ['2', '3'])
+    await losing.client.admin.alterConfigs({ type: 'broker', name }, { set: { 'cordoned.log.dirs': '*' } });
+  await losing.stopFollower();
+  expect(await moldau(['copy', ...words])).toMatchObject({ code: 0 });
+  await losing.electUncleanly('lost');
+  expect(await moldau(['copy', ...words])).toMatchObject(stopped('on the target has lost records'));
+  await losing.client.admin.deleteTopics(['lost']);
+  expect(await moldau(['copy', ...words])).toMatchObject({ code: 0 });
+  expect(await rowsIn(losing.client, 'lost')).toEqual(await rowsIn(to, 'lost'));
 });
