@@ -5,6 +5,9 @@ import { nullable, text, topic } from '@moldau/client';
 import { openTable } from '@moldau/processing';
 import { startCluster } from '@moldau/testing';
 import { afterAll, expect, test } from 'vitest';
+import { isInstalled } from '../../kit/conda-programs.ts';
+import { codeOf } from '../../kit/package/pages.ts';
+import { runProgram } from '../../kit/run-program.ts';
 
 const cluster = await startCluster({ brokers: 1 });
 const warnings: string[] = [];
@@ -65,6 +68,37 @@ test('an open table warns when its topic grows, and fails when a key moves', asy
   await expect
     .poll(() => Promise.try(() => table.get('a')).catch(String))
     .toMatch(/live-1 also occurs in live-0.* new topic/);
+});
+
+test.skipIf(!isInstalled('jq'))("the manual's commands repair a topic whose keys have moved", async () => {
+  const { rows } = await compacted('prices', 2);
+  const records = [
+    ...KEYS.map((key) => ({ key, value: 'old', partition: 1 })),
+    ...KEYS.slice(10).map((key, index) => ({ key, value: index < 10 ? null : 'new', partition: 0 })),
+  ];
+  await producer.sendMany(records.map((record, index) => ({ ...record, topic: rows, timestamp: Date.now() + index })));
+  await expect(openTable(client, rows)).rejects.toThrow('new topic');
+  const root = join(import.meta.dirname, '../../..');
+  const [commands] = codeOf(join(root, 'docs/processing/tables.md'), 'sh');
+  const env = { PATH: `${join(root, 'packages/cli/bin')}:${process.env.PATH}`, MOLDAU_BOOTSTRAP: cluster.bootstrap };
+  await runProgram('bash', ['-eo', 'pipefail', '-c', commands!], { cwd: folder, env, timeoutMs: 300_000 });
+  await using table = await openTable(client, topic('prices-2', { key: text, value: text }));
+  const last = new Map(records.map(({ key, value }) => [key, value]));
+  expect(new Map(table.entries())).toEqual(new Map([...last].filter(([, value]) => value !== null)));
+});
+
+test('a table of a topic that was created again equals it when it is opened again', async () => {
+  const stateDir = join(folder, 'again');
+  const { rows, send } = await compacted('again', 1);
+  await send('a', 'old');
+  await using open = await openTable(client, rows, { stateDir });
+  await client.admin.deleteTopics(['again']);
+  await compacted('again', 1);
+  for (const key of ['b', 'c']) await send(key, 'new');
+  await expect.poll(() => Promise.try(() => open.get('a')).catch(String)).toMatch(/open it again/);
+  await open.close();
+  await using table = await openTable(client, rows, { stateDir });
+  expect(Object.fromEntries(table.entries())).toEqual({ b: 'new', c: 'new' });
 });
 
 test('a table warns once of a topic that grew while it was closed', async () => {
