@@ -39,7 +39,8 @@ function start(app: Topology, options: TopologyRunOptions = {}, on: Cluster = cl
 async function shop(name: string, partitions: number) {
   const [orders, priced] = [topic(`${name}-orders`, codecs), topic(`${name}-priced`, codecs)];
   const prices = topic(`${name}-prices`, { key: text, value: nullable(text) });
-  await admin.createTopics([orders, prices, priced].map((each) => ({ ...each, partitions })));
+  const configs = { 'retention.ms': '-1' }; // Some records have timestamps of 1970.
+  await admin.createTopics([orders, prices, priced].map((each) => ({ ...each, partitions, configs })));
   const define = (keyBy?: { ordered?: boolean }) => {
     const app = topology(name);
     const input = keyBy
