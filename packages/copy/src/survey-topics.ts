@@ -10,10 +10,12 @@ import {
   type TopicMetadata,
   topicConfigs,
 } from '@moldau/kafka-client';
+import { isControl } from '@moldau/records';
 import { CHECKPOINT_TOPIC, type Position, type StoredCopy } from './checkpoints.ts';
 import type { CopyOptions, PromotedTopic } from './copy-options.ts';
 import { configsOfCopy, type MissingTopic } from './create-topics.ts';
 import type { PartitionPlan } from './partition-copy.ts';
+import { scanLog } from './scan-log.ts';
 
 /** The outcome for one topic of the source. `rejected` needs other options or permissions, and `broken` a repair. */
 export type TopicSurvey = { readonly topic: string } & (
@@ -70,6 +72,7 @@ export async function surveyTopics(
     statesOf(options.source, topics, now),
     statesOf(options.target, existing, now),
   ]);
+  const overwritten = await overwrittenByMarkers(options.target, targets.values(), stored);
   const users = Map.groupBy(names, (name) => name);
   return topics.map(({ name: topic }, index): TopicSurvey => {
     const name = names[index]!;
@@ -88,7 +91,7 @@ export async function surveyTopics(
       return { topic, kind: 'missing', missing: { name, partitions, configs: configsOfCopy(source.configs) } };
     const plans: PartitionPlan[] = [];
     for (let partition = 0; partition < Math.min(partitions, target.ranges.length); partition++) {
-      const plan = planPartition(options, source, target, partition, stored);
+      const plan = planPartition(options, source, target, partition, stored, overwritten);
       if ('message' in plan) return { topic, ...plan };
       plans.push(plan);
     }
@@ -96,6 +99,29 @@ export async function surveyTopics(
       ? { topic, kind: 'missing', missing: { name, partitions, configs: undefined } }
       : { topic, kind: 'ready', plans };
   });
+}
+
+/**
+ * Returns the positions whose last record has given way to a transaction marker. A marker that was pending during an
+ * unclean election takes the offset of the first lost record, so the end offset hides the loss of a single one.
+ */
+async function overwrittenByMarkers(
+  client: KafkaClient,
+  targets: Iterable<TopicState | KafkaClientError>,
+  stored: StoredCopy,
+): Promise<Set<Position>> {
+  const overwritten = new Set<Position>();
+  for (const target of targets) {
+    if (target instanceof KafkaClientError) continue;
+    for (const [partition, { end }] of target.ranges.entries()) {
+      const where = { topic: target.metadata.name, partition };
+      const position = stored.partitions.get(partitionName(where))?.position;
+      if (!position?.hasRecords || position.targetOffset !== end) continue;
+      for await (const { bytes } of scanLog(client, where, end - 1, end, 'read_uncommitted'))
+        if (isControl(bytes)) overwritten.add(position);
+    }
+  }
+  return overwritten;
 }
 
 type Problem = { readonly kind: 'rejected' | 'broken'; readonly message: string };
@@ -106,6 +132,7 @@ function planPartition(
   target: TopicState,
   partition: number,
   stored: StoredCopy,
+  overwritten: ReadonlySet<Position>,
 ): PartitionPlan | Problem {
   const found = stored.partitions.get(partitionName({ topic: target.metadata.name, partition }));
   const isSame = (one: string, other: string) => one === other || one === ZERO_UUID || other === ZERO_UUID;
@@ -118,7 +145,7 @@ function planPartition(
   if (promotionOffset !== undefined && !isCurrent) last = undefined;
   if (last !== undefined && !isSame(last.sourceTopicId, source.metadata.topicId))
     return { kind: 'broken', message: recreatedMessage(source.metadata.name, target.metadata.name) };
-  if (last !== undefined && target.ranges[partition]!.end < last.targetOffset)
+  if (last !== undefined && (target.ranges[partition]!.end < last.targetOffset || overwritten.has(last)))
     return {
       kind: 'broken',
       message: lostRecordsMessage({ topic: target.metadata.name, partition }, last.targetOffset),

@@ -93,20 +93,22 @@ test('a copy and a mirror pass a gap after delete.retention.ms if the source has
   await expect.poll(() => rowsIn(to, 'mirrored')).toEqual(await rowsIn(source.client, 'mirrored'));
 });
 
-test('the copy stops if its target has lost records', async () => {
+// A transaction marker that was still pending can take the offset of a single lost record.
+test.each(['a', 'abc'])('the copy stops if its target has lost the records %s', async (keys) => {
+  const topic = `lost-${keys}`;
   await using losing = await LosingCluster.start();
-  const words = ['--from', target.bootstrap, '--to', losing.bootstrap, '--topics', 'lost', '--until-end'];
-  await to.admin.createTopic({ name: 'lost', partitions: 1 });
-  await to.producer().sendMany([...'abc'].map((key) => ({ topic: 'lost', key, value: '1' })));
-  await losing.create('lost', {});
+  const words = ['--from', target.bootstrap, '--to', losing.bootstrap, '--topics', topic, '--until-end'];
+  await to.admin.createTopic({ name: topic, partitions: 1 });
+  await to.producer().sendMany([...keys].map((key) => ({ topic, key, value: '1' })));
+  await losing.create(topic, {});
   // The checkpoints and the transaction log belong on the node that stays.
   for (const name of ['2', '3'])
     await losing.client.admin.alterConfigs({ type: 'broker', name }, { set: { 'cordoned.log.dirs': '*' } });
   await losing.stopFollower();
   expect(await moldau(['copy', ...words])).toMatchObject({ code: 0 });
-  await losing.electUncleanly('lost');
+  await losing.electUncleanly(topic);
   expect(await moldau(['copy', ...words])).toMatchObject(stopped('on the target has lost records'));
-  await losing.client.admin.deleteTopics(['lost']);
+  await losing.client.admin.deleteTopics([topic]);
   expect(await moldau(['copy', ...words])).toMatchObject({ code: 0 });
-  expect(await rowsIn(losing.client, 'lost')).toEqual(await rowsIn(to, 'lost'));
+  expect(await rowsIn(losing.client, topic)).toEqual(await rowsIn(to, topic));
 });
