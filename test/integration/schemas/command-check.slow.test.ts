@@ -128,6 +128,20 @@ test('an old version counts until --since skips it or it is deleted', async () =
   expect(await runOn(second, 'check')).toMatchObject({ code: 0 });
 });
 
+test('check tests the latest version if the registry lacks the route for all versions, as Karapace does', async () => {
+  await runOn("of('routes', {})", 'push');
+  await registry.send('PUT', '/config/routes-value', { compatibilityPolicy: 'STRICT' });
+  const check = async (status: number) => {
+    const url = await intercept(registry, ({ path, forward }) =>
+      /^\/compatibility.*versions\?/.test(path) ? Promise.reject({ status, body: { detail: 'no' } }) : forward(),
+    );
+    return await runOn("of('routes', { note: z.string().optional() })", 'check', '--url', url);
+  };
+  for (const status of [404, 405])
+    expect(await check(status)).toMatchObject({ code: 1, stdout: expect.stringContaining('registry would reject') });
+  expect(await check(403)).toMatchObject({ code: 2, stderr: expect.stringContaining('status 403') });
+});
+
 test('check exits with 2 while the registry is unavailable', async () => {
   const url = await intercept(registry, () => Promise.reject({ status: 503 }));
   expect(await runOn("of('a', {})", 'check', '--url', url)).toMatchObject({

@@ -49,7 +49,7 @@ export interface Exchange {
   forward(path?: string): Promise<unknown>;
 }
 
-/** Serves a real registry through `handle`, which may change a response or throw a `status`, until the test ends. */
+/** Serves a real registry through `handle`, which may change a response or throw a `status` and a `body`, until the test ends. */
 export async function intercept({ send }: TestRegistry, handle: (exchange: Exchange) => unknown): Promise<string> {
   const server = createServer(async (request, response) => {
     const { method = '', url: path = '' } = request;
@@ -59,7 +59,8 @@ export async function intercept({ send }: TestRegistry, handle: (exchange: Excha
       response.end(JSON.stringify(await handle({ method, path, forward })));
     } catch (error) {
       const { status = 500, errorCode = status, detail = 'intercepted' } = error as RegistryError;
-      response.writeHead(status).end(JSON.stringify({ error_code: errorCode, message: detail }));
+      const { body = { error_code: errorCode, message: detail } } = error as { body?: object };
+      response.writeHead(status).end(JSON.stringify(body));
     }
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -4,6 +4,7 @@ import {
   fetchSource,
   type LocalSchema,
   localSource,
+  type RegistryError,
   type RegistryRequests,
   registrationOf,
   subjectPath,
@@ -99,7 +100,10 @@ async function rejectionOf({ registry, subject, local }: SchemaUse): Promise<Bre
       `/compatibility${subjectPath(subject)}/versions${suffix}?verbose=true`,
       { schemaType: local.schemaType, schema: local.schema, references },
     );
-  const verdict = (await test('').catch(ignoreMissing)) ?? (await test('/latest'));
+  // Karapace lacks the route for all versions, and its response has no error code.
+  const verdict = await test('').catch((error: RegistryError) =>
+    error.status === 404 || error.status === 405 ? test('/latest') : Promise.reject(error),
+  );
   const message = `the registry would reject the schema: ${verdict.messages?.join('; ') || 'it is incompatible'}`;
   return verdict.is_compatible ? [] : [{ kind: 'registry', version: null, path: '', message }];
 }
