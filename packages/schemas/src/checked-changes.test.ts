@@ -3,7 +3,7 @@ import { describeDifference, ParsedSchema } from '@moldau/schema-formats';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { avroFormat } from './avro/avro-format.ts';
-import { jsonFormat } from './json-format.ts';
+import { jsonFormat } from './json/json-format.ts';
 import { localSource } from './registry-calls.ts';
 import type { LocalSchema } from './registry-contract.ts';
 

@@ -31,8 +31,13 @@ export interface SchemaCodecOptions {
 
 /** Options for `schemas.json`. */
 export interface JsonCodecOptions extends SchemaCodecOptions, JsonOptions {
-  /** The JSON Schema to register, for a schema that its library cannot convert. It takes no part in validation. */
-  readonly jsonSchema?: object | undefined;
+  /** The JSON Schema to register, for a schema that its library cannot convert. It may be the content of a file, and takes no part in validation. */
+  readonly jsonSchema?: object | string | undefined;
+  /**
+   * For zod: registers no constraint that a record may violate, such as the type under `.catch()` or the pattern after
+   * `.trim()`. That changes the id of such a schema, and with it the partition of each key. Defaults to false.
+   */
+  readonly widen?: boolean | undefined;
   /** The parts of the schema that have subjects of their own. */
   readonly references?: readonly JsonReference[] | undefined;
 }

@@ -109,7 +109,7 @@ export function registryCodec<Value, Input>(
 
 function describe(
   host: CodecHost,
-  { schemaType, schema, references, message }: LocalSchema,
+  { schemaType, schema, references, message, hidden }: LocalSchema,
   options: SchemaCodecOptions,
 ): CodecSchema {
   checkOptions(options, CODEC_OPTIONS);
@@ -125,7 +125,17 @@ function describe(
     if (typeof name === 'string' && name !== '') return name;
     throw usageError('INVALID_CONFIG', `the \`subject\` of the codec for ${topic} is empty or not a string`);
   };
-  return { schemaType, schema, references, message, subject, id, register, registryOptions: () => host.options };
+  return {
+    schemaType,
+    schema,
+    references,
+    message,
+    hidden,
+    subject,
+    id,
+    register,
+    registryOptions: () => host.options,
+  };
 }
 
 async function fetchPrefix(

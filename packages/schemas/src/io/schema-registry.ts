@@ -9,7 +9,7 @@ import type {
   SchemaCodecOptions,
   SchemaRegistryOptions,
 } from '../codec-options.ts';
-import { jsonFormat } from '../json-format.ts';
+import { jsonFormat } from '../json/json-format.ts';
 import { LookupCache } from '../lookup-cache.ts';
 import { protobufFormat } from '../protobuf/protobuf-format.ts';
 import type { ProtobufSchema } from '../protobuf/protobuf-schema.ts';
@@ -20,7 +20,8 @@ import { RegistryClient } from './registry-client.ts';
 export interface SchemaRegistry {
   /**
    * Returns a codec like `json(schema)` that registers the JSON Schema of the schema's input. Its consumers also read
-   * plain JSON, and never call the registry.
+   * plain JSON, and never call the registry. With zod, it writes the defaults of omitted fields into values, and warns
+   * of a record that violates the registered schema.
    *
    * @param schema A schema of zod or ArkType, or one of valibot inside `toStandardJsonSchema`.
    * @throws INVALID_CONFIG for an invalid option, or if the schema cannot be converted to JSON Schema.
@@ -58,9 +59,9 @@ export function schemaRegistry(options: SchemaRegistryOptions): SchemaRegistry {
   };
   return {
     json(schema, given = {}) {
-      checkOptions(given, { ...CODEC_OPTIONS, references: true, jsonSchema: true, largeIntegers: true });
-      const { references, jsonSchema, largeIntegers, ...common } = given;
-      return registryCodec(host, jsonFormat(schema, { references, jsonSchema, largeIntegers }), common);
+      checkOptions(given, { ...CODEC_OPTIONS, references: true, jsonSchema: true, largeIntegers: true, widen: true });
+      const { references, jsonSchema, largeIntegers, widen, ...common } = given;
+      return registryCodec(host, jsonFormat(schema, { references, jsonSchema, largeIntegers, widen }), common);
     },
     avro(schema, given = {}) {
       checkOptions(given, { ...CODEC_OPTIONS, references: true, logicalTypes: true });
