@@ -18,6 +18,22 @@ export function subjectPath(subject: string): string {
   return `/subjects/${encodeURIComponent(subject)}`;
 }
 
+/** What a subject has only by mistake, and the remedy. */
+const MISTAKES = [
+  [/^\s|\s$|\p{C}/u, 'it has white space at an end, or an invisible character; remove that'],
+  [
+    /\{.*\}|<\w+>|%s|\$topic|^(?:[\w.]+\.)?(?:Topic|Record|TopicRecord)NameStrategy$/i,
+    'a subject is taken literally, and is no template or strategy; pass the name, or a function of the topic',
+  ],
+] as const;
+
+/** Throws a RegistryError for a mistaken name. A subject that exists is not checked, because records have its ids. */
+export function checkNewSubject(subject: string): void {
+  for (const [pattern, detail] of MISTAKES)
+    if (pattern.test(subject))
+      throw new RegistryError(`the subject ${JSON.stringify(subject)} cannot be created`, { detail, retriable: false });
+}
+
 /** Whether the registry itself has responded that a subject, a version or a schema is missing. */
 export function isNotFound(error: unknown): boolean {
   return error instanceof RegistryError && [40401, 40402, 40403].includes(error.errorCode!);
@@ -50,6 +66,7 @@ export function registrationOf(
       return { ...(await post('')), isNew: false };
     } catch (error) {
       if (!register || !isNotFound(error)) throw error;
+      if ((error as RegistryError).errorCode === 40401) checkNewSubject(subject);
     }
     const added = await post('/versions');
     // Older registries respond with the id alone.

@@ -140,6 +140,42 @@ test('the client moves to a URL that responds and stays there, and it outlasts a
   expect(await encoded).toEqual(expected);
 });
 
+test('close() ends the requests of an outage, so that the process can exit', async () => {
+  for (const fault of ['silence', 503] as const) {
+    const proxy = await startProxy(url);
+    proxy.fault = fault;
+    const own = schemaRegistry({ url: proxy.url, requestTimeoutMs: 2 ** 30, retryTimeoutMs: 2 ** 30 });
+    const decoded = own.avro('int').decode(Buffer.of(0, 0, 0, 0, 1, 2), context);
+    await expect.poll(() => proxy.requests.length).toBeGreaterThan(0);
+    own.close();
+    await expect(decoded).rejects.toThrow(/is closed.*INVALID_CONFIG/);
+  }
+});
+
+test.each([
+  `\${topic}-value`,
+  '{{ topic }}-value',
+  '<topic>-key',
+  '%s-value',
+  'a-value ',
+  'a\u200b',
+  'RecordNameStrategy',
+])('the subject %j is not created, but it is used if it exists', async (subject) => {
+  const encode = async (type: string) => schemas.avro(type, { subject }).encode(1, context);
+  await expect(encode('int')).rejects.toThrow(`the subject ${JSON.stringify(subject)} cannot be created`);
+  const path = `/subjects/${encodeURIComponent(subject)}/versions`;
+  await new RegistryClient({ url }).request('POST', path, { schema: '"int"' });
+  for (const type of ['int', 'long']) expect(await encode(type)).toBeInstanceOf(Buffer);
+});
+
+test('an Avro schema and its references may be the bytes of their files', () => {
+  const references = [{ name: 'Id', schema: Buffer.from('{"type":"fixed","name":"Id","size":1}') }];
+  expect(schemaOf(schemas.avro(Buffer.from('["Id"]\n'), { references }))).toMatchObject({
+    schema: '["Id"]',
+    references: [{ schema: String(references[0]!.schema) }],
+  });
+});
+
 test('credentials reach the registry, but no error or logged codec', async () => {
   const proxy = await startProxy(url);
   proxy.fault = 401;

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import http from 'node:http';
 import https from 'node:https';
 import { unescape as percentDecoded } from 'node:querystring';
@@ -33,13 +34,14 @@ const OPTIONS = {
   sslKeystoreLocation: true,
 } as const;
 
-/** Sends each request to the URL that responded last, and to the others if that one fails. It needs no closing. */
+/** Sends each request to the URL that responded last, and to the others if that one fails. */
 export class RegistryClient implements RegistryRequests {
   readonly urls: readonly string[];
   readonly #options: SchemaRegistryOptions;
   readonly #configuration: ClientConfiguration;
   /** The `user:password` for each URL. */
   readonly #logins: readonly (string | undefined)[];
+  readonly #closing = new AbortController();
   #tlsAgent: https.Agent | undefined;
   #preferred = 0;
 
@@ -66,9 +68,16 @@ export class RegistryClient implements RegistryRequests {
     this.urls = urls.map(({ origin, pathname }) => origin + pathname.replace(/\/+$/, ''));
     this.#logins = urls.map((url) => loginOf(url, options));
     this.#options = { ...options };
+    setMaxListeners(0, this.#closing.signal); // Each request that waits for its retry adds one.
+  }
+
+  /** Rejects the current and all later requests. */
+  close(): void {
+    this.#closing.abort();
   }
 
   async request<Response>(method: string, path: string, body?: unknown): Promise<Response> {
+    const { signal } = this.#closing;
     const deadline = performance.now() + (this.#options.retryTimeoutMs ?? 20_000);
     for (let round = 1; ; round++) {
       const first = this.#preferred;
@@ -78,6 +87,11 @@ export class RegistryClient implements RegistryRequests {
         try {
           return (await this.#requestAt(index, method, path, body)) as Response;
         } catch (error) {
+          if (signal.aborted)
+            throw new RegistryError(`${method} ${path} failed`, {
+              detail: 'the registry client is closed',
+              retriable: false,
+            });
           if (!(error instanceof RegistryError) || (!error.retriable && error.status !== undefined)) throw error;
           if (!failure?.retriable) failure = error;
           if (this.#preferred === index) this.#preferred = (index + 1) % this.urls.length;
@@ -85,7 +99,7 @@ export class RegistryClient implements RegistryRequests {
       }
       const delayMs = retryDelayMs(this.#configuration, round);
       if (!failure?.retriable || performance.now() + delayMs >= deadline) throw failure;
-      await sleep(delayMs);
+      await sleep(delayMs, undefined, { signal }).catch(() => {}); // The next round reports the closing.
     }
   }
 
@@ -99,11 +113,13 @@ export class RegistryClient implements RegistryRequests {
         timeout: 5000,
         ...(await tlsOptions(this.#configuration)),
       });
-    const signal = AbortSignal.timeout(requestTimeoutMs);
+    const timeout = AbortSignal.timeout(requestTimeoutMs);
+    const signal = AbortSignal.any([timeout, this.#closing.signal]);
     const what = `${method} ${path} failed at the schema registry ${url}`;
     let request: http.ClientRequest | undefined;
     const { status, text } = await new Promise<{ status: number; text: string }>((resolve, reject) => {
-      signal.addEventListener('abort', () => reject(new Error(`no response within ${requestTimeoutMs} ms`)));
+      signal.throwIfAborted();
+      timeout.addEventListener('abort', () => reject(new Error(`no response within ${requestTimeoutMs} ms`)));
       const send = (authorization: string | undefined) => {
         const headers = {
           accept: `${CONTENT_TYPE}, application/json`,

@@ -9,6 +9,7 @@ import type {
   SchemaCodecOptions,
   SchemaRegistryOptions,
 } from '../codec-options.ts';
+import { fileText } from '../file-text.ts';
 import { jsonFormat } from '../json/json-format.ts';
 import { LookupCache } from '../lookup-cache.ts';
 import { protobufFormat } from '../protobuf/protobuf-format.ts';
@@ -30,7 +31,7 @@ export interface SchemaRegistry {
   /**
    * Returns a codec for Avro. Its consumers fetch each writer's schema, and resolve it to this one.
    *
-   * @param schema An Avro schema, as an object or as the text of an `.avsc` file.
+   * @param schema An Avro schema, as an object or as the text or the bytes of an `.avsc` file.
    * @throws INVALID_CONFIG for an invalid option or schema.
    */
   avro<Value = unknown, Input = Value>(schema: object | string, options?: AvroCodecOptions): Codec<Value, Input>;
@@ -42,10 +43,15 @@ export interface SchemaRegistry {
    * @throws INVALID_CONFIG for an invalid option or schema, or if the package `@bufbuild/protobuf` is not installed.
    */
   protobuf<Value = unknown>(schema: ProtobufSchema<Value>, options?: SchemaCodecOptions): Codec<Value>;
+  /**
+   * Ends the requests of its codecs, which during an outage would keep the process alive until their timeouts. Call it
+   * after closing the client. The codecs then work only with the schemas that they have already.
+   */
+  close(): void;
 }
 
 /**
- * Returns the codecs of a registry that has Confluent's API. It connects when a codec needs to, and needs no closing.
+ * Returns the codecs of a registry that has Confluent's API. It connects when a codec needs to, and keeps no process alive while it is idle.
  *
  * @throws INVALID_CONFIG for an unknown or invalid option.
  */
@@ -66,9 +72,10 @@ export function schemaRegistry(options: SchemaRegistryOptions): SchemaRegistry {
     avro(schema, given = {}) {
       checkOptions(given, { ...CODEC_OPTIONS, references: true, logicalTypes: true });
       const { references, logicalTypes, ...common } = given;
-      return registryCodec(host, avroFormat(schema, references, logicalTypes), common);
+      return registryCodec(host, avroFormat(fileText(schema), references, logicalTypes), common);
     },
     protobuf: (schema, given) => registryCodec(host, protobufFormat(loadPeer, schema), given),
+    close: () => registry.close(),
   };
 }
 
