@@ -276,6 +276,16 @@ test('the command selects by offset, key, queue and error, and a reset brings al
   expect(JSON.parse(stdout)).toMatchObject({ destinations: [{ records: 1 }], unselected: 9 });
 });
 
+test('the command shows the selected offsets, and warns of digits in groups of three', async () => {
+  await withLetters('grouped', 235);
+  for (const offset of ['1,234', '1 234', '1\u202f234']) {
+    const { stderr } = await run('redrive', 'dlq.grouped', '--offset', offset);
+    expect(stderr).toMatch(/warning: .* write 1234\n/);
+    expect(stderr).toContain('selected offsets: 1, 234\n');
+  }
+  expect((await run('redrive', 'dlq.grouped', '--offset', '100-102,200')).stderr).not.toContain('warning');
+});
+
 test.each([
   [['--offset', '1'], /--offset needs --partition/],
   [['--partition', '2'], /has no partition 2/],

@@ -42,6 +42,7 @@ export async function run(args: Redrive): Promise<number> {
   if (args.to === args.topic)
     throw new CommandFailure('usage', `--to ${args.to}: the destination must differ from the dead-letter topic`);
   const selection = selectLetters(args);
+  for (const notice of selection?.notices ?? []) printNotice(notice);
   await using cluster = await connectCluster(args);
   const plan = await makePlan(cluster, args, selection);
   for (const warning of plan.warnings) printNotice(`warning: ${warning}`);

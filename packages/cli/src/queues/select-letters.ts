@@ -28,6 +28,8 @@ export interface LetterSelection {
   readonly select: (letter: ConsumerRecord, origin: LetterOrigin) => boolean;
   /** Returns the offsets and keys that no selected letter has had so far. */
   readonly unmatched: () => string[];
+  /** They show how `--offset` was read. */
+  readonly notices: readonly string[];
 }
 
 /** Returns undefined if no option selects letters. */
@@ -40,6 +42,10 @@ export function selectLetters({ partition, offset, key, queue, error }: Selectin
   const keys = new Map(key.map((text) => [Buffer.from(text).toString('latin1'), text]));
   const [unmatchedRanges, unmatchedKeys] = [new Set(ranges), new Map(keys)];
   return {
+    notices: [
+      ...offset.flatMap(groupingWarnings),
+      ...(ranges.length > 0 ? [`selected offsets: ${ranges.map(({ word }) => word).join(', ')}`] : []),
+    ],
     select(letter, origin) {
       if (partition !== undefined && letter.partition !== partition) return false;
       if (queue !== undefined && origin.queue !== queue) return false;
@@ -57,6 +63,14 @@ export function selectLetters({ partition, offset, key, queue, error }: Selectin
       ...Array.from(unmatchedKeys.values(), (text) => `--key ${text}`),
     ],
   };
+}
+
+/** The console prints the offset 1234 as `1,234`, which is also a list of two offsets. */
+function groupingWarnings(text: string): string[] {
+  return Array.from(
+    text.matchAll(/(?<![\d-])[1-9]\d{0,2}(?:[,\s]\d{3}(?!\d))+/g),
+    ([word]) => `warning: --offset reads ${word} as a list; for a single offset, write ${word.replace(/\D/g, '')}`,
+  );
 }
 
 function parseOffsets(text: string): { readonly word: string; readonly first: number; readonly last: number }[] {
