@@ -5,6 +5,7 @@ import type { Cluster, ProducerRecord } from '@moldau/client';
 import type { Progress, RecordLine } from '@moldau/operations/shapes';
 import { startCluster, type TestCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { freePorts } from '../../../packages/testing/src/free-ports.ts';
 import { HttpClient } from '../../kit/http-client.ts';
 import { moldau } from '../../kit/programs/moldau.ts';
 
@@ -52,7 +53,8 @@ let api: HttpClient;
 
 beforeAll(async () => {
   await once(registry.listen(0, '127.0.0.1'), 'listening');
-  const url = `http://me:p%40ss@127.0.0.1:${(registry.address() as AddressInfo).port}`;
+  const unused = `http://127.0.0.1:${(await freePorts(1))[0]}`;
+  const url = `${unused}, http://me:p%40ss@127.0.0.1:${(registry.address() as AddressInfo).port}`;
   const few = { 'offsets.topic.num.partitions': 1, 'transaction.state.log.num.partitions': 1 };
   cluster = await startCluster({ brokers: 2, settings: { 'schema.registry.url': url, ...few } });
   client = await cluster.client({ maxRequestSize: 70e6, bufferMemory: 70e6 });

@@ -12,7 +12,7 @@ export const consoleSettings = {
   'console.read.only': { type: 'boolean', default: false, moldauOnly: true,
     meaning: 'Whether the console rejects all changes, regardless of permissions.' },
   'schema.registry.url': { type: 'string', default: null, sensitive: true, moldauOnly: true,
-    meaning: 'Schema registry that the console uses to decode records, as http[s]://[user:password@]host:port. If unset, the console uses the built-in registry.' },
+    meaning: 'Schema registry that the console uses to decode records, as http[s]://[user:password@]host:port, or several such URLs separated by commas. If unset, the console uses the built-in registry.' },
   'http.open.pages': { type: 'list', default: [], allowed: ['/metrics'], moldauOnly: true,
     meaning: 'HTTP paths that require neither authentication nor authorization. /metrics includes /metrics/cluster.' },
 } as const satisfies Settings;

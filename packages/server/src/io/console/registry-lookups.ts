@@ -16,6 +16,8 @@ const ABSENT_STATUSES = [400, 404, 422];
 
 const pending = new Map<number, (response: LookupResponse) => void>();
 let lookups = 0;
+/** The index of the URL in `schema.registry.url` that a request tries first. */
+let preferredUrl = 0;
 
 /** Returns the deadline for one schema and its references. */
 export function deadlineOf(source: RegistrySource): AbortSignal {
@@ -90,11 +92,29 @@ function getBuiltIn(path: string, signal: AbortSignal): Promise<LookupResponse> 
   }).finally(() => pending.delete(id));
 }
 
+/** Tries each URL of a list, beginning with the one that responded last. */
+async function getExternal(list: string, path: string, signal: AbortSignal): Promise<Omit<LookupResponse, 'id'>> {
+  // A password may contain a comma.
+  const urls = list.split(/[\s,;]+(?=https?:\/\/|$)/i).filter((url) => url !== '');
+  const first = preferredUrl;
+  for (let step = 0; ; step++) {
+    const [index, isLast] = [(first + step) % urls.length, step >= urls.length - 1];
+    const limit = isLast ? signal : AbortSignal.any([signal, AbortSignal.timeout(FETCH_MS / 2)]);
+    try {
+      const response = await getFrom(urls[index] ?? list, path, limit);
+      if (response.status < 500 || isLast) return response;
+    } catch (error) {
+      if (isLast || signal.aborted) throw error;
+    }
+    preferredUrl = index + 1;
+  }
+}
+
 /** The URL may contain a user name and a password. */
-async function getExternal(base: string, path: string, signal: AbortSignal): Promise<Omit<LookupResponse, 'id'>> {
+async function getFrom(base: string, path: string, signal: AbortSignal): Promise<Omit<LookupResponse, 'id'>> {
   const url = URL.parse(path, base.replace(/\/*$/, '/'));
   if (url === null || !/^https?:$/.test(url.protocol))
-    throw new Error('the URL does not begin with http:// or https://');
+    throw new Error('a URL is invalid; write each as http://HOST:PORT or https://HOST:PORT');
   const headers: Record<string, string> = { accept: 'application/vnd.schemaregistry.v1+json, application/json' };
   if (url.username !== '') {
     const login = new URLSearchParams(
