@@ -1,5 +1,5 @@
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { ParsedSchema } from '@moldau/schema-formats';
 import { afterAll, expect, test, vi } from 'vitest';
 import { moldau } from '../../kit/programs/moldau.ts';
@@ -22,7 +22,7 @@ function runOn(code: string, ...words: string[]) {
   writeFileSync(join(directory, 'url.ts'), `export const url: string = '${registry.url}';`);
   writeFileSync(
     join(directory, 'topics.ts'),
-    `import { json, nullable, topic } from '@moldau/client';
+    `import { json, nullable, text, topic } from '@moldau/client';
     import { schemaRegistry } from '@moldau/schemas';
     import { fileDesc, messageDesc } from '@bufbuild/protobuf/codegenv2';
     import { z } from 'zod';
@@ -119,13 +119,110 @@ test('an old version counts until --since skips it or it is deleted', async () =
   const [first, second] = ["of('old', { id: z.string() })", "of('old', { id: z.string().optional() })"];
   await runOn(first, 'push', '--url', await asOtherVendor(registry, ['compatibilityPolicy']));
   expect(await registry.get('/config/old-value')).toMatchObject({ compatibilityPolicy: 'LENIENT' });
-  expect(await runOn(second, 'push', '--since', '9')).toMatchObject({ code: 1 });
+  expect(await runOn(second, 'push', '--since', 'latest')).toMatchObject({ code: 1 });
   const forced = await runOn(second, 'push', '--force');
   expect(forced).toMatchObject({ code: 0, stdout: expect.stringContaining('old-value: registered as version 2') });
   expect(await runOn(second, 'check')).toMatchObject({ code: 1 });
-  expect(await runOn(second, 'check', '--since', 'old-value=2')).toMatchObject({ code: 0 });
+  expect(await runOn(second, 'check', '--since', 'old-value=2')).toMatchObject({
+    code: 0,
+    stderr: expect.stringContaining('not checked: version 1 of old-value, which --since skips'),
+  });
+  for (const since of ['old-value=17', '3'])
+    expect(await runOn(second, 'check', '--since', since)).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(/--since .*the newest version is 2/),
+    });
   await registry.send('DELETE', '/subjects/old-value/versions/1');
   expect(await runOn(second, 'check')).toMatchObject({ code: 0 });
+});
+
+test('check fails if a key or a value has left the registry, and names the place of a key id', async () => {
+  const topics = (key: string, value: string, raw: string, id: string) =>
+    `topic('left', { key: ${key}, value: ${value} }), topic('raw', { ${raw} }),
+    topic('moved', { key: schemas.json(z.string(), { id: '${id}' }) })`;
+  const avro = "schemas.avro('string')";
+  await runOn(topics(avro, avro, `key: ${avro}`, 'prefix'), 'push');
+  const changed = topics('text', 'json()', '', 'header');
+  const { code, stdout, stderr } = await runOn(changed, 'check');
+  expect(stdout).toMatch(/left-key: .*different partitions.*\nleft-value: .*uses no registry/);
+  expect(stdout).not.toContain('raw-key');
+  expect(stderr).toContain('not checked: the key of raw, whose codec passes bytes on, although raw-key has versions');
+  expect(stderr).toMatch(/not checked: .*keys of moved .* in a header/);
+  expect(code).toBe(1);
+  const ignored = ['--ignore-subject', 'left-key', '--ignore-subject', 'left-value'];
+  expect(await runOn(changed, 'check', ...ignored)).toMatchObject({ code: 0 });
+  expect(await runOn(changed, 'push', '--force')).toMatchObject({ code: 0 });
+});
+
+test('check names each field that it cannot compare', async () => {
+  const avro = (value: string) =>
+    `topic('filled', { value: schemas.avro({ type: 'record', name: 'R', fields: [{ name: 'unit', type: 'string', default: '${value}' }] }) })`;
+  await runOn(
+    `${avro('EUR')}, of('hidden', { at: z.coerce.date(), site: z.url(), n: z.number(), unit: z.string().default('EUR'),
+      items: z.array(z.object({ size: z.int().catch(0) })) })`,
+    'push',
+  );
+  const { code, stdout } = await runOn(
+    `${avro('USD')}, of('hidden', { at: z.coerce.number(), site: z.httpUrl(), n: z.number().or(z.bigint()),
+      unit: z.string().default('USD'), items: z.array(z.object({ size: z.int() })) })`,
+    'check',
+    '--json',
+  );
+  for (const what of [
+    'at of hidden-value, which has a coercion',
+    'site of hidden-value, which has a format',
+    'n of hidden-value, which has a bigint',
+    'unit of hidden-value, which has a default',
+    'unit of filled-value, whose default differs from that in version 1',
+    /fallbacks.* hidden-value .*items\[\]\.size/,
+  ])
+    expect(JSON.parse(stdout).unchecked.join('\n')).toMatch(what);
+  expect(code).toBe(0);
+});
+
+test('check and push take .avsc and .proto files with their imports', async () => {
+  const directory = scratchDirectory();
+  const write = (name: string, content: string | object) => {
+    mkdirSync(dirname(join(directory, name)), { recursive: true });
+    writeFileSync(join(directory, name), typeof content === 'string' ? content : JSON.stringify(content));
+    return join(directory, name);
+  };
+  const run = (command: string, ...words: string[]) => moldau(['schemas', command, '--url', registry.url, ...words]);
+  const files = (avro: string, protobuf: string) => {
+    write('avro/sum.avsc', { type: 'record', name: 'shop.Sum', fields: [{ name: 'cents', type: avro }] });
+    write('lib/shop/sum.proto', `syntax = "proto3"; package shop; message Sum { ${protobuf} cents = 1; }`);
+    const fields = [{ name: 'sum', type: ['null', { type: 'array', items: 'Sum' }] }];
+    const imports = `import 'shop/sum.proto'; /* import "old.proto"; */ import "google/protobuf/any.proto";`;
+    return [
+      write('avro/bills-value.avsc', { type: 'record', name: 'Bill', namespace: 'shop', fields }),
+      `tabs-value=${write('tab.proto', `syntax = "proto3"; ${imports} message Tab { shop.Sum sum = 1; }`)}`,
+    ];
+  };
+  const path = ['--import-path', join(directory, 'lib')];
+  expect(await run('push', ...files('int', 'int32'), ...path)).toMatchObject({ code: 0 });
+  expect(await registry.get('/subjects/bills-value/versions/1')).toMatchObject({
+    references: [{ subject: 'shop.Sum' }],
+  });
+  const { code, stdout } = await run('check', ...files('long', 'string'), ...path);
+  expect(stdout).toMatch(
+    /bills-value: consumers of version 1 would fail: sum\[\].cents.*tabs-value: consumers.*cents/s,
+  );
+  expect(code).toBe(1);
+  for (const [words, cause] of [
+    [files('int', 'int32'), /shop\/sum.proto.*--import-path/],
+    [[join(directory, 'tab.proto')], /has no subject/],
+    [[`bills-value =${files('int', 'int32')[0]}`], /cannot be created/],
+  ] as const)
+    expect(await run('check', ...words)).toMatchObject({ code: 2, stderr: expect.stringMatching(cause) });
+});
+
+test('list rejects a pattern, unless a subject begins with it', async () => {
+  for (const subject of ['invoices.eu-value', 'star*-value']) await registry.register(subject, { schema: '"int"' });
+  const list = (prefix: string) => moldau(['schemas', 'list', prefix, '--url', registry.url]);
+  for (const pattern of ['invoices.*', '^invoices.', 'invoices.%'])
+    expect(await list(pattern)).toMatchObject({ code: 2, stderr: expect.stringContaining('schemas list invoices') });
+  expect(await list('star*')).toMatchObject({ code: 0, stdout: expect.stringContaining('star*-value') });
+  expect(await list('Invoices')).toMatchObject({ code: 0, stderr: expect.stringContaining('no subject begins') });
 });
 
 test('check tests the latest version if the registry lacks the route for all versions, as Karapace does', async () => {

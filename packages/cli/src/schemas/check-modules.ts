@@ -1,18 +1,26 @@
 // The part that `moldau schemas check` and `push` share.
-import { counted, getOrCreate, mapConcurrently } from '@moldau/core';
+import { counted, mapConcurrently } from '@moldau/core';
 import { InvalidSchemaError } from '@moldau/schema-formats/shapes';
-import { localSource, type RegistryRequests, schemaOf } from '@moldau/schemas/internal';
 import { type Arguments, repeatable } from '../command.ts';
 import { CommandFailure } from '../command-failure.ts';
 import { printJson, printLine, printNotice } from '../terminal/print.ts';
+import { checkPlainPart } from './check-plain-part.ts';
 import { type CheckedSchema, checkSchema, type SchemaUse } from './check-schema.ts';
-import { importTopics } from './import-topics.ts';
-import { endAs, registryOpener, registryOptions } from './open-registry.ts';
+import { type FoundSchemas, findSchemas } from './find-schemas.ts';
+import { endAs, registryOptions } from './open-registry.ts';
+import { versionNumbers } from './read-registry.ts';
+
+export const FILES = 'The modules that export typed topics, and .avsc or .proto files as SUBJECT=FILE';
 
 export const checkOptions = {
   ...registryOptions,
   url: { ...registryOptions.url, defaultDescription: "$MOLDAU_SCHEMA_REGISTRY_URL, or each codec's registry" },
   since: { ...repeatable, describe: 'Skip the versions before this one, as VERSION, SUBJECT=VERSION or latest' },
+  'import-path': { ...repeatable, describe: 'A directory with the files that an .avsc or .proto file uses' },
+  'ignore-subject': {
+    ...repeatable,
+    describe: 'Accept that this subject has versions, although its codec uses no registry',
+  },
   json: { type: 'boolean', default: false, describe: 'Print JSON: { schemas, unchecked }' },
 } as const;
 
@@ -29,7 +37,8 @@ const SUBJECTS_AT_ONCE = 8;
 
 export async function checkModules(args: CheckArguments): Promise<CheckReport> {
   const since = new Map(args.since.map(parseSince));
-  const { uses, unchecked } = await findSchemas(args);
+  const found = await findSchemas(args);
+  const [uses, unchecked] = [found.uses, [...found.unchecked]];
   if (uses.length === 0)
     throw new CommandFailure(
       'rejected',
@@ -42,36 +51,57 @@ export async function checkModules(args: CheckArguments): Promise<CheckReport> {
   ).values())
     if (second)
       throw new CommandFailure('rejected', `the topics have two schemas for ${first!.subject}; export only one`);
-  for (const name of since.keys())
-    if (name !== '' && !ofTopics.some(({ subject }) => subject === name))
-      throw new CommandFailure('usage', `--since: no exported topic has the subject '${name}'`);
+  for (const [subject, version] of since) await checkSince(ofTopics, subject, version).catch(endAs('rejected'));
   if (uses.some(({ local }) => local.schemaType === 'JSON'))
     unchecked.push(
       'custom refinements, transforms, coercions and the flags of patterns, which JSON Schema cannot express',
     );
   if (uses.some(({ messages }) => messages.length > 0))
     unchecked.push('a switch to another Protobuf message that its file had already');
-  for (const { local, subject } of uses)
-    for (const name of local.schemaType === 'JSON' ? new Set(untypedIn(JSON.parse(local.schema), 'the whole')) : [])
-      unchecked.push(`${name} of ${subject}, whose JSON Schema allows any value`);
   const schemas = await mapConcurrently(uses, SUBJECTS_AT_ONCE, (use) =>
     checkSchema(use, since.get(use.subject) ?? since.get('') ?? 1).catch((error) => {
       if (!(error instanceof InvalidSchemaError)) return endAs('rejected')(error);
       throw new CommandFailure('rejected', `the schema of ${use.subject} is invalid: ${error.message}`);
     }),
   );
-  return { schemas, unchecked };
+  const plain = await checkPlainParts(found, args.ignoreSubject).catch(endAs('rejected'));
+  return {
+    schemas: [...schemas, ...plain.flatMap(({ broken }) => broken ?? [])],
+    unchecked: [...new Set([...unchecked, ...[...schemas, ...plain].flatMap((each) => each.unchecked ?? [])])],
+  };
 }
 
-/** Names the properties without a type. A library also writes them so if it cannot convert their type. */
-function untypedIn(schema: unknown, name: string): string[] {
-  if (typeof schema !== 'object' || schema === null) return [];
-  if (Object.keys(schema).every((keyword) => ['$schema', 'title', 'description'].includes(keyword))) return [name];
-  const { properties, definitions, $defs, items, anyOf, oneOf, propertyNames, additionalProperties } = Object(schema);
-  return [
-    ...Object.entries({ ...definitions, ...$defs, ...properties }).flatMap(([key, part]) => untypedIn(part, key)),
-    ...[items, anyOf, oneOf, propertyNames && additionalProperties].flat().flatMap((part) => untypedIn(part, name)),
-  ];
+/** A version beyond the newest would skip all but the latest. One that was deleted is no mistake. */
+async function checkSince(uses: readonly SchemaUse[], subject: string, version: number): Promise<void> {
+  const named = uses.filter((use) => subject === '' || use.subject === subject);
+  if (named.length === 0) throw new CommandFailure('usage', `--since: no exported topic has the subject '${subject}'`);
+  if (version === Number.POSITIVE_INFINITY) return;
+  const versions = await mapConcurrently(named, SUBJECTS_AT_ONCE, (use) =>
+    versionNumbers(use.registry, use.subject, true),
+  );
+  const newest = versions.reduce((highest, each) => Math.max(highest, each.at(-1) ?? 0), 0);
+  if (newest === 0 || version <= newest) return;
+  const given = `--since ${subject && `${subject}=`}${version}`;
+  throw new CommandFailure('rejected', `${given}: there is no such version; the newest version is ${newest}`);
+}
+
+/** A topic without any registry codec is looked up in the registries of all the others. */
+async function checkPlainParts({ uses, plainParts }: FoundSchemas, ignored: readonly string[]) {
+  const unknown = ignored.find((name) => !plainParts.some(({ subject }) => subject === name));
+  if (unknown !== undefined)
+    throw new CommandFailure(
+      'usage',
+      `--ignore-subject: '${unknown}' is not the subject of a codec without a registry`,
+    );
+  const skipped = new Set([...ignored, ...uses.flatMap(({ subject, role }) => (role === 'reference' ? [] : subject))]);
+  const all = uses.map(({ registry }) => registry);
+  const lookups = plainParts
+    .filter(({ subject }) => !skipped.has(subject))
+    .flatMap((part) => (part.registry ? [part.registry] : all).map((registry) => ({ part, registry })));
+  const distinct = new Map(lookups.map((each) => [`${each.registry.urls} ${each.part.subject}`, each]));
+  return await mapConcurrently([...distinct.values()], SUBJECTS_AT_ONCE, ({ part, registry }) =>
+    checkPlainPart(part, registry),
+  );
 }
 
 function parseSince(text: string): [subject: string, version: number] {
@@ -80,43 +110,9 @@ function parseSince(text: string): [subject: string, version: number] {
   throw new CommandFailure('usage', `--since ${text}: expected a version such as 3, orders-value=3 or latest`);
 }
 
-async function findSchemas(args: CheckArguments): Promise<{ uses: SchemaUse[]; unchecked: string[] }> {
-  const open = await registryOpener(args);
-  const registries = new Map<object, RegistryRequests>();
-  const [uses, unchecked] = [new Map<string, SchemaUse>(), new Set<string>()];
-  const add = (use: Omit<SchemaUse, 'messages'>) => {
-    const key = JSON.stringify([use.registry.urls, use.subject, localSource(use.local)]);
-    const known = uses.get(key);
-    if (!known)
-      for (const local of use.local.references) add({ ...use, subject: local.subject, role: 'reference', local });
-    const messages = [...new Set([known?.messages ?? [], use.local.message ?? []].flat())];
-    // A schema with several roles gets the strictest check.
-    uses.set(key, { ...(!known || known.role === 'reference' || use.role === 'key' ? use : known), messages });
-  };
-  for (const file of args.files) {
-    const topics = await importTopics(file);
-    if (topics.length === 0) unchecked.add(`${file}, which exports no typed topic`);
-    for (const topic of topics)
-      for (const role of ['key', 'value'] as const) {
-        const local = schemaOf(topic[role]);
-        if (local === undefined) {
-          unchecked.add(`the ${role} of ${topic.name}, whose codec uses no registry`);
-          continue;
-        }
-        if (topic[role].isNullable)
-          unchecked.add(
-            `${role === 'key' ? 'null keys' : 'tombstones'} in ${topic.name}, which only a nullable() codec reads`,
-          );
-        const registry = getOrCreate(registries, local.registryOptions(), () => open(local.registryOptions()));
-        add({ registry, subject: local.subject(topic.name, role), role, local });
-      }
-  }
-  return { uses: [...uses.values()], unchecked: [...unchecked] };
-}
-
 export function printCheck({ schemas, unchecked }: CheckReport, asJson: boolean): void {
   if (asJson) {
-    const shown = schemas.map(({ registry, local: _local, messages: _messages, ...rest }) => ({
+    const shown = schemas.map(({ registry, local: _local, unchecked: _unchecked, ...rest }) => ({
       ...rest,
       url: registry.urls.join(),
     }));

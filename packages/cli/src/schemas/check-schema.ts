@@ -1,6 +1,7 @@
 import { mapConcurrently } from '@moldau/core';
 import { type Difference, describeDifference, InvalidSchemaError, ParsedSchema } from '@moldau/schema-formats';
 import {
+  checkNewSubject,
   fetchSource,
   type LocalSchema,
   localSource,
@@ -10,6 +11,7 @@ import {
   subjectPath,
 } from '@moldau/schemas/internal';
 import { ignoreMissing, REQUESTS_IN_FLIGHT, readVersion, versionNumbers } from './read-registry.ts';
+import { changedDefaults, uncheckedInJson } from './unchecked-fields.ts';
 
 /** A schema of the application, and the place where it is registered. */
 export interface SchemaUse {
@@ -29,12 +31,16 @@ export interface Break {
   readonly message: string;
 }
 
-export interface CheckedSchema extends SchemaUse {
+export interface CheckedSchema extends Pick<SchemaUse, 'registry' | 'subject' | 'role'> {
+  /** A subject has none if its codec no longer uses the registry. */
+  readonly local?: LocalSchema;
   readonly status: 'new' | 'changed' | 'registered';
   readonly id: number | null;
   readonly version: number | null;
   readonly comparedVersions: readonly number[];
   readonly breaks: readonly Break[];
+  /** What the check cannot see in this schema. */
+  readonly unchecked?: readonly string[];
 }
 
 /** Compares a schema with the live versions from `since`, and always with the latest. It writes nothing. */
@@ -42,23 +48,39 @@ export async function checkSchema(use: SchemaUse, since: number): Promise<Checke
   const { registry, subject, local, role } = use;
   const parsed = new ParsedSchema(localSource(local));
   const live = await versionNumbers(registry, subject);
+  if (live.length === 0) checkNewSubject(subject);
   const found = await registrationOf(registry, subject, local, false).catch(ignoreMissing);
   if (found === undefined) parsed.validate();
   const status = found ? 'registered' : live.length === 0 ? 'new' : 'changed';
   // A reference is compared as a part of each schema that uses it.
-  const comparedVersions = role === 'reference' ? [] : live.filter((each) => each >= since || each === live.at(-1));
-  const compare = (version: number) => breaksOf(use, parsed, version, found?.id);
-  const breaks = (await mapConcurrently(comparedVersions, REQUESTS_IN_FLIGHT, compare)).flat();
+  const { compared = [], skipped = [] } = Object.groupBy(role === 'reference' ? [] : live, (each) =>
+    each >= since || each === live.at(-1) ? 'compared' : 'skipped',
+  );
+  const compare = (version: number) => compareWith(use, parsed, version, found?.id);
+  const results = await mapConcurrently(compared, REQUESTS_IN_FLIGHT, compare);
+  const breaks = results.flatMap((result) => result.breaks ?? []);
   if (status === 'changed') for (const rejection of await rejectionOf(use)) breaks.push(rejection);
-  return { ...use, status, id: found?.id ?? null, version: found?.version ?? null, comparedVersions, breaks };
+  const unchecked = [
+    ...(local.schemaType === 'JSON' ? uncheckedInJson(local, subject, live.length > 0) : []),
+    ...results.flatMap((result) => result.unchecked ?? []),
+  ];
+  if (skipped.length > 0)
+    unchecked.push(`version${skipped.length > 1 ? 's' : ''} ${skipped.join(', ')} of ${subject}, which --since skips`);
+  const [id, version] = [found?.id ?? null, found?.version ?? null];
+  return { registry, subject, role, local, status, id, version, comparedVersions: compared, breaks, unchecked };
 }
 
-async function breaksOf(use: SchemaUse, parsed: ParsedSchema, version: number, id?: number): Promise<Break[]> {
+async function compareWith(
+  use: SchemaUse,
+  parsed: ParsedSchema,
+  version: number,
+  id?: number,
+): Promise<Partial<Pick<CheckedSchema, 'breaks' | 'unchecked'>>> {
   const served = await readVersion(use.registry, use.subject, version);
-  if (served.id === id) return [];
+  if (served.id === id) return {};
   if (use.role === 'key') {
     const message = `the key schema differs from version ${version}, so equal keys could go to different partitions`;
-    return [{ kind: 'key', version, path: '', message }];
+    return { breaks: [{ kind: 'key', version, path: '', message }] };
   }
   const source = await fetchSource(use.registry, served);
   const differences = (direction: 'forward' | 'backward'): Difference[] => {
@@ -77,7 +99,7 @@ async function breaksOf(use: SchemaUse, parsed: ParsedSchema, version: number, i
     ['forward', `consumers of version ${version} would fail`],
     ['backward', `records of version ${version} would be unreadable`],
   ] as const;
-  return effects.flatMap(([kind, effect]) =>
+  const breaks = effects.flatMap(([kind, effect]) =>
     differences(kind).map((each) => ({
       kind,
       version,
@@ -85,6 +107,13 @@ async function breaksOf(use: SchemaUse, parsed: ParsedSchema, version: number, i
       message: `${effect}: ${describeDifference(each)}`,
     })),
   );
+  if (breaks.length > 0) return { breaks };
+  const changed = changedDefaults(source, localSource(use.local));
+  return {
+    unchecked: changed.map(
+      (path) => `${path} of ${use.subject}, whose default differs from that in version ${version}`,
+    ),
+  };
 }
 
 /** A subject's own level and policy may reject a harmless change. The registry needs the references to decide. */

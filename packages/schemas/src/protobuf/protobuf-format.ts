@@ -9,7 +9,7 @@ import { type FileOutline, messageNameAt, outlineOf, readIndexes, writeIndexes }
 import type { ProtobufSchema } from './protobuf-schema.ts';
 
 /** Registries and Confluent's clients know these files without a reference. */
-const BUILT_IN = /^(?:google\/protobuf|google\/type|confluent)\//;
+export const BUILT_IN_IMPORT = /^(?:google\/protobuf|google\/type|confluent)\//;
 
 export function protobufFormat<Value>(
   load: (module: string) => unknown,
@@ -70,7 +70,7 @@ function localSchemaOf(root: Runtime.DescFile, serialize: (file: Runtime.DescFil
   const describe = (file: Runtime.DescFile): LocalSchema => ({
     schemaType: 'PROTOBUF',
     schema: Buffer.from(serialize(file)).toString('base64'),
-    references: file.dependencies.filter(({ name }) => !BUILT_IN.test(name)).map(reference),
+    references: file.dependencies.filter(({ name }) => !BUILT_IN_IMPORT.test(name)).map(reference),
   });
   return describe(root);
 }

@@ -1,8 +1,10 @@
 import { mapConcurrently } from '@moldau/core';
+import { shellWord } from '@moldau/operations';
 import type { Arguments, Help } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
 import { endAs, openRegistry, registryOptions } from '../../schemas/open-registry.ts';
 import { REQUESTS_IN_FLIGHT, readSubjects, readVersion, versionNumbers } from '../../schemas/read-registry.ts';
-import { printJson, printTable } from '../../terminal/print.ts';
+import { printJson, printNotice, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...registryOptions,
@@ -25,6 +27,7 @@ export async function run(args: Arguments<typeof options, { readonly prefix?: st
   };
   const names = await readSubjects(registry, args.deleted).catch(endAs('failed'));
   const subjects = (await mapConcurrently(names, REQUESTS_IN_FLIGHT, describe).catch(endAs('failed'))).flat();
+  if (subjects.length === 0 && args.prefix) explainEmptyList(args.prefix);
   if (args.json) return printJson({ subjects });
   printTable([
     ['subject', 'type', 'versions', 'latest', 'id'],
@@ -36,4 +39,12 @@ export async function run(args: Arguments<typeof options, { readonly prefix?: st
       id,
     ]),
   ]);
+}
+
+function explainEmptyList(prefix: string): void {
+  const none = `no subject begins with ${shellWord(prefix)}`;
+  const literal = /^\^?(.*?)(?:\.?[*+?]|[%$|,[({\\]|$)/s.exec(prefix)![1]!;
+  if (literal === prefix) return printNotice(none);
+  const command = `moldau schemas list${literal && ` ${shellWord(literal)}`}`;
+  throw new CommandFailure('rejected', `${none}; the argument is one prefix and not a pattern, so try ${command}`);
 }

@@ -1,8 +1,8 @@
 import { type RegistryError, registrationOf } from '@moldau/schemas/internal';
 import type { Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { type CheckArguments, checkModules, checkOptions, printCheck } from '../../schemas/check-modules.ts';
-import type { SchemaUse } from '../../schemas/check-schema.ts';
+import { type CheckArguments, checkModules, checkOptions, FILES, printCheck } from '../../schemas/check-modules.ts';
+import type { CheckedSchema } from '../../schemas/check-schema.ts';
 import { endAs } from '../../schemas/open-registry.ts';
 import { type Config, scopePath } from '../../schemas/read-registry.ts';
 import { printNotice } from '../../terminal/print.ts';
@@ -13,7 +13,7 @@ export const options = {
 } as const;
 
 export const help: Help = {
-  positionals: { files: 'The TypeScript or JavaScript modules that export typed topics' },
+  positionals: { files: FILES },
   examples: [['Check the schemas, and register those that are new', 'moldau schemas push src/topics.ts']],
 };
 
@@ -28,7 +28,7 @@ export async function run(args: CheckArguments & { readonly force: boolean }): P
       throw new CommandFailure('failed', 'nothing was registered; change the schema, or accept the break with --force');
     for (const [index, schema] of schemas.entries()) {
       const { registry, subject, local, status } = schema;
-      if (status === 'registered') continue;
+      if (status === 'registered' || local === undefined) continue;
       if (status === 'new' && local.schemaType === 'JSON') await preferLenient(schema);
       const { id, version } = await registrationOf(registry, subject, local, true).catch(endAs('failed'));
       schemas[index] = { ...schema, id, version };
@@ -39,7 +39,7 @@ export async function run(args: CheckArguments & { readonly force: boolean }): P
 }
 
 /** Without a policy, other registries reject a new optional property. A policy that someone has chosen stays. */
-async function preferLenient({ registry, subject }: SchemaUse): Promise<void> {
+async function preferLenient({ registry, subject }: CheckedSchema): Promise<void> {
   const path = scopePath('config', subject);
   const read = async () => ({
     ...(await registry.request<Config>('GET', '/config')),
