@@ -39,7 +39,7 @@ export const longTests: readonly string[] = [
   ...filesIn('test/integration/quorum', 'decommission roll voter-changes'),
   ...filesIn(
     'test/integration/schemas',
-    'command-access command-check command-copy disasters listener-worker protobuf-descriptors',
+    'command-access command-check command-copy disasters listener-worker protobuf-descriptors random-zod',
   ),
   ...filesIn('test/integration/shutdown', 'hanging-disk moldau-down'),
   ...filesIn('test/integration/simulation', 'failed-flush failing-disk recording'),
