@@ -231,6 +231,8 @@ describe('the SDK', () => {
     [{ securityProtocol: 'PLAINTEXT' }, 'listener CLIENTS requires authentication with PLAIN', 'CLIENTS'],
     [{ username: 'bob', password: CANARY }, 'the user is unknown or the password is wrong', 'CLIENTS'],
     [{ token: CANARY }, 'the token is not accepted', 'CLIENTS'],
+    [{ token: () => ({ token: CANARY, extensions: { pool: '' } }) }, 'pool has no valid value', 'CLIENTS'],
+    [{ token: () => ({ token: CANARY, extensions: { pool: '' } }), protocol: 'kafka' }, 'no valid value', 'CLIENTS'],
     [{ ...as('bob'), saslMechanism: 'PLAIN' }, 'requires authentication with SCRAM-SHA-512, not PLAIN', 'SECURE'],
     [{ username: 'bob' }, 'sasl.mechanism is SCRAM-SHA-512, but no credentials are set', 'CLIENTS'],
     [{ ...as('bob'), securityProtocol: 'PLAINTEXT' }, 'PLAINTEXT does not use SASL', 'CLIENTS'],

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { checkAreOptions, clientConfiguration, invalidConfig } from '@moldau/core';
+import { checkAreOptions, clientConfiguration, invalidConfig, MoldauError } from '@moldau/core';
 import { clientAuthenticator } from '@moldau/security';
 import type { CallOptions } from '../admin/admin-contract.ts';
 import { type ClientLogger, guardLogger } from '../client-logger.ts';
@@ -87,9 +87,15 @@ async function connectOver(protocol: Protocol, options: Omit<ConnectOptions, 'pr
   const configuration = clientConfiguration(isKafka ? withKafkaDefaults(clusterOptions) : clusterOptions, others);
   const system = { clock: systemClock, timers: systemTimers, random: systemRandom };
   const fatal = new AbortController();
+  const authenticate = clientAuthenticator(configuration, { ...system, token, readFile });
+  // The links retry a token function that fails, but a mistake in its result would be the same each time.
+  const failIfInvalid = (error: unknown): never => {
+    if (error instanceof MoldauError && error.error === 'INVALID_CONFIG') fatal.abort(error);
+    throw error;
+  };
   const link = await (isKafka ? kafkaLink : grpcLink)({
     configuration,
-    authenticator: clientAuthenticator(configuration, { ...system, token, readFile }),
+    authenticator: authenticate && ((address) => authenticate(address).catch(failIfInvalid)),
     warn: reporting.warn,
     logger,
     // The default timeout of a minute would look like a hang. A caller that sets its own expects to wait.

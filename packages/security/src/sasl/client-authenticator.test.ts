@@ -74,7 +74,7 @@ test.each(['a\x01auth=b', undefined])('the token function cannot return the exte
   await expect(authenticate('a:9092')).rejects.toThrow('pool has no valid value');
 });
 
-test.each([[new Map([['pool', 'a']])], [['pool=a']], ['pool=a']])(
+test.each([[new Map([['pool', 'a']])], [['pool=a']], ['pool=a'], [Promise.resolve({ pool: 'a' })], [5]])(
   'extensions as %o are rejected',
   async (extensions) => {
     const authenticate = authenticatorWith({}, () => ({ token: 't', extensions: extensions as never }));
@@ -83,7 +83,9 @@ test.each([[new Map([['pool', 'a']])], [['pool=a']], ['pool=a']])(
 );
 
 test('a token with extensions needs a function', () => {
-  expect(() => authenticatorWith({}, { token: 't', extensions: {} } as never)).toThrow('token: () => ({ token,');
+  expect(() => authenticatorWith({}, { token: 't', extensions: {} } as never)).toThrow(
+    'must be a string or a function',
+  );
 });
 
 test('extensions are rejected with a password, which cannot send them', () => {

@@ -179,7 +179,7 @@ function tokenExchangeFactory(source: TokenSource | undefined, configured: Exten
   if (typeof source === 'object' && source !== null)
     throw invalidConfig(
       'token is an object, but must be a string or a function',
-      'to send extensions, write token: () => ({ token, extensions })',
+      'pass the text, or a function that returns it or { token, extensions }, which may be async',
     );
   if (typeof source !== 'function' && (typeof source !== 'string' || source === ''))
     throw invalidConfig(
@@ -192,7 +192,7 @@ function tokenExchangeFactory(source: TokenSource | undefined, configured: Exten
     const { token: text, extensions } = typeof provided === 'string' ? { token: provided } : { ...provided };
     if (typeof text !== 'string' || text.trim() === '')
       throw new Error('the OAUTHBEARER token function or file returned no token');
-    if (Symbol.iterator in Object(extensions))
+    if (Object.prototype.toString.call(extensions ?? {}) !== '[object Object]')
       throw invalidConfig(
         'the token function returned extensions that are not a plain object',
         'write { name: value }',
