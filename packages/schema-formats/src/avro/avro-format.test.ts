@@ -24,6 +24,17 @@ test('the normalized form has one spelling for names and primitive types', () =>
   expect(JSON.parse(avroFormat.formsOf(parse(long)).normalized)).toEqual(short);
 });
 
+test('comments are no part of a schema or its references, unless they are inside a string', () => {
+  const doc = 'a \\" // b /* c */';
+  const commented = `/* "License\n*/ {"type": // one\r"array", "items": /**/ "A", "doc": "${doc}"} // end`;
+  const parsed = parse(commented, { A: `// License\n${JSON.stringify(record('A'))}` });
+  expect(avroFormat.formsOf(parsed).canonical).toBe(`{"type":"array","items":"A","doc":"${doc}"}`);
+});
+
+test.each(['/* ', '"\\', '1/**/'])('a megabyte of %s is rejected in linear time', (piece) => {
+  expect(rejection(`"int" ${piece.repeat(1_000_000 / piece.length)}`)).toContain('not valid JSON');
+});
+
 test.each([
   withLong(2n ** 63n - 1n),
   withLong(-(2n ** 63n)),

@@ -10,6 +10,7 @@ import {
   sortedText,
 } from '../exact-json.ts';
 import { invalid, type SchemaSource } from '../shapes.ts';
+import { stripComments } from './strip-comments.ts';
 
 const PRIMITIVES = ['null', 'boolean', 'int', 'long', 'float', 'double', 'bytes', 'string'] as const;
 const NAMED_KINDS: readonly unknown[] = ['record', 'error', 'enum', 'fixed'];
@@ -44,9 +45,9 @@ export interface AvroSchema extends JsonDocument {
 }
 
 export function parseAvro({ schema, dependencies }: SchemaSource): AvroSchema {
-  const document = parseDocument(schema);
+  const document = parseDocument(stripComments(schema));
   const parser = new AvroParser(false);
-  for (const dependency of dependencies) parser.parse(parseDocument(dependency.schema, dependency.name).json);
+  for (const { name, schema } of dependencies) parser.parse(parseDocument(stripComments(schema), name).json);
   return { ...document, ...parser.parse(document.json) };
 }
 
@@ -57,8 +58,8 @@ export function parseAvro({ schema, dependencies }: SchemaSource): AvroSchema {
 export function parseForeignAvro({ schema, dependencies }: Pick<SchemaSource, 'schema' | 'dependencies'>): AvroType {
   const parser = new AvroParser(true);
   const withoutAliases = (name: string, value: Json) => (name === 'aliases' ? undefined : value); // Decoding needs none.
-  for (const dependency of dependencies) parser.parse(JSON.parse(dependency.schema, withoutAliases));
-  return parser.parse(JSON.parse(schema, withoutAliases)).root;
+  for (const dependency of dependencies) parser.parse(JSON.parse(stripComments(dependency.schema), withoutAliases));
+  return parser.parse(JSON.parse(stripComments(schema), withoutAliases)).root;
 }
 
 /** Parses the documents of one schema. A document may use the named types of the earlier ones. */

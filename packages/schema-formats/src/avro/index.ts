@@ -2,3 +2,4 @@
 export { isNumber, isObject, type Json } from '../exact-json.ts';
 export { type AvroType, branchName, type Field, parseAvro, parseForeignAvro, typeName } from './avro-parser.ts';
 export { readerIndex } from './resolution.ts';
+export { stripComments } from './strip-comments.ts';

@@ -164,3 +164,9 @@ test('neither a later value, a failed one nor a getter that encodes changes the 
   expect(encode(schema, { first: 2, count: 2 }).toString('hex')).toBe('0404');
   expect(data.toString('hex')).toBe('0206');
 });
+
+test('the text of a schema may have comments, which the registry does not get', () => {
+  expect(formatOf('/* License */\n{"type":"array","items":"int"} // end').schema).toBe(
+    '{"type":"array","items":"int"}',
+  );
+});

@@ -1,6 +1,6 @@
 import { isPromise, usageError } from '@moldau/client/internal';
 import { getOrCreate, invalidConfig } from '@moldau/core';
-import { type AvroType, parseAvro } from '@moldau/schema-formats/avro';
+import { type AvroType, parseAvro, stripComments } from '@moldau/schema-formats/avro';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import type { AvroReference } from '../codec-options.ts';
 import { localReferences } from '../local-references.ts';
@@ -59,8 +59,8 @@ export function avroFormat<Value, Input>(
 function localSchema({ schema, references }: Pick<AvroReference, 'schema' | 'references'>): LocalSchema {
   const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown };
   const text =
-    typeof schema === 'string' && /^\s*["[{]/.test(schema)
-      ? schema.trim()
+    typeof schema === 'string' && /^\s*["[{/]/.test(schema)
+      ? stripComments(schema).trim()
       : JSON.stringify(schema, (_key, value) => (typeof value === 'bigint' ? rawJSON(String(value)) : value));
   return { schemaType: 'AVRO', schema: text, references: localReferences(references, {}, localSchema) };
 }
