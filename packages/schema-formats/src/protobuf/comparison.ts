@@ -107,7 +107,9 @@ export class Comparison {
       const rule = other && `allows only one of ${sources[0]!.name} and ${other.name}`;
       if (rule) this.#report(path(oneof), `now ${rule}`, `no longer ${rule}`);
     }
-    const oneofs = new Set(reader.oneofs.map(({ name }) => name));
+    // A oneof that has another name is recognized by its fields.
+    const renamed = writer.oneofs.filter(({ fields }) => fields.some(({ number }) => read.get(number)?.oneof));
+    const oneofs = new Set([...reader.oneofs, ...renamed].map(({ name }) => name));
     for (const field of writer.fields.filter(({ number }) => !read.has(number))) {
       const oneof = field.oneof?.name ?? '';
       if (oneofs.has(oneof))

@@ -148,6 +148,8 @@ describe('compatibility', () => {
     ['M.a is no longer required', 'fF', m2(`required ${a}`), m2(`optional ${a}`)],
     ['M.o now allows only one of a and b', 'bB', m3(a + b), m3(`oneof o { ${a + b} }`)],
     ['M.b was added to the oneof o', 'fF', m3(`oneof o { ${a} }`), m3(`oneof o { ${a + b} }`)],
+    ['M.b was removed from the oneof o', 'bB', m3(`oneof o { ${a + b} }`), m3(`oneof renamed { ${a} }`)],
+    ['', '', m3(`oneof o { ${a + b} }`), m3(`oneof renamed { ${a + b} }`)],
     [
       'M.E.B was added',
       'F',
