@@ -86,11 +86,18 @@ export class Linker {
   #load(path: string, schema: string, importers: readonly string[]): wkt.FileDescriptorProto {
     const inFile = <Result>(step: () => Result) => (path === FILE_NAME ? step() : explained(`in ${path}`, step));
     const wasText = isText(schema);
-    const file = inFile(() => withKnownSyntax(wasText ? new TextParser(schema).parse() : decode(schema)));
+    const file = inFile(() => withKnownSyntax(wasText ? this.#parse(path, schema) : decodeFile(schema)));
     file.name = path;
     const elements = this.#declare(file, importers);
     const visible = this.#visibleFrom(file);
     for (const element of elements) inFile(() => this.#complete(element, visible, wasText));
+    return file;
+  }
+
+  #parse(path: string, text: string): wkt.FileDescriptorProto {
+    const parser = new TextParser(text);
+    const file = parser.parse();
+    if (path === FILE_NAME && parser.mistake !== undefined) this.#mistakes.push(parser.mistake);
     return file;
   }
 
@@ -166,7 +173,7 @@ export class Linker {
   }
 }
 
-function decode(schema: string): wkt.FileDescriptorProto {
+export function decodeFile(schema: string): wkt.FileDescriptorProto {
   const base64 = schema.replace(/\s/g, '').replace(/==?$/, '');
   if (base64 === '') invalid('the schema is empty');
   if (/[^\w+/-]/.test(base64) || base64.length % 4 === 1)

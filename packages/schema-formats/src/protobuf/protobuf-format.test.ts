@@ -113,6 +113,7 @@ describe('bad input', () => {
     ['share the number 2', m3('reserved 1 to 3; int32 a = 2;')],
     ['reserved name a', m3('reserved "a"; int32 a = 2;')],
     ['share the JSON name aB', m3('int32 a_b = 1; int32 aB = 2;')],
+    ['either names or numbers', m3('reserved 1, "a";')],
     ['is required', m3('required int32 a = 1;')],
     ['must be 0', m3('enum E { A = 1; }')],
     ['is not a value', m2('enum E { A = 1; } optional E e = 1 [default = B];')],

@@ -29,6 +29,8 @@ function fieldOfType(typeName: string): Field {
 
 /** Turns a `.proto` file into a descriptor whose type names, defaults and options are still as the author wrote them. */
 export class TextParser {
+  /** A violation of the syntax that only an imported schema may have, because Karapace prints descriptors with it. */
+  mistake: string | undefined;
   readonly #tokens: Tokens;
   readonly #file = create(wkt.FileDescriptorProtoSchema);
   #depth = 0;
@@ -120,9 +122,14 @@ export class TextParser {
   }
 
   #reserved<Range>(owner: { reservedName: string[]; reservedRange: Range[] }, range: () => Range): void {
-    if (this.#tokens.isAtString()) this.#list(() => owner.reservedName.push(this.#tokens.string()));
-    else pushAll(owner.reservedRange, this.#list(range));
-    this.#tokens.expect(';');
+    const tokens = this.#tokens;
+    const hasNames = tokens.isAtString();
+    this.#list(() => {
+      if (tokens.isAtString() !== hasNames) this.mistake ??= tokens.located("'reserved' takes either names or numbers");
+      if (tokens.isAtString()) owner.reservedName.push(tokens.string());
+      else owner.reservedRange.push(range());
+    });
+    tokens.expect(';');
   }
 
   /** A map or a group also adds its type to `messages`. */

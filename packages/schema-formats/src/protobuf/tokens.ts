@@ -26,7 +26,12 @@ export class Tokens {
   }
 
   fail(message: string): never {
-    return invalid(`line ${this.#text.slice(0, this.#pattern.lastIndex).split('\n').length}: ${message}`);
+    invalid(this.located(message));
+  }
+
+  /** Adds the current line to a message. */
+  located(message: string): string {
+    return `line ${this.#text.slice(0, this.#pattern.lastIndex).split('\n').length}: ${message}`;
   }
 
   unexpected(expected: string): never {
