@@ -4,7 +4,7 @@ import { Operation } from '@moldau/security';
 import { reject } from '../registry-error.ts';
 import type { Entry, SchemaContent, SchemaEntry, VersionEntry } from '../store/entries.ts';
 import { isLive } from '../store/registry-state.ts';
-import type { Plan } from '../store/schema-writer.ts';
+import type { Plan, Planner } from '../store/schema-writer.ts';
 import { Candidate, type Findings, identityOf } from './candidate.ts';
 import { type GivenSchema, readFields, readSchema, readVersion } from './read-input.ts';
 import {
@@ -18,26 +18,49 @@ import {
   versionFilter,
 } from './route.ts';
 
+type SchemaPlanner = (context: RouteContext, candidate: Candidate, given: GivenSchema) => Plan;
+
 export const registrationRoutes: readonly Route[] = [
   schemaRoute('subjects/:subject/versions', Operation.WRITE, register),
-  schemaRoute('subjects/:subject', Operation.DESCRIBE, lookUp),
+  { method: 'POST', path: 'subjects/:subject', begin: beginLookup },
   schemaRoute('compatibility/subjects/:subject/versions/:version?', Operation.DESCRIBE, testCompatibility),
 ];
 
-function schemaRoute(
-  path: string,
-  operation: number,
-  plan: (context: RouteContext, candidate: Candidate, given: GivenSchema) => Plan,
-): Route {
+function schemaRoute(path: string, operation: number, plan: SchemaPlanner): Route {
   return {
     method: 'POST',
     path,
     begin(context) {
       context.permissions.authorize(operation, context.subject);
-      const given = readSchema(readFields(context.body));
-      const findings: Findings = new Map();
-      return () => plan(context, new Candidate(context, given, findings), given);
+      return plannerOf(context, plan);
     },
+  };
+}
+
+function plannerOf(context: RouteContext, plan: SchemaPlanner): Planner {
+  const given = readSchema(readFields(context.body));
+  const findings: Findings = new Map();
+  return () => plan(context, new Candidate(context, given, findings), given);
+}
+
+/** A client that may not describe the subject finds the versions that it may read, and learns nothing about others. */
+function beginLookup(context: RouteContext): Planner {
+  const { log, subject, permissions, query } = context;
+  if (permissions.mayDescribe(subject)) return plannerOf(context, lookUp);
+  let planner: Planner | undefined;
+  const isReadable = (version: VersionEntry) => permissions.mayReadAny(log.state, [version]);
+  const lookUpReadable: SchemaPlanner = (_, candidate) => {
+    const isWanted = versionFilter(query);
+    const found = candidate.find((version) => isWanted(version) && isReadable(version));
+    if (found !== undefined) return { response: showVersion(context, found) };
+    permissions.authorize(Operation.DESCRIBE, subject);
+    return lookUp(context, candidate);
+  };
+  return () => {
+    if (!permissions.mayReadAny(log.state, log.state.versions(subject)))
+      permissions.authorize(Operation.DESCRIBE, subject);
+    planner ??= plannerOf(context, lookUpReadable);
+    return planner();
   };
 }
 

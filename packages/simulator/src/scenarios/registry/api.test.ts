@@ -186,6 +186,14 @@ test("a subject has its topic's ACLs, which extend to what it references, and ch
   expect(await ann('GET /schemas/ids/1')).toEqual(avro('Money'));
   expect(await ann('GET /schemas/ids/1/subjects')).toEqual([]);
   expect(await ann('GET /subjects/money/versions/1')).toMatchObject({ id: 1 });
+  expect(await ann('POST /subjects/money', avro('Money'))).toMatchObject({ id: 1, version: 1 });
+  // A lookup must not reveal whether the client has guessed a version that it may not read.
+  await root('POST /subjects/money/versions', avro('Money', 'cents?'));
+  for (const guess of [avro('Money', 'cents?'), avro('Money', 'other?')])
+    expect(await ann('POST /subjects/money', guess)).toBe(40301);
+  for (const subject of ['secret-value', 'missing'])
+    for (const guess of [avro('Secret'), { schema: '{' }, {}])
+      expect(await ann(`POST /subjects/${subject}`, guess)).toBe(40301);
   for (const line of [
     'GET /schemas/ids/2',
     'GET /subjects/money/versions/latest',
@@ -199,9 +207,9 @@ test("a subject has its topic's ACLs, which extend to what it references, and ch
     'POST /moldau/next-id',
   ])
     expect(await ann(line, { ...avro('Key', 'Secret'), ...using('Secret', 'secret-value') }), line).toBe(40301);
-  expect(await ann('POST /subjects/orders-key/versions', avro('Key'))).toMatchObject({ id: 4 });
+  expect(await ann('POST /subjects/orders-key/versions', avro('Key'))).toMatchObject({ id: 5 });
   expect(registry.nodes.node('n1')!.access.audit.newest(1)[0]!.text).toMatch(
-    /User:ann .* register version 1 of subject 'orders-key' with id 4/,
+    /User:ann .* register version 1 of subject 'orders-key' with id 5/,
   );
 });
 
