@@ -232,3 +232,9 @@ test("no client may create, write, change or delete the registry's topic, or tak
     await alter({ 'segment.ms': '1000' });
   });
 });
+
+test("a topic whose name resembles that of the registry's topic does not stop the registry", async () => {
+  const registry = await ScriptedRegistry.start();
+  await registry.nodes.asClient('n1', ({ admin }) => admin.createTopic({ name: '.moldau-schemas' }));
+  expect(await registry.client()('POST /subjects/a/versions', avro('R'))).toMatchObject({ id: 1 });
+});
