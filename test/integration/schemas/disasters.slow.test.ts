@@ -130,6 +130,8 @@ test('a mirror of the registry is a whole, read-only standby, and a mirror witho
 
   const known = await first.registry.json(`GET /schemas/ids/${id}`);
   expect(await second.registry.json('POST /subjects/orders-value/versions', known)).toMatchObject({ id });
+  for (const path of ['/mode', '/mode/orders-value?defaultToGlobal=true'])
+    expect(await second.registry.json(`GET ${path}`)).toEqual({ mode: 'READONLY' });
   const changes = {
     'POST /subjects/other/versions': known,
     'DELETE /subjects/orders-value': undefined,
@@ -169,11 +171,26 @@ test('no id is reused if a mirror misses the first schema of a promoted source, 
   await expect(third.send('newest')).rejects.toThrow('read-only standby');
 
   await third.mirror.ok('alter old');
-  await expect.poll(() => third.registry.json('GET /moldau/next-id')).toEqual({ nextId: 200_002 });
+  const { nextId } = await second.registry.json('GET /moldau/next-id');
+  await expect.poll(() => third.registry.json('GET /moldau/next-id')).toEqual({ nextId: nextId + 100_000 });
   await third.mirror.ok(`pause old ${SCHEMAS_TOPIC}`);
   const lostId = await second.send('second');
   await third.mirror.ok('failover old --all');
   expect(await third.send('newest')).toBeGreaterThan(lostId);
+});
+
+test('no id is reused if a mirror misses a skip on its source', async () => {
+  await using first = await startSite();
+  await using second = await startSite();
+  await createOrders(first);
+  await first.send('copied');
+  await second.mirror.ok(`create old --source ${first.bootstrap} ${BOTH} --wait`);
+  await second.mirror.ok(`pause old ${SCHEMAS_TOPIC}`);
+  await first.registry.json('POST /moldau/next-id', { skip: 100_000 });
+  const lostId = await first.send('lost');
+  await second.mirror.ok('failover old --all');
+  expect(await second.send('newest')).toBeGreaterThan(lostId);
+  expect(await second.registry.json('GET /mode')).toEqual({ mode: 'READWRITE' });
 });
 
 test('no id is reused after failing back from a cluster that registered nothing, and a restart', async () => {
@@ -231,15 +248,15 @@ test('each quorum recovery skips ids by itself, even if no schema has survived',
   const application = new Application(cluster);
   await startReady(node);
   await createOrders(cluster);
-  for (const [field, id] of [
-    ['second', 100_001],
-    ['newest', 200_002],
-  ] as const) {
+  let lastId = 0;
+  for (const field of ['second', 'newest'] as const) {
     await node.end('SIGINT');
     expect(await moldau(['node', 'mark-restored', node.file])).toMatchObject({ code: 0 });
     await node.start();
     await expect.poll(() => moldau(['quorum', 'recover', node.file, '--execute'])).toMatchObject({ code: 0 });
     await node.ready();
-    expect(await application.send(field)).toBe(id);
+    const id = await application.send(field);
+    expect(id).toBeGreaterThan(lastId + 100_000);
+    lastId = id;
   }
 });

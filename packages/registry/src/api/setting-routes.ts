@@ -76,6 +76,7 @@ function getMode(context: RouteContext): Planner {
   const isEffective = readsEffective(context);
   return () => {
     const mode = isEffective ? log.state.effectiveMode(subject) : log.state.get('mode', subject)?.mode;
+    if (isEffective && log.isStandby && mode !== 'READONLY_OVERRIDE') return { response: { mode: 'READONLY' } };
     return { response: { mode: mode ?? reject('NO_SUBJECT_MODE', `${nameOf(subject)} has no mode of its own`) } };
   };
 }

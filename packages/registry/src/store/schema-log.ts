@@ -14,6 +14,10 @@ const IDLE_MS = 1000;
 const RECHECK_MS = 100;
 /** A log that continues another one may lack its newest schemas, so it leaves this many ids unused (SR1). */
 const SKIPPED_IDS = 100_000;
+/** 2025-01-01. The skip begins no lower than the seconds since then. */
+const CLOCK_ORIGIN = 1_735_689_600_000;
+/** Half the range of an id, so that a clock that is far ahead cannot use up the rest. */
+const CLOCK_SECONDS_MAX = 2 ** 30;
 const CORRUPT = 'a batch is corrupt (CORRUPT_MESSAGE); run moldau doctor, and see "Corrupt replica" in the runbook';
 
 /** Follows the registry's topic, and keeps its committed state in memory. */
@@ -74,7 +78,10 @@ export class SchemaLog {
   }
 
   get nextId(): number {
-    return this.#firstUnusedId + (this.owesSkip ? SKIPPED_IDS : 0);
+    if (!this.owesSkip) return this.#firstUnusedId;
+    // A fixed skip alone would give the same ids to all logs that continue from one state.
+    const seconds = Math.min(CLOCK_SECONDS_MAX, Math.floor((this.#node.clock.wall() - CLOCK_ORIGIN) / 1000));
+    return Math.max(this.#firstUnusedId, this.isStandby ? 0 : seconds) + SKIPPED_IDS;
   }
 
   async createTopic(): Promise<void> {
