@@ -43,7 +43,7 @@ test('a registry reads every kind of entry of format 15', async () => {
     expect((await registry.send(`GET ${path}`)).json, path).toMatchObject(response);
 });
 
-// The stored hashes are those of the canonical and normalized forms, so this fails if such a form changes.
+// An id is found by the stored hash of the canonical form, so this fails if that form changes.
 test('a schema of format 15 keeps its id in another spelling', async () => {
   await using nodes = await NodeCluster.create({}, [1]);
   const { registry, served } = await restore(nodes);
@@ -54,7 +54,7 @@ test('a schema of format 15 keeps its id in another spelling', async () => {
     expect(await idOf(`again-${index}/versions`, respelled), subject).toBe(index + 1);
     if (reorder === undefined) continue;
     const reordered = { ...body, schema: body.schema.replace(...reorder) };
-    expect(await idOf(subject, reordered), subject).toBe(body.schemaType === undefined ? index + 1 : undefined);
+    expect(await idOf(subject, reordered), subject).toBe(index + 1);
     expect(await idOf(`${subject}?normalize=true`, reordered), subject).toBe(index + 1);
   }
   expect(await idOf('descriptor/versions', { ...REGISTERED[5]!.body, schema: served.serialized[0].schema })).toBe(6);

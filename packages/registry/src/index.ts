@@ -4,8 +4,8 @@
 // registry-error.ts.
 //
 // api/    Registering, looking up and testing a schema: registration-routes.ts. Its references, and the versions that
-//         it is compared with: candidate.ts. Also read-routes.ts, deletion-routes.ts, and setting-routes.ts for
-//         compatibility levels and modes. Parameters: read-input.ts. ACLs: permissions.ts.
+//         it matches or is compared with: candidate.ts. Also read-routes.ts, deletion-routes.ts, and
+//         setting-routes.ts for compatibility levels and modes. Parameters: read-input.ts. ACLs: permissions.ts.
 // store/  schema-writer.ts commits entries (entries.ts), and schema-log.ts reads them into registry-state.ts.
 
 export { RegistryApi } from './registry-api.ts';

@@ -1,11 +1,21 @@
 // The part of the registry that runs in the worker process. Only this file loads the parsers (SR6).
-import { type Difference, InvalidSchemaError, ParsedSchema } from '@moldau/schema-formats';
-import type { SchemaTask, SchemaTaskResult } from './schema-tasks.ts';
+import { hash } from 'node:crypto';
+import {
+  type Difference,
+  InvalidSchemaError,
+  type LookupKeys,
+  lookupKeysOf,
+  ParsedSchema,
+  type SchemaSource,
+} from '@moldau/schema-formats';
+import { NO_KEYS, type SchemaTask, type SchemaTaskResult } from './schema-tasks.ts';
 
 /** Limits the size of a response. */
 const DIFFERENCES_MAX = 20;
 
-export function runSchemaTask({ source, comparison }: SchemaTask): SchemaTaskResult {
+export function runSchemaTask(task: SchemaTask): SchemaTaskResult {
+  if ('keysOf' in task) return { keys: task.keysOf.map(hashedKeysOf) };
+  const { source, comparison } = task;
   try {
     const schema = new ParsedSchema(source);
     if (comparison === undefined) return { forms: schema.forms(), ...violationOf(schema) };
@@ -16,6 +26,17 @@ export function runSchemaTask({ source, comparison }: SchemaTask): SchemaTaskRes
     return { differences };
   } catch (error) {
     return { failure: causeOf(error) };
+  }
+}
+
+function hashedKeysOf(source: SchemaSource): LookupKeys {
+  const hashed = (key: string) => hash('sha256', key, 'base64url');
+  try {
+    const { stored, wanted, imported } = lookupKeysOf(source);
+    return { stored: stored.map(hashed), wanted: wanted.map(hashed), imported: imported && hashed(imported) };
+  } catch (error) {
+    if (error instanceof InvalidSchemaError || error instanceof RangeError) return NO_KEYS;
+    throw error;
   }
 }
 

@@ -1,7 +1,9 @@
-import type { ComparisonRules, Difference, SchemaForms, SchemaSource } from '@moldau/schema-formats/shapes';
+import type { ComparisonRules, Difference, LookupKeys, SchemaForms, SchemaSource } from '@moldau/schema-formats/shapes';
 
 /** Work whose duration depends on a schema. It never runs on a node's event loop. */
-export interface SchemaTask {
+export type SchemaTask = SourceTask | { readonly keysOf: readonly SchemaSource[] };
+
+interface SourceTask {
   readonly source: SchemaSource;
   /** Without it, the task returns the schema's forms. */
   readonly comparison?: { readonly older: readonly SchemaSource[]; readonly rules: readonly ComparisonRules[] };
@@ -12,8 +14,12 @@ export type SchemaTaskResult =
   | { readonly forms: SchemaForms; readonly violation?: string }
   /** The differences from each older schema, under each of the rules. */
   | { readonly differences: readonly (readonly (readonly Difference[])[])[] }
+  /** The hashes of each schema's keys. An invalid schema has none. */
+  | { readonly keys: readonly LookupKeys[] }
   /** The schema is invalid, or the task exceeded its time or memory. */
   | { readonly failure: string };
+
+export const NO_KEYS: LookupKeys = { stored: [], wanted: [] };
 
 export const SCHEMA_TASK_MS = 2000;
 

@@ -1,6 +1,7 @@
 // Parses schemas, and decides whether one can read the data of another. Start with `ParsedSchema` below, which passes a
 // schema to the format of its type. The format parses it, and compares it with another. comparison.ts walks types that
 // have cycles. Finding the schema of a record: writer-schema.ts. Numbers that a double would round: exact-json.ts.
+// The printings of other programs are recognized by avro/lookup-keys.ts and protobuf/lookup-keys.ts.
 //
 // avro/      avro-parser.ts reads a schema and gives its normalized form, and validate-avro.ts accepts it.
 //            Compatibility: avro-comparison.ts, resolution.ts.
@@ -13,7 +14,15 @@
 import { avroFormat } from './avro/avro-format.ts';
 import { jsonSchemaFormat } from './json/json-schema-format.ts';
 import { protobufFormat } from './protobuf/protobuf-format.ts';
-import type { ComparisonRules, Difference, SchemaFormat, SchemaForms, SchemaSource, SchemaType } from './shapes.ts';
+import type {
+  ComparisonRules,
+  Difference,
+  LookupKeys,
+  SchemaFormat,
+  SchemaForms,
+  SchemaSource,
+  SchemaType,
+} from './shapes.ts';
 
 export * from './shapes.ts';
 
@@ -22,6 +31,11 @@ const formats: Readonly<Record<SchemaType, SchemaFormat<unknown>>> = {
   JSON: jsonSchemaFormat,
   PROTOBUF: protobufFormat,
 };
+
+/** May throw an InvalidSchemaError. */
+export function lookupKeysOf(source: SchemaSource): LookupKeys {
+  return formats[source.schemaType].lookupKeysOf(source);
+}
 
 /** A schema of any type. The constructor and the methods may throw an InvalidSchemaError. */
 export class ParsedSchema {

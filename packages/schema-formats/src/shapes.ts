@@ -23,7 +23,10 @@ export interface SchemaSource {
   readonly dependencies: readonly { readonly name: string; readonly schema: string }[];
 }
 
-/** The spellings by which a registry recognizes and serves a schema. Each is a valid schema with the same meaning. */
+/**
+ * The spellings by which a registry recognizes and serves a schema. Each is a valid schema with the same meaning. Their
+ * hashes are stored, so a change to a form would give known schemas new ids.
+ */
 export interface SchemaForms {
   /** Equal for schemas that differ only in whitespace, and for the text and the descriptor of one `.proto` file. */
   readonly canonical: string;
@@ -31,6 +34,19 @@ export interface SchemaForms {
   readonly normalized: string;
   /** Only for Protobuf: the FileDescriptorProto in base64. */
   readonly serialized?: string;
+}
+
+/**
+ * How a registry recognizes another program's printing of a version. Unlike the forms, the keys are never stored, so
+ * a release may change them. Two schemas that decode a record differently share none.
+ */
+export interface LookupKeys {
+  /** The keys under which a version with this text is found. */
+  readonly stored: readonly string[];
+  /** The keys that a request with this text looks for, with the most exact one first. */
+  readonly wanted: readonly string[];
+  /** Only for Protobuf: the key of the text that Karapace would store, which lacks most options of a descriptor. */
+  readonly imported?: string | undefined;
 }
 
 export interface ComparisonRules {
@@ -76,6 +92,7 @@ export interface SchemaFormat<Parsed> {
   /** Applies the further rules for a new schema, such as valid defaults. */
   validate(parsed: Parsed): void;
   formsOf(parsed: Parsed): SchemaForms;
+  lookupKeysOf(source: SchemaSource): LookupKeys;
   /** Returns nothing only if the schemas are known to be compatible. */
   compare(older: Parsed, newer: Parsed, rules: ComparisonRules): Difference[];
 }

@@ -11,8 +11,8 @@ const behaviors: Record<string, () => unknown> = {
   die: () => process.kill(process.pid, 'SIGKILL'),
 };
 
-serveSchemaTasks(({ source }) => {
-  const [behavior = '', file] = source.schema.split(/ (.*)/);
+serveSchemaTasks((task) => {
+  const [behavior = '', file] = 'source' in task ? task.source.schema.split(/ (.*)/) : [];
   if (file === undefined || !existsSync(file)) {
     if (file !== undefined) writeFileSync(file, '');
     behaviors[behavior]?.();

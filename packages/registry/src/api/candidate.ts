@@ -3,13 +3,14 @@ import { getOrCreate } from '@moldau/core';
 import {
   type ComparisonRules,
   describeDifference,
+  type LookupKeys,
   SCHEMA_BYTES_MAX,
   type SchemaForms,
   type SchemaReference,
   type SchemaSource,
 } from '@moldau/schema-formats/shapes';
 import { reject } from '../registry-error.ts';
-import type { SchemaTask, SchemaTaskResult } from '../schema-tasks.ts';
+import { NO_KEYS, type SchemaTask, type SchemaTaskResult } from '../schema-tasks.ts';
 import type { Metadata, SchemaContent, VersionEntry } from '../store/entries.ts';
 import { isLive, type RegistryState } from '../store/registry-state.ts';
 import { type GivenSchema, REFERENCES_MAX } from './read-input.ts';
@@ -30,10 +31,21 @@ export class MissingResult {
 }
 
 /** What one request has learned about its schema, for each meaning that its references have had. */
-export type Findings = Map<string, { parsed?: SchemaTaskResult; readonly problems: Map<string, readonly string[]> }>;
+export type Findings = Map<string, Finding>;
+
+interface Finding {
+  parsed?: SchemaTaskResult;
+  ownKeys?: LookupKeys;
+  /** By the exact hash of a version. It also has those that are not committed yet, and those whose task has failed. */
+  readonly storedKeys: Map<string, LookupKeys>;
+  readonly problems: Map<string, readonly string[]>;
+}
+
+/** The log does not have the lookup keys, so a node computes those of a version when it first needs them. */
+const knownKeys = new WeakMap<SchemaContent, LookupKeys>();
 
 const DEPENDENCY_LENGTH_MAX = 8 * 1024 * 1024;
-/** One task compares this much, so that a long history does not exceed the time limit of a task. */
+/** One task takes this much, so that a long history does not exceed the time limit of a task. */
 const PER_TASK = { versionsMax: 20, lengthMax: 64 * 1024 } as const;
 
 /** The schema of a request, in the registry's current state. */
@@ -45,7 +57,7 @@ export class Candidate {
   /** Has the ids too, because a permanent deletion lets another schema take a version's number. */
   readonly #resolved: readonly string[];
   readonly #normalizes: boolean;
-  readonly #findings: NonNullable<ReturnType<Findings['get']>>;
+  readonly #findings: Finding;
 
   constructor({ log: { state }, permissions, subject, query }: RouteContext, given: GivenSchema, findings: Findings) {
     this.#state = state;
@@ -58,27 +70,37 @@ export class Candidate {
       return { name, subject, version: found?.version ?? missingReference({ name, subject, version }) };
     });
     this.#resolved = this.#references.map((each) => JSON.stringify([each, referenced(state, each).id]));
-    this.#findings = getOrCreate(findings, this.#resolved.join(), () => ({ problems: new Map() }));
+    this.#findings = getOrCreate(findings, this.#resolved.join(), () => ({
+      storedKeys: new Map(),
+      problems: new Map(),
+    }));
   }
 
-  /** Returns the subject's newest version with this schema. If the request has no metadata, any matches. */
+  /**
+   * Returns the subject's version with this schema: the closest printing, and of those the newest. If the request has no
+   * metadata, any matches.
+   */
   find(isWanted: (version: VersionEntry) => boolean): VersionEntry | undefined {
-    const { schema, metadata } = this.#given;
-    const versions = this.#state.versions(this.#subject);
-    const hashesOf = (version: VersionEntry) => this.#state.contentOf(version).hashes;
+    const { schemaType, schema, metadata } = this.#given;
+    const contentOf = (version: VersionEntry) => this.#state.contentOf(version);
+    const all = this.#state.versions(this.#subject);
+    const versions = all.filter(
+      (each) => metadata === undefined || textOf(metadata) === textOf(contentOf(each).metadata),
+    );
+    const wanted = versions.filter(isWanted);
     const exact = this.#hash(schema);
-    const twin = versions.findLast((each) => hashesOf(each).exact === exact || hashesOf(each).canonical === exact);
-    const hashes = twin === undefined ? this.content('import').hashes : hashesOf(twin);
-    const newestWith = (kind: keyof typeof hashes) =>
-      versions.findLast(
-        (each) =>
-          hashesOf(each)[kind] === hashes[kind] &&
-          isWanted(each) &&
-          (metadata === undefined || textOf(metadata) === textOf(this.#state.contentOf(each).metadata)),
-      );
-    // Other registries reprint an Avro schema, so the text that is copied from them is not the one that clients send.
-    const ignoresOrder = this.#normalizes || this.#given.schemaType === 'AVRO';
-    return newestWith('canonical') ?? (ignoresOrder ? newestWith('normalized') : undefined);
+    const twin = all.map(contentOf).findLast(({ hashes }) => hashes.exact === exact || hashes.canonical === exact);
+    if (twin === undefined && 'failure' in this.#parsed) {
+      const imported = this.#findPrinting(wanted);
+      if (imported !== undefined) return imported;
+    }
+    const { hashes } = twin ?? this.content('import');
+    const newestWith = (kind: keyof typeof hashes, among: readonly VersionEntry[]) =>
+      among.findLast((each) => contentOf(each).hashes[kind] === hashes[kind]);
+    const ignoresOrder = this.#normalizes || schemaType === 'AVRO';
+    const found = newestWith('canonical', wanted) ?? (ignoresOrder ? newestWith('normalized', wanted) : undefined);
+    // A client whose own version is deleted registers it again, and so keeps its id.
+    return found ?? (newestWith('canonical', versions) ? undefined : this.#findPrinting(wanted));
   }
 
   /** An import keeps the text as it was given, and skips the rules for new schemas. */
@@ -120,17 +142,68 @@ export class Candidate {
     return [];
   }
 
+  #findPrinting(versions: readonly VersionEntry[]): VersionEntry | undefined {
+    const findings = this.#findings;
+    const references = textOfReferences(this.#references);
+    const candidates = versions
+      .map((version) => ({ version, content: this.#state.contentOf(version) }))
+      .filter(({ content }) => content.schemaType === this.#given.schemaType)
+      .filter(({ content }) => textOfReferences(content.references) === references);
+    if (candidates.length === 0) return undefined;
+    const own = findings.ownKeys;
+    if (own === undefined)
+      throw new MissingResult({ keysOf: [this.#source] }, (result) => {
+        findings.ownKeys = 'keys' in result ? result.keys[0]! : NO_KEYS;
+      });
+    if (own.wanted.length === 0 && own.imported === undefined) return undefined;
+    const keysOf = (content: SchemaContent) => knownKeys.get(content) ?? findings.storedKeys.get(content.hashes.exact);
+    const unknown = candidates.flatMap(({ content }) => (keysOf(content) === undefined ? content : []));
+    if (unknown.length > 0) throw this.#missingKeys(unknown);
+    for (const key of own.wanted) {
+      const found = candidates.findLast(({ content }) => keysOf(content)!.stored.includes(key));
+      if (found !== undefined) return found.version;
+    }
+    if (own.imported === undefined) return undefined;
+    return candidates.findLast(
+      ({ content }) => keysOf(content)!.imported === own.imported && this.#mayBeImported(content),
+    )?.version;
+  }
+
+  /** The log does not mark an import, but only an import or a normalization is certain to store the text that it hashes. */
+  #mayBeImported({ schema, hashes }: SchemaContent): boolean {
+    return hashes.exact === this.#hash(schema) && !(this.#normalizes && hashes.exact === hashes.normalized);
+  }
+
+  #missingKeys(contents: readonly SchemaContent[]): MissingResult {
+    const keysOf = this.#sourcesForTask(contents, 0);
+    return new MissingResult({ keysOf }, (result) => {
+      for (const [index, content] of contents.slice(0, keysOf.length).entries()) {
+        const keys = 'keys' in result ? result.keys[index] : undefined;
+        if (keys !== undefined) knownKeys.set(content, keys);
+        this.#findings.storedKeys.set(content.hashes.exact, keys ?? NO_KEYS);
+      }
+    });
+  }
+
+  /** Returns the first of the schemas, as many as fit into one task. Each costs `extraLength` beside its own. */
+  #sourcesForTask(contents: readonly SchemaContent[], extraLength: number): SchemaSource[] {
+    const sources: SchemaSource[] = [];
+    const count = Math.min(contents.length, PER_TASK.versionsMax);
+    for (let length = 0; sources.length < count && length < PER_TASK.lengthMax; length += extraLength) {
+      const source = sourceOf(this.#state, contents[sources.length]!);
+      for (const { schema } of [source, ...source.dependencies]) length += schema.length;
+      sources.push(source);
+    }
+    return sources;
+  }
+
   #comparison(
     versions: readonly VersionEntry[],
     rules: readonly ComparisonRules[],
     keyOf: (version: VersionEntry) => string,
   ): MissingResult {
-    const older: SchemaSource[] = [];
-    for (let length = 0; older.length < versions.length && length < PER_TASK.lengthMax;) {
-      const source = sourceOf(this.#state, this.#state.contentOf(versions[older.length]!));
-      for (const { schema } of [this.#given, source, ...source.dependencies]) length += schema.length;
-      older.push(source);
-    }
+    const contents = versions.map((version) => this.#state.contentOf(version));
+    const older = this.#sourcesForTask(contents, this.#given.schema.length);
     return new MissingResult({ source: this.#source, comparison: { older, rules } }, (result) => {
       for (const [index, found] of versions.slice(0, older.length).entries())
         this.#findings.problems.set(keyOf(found), describeProblems(result, index, found.version, rules));
@@ -141,13 +214,17 @@ export class Candidate {
     return sourceOf(this.#state, { ...this.#given, references: this.#references });
   }
 
-  #forms(isImport: boolean): SchemaForms {
+  get #parsed(): Extract<SchemaTaskResult, { forms: unknown } | { failure: unknown }> {
     const findings = this.#findings;
     if (findings.parsed === undefined)
       throw new MissingResult({ source: this.#source }, (result) => {
         findings.parsed = result;
       });
-    const parsed = findings.parsed as Exclude<SchemaTaskResult, { differences: unknown }>;
+    return findings.parsed as never;
+  }
+
+  #forms(isImport: boolean): SchemaForms {
+    const parsed = this.#parsed;
     const invalid = (cause: string) => reject('INVALID_SCHEMA', `invalid ${this.#given.schemaType} schema: ${cause}`);
     if ('failure' in parsed) return invalid(parsed.failure);
     if (isImport) return parsed.forms;
@@ -167,6 +244,10 @@ export function identityOf({ hashes, metadata }: SchemaContent): string {
 
 function textOf(metadata: Metadata | undefined): string {
   return JSON.stringify(metadata ?? {});
+}
+
+function textOfReferences(references: readonly SchemaReference[]): string {
+  return String(references.map(({ name, subject, version }) => JSON.stringify([name, subject, version])).sort());
 }
 
 /** A comparison that cannot decide counts as a problem (SR8). */

@@ -1,5 +1,5 @@
 import { Comparison, UndecidedError, WorkBudget } from '../comparison.ts';
-import { type JsonDocument, parseDocument, rejectProtoKeys, sortedText } from '../exact-json.ts';
+import { type JsonDocument, keyOf, parseDocument, rejectProtoKeys, sortedText } from '../exact-json.ts';
 import type { SchemaFormat } from '../shapes.ts';
 import { checkMetaSchema } from './drafts.ts';
 import { JsonComparison } from './json-comparison.ts';
@@ -35,6 +35,10 @@ export const jsonSchemaFormat: SchemaFormat<JsonSchema> = {
     for (const node of nodes) if (node.ref === undefined) variants.choicesOf(node);
   },
   formsOf: ({ compact, json }) => ({ canonical: compact, normalized: sortedText(json) }),
+  lookupKeysOf({ schema }) {
+    const keys = [keyOf(parseDocument(schema).json)];
+    return { stored: keys, wanted: keys };
+  },
   compare(older, newer, { direction, policy }) {
     if (older.compact === newer.compact && referencesText(older) === referencesText(newer)) return [];
     const comparison = new Comparison(direction);

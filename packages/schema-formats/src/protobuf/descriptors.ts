@@ -35,6 +35,10 @@ export function has(field: wkt.FieldDescriptorProto, name: keyof typeof wkt.Fiel
   return isFieldSet(field, wkt.FieldDescriptorProtoSchema.field[name]);
 }
 
+export function isInOneof(field: wkt.FieldDescriptorProto): boolean {
+  return has(field, 'oneofIndex') && !field.proto3Optional;
+}
+
 export function qualified(scope: string, name: string): string {
   const full = scope === '' ? name : `${scope}.${name}`;
   if (full.length <= NAME_LENGTH_MAX) return full;

@@ -5,12 +5,14 @@ import {
   checkSize,
   InvalidSchemaError,
   invalid,
+  type LookupKeys,
   type SchemaFormat,
   type SchemaForms,
   type SchemaSource,
 } from '../shapes.ts';
 import { Comparison } from './comparison.ts';
 import { isText, type LinkedFile, Linker } from './linker.ts';
+import { protobufLookupKeys, withoutAnnotations } from './lookup-keys.ts';
 import { TextPrinter } from './text-printer.ts';
 import { checkFieldNumbers, validate } from './validation.ts';
 
@@ -21,6 +23,7 @@ export const protobufFormat: SchemaFormat<LinkedFile> = {
   parse: (source) => rejecting(() => parse(source)),
   validate,
   formsOf: (parsed) => rejecting(() => formsOf(parsed)),
+  lookupKeysOf: (source) => rejecting(() => lookupKeysOf(source)),
   compare: (older, newer, rules) => new Comparison(rules).between(older.file, newer.file),
 };
 
@@ -52,6 +55,18 @@ function formsOf(parsed: LinkedFile): SchemaForms {
     ...texts,
     serialized: Buffer.from(toBinary(FileDescriptorProtoSchema, parsed.file.proto)).toString('base64'),
   };
+}
+
+function lookupKeysOf(source: SchemaSource): LookupKeys {
+  const keysOf = (schema: string) => protobufLookupKeys(new Linker(source.dependencies).link(schema), schema);
+  if (isText(source.schema)) return keysOf(source.schema);
+  const { imported } = keysOf(withoutAnnotations(source.schema));
+  try {
+    return { ...protobufLookupKeys(parse(source), source.schema), imported };
+  } catch {
+    // The imported references have lost the definitions of the descriptor's options.
+    return { stored: [], wanted: [], imported };
+  }
 }
 
 /** Skips options, because the printer rejects those that it cannot print. */

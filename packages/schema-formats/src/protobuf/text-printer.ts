@@ -1,7 +1,16 @@
 import type { Registry } from '@bufbuild/protobuf';
 import type * as wkt from '@bufbuild/protobuf/wkt';
 import { INT32_MAX } from '@moldau/core';
-import { FIELD_NUMBER_MAX, has, jsonNameOf, Label, mapEntryNameOf, Type, type WithOptions } from './descriptors.ts';
+import {
+  FIELD_NUMBER_MAX,
+  has,
+  isInOneof,
+  jsonNameOf,
+  Label,
+  mapEntryNameOf,
+  Type,
+  type WithOptions,
+} from './descriptors.ts';
 import type { LinkedFile } from './linker.ts';
 import { defaultLiteralOf, quoted } from './literals.ts';
 import { printOptions } from './options.ts';
@@ -12,7 +21,6 @@ type Message = wkt.DescriptorProto;
 type InlineTypes = ReadonlyMap<Field, Message>;
 
 const typeOf = (field: Field) => field.typeName || Type[field.type].toLowerCase();
-const isInOneof = (field: Field) => has(field, 'oneofIndex') && !field.proto3Optional;
 
 /** Prints a `.proto` file that compiles to the same descriptor. */
 export class TextPrinter {

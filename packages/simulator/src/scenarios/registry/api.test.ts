@@ -26,7 +26,7 @@ test('a schema has one id in every subject and spelling, and the first write cre
   expect(await call('GET /subjects/b/versions/2')).toBe(40402);
   await call('POST /subjects/j/versions', { schemaType: 'JSON', schema: '{"type":"string","title":"a"}' });
   const swapped = { schemaType: 'JSON', schema: '{"title":"a","type":"string"}' };
-  expect(await call('POST /subjects/j', swapped)).toBe(40403);
+  expect(await call('POST /subjects/j', swapped)).toMatchObject({ id: 2 });
   expect(await call('POST /subjects/j?normalize=true', swapped)).toMatchObject({ id: 2 });
 });
 
