@@ -33,6 +33,7 @@ import { requestTable } from './request-table.ts';
 import { type Row, report, summary } from './rows.ts';
 import { runTest } from './run-test.ts';
 import { sarama } from './sarama/sarama.ts';
+import { schemaPrintings } from './schema-registry/printings.ts';
 import { schemaRegistry } from './schema-registry/schema-registry.ts';
 import { secure } from './secure.ts';
 import { SECURED } from './secured.ts';
@@ -72,14 +73,15 @@ const {
   megabytes: { type: 'number', default: 10, describe: 'how much to produce to the compacted topic' },
   kills: { type: 'number', default: 2, describe: 'how many times a node is killed during compaction' },
   'quota-seconds': { type: 'number', default: 10, describe: 'how long the throttled producer runs' },
-  cases: { type: 'number', default: 1000, describe: 'how many random topologies are compared with Kafka Streams' },
+  cases: { type: 'number', default: 1000, describe: 'how many random topologies, or schemas of each type, are tested' },
   secure: { type: 'boolean', default: false, describe: 'run the suite faults on a secured cluster' },
   'allow-missing': { type: 'boolean', default: false, describe: 'skip clients that cannot be installed' },
 });
 const faults = [...groupChurns(seconds), exactlyOnce(seconds), kafkaStreams(seconds)];
 const quotas = quotaTools(quotaSeconds);
+const printings = schemaPrintings(cases);
 /** These take minutes and need large downloads, so CI neither runs nor installs them. */
-const ecosystem = [streamsOracle(cases), avroOracle, debezium, debeziumOracle, sarama, schemaRegistry];
+const ecosystem = [streamsOracle(cases), avroOracle, debezium, debeziumOracle, sarama, schemaRegistry, printings];
 const all = [
   ...clients.map(clientTest),
   kafkaTools,
@@ -141,7 +143,7 @@ const SETTINGS = [
 
 const cluster = await ProcessCluster.up(
   SETTINGS.flatMap((setting) => ['--set', setting]),
-  { schemaRegistry: chosen.includes(schemaRegistry) },
+  { schemaRegistry: chosen.includes(schemaRegistry) || chosen.includes(printings) },
 );
 for (const signal of ['SIGINT', 'SIGTERM'])
   process.once(signal, () => void cluster.close().then(() => process.exit(1)));

@@ -10,16 +10,26 @@ import { randomPair } from './random-pair.ts';
 const VERSION = '1.12.2';
 const PAIRS = 10_000;
 
-const jars = (): Promise<string> => mavenJars(`avro-${VERSION}`, join(import.meta.dirname, 'pom.xml'));
+export const avroJars = (): Promise<string> => mavenJars(`avro-${VERSION}`, join(import.meta.dirname, 'pom.xml'));
+
+/** Runs a program of this folder, which prints one line for each line of its input. */
+export async function runAvroProgram(name: string, lines: readonly string[]): Promise<string[]> {
+  const options = ['-Xmx200m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', join(await avroJars(), '*')];
+  const output = await runProgram('java', [...options, join(import.meta.dirname, name)], {
+    input: Buffer.from(lines.join('\n')),
+    timeoutMs: 600_000,
+  });
+  return String(output).trimEnd().split('\n');
+}
 
 /** The registry's comparison of Avro schemas must reach the verdicts of Apache Avro's SchemaCompatibility. */
 export const avroOracle: ConformanceTest = {
   name: 'avro-oracle',
-  install: () => jars().then(() => VERSION),
+  install: () => avroJars().then(() => VERSION),
   begin: async () => ({
     steps: [
       { scenario: 'random pairs', apis: [], run: compareVerdicts },
-      { scenario: 'logical types', apis: [], run: async () => compareLogicalValues(await jars()) },
+      { scenario: 'logical types', apis: [], run: async () => compareLogicalValues(await avroJars()) },
     ],
     end: async () => {},
   }),
@@ -27,13 +37,10 @@ export const avroOracle: ConformanceTest = {
 
 async function compareVerdicts(): Promise<string> {
   const pairs = Array.from({ length: PAIRS }, (_, seed) => randomPair(seed));
-  const input = Buffer.from(pairs.map((pair) => pair.join('\t')).join('\n'));
-  const options = ['-Xmx200m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', join(await jars(), '*')];
-  const output = await runProgram('java', [...options, join(import.meta.dirname, 'Verdicts.java')], {
-    input,
-    timeoutMs: 600_000,
-  });
-  const expected = String(output).split('\n');
+  const expected = await runAvroProgram(
+    'Verdicts.java',
+    pairs.map((pair) => pair.join('\t')),
+  );
   let compatible = 0;
   for (const [seed, pair] of pairs.entries()) {
     const [older, newer] = [validated(pair[0]), validated(pair[1])];
