@@ -52,7 +52,7 @@ export function registrationOf(
   const versions = new Map<string, number>();
   const find = async (
     subject: string,
-    { schemaType, schema, references: used }: LocalSchema,
+    { schemaType, schema: own, reordered, references: used }: LocalSchema,
   ): Promise<Registration> => {
     const references: SchemaReference[] = [];
     for (const reference of used) {
@@ -60,10 +60,14 @@ export function registrationOf(
       if (!versions.has(key)) versions.set(key, (await find(reference.subject, reference)).version);
       references.push({ name: reference.name, subject: reference.subject, version: versions.get(key)! });
     }
-    const post = (suffix: string) =>
+    const post = (suffix: string, schema = own) =>
       registry.request<Registration>('POST', subjectPath(subject) + suffix, { schemaType, schema, references });
+    const lookUpReordered = (error: unknown) =>
+      reordered !== undefined && (error as RegistryError).errorCode === 40403
+        ? post('', reordered)
+        : Promise.reject(error);
     try {
-      return { ...(await post('')), isNew: false };
+      return { ...(await post('').catch(lookUpReordered)), isNew: false };
     } catch (error) {
       if (!register || !isNotFound(error)) throw error;
       if ((error as RegistryError).errorCode === 40401) checkNewSubject(subject);

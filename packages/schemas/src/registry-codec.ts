@@ -109,7 +109,7 @@ export function registryCodec<Value, Input>(
 
 function describe(
   host: CodecHost,
-  { schemaType, schema, references, message, hidden }: LocalSchema,
+  { schemaType, schema, references, message, reordered, hidden }: LocalSchema,
   options: SchemaCodecOptions,
 ): CodecSchema {
   checkOptions(options, CODEC_OPTIONS);
@@ -130,6 +130,7 @@ function describe(
     schema,
     references,
     message,
+    reordered,
     hidden,
     subject,
     id,

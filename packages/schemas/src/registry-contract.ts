@@ -19,6 +19,8 @@ export interface LocalSchema {
   readonly references: readonly LocalReference[];
   /** Only for Protobuf: the full name of the message that records hold. */
   readonly message?: string | undefined;
+  /** Only for Protobuf: the schema in the order of other printers, which is looked up if its own is not found. */
+  readonly reordered?: string | undefined;
   /** Only for zod: what the fields have that their JSON Schema does not show. The path of the whole is empty. */
   readonly hidden?: readonly { readonly path: string; readonly constructs: readonly string[] }[] | undefined;
 }

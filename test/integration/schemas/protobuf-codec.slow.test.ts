@@ -57,6 +57,21 @@ test('registers imports as references, under the id that the text has', async ()
   expect(await response.json()).toMatchObject({ id: data.readInt32BE(1), references });
 });
 
+test('finds the version of a printer that has moved a map ahead of a nested message', async () => {
+  const [item, flags] = ['message Item { string sku = 1; }', 'map<bool, bool> flags = 1;'];
+  const file = (body: string) => `syntax = "proto3"; message Outer { message Cart { ${body} } }`;
+  const response = await fetch(`${url}/subjects/carts-value/versions`, {
+    method: 'POST',
+    body: JSON.stringify({ schemaType: 'PROTOBUF', schema: file(flags + item) }),
+    headers: { 'content-type': 'application/json' },
+  });
+  const Item = typeOf('Outer.Cart.Item', file(item + flags));
+  const { data } = await write(schemas().protobuf(Item, { register: false }), 'carts', create(Item, { sku: 'a' }));
+  expect(await response.json()).toMatchObject({ id: data.readInt32BE(1) });
+  const Moved = typeOf('Outer.Cart.Item', file(flags + item));
+  expect(await read(schemas().protobuf(Moved), data)).toMatchObject({ sku: 'a' });
+});
+
 test('decodes without the registry if the indexes match, or if there is no prefix', async () => {
   const unknownId = Buffer.of(0, 1, 2, 3, 4, 0, 10, 2, 8, 9);
   for (const data of [unknownId, unknownId.subarray(6)])

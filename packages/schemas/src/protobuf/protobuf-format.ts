@@ -37,7 +37,7 @@ export function protobufFormat<Value>(
   };
   const read = (data: Buffer) => fromBinary(type, data) as Value;
   return {
-    ...localSchemaOf(type.file, ({ proto }) => toBinary(FileDescriptorProtoSchema, proto)),
+    ...localSchemaOf(type.file, (proto) => toBinary(FileDescriptorProtoSchema, proto)),
     message: type.typeName,
     afterId,
     encode(value) {
@@ -63,14 +63,32 @@ function indexesOf(type: Runtime.DescMessage): number[] {
   return parent ? [...indexesOf(parent), parent.nestedMessages.indexOf(type)] : [file.messages.indexOf(type)];
 }
 
-function localSchemaOf(root: Runtime.DescFile, serialize: (file: Runtime.DescFile) => Uint8Array): LocalSchema {
+function localSchemaOf(
+  root: Runtime.DescFile,
+  serialize: (file: WellKnown.FileDescriptorProto) => Uint8Array,
+): LocalSchema {
   const imports = new Map<Runtime.DescFile, LocalReference>();
   const reference = (file: Runtime.DescFile) =>
     getOrCreate(imports, file, () => ({ ...describe(file), name: file.proto.name, subject: file.proto.name }));
-  const describe = (file: Runtime.DescFile): LocalSchema => ({
-    schemaType: 'PROTOBUF',
-    schema: Buffer.from(serialize(file)).toString('base64'),
-    references: file.dependencies.filter(({ name }) => !BUILT_IN_IMPORT.test(name)).map(reference),
-  });
+  const describe = ({ proto, dependencies }: Runtime.DescFile): LocalSchema => {
+    const [schema, reordered] = [proto, { ...proto, messageType: proto.messageType.map(withMapsFirst) }].map((each) =>
+      Buffer.from(serialize(each)).toString('base64'),
+    );
+    return {
+      schemaType: 'PROTOBUF',
+      schema: schema!,
+      ...(reordered !== schema && { reordered }),
+      references: dependencies.filter(({ name }) => !BUILT_IN_IMPORT.test(name)).map(reference),
+    };
+  };
   return describe(root);
+}
+
+/**
+ * Java's clients and Karapace print maps ahead of nested messages. A registry must treat that as another descriptor,
+ * because Python's message indexes count the entry types of maps. Those of this codec do not, so it can use either.
+ */
+function withMapsFirst(message: WellKnown.DescriptorProto): WellKnown.DescriptorProto {
+  const rank = ({ options }: WellKnown.DescriptorProto) => (options?.mapEntry ? 0 : 1);
+  return { ...message, nestedType: message.nestedType.map(withMapsFirst).sort((a, b) => rank(a) - rank(b)) };
 }
