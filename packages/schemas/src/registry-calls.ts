@@ -2,6 +2,7 @@
 
 import type { SchemaReference, SchemaSource } from '@moldau/schema-formats/shapes';
 import { withDependencies } from '@moldau/schema-formats/writer-schema';
+import { spellsOutMapEntries } from './protobuf/message-indexes.ts';
 import type { LocalSchema, RegistryRequests, ServedSchema } from './registry-contract.ts';
 import { RegistryError } from './registry-error.ts';
 
@@ -10,6 +11,8 @@ export interface Registration {
   /** Older registries have none. */
   readonly guid?: string;
   readonly version: number;
+  /** The registered text, which older registries omit for a new version. */
+  readonly schema?: string;
   /** Whether the subject lacked the schema before. */
   readonly isNew: boolean;
 }
@@ -62,10 +65,11 @@ export function registrationOf(
     }
     const post = (suffix: string, schema = own) =>
       registry.request<Registration>('POST', subjectPath(subject) + suffix, { schemaType, schema, references });
-    const lookUpReordered = (error: unknown) =>
-      reordered !== undefined && (error as RegistryError).errorCode === 40403
-        ? post('', reordered)
-        : Promise.reject(error);
+    const lookUpReordered = async (error: RegistryError) => {
+      const found = reordered !== undefined && error.errorCode === 40403 ? await post('', reordered) : undefined;
+      if (found === undefined || spellsOutMapEntries(found.schema)) throw error;
+      return found;
+    };
     try {
       return { ...(await post('').catch(lookUpReordered)), isNew: false };
     } catch (error) {

@@ -27,6 +27,8 @@ import type { RegistryError } from './registry-error.ts';
 export interface CodecFormat<Value, Input = Value> extends LocalSchema {
   /** Follows the id, in the prefix or in the header. Protobuf has its message indexes there. */
   readonly afterId?: Uint8Array;
+  /** Returns what other clients would misread if records name a version with this text. */
+  problemWith?(text: string): string | undefined;
   /** Returns the data alone, in a buffer that it does not reuse. */
   encode: Codec<Value, Input>['encode'];
   /**
@@ -63,10 +65,10 @@ export function registryCodec<Value, Input>(
 ): Codec<Value, Input> {
   const described = describe(host, format, options);
   const prefixes = new LookupCache<string, Buffer>(host.clock);
-  const frame = (data: string | Uint8Array, { topic, part, headers }: EncodeContext) => {
+  const frame = (data: string | Uint8Array, { topic, part, headers, warn }: EncodeContext) => {
     const subject = described.subject(topic, part);
     return andThen(
-      prefixes.get(subject, () => fetchPrefix(host, subject, described, format.afterId)),
+      prefixes.get(subject, () => fetchPrefix(host, subject, described, format, { warn })),
       (prefix) => {
         // A header that was copied from another record would name the wrong schema.
         for (let index = headers.length - 1; index >= 0; index--)
@@ -85,7 +87,7 @@ export function registryCodec<Value, Input>(
     const subject = described.subject(topic, part);
     const hint = 'a table finds keys by their bytes, so use the key schema of its producers';
     const prefix = lookups.get(subject, () =>
-      fetchPrefix(host, subject, { ...described, register: false }, format.afterId, hint),
+      fetchPrefix(host, subject, { ...described, register: false }, format, { hint }),
     );
     const framed = andThen(prefix, (bytes) => Buffer.concat([bytes, Buffer.from(data)]));
     // Without the subject, no producer has written a key with a prefix yet.
@@ -139,19 +141,32 @@ function describe(
   };
 }
 
+interface PrefixOptions {
+  /** The remedy if the schema is missing. */
+  readonly hint?: string;
+  readonly warn?: EncodeContext['warn'];
+}
+
 async function fetchPrefix(
   { registry, writers }: CodecHost,
   subject: string,
   local: CodecSchema,
-  afterId: Uint8Array = Buffer.alloc(0),
-  hintIfMissing = 'register the schema with `moldau schemas push`',
+  { afterId = Buffer.alloc(0), problemWith }: Pick<CodecFormat<unknown>, 'afterId' | 'problemWith'>,
+  { hint: hintIfMissing = 'register the schema with `moldau schemas push`', warn }: PrefixOptions,
 ): Promise<Buffer> {
-  const { id, guid } = await registrationOf(registry, subject, local, local.register).catch((error) =>
+  const {
+    id,
+    guid,
+    version,
+    schema = '',
+  } = await registrationOf(registry, subject, local, local.register).catch((error) =>
     fail(error, isNotFound(error) ? hintIfMissing : undefined),
   );
   if (!Number.isInteger(id)) throw usageError('INVALID_CONFIG', `${registry.urls} responded without a schema id`);
   if (local.id === 'header' && !guid)
     throw usageError('INVALID_CONFIG', "id: 'header' needs a schema registry that assigns guids", "use id: 'prefix'");
+  const problem = problemWith?.(schema);
+  if (problem !== undefined) warn?.(`under version ${version} of the subject ${subject}, ${problem}`);
   const key = local.id === 'header' ? guid! : id;
   writers.set(key, localSource(local));
   return Buffer.concat([writeSchemaId(key), afterId]);

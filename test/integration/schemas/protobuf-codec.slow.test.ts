@@ -30,6 +30,12 @@ function typeOf(name: string, text: string) {
   ).getMessage(name)!;
 }
 
+async function call(route: string, body: object) {
+  const [method, path] = route.split(' ') as [string, string];
+  const headers = { 'content-type': 'application/json' };
+  return await (await fetch(url + path, { method, headers, body: JSON.stringify(body) })).json();
+}
+
 async function write(codec: Codec<unknown>, topic: string, value: unknown) {
   const headers: [string, Buffer][] = [];
   return { headers, data: Buffer.from(await codec.encode(value, { topic, part: 'value', headers })) };
@@ -48,28 +54,44 @@ test('registers imports as references, under the id that the text has', async ()
   const { data } = await write(schemas().protobuf(Order), 'orders', order);
   expect([...data.subarray(5)]).toEqual([0, 10, 2, 8, 9]);
   const references = [{ name: MONEY, subject: MONEY, version: 1 }];
-  const body = JSON.stringify({ schemaType: 'PROTOBUF', schema: SHOP + ORDER, references });
-  const response = await fetch(`${url}/subjects/orders-value`, {
-    method: 'POST',
-    body,
-    headers: { 'content-type': 'application/json' },
-  });
-  expect(await response.json()).toMatchObject({ id: data.readInt32BE(1), references });
+  const found = await call('POST /subjects/orders-value', { schemaType: 'PROTOBUF', schema: SHOP + ORDER, references });
+  expect(found).toMatchObject({ id: data.readInt32BE(1), references });
 });
 
+const [ITEM, FLAGS] = ['message Item { string sku = 1; }', 'map<bool, bool> flags = 1;'];
+const cart = (body: string) => `syntax = "proto3"; message Outer { message Cart { ${body} } }`;
+
 test('finds the version of a printer that has moved a map ahead of a nested message', async () => {
-  const [item, flags] = ['message Item { string sku = 1; }', 'map<bool, bool> flags = 1;'];
-  const file = (body: string) => `syntax = "proto3"; message Outer { message Cart { ${body} } }`;
-  const response = await fetch(`${url}/subjects/carts-value/versions`, {
-    method: 'POST',
-    body: JSON.stringify({ schemaType: 'PROTOBUF', schema: file(flags + item) }),
-    headers: { 'content-type': 'application/json' },
+  const found = await call('POST /subjects/carts-value/versions', {
+    schemaType: 'PROTOBUF',
+    schema: cart(FLAGS + ITEM),
   });
-  const Item = typeOf('Outer.Cart.Item', file(item + flags));
+  const Item = typeOf('Outer.Cart.Item', cart(ITEM + FLAGS));
   const { data } = await write(schemas().protobuf(Item, { register: false }), 'carts', create(Item, { sku: 'a' }));
-  expect(await response.json()).toMatchObject({ id: data.readInt32BE(1) });
-  const Moved = typeOf('Outer.Cart.Item', file(flags + item));
+  expect(found).toMatchObject({ id: data.readInt32BE(1) });
+  const Moved = typeOf('Outer.Cart.Item', cart(FLAGS + ITEM));
   expect(await read(schemas().protobuf(Moved), data)).toMatchObject({ sku: 'a' });
+});
+
+test('avoids an imported text in which its indexes name the entry type of a map, or else warns of it', async () => {
+  const entry = 'message FlagsEntry { option map_entry = true; bool key = 1; bool value = 2; }';
+  const schema = cart(`repeated FlagsEntry flags = 1; ${entry} ${ITEM}`);
+  await call('PUT /mode/imported-value', { mode: 'IMPORT' });
+  await call('POST /subjects/imported-value/versions', { schemaType: 'PROTOBUF', schema, id: 900 });
+  await call('PUT /mode/imported-value', { mode: 'READWRITE' });
+  const send = async (body: string) => {
+    const [Item, warnings] = [typeOf('Outer.Cart.Item', cart(body)), [] as string[]];
+    const warn = (message: string) => void warnings.push(message);
+    const data = await schemas()
+      .protobuf(Item)
+      .encode(create(Item), { topic: 'imported', part: 'value', headers: [], warn });
+    return { isImported: Buffer.from(data).readInt32BE(1) === 900, warnings };
+  };
+  expect(await send(FLAGS + ITEM)).toEqual({
+    isImported: true,
+    warnings: [expect.stringMatching(/imported-value.* as Outer.Cart.FlagsEntry/)],
+  });
+  expect(await send(ITEM + FLAGS)).toEqual({ isImported: false, warnings: [] });
 });
 
 test('decodes without the registry if the indexes match, or if there is no prefix', async () => {

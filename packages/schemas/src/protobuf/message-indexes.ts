@@ -54,6 +54,11 @@ export function messageNameAt(file: FileOutline, indexes: readonly number[]): st
   return find(false) ?? find(true);
 }
 
+/** Java counts entry types in such a text, which a registry serves only if it was imported or printed from a descriptor. */
+export function spellsOutMapEntries(text: string | undefined): boolean {
+  return /\bmap_entry\s*=/.test(text ?? '');
+}
+
 /** Finds the messages in a file that a registry has accepted, so that an application needs no parser. */
 export function outlineOf(text: string): FileOutline {
   const code = text.replace(/\/\/[^\n]*|\/\*.*?\*\/|(["'])(?:\\.|[^\\])*?\1/gs, ' ');

@@ -5,7 +5,14 @@ import { getOrCreate, invalidConfig } from '@moldau/core';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import type { CodecFormat } from '../registry-codec.ts';
 import type { LocalReference, LocalSchema } from '../registry-contract.ts';
-import { type FileOutline, messageNameAt, outlineOf, readIndexes, writeIndexes } from './message-indexes.ts';
+import {
+  type FileOutline,
+  messageNameAt,
+  outlineOf,
+  readIndexes,
+  spellsOutMapEntries,
+  writeIndexes,
+} from './message-indexes.ts';
 import type { ProtobufSchema } from './protobuf-schema.ts';
 
 /** Registries and Confluent's clients know these files without a reference. */
@@ -40,6 +47,11 @@ export function protobufFormat<Value>(
     ...localSchemaOf(type.file, (proto) => toBinary(FileDescriptorProtoSchema, proto)),
     message: type.typeName,
     afterId,
+    problemWith(text) {
+      const name = spellsOutMapEntries(text) ? messageNameAt(outlineOf(text), indexesOf(type)) : type.typeName;
+      if (name === type.typeName) return undefined;
+      return `Java's clients read a record of ${type.typeName} as ${name}, because the text spells out the entry type of a map ahead of it; use a top-level message for records`;
+    },
     encode(value) {
       if (isMessage(value, type)) return toBinary(type, value);
       throw new TypeError(`the value is not a message ${type.typeName}: make it with create() of @bufbuild/protobuf`);
