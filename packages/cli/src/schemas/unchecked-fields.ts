@@ -1,6 +1,7 @@
 // Names the fields whose meaning can change although the comparison of two registered schemas finds no break.
 import { isDeepStrictEqual } from 'node:util';
 import { type AvroType, parseAvro } from '@moldau/schema-formats/avro';
+import { changedProtobufDefaults, Linker } from '@moldau/schema-formats/protobuf';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import type { LocalSchema } from '@moldau/schemas/internal';
 
@@ -52,8 +53,12 @@ function leavesOf(schema: unknown, root: unknown, path: string, expanded: Set<st
   return leaves.length > 0 ? leaves : [path];
 }
 
-/** Returns the paths of the Avro fields and enums whose default has changed. It applies to the data that lacks them. */
+/** Returns the paths of the fields and Avro enums whose default has changed. It applies to the data that lacks them. */
 export function changedDefaults(older: SchemaSource, newer: SchemaSource): string[] {
+  if (older.schemaType === 'PROTOBUF' && newer.schemaType === 'PROTOBUF') {
+    const [before, after] = [older, newer].map(({ schema, dependencies }) => new Linker(dependencies).link(schema));
+    return changedProtobufDefaults(before!.file, after!.file);
+  }
   if (older.schemaType !== 'AVRO' || newer.schemaType !== 'AVRO') return [];
   const [before, after] = [defaultsOf(older), defaultsOf(newer)];
   return [...after.keys()].filter((path) => before.has(path) && !isDeepStrictEqual(before.get(path), after.get(path)));

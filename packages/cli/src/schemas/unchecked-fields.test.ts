@@ -1,0 +1,37 @@
+import type { SchemaSource } from '@moldau/schema-formats/shapes';
+import { expect, test } from 'vitest';
+import { changedDefaults } from './unchecked-fields.ts';
+
+function proto(body: string, imported = ''): SchemaSource {
+  const header = 'syntax = "proto2"; package shop;';
+  const dependencies = [{ name: 'money.proto', schema: header + imported }];
+  return { schemaType: 'PROTOBUF', schema: `${header} import "money.proto"; message M { ${body} }`, dependencies };
+}
+
+const scalar = (type: string, value?: string): string =>
+  `optional ${type} x = 1${value ? ` [default = ${value}]` : ''};`;
+const [EUR_FIRST, USD_FIRST] = ['enum E { EUR = 1; USD = 2; }', 'enum E { USD = 2; EUR = 1; }'];
+
+test.each<[string, string, string[]]>([
+  [scalar('string', '"EUR"'), scalar('string', '"USD"'), ['M.x']],
+  [scalar('string'), scalar('string', '"0"'), ['M.x']],
+  [scalar('bytes'), scalar('bytes', '"\\0"'), ['M.x']],
+  [scalar('double'), scalar('double', 'nan'), ['M.x']],
+  [EUR_FIRST + scalar('E'), USD_FIRST + scalar('E'), ['M.x']],
+  [`message N { ${scalar('bool')} }`, `message N { ${scalar('bool', 'true')} }`, ['M.N.x']],
+  [`extensions 1; extend M { ${scalar('int32')} }`, `extensions 1; extend M { ${scalar('int32', '1')} }`, ['M.x']],
+  [scalar('int64'), scalar('int64', '0'), []],
+  [scalar('double', 'nan'), scalar('double', 'nan'), []],
+  [EUR_FIRST + scalar('E'), USD_FIRST + scalar('E', 'EUR'), []],
+  [`${EUR_FIRST} repeated E x = 1;`, `${USD_FIRST} repeated E x = 1;`, []],
+  ['optional M next = 2;', `optional M next = 2; ${scalar('int32', '1')}`, []],
+])('the Protobuf defaults of `%s` and `%s` differ at %j', (one, other, paths) => {
+  expect(changedDefaults(proto(one), proto(other))).toEqual(paths);
+  expect(changedDefaults(proto(other), proto(one))).toEqual(paths);
+});
+
+test('a Protobuf default is followed into an import and through a new name', () => {
+  const older = proto('map<string, Money> prices = 1;', 'message Money { optional int32 x = 1 [default = 1]; }');
+  const newer = proto('map<string, Price> prices = 1;', 'message Price { optional int32 y = 1 [default = 2]; }');
+  expect(changedDefaults(older, newer)).toEqual(['Price.y']);
+});
