@@ -35,3 +35,27 @@ test('a Protobuf default is followed into an import and through a new name', () 
   const newer = proto('map<string, Price> prices = 1;', 'message Price { optional int32 y = 1 [default = 2]; }');
   expect(changedDefaults(older, newer)).toEqual(['Price.y']);
 });
+
+const record = (name: string, ...fields: object[]): object => ({ type: 'record', name, fields });
+const money = (name: string, value: string): object => record(name, { name: 'unit', type: 'string', default: value });
+
+function avro(type: unknown): SchemaSource {
+  return { schemaType: 'AVRO', schema: JSON.stringify(record('R', { name: 'x', type })), dependencies: [] };
+}
+
+test.each<[unknown, unknown, string[]]>([
+  [[money('A', 'EUR'), money('B', 'EUR')], [money('A', 'USD'), money('B', 'EUR')], ['x.unit']],
+  [[money('a.A', 'EUR'), money('b.A', 'USD')], [money('b.A', 'USD'), money('a.A', 'EUR')], []],
+  [
+    ['R', { type: 'array', items: money('A', 'EUR') }],
+    ['R', { type: 'array', items: money('A', 'USD') }],
+    ['x[].unit'],
+  ],
+  [
+    { type: 'enum', name: 'E', symbols: ['A', 'B'], default: 'A' },
+    { type: 'enum', name: 'E', symbols: ['A', 'B'], default: 'B' },
+    ['E'],
+  ],
+])('the Avro defaults of %j and %j differ at %j', (older, newer, paths) => {
+  expect(changedDefaults(avro(older), avro(newer))).toEqual(paths);
+});

@@ -1,6 +1,6 @@
 // Names the fields whose meaning can change although the comparison of two registered schemas finds no break.
 import { isDeepStrictEqual } from 'node:util';
-import { type AvroType, parseAvro } from '@moldau/schema-formats/avro';
+import { type AvroType, branchesOf, branchName, type Field, parseAvro, readerIndex } from '@moldau/schema-formats/avro';
 import { changedProtobufDefaults, Linker } from '@moldau/schema-formats/protobuf';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import type { LocalSchema } from '@moldau/schemas/internal';
@@ -59,26 +59,53 @@ export function changedDefaults(older: SchemaSource, newer: SchemaSource): strin
     const [before, after] = [older, newer].map(({ schema, dependencies }) => new Linker(dependencies).link(schema));
     return changedProtobufDefaults(before!.file, after!.file);
   }
-  if (older.schemaType !== 'AVRO' || newer.schemaType !== 'AVRO') return [];
-  const [before, after] = [defaultsOf(older), defaultsOf(newer)];
-  return [...after.keys()].filter((path) => before.has(path) && !isDeepStrictEqual(before.get(path), after.get(path)));
+  const changed = avroPairs(older, newer).flatMap(({ path, before, after }) => {
+    const defaults = [before, after].map(({ attributes }) => attributes.default);
+    if (defaults.includes(undefined) || isDeepStrictEqual(defaults[0], defaults[1])) return [];
+    return 'kind' in after ? (after.kind === 'enum' ? [after.name] : []) : [path];
+  });
+  return [...new Set(changed)];
 }
 
-function defaultsOf(source: SchemaSource): Map<string, unknown> {
-  const [defaults, visited] = [new Map<string, unknown>(), new Set<AvroType>()];
-  const visit = (type: AvroType, path: string): void => {
-    if (visited.has(type)) return;
-    visited.add(type);
-    if (type.kind === 'union') for (const branch of type.branches) visit(branch, path);
-    else if ('element' in type) visit(type.element, path + (type.kind === 'array' ? '[]' : '.*'));
-    else if (type.kind === 'enum' && 'default' in type.attributes) defaults.set(type.name, type.attributes.default);
-    else if (type.kind === 'record')
-      for (const [name, field] of type.fields) {
+/** Two fields or two types of which one reads the data of the other. */
+interface AvroPair {
+  readonly path: string;
+  readonly before: AvroType | Field;
+  readonly after: AvroType | Field;
+}
+
+/** The fields of a record are listed only at its first use. Other formats have no pairs. */
+function avroPairs(older: SchemaSource, newer: SchemaSource): AvroPair[] {
+  if (older.schemaType !== 'AVRO' || newer.schemaType !== 'AVRO') return [];
+  const [pairs, visited]: [AvroPair[], Set<string>] = [[], new Set()];
+  const visit = (olderType: AvroType, newerType: AvroType, path: string): void => {
+    const forward = resolvedBranches(newerType, olderType).map(([after, before]) => [before, after] as const);
+    for (const [before, after] of [...resolvedBranches(olderType, newerType), ...forward]) {
+      pairs.push({ path, before, after });
+      if (visited.has(`${before.id} ${after.id}`)) continue;
+      visited.add(`${before.id} ${after.id}`);
+      if ('element' in before && 'element' in after)
+        visit(before.element, after.element, path + (after.kind === 'array' ? '[]' : '.*'));
+      if (before.kind !== 'record' || after.kind !== 'record') continue;
+      for (const [name, field] of after.fields) {
+        const source = [name, ...field.aliases].map((each) => before.fields.get(each)).find(Boolean);
+        if (source === undefined) continue;
         const own = path ? `${path}.${name}` : name;
-        if ('default' in field.attributes) defaults.set(own, field.attributes.default);
-        visit(field.type, own);
+        pairs.push({ path: own, before: source, after: field });
+        visit(source.type, field.type, own);
       }
+    }
   };
-  visit(parseAvro(source).root, '');
-  return defaults;
+  visit(parseAvro(older).root, parseAvro(newer).root, '');
+  return pairs;
+}
+
+/** Returns each branch of the writer with the branch that reads it. */
+function resolvedBranches(writer: AvroType, reader: AvroType): (readonly [written: AvroType, read: AvroType])[] {
+  const readersOf = readerIndex(reader);
+  return branchesOf(writer).flatMap((written) => {
+    const candidates = readersOf(written);
+    const read = candidates.find((each) => branchName(each) === branchName(written)) ?? candidates[0];
+    return read ? [[written, read] as const] : [];
+  });
 }
