@@ -11,7 +11,7 @@ import {
   subjectPath,
 } from '@moldau/schemas/internal';
 import { ignoreMissing, REQUESTS_IN_FLIGHT, readVersion, versionNumbers } from './read-registry.ts';
-import { changedDefaults, uncheckedInJson } from './unchecked-fields.ts';
+import { changedDefaults, changedLogicalTypes, uncheckedInJson } from './unchecked-fields.ts';
 
 /** A schema of the application, and the place where it is registered. */
 export interface SchemaUse {
@@ -108,11 +108,12 @@ async function compareWith(
     })),
   );
   if (breaks.length > 0) return { breaks };
-  const changed = changedDefaults(source, localSource(use.local));
+  const notices = (find: typeof changedDefaults, what: string): string[] =>
+    find(source, localSource(use.local)).map(
+      (path) => `${path} of ${use.subject}, whose ${what} differs from that in version ${version}`,
+    );
   return {
-    unchecked: changed.map(
-      (path) => `${path} of ${use.subject}, whose default differs from that in version ${version}`,
-    ),
+    unchecked: [...notices(changedDefaults, 'default'), ...notices(changedLogicalTypes, 'logical type or precision')],
   };
 }
 

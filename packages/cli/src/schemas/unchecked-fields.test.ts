@@ -1,6 +1,6 @@
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import { expect, test } from 'vitest';
-import { changedDefaults } from './unchecked-fields.ts';
+import { changedDefaults, changedLogicalTypes } from './unchecked-fields.ts';
 
 function proto(body: string, imported = ''): SchemaSource {
   const header = 'syntax = "proto2"; package shop;';
@@ -58,4 +58,22 @@ test.each<[unknown, unknown, string[]]>([
   ],
 ])('the Avro defaults of %j and %j differ at %j', (older, newer, paths) => {
   expect(changedDefaults(avro(older), avro(newer))).toEqual(paths);
+});
+
+const decimal = (precision: number): object => ({ type: 'bytes', logicalType: 'decimal', precision, scale: 2 });
+const timestamp = { type: 'long', logicalType: 'timestamp-micros' };
+const fixed = { type: 'fixed', name: 'F', size: 16 };
+const usedTwice = (type: object): object => record('A', { name: 'a', type }, { name: 'b', type: 'F' });
+
+test.each<[unknown, unknown, string[]]>([
+  [decimal(9), 'bytes', ['x']],
+  [decimal(18), decimal(4), ['x']],
+  [['null', { type: 'map', values: 'long' }], [{ type: 'map', values: timestamp }, 'null'], ['x.*']],
+  [['long'], [{ type: 'int', logicalType: 'date' }, 'long'], ['x']],
+  [usedTwice(fixed), usedTwice({ ...fixed, logicalType: 'uuid' }), ['x.a', 'x.b']],
+  [['int', timestamp, decimal(9)], [decimal(9), timestamp, 'int'], []],
+  [{ type: 'bytes', precision: 1 }, 'bytes', []],
+])('the logical types of %j and %j differ at %j', (one, other, paths) => {
+  expect(changedLogicalTypes(avro(one), avro(other))).toEqual(paths);
+  expect(changedLogicalTypes(avro(other), avro(one))).toEqual(paths);
 });

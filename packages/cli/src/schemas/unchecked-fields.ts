@@ -67,6 +67,16 @@ export function changedDefaults(older: SchemaSource, newer: SchemaSource): strin
   return [...new Set(changed)];
 }
 
+/** Returns the paths at which an Avro logical type or a decimal's precision differs. Schema resolution ignores both. */
+export function changedLogicalTypes(older: SchemaSource, newer: SchemaSource): string[] {
+  const meaningOf = ({ attributes: { logicalType, precision } }: AvroType | Field): unknown =>
+    logicalType === 'decimal' ? [logicalType, precision] : logicalType;
+  const changed = avroPairs(older, newer).filter(
+    ({ before, after }) => 'kind' in after && !isDeepStrictEqual(meaningOf(before), meaningOf(after)),
+  );
+  return [...new Set(changed.map(({ path }) => path || 'the whole'))];
+}
+
 /** Two fields or two types of which one reads the data of the other. */
 interface AvroPair {
   readonly path: string;
