@@ -1,7 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
 import type { JsonCodecOptions } from '../codec-options.ts';
 import { jsonFormat } from './json-format.ts';
+import { ViolationFinder } from './violation-finder.ts';
 
 async function write(schema: z.ZodType, value: unknown, options: JsonCodecOptions = {}, part = 'value') {
   const warnings: string[] = [];
@@ -82,6 +83,51 @@ test.each<[string, z.ZodType, unknown, unknown]>([
   expect(warnings).toEqual([expect.stringContaining(`${path} in a value of orders violates`)]);
   expect((await write(schema, { x: good })).warnings).toEqual([]);
   expect((await write(schema, { x: bad }, { widen: true })).warnings).toEqual([]);
+});
+
+const isLong = (text: string): boolean => text.length > 1;
+const letter = String.raw`\p{L}`;
+const counted = z.object({ a: z.int().optional() });
+const prefixed = z.record(z.string().regex(/^x/), z.string());
+
+test.each<[string, z.ZodType, unknown, unknown]>([
+  ['x', z.xor([z.string().refine(isLong), z.string().refine((text) => !isLong(text)), z.int()]), 'a', 1],
+  ['x.a', z.intersection(counted, prefixed), { a: 1, x1: 'b' }, { x1: 'b' }],
+  [
+    'x.a',
+    z.intersection(
+      z.lazy(() => prefixed),
+      counted.meta({ id: 'Counted' }),
+    ),
+    { a: 1 },
+    {},
+  ],
+  ['x.a', z.intersection(counted.strict(), z.strictObject({}).meta({ id: 'Empty' })), { a: 1 }, {}],
+  ['x', z.string().regex(/^..$/), '😀', 'ab'],
+  ['x', z.string().regex(/^[^a]\S$/), '😀', 'bb'],
+  ['x', z.string().regex(/^[ -\uffff]*$/), '😀', 'é'],
+  ['x', z.string().regex(new RegExp(`^(?:${letter}|1)$`)), 'p{L}', '1'],
+  ['x', z.string().includes('b', { position: 2 }), '😀b', '😀ab'],
+  ['x', z.templateLiteral(['a', z.string().regex(/^..$/)]), 'a😀', 'abc'],
+])(
+  'a record that only zod accepts at %s causes one warning, which widening does not prevent',
+  async (path, x, bad, good) => {
+    const schema = z.object({ x });
+    const { warnings } = await write(schema, { x: bad });
+    expect(warnings).toEqual([expect.stringContaining(`${path} in a value of orders violates`)]);
+    expect(warnings[0]).not.toContain('widen');
+    expect((await write(schema, { x: good })).warnings).toEqual([]);
+    expect(jsonFormat(schema, { widen: true }).schema).toBe(jsonFormat(schema, {}).schema);
+  },
+);
+
+test('the records of a schema that JSON Schema expresses are not validated again', async () => {
+  const find = vi.spyOn(ViolationFinder.prototype, 'find');
+  const texts = [z.email(), z.uuid(), z.hostname(), z.iso.datetime(), z.string().startsWith('a').lowercase()];
+  const patterns = [/^[a-z.]+\.\d$/, /^..$/u].map((pattern) => z.string().regex(pattern));
+  for (const x of [...texts, ...patterns, tagged, counted.and(Price), prefixed])
+    await write(z.object({ x: x.optional() }), {});
+  expect(find).not.toHaveBeenCalled();
 });
 
 test('many types that contain each other need no exponential time', async () => {

@@ -9,7 +9,7 @@ import type { CodecFormat } from '../registry-codec.ts';
 import type { LocalSchema } from '../registry-contract.ts';
 import { DefaultsWriter } from './defaults-writer.ts';
 import { ViolationFinder } from './violation-finder.ts';
-import { CONSTRUCTS, constructsByPath, isZod } from './zod-constructs.ts';
+import { CONSTRUCTS, constructsByPath, isZod, MISMATCHES, mismatchesIn } from './zod-constructs.ts';
 import { WIDE_ZOD_OPTIONS, ZOD_OPTIONS } from './zod-options.ts';
 
 type Given = Pick<JsonReference, 'schema' | 'jsonSchema' | 'references'> & Pick<JsonCodecOptions, 'widen'>;
@@ -40,8 +40,12 @@ export function jsonFormat<Value, Input>(
   const byPath = constructsByPath(schema);
   const constructs = new Set(byPath.values().flatMap((each) => each.values()));
   const defaults = constructs.has('default') ? new DefaultsWriter(schema, { largeIntegers }) : undefined;
-  const mayViolate = constructs.values().some((each) => CONSTRUCTS[each].isLenient);
-  const warnOfViolations = mayViolate ? violationWarner({ ...options, schema }) : undefined;
+  const remedies: string[] = Array.from(mismatchesIn(schema), (each) => MISMATCHES[each]);
+  if (constructs.values().some((each) => CONSTRUCTS[each].isLenient)) {
+    remedies.push('send a value that needs no fallback, coercion or cleaning');
+    if (!options.widen) remedies.push('register a wider schema with `widen: true`, which has another id');
+  }
+  const warnOfViolations = remedies.length > 0 ? violationWarner({ ...options, schema }, remedies) : undefined;
   const finish = (given: string, context: EncodeContext): string => {
     // A key's bytes decide its partition, so they stay as they were given.
     const source = defaults && context.part === 'value' ? defaults.complete(given) : given;
@@ -60,10 +64,9 @@ export function jsonFormat<Value, Input>(
 }
 
 /** Returns a function that warns once for each field in which a written record violates the registered schema. */
-function violationWarner(given: Given): (source: string, context: EncodeContext) => void {
+function violationWarner(given: Given, remedies: readonly string[]): (source: string, context: EncodeContext) => void {
   const finder = new ViolationFinder(jsonSchemaOf(given));
   const warned = new WeakMap<object, Set<string>>();
-  const wider = given.widen ? '' : ', or register a wider schema with `widen: true`, which has another id';
   return (source, { topic, part, warn }) => {
     if (warn === undefined) return;
     for (const { path, keyword } of finder.find(JSON.parse(source))) {
@@ -72,7 +75,7 @@ function violationWarner(given: Given): (source: string, context: EncodeContext)
       if (fields.has(field) || fields.size >= WARNINGS_MAX) continue;
       warned.set(warn, fields.add(field));
       warn(
-        `${field} violates "${keyword}" of its registered JSON Schema, so consumers in other languages may reject the record; send a value that needs no fallback, coercion or cleaning${wider}`,
+        `${field} violates "${keyword}" of its registered JSON Schema, so consumers in other languages may reject the record; ${remedies.join(', or ')}`,
       );
     }
   };

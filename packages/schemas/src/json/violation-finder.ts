@@ -53,17 +53,26 @@ export class ViolationFinder {
     this.#root = root;
   }
 
-  find(value: unknown, node: Node = this.#root, path = ''): Violation[] {
+  /** `shared` has the properties that the other sides of an intersection declare, which a path may name. */
+  find(value: unknown, node: Node = this.#root, path = '', shared: readonly string[] = []): Violation[] {
     if (typeof node === 'boolean') return node ? [] : [{ path, keyword: 'additionalProperties' }];
     const kind = value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value;
     const keyword = this.#failedKeyword(value, kind, node);
     const found: Violation[] = keyword === undefined ? [] : [{ path, keyword }];
-    if (node.$ref !== undefined) pushAll(found, this.find(value, this.#target(node.$ref), path));
-    for (const part of node.allOf ?? []) pushAll(found, this.find(value, part, path));
-    if (node.anyOf) pushAll(found, this.#inUnion(value, node.anyOf, path, 'anyOf'));
-    if (node.oneOf) pushAll(found, this.#inUnion(value, node.oneOf, path, 'oneOf'));
+    if (node.$ref !== undefined) pushAll(found, this.find(value, this.#target(node.$ref), path, shared));
+    const declared = node.allOf ? shared.concat(this.#declaredBy(node)) : shared;
+    for (const part of node.allOf ?? []) pushAll(found, this.find(value, part, path, declared));
+    if (node.anyOf) pushAll(found, this.#inUnion(value, node.anyOf, path, 'anyOf', shared));
+    if (node.oneOf) pushAll(found, this.#inUnion(value, node.oneOf, path, 'oneOf', shared));
     if (kind === 'array') return found.concat(this.#inItems(value as unknown[], node, path));
-    return kind === 'object' ? found.concat(this.#inProperties(value as object, node, path)) : found;
+    return kind === 'object' ? found.concat(this.#inProperties(value as object, node, path, shared)) : found;
+  }
+
+  #declaredBy(node: Node): string[] {
+    if (typeof node === 'boolean') return [];
+    const { $ref, properties = {}, allOf = [], anyOf = [], oneOf = [] } = node;
+    const parts = [...allOf, ...anyOf, ...oneOf, $ref === undefined || this.#target($ref)];
+    return Object.keys(properties).concat(parts.flatMap((part) => this.#declaredBy(part)));
   }
 
   #failedKeyword(value: unknown, kind: string, node: Keywords): string | undefined {
@@ -84,10 +93,16 @@ export class ViolationFinder {
   }
 
   /** If no branch fits, it reports all those that have the value's type and discriminator. */
-  #inUnion(value: unknown, branches: readonly Node[], path: string, keyword: string): Violation[] {
+  #inUnion(
+    value: unknown,
+    branches: readonly Node[],
+    path: string,
+    keyword: string,
+    shared: readonly string[],
+  ): Violation[] {
     // Searching the other branches of a recursive union would take exponential time.
     const tagged = branches.filter((branch) => this.#hasTags(Object(value), branch));
-    const results = tagged.map((branch) => this.find(value, branch, path));
+    const results = tagged.map((branch) => this.find(value, branch, path, shared));
     const fitting = results.filter((found) => found.length === 0).length;
     if (fitting > 0) return fitting > 1 && keyword === 'oneOf' ? [{ path, keyword }] : [];
     const ofType = results.filter((found) => found.every((each) => each.path !== path || each.keyword !== 'type'));
@@ -109,15 +124,16 @@ export class ViolationFinder {
     );
   }
 
-  #inProperties(value: object, node: Keywords, path: string): Violation[] {
+  #inProperties(value: object, node: Keywords, path: string, shared: readonly string[]): Violation[] {
     const { required = [], properties = {}, patternProperties = {}, additionalProperties = true, propertyNames } = node;
     const missing = required.filter((name) => !Object.hasOwn(value, name));
     const found = Object.entries(value).flatMap(([name, field]) => {
       const isDeclared = Object.hasOwn(properties, name);
       const parts = Object.entries(patternProperties).flatMap(([key, part]) => (this.#matches(key, name) ? part : []));
       if (isDeclared || parts.length === 0) parts.push(isDeclared ? properties[name]! : additionalProperties);
-      const inField = parts.flatMap((part) => this.find(field, part, `${path}.${isDeclared ? name : '*'}`));
-      return propertyNames ? inField.concat(this.find(name, propertyNames, `${path}.<key>`)) : inField;
+      const named = isDeclared || shared.includes(name) ? `${path}.${name}` : undefined;
+      const inField = parts.flatMap((part) => this.find(field, part, named ?? `${path}.*`));
+      return propertyNames ? inField.concat(this.find(name, propertyNames, named ?? `${path}.<key>`)) : inField;
     });
     return found.concat(missing.map((name) => ({ path: `${path}.${name}`, keyword: 'required' })));
   }

@@ -7,6 +7,8 @@ export interface ZodSchema extends StandardSchema {
     readonly def: ZodDefinition;
     /** The target of `z.lazy`. */
     readonly innerType?: ZodSchema;
+    /** The whole pattern of a template literal. */
+    readonly pattern?: RegExp;
     /** Set if an object may omit this field. */
     readonly optin?: string;
     /** The literal values of an object's fields. */
@@ -58,7 +60,15 @@ export const CONSTRUCTS = {
   flags: { isLenient: true, text: 'a pattern with flags' },
 } as const;
 
+/** These are registered in full, but a validator reads them more strictly than zod does. `widen` leaves them alone. */
+export const MISMATCHES = {
+  xor: 'replace z.xor() with z.union()',
+  sharedKeys: 'replace the intersection with one object or z.looseRecord()',
+  codeUnits: 'give the pattern the flag u',
+} as const;
+
 export type Construct = keyof typeof CONSTRUCTS;
+export type Mismatch = keyof typeof MISMATCHES;
 
 const REGISTERED_CHECK =
   /^(?:(?:greater|less)_than|multiple_of|(?:number|bigint|string)_format|m(?:in|ax)_length|length_equals|describe|meta)$/;
@@ -70,8 +80,7 @@ export function isZod(schema: unknown): schema is ZodSchema {
 /** Returns the constructs of one schema, without those of its parts. */
 export function constructsOf({ _zod: { def } }: ZodSchema): Construct[] {
   const { type, options = [] } = def;
-  // A format such as `z.url()` is its own first check.
-  const checks = [def, ...(def.checks ?? []).map(({ _zod }) => _zod.def)].filter(({ check }) => check !== undefined);
+  const checks = checksOf(def);
   const isPreprocess = def.in?._zod.def.type === 'transform';
   const found: Record<Construct, boolean> = {
     default: type === 'default' || type === 'prefault',
@@ -88,6 +97,48 @@ export function constructsOf({ _zod: { def } }: ZodSchema): Construct[] {
     flags: checks.some(({ pattern }) => /[imsv]/.test(pattern?.flags ?? '')),
   };
   return (Object.keys(found) as Construct[]).filter((construct) => found[construct]);
+}
+
+/** A format such as `z.url()` is its own first check. */
+function checksOf(def: ZodDefinition): CheckDefinition[] {
+  return [def, ...(def.checks ?? []).map(({ _zod }) => _zod.def)].filter(({ check }) => check !== undefined);
+}
+
+/** Returns the mismatches of a schema and all its parts. */
+export function mismatchesIn(root: ZodSchema): Set<Mismatch> {
+  const found = new Set<Mismatch>();
+  for (const schema of reachedFrom(root, () => true)) {
+    const { def } = schema._zod;
+    // Two branches may differ only by what is not registered.
+    if (def.type === 'union' && def.inclusive === false && def.discriminator === undefined) found.add('xor');
+    // zod accepts a key that one side accepts, and `allOf` only a key that both accept.
+    if (def.type === 'intersection' && [...reachedFrom(schema, (step) => step === '')].some(limitsKeys))
+      found.add('sharedKeys');
+    // A host name has only ASCII characters.
+    const patterns = checksOf(def).map(({ format, pattern }) => (format === 'hostname' ? undefined : pattern));
+    if (def.type === 'template_literal') patterns.push(schema._zod.pattern);
+    if (patterns.some((pattern) => pattern && differsInUnicodeMode(pattern))) found.add('codeUnits');
+  }
+  return found;
+}
+
+function reachedFrom(root: ZodSchema, follows: (step: string) => boolean): Set<ZodSchema> {
+  const reached = new Set([root]);
+  for (const schema of reached) for (const [step, part] of partsOf(schema)) if (follows(step)) reached.add(part);
+  return reached;
+}
+
+function limitsKeys({ _zod: { def } }: ZodSchema): boolean {
+  return def.type === 'record' || def.catchall?._zod.def.type === 'never';
+}
+
+/** Validators match code points, and a pattern without the flag `u` matches the two halves of an emoji separately. */
+function differsInUnicodeMode({ source, flags }: RegExp): boolean {
+  if (/[uv]/.test(flags)) return false;
+  if (/\\[pPu]\{|\\u[d-fD-F]|\\B|[\ud800-\uffff]/.test(source)) return true;
+  const atoms = source.matchAll(/(\[(?:\\.|[^\]\\])*\]|\\?.)(\*?)/gs);
+  // A wildcard with a star matches any number of characters, so it does not matter how they are counted.
+  return atoms.some(([, atom, star]) => !star && /^\.|^\[\^|\\[DSW]/.test(atom!));
 }
 
 /** Returns the constructs by the path of their field, such as `items[].sku`. A recursive part has only its first path. */
