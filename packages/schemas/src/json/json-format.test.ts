@@ -130,6 +130,17 @@ test('the records of a schema that JSON Schema expresses are not validated again
   expect(find).not.toHaveBeenCalled();
 });
 
+test.each<[number, number, number]>([
+  [1234567.89 * 100, 0.01, 0],
+  [98765432.1, 0.01, 0],
+  [-98765432.1, 0.01, 0],
+  [1e300, 10, 0],
+  [98765432.105, 0.01, 1],
+  [2 ** 52 + 1, 2, 1],
+])('%d as a multiple of %d causes %d warnings', async (x, divisor, count) => {
+  expect((await write(z.object({ x: z.number().multipleOf(divisor).catch(0) }), { x })).warnings).toHaveLength(count);
+});
+
 test('many types that contain each other need no exponential time', async () => {
   const Node: z.ZodType = z.lazy(() => z.discriminatedUnion('t', branches as never));
   const branches = Array.from({ length: 30 }, (_, t) =>

@@ -37,7 +37,7 @@ const BOUNDS = {
   maximum: ['number', (size, bound) => size <= bound],
   exclusiveMinimum: ['number', (size, bound) => size > bound],
   exclusiveMaximum: ['number', (size, bound) => size < bound],
-  multipleOf: ['number', (size, bound) => Math.abs(size / bound - Math.round(size / bound)) < 1e-9],
+  multipleOf: ['number', isMultiple],
   minLength: ['string', (size, bound) => size >= bound],
   maxLength: ['string', (size, bound) => size <= bound],
   minItems: ['array', (size, bound) => size >= bound],
@@ -157,4 +157,11 @@ function compile(pattern: string): RegExp {
       // The next flags may accept it.
     }
   return /(?!)/;
+}
+
+/** The rounding error of a quotient grows with its size. zod allows the same four units in the last place. */
+function isMultiple(value: number, divisor: number): boolean {
+  if (Number.isSafeInteger(value) && Number.isInteger(divisor)) return value % divisor === 0;
+  const quotient = value / divisor;
+  return Math.abs(quotient - Math.round(quotient)) < Math.max(1e-9, 4 * Number.EPSILON * Math.abs(quotient));
 }
