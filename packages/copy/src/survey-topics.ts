@@ -1,5 +1,13 @@
 // Decides, without changing anything, where the copy of each partition begins or continues.
-import { Errors, type NameFilter, partitionName, SCHEMAS_TOPIC, type TopicPartition, ZERO_UUID } from '@moldau/core';
+import {
+  Errors,
+  mapConcurrently,
+  type NameFilter,
+  partitionName,
+  SCHEMAS_TOPIC,
+  type TopicPartition,
+  ZERO_UUID,
+} from '@moldau/core';
 import {
   brokerError,
   EARLIEST,
@@ -10,12 +18,14 @@ import {
   type TopicMetadata,
   topicConfigs,
 } from '@moldau/kafka-client';
-import { isControl } from '@moldau/records';
+import { isControl, producerIdOf, recordCountOf } from '@moldau/records';
 import { CHECKPOINT_TOPIC, type Position, type StoredCopy } from './checkpoints.ts';
 import type { CopyOptions, PromotedTopic } from './copy-options.ts';
 import { configsOfCopy, type MissingTopic } from './create-topics.ts';
 import type { PartitionPlan } from './partition-copy.ts';
 import { scanLog } from './scan-log.ts';
+
+const SCANS_IN_FLIGHT = 8;
 
 /** The outcome for one topic of the source. `rejected` needs other options or permissions, and `broken` a repair. */
 export type TopicSurvey = { readonly topic: string } & (
@@ -72,7 +82,8 @@ export async function surveyTopics(
     statesOf(options.source, topics, now),
     statesOf(options.target, existing, now),
   ]);
-  const overwritten = await overwrittenByMarkers(options.target, targets.values(), stored);
+  const readable = [...targets.values()].flatMap((state) => (state instanceof KafkaClientError ? [] : state));
+  const overwritten = await overwrittenPositions(options.target, readable, stored);
   const users = Map.groupBy(names, (name) => name);
   return topics.map(({ name: topic }, index): TopicSurvey => {
     const name = names[index]!;
@@ -102,25 +113,27 @@ export async function surveyTopics(
 }
 
 /**
- * Returns the positions whose last record has given way to a transaction marker. A marker that was pending during an
- * unclean election takes the offset of the first lost record, so the end offset hides the loss of a single one.
+ * Returns the positions whose last batch is no longer the copy's. After an unclean election, a pending transaction marker
+ * or another producer can take the offsets of the lost records, so the end offset does not show the loss.
  */
-async function overwrittenByMarkers(
+async function overwrittenPositions(
   client: KafkaClient,
-  targets: Iterable<TopicState | KafkaClientError>,
+  targets: readonly TopicState[],
   stored: StoredCopy,
 ): Promise<Set<Position>> {
   const overwritten = new Set<Position>();
-  for (const target of targets) {
-    if (target instanceof KafkaClientError) continue;
-    for (const [partition, { end }] of target.ranges.entries()) {
-      const where = { topic: target.metadata.name, partition };
-      const position = stored.partitions.get(partitionName(where))?.position;
-      if (!position?.hasRecords || position.targetOffset !== end) continue;
-      for await (const { bytes } of scanLog(client, where, end - 1, end, 'read_uncommitted'))
-        if (isControl(bytes)) overwritten.add(position);
-    }
-  }
+  const partitions = targets.flatMap(({ metadata, ranges }) =>
+    ranges.map(({ end }, partition) => ({ topic: metadata.name, partition, end })),
+  );
+  await mapConcurrently(partitions, SCANS_IN_FLIGHT, async ({ end, ...where }) => {
+    const position = stored.partitions.get(partitionName(where))?.position;
+    if (!position?.hasRecords || position.targetOffset > end) return;
+    const { targetOffset, producerId } = position;
+    // Compaction can leave an empty batch without a producer id.
+    for await (const { bytes } of scanLog(client, where, targetOffset - 1, targetOffset, 'read_uncommitted'))
+      if (isControl(bytes) || (recordCountOf(bytes) > 0 && producerIdOf(bytes) !== producerId))
+        overwritten.add(position);
+  });
   return overwritten;
 }
 

@@ -93,8 +93,12 @@ test('a copy and a mirror pass a gap after delete.retention.ms if the source has
   await expect.poll(() => rowsIn(to, 'mirrored')).toEqual(await rowsIn(source.client, 'mirrored'));
 });
 
-// A transaction marker that was still pending can take the offset of a single lost record.
-test.each(['a', 'abc'])('the copy stops if its target has lost the records %s', async (keys) => {
+// A transaction marker that was still pending, or another producer's records, can take the offsets of the lost ones.
+test.each([
+  ['a', ''],
+  ['abc', ''],
+  ['ab', 'xyz'],
+])("the copy stops if its target has lost the records '%s', and has gained '%s'", async (keys, others) => {
   const topic = `lost-${keys}`;
   await using losing = await LosingCluster.start();
   const words = ['--from', target.bootstrap, '--to', losing.bootstrap, '--topics', topic, '--until-end'];
@@ -107,6 +111,7 @@ test.each(['a', 'abc'])('the copy stops if its target has lost the records %s', 
   await losing.stopFollower();
   expect(await moldau(['copy', ...words])).toMatchObject({ code: 0 });
   await losing.electUncleanly(topic);
+  for (const key of others) await losing.write(topic, { [key]: 'foreign' });
   expect(await moldau(['copy', ...words])).toMatchObject(stopped('on the target has lost records'));
   await losing.client.admin.deleteTopics([topic]);
   expect(await moldau(['copy', ...words])).toMatchObject({ code: 0 });
