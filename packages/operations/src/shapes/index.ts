@@ -1,3 +1,4 @@
+export type * from './applications.ts';
 export type * from './balance.ts';
 export type * from './cluster.ts';
 export type * from './failure.ts';

@@ -1,0 +1,151 @@
+// What a change of a topic or a group does to the applications that use it.
+import type { Consequence, PlannedChange } from '../shapes/index.ts';
+import {
+  type Application,
+  type ApplicationLookup,
+  findApplications,
+  storedSteps,
+  TASKS_SUFFIX,
+} from './find-applications.ts';
+
+type TopicRole = 'tasks' | 'changelog' | 'repartition' | 'requests' | 'unprocessed' | 'input' | 'output';
+type Effect = Pick<Consequence, 'message'> & { readonly isRejected?: boolean };
+type Change<Action> = PlannedChange & { readonly action: Action };
+
+const CLEANUP_SETTINGS = ['cleanup.policy', 'retention.ms', 'retention.bytes'];
+
+/** Returns nothing for an application that the caller's permissions or an outage hide. */
+export async function consequencesOf(lookup: ApplicationLookup, change: PlannedChange): Promise<Consequence[]> {
+  if (change.names.length === 0 || (change.action === 'configure-topics' && cleanupChanges(change).size === 0))
+    return [];
+  const isOfGroups = change.action === 'delete-offsets' || change.action === 'reset-offsets';
+  const names = [...new Set(change.names)];
+  const consequences: Consequence[] = [];
+  for (const application of await findApplications(lookup, isOfGroups ? names : undefined)) {
+    const { name, kind, log } = application;
+    // A user's own consumer can have offsets in a compacted `NAME.tasks`, but hardly in `NAME.requests` too.
+    const isCertain = log !== undefined || kind === 'scheduler';
+    const doubt = isCertain ? '' : ` (inferred from the group's offsets, because ${name}.tasks could not be read)`;
+    for (const subject of isOfGroups ? [name] : names) {
+      const role = roleOf(application, subject);
+      const effect = isOfGroups
+        ? ofOffsets(application, change.action === 'reset-offsets')
+        : role && (await ofTopic(lookup, application, subject, role, change));
+      if (effect === undefined) continue;
+      const isRejected = isCertain && effect.isRejected === true;
+      consequences.push({ application: name, kind, message: effect.message + doubt, isRejected });
+    }
+  }
+  return consequences;
+}
+
+/** Returns what a topic is to an application. The topic of a removed step is nothing to it. */
+function roleOf({ name, kind, topics, log }: Application, topic: string): TopicRole | undefined {
+  if (topic === name + TASKS_SUFFIX) return 'tasks';
+  if (topic === `${name}.${kind === 'topology' ? 'late' : 'failed'}`) return 'unprocessed';
+  const isUsed = topics.includes(topic);
+  if (kind === 'source') return isUsed ? 'output' : undefined;
+  const rest = topic.startsWith(`${name}.`) ? topic.slice(name.length + 1) : '';
+  if (/^[\w-]+\.changelog$/.test(rest) && (isUsed || log === undefined)) return 'changelog';
+  if (!isUsed) return undefined;
+  return /^[\w-]+\.repartition$/.test(rest) ? 'repartition' : kind === 'scheduler' ? 'requests' : 'input';
+}
+
+async function ofTopic(
+  lookup: ApplicationLookup,
+  application: Application,
+  topic: string,
+  role: TopicRole,
+  change: PlannedChange,
+): Promise<Effect | undefined> {
+  if (change.action === 'configure-topics') return ofCleanup(application, topic, role, cleanupChanges(change));
+  if (change.action !== 'add-partitions') return ofDeletion(application, topic, role);
+  const owner = titleOf(application);
+  if (role === 'unprocessed') return undefined;
+  if (role === 'output')
+    return { message: `${owner} writes to ${topic}, so consumers may read the records of a key out of order` };
+  if (role === 'input' || role === 'requests') return await ofGrownInput(lookup, application, topic, change.partitions);
+  return { message: `added partitions in ${topic} stop ${owner} ${untilReset(application)}`, isRejected: true };
+}
+
+async function ofGrownInput(
+  lookup: ApplicationLookup,
+  application: Application,
+  topic: string,
+  count: number,
+): Promise<Effect> {
+  const owner = titleOf(application);
+  const stops = `${count} partitions in ${topic} stop ${owner}`;
+  const stored = await storedSteps(lookup, application);
+  if (stored === undefined)
+    return { message: `${owner} reads ${topic}, and a stateful step stops it unless the count grows to a multiple` };
+  if (!stored.canGrow)
+    return { message: `${stops}, whose last run was on an earlier release; upgrade it first`, isRejected: true };
+  const inputs = application.topics.filter((each) => ['input', 'requests'].includes(roleOf(application, each)!));
+  const misfits = stored.steps.filter(({ tasks, sides, repartitions }) => sides > repartitions && count % tasks !== 0);
+  const fed = misfits.find((step) => step.table === topic || (step.repartitions === 0 && step.sides >= inputs.length));
+  const step = fed ?? misfits[0];
+  if (step === undefined)
+    return { message: `${owner} reads ${topic}, and may process records out of order unless the producers are paused` };
+  const { name, tasks } = step;
+  const when = fed === undefined ? ` if that topic feeds the step '${name}' without a keyBy` : '';
+  const remedy = `use a multiple of ${tasks}, such as ${tasks * Math.ceil(count / tasks)}`;
+  const message = `${stops}${when}, because its keys are divided among ${tasks} tasks; ${remedy}`;
+  return { message, isRejected: fed !== undefined };
+}
+
+function ofDeletion(application: Application, topic: string, role: TopicRole): Effect {
+  const [deleting, owner] = [`deleting ${topic}`, titleOf(application)];
+  if (role === 'unprocessed') return { message: `${deleting} discards the records that ${owner} has set aside` };
+  if (role === 'output') return { message: `${deleting} discards records that ${owner} will not write again` };
+  if (application.kind === 'source')
+    return { message: `${deleting} discards the position of ${owner}, which then writes its records again` };
+  return { message: `${deleting} stops ${owner} ${untilReset(application)}` };
+}
+
+function ofCleanup(
+  application: Application,
+  topic: string,
+  role: TopicRole,
+  changes: ReadonlyMap<string, string | undefined>,
+): Effect | undefined {
+  const owner = titleOf(application);
+  if (role === 'unprocessed' || role === 'output') return undefined;
+  if (role === 'tasks' || role === 'changelog') {
+    if (!changes.has('cleanup.policy') || changes.get('cleanup.policy') === 'compact') return undefined;
+    return { message: `a cleanup.policy other than compact in ${topic} stops ${owner}, and can delete its data` };
+  }
+  const keepsAll = ([name, value]: readonly [string, string | undefined]) =>
+    value === (name === 'cleanup.policy' ? 'delete' : '-1');
+  if (changes.entries().every(keepsAll)) return undefined;
+  return { message: `with these settings, ${topic} can lose records that ${owner} has not processed yet` };
+}
+
+function ofOffsets(application: Application, isReset: boolean): Effect {
+  const { name, kind } = application;
+  const resumes = `${titleOf(application)} resumes from ${name}${TASKS_SUFFIX}`;
+  const remedy = `to start over, stop it and call ${kind === 'source' ? 'resetSource()' : 'its reset()'}`;
+  const what = isReset ? 'resetting the offsets has no effect' : 'deleting the offsets resets nothing';
+  return {
+    message: `${what}, because ${resumes}; ${remedy}, which discards ${dataOf(application)}`,
+    isRejected: isReset,
+  };
+}
+
+/** Returns the new value of each cleanup setting that changes, which is undefined for a removal. */
+function cleanupChanges({ set = {}, remove = [] }: Change<'configure-topics'>): Map<string, string | undefined> {
+  const changed = CLEANUP_SETTINGS.filter((name) => name in set || remove.includes(name));
+  return new Map(changed.map((name) => [name, set[name]?.trim().toLowerCase()]));
+}
+
+function titleOf({ kind, name }: Application): string {
+  return `the ${kind} '${name}'`;
+}
+
+function untilReset(application: Application): string {
+  return `until it is reset, which discards ${dataOf(application)}`;
+}
+
+function dataOf({ kind }: Application): string {
+  return { topology: 'all its state', scheduler: 'all waiting jobs', source: 'its position' }[kind];
+}
