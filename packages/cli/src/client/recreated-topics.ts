@@ -11,8 +11,7 @@ const RECREATE_MS = 2000;
 const POLL_MS = 200;
 
 /** Returns the topics that recently received a record. */
-export async function topicsInUse(cluster: Cluster, names: readonly string[]): Promise<TopicDescription[]> {
-  const { topics } = await cluster.admin.metadata({ topics: names });
+export async function topicsInUse(cluster: Cluster, topics: readonly TopicDescription[]): Promise<TopicDescription[]> {
   const at = { timestamp: Date.now() - RECENT_MS };
   const led = topics.flatMap(({ name, partitions }) =>
     partitions.filter(({ leader }) => leader >= 0).map(({ partition }) => ({ topic: name, partition, at })),

@@ -1,5 +1,6 @@
 import { groupOwnSettings, nodeSettings, ownNameOf, topicSettings } from '@moldau/core';
 import { cordonWithoutEffect } from '@moldau/operations';
+import { checkOwners } from '../../client/check-owners.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, repeatable } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
@@ -36,6 +37,8 @@ export async function run(args: Arguments<typeof options, Words>): Promise<void>
   if (args.set.length + args.remove.length === 0)
     throw new CommandFailure('usage', 'nothing to change; give --set name=value or --remove name');
   await using cluster = await connectCluster(args);
+  if (resource.type === 'topic')
+    await checkOwners(cluster, { action: 'configure-topics', names: [resource.name], set, remove });
   await cluster.admin.alterConfigs(resource, { set, remove });
   if (cluster.protocol === 'kafka') return;
   noteWithoutEffect(set);

@@ -1,4 +1,5 @@
 import { partitionName } from '@moldau/core';
+import { checkOwners } from '../../client/check-owners.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
@@ -22,6 +23,7 @@ export async function run(args: Arguments<typeof options, { readonly group: stri
   const partitions = await findPartitions(cluster, named);
   const [described] = await cluster.admin.describeGroups([group]).catch(throwExplained(cluster, group));
   if (described!.type === 'share') throw isQueue(cluster, group, 'delete-offsets');
+  await checkOwners(cluster, { action: 'delete-offsets', names: [group] });
   const committed = new Set((await cluster.admin.groupOffsets(group)).map(partitionName));
   const results = await cluster.admin.deleteGroupOffsets(group, partitions).catch(throwExplained(cluster, group));
   const failed = results.flatMap(({ error }) => error ?? []);

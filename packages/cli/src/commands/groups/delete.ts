@@ -1,3 +1,4 @@
+import { checkOwners } from '../../client/check-owners.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import type { Arguments, Help } from '../../command.ts';
 import { Exit } from '../../command-failure.ts';
@@ -15,6 +16,7 @@ export const help: Help = {
 export async function run(args: Arguments<typeof options, { readonly groups: readonly string[] }>): Promise<number> {
   const { discardDeadLetters } = args;
   await using cluster = await connectCluster(args);
+  await checkOwners(cluster, { action: 'delete-offsets', names: args.groups });
   const results = await cluster.admin.deleteGroups([...new Set(args.groups)], { discardDeadLetters });
   for (const { group, error } of results) {
     if (error === undefined) printLine(`deleted ${group}`);

@@ -1,6 +1,7 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
 import { byTopic, partitionName } from '@moldau/core';
 import { type PlannedReset, planReset, type ResetTarget } from '@moldau/operations';
+import { checkOwners } from '../../client/check-owners.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption, repeatable } from '../../command.ts';
 import { CommandFailure, Exit } from '../../command-failure.ts';
@@ -84,6 +85,7 @@ export async function run(args: Reset): Promise<number> {
       'no partitions are selected; give --topic TOPIC, --topic TOPIC:0,1, or --all-topics',
     );
   await using cluster = await connectCluster(args);
+  await checkOwners(cluster, { action: 'reset-offsets', names: groups }, { onlyWarns: !args.execute });
   const plans: GroupPlan[] = [];
   for (const { group, target } of targets) plans.push({ group, planned: await plan(cluster, group, target, args) });
   if (args.execute) return await execute(cluster, plans, args);

@@ -1,4 +1,5 @@
 import { findTopic } from '@moldau/operations';
+import { checkOwners } from '../../client/check-owners.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, INT32_MAX } from '../../command.ts';
 import { printLine } from '../../terminal/print.ts';
@@ -11,6 +12,7 @@ export const options = {
     demandOption: true,
     describe: 'The new partition count, which must be higher than the current one',
   },
+  force: { type: 'boolean', default: false, describe: 'Add the partitions even if that stops an application' },
 } as const;
 
 export const help: Help = {
@@ -20,7 +22,10 @@ export const help: Help = {
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
   await using cluster = await connectCluster(args);
-  await findTopic(cluster, args.name);
-  await cluster.admin.createPartitions(args.name, args.partitions);
-  printLine(`${args.name} has ${args.partitions} partitions`);
+  const { name, partitions, force } = args;
+  const hint = 'to add the partitions anyway, run moldau topics alter with --force';
+  if (partitions > (await findTopic(cluster, name)).partitions.length)
+    await checkOwners(cluster, { action: 'add-partitions', names: [name], partitions }, { onlyWarns: force, hint });
+  await cluster.admin.createPartitions(name, partitions);
+  printLine(`${name} has ${partitions} partitions`);
 }

@@ -1,4 +1,5 @@
 import type { MoldauError } from '@moldau/core';
+import { checkOwners } from '../../client/check-owners.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { recreatedTopics, topicsInUse } from '../../client/recreated-topics.ts';
 import type { Arguments, Help } from '../../command.ts';
@@ -19,7 +20,10 @@ const WHY = 'a client is still producing to it, and auto.create.topics.enable is
 
 export async function run(args: Arguments<typeof options, { readonly names: readonly string[] }>): Promise<number> {
   await using cluster = await connectCluster(args);
-  const inUse = await topicsInUse(cluster, args.names);
+  const { topics } = await cluster.admin.metadata({ topics: args.names });
+  const names = topics.flatMap(({ name, error }) => (isUnknown(error) ? [] : name));
+  await checkOwners(cluster, { action: 'delete-topics', names });
+  const inUse = await topicsInUse(cluster, topics);
   const results = await cluster.admin.deleteTopics(args.names);
   for (const { name, error } of results) {
     if (error === undefined) printLine(`deleted ${name}`);
