@@ -3,7 +3,7 @@
 // forwarding.ts). Long work shares the event loop in time-slicer.ts. The limits of the worker's tasks: worker-tasks.ts.
 //
 // api/           routes.ts lists the routes: topics.ts, groups.ts, records.ts, produce.ts, reassignments.ts,
-//                security.ts and others.
+//                security.ts and others. What a change does to applications: consequences.ts.
 // cache/         The topics that a user may see: visible-cluster.ts. Stats and their rates: node-stats.ts, rates.ts.
 // views/         The lists that a page follows live: views.ts, sampled-view.ts.
 // records/       record-search.ts runs a search, and topic-reader.ts fetches for it. A worker process matches records

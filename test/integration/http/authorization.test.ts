@@ -95,6 +95,7 @@ test('a user with Read on one topic gets 403 from every other route', async () =
     '200 POST topics/:topic/records/:partition/:offset',
     '200 GET topics/:topic/records/:partition/:offset/key',
     '200 GET topics/:topic/records/:partition/:offset/value',
+    '200 POST consequences',
   ]);
   // The user cannot learn whether a topic exists.
   for (const topic of ['payroll', 'none']) expect(await served(topic)).toEqual(['200 GET topics']);

@@ -22,6 +22,7 @@ export function everyRoute(topic: string, group: string): Call[] {
   };
   const bodies: Readonly<Record<string, unknown>> = {
     'POST topics': { name: topic },
+    'POST consequences': { action: 'delete-topics', names: [topic] },
     'POST redrive': { topic, to: 'elsewhere' },
   };
   const queries: Readonly<Record<string, string>> = {

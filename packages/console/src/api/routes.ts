@@ -1,5 +1,6 @@
 import { clusterRoutes } from './cluster.ts';
 import { configRoutes } from './configs.ts';
+import { consequencesRoute } from './consequences.ts';
 import { eventsRoute } from './events.ts';
 import { groupRoutes } from './groups.ts';
 import { liveRoute } from './live.ts';
@@ -22,6 +23,7 @@ export const routes: readonly Route[] = [
   ...produceRoutes,
   ...groupRoutes,
   ...queueRoutes,
+  consequencesRoute,
   ...reassignmentRoutes,
   eventsRoute,
   ...securityRoutes,

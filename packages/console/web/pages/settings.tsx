@@ -3,6 +3,7 @@ import { useMemo, useState } from 'preact/hooks';
 import { callApi, named } from '../api.ts';
 import { bytes, duration, UNKNOWN, visible } from '../format.ts';
 import { ChangeDialog } from '../parts/change.tsx';
+import { useConsequences, Warnings } from '../parts/consequences.tsx';
 import { Dialog } from '../parts/dialog.tsx';
 import { Facts } from '../parts/facts.tsx';
 import { Field, Tick } from '../parts/field.tsx';
@@ -115,7 +116,10 @@ function Edit({ row, onClose, ...subject }: Props & { row: SettingRow; onClose: 
   const path = isForAll ? 'configs/broker' : pathOf(subject);
   const isRemoved = removes && row.source === scope;
   const change: SettingsChange = isRemoved ? { remove: [row.name] } : { set: { [row.name]: value } };
-  const tried = useDryRun('PATCH', path, (isRemoved || value !== row.value) && { ...change, validateOnly: true });
+  const isChanged = isRemoved || value !== row.value;
+  const tried = useDryRun('PATCH', path, isChanged && { ...change, validateOnly: true });
+  const isOfTopic = isChanged && subject.kind === 'topic';
+  const outlook = useConsequences(isOfTopic && { ...change, action: 'configure-topics', names: [subject.name] });
   const isMade = async () => {
     const now = (await callApi<SettingsShape>('GET', path)).entries.find(
       (each) => each.name === row.name && each.source === scope,
@@ -130,7 +134,9 @@ function Edit({ row, onClose, ...subject }: Props & { row: SettingRow; onClose: 
       action="Save"
       fault={tried.error}
       command={['configs', 'alter', subject.kind, !isForAll && subject.name, option]}
-      run={() => callApi('PATCH', path, change).then(() => `${row.name} is ${isRemoved ? 'no longer set' : 'set'}.`)}
+      run={outlook.guard(() =>
+        callApi('PATCH', path, change).then(() => `${row.name} is ${isRemoved ? 'no longer set' : 'set'}.`),
+      )}
       isMade={row.sensitive ? 'it is safe to set it again' : isMade}
       onClose={onClose}
     >
@@ -156,6 +162,7 @@ function Edit({ row, onClose, ...subject }: Props & { row: SettingRow; onClose: 
           </Tick>
         )}
       </div>
+      <Warnings of={outlook} />
     </ChangeDialog>
   );
 }

@@ -29,7 +29,7 @@ export interface ChangeProps {
   /** False while input or a preview is still missing. */
   readonly isReady?: boolean;
   /** The text that the user must type to confirm an irreversible change. */
-  readonly confirmation?: string;
+  readonly confirmation?: string | undefined;
   /** The arguments of the equivalent `moldau` command. `pipe` is the shell text that precedes it. */
   readonly command?: readonly Word[] | undefined;
   readonly pipe?: string | undefined;

@@ -3,6 +3,7 @@ import { callApi, named } from '../../api.ts';
 import { count, duration, partitionName, perSecond, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Chart } from '../../parts/chart.tsx';
+import { useConsequences, Warnings } from '../../parts/consequences.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Opener } from '../../parts/opener.tsx';
@@ -155,13 +156,14 @@ function Delete({
   isQueue: boolean;
   onClose: () => void;
 }) {
+  const outlook = useConsequences(!isQueue && { action: 'delete-offsets', names: [name] });
   return (
     <ChangeDialog
       title={`Delete group ${name}`}
       action="Delete"
       confirmation={name}
       command={['groups', 'delete', name]}
-      run={() => callApi('DELETE', path).then(() => `Deleted group ${name}.`)}
+      run={outlook.guard(() => callApi('DELETE', path).then(() => `Deleted group ${name}.`))}
       isMade={async () => !(await exists(path))}
       onDone={() => go(['groups'])}
       onClose={onClose}
@@ -171,6 +173,7 @@ function Delete({
           ? 'This deletes its progress. A worker that uses the name again starts at share.auto.offset.reset.'
           : 'This deletes its committed offsets. A consumer that uses the name again starts at its auto.offset.reset.'}
       </p>
+      <Warnings of={outlook} />
     </ChangeDialog>
   );
 }

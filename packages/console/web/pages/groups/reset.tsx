@@ -3,6 +3,8 @@ import { useState } from 'preact/hooks';
 import { callApi, type ErrorText, named } from '../../api.ts';
 import { count, counted, partitionName, visible, zone } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
+import { type Outlook, useConsequences, Warnings } from '../../parts/consequences.tsx';
+import { Dialog } from '../../parts/dialog.tsx';
 import { Choice, Field, type Option } from '../../parts/field.tsx';
 import { Loading } from '../../parts/problem.tsx';
 import { type Column, Table } from '../../parts/table.tsx';
@@ -60,8 +62,19 @@ const columns: Column<ResetRow>[] = [
   { name: 'records', cell: (row) => visible([effect(row), row.note].filter(Boolean).join('; ')), is: 'wraps' },
 ];
 
-/** The dialog that resets a group's offsets. Its Apply button is enabled once a dry run has shown the new offsets. */
+/** The dialog that resets a group's offsets. For the group of an application, it only explains why that is useless. */
 export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () => void }) {
+  const outlook = useConsequences({ action: 'reset-offsets', names: [group.group] });
+  if (!outlook.isRejected) return <ResetForm group={group} outlook={outlook} onClose={onClose} />;
+  return (
+    <Dialog title={`Reset the offsets of ${group.group}`} onClose={onClose}>
+      <Warnings of={outlook} />
+    </Dialog>
+  );
+}
+
+/** Its Apply button is enabled once a dry run has shown the new offsets. */
+function ResetForm({ group, outlook, onClose }: { group: DescribedGroup; outlook: Outlook; onClose: () => void }) {
   const [name, setName] = useState('time');
   const [text, setText] = useState('');
   const [topic, setTopic] = useState('');
@@ -95,7 +108,7 @@ export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () =
           : undefined
       }
       command={['groups', 'reset-offsets', group.group, target, '--execute']}
-      run={apply}
+      run={outlook.guard(apply)}
       isMade="close this dialog and check the committed offsets before you apply it again"
       onClose={onClose}
     >
@@ -117,6 +130,7 @@ export function Reset({ group, onClose }: { group: DescribedGroup; onClose: () =
         </div>
       )}
       {isRequested && plan.value === undefined && plan.error === undefined && <Loading what="the offsets" />}
+      <Warnings of={outlook} />
     </ChangeDialog>
   );
 }

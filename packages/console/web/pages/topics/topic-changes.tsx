@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { callApi, HttpError, named, toHttpError } from '../../api.ts';
 import { counted, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
+import { useConsequences, Warnings } from '../../parts/consequences.tsx';
 import { Field } from '../../parts/field.tsx';
 import { tryParse, typedNumber, typedPairs } from '../../typed.ts';
 import { useQuery } from '../../use-query.ts';
@@ -14,6 +15,7 @@ interface Props {
 }
 
 export function DeleteTopics({ names, onClose, onDone }: Props) {
+  const outlook = useConsequences({ action: 'delete-topics', names });
   const remove = async () => {
     const isGone = (error: unknown) => names.length > 1 && toHttpError(error).status === 404;
     await inTurn(names, (name) =>
@@ -27,12 +29,13 @@ export function DeleteTopics({ names, onClose, onDone }: Props) {
       action="Delete"
       confirmation={names.length === 1 ? names[0]! : wordsFor(names)}
       command={['topics', 'delete', names]}
-      run={remove}
+      run={outlook.guard(remove)}
       isMade={async () => !(await exists(`topics/${named(names.at(-1)!)}`))}
       onDone={onDone}
       onClose={onClose}
     >
       <p>All records of {visible(names.join(', '))} will be deleted from every broker. This cannot be undone.</p>
+      <Warnings of={outlook} />
     </ChangeDialog>
   );
 }
@@ -48,6 +51,9 @@ export function ChangeSettings({ names, onClose, onDone }: Props) {
     return true;
   };
   const checked = useQuery(pairs.length > 0 ? text : undefined, check, { delayMs: 200 });
+  const outlook = useConsequences(
+    pairs.length > 0 && { action: 'configure-topics', names, set: Object.fromEntries(pairs) },
+  );
   return (
     <ChangeDialog
       title={`Settings of ${wordsFor(names)}`}
@@ -55,7 +61,9 @@ export function ChangeSettings({ names, onClose, onDone }: Props) {
       fault={fault ?? checked.error}
       isReady={checked.value === true}
       command={['configs', 'alter', 'topic', names[0], pairs.map((pair) => ['--set', pair.join('=')])]}
-      run={() => inTurn(names, (name) => change(name, false)).then(() => `Changed the settings of ${wordsFor(names)}.`)}
+      run={outlook.guard(() =>
+        inTurn(names, (name) => change(name, false)).then(() => `Changed the settings of ${wordsFor(names)}.`),
+      )}
       isMade="it is safe to save again"
       onDone={onDone}
       onClose={onClose}
@@ -69,6 +77,7 @@ export function ChangeSettings({ names, onClose, onDone }: Props) {
         isMono
       />
       {names.length > 1 && <p class="quiet">For {visible(names.join(', '))}. The command takes one topic at a time.</p>}
+      <Warnings of={outlook} />
     </ChangeDialog>
   );
 }
@@ -78,13 +87,19 @@ export function AddPartitions({ topic, onClose }: { topic: DescribedTopic; onClo
   const [text, setText] = useState(String(before + 1));
   const { value: partitions, fault } = tryParse(() => typedNumber(text, 'greater number of partitions', before + 1));
   const path = `topics/${named(topic.name)}`;
+  const outlook = useConsequences(
+    partitions !== undefined && { action: 'add-partitions', names: [topic.name], partitions },
+  );
   return (
     <ChangeDialog
       title={`Add partitions to ${topic.name}`}
       action="Add"
       fault={fault}
-      command={['topics', 'alter', topic.name, '--partitions', partitions ?? 'N']}
-      run={() => callApi('PATCH', path, { partitions }).then(() => `Topic ${topic.name} has ${partitions} partitions.`)}
+      confirmation={outlook.isRejected ? topic.name : undefined}
+      command={['topics', 'alter', topic.name, '--partitions', partitions ?? 'N', outlook.isRejected && '--force']}
+      run={outlook.guard(() =>
+        callApi('PATCH', path, { partitions }).then(() => `Topic ${topic.name} has ${partitions} partitions.`),
+      )}
       isMade={async () => (await callApi<DescribedTopics>('GET', path)).topics[0]?.partitionCount === partitions}
       onClose={onClose}
     >
@@ -93,6 +108,7 @@ export function AddPartitions({ topic, onClose }: { topic: DescribedTopic; onClo
         different partitions.
       </p>
       <Field label="total partitions" value={text} onChange={setText} />
+      <Warnings of={outlook} />
     </ChangeDialog>
   );
 }
