@@ -44,11 +44,13 @@ export const commandTree: readonly CommandEntry[] = [
   { usage: 'copy', summary: 'Copy topics and group offsets from one cluster to another, exactly once', load: () => import('./commands/copy.ts') },
   { usage: 'redrive <topic>', summary: 'Send dead letters back to their original topics', load: () => import('./commands/redrive.ts') },
 
-  { usage: 'schemas', summary: 'Check, register and copy the schemas of a schema registry', commands: [
+  { usage: 'schemas', summary: 'Manage the schemas of a schema registry', commands: [
     { usage: 'check <files..>', summary: 'Check that the schemas of typed topics break no consumer', load: () => import('./commands/schemas/check.ts') },
     { usage: 'push <files..>', summary: 'Check the schemas of typed topics, and register them', load: () => import('./commands/schemas/push.ts') },
     { usage: 'list [prefix]', summary: 'List the subjects and their latest versions', load: () => import('./commands/schemas/list.ts') },
     { usage: 'get [subject] [number]', summary: 'Print a schema', load: () => import('./commands/schemas/get.ts') },
+    { usage: 'config [subject]', summary: 'Show or set a compatibility level', load: () => import('./commands/schemas/config.ts') },
+    { usage: 'delete <subject> [number]', summary: 'Delete a subject or one of its versions', load: () => import('./commands/schemas/delete.ts') },
     { usage: 'copy', summary: 'Copy one registry to another, with the same ids', load: () => import('./commands/schemas/copy.ts') },
     { usage: 'skip-ids', summary: 'Skip the ids that lost schemas may have had', load: () => import('./commands/schemas/skip-ids.ts') },
   ] },

@@ -2,5 +2,6 @@
 
 export { byteSizeOf, durationOf, idsOf, wordsOf } from '@moldau/core/text';
 export { nodeNotes } from './describe/describe-nodes.ts';
+export { COMPATIBILITY_LEVELS } from './text/compatibility-levels.ts';
 export { printable } from './text/printable.ts';
 export { shellWord } from './text/shell-word.ts';

@@ -114,3 +114,8 @@ export function endAs(end: 'rejected' | 'failed', remedy?: string): (error: unkn
     throw new CommandFailure(end, hint ? `${error.message}; ${hint}` : error.message);
   };
 }
+
+/** Like `endAs`, for a change: the registry has either rejected it, or is unavailable. */
+export function endChange(remedy?: string): (error: RegistryError) => never {
+  return (error) => endAs(error.retriable ? 'failed' : 'rejected', remedy)(error);
+}
