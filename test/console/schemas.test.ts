@@ -2,7 +2,7 @@ import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { visitConsole } from '../kit/browser/visit.ts';
 import { HttpClient } from '../kit/http-client.ts';
-import { choice, link, shows } from './parts.ts';
+import { button, choice, dialog, field, link, ready, shows } from './parts.ts';
 
 test("a topic's page decodes its records, and shows each version of its schema as text", async () => {
   await using cluster = await startCluster({ brokers: 1, schemaRegistry: true });
@@ -23,4 +23,43 @@ test("a topic's page decodes its records, and shows each version of its schema a
   await choice(page, 'version').selectOption('1');
   await shows(page, '"doc": "the first"');
   expect(await visit.axe()).toEqual([]);
+});
+
+test('Produce and Resend encode with the latest schema, unless raw bytes are chosen', async () => {
+  await using cluster = await startCluster({ brokers: 1, schemaRegistry: true });
+  const schema = JSON.stringify({ type: 'record', name: 'Order', fields: [{ name: 'id', type: ['int', 'long'] }] });
+  await new HttpClient(new URL(cluster.schemaRegistryUrl).host).json('POST /subjects/orders-value/versions', {
+    schema,
+  });
+  await new HttpClient(cluster.http[0]!).json('POST topics', { name: 'orders', partitions: 1 });
+  await using visit = await visitConsole(`http://${cluster.http[0]}/#/topics/orders/records`);
+  const { page } = visit;
+  const send = async (outcome: string) => {
+    await ready(page, 'Send').click();
+    await shows(page, outcome);
+  };
+  const resend = async (offset: number) => {
+    await visit.open(`#/topics/orders/records?open=0:${offset}`);
+    await shows(dialog(page), `offset ${offset}`);
+    await button(page, 'Resend').click();
+    return field(page, 'value, as JSON');
+  };
+  await button(page, 'Produce').click();
+  await field(page, 'value, as JSON').fill('{"<img src=x>":5}');
+  await send('does not fit orders-value version 1: <img src=x>: the schema has no such field');
+  expect(await visit.axe()).toEqual([]);
+  await field(page, 'value, as JSON').fill('{"id":{"long":5}}');
+  await send('at offset 0.');
+  const value = await resend(0);
+  await value.fill((await value.inputValue()).replace('5', '6'));
+  await send('at offset 1.');
+  await (await resend(1)).waitFor();
+  await send('at offset 2.');
+  await resend(2);
+  await page.getByLabel('Send raw bytes').check();
+  expect(await field(page, 'value, in hex').inputValue()).toBe('00 00 00 00 01 02 0c');
+  await field(page, 'value, in hex').fill('ff');
+  await send('at offset 3.');
+  const values = (await cluster.records('orders')).map((record) => record.value?.toString('hex'));
+  expect(values).toEqual(['0000000001020a', '0000000001020c', '0000000001020c', 'ff']);
 });

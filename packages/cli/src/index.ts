@@ -14,6 +14,7 @@
 //               (cluster-faults.ts).
 // records/      `produce` parses lines in line-reader.ts, sends them in send-lines.ts, and reports failures in
 //               failed-lines.ts. `consume` prints in print-records.ts, with the formats of record-template.ts.
+//               With schemas: record-encoder.ts, record-decoder.ts.
 // groups/       Files of offsets for `reset-offsets`: parse-offsets.ts, offsets-in-table.ts.
 // queues/       Consuming a queue: print-jobs.ts. Its description: print-queue.ts. Selecting dead letters:
 //               select-letters.ts.

@@ -1,4 +1,4 @@
-import type { ClusterLayout, PlanRequest, TopicSchemas } from '@moldau/operations';
+import type { ClusterLayout, PlanRequest, RecordPart, TopicSchemas } from '@moldau/operations';
 import type { AccessSubject } from '@moldau/security';
 import type { ScanResult, ScanTask } from './records/sift.ts';
 
@@ -9,6 +9,17 @@ export interface Tasks {
     /** `key` and `value` are versions. The default is the latest. */
     readonly input: { readonly topic: string; readonly key: number | undefined; readonly value: number | undefined };
     readonly output: TopicSchemas;
+  };
+  readonly encode: {
+    readonly input: {
+      readonly topic: string;
+      /** The Protobuf message of the values. */
+      readonly message: string | undefined;
+      /** The JSON text of each key or value, and the line of the request that has it. */
+      readonly texts: readonly { readonly line: number; readonly part: RecordPart; readonly text: string }[];
+    };
+    /** The bytes of each text in base64, or null if the topic has no schema for that part. */
+    readonly output: readonly (string | null)[];
   };
   readonly plan: {
     /**
@@ -28,7 +39,7 @@ export interface Tasks {
 export type TaskName = keyof Tasks;
 
 /** The time after which each kind of task is aborted. A `sift` task scans about one megabyte of records. */
-export const TASK_MS: Readonly<Record<TaskName, number>> = { sift: 3000, schemas: 3000, plan: 30_000 };
+export const TASK_MS: Readonly<Record<TaskName, number>> = { sift: 3000, schemas: 3000, encode: 10_000, plan: 30_000 };
 
 /** The user as whom a task reads the built-in schema registry. */
 export interface SchemaReader {

@@ -13,7 +13,7 @@
 //            parse-assignments.ts. Offset resets: plan-reset.ts. Decommissions: decommission.ts. Restores of tiered
 //            topics: plan-restore.ts. Adoption by a mirror: plan-adoption.ts. Moves between log directories:
 //            log-dir-moves.ts.
-// records/   The JSON lines of `consume` and `produce`: json-record.ts, kcat-record.ts.
+// records/   The JSON lines of `consume` and `produce`: json-record.ts, kcat-record.ts. Schema ids: encode-record.ts.
 // text/      Parsing times (time.ts), formatting sizes and durations, and quoting for a shell (shell-word.ts).
 
 export { durationOf } from '@moldau/core';
@@ -100,6 +100,7 @@ export {
   rejectProblems,
   validateReassignments,
 } from './plan/validate-reassignments.ts';
+export { type RecordPart, schemaIdHeader, withEncoded } from './records/encode-record.ts';
 export { formatJsonRecord, fromJson, isBlank, parseJsonRecord, recordLine } from './records/json-record.ts';
 export type * from './shapes/index.ts';
 export { formatByteSize } from './text/byte-size.ts';

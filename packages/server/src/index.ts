@@ -32,8 +32,8 @@
 //                     registry-listener.ts.
 // io/object-store/    S3: s3-store.ts, its errors in s3-failures.ts, and proxies in s3-route.ts. A directory:
 //                     directory-store.ts.
-// io/console/         The console's worker, which decodes records: avro-decoder.ts, protobuf-decoder.ts,
-//                     schema-registry.ts. CEL filters: record-filter.ts.
+// io/console/         The console's worker, which fetches schemas in schema-registry.ts. Decoding and encoding, also
+//                     for the command: schema-codec.ts. CEL filters: record-filter.ts.
 // io/registry/        The schema registry's start (serve-registry.ts), and the time limit of its worker
 //                     (schema-worker.ts).
 // io/worker/          Starts and limits those worker processes: worker-process.ts.

@@ -60,3 +60,19 @@ test('a copy notices that ACLs hide a subject, and reaches its target over TLS',
   expect(await target.get('/subjects')).toEqual(['orders-value']);
   expect(proxy.requests[0]?.authorization).toBe('Bearer t');
 });
+
+test('produce and consume send --user to the registry, unless it has credentials of its own', async () => {
+  vi.stubEnv('MOLDAU_PASSWORD', PASSWORD);
+  const common = ['orders', '--user', 'root', '--schema-registry', registry.url];
+  const run = (words: string[], input = '') => moldau([...words, ...common], input, registry.cluster.bootstrap);
+  const plain = ['security.protocol=SASL_PLAINTEXT', 'sasl.mechanism=PLAIN'];
+  expect(await run(['produce', '--create', '--schema', '--config', fileOf(...plain)], '{}\n')).toMatchObject({
+    code: 0,
+  });
+  const consume = ['consume', '--decode', '--from-beginning', '--max-messages', '1', '--config'];
+  expect(await run([...consume, fileOf(...plain)])).toMatchObject({ code: 0, stdout: '{}\n' });
+  expect(await run([...consume, fileOf(...plain, 'basic.auth.user.info=app:wrong')])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('status 401'),
+  });
+});

@@ -49,10 +49,18 @@ export function connectionSettings(args: SettingsSource): ClientOptions {
   return Object.fromEntries(Object.entries(settingsOf(args, [])).filter(([name]) => isForConnection.test(name)));
 }
 
-function settingsOf(args: SettingsSource, sets: readonly string[]): ClientOptions {
+/** Supplies the file's text for a command that has read it already. It must precede every other use of the settings. */
+export function useProperties(
+  args: SettingsSource & { readonly set: readonly string[] },
+  properties: string,
+): ClientOptions {
+  return settingsOf(args, args.set, properties);
+}
+
+function settingsOf(args: SettingsSource, sets: readonly string[], properties?: string): ClientOptions {
   const known = read.get(args);
   if (known !== undefined) return known;
-  const options = parseClientSettings({ properties: propertiesOf(args), sets });
+  const options = parseClientSettings({ properties: properties ?? propertiesOf(args), sets });
   read.set(args, options);
   return options;
 }

@@ -1,14 +1,18 @@
 import { openSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
-import type { ClientOptions } from '@moldau/core';
+import { type ClientOptions, getOrCreate } from '@moldau/core';
 import { CommandFailure } from '../command-failure.ts';
 import { promptPassword } from '../terminal/prompt-password.ts';
+
+/** A command that also uses a schema registry needs the password twice. */
+const prompts = new Map<string, Promise<string>>();
 
 /**
  * Returns the SASL settings for `--user`. No option takes the password, because all local users can see command lines.
  */
 export async function userCredentials(username: string, given: ClientOptions): Promise<ClientOptions> {
-  const password = process.env.MOLDAU_PASSWORD || (await promptOnTerminal(username));
+  const password =
+    process.env.MOLDAU_PASSWORD || (await getOrCreate(prompts, username, () => promptOnTerminal(username)));
   return {
     securityProtocol: given.securityProtocol?.endsWith('SSL') ? 'SASL_SSL' : 'SASL_PLAINTEXT',
     ...(given.saslMechanism === 'OAUTHBEARER' && { saslMechanism: null }),

@@ -5,10 +5,11 @@ import { clientSettingOptions, givenClientSettings, noteKafkaOnlySettings } from
 import { connectOptions, connectToLeaders } from '../client/connect-options.ts';
 import { requireMoldau } from '../client/moldau-only.ts';
 import { type Arguments, type Help, INT32_MAX } from '../command.ts';
-import { CommandFailure } from '../command-failure.ts';
+import { CommandFailure, Exit } from '../command-failure.ts';
 import { printJobs } from '../queues/print-jobs.ts';
 import { type PrintOptions, printRecords } from '../records/print-records.ts';
 import { recordTemplate } from '../records/record-template.ts';
+import { registryOption } from '../records/registry-option.ts';
 import { valueLines } from '../records/value-lines.ts';
 import { parseDuration } from '../terminal/parse-duration.ts';
 import { rejectThousandsSeparator } from '../terminal/parse-number.ts';
@@ -43,6 +44,8 @@ export const options = {
     default: 'value',
     describe: "The output format: value, json, or a kcat template such as '%p %o %k %s'",
   },
+  decode: { type: 'boolean', default: false, describe: 'Print keys and values that have a schema id as JSON' },
+  ...registryOption,
 } as const;
 
 export const help: Help = {
@@ -71,6 +74,18 @@ const COORDINATOR_MS = 2000;
 /** Prints records as lines. Fails if fewer than `--max-messages` arrive before the timeout. */
 export async function run(args: Consume): Promise<number> {
   const format = lineFormat(args.format);
+  if (!args.decode && args.schemaRegistry !== undefined)
+    throw new CommandFailure('usage', '--schema-registry applies only with --decode');
+  if (!args.decode) return await consume(args, format);
+  const { openRegistryBesideBrokers } = await import('../schemas/open-registry.ts');
+  const { RecordDecoder } = await import('../records/record-decoder.ts');
+  const registry = await openRegistryBesideBrokers(args);
+  const decoder = new RecordDecoder(registry, args.format === 'value' ? ['value'] : ['key', 'value']);
+  const exitCode = await consume(args, async (records) => format(await decoder.decode(records)));
+  return decoder.failedValues === 0 ? exitCode : Exit.failed;
+}
+
+async function consume(args: Consume, format: PrintOptions['format']): Promise<number> {
   const from = startingPoint(args);
   const timeoutMs = args.timeout === undefined ? undefined : parseDuration('timeout', args.timeout);
   if (timeoutMs !== undefined && timeoutMs < 1)

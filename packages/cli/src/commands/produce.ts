@@ -12,6 +12,7 @@ import { expiredRecords } from '../records/expired-records.ts';
 import { FailedLines } from '../records/failed-lines.ts';
 import { type LineReader, lineReader } from '../records/line-reader.ts';
 import { recordLines } from '../records/record-lines.ts';
+import { registryOption } from '../records/registry-option.ts';
 import { sendLines } from '../records/send-lines.ts';
 import { withoutEscapes } from '../terminal/escapes.ts';
 import { parsePairs } from '../terminal/parse-pairs.ts';
@@ -55,6 +56,17 @@ export const options = {
     default: 'text' as const,
     describe: 'The input format; json is one record per line, as consume --format json and kcat -J print it',
   },
+  schema: {
+    type: 'boolean',
+    default: false,
+    describe: 'Read keys and values as JSON, and encode them with the latest schemas of TOPIC-key and TOPIC-value',
+  },
+  'protobuf-message': {
+    type: 'string',
+    describe: 'With --schema, the Protobuf message type of the values',
+    defaultDescription: 'the first',
+  },
+  ...registryOption,
 } as const;
 
 export const help: Help = {
@@ -78,6 +90,7 @@ export async function run(args: Produce): Promise<number> {
   if (fstatSync(0).isDirectory()) throw new CommandFailure('usage', 'cannot read records: stdin is a directory');
   const common = commonFields(args);
   const keySeparator = parseKeySeparator(args);
+  const encoding = await encodingOf(args);
   const settings = producerSettings(args);
   const lines = recordLines(process.stdin, args.format);
   const first = lines.next();
@@ -94,7 +107,7 @@ export async function run(args: Produce): Promise<number> {
     exitCode = EXIT_INTERRUPTED;
     process.stdin.destroy(); // lines already read are still delivered; a second SIGINT exits at once
   });
-  const read = lineReader({ format: args.format, keySeparator, partitions: topic.partitions.length });
+  const read = encoding(lineReader({ format: args.format, keySeparator, partitions: topic.partitions.length }));
   const failed = new FailedLines((text) => process.stderr.write(text));
   const expired = await expiredRecords(cluster, topic.name);
   const toRecord = (line: Buffer) => withCommon(read(line), common);
@@ -106,12 +119,23 @@ export async function run(args: Produce): Promise<number> {
   });
   await producer.flush();
   failed.flush();
-  if (fromWindows && args.format === 'text') printNotice(CARRIAGE_RETURNS);
+  if (fromWindows && args.format === 'text' && !args.schema) printNotice(CARRIAGE_RETURNS);
   if (expired.note !== undefined) printNotice(expired.note);
   const { longestGapMs, retries } = producer.metrics;
   printNotice(`longest gap ${Math.round(longestGapMs)} ms, ${retries} retries`);
   printNotice(`${records} records, ${failed.count} failed`);
   return failed.count === 0 ? exitCode : Exit.failed;
+}
+
+/** Returns what `--schema` makes of a line reader. */
+async function encodingOf(args: Produce): Promise<(read: LineReader) => LineReader> {
+  const { schema, topic, format, schemaRegistry, protobufMessage: message } = args;
+  if (!schema && (schemaRegistry ?? message) !== undefined)
+    throw new CommandFailure('usage', '--schema-registry and --protobuf-message apply only with --schema');
+  if (!schema) return (read) => read;
+  const { openRegistryBesideBrokers } = await import('../schemas/open-registry.ts');
+  const { recordEncoder } = await import('../records/record-encoder.ts');
+  return await recordEncoder(await openRegistryBesideBrokers(args), { topic, format, message });
 }
 
 async function* resumed<Item>(

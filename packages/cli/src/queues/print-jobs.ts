@@ -46,7 +46,7 @@ export async function printJobs(cluster: Cluster, options: PrintJobsOptions): Pr
   try {
     for await (const job of queue) {
       idle.stop();
-      if (!(await write(format([job.record]), stop.signal))) break;
+      if (!(await write(await format([job.record]), stop.signal))) break;
       void job.ack();
       if (++printed === maxMessages) break;
       idle.start();

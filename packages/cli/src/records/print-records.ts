@@ -7,7 +7,7 @@ import { CommandFailure } from '../command-failure.ts';
 
 export interface PrintOptions {
   readonly cluster: Cluster;
-  readonly format: (records: readonly ConsumerRecord[]) => Buffer;
+  readonly format: (records: readonly ConsumerRecord[]) => Buffer | Promise<Buffer>;
   readonly maxMessages: number | undefined;
   /** Stop if no record arrives for this long. */
   readonly timeoutMs: number | undefined;
@@ -65,12 +65,12 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
     if (readerMayExit && consumer.lag() === 0) {
       // Only a failed write reveals that `| head -5` has exited, and no more records may arrive. So hold back the last
       // record until such a reader has had time to exit.
-      await write(format(wanted.slice(0, -1)), signal);
+      await write(await format(wanted.slice(0, -1)), signal);
       await sleep(READER_MS);
       wanted = wanted.slice(-1);
       readerMayExit = false;
     }
-    if (!(await write(format(wanted), signal))) return [];
+    if (!(await write(await format(wanted), signal))) return [];
     if (left === 0) return wanted;
   }
   return [];

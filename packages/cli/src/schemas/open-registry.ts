@@ -1,8 +1,8 @@
 import { type ClientOptions, clientConfiguration, givenSettings, optionName } from '@moldau/core';
 import { RegistryClient, RegistryError, type SchemaRegistryOptions } from '@moldau/schemas/internal';
 import { passwordLogin } from '@moldau/security';
-import { parseClientSettings, propertiesOf } from '../client/client-settings.ts';
-import { connectOptions } from '../client/connect-options.ts';
+import { parseClientSettings, propertiesOf, useProperties } from '../client/client-settings.ts';
+import { type ConnectArguments, connectOptions } from '../client/connect-options.ts';
 import { userCredentials } from '../client/user-credentials.ts';
 import { readCluster } from '../cluster/cluster-file.ts';
 import { httpAuthority } from '../cluster/security-files.ts';
@@ -27,6 +27,7 @@ export const registryOptions = {
 
 type Given = Partial<SchemaRegistryOptions>;
 
+const DEFAULT_URL = 'http://127.0.0.1:8081';
 /** The settings by which Confluent's clients reach a registry. */
 const REGISTRY_SETTING = /^(?:schema\.registry|basic\.auth|bearer\.auth)\./;
 const REGISTRY_LINES = /^[ \t]*(?:schema\.registry|basic\.auth|bearer\.auth)\.(?:\\\r?\n|\\.|.)*/gm;
@@ -37,11 +38,11 @@ export async function registryOpener(
   args: Arguments<typeof registryOptions>,
 ): Promise<(ofCodec?: Given) => RegistryClient> {
   const file = parseRegistryFile(propertiesOf(args));
-  const named = args.url ?? localUrls(args.dir) ?? file.url ?? (process.env.MOLDAU_SCHEMA_REGISTRY_URL || undefined);
+  const named = args.url ?? localUrls(args.dir) ?? file.url ?? urlOfEnvironment();
   const password = args.user && String((await userCredentials(args.user, {})).password);
   const login = args.user && { username: args.user, password, token: undefined };
   return (ofCodec = {}) => {
-    const url = String(named ?? ofCodec.url ?? 'http://127.0.0.1:8081');
+    const url = String(named ?? ofCodec.url ?? DEFAULT_URL);
     // A codec's credentials go only to its own registry.
     return file.open(url, { ...(url === String(ofCodec.url) && ofCodec), ...login });
   };
@@ -49,6 +50,24 @@ export async function registryOpener(
 
 export async function openRegistry(args: Arguments<typeof registryOptions>): Promise<RegistryClient> {
   return (await registryOpener(args))();
+}
+
+/**
+ * Opens the registry of `produce` or `consume`, whose file has settings for the brokers too. `--user` is meant for
+ * the brokers, so the registry's own credentials take precedence.
+ */
+export async function openRegistryBesideBrokers(
+  args: ConnectArguments & { readonly schemaRegistry?: string | undefined; readonly set: readonly string[] },
+): Promise<RegistryClient> {
+  const text = propertiesOf(args);
+  const given = useProperties(args, text.replace(REGISTRY_LINES, ''));
+  const credentials = args.user === undefined ? {} : await userCredentials(args.user, given);
+  const file = parseRegistryFile(text, { ...given, ...credentials });
+  return file.open(args.schemaRegistry ?? localUrls(args.dir) ?? file.url ?? urlOfEnvironment() ?? DEFAULT_URL, {});
+}
+
+function urlOfEnvironment(): string | undefined {
+  return process.env.MOLDAU_SCHEMA_REGISTRY_URL || undefined;
 }
 
 /** Opens the source or the target of a copy, which have no defaults. */
@@ -68,11 +87,11 @@ function localUrls(directory: string | undefined): string | undefined {
 }
 
 /** The registry's own settings take precedence over those for the brokers, which the built-in registry accepts too. */
-function parseRegistryFile(text: string) {
+function parseRegistryFile(text: string, forBrokers?: ClientOptions) {
   const registry = [...givenSettings({ properties: text })].filter(([name]) => REGISTRY_SETTING.test(name));
   const own = new Map(registry.map(([name, { text: value }]) => [name.replace('schema.registry.', ''), value.trim()]));
   for (const name of own.keys()) if (!APPLIED.test(name)) printNotice(`${name} has no effect on moldau schemas`);
-  const settings = parseClientSettings({ properties: text.replace(REGISTRY_LINES, '') });
+  const settings = forBrokers ?? parseClientSettings({ properties: text.replace(REGISTRY_LINES, '') });
   const tls = [[...own].map(([name, value]) => [optionName(name), value] as const), Object.entries(settings)]
     .map((entries) => entries.filter(([name]) => name.startsWith('ssl')))
     .find((entries) => entries.length > 0);

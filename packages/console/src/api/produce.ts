@@ -11,9 +11,10 @@ import { readStart } from '../records/search-start.ts';
 import { TopicReader } from '../records/topic-reader.ts';
 import { slicerOf } from '../time-slicer.ts';
 import { longJson } from './long-json.ts';
-import { flag, optional, readBody, text, utf8 } from './read-json.ts';
+import { flag, optional, readBody, text, typed, utf8 } from './read-json.ts';
 import { existing, LIMIT_MAX, partitionsOf, sieveFields, sieveOf } from './records.ts';
 import type { RequestContext, Route } from './route.ts';
+import { encodeRecords } from './schemas.ts';
 
 type DeadLetter = Pick<ConsumerRecord, 'key' | 'value' | 'headers'> & Pick<RecordLine, 'partition' | 'offset'>;
 
@@ -27,9 +28,10 @@ export const produceRoutes: readonly Route[] = [
 ];
 
 async function produce(context: RequestContext): Promise<unknown> {
-  const { node, params, body } = context;
+  const { node, params, query, body } = context;
   const topic = topicNamed(node, params.topic!);
   const records: ProducerRecord[] = [];
+  const lineNumbers: number[] = [];
   await slicerOf(node).each(linesOf(body), ([number, line]) => {
     if (records.length === LIMIT_MAX)
       throw new HttpError(
@@ -43,12 +45,14 @@ async function produce(context: RequestContext): Promise<unknown> {
       const record = parseJsonRecord(line, node.clock.wall());
       if (record.partition !== undefined) existing(topic, record.partition);
       records.push({ ...record, topic: topic.name });
+      lineNumbers.push(number);
     } catch (error) {
       throw new HttpError(400, 'INVALID_RECORD', `line ${number}: ${(error as Error).message}`, 'nothing was sent');
     }
   });
   if (records.length === 0)
     throw invalidRequest('the body has no records', 'send a line for each: {"key":"k","value":"v"}');
+  if (flag(typed(query.get('schema') ?? 'false'), 'schema')) await encodeRecords(context, records, lineNumbers);
   const results = await send(context, records);
   const failed = results.filter((result) => 'error' in result).length;
   return longJson(node, { records: records.length - failed, failed, results } satisfies Produced);

@@ -46,6 +46,8 @@ const formatFields = {
   keySchema: optional(longText),
   logicalTypes: flag,
 };
+/** A filter cannot work on the notation `exact`, so only a single record has it. */
+const recordFields = { ...formatFields, exact: flag };
 /** The fields that search and redrive requests share. */
 export const sieveFields = {
   from: optional(longText),
@@ -57,7 +59,9 @@ export const sieveFields = {
 const searchFields = { ...sieveFields, limit: optional(whole(1, LIMIT_MAX)), follow: flag, whole: flag };
 const TEXTS = ['from', 'key', 'where', 'schema', 'message', 'keySchema'];
 
-type Given = { readonly [Name in keyof typeof sieveFields]?: ReturnType<(typeof sieveFields)[Name]> };
+type Given = { readonly [Name in keyof typeof sieveFields]?: ReturnType<(typeof sieveFields)[Name]> } & {
+  readonly exact?: boolean;
+};
 
 const needs = ['read', 'topic'] as const;
 const ONE = 'topics/:topic/records/:partition/:offset';
@@ -66,8 +70,8 @@ const ONE = 'topics/:topic/records/:partition/:offset';
 export const recordRoutes: readonly Route[] = [
   { method: 'GET', path: 'topics/:topic/records', needs, handle: (context) => search(context, readQuery(context.query, searchFields, TEXTS)) },
   { method: 'POST', path: 'topics/:topic/search', needs, changesNothing: true, handle: (context) => search(context, readBody(context.body, searchFields)) },
-  { method: 'GET', path: ONE, needs, handle: (context) => line(context, readQuery(context.query, formatFields, TEXTS)) },
-  { method: 'POST', path: ONE, needs, changesNothing: true, handle: (context) => line(context, readBody(context.body, formatFields)) },
+  { method: 'GET', path: ONE, needs, handle: (context) => line(context, readQuery(context.query, recordFields, TEXTS)) },
+  { method: 'POST', path: ONE, needs, changesNothing: true, handle: (context) => line(context, readBody(context.body, recordFields)) },
   { method: 'GET', path: `${ONE}/key`, needs, handle: (context) => download(context, 'key') },
   { method: 'GET', path: `${ONE}/value`, needs, handle: (context) => download(context, 'value') },
   { method: 'DELETE', path: 'topics/:topic/records', needs: ['delete', 'topic'], handle: deleteRecords },
@@ -84,7 +88,7 @@ export function sieveOf(topic: string, given: Given): Sieve {
     keySchema: keySchema?.trim() || undefined,
     where: where?.trim() || undefined,
     as,
-    logicalTypes,
+    logicalTypes: given.exact ? 'exact' : logicalTypes,
     schema: schema?.trim() || undefined,
     message: message || undefined,
   };

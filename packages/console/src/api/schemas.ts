@@ -1,10 +1,11 @@
+import type { ProducerRecord } from '@moldau/client';
 import { SCHEMAS_TOPIC } from '@moldau/core';
-import type { TopicSchemas } from '@moldau/operations';
+import { HttpError, type TopicSchemas, withEncoded } from '@moldau/operations';
 import { topicNamed } from '../cache/visible-cluster.ts';
 import type { ConsoleNode } from '../console-node.ts';
 import type { SchemaReader } from '../worker-tasks.ts';
 import { optional, readQuery, whole } from './read-json.ts';
-import type { Route, UserContext } from './route.ts';
+import type { RequestContext, Route, UserContext } from './route.ts';
 
 export const schemasRoute: Route = {
   method: 'GET',
@@ -17,6 +18,26 @@ export const schemasRoute: Route = {
     return await node.worker.run('schemas', { topic, ...versions }, signal, schemaReaderOf({ node, user }));
   },
 };
+
+/** Encodes, in place, the keys and values that are text and for which the topic has a schema. */
+export async function encodeRecords(
+  { node, user, params, query, signal }: RequestContext,
+  records: ProducerRecord[],
+  lineNumbers: readonly number[],
+): Promise<void> {
+  if (!hasRegistry(node))
+    throw new HttpError(404, 'UNKNOWN_SUBJECT', 'the cluster has no schema registry', 'nothing was sent');
+  const texts = records.flatMap((record, index) =>
+    (['key', 'value'] as const).flatMap((part) => {
+      const text = record[part];
+      return typeof text === 'string' ? { index, line: lineNumbers[index]!, part, text } : [];
+    }),
+  );
+  const input = { topic: params.topic!, message: query.get('message') || undefined, texts };
+  const encoded = await node.worker.run('encode', input, signal, schemaReaderOf({ node, user }));
+  for (const [at, { index, part }] of texts.entries())
+    if (encoded[at]) records[index] = withEncoded(records[index]!, part, Buffer.from(encoded[at], 'base64'));
+}
 
 /** A node can read the built-in registry without serving it. */
 export function hasRegistry({ configuration, image }: ConsoleNode): boolean {

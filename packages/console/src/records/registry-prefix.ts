@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import type { ConsumerRecord } from '@moldau/client';
+import { schemaIdHeader } from '@moldau/operations';
 
 /** The schema registry prefix: a zero byte and the four-byte schema id. */
 export const FRAME_BYTES = 5;
@@ -10,7 +11,7 @@ export function isFramed(value: Buffer): boolean {
 
 /** Returns the header in which Confluent's serializers can put the prefix. */
 export function schemaHeader({ headers }: ConsumerRecord, part: 'key' | 'value'): Buffer | undefined {
-  return headers.findLast(([name]) => name === `__${part}_schema_id`)?.[1] ?? undefined;
+  return headers.findLast(([name]) => name === schemaIdHeader(part))?.[1] ?? undefined;
 }
 
 /**

@@ -29,8 +29,11 @@ export interface Sieve {
   readonly as: Format;
   readonly schema: string | undefined;
   readonly message: string | undefined;
-  readonly logicalTypes: boolean;
+  readonly logicalTypes: Notation;
 }
+
+/** Whether Avro's logical types are converted. `exact` converts them, and gives JSON that encodes back unchanged. */
+export type Notation = boolean | 'exact';
 
 /** Fetched batches of one partition. Only the records from `from` up to `to` (exclusive) are scanned. */
 export interface FetchedRange {

@@ -8,7 +8,8 @@ import { address } from '../../route.ts';
 import { shellLine } from '../../shell-line.ts';
 import { tryParse, typedNumber, typedPairs } from '../../typed.ts';
 import { useApi } from '../../use-query.ts';
-import { bytesOf, fromHex, hexOf } from './record-text.ts';
+import { EncodingChoice, useEncoding, usePart } from './produce-parts.tsx';
+import { bytesOf, hexOf } from './record-text.ts';
 
 /** A larger file is not loaded into the tab. The CLI can stream it. */
 const FILE_BYTES_MAX = 16_000_000;
@@ -22,48 +23,55 @@ interface Props {
   readonly onClose: () => void;
 }
 
-type Form = Record<'topic' | 'key' | 'value' | 'headers' | 'partition', string>;
+type Form = Record<'topic' | 'headers' | 'partition' | 'message', string>;
 
 export function Produce({ topic, like, onClose }: Props) {
-  const { form, bound } = useForm<Form>({ ...textsOf(like), topic, partition: '' });
+  const headers = like?.headers.map(headerLine).join('\n') ?? '';
+  const { form, bound } = useForm<Form>({ topic, headers, partition: '', message: '' });
   const [file, setFile] = useState<File>();
-  const { value: line = '', fault } = tryParse(() =>
-    file ? checked(file, topic) : JSON.stringify(recordOf(form, like)),
-  );
+  const encoding = useEncoding(form.topic);
+  const [key, value] = [usePart('key', like, encoding.schemas), usePart('value', like, encoding.schemas)];
+  const isProtobuf = encoding.schemas?.value?.schemaType === 'PROTOBUF';
+  const message = isProtobuf ? form.message.trim() : '';
+  const { value: line = '', fault } = tryParse(() => {
+    if (isProtobuf && message === '' && value.needsMessage)
+      throw new Error('The original may not be the first message type of its schema, so enter its message type');
+    if (encoding.schemas?.key?.schemaType === 'PROTOBUF' && key.needsMessage)
+      throw new Error('The original key may not be the first message type of its schema, so edit it as raw bytes');
+    return file ? checked(file, topic) : JSON.stringify(recordOf(form, key.content(), value.content(), like));
+  });
   const target = useApi<TopicStats[]>(form.topic !== '' && address(['topics', 'figures'], { names: form.topic }))
     .value?.[0];
   const httpError =
     target?.error ??
     (target?.allowed.includes('write') === false ? { what: `You need Write on topic ${form.topic}` } : undefined);
-  const source = file
-    ? ['cat', file.name]
-    : line.length > PIPE_CHARACTERS_MAX
-      ? ['cat', 'record.ndjson']
-      : ['printf', '%s\\n', line];
-  const label = (name: 'key' | 'value') => (isBinary(like?.[name]) ? `${name}, in hex` : name);
+  const query = address([], encoding.schemas && { schema: 'true', message });
+  const flags = [encoding.schemas && '--schema', message !== '' && ['--protobuf-message', message]];
   return (
     <ChangeDialog
       title={like ? 'Resend' : `Produce to ${topic}`}
       action="Send"
-      fault={fault ?? httpError}
-      isReady={form.topic !== ''}
-      pipe={`${shellLine(source)} | `}
-      command={['produce', form.topic, (!file || isNdjson(file)) && ['--format', 'json']]}
-      run={async () => send(form.topic, file ? await linesOf(file) : `${line}\n`)}
+      fault={fault ?? httpError ?? encoding.fault}
+      isReady={form.topic !== '' && encoding.isReady}
+      pipe={`${shellLine(sourceOf(file, line))} | `}
+      command={['produce', form.topic, (!file || isNdjson(file)) && ['--format', 'json'], flags]}
+      run={async () => send(form.topic, query, file ? await linesOf(file) : `${line}\n`)}
       isMade="check the newest records of the topic before you send it again"
       onClose={onClose}
     >
       {like && <Field label="to topic" {...bound('topic')} />}
       {!file && (
         <>
-          <Field label={label('value')} lines={6} isMono {...bound('value')} />
+          <Field lines={6} isMono {...value.field} />
           <div class="toolbar">
-            <Field label={label('key')} placeholder="none" isWide isMono {...bound('key')} />
+            <Field placeholder="none" isWide isMono {...key.field} />
             <Field label="partition" size={10} placeholder="by key" {...bound('partition')} />
           </div>
           <Field label="headers, one name=value per line" lines={2} isMono {...bound('headers')} />
         </>
       )}
+      <EncodingChoice encoding={encoding} />
+      {isProtobuf && <Field label="message type" placeholder="the first" isMono {...bound('message')} />}
       {!like && (
         <FileField
           label="or a file: one value per line, or one record per line in a .ndjson or .jsonl file"
@@ -74,8 +82,14 @@ export function Produce({ topic, like, onClose }: Props) {
   );
 }
 
-async function send(topic: string, lines: string): Promise<string> {
-  const { results } = await sendLines<Produced>(`topics/${named(topic)}/records`, lines);
+/** The command whose output is piped to `moldau produce`. */
+function sourceOf(file: File | undefined, line: string): string[] {
+  if (file) return ['cat', file.name];
+  return line.length > PIPE_CHARACTERS_MAX ? ['cat', 'record.ndjson'] : ['printf', '%s\\n', line];
+}
+
+async function send(topic: string, query: string, lines: string): Promise<string> {
+  const { results } = await sendLines<Produced>(`topics/${named(topic)}/records${query}`, lines);
   throwFailed(
     results.map((result) => ('error' in result ? result : {})),
     'records',
@@ -86,40 +100,19 @@ async function send(topic: string, lines: string): Promise<string> {
   return `Produced to ${topic}-${first.partition} at offset ${count(first.offset)}.`;
 }
 
-function isBinary(value: JsonBytes | undefined): value is { readonly base64: string } {
-  return typeof value === 'object' && value !== null;
-}
-
-function textOf(value: JsonBytes | undefined): string {
-  return typeof value === 'string' ? value : hexOf(bytesOf(value ?? null));
-}
-
 function headerLine([name, value]: RecordLine['headers'][number]): string {
-  return `${name}=${textOf(value)}`.replace(/[\r\n]/g, ' ');
-}
-
-function textsOf(like: RecordLine | undefined) {
-  return {
-    key: textOf(like?.key),
-    value: textOf(like?.value),
-    headers: like?.headers.map(headerLine).join('\n') ?? '',
-  };
+  return `${name}=${typeof value === 'string' ? value : hexOf(bytesOf(value))}`.replace(/[\r\n]/g, ' ');
 }
 
 /** Throws an Error if the form is invalid. */
-function recordOf(form: Form, like: RecordLine | undefined): NewRecord {
-  const part = (name: 'key' | 'value'): JsonBytes => {
-    if (like !== undefined && form[name] === textOf(like[name])) return like[name];
-    if (name === 'key' && form.key === '') return null;
-    return isBinary(like?.[name]) ? fromHex(form[name]) : form[name];
-  };
+function recordOf(form: Form, key: JsonBytes, value: JsonBytes, like: RecordLine | undefined): NewRecord {
   const headers = form.headers.split('\n').flatMap((line): RecordLine['headers'] => {
     const kept = like?.headers.find((header) => headerLine(header) === line);
     return kept === undefined ? typedPairs(line, 'header') : [kept];
   });
   return {
-    ...(part('key') !== null && { key: part('key') }),
-    value: part('value'),
+    ...(key !== null && { key }),
+    value,
     ...(headers.length > 0 && { headers }),
     ...(form.partition !== '' && { partition: typedNumber(form.partition, 'partition') }),
   };

@@ -13,6 +13,10 @@ export function bytesOf(value: JsonBytes): Uint8Array {
   return Uint8Array.from(atob(value.base64), (character) => character.charCodeAt(0));
 }
 
+export function base64Of(bytes: Uint8Array): JsonBytes {
+  return { base64: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) };
+}
+
 export function hexOf(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(' ');
 }

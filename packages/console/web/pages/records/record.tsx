@@ -25,11 +25,11 @@ interface Props {
   readonly search: Search;
 }
 
-export function RecordPanel({ topic, place, search: { as, schema, message, keyAs, keySchema, logicalTypes } }: Props) {
+export function RecordPanel({ topic, place, search: { as, schema, message, keyAs, keySchema } }: Props) {
   const [partition, offset] = place.split(':');
   const path = `topics/${named(topic)}/records/${partition}/${offset}`;
   const result = useQuery(path, (signal) =>
-    callApi<RecordLine>('POST', path, { as, schema, message, keyAs, keySchema, logicalTypes }, signal),
+    callApi<RecordLine>('POST', path, { as, schema, message, keyAs, keySchema, exact: true }, signal),
   );
   const view = href(['topics', topic, 'records'], {
     from: `offset:${offset}`,

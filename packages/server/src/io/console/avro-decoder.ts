@@ -1,3 +1,4 @@
+import type { Notation } from '@moldau/console/worker';
 import { parseForeignAvro } from '@moldau/schema-formats/avro';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import { AvroReader, type Conversions } from '@moldau/schemas/avro';
@@ -5,8 +6,7 @@ import { converterOf } from './avro-logical-types.ts';
 import { AvroTime } from './avro-time.ts';
 import { Decimal } from './decimal.ts';
 
-/** With `logicalTypes` decimals, times and the like are converted. Otherwise they keep their underlying types. */
-export type AvroDecoder = (value: Buffer, logicalTypes: boolean) => unknown;
+export type AvroDecoder = (value: Buffer, notation: Notation) => unknown;
 
 const conversions: Conversions = {
   // A converted value looks like no other, so its branch makes no union ambiguous.
@@ -14,13 +14,17 @@ const conversions: Conversions = {
   converterOf: (_writer, reader) => converterOf(reader),
 };
 
+/** An int and a long look alike in JSON, so a union with several branches beside null names the one that it has. */
+const namingBranches: Conversions = { ...conversions, formOf: ({ kind }) => (kind === 'null' ? 'null' : 'value') };
+
 /** Throws for an invalid schema. */
 export function avroDecoder(source: Pick<SchemaSource, 'schema' | 'dependencies'>): AvroDecoder {
   const root = parseForeignAvro(source);
   const [underlying, logical] = [new AvroReader(root, root), new AvroReader(root, root, conversions)];
-  return (value, logicalTypes) => {
+  const exact = new AvroReader(root, root, namingBranches);
+  return (value, notation) => {
     try {
-      return plainData((logicalTypes ? logical : underlying).read(value));
+      return plainData((notation === 'exact' ? exact : notation ? logical : underlying).read(value));
     } catch (error) {
       throw new Error(`the value does not fit the schema: ${(error as Error).message}`);
     }

@@ -28,11 +28,11 @@ const bigDecimalReader = new AvroReader(bigDecimal, bigDecimal);
  * Returns undefined if the type has no logical type, or an unknown or invalid one. The Avro specification then says to use
  * the underlying type.
  */
-export function converterOf({ kind: type, attributes }: AvroType): Convert | undefined {
+export function converterOf(avroType: AvroType): Convert | undefined {
+  const { kind: type, attributes } = avroType;
   const { logicalType: name, size, precision, scale = 0 } = attributes;
-  const [timeType, unit, kind] = times.get(name) ?? [];
-  if (kind !== undefined && type === timeType)
-    return (stored: bigint | number) => new AvroTime(BigInt(stored), unit!, kind);
+  const time = timeTypeOf(avroType);
+  if (time !== undefined) return (stored: bigint | number) => new AvroTime(BigInt(stored), time.unit, time.kind);
   if (name === 'decimal' && (type === 'bytes' || type === 'fixed')) {
     const isValid = typeof scale === 'number' && Number.isInteger(scale) && scale >= 0 && scale <= Number(precision);
     return isValid ? (bytes: Buffer) => decimalOf(bytes, scale) ?? bytes : undefined;
@@ -40,6 +40,11 @@ export function converterOf({ kind: type, attributes }: AvroType): Convert | und
   if (name === 'big-decimal' && type === 'bytes') return bigDecimalOf;
   if (name === 'uuid' && type === 'fixed' && size === UUID_BYTES) return uuidOf;
   return name === 'duration' && type === 'fixed' && size === DURATION_BYTES ? durationOf : undefined;
+}
+
+export function timeTypeOf(type: AvroType): { readonly unit: bigint; readonly kind: TimeKind } | undefined {
+  const [underlying, unit, kind] = times.get(type.attributes.logicalType) ?? [];
+  return type.kind === underlying ? { unit: unit!, kind: kind! } : undefined;
 }
 
 /** `bytes` are a big-endian integer in two's complement. */

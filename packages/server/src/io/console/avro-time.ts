@@ -5,7 +5,7 @@ export type TimeKind = 'date' | 'time' | 'timestamp' | 'local-timestamp';
 export const NANOS = { day: 86_400_000_000_000n, second: 1_000_000_000n, millis: 1_000_000n, micros: 1000n, nanos: 1n };
 
 const DATE_AND_TIME =
-  /^(?<date>\d{4}-\d\d-\d\d)(?:[T ](?<time>\d\d:\d\d)(?::(?<seconds>\d\d)(?:\.(?<fraction>\d{1,9}))?)?(?<zone>Z|[+-]\d\d:\d\d)?)?$/;
+  /^(?<date>(?:\d{4}|[+-]\d{6})-\d\d-\d\d)(?:[T ](?<time>\d\d:\d\d)(?::(?<seconds>\d\d)(?:\.(?<fraction>\d{1,9}))?)?(?<zone>Z|[+-]\d\d:\d\d)?)?$/;
 
 /** A value of one of Avro's logical types for dates and times. It keeps the stored number, and so its precision. */
 export class AvroTime {
@@ -18,6 +18,17 @@ export class AvroTime {
     this.#stored = stored;
     this.#unit = unit;
     this.#kind = kind;
+  }
+
+  /** Returns undefined unless the text is a time that this unit and kind can hold exactly. */
+  static parse(text: string, unit: bigint, kind: TimeKind): AvroTime | undefined {
+    try {
+      const nanos = new AvroTime(0n, unit, kind).#parse(text);
+      const isWithinDay = kind !== 'time' || (nanos >= 0n && nanos < NANOS.day);
+      return isWithinDay && nanos % unit === 0n ? new AvroTime(nanos / unit, unit, kind) : undefined;
+    } catch {
+      return undefined;
+    }
   }
 
   get stored(): bigint {

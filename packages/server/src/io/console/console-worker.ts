@@ -5,6 +5,7 @@ import { runWithin, send, serveNode, TIMED_OUT } from '../worker/in-worker.ts';
 import { BYTES_FD } from '../worker/worker-messages.ts';
 import { type Announced, receiveBatches } from './batch-pipe.ts';
 import type { LookupResponse, TaskMessage, TaskResult } from './console-tasks.ts';
+import { prepareEncoding } from './encode-task.ts';
 import { readersOf } from './record-readers.ts';
 import { onLookupResponse, topicSchemas } from './registry-lookups.ts';
 import { SchemaRegistry } from './schema-registry.ts';
@@ -36,6 +37,7 @@ async function runTask(task: TaskMessage): Promise<void> {
 async function outputOf({ name, input, registry }: TaskMessage): Promise<unknown> {
   if (name === 'plan') return withTimeout(name, () => planTask(input as Tasks['plan']['input']));
   if (name === 'schemas') return await topicSchemas(registry!, input as Tasks['schemas']['input']);
+  if (name === 'encode') return withTimeout(name, await prepareEncoding(registry!, input as Tasks['encode']['input']));
   return await siftTask(await receiveBatches(batches, input as Announced), registry && schemas.use(registry));
 }
 

@@ -3,8 +3,8 @@ import { type Field, isMessage, type Message, type ProtoFiles, parseMessages } f
 
 type Reader = protobuf.Reader;
 
-const DEPTH_MAX = 100;
-const [VARINT, FIXED_64, DELIMITED, GROUP, GROUP_END, FIXED_32] = [0, 1, 2, 3, 4, 5];
+export const DEPTH_MAX = 100;
+export const [VARINT, FIXED_64, DELIMITED, GROUP, GROUP_END, FIXED_32] = [0, 1, 2, 3, 4, 5];
 /** A group has a closing tag instead of a length. */
 const UNTIL_GROUP_END = Number.POSITIVE_INFINITY;
 
@@ -116,7 +116,7 @@ function readValue(reader: Reader, field: Field, wire: number, depth: number): u
   return resolvedType.valuesById[number] ?? BigInt(number);
 }
 
-function wireOf({ type, resolvedType, delimited, map }: Field): number {
+export function wireOf({ type, resolvedType, delimited, map }: Field): number {
   if (isMessage(resolvedType)) return delimited && !map ? GROUP : DELIMITED;
   return resolvedType ? VARINT : scalars.get(type)![0];
 }

@@ -4,7 +4,7 @@ import protobuf from 'protobufjs';
 
 export type ProtoFiles = Pick<SchemaSource, 'schema' | 'dependencies'>;
 
-/** The parts of a type of protobufjs that the decoder uses. */
+/** The parts of a type of protobufjs that the decoder and the encoder use. */
 export interface Message {
   readonly name: string;
   readonly fieldsArray: readonly Field[];
@@ -12,7 +12,10 @@ export interface Message {
   readonly nestedArray: readonly object[];
 }
 
-export interface Field extends Pick<protobuf.Field, 'id' | 'name' | 'type' | 'repeated' | 'map' | 'hasPresence'> {
+export interface Field
+  extends Pick<protobuf.Field, 'id' | 'name' | 'type' | 'repeated' | 'map' | 'hasPresence' | 'packed' | 'required'> {
+  /** Its oneof. */
+  readonly partOf: { readonly name: string } | null | undefined;
   /** Whether it is a group. */
   readonly delimited: boolean;
   readonly keyType?: string;
@@ -87,6 +90,9 @@ function fieldOf(field: DescField, message: Message | undefined): Field {
     map: field.fieldKind === 'map',
     ...(field.fieldKind === 'map' && { keyType: ScalarType[field.mapKey].toLowerCase() }),
     hasPresence: field.presence !== Presence.IMPLICIT,
+    required: field.presence === Presence.LEGACY_REQUIRED,
+    packed: 'packed' in field && field.packed,
+    partOf: field.oneof,
     delimited: 'delimitedEncoding' in field && field.delimitedEncoding,
     resolvedType: values ? { valuesById: Object.fromEntries(values) } : message,
   };

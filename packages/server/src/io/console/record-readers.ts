@@ -6,6 +6,7 @@ import {
   invalidRequest,
   isFramed,
   jsonText,
+  type Notation,
   type Readers,
   SchemaUnavailable,
   type Sieve,
@@ -50,7 +51,7 @@ function decoderOf(sieve: Sieve, registry: SchemaRegistry | undefined): Readers[
 }
 
 /** JSON needs no schema, so it stays readable if its id belongs to another registry. */
-function autoDecoder(registry: SchemaRegistry | undefined, logicalTypes: boolean): Readers['decode'] {
+function autoDecoder(registry: SchemaRegistry | undefined, logicalTypes: Notation): Readers['decode'] {
   return (value, header) => {
     try {
       return header !== undefined || isFramed(value) ? registry?.decode(value, header, logicalTypes) : undefined;

@@ -1,6 +1,8 @@
 // The requests of the console's worker to a schema registry.
 import { HttpError, SchemaUnavailable, type Tasks } from '@moldau/console/worker';
-import type { SubjectSchema, TopicSchemas } from '@moldau/operations';
+import type { RecordPart, SubjectSchema, TopicSchemas } from '@moldau/operations';
+import type { SchemaSource } from '@moldau/schema-formats/shapes';
+import { type ServedSchema, withDependencies } from '@moldau/schema-formats/writer-schema';
 import { send } from '../worker/in-worker.ts';
 import type { Lookup, LookupResponse, RegistrySource } from './console-tasks.ts';
 
@@ -11,6 +13,7 @@ const FETCH_MS = 3000;
 /** The built-in registry may have to load first. */
 const BUILT_IN_MS = 12_000;
 const RESPONSE_BYTES_MAX = 1024 * 1024;
+const REFERENCES_MAX = 50;
 /** With these, a registry says that it has no such schema. */
 const ABSENT_STATUSES = [400, 404, 422];
 
@@ -56,28 +59,49 @@ export function onLookupResponse(response: LookupResponse): void {
   pending.get(response.id)?.(response);
 }
 
+export function fetchDependencies(
+  source: RegistrySource,
+  served: ServedSchema,
+  signal: AbortSignal,
+): Promise<SchemaSource> {
+  let references = 0;
+  return withDependencies(served, ({ subject, version }) => {
+    if (++references > REFERENCES_MAX) throw new Error(`the schema has more than ${REFERENCES_MAX} references`);
+    const query = 'scope' in source ? '?deleted=true' : '';
+    return getJson(source, `subjects/${encodeURIComponent(subject)}/versions/${Number(version)}${query}`, signal);
+  });
+}
+
+/** Returns a handler that turns a failed lookup of `what` into an HttpError. */
+export function failAs(source: RegistrySource, what: string): (error: unknown) => never {
+  return (error) => {
+    throw new HttpError(503, 'REGISTRY_NOT_AVAILABLE', `${what} ${fetchFailure(source, error)}`, '', 'try again');
+  };
+}
+
+/** Returns the wanted version or else the latest, or null if the registry has no such subject. */
+export async function subjectSchema(
+  source: RegistrySource,
+  subject: string,
+  wanted: number | undefined,
+  signal: AbortSignal,
+): Promise<SubjectSchema | null> {
+  const get = <Body>(rest: string, ifMissing?: Body) =>
+    getJson(source, `subjects/${encodeURIComponent(subject)}/versions${rest}`, signal, ifMissing).catch(
+      failAs(source, subject),
+    );
+  const versions = await get<number[]>('', []);
+  const version = wanted ?? versions.at(-1);
+  if (version === undefined) return null;
+  if (!versions.includes(version))
+    throw new HttpError(404, 'UNKNOWN_VERSION', `${subject} has no version ${version}`, '', 'omit the version');
+  const { id, schema, schemaType = 'AVRO', references = [] } = await get<Registered>(`/${Number(version)}`);
+  return { subject, versions, version, id, schemaType, schema, references };
+}
+
 export async function topicSchemas(source: RegistrySource, wanted: Tasks['schemas']['input']): Promise<TopicSchemas> {
   const signal = deadlineOf(source);
-  const schemaOf = async (part: 'key' | 'value'): Promise<SubjectSchema | null> => {
-    const subject = `${wanted.topic}-${part}`;
-    const get = <Body>(rest: string, ifMissing?: Body) =>
-      getJson(source, `subjects/${encodeURIComponent(subject)}/versions${rest}`, signal, ifMissing).catch((error) => {
-        throw new HttpError(
-          503,
-          'REGISTRY_NOT_AVAILABLE',
-          `${subject} ${fetchFailure(source, error)}`,
-          '',
-          'try again',
-        );
-      });
-    const versions = await get<number[]>('', []);
-    const version = wanted[part] ?? versions.at(-1);
-    if (version === undefined) return null;
-    if (!versions.includes(version))
-      throw new HttpError(404, 'UNKNOWN_VERSION', `${subject} has no version ${version}`, '', 'omit the version');
-    const { id, schema, schemaType = 'AVRO', references = [] } = await get<Registered>(`/${Number(version)}`);
-    return { subject, versions, version, id, schemaType, schema, references };
-  };
+  const schemaOf = (part: RecordPart) => subjectSchema(source, `${wanted.topic}-${part}`, wanted[part], signal);
   return { key: await schemaOf('key'), value: await schemaOf('value') };
 }
 

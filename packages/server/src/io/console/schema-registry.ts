@@ -1,21 +1,14 @@
-import { exactNumber, isFramed, SchemaUnavailable } from '@moldau/console/worker';
-import { readSchemaId, type SchemaId, type ServedSchema, withDependencies } from '@moldau/schema-formats/writer-schema';
-import { avroDecoder } from './avro-decoder.ts';
+import { isFramed, type Notation, SchemaUnavailable } from '@moldau/console/worker';
+import { readSchemaId, type SchemaId, type ServedSchema } from '@moldau/schema-formats/writer-schema';
 import type { RegistrySource } from './console-tasks.ts';
-import { protobufDecoder } from './protobuf-decoder.ts';
-import { deadlineOf, fetchFailure, getJson } from './registry-lookups.ts';
-
-/** Decodes the bytes after the magic byte and schema id. `logicalTypes` applies to Avro. */
-type Decoder = (rest: Buffer, logicalTypes: boolean) => unknown;
+import { deadlineOf, fetchDependencies, fetchFailure, getJson } from './registry-lookups.ts';
+import { type Decoder, schemaDecoder } from './schema-codec.ts';
 
 /** Limits the concurrent lookups, and the failed ones of a task, because any binary value may seem to have a schema id. */
 const LOOKUPS_MAX = 20;
 /** A task starts no lookup this long after its first, because other tasks wait for the worker. */
 const LOOKUPS_MS = 10_000;
-/** Confluent's serializers write a value of this schema without its length. */
-const AVRO_BYTES = /^\s*(?:"bytes"|\{\s*"type"\s*:\s*"bytes"\s*\})\s*$/;
 const KNOWN_MAX = 1000;
-const REFERENCES_MAX = 50;
 const FAILURE_KEPT_MS = 10_000;
 
 /**
@@ -47,7 +40,7 @@ export class SchemaRegistry {
    * Decodes a value whose schema id is in its prefix, or in `header`, which then holds that prefix. Throws if it does
    * not match the schema, or if `fetchMissing` has not fetched that yet.
    */
-  decode(bytes: Buffer, header: Buffer | undefined, logicalTypes: boolean, idsMax = LOOKUPS_MAX): unknown {
+  decode(bytes: Buffer, header: Buffer | undefined, notation: Notation, idsMax = LOOKUPS_MAX): unknown {
     const found = readSchemaId(bytes, header);
     if (found === undefined)
       throw new Error(`the value ${header ? 'has a header without' : 'does not begin with'} the id of a schema`);
@@ -56,7 +49,7 @@ export class SchemaRegistry {
     const hasGivenUp = this.#failures.length >= idsMax;
     const isMissing = known === undefined || known.until < performance.now();
     if (isMissing && !hasGivenUp && this.#missing.size < idsMax) this.#missing.add(id);
-    if (known !== undefined) return known.decode(payload, logicalTypes);
+    if (known !== undefined) return known.decode(payload, notation);
     const what = `schema ${id} was not fetched, because`;
     if (!hasGivenUp) throw new SchemaUnavailable(`${what} the registry is slow or these records have too many schemas`);
     const outage = this.#failures.find((failure) => failure instanceof SchemaUnavailable);
@@ -64,10 +57,10 @@ export class SchemaRegistry {
   }
 
   /** Returns undefined for bytes that only look as if they had a schema id. They get a small share of the lookups. */
-  tryDecode(bytes: Buffer, header: Buffer | undefined, logicalTypes: boolean): unknown {
+  tryDecode(bytes: Buffer, header: Buffer | undefined, notation: Notation): unknown {
     if (header === undefined && !isFramed(bytes)) return undefined;
     try {
-      return this.decode(bytes, header, logicalTypes, LOOKUPS_MAX / 2);
+      return this.decode(bytes, header, notation, LOOKUPS_MAX / 2);
     } catch {
       return undefined;
     }
@@ -100,18 +93,10 @@ export class SchemaRegistry {
 
   async #decoderOf(id: SchemaId): Promise<Decoder> {
     const signal = deadlineOf(this.#source);
-    const get = (path: string) => getJson<ServedSchema>(this.#source, path, signal);
-    const served = await get(`schemas/${typeof id === 'number' ? 'ids' : 'guids'}/${id}`);
-    if (served.schemaType === 'JSON') return (rest) => JSON.parse(rest.toString(), exactNumber);
-    if (AVRO_BYTES.test(served.schema)) return (rest) => rest;
-    let references = 0;
-    const { schemaType, schema, dependencies } = await withDependencies(served, ({ subject, version }) => {
-      if (++references > REFERENCES_MAX) throw new Error(`the schema has more than ${REFERENCES_MAX} references`);
-      const query = 'scope' in this.#source ? '?deleted=true' : '';
-      return get(`subjects/${encodeURIComponent(subject)}/versions/${Number(version)}${query}`);
-    });
-    if (schemaType !== 'PROTOBUF') return avroDecoder({ schema, dependencies });
-    const decode = protobufDecoder({ schema, dependencies });
-    return (rest) => decode(rest, true);
+    const path = `schemas/${typeof id === 'number' ? 'ids' : 'guids'}/${id}`;
+    const served = await getJson<ServedSchema>(this.#source, path, signal);
+    // Parsing JSON needs none of the references.
+    const needed = served.schemaType === 'JSON' ? { ...served, references: [] } : served;
+    return schemaDecoder(await fetchDependencies(this.#source, needed, signal));
   }
 }

@@ -1,0 +1,4 @@
+// What the console and the command need to write Avro from JSON text.
+export { checked, isAmbiguous, Mismatch, NO_CONVERSIONS, named, reject, type Union, under } from './avro-values.ts';
+export { logicalTypeOf } from './logical-types.ts';
+export { avroWriter } from './write-avro.ts';

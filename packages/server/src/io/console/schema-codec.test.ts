@@ -1,0 +1,155 @@
+import type { SchemaType } from '@moldau/schema-formats/shapes';
+import avro from 'avsc';
+import protobuf from 'protobufjs';
+import { describe, expect, test } from 'vitest';
+import { decodedJson, schemaDecoder, schemaEncoder } from './schema-codec.ts';
+
+function codec(schemaType: SchemaType, schema: unknown, message?: string, dependencies = {}) {
+  const textOf = (each: unknown) => (schemaType === 'PROTOBUF' ? String(each) : JSON.stringify(each));
+  const source = {
+    schemaType,
+    schema: textOf(schema),
+    dependencies: Object.entries(dependencies).map(([name, each]) => ({ name, schema: textOf(each) })),
+  };
+  const encode = schemaEncoder(source, 258, message);
+  return {
+    encode,
+    hexOf: (json: string) => encode(json).toString('hex', 5),
+    show: (hex: string) => decodedJson(schemaDecoder(source)(Buffer.from(hex, 'hex'), 'exact')),
+  };
+}
+
+const record = (name: string, ...fields: object[]) => ({ type: 'record', name, fields });
+const logical = (type: string, logicalType: string) => ({ type, logicalType });
+const decimal = { ...logical('bytes', 'decimal'), precision: 38, scale: 2 };
+const fixed = (size: number, more: object) => ({ type: 'fixed', name: 'F', size, ...more });
+
+describe('Avro', () => {
+  test.each([
+    ['long', 'feffffffffffffffff01', '9223372036854775807'],
+    ['long', 'ffffffffffffffffff01', '-9223372036854775808'],
+    ['float', 'cdcccc3d', '0.10000000149011612'],
+    ['double', '000000000000f0ff', '"-Infinity"'],
+    ['bytes', 'ffff', '{"base64":"//8="}'],
+    [['null', 'string'], '020261', '"a"'],
+    [['null', 'int', 'long'], '00', 'null'],
+    [['null', 'int', 'long'], '040a', '{"long":5}'],
+    [['long', 'double'], '020000000000001440', '{"double":5}'],
+    [['string', 'double'], '00064e614e', '{"string":"NaN"}'],
+    [['string', logical('int', 'date')], '0202', '{"int":"1970-01-02"}'],
+    [['null', { type: 'map', values: 'string' }], '0202066d6170027800', '{"map":"x"}'],
+    [[record('a.A'), record('a.B')], '02', '{"a.B":{}}'],
+    [decimal, '0404ce', '12.30'],
+    [decimal, '02ff', '-0.01'],
+    [['null', decimal], '02127fffffffffffffffff', '23611832414348226068.47'],
+    [fixed(4, { logicalType: 'decimal', precision: 9, scale: 2 }), 'ffffff85', '-1.23'],
+    [logical('bytes', 'big-decimal'), '080404ce04', '12.30'],
+    [logical('long', 'timestamp-micros'), '01', '"1969-12-31T23:59:59.999999Z"'],
+    [logical('long', 'timestamp-millis'), 'feffffffffffffffff01', '9223372036854775807'],
+    [logical('int', 'date'), 'c282e602', '"+010000-01-01"'],
+    [logical('int', 'time-millis'), '02', '"00:00:00.001"'],
+    [fixed(16, { logicalType: 'uuid' }), 'ab'.repeat(16), '"abababab-abab-abab-abab-abababababab"'],
+    [fixed(12, { logicalType: 'duration' }), '010000000200000003000000', '{"months":1,"days":2,"milliseconds":3}'],
+  ])('%j shows %s as %s, which encodes back unchanged', (schema, hex, json) => {
+    const { show, hexOf } = codec('AVRO', schema);
+    expect([show(hex), hexOf(json)]).toEqual([json, hex]);
+  });
+
+  const order = record(
+    'Order',
+    { name: 'id', type: ['int', 'long', 'string'] },
+    { name: 'note', type: ['null', 'string'], default: null },
+    { name: 'parts', type: { type: 'array', items: 'Order' }, default: [] },
+  );
+
+  test('another library reads a value with defaults and with optional branch names', () => {
+    const bytes = codec('AVRO', order).encode('{"id":"a","note":{"string":"b"},"parts":[{"id":4294967296}]}');
+    expect(bytes.toString('hex', 0, 5)).toBe('0000000102');
+    const read = avro.Type.forSchema(order as avro.Schema).fromBuffer(bytes.subarray(5));
+    expect(JSON.parse(JSON.stringify(read))).toEqual({
+      id: { string: 'a' },
+      note: 'b',
+      parts: [{ id: { long: 4294967296 }, note: null, parts: [] }],
+    });
+  });
+
+  test.each([
+    [order, '{"id":5}', 'id: the value fits several branches; write {"int":…} or {"long":…}'],
+    [order, '{"id":"a","nose":"b"}', 'nose: the schema has no such field'],
+    [order, '{"id":"a","parts":[{}]}', 'parts.0.id: the field is missing, and has no default'],
+    [order, '{"id":"a","note":5}', 'note: expected a string'],
+    [order, '{id:5}', 'it is not JSON'],
+    ['int', '2147483648', 'expected an integer from -2147483648 to 2147483647'],
+    ['long', '1.5', 'expected an integer'],
+    ['string', '"\\ud800"', 'unpaired surrogate'],
+    [decimal, '1.234', 'more precise than a decimal of scale 2'],
+    [logical('long', 'timestamp-millis'), '"2026-01-01T00:00:00.0001Z"', 'more precise'],
+  ])('%j rejects %s', (schema, json, reason) => {
+    expect(() => codec('AVRO', schema).encode(json)).toThrow(reason);
+  });
+});
+
+describe('Protobuf', () => {
+  const schema = `syntax = "proto3"; package shop;
+    message Order {
+      enum State { NEW = 0; PAID = 1; }
+      message Line { sint32 count = 1; }
+      int64 id = 1; uint64 big = 2; State state = 3; repeated int32 sizes = 4; map<int32, Line> lines = 5;
+      bytes raw = 6; optional bool flag = 7; oneof by { string card = 8; double cash = 9; } sfixed64 at = 10;
+    }`;
+  const json =
+    '{"id":-9223372036854775808,"big":18446744073709551615,"state":"PAID","sizes":[-1,2],"lines":{"7":{"count":-3}},' +
+    '"raw":{"base64":"/w=="},"at":-2,"flag":false,"cash":0}';
+
+  test('a displayed message encodes back to the bytes of another library', () => {
+    const type = protobuf.parse(schema).root.lookupType('Order');
+    const own = { ...JSON.parse(json), id: '-9223372036854775808', big: '18446744073709551615', raw: '/w==' };
+    const hex = `00${Buffer.from(type.encode(type.fromObject(own)).finish()).toString('hex')}`;
+    const { show, hexOf } = codec('PROTOBUF', schema);
+    expect([show(hex), hexOf(json)]).toEqual([json, hex]);
+    expect(hexOf(show('00'))).toBe('00');
+  });
+
+  test('a message other than the first is chosen by its name', () => {
+    for (const name of ['Order.Line', 'shop.Order.Line'])
+      expect(codec('PROTOBUF', schema, name).hexOf('{"count":1}')).toBe('0400000802');
+    expect(() => codec('PROTOBUF', schema, 'Nope')).toThrow('no such type: Nope');
+  });
+
+  test('proto2 has groups, required fields and unpacked lists', () => {
+    const old =
+      'syntax = "proto2"; message A { required int32 id = 1; repeated int32 all = 2; optional group G = 3 {} }';
+    const { show, hexOf } = codec('PROTOBUF', old);
+    expect(hexOf(show('000800100110021b1c'))).toBe('000800100110021b1c');
+    expect(() => hexOf('{}')).toThrow('id: the field is required');
+  });
+
+  test.each([
+    ['{"card":"a","cash":1}', 'only one field of by may be set'],
+    ['{"state":"LOST"}', 'state: expected one of NEW, PAID'],
+    ['{"big":-1}', 'big: expected an integer from 0'],
+    ['{"lines":{"1":{"n":1}}}', 'lines.1.n: the schema has no such field'],
+  ])('%s is rejected', (given, reason) => {
+    expect(() => codec('PROTOBUF', schema).encode(given)).toThrow(reason);
+  });
+});
+
+describe('JSON Schema', () => {
+  test('numbers keep their digits, and references are checked', () => {
+    const schema = { type: 'object', properties: { sum: { $ref: 'sum.json' } } };
+    const { show, hexOf } = codec('JSON', schema, undefined, { 'sum.json': { type: 'number', multipleOf: 0.01 } });
+    expect(show(hexOf('{ "id": 9223372036854775807,\n "sum": 1.10 }'))).toBe('{"id":9223372036854775807,"sum":1.10}');
+    expect(() => hexOf('{"sum":1234567890123.11}')).not.toThrow();
+    expect(() => hexOf('{"sum":1.000000001}')).toThrow('sum: must be a multiple of 0.01');
+    expect(() => hexOf('{"sum":"1"}')).toThrow('sum: must be number');
+  });
+
+  test.each([
+    ['http://json-schema.org/draft-04/schema#', { id: 'a', minimum: 1, exclusiveMinimum: true }, '2', '1'],
+    ['https://json-schema.org/draft/2020-12/schema', { prefixItems: [{ type: 'string' }] }, '["a"]', '[1]'],
+  ])('%s applies its own keywords', ($schema, keywords, valid, invalid) => {
+    const { encode } = codec('JSON', { $schema, ...keywords });
+    expect(encode(valid).toString('utf8', 5)).toBe(valid);
+    expect(() => encode(invalid)).toThrow('must be');
+  });
+});
