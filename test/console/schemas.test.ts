@@ -2,7 +2,7 @@ import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { visitConsole } from '../kit/browser/visit.ts';
 import { HttpClient } from '../kit/http-client.ts';
-import { button, choice, dialog, field, link, ready, shows } from './parts.ts';
+import { button, choice, dialog, field, link, ready, rows, shows } from './parts.ts';
 
 test("a topic's page decodes its records, and shows each version of its schema as text", async () => {
   await using cluster = await startCluster({ brokers: 1, schemaRegistry: true });
@@ -17,7 +17,7 @@ test("a topic's page decodes its records, and shows each version of its schema a
   await using visit = await visitConsole(`http://${cluster.http[0]}/#/topics/orders/records`);
   const { page } = visit;
   await shows(page, '{"total":42}');
-  await visit.click(link(page, 'Schemas'));
+  await visit.click(link(page.getByRole('main'), 'Schemas'));
   await shows(page.getByRole('region', { name: 'key schema' }), 'The registry has no such subject.');
   await shows(page, '"doc": "<img src=x>"');
   await choice(page, 'version').selectOption('1');
@@ -62,4 +62,39 @@ test('Produce and Resend encode with the latest schema, unless raw bytes are cho
   await send('at offset 3.');
   const values = (await cluster.records('orders')).map((record) => record.value?.toString('hex'));
   expect(values).toEqual(['0000000001020a', '0000000001020c', '0000000001020c', 'ff']);
+});
+
+test('the page Schemas compares versions as text, sets the compatibility, and deletes softly', async () => {
+  await using cluster = await startCluster({ brokers: 1, schemaRegistry: true });
+  const registry = new HttpClient(new URL(cluster.schemaRegistryUrl).host);
+  const subject = '<b>/orders-value';
+  const versions = `/subjects/${encodeURIComponent(subject)}/versions`;
+  for (const doc of ['the first', '<img src=x>'])
+    await registry.json(`POST ${versions}`, { schema: JSON.stringify({ type: 'record', name: 'A', doc, fields: [] }) });
+  await using visit = await visitConsole(`http://${cluster.http[0]}/#/topics`);
+  const { page } = visit;
+  const remove = async () => {
+    await button(page, 'Delete').click();
+    await field(page, `type ${subject} to confirm`).fill(subject);
+    await ready(dialog(page), 'Delete').click();
+  };
+  await link(page, 'Schemas').click();
+  await link(rows(page, 'Subjects'), subject).click();
+  await choice(page, 'compare with').selectOption('1');
+  await shows(page, 'From version 1 to 2: 1 line added, 1 line removed.');
+  expect(await page.locator('del, ins').allTextContents()).toEqual([
+    '  "doc": "the first",\n',
+    '  "doc": "<img src=x>",\n',
+  ]);
+  expect(await visit.axe()).toEqual([]);
+  await shows(page, 'BACKWARD, inherited');
+  await button(page, 'Compatibility').click();
+  await choice(page, 'level').selectOption('FULL');
+  await ready(page, 'Apply').click();
+  await shows(page.getByRole('definition'), /^FULL$/);
+  await remove();
+  await shows(page.locator('pre:not(.differences)'), 'the first');
+  await remove();
+  await shows(page, 'No subjects yet.');
+  expect(await registry.json(`GET ${versions}?deleted=true`)).toEqual([1, 2]);
 });

@@ -13,7 +13,7 @@ import type {
 } from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { messages } from '@moldau/rpc';
-import type { Access } from '@moldau/security';
+import type { Access, AccessSubject } from '@moldau/security';
 import type { MetadataReader } from './events/decision-log.ts';
 import type { ConsoleWorker } from './worker-tasks.ts';
 
@@ -43,6 +43,17 @@ export interface StatsSource {
   }): Promise<{ readonly groups: readonly messages.peer.GroupFigures[]; readonly missing: readonly NodeId[] }>;
 }
 
+/** The REST API of the built-in schema registry, called in memory. */
+export interface BuiltInRegistry {
+  handle(request: {
+    readonly method: string;
+    readonly url: string;
+    readonly client: AccessSubject;
+    readonly body: Buffer;
+    readonly signal: AbortSignal;
+  }): Promise<{ readonly status: number; readonly body: string | Iterable<string> }>;
+}
+
 /** The console's view of the node that serves it. */
 export interface ConsoleNode {
   readonly nodeId: NodeId;
@@ -66,6 +77,8 @@ export interface ConsoleNode {
   /** The value of `console.token`, or the token that the node generated. */
   token(): Promise<Secret>;
   readonly worker: ConsoleWorker;
+  /** Loads the built-in schema registry. */
+  readonly registry: () => Promise<BuiltInRegistry>;
   readonly transport: Transport;
   readonly clock: Clock;
   readonly timers: Timers;

@@ -17,7 +17,7 @@
 // ../web/        The page, which begins in main.tsx. Requests: api.ts, live.ts. URLs: route.ts. Formats: format.ts.
 //                Form input: typed.ts. Login: shell/entry.tsx. Tables and dialogs: parts/.
 // ../web/pages/  overview.tsx, settings.tsx, mirrors.tsx, topics/, records/, groups/, brokers/, reassignments/,
-//                security/ and glass/. Why a group lags: groups/diagnosis.ts.
+//                schemas/, security/ and glass/. Why a group lags: groups/diagnosis.ts.
 
 export { type Decision, decisionsIn } from './events/decision.ts';
 export { agreedOn, nodeFrame, nodesInFrame } from './glass/compose-frame.ts';

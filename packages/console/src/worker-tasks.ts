@@ -1,4 +1,4 @@
-import type { ClusterLayout, PlanRequest, RecordPart, TopicSchemas } from '@moldau/operations';
+import type { ClusterLayout, PlanRequest, RecordPart, SubjectVersion, TopicSchemas } from '@moldau/operations';
 import type { AccessSubject } from '@moldau/security';
 import type { ScanResult, ScanTask } from './records/sift.ts';
 
@@ -9,6 +9,12 @@ export interface Tasks {
     /** `key` and `value` are versions. The default is the latest. */
     readonly input: { readonly topic: string; readonly key: number | undefined; readonly value: number | undefined };
     readonly output: TopicSchemas;
+  };
+  readonly subjects: { readonly input: object; readonly output: readonly string[] };
+  readonly subject: {
+    /** The default version is the latest. */
+    readonly input: { readonly subject: string; readonly version: number | undefined };
+    readonly output: SubjectVersion | null;
   };
   readonly encode: {
     readonly input: {
@@ -39,7 +45,14 @@ export interface Tasks {
 export type TaskName = keyof Tasks;
 
 /** The time after which each kind of task is aborted. A `sift` task scans about one megabyte of records. */
-export const TASK_MS: Readonly<Record<TaskName, number>> = { sift: 3000, schemas: 3000, encode: 10_000, plan: 30_000 };
+export const TASK_MS: Readonly<Record<TaskName, number>> = {
+  sift: 3000,
+  schemas: 3000,
+  subjects: 3000,
+  subject: 3000,
+  encode: 10_000,
+  plan: 30_000,
+};
 
 /** The user as whom a task reads the built-in schema registry. */
 export interface SchemaReader {

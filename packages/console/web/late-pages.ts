@@ -3,4 +3,5 @@
 export { Glass } from './pages/glass/glass.tsx';
 export { Mirrors } from './pages/mirrors.tsx';
 export { Reassignments } from './pages/reassignments/reassignments.tsx';
+export { Subjects } from './pages/schemas/subjects.tsx';
 export { Security } from './pages/security/security.tsx';

@@ -13,6 +13,7 @@ export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
   '': () => Overview,
   topics: () => Topics,
   groups: () => Groups,
+  schemas: () => import('./late-pages.ts').then(({ Subjects }) => Subjects),
   brokers: () => Brokers,
   moves: () => import('./late-pages.ts').then(({ Reassignments }) => Reassignments),
   mirrors: () => import('./late-pages.ts').then(({ Mirrors }) => Mirrors),

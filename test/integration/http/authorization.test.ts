@@ -89,6 +89,8 @@ test('a user with Read on one topic gets 403 from every other route', async () =
     '200 GET topics/:topic/replicas',
     '200 GET topics/:topic/offsets',
     '200 GET topics/:topic/schemas',
+    '200 GET subjects',
+    '404 GET subjects/:subject',
     '200 GET topics/:topic/records',
     '200 POST topics/:topic/search',
     '200 GET topics/:topic/records/:partition/:offset',
@@ -98,7 +100,7 @@ test('a user with Read on one topic gets 403 from every other route', async () =
     '200 POST consequences',
   ]);
   // The user cannot learn whether a topic exists.
-  for (const topic of ['payroll', 'none']) expect(await served(topic)).toEqual(['200 GET topics']);
+  for (const topic of ['payroll', 'none']) expect(await served(topic)).toEqual(['200 GET topics', '200 GET subjects']);
   expect((await reader.search('web')).records.map(({ value }) => value).sort()).toEqual(['a', 'b']);
   expect(await reader.json('GET session')).toMatchObject({
     allowed: [],

@@ -13,6 +13,8 @@ export function everyRoute(topic: string, group: string): Call[] {
   const names: Readonly<Record<string, string>> = {
     topic,
     group,
+    subject: `${topic}-value`,
+    version: '1',
     user: 'eve',
     role: 'ops',
     id: '1',

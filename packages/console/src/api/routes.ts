@@ -11,6 +11,7 @@ import { recordRoutes } from './records.ts';
 import type { Route } from './route.ts';
 import { schemasRoute } from './schemas.ts';
 import { securityRoutes } from './security.ts';
+import { subjectRoutes } from './subjects.ts';
 import { topicRoutes } from './topics.ts';
 
 /** All routes of `api/v1` except `session`, which is handled before authentication. The first match wins. */
@@ -18,6 +19,7 @@ export const routes: readonly Route[] = [
   ...clusterRoutes,
   ...topicRoutes,
   schemasRoute,
+  ...subjectRoutes,
   ...configRoutes,
   ...recordRoutes,
   ...produceRoutes,

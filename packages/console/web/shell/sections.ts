@@ -14,6 +14,7 @@ const places: readonly Section[] = [
   { path: '', name: 'Overview', keys: 'o' },
   { path: 'topics', name: 'Topics', keys: 't', isOpen: () => true },
   { path: 'groups', name: 'Groups', keys: 'g', isOpen: mayListGroups },
+  { path: 'schemas', name: 'Schemas', keys: 'e', isOpen: () => session.value?.schemaRegistry === true },
   { path: 'brokers', name: 'Brokers', keys: 'bn' },
   { path: 'moves', name: 'Reassignments', keys: 'm' },
   { path: 'mirrors', name: 'Mirrors', keys: 'i', isOpen: () => may('describe') && session.value?.hasMirrors === true },

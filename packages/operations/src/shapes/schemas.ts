@@ -13,3 +13,28 @@ export interface SubjectSchema {
 
 /** `GET topics/NAME/schemas?key=VERSION&value=VERSION`: the subjects `NAME-key` and `NAME-value`, if they exist. */
 export type TopicSchemas = Readonly<Record<'key' | 'value', SubjectSchema | null>>;
+
+export interface SubjectRow {
+  readonly subject: string;
+  /** The topic whose ACLs apply to the subject. It need not exist. */
+  readonly topic: string;
+  readonly hasTopic: boolean;
+}
+
+/** `GET subjects` */
+export interface SubjectList {
+  readonly subjects: readonly SubjectRow[];
+  /** Whether the registry is that of `schema.registry.url`, which the console never changes. */
+  readonly external: boolean;
+}
+
+export interface SubjectVersion extends SubjectSchema {
+  /** Null if the registry does not reveal it. */
+  readonly compatibility: { readonly level: string; readonly inherited: boolean } | null;
+}
+
+/** `GET subjects/NAME?version=VERSION` */
+export interface DescribedSubject extends SubjectVersion, SubjectRow {
+  /** The changes that the user may make. */
+  readonly allowed: readonly ('alterConfigs' | 'delete')[];
+}

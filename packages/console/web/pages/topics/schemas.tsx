@@ -4,7 +4,7 @@ import { visible } from '../../format.ts';
 import { Facts } from '../../parts/facts.tsx';
 import { Choice } from '../../parts/field.tsx';
 import { Loaded } from '../../parts/problem.tsx';
-import { address, route, setQuery } from '../../route.ts';
+import { address, href, route, setQuery } from '../../route.ts';
 import { useQuery } from '../../use-query.ts';
 import { indented } from '../records/record-text.ts';
 
@@ -38,6 +38,7 @@ function Version({ part, shown }: { part: keyof TopicSchemas; shown: SubjectSche
     <>
       <div class="toolbar">
         <Choice label="version" options={options} value={String(version)} onChange={(to) => setQuery({ [part]: to })} />
+        <a href={href(['schemas', shown.subject], { version })}>Differences and compatibility</a>
       </div>
       <Facts facts={[['id', id], ['type', visible(schemaType)], used !== '' && ['references', visible(used)]]} />
       <pre>{visible(schemaType === 'PROTOBUF' ? schema : indented(schema), true)}</pre>

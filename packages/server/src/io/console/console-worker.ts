@@ -9,6 +9,7 @@ import { prepareEncoding } from './encode-task.ts';
 import { readersOf } from './record-readers.ts';
 import { onLookupResponse, topicSchemas } from './registry-lookups.ts';
 import { SchemaRegistry } from './schema-registry.ts';
+import { describeSubject, listSubjects } from './subject-tasks.ts';
 
 /**
  * The timeout of a scan that runs no filter or schema of the user. It may have to decompress one very large batch on a
@@ -37,6 +38,8 @@ async function runTask(task: TaskMessage): Promise<void> {
 async function outputOf({ name, input, registry }: TaskMessage): Promise<unknown> {
   if (name === 'plan') return withTimeout(name, () => planTask(input as Tasks['plan']['input']));
   if (name === 'schemas') return await topicSchemas(registry!, input as Tasks['schemas']['input']);
+  if (name === 'subjects') return await listSubjects(registry!);
+  if (name === 'subject') return await describeSubject(registry!, input as Tasks['subject']['input']);
   if (name === 'encode') return withTimeout(name, await prepareEncoding(registry!, input as Tasks['encode']['input']));
   return await siftTask(await receiveBatches(batches, input as Announced), registry && schemas.use(registry));
 }
