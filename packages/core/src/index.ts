@@ -3,7 +3,7 @@
 // errors.ts. Addresses: address.ts. Backoffs: backoff-delay.ts. Deadlines: deadline-scheduler.ts. Framing of sockets:
 // frame-reader.ts. Timestamps in a wrong unit: mistaken-time.ts. Headers of dead letters: dead-letter-headers.ts. Parts
 // of a node that an error has stopped: stopped-parts.ts. Whether a stored position has missed a truncation or a
-// tombstone: log-position.ts.
+// tombstone: log-position.ts. The reports of topologies and connectors: status-report.ts.
 //
 // configuration/  Each setting is a row of a table, with its default and bounds, as in log-settings.ts,
 //                 topic-settings.ts and client-settings.ts. resolve-configuration.ts merges a node's file
@@ -69,6 +69,7 @@ export { Secret } from './secret.ts';
 export { noMetrics, silentLogger } from './silent-ports.ts';
 export { Slots } from './slots.ts';
 export * from './start-refused.ts';
+export * from './status-report.ts';
 export { type PartStatus, type StoppedPart, StoppedParts } from './stopped-parts.ts';
 export { counted } from './text/counted.ts';
 export { type DecodedText, decodeText } from './text/decode-text.ts';

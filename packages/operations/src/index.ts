@@ -3,7 +3,7 @@
 // or throw an error of http-error.ts.
 //
 // applications/  Which topology, scheduler or source uses a topic or a group: find-applications.ts. What a change does
-//            to it: consequences.ts.
+//            to it: consequences.ts. Its state: describe-applications.ts.
 // describe/  describe-topics.ts, describe-group.ts, describe-nodes.ts, describe-mirrors.ts, describe-access.ts, and
 //            describe-queue.ts with a queue's diagnosis.
 // findings/  The rules of `moldau doctor` and of the console's findings: findings.ts. By subject: partition-survey.ts,
@@ -19,10 +19,12 @@
 export { durationOf } from '@moldau/core';
 export { type Reassignment, reassignmentTo } from '@moldau/placement';
 export { consequencesOf } from './applications/consequences.ts';
+export { describeApplication, listApplications } from './applications/describe-applications.ts';
 export {
   type ApplicationLookup,
   LOOKUP_TIMEOUT_MS,
   type LogRange,
+  marksApplication,
   TASKS_SUFFIX,
   type TextRecord,
 } from './applications/find-applications.ts';

@@ -147,5 +147,7 @@ function untilReset(application: Application): string {
 }
 
 function dataOf({ kind }: Application): string {
-  return { topology: 'all its state', scheduler: 'all waiting jobs', source: 'its position' }[kind];
+  return { topology: 'all its state', scheduler: 'all waiting jobs', source: 'its position', sink: 'its offsets' }[
+    kind
+  ];
 }

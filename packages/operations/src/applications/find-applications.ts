@@ -1,7 +1,7 @@
 // Recognizes topologies, schedulers and sources by their topic `NAME.tasks`. A sink looks like any other consumer group.
 // The records are those of processing/src/task/task-records.ts and connectors/src/source/positions.ts.
 import type { Cluster, TopicPartition } from '@moldau/client';
-import { MoldauError, mapConcurrently } from '@moldau/core';
+import { MoldauError, mapConcurrently, STATUS_SUFFIX } from '@moldau/core';
 import { HttpError } from '../http-error.ts';
 import type { ApplicationKind } from '../shapes/index.ts';
 
@@ -21,6 +21,7 @@ export interface LogRange extends TopicPartition {
 export interface TextRecord {
   readonly key: string;
   readonly value: string;
+  readonly timestamp: number;
 }
 
 /** Reads the cluster with the caller's permissions. A node must not decode batches as the command does, so each has its own. */
@@ -28,8 +29,12 @@ export interface ApplicationLookup {
   readonly admin: Cluster['admin'];
   /** Aborts after `LOOKUP_TIMEOUT_MS`. */
   readonly signal: AbortSignal;
-  /** The partition count of each topic that the caller may describe and whose name ends in `TASKS_SUFFIX`. */
-  tasksTopics(): Promise<ReadonlyMap<string, number>>;
+  /** The time by the wall clock. */
+  now(): number;
+  /** The partition count of each topic that the caller may describe and for which `marksApplication` holds. */
+  markingTopics(): Promise<ReadonlyMap<string, number>>;
+  /** The committed records of a short range. It rejects with TOPIC_AUTHORIZATION_FAILED if the caller lacks Read. */
+  records(range: LogRange): Promise<TextRecord[]>;
   /** The last committed record in the range, or the last one with this key. */
   lastRecord(range: LogRange, key?: string): Promise<TextRecord | undefined>;
 }
@@ -54,11 +59,16 @@ export interface StatefulStep {
   readonly table: string | undefined;
 }
 
+export function marksApplication(topic: string): boolean {
+  return topic.endsWith(TASKS_SUFFIX) || topic.endsWith(STATUS_SUFFIX);
+}
+
 /** Finds the applications with these names, or all. The number of requests depends only on the compacted tasks topics. */
 export async function findApplications(lookup: ApplicationLookup, names?: readonly string[]): Promise<Application[]> {
   const { admin, signal } = lookup;
-  const counts = (await unlessUnavailable(lookup, lookup.tasksTopics())) ?? new Map<string, number>();
-  const topics = names?.map((name) => name + TASKS_SUFFIX).filter((topic) => counts.has(topic)) ?? [...counts.keys()];
+  const counts = (await unlessUnavailable(lookup, lookup.markingTopics())) ?? new Map<string, number>();
+  const wanted = names?.map((name) => name + TASKS_SUFFIX) ?? [...counts.keys()];
+  const topics = wanted.filter((topic) => counts.has(topic) && topic.endsWith(TASKS_SUFFIX));
   if (topics.length === 0) return [];
   const resources = topics.map((name) => ({ type: 'topic' as const, name }));
   const configs = (await unlessUnavailable(lookup, admin.describeConfigs(resources, { signal }))) ?? [];
