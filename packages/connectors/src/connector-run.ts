@@ -1,7 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { type Cluster, MoldauError, type Topic } from '@moldau/client';
 import {
-  ConsumerReporter,
   checkSignal,
   isTopic,
   isUsageError,
@@ -9,7 +8,7 @@ import {
   libraryClientOf,
   usageError,
 } from '@moldau/client/internal';
-import { invalidConfig, unlessAborted } from '@moldau/core';
+import { invalidConfig, type ReportedTopic, unlessAborted } from '@moldau/core';
 import {
   checkApplicationName,
   checkTexts,
@@ -18,25 +17,36 @@ import {
   Lifetime,
   mayPass,
   missingTopics,
+  RunReporter,
   retry,
+  StatusReporter,
+  type StatusSettings,
+  statusSettingsOf,
   type TopicFacts,
 } from '@moldau/processing/runtime';
 import type { SinkOptions, SourceOptions } from './contract.ts';
 
-export const commonOptions = { deadLetterTopic: true, events: true, instanceId: true, signal: true } as const;
+export const commonOptions = {
+  deadLetterTopic: true,
+  events: true,
+  instanceId: true,
+  status: true,
+  signal: true,
+} as const;
 
 /** What the parts of one call of `runSource` or `runSink` share. */
 export interface ConnectorRun extends LibraryClient {
   readonly name: string;
   readonly instanceId: string | undefined;
   readonly deadLetterTopic: string | undefined;
-  readonly reporter: ConsumerReporter;
+  readonly reporter: RunReporter;
+  readonly statusSettings: StatusSettings;
   readonly lifetime: Lifetime;
 }
 
 export type TopicIdentities = readonly (readonly [name: string, id: string, partitions: number])[];
 
-class ConnectorReporter extends ConsumerReporter {
+class ConnectorReporter extends RunReporter {
   protected override readonly subject = 'connector';
 }
 
@@ -56,7 +66,32 @@ export function connectorRun(
   if (typeof events?.rawListeners !== 'function')
     throw invalidConfig(`the \`events\` of ${call}`, 'pass an EventEmitter');
   const reporter = new ConnectorReporter(events, client.ports, name);
-  return { ...client, name, instanceId, deadLetterTopic, reporter, lifetime: new Lifetime(client, name) };
+  const statusSettings = statusSettingsOf(options.status, call);
+  return {
+    ...client,
+    name,
+    instanceId,
+    deadLetterTopic,
+    reporter,
+    statusSettings,
+    lifetime: new Lifetime(client, name),
+  };
+}
+
+/** Runs `work` until the run ends, and reports its status meanwhile. */
+export function runReporting(
+  run: ConnectorRun,
+  signal: AbortSignal | undefined,
+  { kind, topics }: { readonly kind: 'source' | 'sink'; readonly topics: () => readonly ReportedTopic[] },
+  work: (status: StatusReporter) => Promise<void>,
+): Promise<void> {
+  const details = () => ({ kind, topics: topics(), requests: [], steps: [] });
+  const status = new StatusReporter(run, { ...run, settings: run.statusSettings, details });
+  return run.lifetime.run(signal, () => status.during(() => work(status)));
+}
+
+export function withRole(role: ReportedTopic['role'], topics: readonly (string | undefined)[]): ReportedTopic[] {
+  return topics.flatMap((topic) => (topic === undefined ? [] : { topic, role }));
 }
 
 export function nameOf(topic: string | Topic): string {

@@ -10,8 +10,9 @@ import type {
   TopicPartition,
 } from '@moldau/client';
 import type { LogPosition } from '@moldau/core';
+import type { StatusOptions } from '@moldau/processing/runtime';
 
-export type { LogPosition };
+export type { LogPosition, StatusOptions };
 
 /** What a runner passes to a source or a sink. */
 export interface ConnectorContext {
@@ -36,6 +37,8 @@ export interface SourceContext<Position> extends ConnectorContext {
   encode(record: OutgoingRecord): AnyProducerRecord | Promise<AnyProducerRecord>;
   /** Reports a problem that does not stop the source. */
   warn(message: string): void;
+  /** Reports how much the other system keeps for this partition, such as the WAL of a replication slot. */
+  readonly retains?: ((bytes: number) => void) | undefined;
   /** Writes to the client's log at the level `info`. It is missing if the client has no `logger`. */
   readonly info?: ((fields: object, message: string) => void) | undefined;
 }
@@ -123,6 +126,8 @@ export interface ConnectorOptions {
   readonly events?: EventEmitter | undefined;
   /** Makes the process a static member of the group. Each process needs its own. */
   readonly instanceId?: string | undefined;
+  /** What the process reports to `NAME.moldau-status`. With `false` it reports nothing. */
+  readonly status?: StatusOptions | false | undefined;
   /** Ends the run. */
   readonly signal?: AbortSignal | undefined;
 }

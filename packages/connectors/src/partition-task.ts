@@ -1,7 +1,7 @@
 import { MoldauError, type TopicPartition } from '@moldau/client';
 import { isUsageError } from '@moldau/client/internal';
 import { partitionName, within } from '@moldau/core';
-import { Backoff, MISMATCHES_MAX } from '@moldau/processing/runtime';
+import { Backoff, MISMATCHES_MAX, type TaskSnapshot } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf } from './connector-run.ts';
 
 /** How long a rebalance or a shutdown waits for a write or a commit. */
@@ -20,6 +20,7 @@ export abstract class PartitionTask {
   /** Aborts when the task must also abandon the work that it has begun. */
   protected readonly lost: AbortSignal = this.#lost.signal;
   readonly #backoff: Backoff;
+  readonly #stalls = new Map<object, MoldauError>();
   #change: PromiseWithResolvers<void> | undefined;
   #mismatches = 0;
 
@@ -27,11 +28,22 @@ export abstract class PartitionTask {
     this.run = run;
     this.partition = partition;
     const stalled = (error: MoldauError) => run.reporter.stalled(error, [partition]);
-    this.#backoff = new Backoff({ ...run, reporter: { stalled, recovered: (ms) => run.reporter.recovered(ms) } });
+    const recovered = (ms: number) => run.reporter.recovered(ms);
+    this.#backoff = new Backoff({ ...run, reporter: { stalls: this.#stalls, stalled, recovered } });
   }
 
   /** Continues from what is stored, until the task is stopping. It is called again after a temporary error. */
   protected abstract attempt(): Promise<void>;
+
+  /** What the task reports unless its attempts keep failing. */
+  protected abstract describe(): TaskSnapshot;
+
+  /** Returns undefined once the task has stopped. */
+  snapshot(): TaskSnapshot | undefined {
+    if (this.stopping.aborted) return undefined;
+    const [cause] = this.#stalls.values();
+    return { ...this.describe(), ...(cause && { state: 'stalled', cause }) };
+  }
 
   start(predecessor: PartitionTask | undefined): void {
     predecessor?.abandon();

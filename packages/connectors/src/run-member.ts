@@ -8,7 +8,13 @@
 import type { Consumer, ConsumerRecord, TopicPartition } from '@moldau/client';
 import { libraryConsumerOf } from '@moldau/client/internal';
 import { partitionName, unlessAborted } from '@moldau/core';
-import { FETCHING, LEAVE_TIMEOUT_MS, needsSeek, sleepUnlessAborted } from '@moldau/processing/runtime';
+import {
+  FETCHING,
+  LEAVE_TIMEOUT_MS,
+  needsSeek,
+  type StatusReporter,
+  sleepUnlessAborted,
+} from '@moldau/processing/runtime';
 import { type ConnectorRun, retryInRun } from './connector-run.ts';
 import type { PartitionTask } from './partition-task.ts';
 
@@ -34,6 +40,11 @@ export function backlogBytesOf({ configuration }: ConnectorRun): number {
 /** What differs between the member of a source and that of a sink. */
 export interface MemberRole<Task> {
   readonly topics: readonly string[];
+  readonly status: StatusReporter;
+  /** The replication factor of a new status topic. */
+  readonly replicas: number;
+  /** Whether the tasks commit their offsets in transactions. */
+  readonly isTransactional: boolean;
   newTask(consumer: Consumer, partition: TopicPartition): Task;
   /** Called regularly, because the group only revokes the partitions of a deleted topic. */
   checkTopics(): Promise<unknown>;
@@ -70,8 +81,9 @@ class Member<Task extends PartitionTask> {
       onRevoked: (partitions) => this.#stopTasks(partitions),
       onLost: (partitions) => this.#abandonTasks(partitions),
     });
-    this.#consumer.on('stalled', (event) => run.reporter.forward('stalled', event));
-    this.#consumer.on('recovered', (event) => run.reporter.forward('recovered', event));
+    run.reporter.follow(this.#consumer);
+    const tasks = () => [...this.#tasks.values()].flatMap((task) => task.snapshot() ?? []);
+    role.status.joined({ ...role, consumer: this.#consumer, tasks });
     libraryConsumerOf(this.#consumer).limitPolls({
       bytesOf: (partition) => {
         const task = this.#taskOf(partition);

@@ -7,7 +7,8 @@
 // run/        The start and the shutdown: topology-run.ts. Options: check-options.ts. The checks of topics: topics.ts.
 //             Rebalances: assignment.ts, assigned-task.ts. Polls and their memory: input-reader.ts. Restoring state:
 //             restore-task.ts. Commits: commit-tasks.ts. Purging repartition topics: maintenance.ts. Resets: reset.ts.
-//             Looking up high watermarks for waiting records, and their stalls: order-waits.ts.
+//             Looking up high watermarks for waiting records, and their stalls: order-waits.ts. What a process reports:
+//             topology-status.ts.
 // task/       One task: task.ts. Its partitions, also added ones: layout.ts. Its polled records: input.ts. Its output and
 //             dead letters: task-output.ts. Its stored progress: task-records.ts, open-inputs.ts. Whether an input has
 //             caught up: catch-up.ts.
@@ -26,6 +27,7 @@
 // driver/     `testDriver`, which runs the real tasks in memory: test-driver.ts.
 // runtime/    What connectors use too; its index.ts lists all files. Transactions: committer.ts. Outages: retry.ts.
 //             Stopping: lifetime.ts. Creating topics: internal-topics.ts. Limits of records: record-limits.ts.
+//             Reports to `NAME.moldau-status`: status-reporter.ts.
 
 export { type RestartOptions, TestDriver, type TestDriverOptions, type TestRecord } from './driver/test-driver.ts';
 export { openTable, scheduler, testDriver, topology } from './io/entry-points.ts';

@@ -1,4 +1,7 @@
 import type { ConsumerEvents, ConsumerRecord, ProducerOptions, Topic, TopicPartition } from '@moldau/client';
+import type { StatusOptions } from './runtime/status-options.ts';
+
+export type { StatusOptions };
 
 /** The options that a run and a test driver have in common. */
 export interface ProcessingOptions {
@@ -34,6 +37,8 @@ export interface TopologyRunOptions extends ProcessingOptions {
   readonly acceptDataLoss?: boolean | undefined;
   /** Further options of the run's producer, such as `compressionType`. */
   readonly producer?: Omit<ProducerOptions, 'transactionalId' | 'partitioner'> | undefined;
+  /** What the process reports to `NAME.moldau-status`. With `false` it reports nothing. */
+  readonly status?: StatusOptions | false | undefined;
   /** Ends the run, which first commits what it has processed. */
   readonly signal?: AbortSignal | undefined;
 }

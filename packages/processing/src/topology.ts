@@ -77,7 +77,7 @@ export class Topology extends EventEmitter<TopologyEvents> {
    * Deletes the state and the offsets, so that the next run processes its inputs again. The output topics keep their
    * records. Each process discards its local state by itself. A scheduler loses all its jobs.
    *
-   * @returns The names of the deleted topics.
+   * @returns The names of the deleted topics, without `NAME.moldau-status`.
    * @throws NON_EMPTY_GROUP if a process still runs the topology.
    */
   async reset(client: Cluster): Promise<string[]> {

@@ -1,6 +1,6 @@
 import type { AnyConsumerRecord, Cluster, Topic } from '@moldau/client';
-import { checkOptions, invalidConfig } from '@moldau/core';
-import { checkFunction, checkIntegers, type TopicFacts } from '@moldau/processing/runtime';
+import { checkOptions, invalidConfig, maxOf } from '@moldau/core';
+import { checkFunction, checkIntegers, type StatusReporter, type TopicFacts } from '@moldau/processing/runtime';
 import {
   type ConnectorRun,
   checkTopicId,
@@ -10,6 +10,8 @@ import {
   namesOf,
   requireTopics,
   retryInRun,
+  runReporting,
+  withRole,
 } from '../connector-run.ts';
 import type { Sink, SinkOptions, SinkRecord } from '../contract.ts';
 import { runMember } from '../run-member.ts';
@@ -45,7 +47,7 @@ export async function runSink<From extends string | Topic>(
   checkIntegers({ lingerMs }, 0, CALL);
   if (names.length === 0 || new Set([...names, run.deadLetterTopic]).size <= names.length)
     throw invalidConfig(`the topics of ${CALL}`, 'list at least one, each only once, and not the deadLetterTopic');
-  const work = async () => {
+  const work = async (status: StatusReporter) => {
     const facts = await retryInRun(run, () => requireTopics(run, names));
     if (facts.get(run.deadLetterTopic!)?.needsKey)
       throw invalidConfig(
@@ -67,6 +69,9 @@ export async function runSink<From extends string | Topic>(
     const shared = { ...settings, checkTopics, warn, sink: sink as Sink<AnyConsumerRecord> };
     await runMember(run, {
       topics: names,
+      status,
+      replicas: maxOf(names.map((topic) => facts.get(topic)!.replicas)),
+      isTransactional: false,
       newTask: (consumer, partition) => {
         const [topic, described] = [topics[names.indexOf(partition.topic)]!, facts.get(partition.topic)!];
         const tombstones = tombstoneClockOf(run, partition.topic, described, warn);
@@ -77,7 +82,10 @@ export async function runSink<From extends string | Topic>(
       backlogOf: (task) => task,
     });
   };
-  await run.lifetime.run(options.signal, () => work().catch(run.lifetime.fail));
+  const reported = () => [...withRole('input', names), ...withRole('dead-letters', [run.deadLetterTopic])];
+  await runReporting(run, options.signal, { kind: 'sink', topics: reported }, (status) =>
+    work(status).catch(run.lifetime.fail),
+  );
 }
 
 /** Over Kafka's protocol, the consumer receives no report of removed tombstones. */

@@ -11,7 +11,7 @@ import {
   rawOf,
 } from '@moldau/client/internal';
 import { lacksTombstones, partitionName, runAfter, unlessAborted, within } from '@moldau/core';
-import { offsetsAt, retry } from '@moldau/processing/runtime';
+import { offsetsAt, retry, stateAfterWait, type TaskSnapshot } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf } from '../connector-run.ts';
 import type { LogPosition, Sink, SinkPartition } from '../contract.ts';
 import { InvalidDataError, RetriableError } from '../errors.ts';
@@ -24,6 +24,8 @@ import type { TombstoneClock } from './tombstone-clock.ts';
 const BATCH_BYTES_MAX = 8 * 1024 * 1024;
 /** A failover of the other system can move the stored offset back, and only a write or `open` shows that. */
 const IDLE_MS = 30_000;
+/** A call of the sink that has not returned after this long counts as a stall in the status. */
+const HUNG_MS = 60_000;
 
 export interface SinkParts {
   readonly sink: Sink<AnyConsumerRecord>;
@@ -68,6 +70,13 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
   /** A failed write halves it, because a smaller batch may end before the sink's timeout. */
   #recordsMax: number;
   #committing: Promise<void> | undefined;
+  /** The sink's pending call, with its start by the monotonic clock. */
+  #call: { readonly name: 'open' | 'write'; readonly since: number } | undefined;
+  /** The timestamp of the first record that the sink is writing. */
+  #writingFrom: number | undefined;
+  /** The last time at which the task had taken all records of the partition. */
+  #caughtUpAt = Number.NEGATIVE_INFINITY;
+  #writtenAt: number | undefined;
 
   constructor(run: ConnectorRun, parts: SinkParts, partition: TopicPartition) {
     super(run, partition);
@@ -94,6 +103,23 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     return Math.min(BATCH_BYTES_MAX, backlog.shareBytes - backlog.writingBytes) - backlog.bytes;
   }
 
+  protected describe(): TaskSnapshot {
+    const [{ clock }, task, call] = [this.run.ports, partitionName(this.partition), this.#call];
+    const end = this.#parts.consumer.highWatermark(this.partition);
+    const lag = end === undefined || this.#from < 0 ? undefined : Math.max(end - this.#from, 0);
+    const facts = { task, lag, committedAt: this.#writtenAt };
+    if (call !== undefined && clock.now() - call.since >= HUNG_MS) {
+      const message = `the sink's ${call.name} of ${task} has not returned for ${Math.floor((clock.now() - call.since) / 1000)} s`;
+      return { ...facts, state: 'stalled', cause: { code: 'SINK_HUNG', message } };
+    }
+    // The timestamp alone would mistake old events for a backlog.
+    const age = clock.wall() - (this.#writingFrom ?? this.waiting[0]?.timestamp ?? clock.wall());
+    return {
+      ...facts,
+      ...stateAfterWait(Math.min(age, clock.now() - this.#caughtUpAt), task, this.run.statusSettings),
+    };
+  }
+
   polled(records: readonly ConsumerRecord[], cause: unknown): void {
     const [{ consumer, lingerMs }, backlog] = [this.#parts, this.#backlog];
     if (backlog === undefined) return;
@@ -106,6 +132,8 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
         cause,
       });
     else if (next.offset === backlog.next.offset) return;
+    if (backlog.next.offset === this.#from && consumer.lag(this.partition) === 0)
+      this.#caughtUpAt = this.run.ports.clock.now();
     if (backlog.records.length === 0) backlog.dueAt = this.run.ports.clock.now() + lingerMs;
     for (const record of records) backlog.records.push(record);
     backlog.bytes += bytesOf(records);
@@ -153,7 +181,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
         else await this.#deliverNext(backlog);
       }
     } finally {
-      this.#backlog = undefined;
+      this.#backlog = this.#writingFrom = undefined;
       consumer.pause([this.partition]);
     }
   }
@@ -170,12 +198,16 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     const records = backlog.records.splice(0, limit);
     if (records.length > 0) this.#recordsMax = Math.ceil(records.length / 2);
     detachRecords(records);
+    this.#writingFrom = records[0]?.timestamp;
+    if (backlog.records.length === 0 && this.#parts.consumer.lag(this.partition) === 0)
+      this.#caughtUpAt = this.run.ports.clock.now();
     backlog.writingBytes = bytesOf(records);
     backlog.bytes -= backlog.writingBytes;
     if (this.room > 0) wake();
     await unlessAborted(this.#deliver(records, before(backlog.records[0], backlog.next)), this.lost);
     this.#recordsMax = Math.min(Math.ceil(limit * 1.25), this.#parts.maxRecords);
     backlog.writingBytes = 0;
+    this.#writingFrom = undefined;
     wake();
   }
 
@@ -248,7 +280,9 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     const positions: (LogPosition | undefined)[] = [];
     const checkPosition = (stored: LogPosition | undefined) => void positions.push(stored);
     const offset =
-      (await sink.open?.({ ...this.#reached, from, logStartOffset, checkPosition, warn }, this.lost)) ?? from;
+      (await this.#timed('open', () =>
+        sink.open?.({ ...this.#reached, from, logStartOffset, checkPosition, warn }, this.lost),
+      )) ?? from;
     if (!Number.isSafeInteger(offset))
       throw new TypeError(
         `the \`open\` of a sink returned the ${typeof offset} ${offset}, but an offset is an integer`,
@@ -281,7 +315,8 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     const stored = this.#storesPositions && { position: { topicId, ...next, ...(tombstones && { completeAt }) } };
     this.lost.throwIfAborted();
     try {
-      await sink.write({ ...this.#reached, records: [...records], next: next.offset, ...stored }, this.lost);
+      const batch = { ...this.#reached, records: [...records], next: next.offset, ...stored };
+      await this.#timed('write', () => sink.write(batch, this.lost));
     } catch (cause) {
       if (!(cause instanceof InvalidDataError) || records.length === 0) throw cause;
       await this.#checkStoredOffset(cause);
@@ -294,8 +329,19 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     this.#position = next;
     tombstones?.written(next.offset, completeAt);
     this.#deadLetters.clear();
+    this.#writtenAt = this.run.ports.clock.wall();
+    this.run.reporter.counts.processed += records.length;
     this.progressed();
     this.#committing ??= this.#commit();
+  }
+
+  async #timed<Result>(name: 'open' | 'write', call: () => Promise<Result> | undefined): Promise<Result | undefined> {
+    this.#call = { name, since: this.run.ports.clock.now() };
+    try {
+      return await call();
+    } finally {
+      this.#call = undefined;
+    }
   }
 
   /** Resolves when the record's dead letter is acknowledged. */
@@ -309,6 +355,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     if (this.#deadLetters.has(record.offset)) return;
     await deadLetters.send({ record, error, attempts: 1, topic: deadLetterTopic, group: name });
     this.#deadLetters.add(record.offset);
+    reporter.counts.deadLetters++;
     reporter.deadLetter({ record, error, attempts: 1 }, deadLetterTopic);
   }
 

@@ -10,6 +10,7 @@ import {
   checkIsCompacted,
   checkProducerOptions,
   checkSettingsAreKnown,
+  deleteStatusTopic,
   deleteStoppedGroup,
   describeTopics,
   ensureTopics,
@@ -24,7 +25,9 @@ import {
   namesOf,
   requireTopics,
   retryInRun,
+  runReporting,
   type TopicIdentities,
+  withRole,
 } from '../connector-run.ts';
 import type { Source, SourceOptions } from '../contract.ts';
 import { runMember } from '../run-member.ts';
@@ -54,12 +57,20 @@ export async function runSource<Position>(
   checkFunction(source?.read, 'the `read` of a source');
   checkIntegers({ replicationFactor, partitions: source.partitions ?? 1 }, 1, CALL);
   checkProducerOptions(producer, CALL);
-  await run.lifetime.run(options.signal, async () => {
+  const topics = () => [
+    ...withRole('output', namesOf(source.topics ?? [], 'a source')),
+    ...withRole('internal', [`${name}.tasks`]),
+    ...withRole('dead-letters', [run.deadLetterTopic ?? (source.hasDeadLetters ? `${name}.failed` : undefined)]),
+  ];
+  await runReporting(run, options.signal, { kind: 'source', topics }, async (status) => {
     const committer = new Committer(run, name, run.instanceId, producer);
     try {
       const parts = await retryInRun(run, () => prepare(run, source, options, committer));
       await runMember(run, {
         topics: [`${name}.tasks`],
+        status,
+        replicas: parts.replicas,
+        isTransactional: true,
         newTask: (consumer, partition) => new SourceTask(run, parts, consumer, partition),
         checkTopics: parts.checkTopics,
       });
@@ -117,7 +128,7 @@ async function prepare(
     warnOfChanges(run, known, current);
     known = current;
   };
-  return { source, deadLetterTopic, committer, encoder, checkTopics, topics: () => known };
+  return { source, deadLetterTopic, replicas: tasks.replicas, committer, encoder, checkTopics, topics: () => known };
 }
 
 /** A dead letter may be the only copy of a record that was too large. A hosted Kafka may not allow such a limit. */
@@ -146,7 +157,7 @@ function warnOfChanges({ name, ports }: ConnectorRun, before: TopicIdentities, a
 }
 
 /**
- * Deletes a source's group and `NAME.tasks`, so that the next run reads without a position. Its records stay.
+ * Deletes a source's group, `NAME.tasks` and its status, so that the next run reads without a position. Its records stay.
  *
  * @throws NON_EMPTY_GROUP if a process still runs the source.
  * @throws INVALID_CONFIG if the name is that of a topology, a sink or another group.
@@ -163,4 +174,5 @@ export async function resetSource(client: Cluster, name: string): Promise<void> 
   await deleteStoppedGroup(admin, name, [tasksTopic]);
   const { error } = (await admin.deleteTopics([tasksTopic]))[0]!;
   if (error !== undefined && error.error !== 'UNKNOWN_TOPIC_OR_PARTITION') throw error;
+  await deleteStatusTopic(admin, name);
 }

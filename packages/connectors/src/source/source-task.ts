@@ -10,7 +10,7 @@ import {
   unlessAborted,
   within,
 } from '@moldau/core';
-import { type Committer, mayPass, offsetsAt } from '@moldau/processing/runtime';
+import { type Committer, mayPass, offsetsAt, type TaskSnapshot } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf, type TopicIdentities } from '../connector-run.ts';
 import type { Source } from '../contract.ts';
 import { PartitionTask } from '../partition-task.ts';
@@ -33,6 +33,8 @@ const REJECTIONS_MAX = 2;
 export interface SourceParts {
   readonly source: Source<unknown>;
   readonly deadLetterTopic: string;
+  /** The replication factor of the tasks topic. */
+  readonly replicas: number;
   readonly committer: Committer;
   readonly encoder: RecordEncoder;
   readonly checkTopics: () => Promise<void>;
@@ -58,11 +60,21 @@ export class SourceTask extends PartitionTask {
   #commitBytes: number = COMMIT_BYTES.first;
   #rejections = 0;
   #recovery: Timer | undefined;
+  #committedAt: number | undefined;
+  #retainedBytes: number | undefined;
 
   constructor(run: ConnectorRun, parts: SourceParts, consumer: Consumer, partition: TopicPartition) {
     super(run, partition);
     this.#parts = parts;
     this.#consumer = consumer;
+  }
+
+  protected describe(): TaskSnapshot {
+    const [task, retainedBytes] = [String(this.partition.partition), this.#retainedBytes];
+    const facts = { task, committedAt: this.#committedAt, retainedBytes };
+    if ((retainedBytes ?? 0) < this.run.statusSettings.behindBytes) return { ...facts, state: 'running' };
+    const message = `the other system retains ${Math.ceil(retainedBytes! / 1e6)} MB for the source`;
+    return { ...facts, state: 'behind', cause: { code: 'BYTES_RETAINED', message } };
   }
 
   protected async attempt(): Promise<void> {
@@ -119,7 +131,10 @@ export class SourceTask extends PartitionTask {
     const stored = this.#stored.position;
     const { log } = ports;
     const info = log && ((fields: object, message: string) => log.info({ group: name, ...fields }, message));
-    const context = { name, partition: this.partition.partition, deadLetterTopic, encode, signal, info };
+    const retains = (bytes: number) => {
+      this.#retainedBytes = bytes;
+    };
+    const context = { name, partition: this.partition.partition, deadLetterTopic, encode, signal, info, retains };
     const start = stored === undefined ? undefined : JSON.parse(stored);
     for await (const batch of source.read({ ...context, position: start, warn: (message) => ports.warn?.(message) })) {
       checkIsList(batch?.records, 'yield { records: [record], position }');
@@ -173,6 +188,8 @@ export class SourceTask extends PartitionTask {
       this.#commitBytes = Math.min(Math.max(next, COMMIT_BYTES.min), COMMIT_BYTES.max);
     }
     this.lost.throwIfAborted();
+    this.#committedAt = ports.clock.wall();
+    this.#count(records);
     // A reader may commit its unchanged position at each start, and then fail again.
     if (hasRecords) this.#rejections = 0;
     if (hasRecords || hasMoved) this.progressed();
@@ -181,6 +198,14 @@ export class SourceTask extends PartitionTask {
       const result = committed();
       if (isPromise(result)) result.then(undefined, (error) => outageOf(error) ?? lifetime.fail(error));
     }
+  }
+
+  /** The last record is the position. */
+  #count(committed: readonly AnyProducerRecord[]): void {
+    const { counts } = this.run.reporter;
+    const letters = committed.filter(({ topic }) => topic === this.#parts.deadLetterTopic).length;
+    counts.deadLetters += letters;
+    counts.processed += committed.length - letters - 1;
   }
 
   /** Returns a temporary error if another attempt may succeed. */

@@ -98,6 +98,11 @@ export class LmdbStateFile implements StateFile {
     });
   }
 
+  countTimers(store: string): number {
+    const ranges = this.#rangesOf(store);
+    return ranges === undefined ? 0 : this.#database!.getKeysCount({ ...ranges.timers });
+  }
+
   write(changes: ReadonlyMap<string, Changes>, checkpoint: string): Promise<void> {
     return this.#change(async () => {
       if (this.#corruption) throw this.#corruption;

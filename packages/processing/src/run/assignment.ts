@@ -133,6 +133,7 @@ export class Assignment {
     if (former?.inputs.length === inputs.length && inputs.every((input, index) => input === former.inputs[index]))
       return former;
     void former?.reader.consumer.close();
+    if (former !== undefined) this.#host.environment.reporter.stalls.delete(former.reader.consumer);
     this.#detached = undefined;
     if (inputs.length === 0) return undefined;
     const assignments = inputs.map(({ topic, partition, position }) => ({

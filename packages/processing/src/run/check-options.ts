@@ -2,6 +2,7 @@ import { checkSignal, isTopic } from '@moldau/client/internal';
 import { checkOptions, invalidConfig } from '@moldau/core';
 import type { ProcessingOptions, TopologyRunOptions } from '../run-contract.ts';
 import { checkIntegers, checkProducerOptions, checkTexts } from '../runtime/argument-checks.ts';
+import { type StatusSettings, statusSettingsOf } from '../runtime/status-options.ts';
 import type { Plan } from '../topology/plan.ts';
 
 export const processingOptions = { deadLetterTopic: true, idleMs: 'number', dropSteps: true } as const;
@@ -12,8 +13,8 @@ export interface CheckedOptions {
   readonly dropSteps: readonly string[];
 }
 
-export type CheckedRunOptions = Omit<TopologyRunOptions, keyof CheckedOptions> &
-  CheckedOptions & { readonly commitIntervalMs: number };
+export type CheckedRunOptions = Omit<TopologyRunOptions, keyof CheckedOptions | 'status'> &
+  CheckedOptions & { readonly commitIntervalMs: number; readonly status: StatusSettings };
 
 /** Applies the defaults. Throws INVALID_CONFIG for an invalid option. */
 export function checkProcessingOptions(plan: Plan, options: ProcessingOptions, call: string): CheckedOptions {
@@ -40,6 +41,7 @@ export function checkRunOptions(plan: Plan, options: TopologyRunOptions): Checke
     replicationFactor: 'number',
     acceptDataLoss: true,
     producer: true,
+    status: true,
     signal: true,
   });
   checkSignal(options, 'run()');
@@ -52,5 +54,6 @@ export function checkRunOptions(plan: Plan, options: TopologyRunOptions): Checke
   const [stateful] = plan.stepsOf('stateful');
   if (stateful !== undefined && stateDir === undefined)
     throw invalidConfig(`${stateful.label} needs a directory for its state`, "pass stateDir: 'state' to run()");
-  return { ...options, ...checkProcessingOptions(plan, options, 'run()'), commitIntervalMs };
+  const status = statusSettingsOf(options.status, 'run()');
+  return { ...options, ...checkProcessingOptions(plan, options, 'run()'), commitIntervalMs, status };
 }

@@ -23,8 +23,7 @@ export class InputReader {
   constructor(consumer: Consumer, environment: Environment) {
     this.consumer = consumer;
     this.#environment = environment;
-    consumer.on('stalled', (event) => environment.reporter.forward('stalled', event));
-    consumer.on('recovered', (event) => environment.reporter.forward('recovered', event));
+    environment.reporter.follow(consumer);
     libraryConsumerOf(consumer).limitPolls({
       bytesOf: (partition) => this.#bytesOf(partition),
       isIdle: () => !this.#isBusy,

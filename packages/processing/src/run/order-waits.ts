@@ -93,8 +93,13 @@ export class OrderWaits {
       const partitions = distinct(long.map(({ partition }) => partition));
       const what = `records wait for earlier ones that ${partitions.map(partitionName).join(', ')} may have`;
       const hint = 'look for an open transaction in that partition, a missing leader, or a task that is not running';
-      reporter.stalled(new MoldauError('OFFSET_NOT_AVAILABLE', what, { hint, isLocal: true }), partitions);
-    } else reporter.recovered(now - this.#stalledSince);
+      const error = new MoldauError('OFFSET_NOT_AVAILABLE', what, { hint, isLocal: true });
+      reporter.stalls.set(this, error);
+      reporter.stalled(error, partitions);
+    } else {
+      reporter.stalls.delete(this);
+      reporter.recovered(now - this.#stalledSince);
+    }
     this.#stalledSince = long[0]?.since;
   }
 }

@@ -108,8 +108,9 @@ export class ProcessingLoop {
   }
 
   async #commit(): Promise<void> {
-    const { assignment, committer, topics, options } = this.#parts;
+    const { assignment, committer, topics, options, environment } = this.#parts;
     const tasks = assignment.running.filter((task) => task.needsCommit);
+    if (assignment.running.length === 0) environment.reporter.stalls.delete(this);
     if (tasks.length === 0) return;
     const [beganAt, bytes] = [this.#now, this.#uncommittedBytes];
     const failure = await commitTasks(this.#parts, assignment.consumer, tasks);
@@ -122,6 +123,7 @@ export class ProcessingLoop {
     if (isSlow) this.#roundSize = 1;
     if (failure === undefined) {
       [this.#failures, this.#wasRejected] = [0, false];
+      environment.reporter.stalls.delete(this);
       topics.committed();
     } else await this.#recover(tasks, failure);
     this.#due.commit = Math.ceil(this.#now) + options.commitIntervalMs;
@@ -139,6 +141,7 @@ export class ProcessingLoop {
     if (isRejection && (this.#wasRejected || !isRecordError(error))) throw error;
     this.#wasRejected ||= isRejection;
     reporter.commitFailed(error);
+    if (this.#failures > 0) reporter.stalls.set(this, error);
     await sleepUnlessAborted(ports, this.#failures++ === 0 ? 0 : retryDelayMs(configuration, this.#failures), ending);
     if (isRejection) await retry(environment, ending, () => topics.refresh());
     await retry(environment, ending, () => committer.prepare());

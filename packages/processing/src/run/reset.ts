@@ -2,6 +2,7 @@ import { MoldauError } from '@moldau/client';
 import type { LibraryClient } from '@moldau/client/internal';
 import { SOURCE_POSITION_KEY } from '../runtime/internal-topics.ts';
 import { readLastCommit } from '../runtime/log-reads.ts';
+import { deleteStatusTopic } from '../runtime/status-reporter.ts';
 import { deleteStoppedGroup } from '../runtime/stopped-group.ts';
 import { belongsToSource } from '../task/task-records.ts';
 import type { Plan } from '../topology/plan.ts';
@@ -31,6 +32,7 @@ export async function resetTopology(client: LibraryClient, plan: Plan): Promise<
     if (cause !== undefined) throw new MoldauError(cause.error, what, { cause, hint: 'call reset() again' });
     for (const { name } of results) deleted.push(name);
   }
+  await deleteStatusTopic(admin, plan.name);
   return deleted.sort();
 }
 

@@ -6,6 +6,7 @@ import type { TopologyStatus } from '../run-contract.ts';
 import { Committer } from '../runtime/committer.ts';
 import { LEAVE_TIMEOUT_MS, Lifetime } from '../runtime/lifetime.ts';
 import { retry } from '../runtime/retry.ts';
+import { StatusReporter } from '../runtime/status-reporter.ts';
 import { recordBytesOf } from '../runtime/topic-descriptions.ts';
 import { LOOK_AHEAD_BYTES } from '../stages/row-look-ahead.ts';
 import type { StateDirectory } from '../state/state-file.ts';
@@ -19,6 +20,7 @@ import { checkNoEarlierMembers } from './earlier-members.ts';
 import { Maintenance } from './maintenance.ts';
 import { ProcessingLoop } from './processing-loop.ts';
 import { Topics } from './topics.ts';
+import { taskSnapshots, topologyDetails } from './topology-status.ts';
 
 /** A report goes to every task, so with more tasks a busy sender reports less often than it commits. */
 const REPORT_MS_PER_TASK = 6;
@@ -37,28 +39,39 @@ export class TopologyRun {
   readonly #call: RunCall;
   readonly #reporter: TopologyReporter;
   readonly #lifetime: Lifetime;
+  readonly #status: StatusReporter;
   #assignment: Assignment | undefined;
 
   constructor(call: RunCall) {
     this.#call = call;
     this.#reporter = new TopologyReporter(call.emitter, call.client.ports, call.plan.name);
     this.#lifetime = new Lifetime(call.client, call.plan.name);
-    this.done = this.#lifetime.run(call.options.signal, async () => {
-      const directory = await call.openDirectory();
-      try {
-        for (let keyTasks: KeyTasks | undefined; ;) {
-          const change = await this.#process(directory, keyTasks);
-          if (change === undefined || this.#lifetime.ending.aborted) return;
-          keyTasks = change.keyTasks ?? keyTasks;
-        }
-      } finally {
-        await directory.close();
-      }
+    const { plan, options } = call;
+    this.#status = new StatusReporter(call.client, {
+      name: plan.name,
+      lifetime: this.#lifetime,
+      reporter: this.#reporter,
+      settings: options.status,
+      details: () => topologyDetails(plan, this.#reporter, options.deadLetterTopic, this.#assignment?.running ?? []),
     });
+    this.done = this.#lifetime.run(options.signal, () => this.#status.during(() => this.#run()));
   }
 
   get status(): TopologyStatus {
     return { isRunning: this.#lifetime.isRunning, tasks: this.#assignment?.status ?? [], ...this.#reporter.counts };
+  }
+
+  async #run(): Promise<void> {
+    const directory = await this.#call.openDirectory();
+    try {
+      for (let keyTasks: KeyTasks | undefined; ;) {
+        const change = await this.#process(directory, keyTasks);
+        if (change === undefined || this.#lifetime.ending.aborted) return;
+        keyTasks = change.keyTasks ?? keyTasks;
+      }
+    } finally {
+      await directory.close();
+    }
   }
 
   /** Resolves when the run ends, or to the reason why it starts over. */
@@ -74,6 +87,7 @@ export class TopologyRun {
       client.ports.warn?.(
         `the records of ${label} keep their order of arrival, because they meet a stream that feeds it; a replay may give other results`,
       );
+    this.#reporter.stalls.clear();
     const reporting = { ...client, reporter: this.#reporter };
     const committer = new Committer(reporting, plan.name, instanceId, options.producer ?? {});
     try {
@@ -88,6 +102,12 @@ export class TopologyRun {
       const parts = { client, options, environment, topics, committer, directory, fail };
       const assignment = new Assignment(parts);
       this.#assignment = assignment;
+      this.#status.joined({
+        consumer: assignment.consumer,
+        isTransactional: true,
+        replicas: topics.get(plan.tasksTopic).replicas,
+        tasks: () => taskSnapshots(assignment, options.status),
+      });
       new Maintenance(parts, assignment).run().catch(fail);
       await unlessAborted(new ProcessingLoop({ ...parts, assignment }).run(), abandoned);
     } catch (error) {

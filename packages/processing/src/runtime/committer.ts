@@ -143,6 +143,7 @@ export class Committer {
   /** One unavailable partition holds up the whole process, until its records time out. */
   #newProducer(): Producer {
     return this.#client.producer(this.#options).on('stalled', (error) => {
+      this.#client.reporter?.stalls.set(this, error);
       if (this.#stalledAt !== undefined) return;
       this.#stalledAt = this.#client.ports.clock.now();
       this.#client.reporter?.stalled(error, []);
@@ -152,6 +153,7 @@ export class Committer {
   #endStall(): void {
     if (this.#stalledAt !== undefined)
       this.#client.reporter?.recovered(this.#client.ports.clock.now() - this.#stalledAt);
+    this.#client.reporter?.stalls.delete(this);
     this.#stalledAt = undefined;
   }
 

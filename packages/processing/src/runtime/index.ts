@@ -13,6 +13,8 @@
 //   poll-errors.ts         decides whether the run survives the error of a poll
 //   record-limits.ts       finds a record that a broker would reject, before it can fail a transaction
 //   committer.ts           writes records and offsets in one transaction
+//   run-reporter.ts        emits the run's events, and remembers its stalls
+//   status-reporter.ts     writes the run's state to `NAME.moldau-status`, with the options of status-options.ts
 //   stopped-group.ts       deletes the group in a reset
 export {
   checkApplicationName,
@@ -28,6 +30,9 @@ export { FETCHING, offsetsAt, readLastCommit } from './log-reads.ts';
 export { needsSeek } from './poll-errors.ts';
 export { rejectionOf, withTimestampMargin } from './record-limits.ts';
 export { Backoff, MISMATCHES_MAX, mayPass, retry, sleepUnlessAborted } from './retry.ts';
+export { RunReporter } from './run-reporter.ts';
+export { type StatusOptions, type StatusSettings, statusSettingsOf } from './status-options.ts';
+export { deleteStatusTopic, StatusReporter, stateAfterWait, type TaskSnapshot } from './status-reporter.ts';
 export { deleteStoppedGroup } from './stopped-group.ts';
 export {
   checkIsCompacted,

@@ -24,6 +24,10 @@ export class Lifetime {
     this.#name = name;
   }
 
+  get failure(): { readonly error: unknown } | undefined {
+    return this.#failure;
+  }
+
   /** Waits for `work`, and then rejects with the first failure, if there was one. */
   async run(signal: AbortSignal | undefined, work: () => Promise<void>): Promise<void> {
     const end = () => this.#end(CLOSE_TIMEOUT_MS);

@@ -10,7 +10,11 @@ export const MISMATCHES_MAX = 3;
 export interface Retrying {
   readonly ports: ClientPorts;
   readonly configuration: ClientConfiguration;
-  readonly reporter?: { stalled(error: MoldauError, partitions: []): void; recovered(durationMs: number): void };
+  readonly reporter?: {
+    readonly stalls: Map<object, MoldauError>;
+    stalled(error: MoldauError, partitions: []): void;
+    recovered(durationMs: number): void;
+  };
 }
 
 /** Whether the error is an outage of the cluster or a temporary failure of a codec. */
@@ -37,12 +41,14 @@ export class Backoff {
       this.#isStalled = true;
       reporter?.stalled(error, []);
     }
+    if (this.#isStalled) reporter?.stalls.set(this, error);
     return sleepUnlessAborted(ports, retryDelayMs(configuration, this.#failures), signal);
   }
 
   succeeded(): void {
     const { ports, reporter } = this.#retrying;
     if (this.#isStalled) reporter?.recovered(ports.clock.now() - this.#failingSince);
+    reporter?.stalls.delete(this);
     this.#failures = 0;
     this.#isStalled = false;
   }
@@ -55,15 +61,19 @@ export async function retry<Result>(
   work: (attempt: number) => Result | PromiseLike<Result>,
 ): Promise<Result> {
   const backoff = new Backoff(retrying);
-  for (let attempts = 1; ; attempts++)
-    try {
-      const result = await work(attempts);
-      backoff.succeeded();
-      return result;
-    } catch (error) {
-      if (!mayPass(error)) throw error;
-      await backoff.failed(error as MoldauError, signal);
-    }
+  try {
+    for (let attempts = 1; ; attempts++)
+      try {
+        const result = await work(attempts);
+        backoff.succeeded();
+        return result;
+      } catch (error) {
+        if (!mayPass(error)) throw error;
+        await backoff.failed(error as MoldauError, signal);
+      }
+  } finally {
+    retrying.reporter?.stalls.delete(backoff);
+  }
 }
 
 /** Like `sleep`, but it rejects when the signal aborts, and leaves no timer behind. */

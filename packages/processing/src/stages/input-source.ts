@@ -50,7 +50,7 @@ export class InputSource extends Source<InputStep> {
       const channel: Partition = {
         input,
         queue,
-        label: step.label,
+        step,
         streamTime,
         idleMs,
         lookAhead:

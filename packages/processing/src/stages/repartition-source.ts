@@ -50,7 +50,7 @@ export class RepartitionSource extends Source<ReceiveStep> {
               .partitionsOf(sender, layout.plan.sourcesOf(step.send))
               .find((each) => !this.#hasReached(catchUp, each))
         : (catchUp) => (catchUp.isReached(input.name, queue.offset) ? undefined : input);
-      return { input, queue, label: step.label, read, behindIn };
+      return { input, queue, step, read, behindIn };
     });
   }
 

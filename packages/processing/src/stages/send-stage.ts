@@ -39,7 +39,7 @@ export class SendStage {
 
   async run({ items, ...progress }: Batch, { sendsProgress }: Round): Promise<Batch> {
     const { output, partition: sender, environment } = this.#host;
-    const { label, select, keepsBytes } = this.step;
+    const { select, keepsBytes } = this.step;
     const bytesBefore = output.bytes;
     for (const item of items)
       try {
@@ -52,7 +52,7 @@ export class SendStage {
         output.send({ topic: this.#topic.name, partition, key, value, headers: [...headers, ...times] });
         this.#reportedWatermark = Number.NaN;
       } catch (error) {
-        output.fail(label, item.origin, error);
+        output.fail(this.step, item.origin, error);
       }
     this.sentBytes += output.bytes - bytesBefore + items.length * RECORD_OBJECT_BYTES;
     // Behind another repartition, a report of idleness comes in only one of the rounds between two of this stage's.

@@ -5,7 +5,8 @@ import type { SinkStep } from '../topology/step.ts';
 import { TIME_HEADER } from './repartition-record.ts';
 import type { Stage, StageHost } from './stage.ts';
 
-export function sinkStage(host: StageHost, { label, topic, toRecord }: SinkStep): Stage {
+export function sinkStage(host: StageHost, step: SinkStep): Stage {
+  const { topic, toRecord } = step;
   const { environment, output } = host;
   return async ([batch]) => {
     for (const item of batch!.items)
@@ -17,7 +18,7 @@ export function sinkStage(host: StageHost, { label, topic, toRecord }: SinkStep)
         if (limits instanceof MoldauError) throw limits;
         output.send(record, limits);
       } catch (error) {
-        output.fail(label, item.origin, error);
+        output.fail(step, item.origin, error);
       }
     return batch!;
   };

@@ -137,11 +137,11 @@ export class SourceMerge {
   }
 
   /** A record that cannot be read becomes a dead letter when it is taken. */
-  #read({ queue, read, label }: Channel): Head | Promise<Head> {
+  #read({ queue, read, step }: Channel): Head | Promise<Head> {
     const record = queue.next!;
     const failed = (error: unknown): Head => ({
       sortTime: NO_TIME,
-      take: () => this.#host.output.fail(label, record, error),
+      take: () => this.#host.output.fail(step, record, error),
     });
     try {
       const head = read(record);

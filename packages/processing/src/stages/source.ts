@@ -25,8 +25,7 @@ export interface Head {
 export interface Channel {
   readonly input: Input;
   readonly queue: InputQueue;
-  /** The label of the source's step. */
-  readonly label: string;
+  readonly step: SourceStep;
   /** A table has it if its times are timestamps. */
   readonly lookAhead?: RowLookAhead | undefined;
   /** Takes a row that `lookAhead` has returned, just before the record of this sort time and order. */

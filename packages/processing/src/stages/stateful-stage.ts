@@ -109,7 +109,7 @@ export class StatefulStage {
         if (handling !== undefined) await handling;
         this.#apply(update, item, place, item.streamTime - this.step.operator.holdBackMs);
       } catch (error) {
-        this.#host.output.fail(this.step.label, item.origin, error);
+        this.#host.output.fail(this.step, item.origin, error);
       }
       // A timer that is set to a time that has passed follows its record at once.
       if (this.#isOverdue(item, item.watermark)) await this.#fireOverdue(item, item.watermark, place);
@@ -166,7 +166,7 @@ export class StatefulStage {
   }
 
   async #fire(entryKey: Binary, entry: Entry, place: Place): Promise<void> {
-    const { operator, changelog, label } = this.step;
+    const { operator, changelog } = this.step;
     const time = Math.max(entry.timerAt!, operator.clock === 'wall' ? this.#host.environment.ports.clock.wall() : 0);
     this.#closedTo = Math.max(this.#closedTo, time);
     const isUnemitted = time <= this.#unemittedTo;
@@ -182,7 +182,7 @@ export class StatefulStage {
       await onTimer({ item, slot: entryKey.slice(keyBytes.length + 1), entry, isUnemitted }, update);
       this.#apply(update, item, place, NO_TIME);
     } catch (error) {
-      this.#host.output.fail(label, origin, error);
+      this.#host.output.fail(this.step, origin, error);
       // No later record reaches a closed window, whose state is now in the dead letter.
       this.#store.set(entryKey, operator.hasSlots ? null : { value: entry.value, timerAt: undefined });
     }

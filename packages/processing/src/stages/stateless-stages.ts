@@ -7,14 +7,15 @@ import type { AsyncStep, TransformStep } from '../topology/step.ts';
 import { CALLS_PER_SLOT_MAX, type Stage, type StageHost } from './stage.ts';
 import { Watermarks } from './watermarks.ts';
 
-export function transformStage(host: StageHost, { apply, label }: TransformStep): Stage {
+export function transformStage(host: StageHost, step: TransformStep): Stage {
+  const { apply } = step;
   return ([batch]) => {
     const items: Item[] = [];
     for (const item of batch!.items)
       try {
         for (const value of apply(item)) items.push(Object.is(value, item.value) ? item : { ...item, value });
       } catch (error) {
-        host.output.fail(label, item.origin, error);
+        host.output.fail(step, item.origin, error);
       }
     return { ...batch!, items };
   };
@@ -79,7 +80,7 @@ export function asyncStage(host: StageHost, step: AsyncStep): Stage {
       const outcome = outcomes[index]!;
       if (outcome === 'done') return { ...item, value: result };
       if (outcome === 'unfinished') throw interrupted.reason;
-      host.output.fail(step.label, item.origin, outcome.error, outcome.attempts);
+      host.output.fail(step, item.origin, outcome.error, outcome.attempts);
       return [];
     });
     return { ...batch!, items };

@@ -75,6 +75,10 @@ class MemoryStateFile implements StateFile {
     return timers.slice(from, from + limit);
   }
 
+  countTimers(store: string): number {
+    return this.timers(store, undefined, Number.POSITIVE_INFINITY).length;
+  }
+
   async write(changes: ReadonlyMap<string, Changes>, checkpoint: string): Promise<void> {
     const stores = this.#stores;
     for (const [name, changed] of changes) {

@@ -30,6 +30,7 @@ export interface StateFile {
   entries(store: string): Iterable<readonly [Binary, Entry]>;
   /** Returns the first timers by time that follow `after`, which is from an earlier call. */
   timers(store: string, after: KeyTimer | undefined, limit: number): KeyTimer[];
+  countTimers(store: string): number;
   /** Stores the changes of each store and the checkpoint atomically, and flushes them. One write runs at a time. */
   write(changes: ReadonlyMap<string, Changes>, checkpoint: string): Promise<void>;
   /** Deletes everything, also from a corrupt file. */

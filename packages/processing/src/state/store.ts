@@ -101,6 +101,15 @@ export class Store {
     return undefined;
   }
 
+  /** The number of committed timers. The file may already have the changes that a checkpoint is writing. */
+  countTimers(): number {
+    const timersOf = (entry: Entry | null | undefined) => (entry?.timerAt === undefined ? 0 : 1);
+    let count = this.#file.countTimers(this.#name);
+    for (const [key, entry] of new Map([...this.#flushing, ...this.#unflushed]))
+      count += timersOf(entry) - timersOf(this.#file.get(this.#name, key));
+    return count;
+  }
+
   commit(): void {
     for (const [key, entry] of this.uncommitted) this.#setCommitted(key, entry);
     this.uncommitted.clear();

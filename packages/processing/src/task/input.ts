@@ -1,5 +1,5 @@
 import type { ConsumerRecord, TopicPartition } from '@moldau/client';
-import { maxOf, minOf, partitionName } from '@moldau/core';
+import { type Clock, maxOf, minOf, partitionName } from '@moldau/core';
 import { senderOf } from '../stages/repartition-record.ts';
 import { InputQueue } from './input-queue.ts';
 
@@ -143,6 +143,13 @@ export class Input implements TopicPartition {
   /** Every record that was acknowledged before this time is processed. */
   get processedUpTo(): number {
     return this.#ends[this.#lastEndReached]?.fetchedAt ?? Number.NEGATIVE_INFINITY;
+  }
+
+  /** How long the oldest unprocessed record has waited. Its timestamp alone would mistake old events for a backlog. */
+  waitedMs(clock: Clock, taskStartedAt: number): number {
+    const timestamps = this.queues.flatMap(({ next }) => next?.timestamp ?? []);
+    const age = timestamps.length > 0 ? clock.wall() - minOf(timestamps) : clock.now() - taskStartedAt;
+    return Math.min(age, clock.now() - this.processedUpTo);
   }
 
   get #lastEndReached(): number {

@@ -76,6 +76,8 @@ export class Stages {
     await this.#traced(batches, async () => {
       for (const [step, stage] of this.#stages) batches.set(step, await stage(step.parents.map(batchOf), round));
     });
+    for (const [step, { items }] of batches)
+      if (items.length > 0) this.#host.environment.reporter.countsOf(step).records += items.length;
     return taken === round.size || this.hasDueTimers ? 'full' : taken > 0 || waits ? 'partial' : 'empty';
   }
 

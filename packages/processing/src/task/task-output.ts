@@ -7,7 +7,7 @@ import { RoundTooLarge } from '../stages/output-budget.ts';
 import { CorruptStateError } from '../state/corrupt-state-error.ts';
 import { StepError } from '../step-error.ts';
 import type { Item } from '../topology/item.ts';
-import type { StatefulStep } from '../topology/step.ts';
+import type { StatefulStep, Step } from '../topology/step.ts';
 import type { Environment } from './environment.ts';
 import { originalTimestamp } from './redriven.ts';
 
@@ -20,8 +20,8 @@ export class TaskOutput {
   bytes = 0;
   readonly #environment: Environment;
   readonly #interrupted: AbortSignal;
-  readonly #failures: RecordFailure[] = [];
-  readonly #late: LateRecord[] = [];
+  readonly #failures: (readonly [Step, RecordFailure])[] = [];
+  readonly #late: (readonly [Step, LateRecord])[] = [];
 
   constructor(environment: Environment, interrupted: AbortSignal) {
     this.#environment = environment;
@@ -39,7 +39,8 @@ export class TaskOutput {
   }
 
   /** Writes a dead letter (SP7). Throws if there is no topic for it, or if the record is not the cause of the error. */
-  fail(label: string, record: ConsumerRecord, error: unknown, attempts = 1): void {
+  fail(step: Step, record: ConsumerRecord, error: unknown, attempts = 1): void {
+    const { label } = step;
     const isInterruption = this.#interrupted.aborted && error === this.#interrupted.reason;
     if (isInterruption || isUsageError(error) || error instanceof CorruptStateError || error instanceof RoundTooLarge)
       throw error;
@@ -47,21 +48,27 @@ export class TaskOutput {
     if (deadLetterTopic === undefined)
       throw new StepError(label, record, error, 'fix the step, or pass a deadLetterTopic to continue without it');
     this.#sendLetter(deadLetterTopic, label, { record, error, attempts });
-    this.#failures.push({ record, error, attempts });
+    this.#failures.push([step, { record, error, attempts }]);
   }
 
-  late({ name, label }: StatefulStep, { origin: record, time }: Item): void {
+  late(step: StatefulStep, { origin: record, time }: Item): void {
     const error = `the record of ${new Date(time).toISOString()} arrived after its window had closed`;
-    this.#sendLetter(this.#environment.layout.plan.lateTopic, label, { record, error, attempts: 1 });
-    this.#late.push({ step: name, record, time });
+    this.#sendLetter(this.#environment.layout.plan.lateTopic, step.label, { record, error, attempts: 1 });
+    this.#late.push([step, { step: step.name, record, time }]);
   }
 
   /** Reports the dead letters and late records, and forgets everything. */
   committed(): void {
     const { reporter, deadLetterTopic, layout } = this.#environment;
     reporter.counts.deadLetters += this.#failures.length;
-    for (const failure of this.#failures) reporter.deadLetter(failure, deadLetterTopic!);
-    for (const late of this.#late) reporter.late(late, layout.plan.lateTopic);
+    for (const [step, failure] of this.#failures) {
+      reporter.countsOf(step).deadLetters++;
+      reporter.deadLetter(failure, deadLetterTopic!);
+    }
+    for (const [step, late] of this.#late) {
+      reporter.countsOf(step).late++;
+      reporter.late(late, layout.plan.lateTopic);
+    }
     this.discard();
   }
 

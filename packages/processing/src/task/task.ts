@@ -11,6 +11,7 @@ import type { LocalState } from '../state/local-state.ts';
 import type { Store } from '../state/store.ts';
 import { StepError } from '../step-error.ts';
 import { END_OF_TIME, NO_TIME } from '../topology/item.ts';
+import type { Step } from '../topology/step.ts';
 import type { EndQuery } from './catch-up.ts';
 import type { Environment } from './environment.ts';
 import type { Input } from './input.ts';
@@ -38,6 +39,8 @@ export class Task implements StagesHost {
   readonly output: TaskOutput;
   readonly lost: AbortSignal;
   readonly interrupted: AbortSignal;
+  /** By the monotonic clock. */
+  readonly startedAt: number;
   readonly #topology: TaskRecords['topology'];
   readonly #records: Store;
   #stages: Stages;
@@ -57,6 +60,7 @@ export class Task implements StagesHost {
     this.partition = partition;
     this.state = state;
     this.lost = lost;
+    this.startedAt = environment.ports.clock.now();
     this.interrupted = AbortSignal.any([lost, ending]);
     this.output = new TaskOutput(environment, this.interrupted);
     this.#topology = topology;
@@ -105,6 +109,12 @@ export class Task implements StagesHost {
       .sort((a, b) => a.watermark - b.watermark);
     const lag = this.inputs.values().reduce((sum, input) => sum + (input.lag ?? input.backlogEnd - input.offset), 0);
     return { lag, watermark: slowest?.watermark === NO_TIME ? undefined : slowest?.watermark, heldBy: slowest?.heldBy };
+  }
+
+  /** The watermark of each step that waits for event time. */
+  get watermarks(): Map<Step, number> {
+    const timed = this.#stages.stateful.filter(({ step }) => step.operator.clock === 'event');
+    return new Map(timed.map(({ step, progress }) => [step, progress?.watermark ?? NO_TIME]));
   }
 
   convert<Result>(work: () => Result | Promise<Result>): Result | Promise<Result> {

@@ -1,10 +1,18 @@
-import { ConsumerReporter } from '@moldau/client/internal';
+import { getOrCreate } from '@moldau/core';
 import type { LateRecord, TaskStatus, TopologyEvents } from '../run-contract.ts';
+import { RunReporter } from '../runtime/run-reporter.ts';
+import type { Step } from '../topology/step.ts';
+
+type StepCounts = Record<'records' | 'late' | 'deadLetters', number>;
 
 /** Reports to the listeners of a topology and to the client's logger. */
-export class TopologyReporter extends ConsumerReporter<TopologyEvents> {
+export class TopologyReporter extends RunReporter<TopologyEvents> {
   protected override readonly subject = 'topology';
-  readonly counts = { processed: 0, late: 0, deadLetters: 0 };
+  readonly #steps = new Map<Step, StepCounts>();
+
+  countsOf(step: Step): StepCounts {
+    return getOrCreate(this.#steps, step, () => ({ records: 0, late: 0, deadLetters: 0 }));
+  }
 
   task(status: TaskStatus): void {
     const { task, phase, waitingFor, restore } = status;

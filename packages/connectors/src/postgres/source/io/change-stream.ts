@@ -173,6 +173,7 @@ export class ChangeStream {
     this.#standbyWaits = slot!.awaitsStandby && this.#inspectedLsn === this.#lsn ? this.#standbyWaits + 1 : 0;
     this.#inspectedLsn = this.#lsn;
     if (this.#standbyWaits === 2) context.warn('The source waits for a standby in synchronized_standby_slots.');
+    context.retains?.(status.retainedBytes);
     Promise.resolve(settings.onSlot?.(status)).catch((error) => db.close(error));
   }
 }

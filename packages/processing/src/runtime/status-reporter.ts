@@ -1,0 +1,306 @@
+// Writes the status of one run to `NAME.moldau-status`, beside the run and outside its transactions. No error of this
+// file reaches the run, which waits for nothing here but its last report, and only briefly.
+import { type Admin, type Consumer, MoldauError, type Producer } from '@moldau/client';
+import { describeFailure, type LibraryClient, usageError } from '@moldau/client/internal';
+import {
+  assignmentMark,
+  ERROR_KEY,
+  PROCESS_KEY_PREFIX,
+  REPORT_EVERY_MS,
+  REPORT_LIMITS,
+  REPORTED_STATES,
+  type ReportedCause,
+  type ReportedStep,
+  type ReportedTask,
+  runAfter,
+  STATUS_FORMAT,
+  STATUS_PARTITIONS,
+  STATUS_SUFFIX,
+  type StatusReport,
+  unlessAborted,
+} from '@moldau/core';
+import { CHANGELOG, ensureTopics } from './internal-topics.ts';
+import type { Lifetime } from './lifetime.ts';
+import { mayPass, sleepUnlessAborted } from './retry.ts';
+import type { RunReporter } from './run-reporter.ts';
+import type { StatusSettings } from './status-options.ts';
+import { describeTopics } from './topic-descriptions.ts';
+
+const CONFIGS = {
+  ...CHANGELOG,
+  'cleanup.policy': 'compact,delete',
+  'retention.ms': String(7 * 86_400_000),
+  'message.timestamp.type': 'LogAppendTime',
+};
+/** A report that is sent late or again would get a fresh timestamp. */
+const PRODUCER = {
+  acks: 1,
+  enableIdempotence: false,
+  retries: 0,
+  lingerMs: 0,
+  maxBlockMs: 5000,
+  requestTimeoutMs: 5000,
+  deliveryTimeoutMs: 5000,
+} as const;
+const CHECK_EVERY_MS = 1000;
+/** A process that runs its tasks within this time reports no other state before. */
+const START_MS = 10_000;
+/** The shortest time before a change of the state is reported, or a report follows one that has failed. */
+const CHANGE_MS = 3000;
+const DENIED_PAUSE_MS = 3_600_000;
+/** How long the last report may take, from the moment at which the run begins to end. */
+const LAST_REPORT_MS = { stopped: 500, failed: 2000, pause: 50 } as const;
+
+/** The cause of a task's state is a condition that the library has found, or an error. */
+export type TaskSnapshot = Omit<ReportedTask, 'cause'> & { readonly cause?: ReportedCause | MoldauError | undefined };
+
+export interface ProcessDetails extends Pick<StatusReport, 'kind' | 'requests' | 'topics' | 'jobs'> {
+  readonly steps: readonly Omit<ReportedStep, 'rate'>[];
+}
+
+export interface StatusParts {
+  readonly name: string;
+  readonly lifetime: Lifetime;
+  readonly reporter: Pick<RunReporter, 'stalls' | 'counts'>;
+  readonly settings: StatusSettings;
+  /** Called only for a report, so it may take longer than `Membership.tasks`. */
+  details(): ProcessDetails;
+}
+
+export interface Membership {
+  readonly consumer: Consumer;
+  /** Whether its offsets are committed in transactions. Only such a consumer tells its member id without an effect. */
+  readonly isTransactional: boolean;
+  /** The replication factor of a new status topic. */
+  readonly replicas: number;
+  /** Called every second. */
+  tasks(): readonly TaskSnapshot[];
+}
+
+type Health = Pick<StatusReport, 'state' | 'cause' | 'tasks' | 'member' | 'assignment'>;
+
+export class StatusReporter {
+  readonly #client: LibraryClient;
+  readonly #parts: StatusParts;
+  readonly #topic: string;
+  readonly #closed = new AbortController();
+  #membership: Membership | undefined;
+  #key: string | undefined;
+  #producer: Producer | undefined;
+  /** Resolves to the cluster id if the topic exists. */
+  #preparing: Promise<string | undefined> | undefined;
+  #sequence = 0;
+  #pausedUntil = Number.NEGATIVE_INFINITY;
+  #hasWarned = false;
+  #runningAt = Number.NEGATIVE_INFINITY;
+  #last: { readonly at: number; readonly report?: StatusReport };
+
+  constructor(client: LibraryClient, parts: StatusParts) {
+    this.#client = client;
+    this.#parts = parts;
+    this.#topic = parts.name + STATUS_SUFFIX;
+    this.#last = { at: this.#now };
+  }
+
+  /** Reports while `work` is pending, and then how it has ended. */
+  async during(work: () => Promise<void>): Promise<void> {
+    const { lifetime, settings } = this.#parts;
+    if (!settings.isEnabled) return await work();
+    lifetime.abandoned.addEventListener('abort', () => this.#closed.abort());
+    const reporting = this.#reportUntilEnding().then(() => this.#reportEnd());
+    try {
+      await work();
+    } catch (error) {
+      lifetime.fail(error);
+      throw error;
+    } finally {
+      await reporting;
+    }
+  }
+
+  /** Called when the run has passed its checks. Until then it creates no topic, and reports only if one exists. */
+  joined(membership: Membership): void {
+    this.#membership = membership;
+    this.#preparing = undefined;
+    if (this.#parts.settings.isEnabled && this.#now >= this.#pausedUntil)
+      this.#prepare().catch((error) => this.#failed(error));
+  }
+
+  get #now(): number {
+    return this.#client.ports.clock.now();
+  }
+
+  async #reportUntilEnding(): Promise<void> {
+    const { ending } = this.#parts.lifetime;
+    while (!ending.aborted)
+      try {
+        await sleepUnlessAborted(this.#client.ports, CHECK_EVERY_MS, ending);
+        if (this.#isDue(this.#health()))
+          await unlessAborted(
+            this.#write(() => this.#health()),
+            ending,
+          );
+      } catch {
+        // The run is ending, or a task's state file has failed, which the task handles.
+      }
+  }
+
+  /** Reports of the state `running` are never closer than their interval, so their number shows how many processes run. */
+  #isDue({ state, tasks }: Health): boolean {
+    const [now, { at, report }] = [this.#now, this.#last];
+    if (now < this.#pausedUntil) return false;
+    if (report === undefined) return (state === 'running' && tasks.length > 0) || now >= at + START_MS;
+    if (state === 'running') return now >= this.#runningAt + REPORT_EVERY_MS;
+    return now >= at + (state === report.state ? REPORT_EVERY_MS : CHANGE_MS);
+  }
+
+  async #reportEnd(): Promise<void> {
+    const [{ ports }, { failure }, { signal }] = [this.#client, this.#parts.lifetime, this.#closed];
+    const state = failure === undefined ? 'stopped' : 'failed';
+    const deadline = runAfter(ports, LAST_REPORT_MS[state], () => this.#closed.abort());
+    try {
+      const health = { ...this.#identity(), state, cause: failure && this.#causeOf(failure.error), tasks: [] } as const;
+      const isNeeded = () => (state === 'failed' || this.#sequence > 0) && this.#now + CHANGE_MS >= this.#pausedUntil;
+      while (
+        isNeeded() &&
+        !(await unlessAborted(
+          this.#write(() => health),
+          signal,
+        ))
+      )
+        await sleepUnlessAborted(ports, LAST_REPORT_MS.pause, signal);
+    } catch {
+      // Readers see from the group that the process has ended.
+    }
+    deadline.cancel();
+    this.#closed.abort();
+    void this.#producer?.close({ timeoutMs: 0 });
+  }
+
+  /** Resolves to false after a failure. The report is composed only when the topic is ready. */
+  async #write(health: () => Health): Promise<boolean> {
+    const cluster = await this.#prepare().catch((error) => this.#failed(error));
+    if (cluster === false || this.#closed.signal.aborted) return false;
+    if (cluster === undefined) {
+      this.#last = { at: this.#now };
+      return true;
+    }
+    const [at, report] = [this.#now, this.#reportOf(cluster, health())];
+    const isRunning = report.state === 'running';
+    const record = { topic: this.#topic, partition: STATUS_PARTITIONS[isRunning ? 'running' : 'other'] };
+    const value = encode(report);
+    try {
+      this.#key ??= PROCESS_KEY_PREFIX + this.#client.ports.random.uuid();
+      this.#producer ??= this.#client.producer(PRODUCER);
+      const keys = report.state === 'failed' ? [this.#key, ERROR_KEY] : [this.#key];
+      await Promise.all(keys.map((key) => this.#producer!.send({ ...record, key, value })));
+    } catch (error) {
+      return this.#failed(error);
+    }
+    this.#last = { at, report };
+    if (isRunning) this.#runningAt = at;
+    return true;
+  }
+
+  #prepare(): Promise<string | undefined> {
+    const [name, { signal }, replicationFactor] = [this.#topic, this.#closed, this.#membership?.replicas];
+    this.#preparing ??= (
+      replicationFactor === undefined
+        ? describeTopics(this.#client, [name], signal, 0)
+        : ensureTopics(this.#client, [{ name, partitions: 2, replicationFactor, configs: CONFIGS }], signal, true)
+    ).then((found) => {
+      const facts = found.get(name);
+      if (facts?.partitions === 1) throw usageError('INVALID_CONFIG', `${name} has one partition`, 'add a second one');
+      return facts?.clusterId;
+    });
+    return this.#preparing;
+  }
+
+  #failed(error: unknown): false {
+    this.#preparing = undefined;
+    const isOutage = mayPass(error) || this.#closed.signal.aborted;
+    this.#pausedUntil = this.#now + (isOutage ? CHANGE_MS : DENIED_PAUSE_MS);
+    if (isOutage || this.#hasWarned || this.#parts.lifetime.ending.aborted) return false;
+    this.#hasWarned = true;
+    this.#client.ports.warn?.(
+      `'${this.#parts.name}' runs without reporting its status to ${this.#topic}, and tries again every hour: ${describeFailure(error)}`,
+    );
+    return false;
+  }
+
+  /** A stall of the whole process holds up each of its tasks. */
+  #health(): Health {
+    const [stall] = this.#parts.reporter.stalls.values();
+    const stalled = stall && ({ state: 'stalled', cause: stall } as const);
+    const rank = ({ state }: TaskSnapshot) => REPORTED_STATES.indexOf(state);
+    const tasks = (this.#membership?.tasks() ?? [])
+      .map((task) => (task.state === 'stalled' ? task : { ...task, ...stalled }))
+      .sort((one, other) => rank(other) - rank(one))
+      .slice(0, REPORT_LIMITS.listLength)
+      .map((task) => ({ ...task, cause: task.cause instanceof Error ? this.#causeOf(task.cause) : task.cause }));
+    const starting = { state: 'restoring', cause: { code: 'STARTING', message: 'the process is starting' } } as const;
+    const idle = this.#membership === undefined ? starting : ({ state: 'running', cause: undefined } as const);
+    const { state, cause } = tasks[0] ?? (stall ? { state: 'stalled', cause: this.#causeOf(stall) } : idle);
+    return { ...this.#identity(), state, cause, tasks };
+  }
+
+  /** Over Kafka's protocol, the coordinator may know the member by another id than the consumer does. */
+  #identity(): Pick<Health, 'member' | 'assignment'> {
+    if (this.#membership === undefined) return {};
+    const { consumer, isTransactional } = this.#membership;
+    if (!isTransactional || this.#client.ports.isKafka) return { assignment: assignmentMark(consumer.assignment) };
+    try {
+      return { member: consumer.atOffsets([]).handOver().memberId || this.#last.report?.member };
+    } catch {
+      return { member: this.#last.report?.member }; // The consumer is closed.
+    }
+  }
+
+  #causeOf(error: unknown): ReportedCause {
+    const code = error instanceof MoldauError ? error.error : error instanceof Error ? String(error.name) : 'Error';
+    if (!this.#parts.settings.hasMessages) return { code };
+    return { code, message: error instanceof MoldauError ? error.message : describeFailure(error) };
+  }
+
+  #reportOf(cluster: string, health: Health): StatusReport {
+    const { steps, topics, ...details } = this.#parts.details();
+    const seconds = Math.max(this.#now - this.#last.at, 1) / 1000;
+    const rateOf = (records: number, index: number) =>
+      Number(((records - (this.#last.report?.steps[index]?.records ?? 0)) / seconds).toPrecision(3));
+    return {
+      format: STATUS_FORMAT,
+      sequence: this.#sequence++,
+      cluster,
+      ...details,
+      ...health,
+      ...this.#parts.reporter.counts,
+      steps: steps.slice(0, REPORT_LIMITS.listLength).map((step, at) => ({ ...step, rate: rateOf(step.records, at) })),
+      topics: topics.slice(0, REPORT_LIMITS.listLength),
+    };
+  }
+}
+
+/** Shortens the texts, and then the list of tasks, until the report fits its limit. */
+function encode(report: StatusReport): string {
+  const value = JSON.stringify(report, (_, each) =>
+    typeof each === 'string' ? each.slice(0, REPORT_LIMITS.textLength) : each,
+  );
+  if (Buffer.byteLength(value) <= REPORT_LIMITS.bytes || report.tasks.length === 0) return value;
+  return encode({ ...report, tasks: report.tasks.slice(0, report.tasks.length >> 1) });
+}
+
+/** Called by a reset, which has never needed a permission for this topic, and so ignores a failure. */
+export async function deleteStatusTopic(admin: Admin, name: string): Promise<void> {
+  await admin.deleteTopics([name + STATUS_SUFFIX]).catch(() => {});
+}
+
+/** Returns the state of a task whose oldest unprocessed record has waited this long. */
+export function stateAfterWait(
+  ms: number,
+  partition: string,
+  { behindMs }: StatusSettings,
+): Pick<ReportedTask, 'state' | 'cause'> {
+  if (ms < behindMs) return { state: 'running' };
+  const message = `records of ${partition} have waited for ${Math.floor(ms / 1000)} s`;
+  return { state: 'behind', cause: { code: 'RECORDS_WAITING', message } };
+}
