@@ -2,8 +2,9 @@
 // the JSON of the HTTP API and of `--json`. Most functions call the SDK's admin client, and return one of those shapes
 // or throw an error of http-error.ts.
 //
-// applications/  Which topology, scheduler or source uses a topic or a group: find-applications.ts. What a change does
-//            to it: consequences.ts. Its state: describe-applications.ts.
+// applications/  Which topology, scheduler, source or sink uses a topic or a group: find-applications.ts, which reads
+//            through application-lookup.ts. What a change does to it: consequences.ts. Its reports: read-reports.ts.
+//            The state that follows from them: application-state.ts. Lists and details: describe-applications.ts.
 // describe/  describe-topics.ts, describe-group.ts, describe-nodes.ts, describe-mirrors.ts, describe-access.ts, and
 //            describe-queue.ts with a queue's diagnosis.
 // findings/  The rules of `moldau doctor` and of the console's findings: findings.ts. By subject: partition-survey.ts,
@@ -18,8 +19,6 @@
 
 export { durationOf } from '@moldau/core';
 export { type Reassignment, reassignmentTo } from '@moldau/placement';
-export { consequencesOf } from './applications/consequences.ts';
-export { describeApplication, listApplications } from './applications/describe-applications.ts';
 export {
   type ApplicationLookup,
   LOOKUP_TIMEOUT_MS,
@@ -27,7 +26,9 @@ export {
   marksApplication,
   TASKS_SUFFIX,
   type TextRecord,
-} from './applications/find-applications.ts';
+} from './applications/application-lookup.ts';
+export { consequencesOf } from './applications/consequences.ts';
+export { describeApplication, listApplications } from './applications/describe-applications.ts';
 export { balanceReport } from './describe/balance-report.ts';
 export { BrokerLoads } from './describe/broker-loads.ts';
 export { aclAsOptions, type ExplainedAccess, explainAccess, listUsers } from './describe/describe-access.ts';

@@ -1,12 +1,7 @@
 // What a change of a topic or a group does to the applications that use it.
 import type { Consequence, PlannedChange } from '../shapes/index.ts';
-import {
-  type Application,
-  type ApplicationLookup,
-  findApplications,
-  storedSteps,
-  TASKS_SUFFIX,
-} from './find-applications.ts';
+import { type ApplicationLookup, TASKS_SUFFIX } from './application-lookup.ts';
+import { type Application, findApplications, storedSteps } from './find-applications.ts';
 
 type TopicRole = 'tasks' | 'changelog' | 'repartition' | 'requests' | 'unprocessed' | 'input' | 'output';
 type Effect = Pick<Consequence, 'message'> & { readonly isRejected?: boolean };
@@ -22,9 +17,9 @@ export async function consequencesOf(lookup: ApplicationLookup, change: PlannedC
   const names = [...new Set(change.names)];
   const consequences: Consequence[] = [];
   for (const application of await findApplications(lookup, isOfGroups ? names : undefined)) {
-    const { name, kind, log } = application;
+    const { name, kind, log, status } = application;
     // A user's own consumer can have offsets in a compacted `NAME.tasks`, but hardly in `NAME.requests` too.
-    const isCertain = log !== undefined || kind === 'scheduler';
+    const isCertain = log !== undefined || kind === 'scheduler' || kind === 'sink' || Boolean(status?.reports?.length);
     const doubt = isCertain ? '' : ` (inferred from the group's offsets, because ${name}.tasks could not be read)`;
     for (const subject of isOfGroups ? [name] : names) {
       const role = roleOf(application, subject);
@@ -41,6 +36,7 @@ export async function consequencesOf(lookup: ApplicationLookup, change: PlannedC
 
 /** Returns what a topic is to an application. The topic of a removed step is nothing to it. */
 function roleOf({ name, kind, topics, log }: Application, topic: string): TopicRole | undefined {
+  if (kind === 'sink') return topics.includes(topic) ? 'input' : undefined;
   if (topic === name + TASKS_SUFFIX) return 'tasks';
   if (topic === `${name}.${kind === 'topology' ? 'late' : 'failed'}`) return 'unprocessed';
   const isUsed = topics.includes(topic);
@@ -64,6 +60,8 @@ async function ofTopic(
   if (role === 'unprocessed') return undefined;
   if (role === 'output')
     return { message: `${owner} writes to ${topic}, so consumers may read the records of a key out of order` };
+  if (application.kind === 'sink')
+    return { message: `${owner} reads ${topic}, and may write the records of a key out of order` };
   if (role === 'input' || role === 'requests') return await ofGrownInput(lookup, application, topic, change.partitions);
   return { message: `added partitions in ${topic} stop ${owner} ${untilReset(application)}`, isRejected: true };
 }
@@ -100,6 +98,7 @@ function ofDeletion(application: Application, topic: string, role: TopicRole): E
   if (role === 'output') return { message: `${deleting} discards records that ${owner} will not write again` };
   if (application.kind === 'source')
     return { message: `${deleting} discards the position of ${owner}, which then writes its records again` };
+  if (application.kind === 'sink') return { message: `${deleting} stops ${owner}` };
   return { message: `${deleting} stops ${owner} ${untilReset(application)}` };
 }
 
@@ -123,6 +122,12 @@ function ofCleanup(
 
 function ofOffsets(application: Application, isReset: boolean): Effect {
   const { name, kind } = application;
+  if (kind === 'sink') {
+    const effect = isReset ? 'continues at the new ones' : 'writes all records again';
+    const stored =
+      'ignores the offsets of its group if it stores its own, as in PostgreSQL until resetSink() is called';
+    return { message: `${titleOf(application)} ${stored}; otherwise it ${effect}` };
+  }
   const resumes = `${titleOf(application)} resumes from ${name}${TASKS_SUFFIX}`;
   const remedy = `to start over, stop it and call ${kind === 'source' ? 'resetSource()' : 'its reset()'}`;
   const what = isReset ? 'resetting the offsets has no effect' : 'deleting the offsets resets nothing';

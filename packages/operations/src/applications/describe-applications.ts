@@ -1,22 +1,194 @@
+import type { GroupMember } from '@moldau/client';
+import { distinctBy, mapConcurrently, minOf, STATUS_SUFFIX } from '@moldau/core';
 import { HttpError } from '../http-error.ts';
-import type { ApplicationList, ApplicationRow, DescribedApplication } from '../shapes/index.ts';
-import { type Application, type ApplicationLookup, findApplications } from './find-applications.ts';
+import type {
+  ApplicationList,
+  ApplicationRow,
+  ApplicationStep,
+  ApplicationTask,
+  ApplicationTopic,
+  DescribedApplication,
+} from '../shapes/index.ts';
+import { type ApplicationLookup, QUERY_TIMEOUT_MS, TASKS_SUFFIX, unlessUnavailable } from './application-lookup.ts';
+import { causeText, stateOf } from './application-state.ts';
+import { type Application, type Candidate, findCandidates, READS_AT_ONCE, recognize } from './find-applications.ts';
+import type { Report } from './read-reports.ts';
 
-/** Lists the applications that the caller may describe. */
+interface Examined {
+  readonly application: Application;
+  readonly row: ApplicationRow;
+  readonly current: ReadonlyMap<string, Report>;
+}
+
+/** Lists the applications that the caller may describe. It rejects rather than omit one for lack of time. */
 export async function listApplications(lookup: ApplicationLookup): Promise<ApplicationList> {
-  const applications = (await findApplications(lookup)).map(rowOf);
-  return { applications: applications.sort((a, b) => (a.name < b.name ? -1 : 1)) };
+  const examined = await examineAll(lookup);
+  return { applications: examined.map(({ row }) => row).sort((a, b) => (a.name < b.name ? -1 : 1)) };
 }
 
 /** Throws an HttpError with the status 404 if the caller sees no application of this name. */
 export async function describeApplication(lookup: ApplicationLookup, name: string): Promise<DescribedApplication> {
-  const [application] = await findApplications(lookup, [name]);
-  if (application === undefined)
-    throw new HttpError(404, 'GROUP_ID_NOT_FOUND', `the application ${name}`, 'it does not exist');
-  const empty = { tasks: [], errors: [], steps: [], topics: [], counts: null, jobs: null, requests: [] };
-  return { ...rowOf(application), hasReports: false, ...empty };
+  const [examined] = await examineAll(lookup, [name]);
+  if (examined === undefined) {
+    const remedy = '`moldau apps list` shows those that you may describe';
+    throw new HttpError(404, 'GROUP_ID_NOT_FOUND', `there is no application '${name}'`, '', remedy);
+  }
+  const { application, row, current } = examined;
+  const { reports = [], lastFailure } = application.status ?? {};
+  const failures = reports.concat((await lastFailure?.()) ?? []).filter(({ state }) => state === 'failed');
+  const members = [...current.values()];
+  const shown = members.length > 0 ? members : reports.slice(0, 1);
+  const total = (name: 'processed' | 'late' | 'deadLetters') => sum(shown.map((report) => report[name]));
+  const isComplete = members.length > 0 && members.length === row.members;
+  return {
+    ...row,
+    hasReports: reports.length > 0,
+    tasks: tasksOf(current),
+    errors: distinctBy(failures, ({ sequence, member, assignment, cause }) =>
+      JSON.stringify([sequence, member, assignment, cause]),
+    ).map(({ at, member = null, cause }) => ({
+      at,
+      member,
+      code: cause?.code ?? 'Error',
+      message: cause?.message ?? null,
+    })),
+    steps: stepsOf(shown, members.length > 0),
+    topics: topicsOf(application),
+    counts:
+      shown.length === 0
+        ? null
+        : { processed: total('processed'), late: total('late'), deadLetters: total('deadLetters') },
+    jobs: isComplete && members.every(hasCountedJobs) ? jobsOf(members) : null,
+    requests: isComplete
+      ? members[0]!.requests.filter((op) => members.every(({ requests }) => requests.includes(op)))
+      : [],
+  };
 }
 
-function rowOf({ name, kind }: Application): ApplicationRow {
-  return { name, kind, state: 'unknown', cause: 'it has no reports', members: null, lag: null, reportedAt: null };
+async function examineAll(lookup: ApplicationLookup, names?: readonly string[]): Promise<Examined[]> {
+  const candidates = await findCandidates(lookup, names).catch((error) => {
+    throw lookup.signal.aborted ? timedOut() : error;
+  });
+  const examined = await mapConcurrently(candidates, READS_AT_ONCE, (candidate) => examine(lookup, candidate));
+  return examined.filter((each) => each !== undefined);
+}
+
+async function examine(lookup: ApplicationLookup, candidate: Candidate): Promise<Examined | undefined> {
+  const { name } = candidate;
+  const [application, members] = await Promise.all([recognize(lookup, candidate), membersOf(lookup, name)]);
+  if (application === undefined && lookup.signal.aborted) throw timedOut();
+  if (application === undefined) return undefined;
+  const { kind, status } = application;
+  const { current, ...state } = stateOf(name, members, status, lookup.now());
+  const lag = members === undefined || kind === 'source' ? null : await lagOf(lookup, application);
+  const row = {
+    name,
+    kind,
+    ...state,
+    members: members?.length ?? null,
+    lag,
+    reportedAt: status?.reports?.[0]?.at ?? null,
+  };
+  return { application, row, current };
+}
+
+function timedOut(): HttpError {
+  return new HttpError(
+    504,
+    'REQUEST_TIMED_OUT',
+    'the applications could not be read in time',
+    '',
+    'look for unavailable brokers',
+  );
+}
+
+async function membersOf(lookup: ApplicationLookup, name: string): Promise<readonly GroupMember[] | undefined> {
+  const [group] =
+    (await unlessUnavailable(lookup, lookup.admin.describeGroups([name], { signal: lookup.signal }))) ?? [];
+  if (group?.error?.error === 'GROUP_ID_NOT_FOUND') return [];
+  return group?.error === undefined ? group?.members : undefined;
+}
+
+/** The group always lags in the tasks topic, and often in repartition topics, even if the application is idle. */
+async function lagOf(lookup: ApplicationLookup, application: Application): Promise<number | null> {
+  const options = { ages: false, signal: lookup.signal, timeoutMs: QUERY_TIMEOUT_MS };
+  const [group] = (await unlessUnavailable(lookup, lookup.admin.groupLag([application.name], options))) ?? [];
+  const inputs = new Set(topicsOf(application).flatMap(({ topic, role }) => (role === 'input' ? topic : [])));
+  const lags = group?.partitions.flatMap(({ topic, lag }) => (inputs.has(topic) && lag >= 0 ? lag : [])) ?? [];
+  return lags.length === 0 ? null : sum(lags);
+}
+
+function topicsOf({ name, kind, tasks, topics, status }: Application): ApplicationTopic[] {
+  const isInternal = (topic: string) => topic.startsWith(`${name}.`) && /\.(?:changelog|repartition)$/.test(topic);
+  const roleOf = (topic: string) => (kind === 'source' ? 'output' : isInternal(topic) ? 'internal' : 'input');
+  const internal = (suffix: string) => ({ topic: name + suffix, role: 'internal' }) as const;
+  const known = status?.reports?.find((report) => report.kind === kind)?.topics ?? [
+    ...topics.map((topic): ApplicationTopic => ({ topic, role: roleOf(topic) })),
+    ...(tasks > 0 ? [internal(TASKS_SUFFIX)] : []),
+  ];
+  return [...known, ...(status === undefined ? [] : [internal(STATUS_SUFFIX)])];
+}
+
+function tasksOf(current: ReadonlyMap<string, Report>): ApplicationTask[] {
+  const tasks = [...current].flatMap(([member, report]) =>
+    report.tasks.map(
+      ({
+        task,
+        state,
+        cause,
+        lag = null,
+        watermark = null,
+        heldBy = null,
+        committedAt = null,
+        retainedBytes = null,
+      }) => {
+        return {
+          task,
+          member,
+          state,
+          cause: causeText(cause) ?? null,
+          lag,
+          watermark,
+          heldBy,
+          committedAt,
+          retainedBytes,
+        };
+      },
+    ),
+  );
+  return tasks.sort((one, other) => one.task.localeCompare(other.task, 'en', { numeric: true }));
+}
+
+/** During a rolling upgrade the processes may have different steps. Only those that agree with the first one count. */
+function stepsOf(reports: readonly Report[], areRecent: boolean): ApplicationStep[] {
+  return (reports[0]?.steps ?? []).map(({ label, kind, parents, topic = null }, index) => {
+    const all = reports.flatMap(({ steps }) => (steps[index]?.label === label ? steps[index] : []));
+    const total = (name: 'rate' | 'records' | 'late' | 'deadLetters') => sum(all.map((step) => step[name]));
+    const counts = { records: total('records'), late: total('late'), deadLetters: total('deadLetters') };
+    const watermark = lowest(all.map((step) => step.watermark));
+    return { label, kind, parents, topic, rate: areRecent ? total('rate') : null, watermark, ...counts };
+  });
+}
+
+/** A task that is restoring has counted nothing, and a stall or an end may hide one. */
+function hasCountedJobs({ jobs, state, tasks }: Report): boolean {
+  return (
+    jobs !== undefined && [{ state }, ...tasks].every((each) => each.state === 'running' || each.state === 'behind')
+  );
+}
+
+function jobsOf(reports: readonly Report[]): DescribedApplication['jobs'] {
+  return {
+    count: sum(reports.map(({ jobs }) => jobs!.count)),
+    firstTimer: lowest(reports.map(({ jobs }) => jobs!.firstTimer)),
+  };
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, each) => total + each, 0);
+}
+
+function lowest(times: readonly (number | undefined)[]): number | null {
+  const known = times.filter((time) => time !== undefined);
+  return known.length === 0 ? null : minOf(known);
 }

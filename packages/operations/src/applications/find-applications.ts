@@ -1,42 +1,31 @@
-// Recognizes topologies, schedulers and sources by their topic `NAME.tasks`. A sink looks like any other consumer group.
+// Recognizes topologies, schedulers and sources by their topic `NAME.tasks`, and all applications by their reports. A sink
+// that does not report looks like any other consumer group.
 // The records are those of processing/src/task/task-records.ts and connectors/src/source/positions.ts.
-import type { Cluster, TopicPartition } from '@moldau/client';
-import { MoldauError, mapConcurrently, STATUS_SUFFIX } from '@moldau/core';
-import { HttpError } from '../http-error.ts';
+import { mapConcurrently, STATUS_SUFFIX } from '@moldau/core';
 import type { ApplicationKind } from '../shapes/index.ts';
+import {
+  type ApplicationLookup,
+  jsonOf,
+  type LogRange,
+  lastIn,
+  QUERY_TIMEOUT_MS,
+  TASKS_SUFFIX,
+  type TextRecord,
+  unlessUnavailable,
+} from './application-lookup.ts';
+import { readStatus, type Status } from './read-reports.ts';
 
-export const TASKS_SUFFIX = '.tasks';
-/** The limit of a whole lookup, which must not hold up a change for long during an outage. */
-export const LOOKUP_TIMEOUT_MS = 10_000;
-/** The last commit is nearly always this close to the log end. */
-const TAIL_OFFSETS = 100;
-const READS_AT_ONCE = 8;
+export const READS_AT_ONCE = 8;
 
-/** The offsets from `from` up to, but not including, `to`. */
-export interface LogRange extends TopicPartition {
-  readonly from: number;
-  readonly to: number;
-}
-
-export interface TextRecord {
-  readonly key: string;
-  readonly value: string;
-  readonly timestamp: number;
-}
-
-/** Reads the cluster with the caller's permissions. A node must not decode batches as the command does, so each has its own. */
-export interface ApplicationLookup {
-  readonly admin: Cluster['admin'];
-  /** Aborts after `LOOKUP_TIMEOUT_MS`. */
-  readonly signal: AbortSignal;
-  /** The time by the wall clock. */
-  now(): number;
-  /** The partition count of each topic that the caller may describe and for which `marksApplication` holds. */
-  markingTopics(): Promise<ReadonlyMap<string, number>>;
-  /** The committed records of a short range. It rejects with TOPIC_AUTHORIZATION_FAILED if the caller lacks Read. */
-  records(range: LogRange): Promise<TextRecord[]>;
-  /** The last committed record in the range, or the last one with this key. */
-  lastRecord(range: LogRange, key?: string): Promise<TextRecord | undefined>;
+/** A name that may be that of an application. */
+export interface Candidate {
+  readonly name: string;
+  /** The partition count of its tasks topic. */
+  readonly tasks: number | undefined;
+  /** It is false if the caller may not see that topic's settings. */
+  readonly isCompacted: boolean;
+  /** The id of this cluster, if the name has a status topic. */
+  readonly cluster: string | undefined;
 }
 
 export interface Application {
@@ -45,8 +34,10 @@ export interface Application {
   readonly tasks: number;
   /** A topology's inputs, changelogs and repartition topics, or a source's outputs. Offsets show no changelog or output. */
   readonly topics: readonly string[];
-  /** The committed records of a task. It is undefined if only the group's offsets point to the application. */
+  /** The committed records of a task. It is undefined if only reports or the group's offsets point to the application. */
   readonly log: LogRange | undefined;
+  /** It is undefined without a status topic. */
+  readonly status?: Status | undefined;
 }
 
 export interface StatefulStep {
@@ -59,30 +50,58 @@ export interface StatefulStep {
   readonly table: string | undefined;
 }
 
-export function marksApplication(topic: string): boolean {
-  return topic.endsWith(TASKS_SUFFIX) || topic.endsWith(STATUS_SUFFIX);
+/** Finds the applications with these names, or all. Other topics and groups cause no request. */
+export async function findApplications(lookup: ApplicationLookup, names?: readonly string[]): Promise<Application[]> {
+  const candidates = (await unlessUnavailable(lookup, findCandidates(lookup, names))) ?? [];
+  const found = await mapConcurrently(candidates, READS_AT_ONCE, (candidate) => recognize(lookup, candidate));
+  return found.filter((application) => application !== undefined);
 }
 
-/** Finds the applications with these names, or all. The number of requests depends only on the compacted tasks topics. */
-export async function findApplications(lookup: ApplicationLookup, names?: readonly string[]): Promise<Application[]> {
+/** Returns the names that have a status topic, or a tasks topic that may be compacted. */
+export async function findCandidates(lookup: ApplicationLookup, names?: readonly string[]): Promise<Candidate[]> {
   const { admin, signal } = lookup;
-  const counts = (await unlessUnavailable(lookup, lookup.markingTopics())) ?? new Map<string, number>();
-  const wanted = names?.map((name) => name + TASKS_SUFFIX) ?? [...counts.keys()];
-  const topics = wanted.filter((topic) => counts.has(topic) && topic.endsWith(TASKS_SUFFIX));
-  if (topics.length === 0) return [];
-  const resources = topics.map((name) => ({ type: 'topic' as const, name }));
-  const configs = (await unlessUnavailable(lookup, admin.describeConfigs(resources, { signal }))) ?? [];
+  const counts = await lookup.markingTopics();
+  const known = new Set(counts.keys().map((topic) => topic.slice(0, topic.lastIndexOf('.'))));
+  const wanted = names?.filter((name) => known.has(name)) ?? [...known];
+  const marked = (suffix: string) => wanted.map((name) => name + suffix).filter((topic) => counts.has(topic));
+  const resources = marked(TASKS_SUFFIX).map((name) => ({ type: 'topic' as const, name }));
+  const topics = marked(STATUS_SUFFIX).slice(0, 1);
+  const [configs = [], described] = await Promise.all([
+    resources.length > 0 ? unlessUnavailable(lookup, admin.describeConfigs(resources, { signal })) : [],
+    topics.length > 0 ? admin.metadata({ topics, signal }) : undefined,
+  ]);
   const policies = new Map(
     configs.map(({ name, entries }) => [name, entries.find((entry) => entry.name === 'cleanup.policy')?.value]),
   );
-  const candidates = topics.filter((topic) => policies.get(topic)?.includes('compact') ?? true);
-  const found = await mapConcurrently(candidates, READS_AT_ONCE, async (topic) => {
-    const [name, tasks] = [topic.slice(0, -TASKS_SUFFIX.length), counts.get(topic)!];
-    const commit = await unlessUnavailable(lookup, lastCommit(lookup, topic, tasks));
-    if (commit !== undefined) return fromRecord(name, tasks, commit.record, commit.log);
-    return policies.get(topic) === undefined ? undefined : await fromOffsets(lookup, name, tasks);
+  return wanted.flatMap((name) => {
+    const policy = policies.get(name + TASKS_SUFFIX);
+    const tasks = policy?.includes('compact') === false ? undefined : counts.get(name + TASKS_SUFFIX);
+    const cluster = (counts.get(name + STATUS_SUFFIX) ?? 0) >= 2 ? described?.clusterId : undefined;
+    return tasks === undefined && cluster === undefined
+      ? []
+      : { name, tasks, isCompacted: policy !== undefined, cluster };
   });
-  return found.filter((application) => application !== undefined);
+}
+
+/** The tasks topic has priority, because a process that was started under another's name reports its failure too. */
+export async function recognize(lookup: ApplicationLookup, candidate: Candidate): Promise<Application | undefined> {
+  const { name, tasks = 0, isCompacted, cluster } = candidate;
+  const [commit, status] = await Promise.all([
+    tasks > 0 ? unlessUnavailable(lookup, lastCommit(lookup, name + TASKS_SUFFIX, tasks)) : undefined,
+    cluster === undefined ? undefined : readStatus(lookup, name, cluster),
+  ]);
+  const committed = commit && fromRecord(name, tasks, commit.record, commit.log);
+  const [report] = status?.reports ?? [];
+  if (committed !== undefined) return { ...committed, status };
+  if (report !== undefined) {
+    const roles = report.kind === 'source' ? ['output'] : ['input', 'internal'];
+    const topics = report.topics.flatMap(({ topic, role }) => (roles.includes(role) ? topic : []));
+    return { name, kind: report.kind, tasks, topics, log: undefined, status };
+  }
+  const mayBeOwn = status !== undefined && !status.isMirrored;
+  if (!mayBeOwn && (commit !== undefined || !isCompacted)) return undefined;
+  const inferred = await fromOffsets(lookup, name, tasks, mayBeOwn);
+  return inferred && { ...inferred, status };
 }
 
 /**
@@ -113,17 +132,15 @@ async function lastCommit(
   tasks: number,
 ): Promise<{ readonly record: TextRecord; readonly log: LogRange } | undefined> {
   const queries = Array.from({ length: tasks }, (_, partition) => ({ topic, partition, at: 'end' as const }));
-  const ends = await lookup.admin.listOffsets(queries, { readCommitted: true, signal: lookup.signal });
+  const ends = await lookup.admin.listOffsets(queries, {
+    readCommitted: true,
+    signal: lookup.signal,
+    timeoutMs: QUERY_TIMEOUT_MS,
+  });
   const first = ends.find(({ offset, error }) => error === undefined && offset > 0);
   const log = first && { topic, partition: first.partition, from: 0, to: first.offset };
   const record = log && (await lastIn(lookup, log));
   return record && { record, log };
-}
-
-async function lastIn(lookup: ApplicationLookup, log: LogRange, key?: string): Promise<TextRecord | undefined> {
-  const from = Math.max(log.to - TAIL_OFFSETS, 0);
-  const recent = await lookup.lastRecord({ ...log, from }, key);
-  return recent ?? (from > 0 ? await lookup.lastRecord({ ...log, to: from }, key) : undefined);
 }
 
 /** Every commit of a topology ends with `progress`, and every commit of a source has `position`. */
@@ -138,30 +155,21 @@ function fromRecord(name: string, tasks: number, record: TextRecord, log: LogRan
   return { name, kind: isScheduler ? 'scheduler' : 'topology', tasks, topics, log };
 }
 
-async function fromOffsets(lookup: ApplicationLookup, name: string, tasks: number): Promise<Application | undefined> {
+async function fromOffsets(
+  lookup: ApplicationLookup,
+  name: string,
+  tasks: number,
+  hasStatus: boolean,
+): Promise<Application | undefined> {
   const offsets = await unlessUnavailable(lookup, lookup.admin.groupOffsets(name, { signal: lookup.signal }));
   const read = new Set(offsets?.map(({ topic }) => topic));
-  if (!read.delete(name + TASKS_SUFFIX)) return undefined;
+  if (!read.delete(name + TASKS_SUFFIX))
+    return hasStatus
+      ? { name, kind: tasks > 0 ? 'topology' : 'sink', tasks, topics: [...read], log: undefined }
+      : undefined;
   const isScheduler = read.size === 1 && read.has(`${name}.requests`);
   const kind = isScheduler ? 'scheduler' : read.size > 0 ? 'topology' : 'source';
   return { name, kind, tasks, topics: [...read], log: undefined };
-}
-
-/** Neither a missing permission nor an outage may prevent a change that the cluster would accept. */
-function unlessUnavailable<Result>({ signal }: ApplicationLookup, work: Promise<Result>): Promise<Result | undefined> {
-  return work.catch((error: unknown) => {
-    if (error instanceof MoldauError || error instanceof HttpError || signal.aborted) return undefined;
-    throw error;
-  });
-}
-
-/** The topic may be a user's own, with any contents. */
-function jsonOf(record: TextRecord | undefined): Readonly<Record<string, unknown>> {
-  try {
-    return Object(JSON.parse(record?.value ?? ''));
-  } catch {
-    return {};
-  }
 }
 
 function pairsIn(list: unknown): (readonly [string, unknown])[] {

@@ -1,0 +1,68 @@
+import type { Cluster, TopicPartition } from '@moldau/client';
+import { MoldauError, STATUS_SUFFIX } from '@moldau/core';
+import { HttpError } from '../http-error.ts';
+
+export const TASKS_SUFFIX = '.tasks';
+/** The limit of a whole lookup, which must not hold up a change for long during an outage. */
+export const LOOKUP_TIMEOUT_MS = 10_000;
+/** A partition without a leader must leave time for the other ways to learn about an application. */
+export const QUERY_TIMEOUT_MS = 4000;
+/** The last commit is nearly always this close to the log end. */
+const TAIL_OFFSETS = 100;
+
+/** The offsets from `from` up to, but not including, `to`. */
+export interface LogRange extends TopicPartition {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface TextRecord {
+  readonly key: string;
+  readonly value: string;
+  readonly timestamp: number;
+}
+
+/** Reads the cluster with the caller's permissions. A node must not decode batches as the command does, so each has its own. */
+export interface ApplicationLookup {
+  readonly admin: Cluster['admin'];
+  /** Aborts after `LOOKUP_TIMEOUT_MS`. */
+  readonly signal: AbortSignal;
+  /** The time by the wall clock. */
+  now(): number;
+  /** The partition count of each topic that the caller may describe and for which `marksApplication` holds. */
+  markingTopics(): Promise<ReadonlyMap<string, number>>;
+  /** The committed records of a short range. It rejects with TOPIC_AUTHORIZATION_FAILED if the caller lacks Read. */
+  records(range: LogRange): Promise<TextRecord[]>;
+  /** The last committed record in the range, or the last one with this key. */
+  lastRecord(range: LogRange, key?: string): Promise<TextRecord | undefined>;
+}
+
+export function marksApplication(topic: string): boolean {
+  return topic.endsWith(TASKS_SUFFIX) || topic.endsWith(STATUS_SUFFIX);
+}
+
+export async function lastIn(lookup: ApplicationLookup, log: LogRange, key?: string): Promise<TextRecord | undefined> {
+  const from = Math.max(log.to - TAIL_OFFSETS, 0);
+  const recent = await lookup.lastRecord({ ...log, from }, key);
+  return recent ?? (from > 0 ? await lookup.lastRecord({ ...log, to: from }, key) : undefined);
+}
+
+/** Neither a missing permission nor an outage may prevent a change that the cluster would accept. */
+export function unlessUnavailable<Result>(
+  { signal }: ApplicationLookup,
+  work: Promise<Result>,
+): Promise<Result | undefined> {
+  return work.catch((error: unknown) => {
+    if (error instanceof MoldauError || error instanceof HttpError || signal.aborted) return undefined;
+    throw error;
+  });
+}
+
+/** The topic may be a user's own, with any contents. */
+export function jsonOf(record: TextRecord | undefined): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(record?.value ?? ''));
+  } catch {
+    return {};
+  }
+}

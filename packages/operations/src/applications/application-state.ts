@@ -1,0 +1,95 @@
+// Decides an application's state from its group and its reports. It is `running` only if each member has recently said so.
+import type { GroupMember } from '@moldau/client';
+import {
+  assignmentMark,
+  counted,
+  ERROR_KEY,
+  REPORT_EVERY_MS,
+  REPORT_VALID_MS,
+  REPORTED_STATES,
+  type ReportedCause,
+  STATUS_SUFFIX,
+} from '@moldau/core';
+import type { ApplicationRow } from '../shapes/index.ts';
+import type { Report, Status } from './read-reports.ts';
+
+export interface StateOfApplication extends Pick<ApplicationRow, 'state' | 'cause'> {
+  /** The recent report of each member that has one, by the member's id. */
+  readonly current: ReadonlyMap<string, Report>;
+}
+
+/** `members` is undefined if the group could not be described. */
+export function stateOf(
+  name: string,
+  members: readonly GroupMember[] | undefined,
+  status: Status | undefined,
+  now: number,
+): StateOfApplication {
+  const latest = latestOfEachProcess(status?.reports ?? []);
+  // The clocks of the broker and the reader may differ in either direction.
+  const recent = latest.filter(({ at }) => Math.abs(now - at) < REPORT_VALID_MS);
+  const current = matched(members ?? [], recent);
+  const unknown = (cause: string) => ({ state: 'unknown', cause, current }) as const;
+  const topic = name + STATUS_SUFFIX;
+  if (members === undefined) return unknown('its group cannot be described, for lack of Describe or in an outage');
+  if (members.length === 0) return { ...withoutMembers(latest[0], recent[0]), current };
+  if (status === undefined)
+    return unknown(`${topic} does not exist, or is hidden; an earlier release sends no reports`);
+  if (status.recent !== undefined) return { ...fromOffsets(topic, status.recent, members.length), current };
+  if (status.reports === undefined) return unknown(`${topic} is unavailable`);
+  const rank = ({ state }: Report) => REPORTED_STATES.indexOf(state);
+  const [worst] = [...current.values()].sort((one, other) => rank(other) - rank(one));
+  if (worst !== undefined && worst.state !== 'running')
+    return { state: worst.state, cause: causeText(worst.cause) ?? `a member is ${worst.state}`, current };
+  const silent = members.length - current.size;
+  if (silent > 0)
+    return unknown(`the last minute has no report from ${silent} of ${counted(members.length, 'member')}`);
+  return { state: 'running', cause: null, current };
+}
+
+export function causeText(cause: ReportedCause | undefined): string | undefined {
+  return cause?.message ?? cause?.code;
+}
+
+/** Keeps the order. The brokers of the two partitions may have different clocks, so the sequence decides. */
+function latestOfEachProcess(reports: readonly Report[]): Report[] {
+  const latest = new Map<string, Report>();
+  for (const report of reports)
+    if (report.sequence > (latest.get(report.key)?.sequence ?? -1)) latest.set(report.key, report);
+  return reports.filter((report) => report.key !== ERROR_KEY && latest.get(report.key) === report);
+}
+
+/** Members without partitions look alike, so each report counts for only one. */
+function matched(members: readonly GroupMember[], reports: readonly Report[]): Map<string, Report> {
+  const [left, current] = [[...reports], new Map<string, Report>()];
+  for (const { id, assignment } of members) {
+    const mark = assignmentMark(assignment);
+    const index = left.findIndex((report) => report.member === id || report.assignment === mark);
+    if (index >= 0) current.set(id, left.splice(index, 1)[0]!);
+  }
+  return current;
+}
+
+function withoutMembers(last: Report | undefined, recent: Report | undefined): Pick<ApplicationRow, 'state' | 'cause'> {
+  if (last?.state === 'failed') return { state: 'failed', cause: causeText(last.cause) ?? 'a process has failed' };
+  const obstacle = recent?.state === 'stalled' ? causeText(recent.cause) : undefined;
+  return {
+    state: 'stopped',
+    cause: obstacle === undefined ? 'its group has no members' : `no process is in its group: ${obstacle}`,
+  };
+}
+
+/** A process writes at most three reports of the state `running` a minute, so more than that come from several. */
+function fromOffsets(
+  topic: string,
+  { running, other }: NonNullable<Status['recent']>,
+  members: number,
+): Pick<ApplicationRow, 'state' | 'cause'> {
+  if (other > 0)
+    return {
+      state: 'unhealthy',
+      cause: `a process has recently reported a problem or its end; the details need Read on ${topic}`,
+    };
+  if (running > (members - 1) * (REPORT_VALID_MS / REPORT_EVERY_MS)) return { state: 'running', cause: null };
+  return { state: 'unknown', cause: `the last minute has too few reports for ${counted(members, 'member')}` };
+}
