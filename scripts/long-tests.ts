@@ -51,6 +51,6 @@ export const longTests: readonly string[] = [
   ...filesIn('test/kubernetes', 'alerts examples rendered-nodes templates upgrade'),
   ...filesIn(
     'test/released',
-    'bucket format-13 format-17 format-19 former-sink former-topology journal-downgrade mirror-downgrade second-directory share-groups',
+    'bucket format-13 format-17 format-19 former-applications former-sink former-topology journal-downgrade mirror-downgrade second-directory share-groups',
   ),
 ];

@@ -853,3 +853,103 @@ tests:
       - { series: 'moldau_mirror_late_records{cluster="c",node="1",mirror="old",topic="web"}', values: 0x3 }
     alert_rule_test:
       - { alertname: MirrorLateRecords, eval_time: 3m, exp_alerts: [] }
+
+  - name: "ApplicationStopped fires: a sink, and a source of a release without reports"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="store"}', values: 1 0x9 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}', values: 3x10 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="feed"}', values: 1 0x9 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="feed.tasks"}', values: 1x20 }
+    alert_rule_test:
+      - alertname: ApplicationStopped
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, consumergroup: store }
+            exp_annotations:
+              summary: No process runs the application store.
+              runbook: docs/operations/runbook.md#application-that-is-not-running
+          - exp_labels: { severity: warning, cluster: c, consumergroup: feed }
+            exp_annotations:
+              summary: No process runs the application feed.
+              runbook: docs/operations/runbook.md#application-that-is-not-running
+
+  - name: "ApplicationStopped is silent: a restart, a plain consumer, a mirrored application, and one on Apache Kafka"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="store"}', values: 1 0x3 1x9 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}', values: 3x14 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="worker"}', values: 0x14 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="worker",topic="mail.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="mail.tasks"}', values: 1x20 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="copy"}', values: 0x14 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="copy.moldau-status",partition="0"}', values: 3x14 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="copy",topic="copy.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="copy.tasks"}', values: 1x20 }
+      - { series: 'moldau_mirror_lag_seconds{cluster="c",mirror="old",topic="copy.tasks"}', values: 0x14 }
+      - { series: 'moldau_mirror_lag_seconds{cluster="c",mirror="old",topic="copy.moldau-status"}', values: 0x14 }
+      - { series: 'kafka_consumergroup_members{cluster="c",job="kafka",consumergroup="other"}', values: 0x14 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",job="kafka",topic="other.moldau-status",partition="0"}', values: 3x14 }
+    alert_rule_test:
+      - { alertname: ApplicationStopped, eval_time: 4m, exp_alerts: [] }
+      - { alertname: ApplicationStopped, eval_time: 12m, exp_alerts: [] }
+
+  - name: "ApplicationUnhealthy fires: a sink hangs while another node takes over the metrics"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c",instance="a"}', values: 0x5 stale }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",instance="a",topic="store.moldau-status",partition="1"}', values: 0+3x5 stale }
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c",instance="b"}', values: _x6 0x9 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",instance="b",topic="store.moldau-status",partition="1"}', values: _x6 18+3x9 }
+    alert_rule_test:
+      - alertname: ApplicationUnhealthy
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, consumergroup: store }
+            exp_annotations:
+              summary: The application store keeps reporting that it is behind, restoring, stalled or failing.
+              runbook: docs/operations/runbook.md#application-that-is-not-running
+
+  - name: "ApplicationUnhealthy is silent: a restore takes five minutes"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}', values: 0x5 3+3x14 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="1"}', values: 0+3x5 15x14 }
+    alert_rule_test:
+      - { alertname: ApplicationUnhealthy, eval_time: 12m, exp_alerts: [] }
+      - { alertname: ApplicationUnhealthy, eval_time: 18m, exp_alerts: [] }
+
+  - name: "ApplicationSilent fires: the reports have ended, although a member remains"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="sums"}', values: 1x15 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}', values: 0 3 6x13 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="1"}', values: 0x15 }
+    alert_rule_test:
+      - alertname: ApplicationSilent
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, consumergroup: sums }
+            exp_annotations:
+              summary: The application sums has members, but no longer reports its status.
+              runbook: docs/operations/runbook.md#application-that-is-not-running
+
+  - name: "ApplicationSilent is silent: one reports a stall, one has stopped, and one has no status topic"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="store"}', values: 1x15 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}', values: 6x15 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="1"}', values: 0+3x15 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="sums"}', values: 0x15 }
+      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}', values: 6x15 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="feed"}', values: 1x15 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="feed.tasks"}', values: 1x20 }
+    alert_rule_test:
+      - { alertname: ApplicationSilent, eval_time: 12m, exp_alerts: [] }

@@ -241,6 +241,58 @@ groups:
           summary: Records of {{ $labels.topic }} were deleted before group {{ $labels.consumergroup }} read them.
           runbook: docs/operations/runbook.md#records-deleted-before-they-were-consumed
 
+  - name: moldau-applications
+    rules:
+      # An application reports the state `running` to partition 0 of NAME.moldau-status, and any other to partition 1.
+      # Unlike its source, this series continues when another node serves /metrics/cluster.
+      - record: moldau:application:reports
+        expr: |
+          max by (cluster, consumergroup, partition) (label_replace(
+            kafka_topic_partition_current_offset{topic=~".+[.]moldau-status"}
+            and on (cluster, job, instance) moldau_cluster_coordinators_missing
+            unless on (cluster, topic) moldau_mirror_lag_seconds,
+            "consumergroup", "$1", "topic", "(.+)[.]moldau-status"
+          ))
+      - record: moldau:application:members
+        # A topology or a source without reports is a group NAME with offsets in NAME.tasks.
+        expr: |
+          max by (cluster, consumergroup) (
+            kafka_consumergroup_members and on (cluster, job, instance) moldau_cluster_coordinators_missing
+          )
+          and on (cluster, consumergroup) (
+            moldau:application:reports
+            or (
+              kafka_consumergroup_current_offset_sum{topic=~".+[.]tasks"}
+              and on (cluster, consumergroup, topic) label_replace(
+                kafka_topic_partitions{topic=~".+[.]tasks"}, "consumergroup", "$1", "topic", "(.+)[.]tasks"
+              )
+              unless on (cluster, topic) moldau_mirror_lag_seconds
+            )
+          )
+      - alert: ApplicationStopped
+        expr: moldau:application:members == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: No process runs the application {{ $labels.consumergroup }}.
+          runbook: docs/operations/runbook.md#application-that-is-not-running
+      - alert: ApplicationUnhealthy
+        expr: sum by (cluster, consumergroup) (changes(moldau:application:reports{partition="1"}[3m])) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: The application {{ $labels.consumergroup }} keeps reporting that it is behind, restoring, stalled or failing.
+          runbook: docs/operations/runbook.md#application-that-is-not-running
+      - alert: ApplicationSilent
+        expr: |
+          moldau:application:members > 0
+          and sum by (cluster, consumergroup) (changes(moldau:application:reports[3m])) == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The application {{ $labels.consumergroup }} has members, but no longer reports its status.
+          runbook: docs/operations/runbook.md#application-that-is-not-running
+
   - name: moldau-queues
     rules:
       - alert: QueueDeadLettersBlocked

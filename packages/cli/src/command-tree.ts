@@ -73,6 +73,12 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'delete <group>', summary: 'Delete a queue with its progress and its settings', load: () => import('./commands/queues/delete.ts') },
   ] },
 
+  { usage: 'apps', summary: 'Show the state of topologies, schedulers, sources and sinks', commands: [
+    { usage: 'list', summary: 'List the applications and their states', load: () => import('./commands/apps/list.ts') },
+    { usage: 'describe <name>', summary: "Show an application's tasks, steps, topics and errors", load: () => import('./commands/apps/describe.ts') },
+    { usage: 'forget <name>', summary: "Delete an application's status reports", load: () => import('./commands/apps/forget.ts') },
+  ] },
+
   { usage: 'transactions', summary: 'Inspect and abort transactions', commands: [
     { usage: 'list', summary: 'List transactional ids and their states', load: () => import('./commands/transactions/list.ts') },
     { usage: 'describe <id>', summary: "Show a transaction's producer, state and partitions", load: () => import('./commands/transactions/describe.ts') },
@@ -104,7 +110,7 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'list', summary: 'List all ACLs, or those that match a filter', load: () => import('./commands/acls/list.ts') },
     { usage: 'add', summary: 'Add ACLs that allow or deny operations', load: () => import('./commands/acls/add.ts') },
     { usage: 'remove', summary: 'Remove the ACLs that match a filter', load: () => import('./commands/acls/remove.ts') },
-    { usage: 'grant <template>', summary: 'Add the ACLs of a reader, writer, owner, operator or auditor', load: () => import('./commands/acls/grant.ts') },
+    { usage: 'grant <template>', summary: 'Add the ACLs of a reader, writer, sink, owner, operator or auditor', load: () => import('./commands/acls/grant.ts') },
     { usage: 'explain', summary: 'Explain why an operation is allowed or denied', load: () => import('./commands/acls/explain.ts') },
   ] },
   { usage: 'quotas', summary: 'Manage client quotas', commands: [

@@ -7,6 +7,8 @@ import {
   findingsOf,
   hasLeaderImbalance,
   leaderImbalanceFinding,
+  listApplications,
+  marksApplication,
   mirrorFindings,
   mirrorRow,
   noEffectFindings,
@@ -21,6 +23,7 @@ import {
   unmatchableFindings,
   voterFindings,
 } from '@moldau/operations';
+import { applicationLookup } from '../client/application-lookup.ts';
 import { hasQuorum } from '../client/has-quorum.ts';
 import { unreachableBrokers } from '../client/unreachable-brokers.ts';
 import { examineBroker } from './examine-broker.ts';
@@ -44,6 +47,7 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
   const hasController = controllerId >= 0 && hasActiveController;
   const names = topics.map(({ name }) => name);
   const blocked = names.includes('__consumer_offsets') ? blockedDeadLetters(cluster) : [];
+  const applications = names.some(marksApplication) ? applicationWarnings(cluster) : [];
   // A failure is ignored here, because its cause, such as an unreachable broker, is reported separately.
   const throttled = await throttledTopics(cluster, names, { timeoutMs: TIMEOUT_MS }).catch(() => []);
   const findings = findingsOf({ hasController, brokers, lost, survey, disks, throttled }).map(findingLine);
@@ -73,6 +77,7 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
     ...mirrors.warnings,
     ...storage.warnings,
     ...(await blocked),
+    ...(await applications),
     ...open,
     ...unmatchable,
     ...singleReplicaFindings({ brokers, topics }),
@@ -86,6 +91,18 @@ export async function clientFindings(cluster: Cluster, print: (line: string) => 
 function examineStorage(cluster: Cluster): Promise<Findings> {
   const status = cluster.admin.storage.status({ timeoutMs: 2 * TIMEOUT_MS });
   return status.then(storageFindings, () => ({ problems: [], warnings: [] }));
+}
+
+/** Only warnings, because a rolling restart waits for the exit code. They omit the cause, which a bundle must not quote. */
+async function applicationWarnings(cluster: Cluster): Promise<string[]> {
+  const listed = await listApplications(applicationLookup(cluster)).catch(() => undefined);
+  if (listed === undefined) return ['the applications were not checked: run moldau apps list'];
+  return listed.applications
+    .filter(({ state }) => state !== 'running')
+    .map(
+      ({ name, kind, state }) =>
+        `${kind} '${name}' has the state ${state}: run moldau apps describe ${shellWord(name)}`,
+    );
 }
 
 /** Only warnings, because one sample does not show for how long. A queue that cannot be described in time is left out. */

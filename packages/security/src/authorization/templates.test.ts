@@ -25,6 +25,15 @@ test('a reader and a writer get what kafka-acls gives a consumer and a producer'
   ]);
 });
 
+test('a sink reads like a reader, and may report only under its own name', () => {
+  expect(granted('sink', { topic: 'web', group: 'store' })).toEqual([
+    ...granted('reader', { topic: 'web', group: 'store' }),
+    ...['WRITE', 'DESCRIBE', 'CREATE'].map((operation) => `${operation} TOPIC store.moldau-status`),
+  ]);
+  for (const grant of [{ topic: 'web' }, { topic: 'web', group: 'store*' }, { group: 'store' }])
+    expect(granted('sink', grant)).toContain('sink needs a topic');
+});
+
 test('an owner gets the groups and transactional ids of the same prefix', () => {
   expect(granted('owner', { topic: 'a.*' })).toEqual(['ALL TOPIC a.…', 'ALL GROUP a.…', 'ALL TRANSACTIONAL_ID a.…']);
 });

@@ -1,9 +1,11 @@
+import { STATUS_SUFFIX } from '@moldau/core';
 import { type AclEntry, AclResource, CLUSTER_NAME, Operation, Pattern, Permission, WILDCARD } from './acl.ts';
 
 /** The ACL templates for common use cases, with their descriptions. */
 export const TEMPLATES = {
   reader: 'reads a topic, as a member of a group if one is named',
   writer: 'writes to a topic and may create it, in transactions if a transactional id is named',
+  sink: 'reads a topic as the group of a sink, and reports the status of that sink',
   owner: 'does everything with the topics, groups and transactional ids of a name or prefix',
   operator: 'manages topics, groups and settings, but cannot read records',
   auditor: 'describes everything, but cannot read records or make changes',
@@ -39,6 +41,7 @@ const rowsOf: Readonly<Record<TemplateName, (grant: Grant) => Row[]>> = {
     [TOPIC, topic, WRITE, DESCRIBE, CREATE],
     [TRANSACTIONAL_ID, transactionalId, WRITE, DESCRIBE],
   ],
+  sink: (grant) => [...rowsOf.reader(grant), [TOPIC, grant.group + STATUS_SUFFIX, WRITE, DESCRIBE, CREATE]],
   owner: ({ topic, group = topic, transactionalId = topic }) => [
     [TOPIC, topic, ALL],
     [GROUP, group, ALL],
@@ -60,6 +63,8 @@ const rowsOf: Readonly<Record<TemplateName, (grant: Grant) => Row[]>> = {
 /** Expands a template into ACLs. A parameter that the template does not use is rejected rather than ignored. */
 export function templateEntries(template: TemplateName, grant: Grant): AclEntry[] | { readonly error: string } {
   const { principal, host = WILDCARD } = grant;
+  if (template === 'sink' && (grant.topic === undefined || (grant.group ?? WILDCARD).endsWith(WILDCARD)))
+    return { error: "sink needs a topic, and the sink's whole name as the group" };
   const rows = rowsOf[template](grant);
   const has = (type: number) => rows.some((row) => row[0] === type && row[1] !== undefined);
   if (!has(TOPIC)) return { error: `${template} needs a topic: a name, a prefix as web*, or * for all` };

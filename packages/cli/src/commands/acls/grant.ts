@@ -25,7 +25,7 @@ export const options = {
 } as const;
 
 export const help: Help = {
-  positionals: { template: 'The set of ACLs: reader, writer, owner, operator or auditor' },
+  positionals: { template: 'The set of ACLs: reader, writer, sink, owner, operator or auditor' },
   examples: [
     ['Let alice consume a topic in a group', 'moldau acls grant reader --to User:alice --topic orders --group billing'],
     [
