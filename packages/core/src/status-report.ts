@@ -5,7 +5,7 @@ import { partitionName, type TopicPartition } from './topic-partitions.ts';
 
 export const STATUS_SUFFIX = '.moldau-status';
 export const STATUS_FORMAT = 1;
-/** The partition tells the state to those who may see only offsets, such as Prometheus. */
+/** The partition shows the state to those who may see only offsets, such as Prometheus. */
 export const STATUS_PARTITIONS = { running: 0, other: 1 } as const;
 /** The key of a process's reports is this prefix and a random id. */
 export const PROCESS_KEY_PREFIX = 'process/';

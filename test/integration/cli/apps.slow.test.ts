@@ -129,5 +129,4 @@ test('a scheduler counts the jobs in its state file and those that have changed 
     /^scheduler mail: running\n1 member, lag 0, last report at .*\n.*\n4 waiting jobs, the first for 2100-01-01T00:00:00Z\n/,
   );
   expect(stdout).toMatch(/\n1 +process 'waiting' +0 /);
-  console.log(stdout, (await run('apps describe broken')).stdout, (await run('apps list')).stdout);
 });

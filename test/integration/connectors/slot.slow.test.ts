@@ -1,7 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dropSource, postgresSource, resetSource } from '@moldau/connectors';
+import { describeApplication } from '@moldau/operations';
 import { describe, expect, test } from 'vitest';
+import { applicationLookup } from '../../../packages/cli/src/client/application-lookup.ts';
 import { settingsOf } from '../../../packages/connectors/src/postgres/source/options.ts';
 import type { Position } from '../../../packages/connectors/src/postgres/source/position.ts';
 import { hasPostgres, Postgres } from '../../kit/postgres/postgres.ts';
@@ -38,6 +40,13 @@ async function startBlocked(shop: Capture): Promise<() => void> {
 
 describe.skipIf(!(await hasPostgres()))('the replication slot', () => {
   const servers = sharedServers();
+
+  test("is in the source's status with the bytes that it retains", async () => {
+    await using shop = await Capture.create(servers);
+    await shop.start();
+    const described = () => describeApplication(applicationLookup(servers.client), shop.name);
+    await until('a report has the bytes', async () => Number.isInteger((await described()).tasks[0]?.retainedBytes));
+  });
   const shortenTimeout = (shop: Capture) => shop.sql(`alter database ${shop.name} set wal_sender_timeout = '3s'`);
 
   test.concurrent('gives up a silent connection, and waits until the slot is released', async () => {

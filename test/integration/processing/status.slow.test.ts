@@ -1,5 +1,5 @@
 // What applications report, and the state that a reader derives from it, on the simulator's clock.
-import { type Cluster, json, text, topic } from '@moldau/client';
+import { Cluster, json, text, topic } from '@moldau/client';
 import { RetriableError, resetSource, runSink, runSource, type Source } from '@moldau/connectors';
 import { type Ports, type StatusReport, sleep } from '@moldau/core';
 import { type ApplicationLookup, consequencesOf, describeApplication, listApplications } from '@moldau/operations';
@@ -7,7 +7,7 @@ import { Scheduler, Topology, type TopologyRunOptions } from '@moldau/processing
 import { expect, test } from 'vitest';
 import { applicationLookup } from '../../../packages/cli/src/client/application-lookup.ts';
 import { MemoryStateDirectory } from '../../../packages/processing/src/state/memory-state-directory.ts';
-import { PEER_PORT } from '../../../packages/simulator/src/cluster/node-options.ts';
+import { CLIENT_PORT, PEER_PORT } from '../../../packages/simulator/src/cluster/node-options.ts';
 import { ScriptedNodes } from '../../../packages/simulator/src/cluster/scripted-nodes.ts';
 import { NumberSink, NumberSource } from '../../kit/connectors/runners.ts';
 
@@ -387,4 +387,27 @@ test('stale reports, those of another cluster, and other records say nothing', a
   await as(({ admin }) => admin.createTopic({ name: 'mirrored.moldau-status', partitions: 2 }));
   await write({ ...own, cluster: 'other' }, 'mirrored.moldau-status');
   expect((await read(listApplications)).applications.map(({ name }) => name)).toEqual(['app']);
+});
+
+test('a deleted status topic returns, and an unusable one gets one warning and an attempt every hour', async () => {
+  const { nodes, as, reaches } = await startNode();
+  const warnings: string[] = [];
+  nodes.machine('one').start((ports) => {
+    const client = new Cluster({ bootstrap: [`a:${CLIENT_PORT}`] }, { ...ports, warn: (text) => warnings.push(text) });
+    return runSink(client, 'app', ['in'], new NumberSink());
+  });
+  const name = 'app.moldau-status';
+  await reaches('running', MINUTE);
+  await as(({ admin }) => admin.deleteTopics([name]));
+  await reaches('running', MINUTE);
+  expect(warnings).toEqual([]);
+  const limit = (bytes: string) =>
+    as(({ admin }) => admin.alterConfigs({ type: 'topic', name }, { set: { 'max.message.bytes': bytes } }));
+  await limit('100');
+  await reaches('unknown', 2 * MINUTE);
+  await limit('1000000');
+  await nodes.pass(55 * MINUTE);
+  await reaches('unknown', 0);
+  await reaches('running', 6 * MINUTE);
+  expect(warnings).toEqual([expect.stringContaining(`runs without reporting its status to ${name}`)]);
 });

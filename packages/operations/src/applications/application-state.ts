@@ -7,11 +7,10 @@ import {
   REPORT_EVERY_MS,
   REPORT_VALID_MS,
   REPORTED_STATES,
-  type ReportedCause,
   STATUS_SUFFIX,
 } from '@moldau/core';
 import type { ApplicationRow } from '../shapes/index.ts';
-import type { Report, Status } from './read-reports.ts';
+import { causeText, type Report, type Status } from './read-reports.ts';
 
 export interface StateOfApplication extends Pick<ApplicationRow, 'state' | 'cause'> {
   /** The recent report of each member that has one, by the member's id. */
@@ -47,10 +46,6 @@ export function stateOf(
   return { state: 'running', cause: null, current };
 }
 
-export function causeText(cause: ReportedCause | undefined): string | undefined {
-  return cause?.message ?? cause?.code;
-}
-
 /** Keeps the order. The brokers of the two partitions may have different clocks, so the sequence decides. */
 function latestOfEachProcess(reports: readonly Report[]): Report[] {
   const latest = new Map<string, Report>();
@@ -72,10 +67,10 @@ function matched(members: readonly GroupMember[], reports: readonly Report[]): M
 
 function withoutMembers(last: Report | undefined, recent: Report | undefined): Pick<ApplicationRow, 'state' | 'cause'> {
   if (last?.state === 'failed') return { state: 'failed', cause: causeText(last.cause) ?? 'a process has failed' };
-  const obstacle = recent?.state === 'stalled' ? causeText(recent.cause) : undefined;
+  const obstacle = recent?.state === 'stalled' ? causeText(recent.cause) : null;
   return {
     state: 'stopped',
-    cause: obstacle === undefined ? 'its group has no members' : `no process is in its group: ${obstacle}`,
+    cause: obstacle === null ? 'its group has no members' : `no process is in its group: ${obstacle}`,
   };
 }
 

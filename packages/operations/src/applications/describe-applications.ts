@@ -5,12 +5,11 @@ import type {
   ApplicationList,
   ApplicationRow,
   ApplicationStep,
-  ApplicationTask,
   ApplicationTopic,
   DescribedApplication,
 } from '../shapes/index.ts';
 import { type ApplicationLookup, QUERY_TIMEOUT_MS, TASKS_SUFFIX, unlessUnavailable } from './application-lookup.ts';
-import { causeText, stateOf } from './application-state.ts';
+import { stateOf } from './application-state.ts';
 import { type Application, type Candidate, findCandidates, READS_AT_ONCE, recognize } from './find-applications.ts';
 import type { Report } from './read-reports.ts';
 
@@ -35,33 +34,27 @@ export async function describeApplication(lookup: ApplicationLookup, name: strin
   }
   const { application, row, current } = examined;
   const { reports = [], lastFailure } = application.status ?? {};
-  const failures = reports.concat((await lastFailure?.()) ?? []).filter(({ state }) => state === 'failed');
+  const failures = [(await lastFailure?.()) ?? [], reports.toReversed()]
+    .flat()
+    .filter(({ state }) => state === 'failed');
   const members = [...current.values()];
   const shown = members.length > 0 ? members : reports.slice(0, 1);
-  const total = (name: 'processed' | 'late' | 'deadLetters') => sum(shown.map((report) => report[name]));
   const isComplete = members.length > 0 && members.length === row.members;
+  const tasks = [...current].flatMap(([member, report]) => report.tasks.map((task) => ({ ...task, member })));
+  // Each failure is written under two keys, perhaps at two times.
+  const errors = distinctBy(failures, ({ sequence, member, cause }) => JSON.stringify([sequence, member, cause]));
+  errors.sort((one, other) => other.at - one.at);
+  const requests = isComplete ? members[0]!.requests : [];
   return {
     ...row,
     hasReports: reports.length > 0,
-    tasks: tasksOf(current),
-    errors: distinctBy(failures, ({ sequence, member, assignment, cause }) =>
-      JSON.stringify([sequence, member, assignment, cause]),
-    ).map(({ at, member = null, cause }) => ({
-      at,
-      member,
-      code: cause?.code ?? 'Error',
-      message: cause?.message ?? null,
-    })),
+    tasks: tasks.sort((one, other) => one.task.localeCompare(other.task, 'en', { numeric: true })),
+    errors: errors.map(({ at, member = null, cause }) => ({ at, member, code: 'Error', message: null, ...cause })),
     steps: stepsOf(shown, members.length > 0),
     topics: topicsOf(application),
-    counts:
-      shown.length === 0
-        ? null
-        : { processed: total('processed'), late: total('late'), deadLetters: total('deadLetters') },
-    jobs: isComplete && members.every(hasCountedJobs) ? jobsOf(members) : null,
-    requests: isComplete
-      ? members[0]!.requests.filter((op) => members.every(({ requests }) => requests.includes(op)))
-      : [],
+    counts: shown.length === 0 ? null : totals(shown, 'processed', 'late', 'deadLetters'),
+    jobs: isComplete ? jobsOf(members) : null,
+    requests: requests.filter((request) => members.every((report) => report.requests.includes(request))),
   };
 }
 
@@ -81,25 +74,14 @@ async function examine(lookup: ApplicationLookup, candidate: Candidate): Promise
   const { kind, status } = application;
   const { current, ...state } = stateOf(name, members, status, lookup.now());
   const lag = members === undefined || kind === 'source' ? null : await lagOf(lookup, application);
-  const row = {
-    name,
-    kind,
-    ...state,
-    members: members?.length ?? null,
-    lag,
-    reportedAt: status?.reports?.[0]?.at ?? null,
-  };
+  const reportedAt = status?.reports?.[0]?.at ?? null;
+  const row = { name, kind, ...state, members: members?.length ?? null, lag, reportedAt };
   return { application, row, current };
 }
 
 function timedOut(): HttpError {
-  return new HttpError(
-    504,
-    'REQUEST_TIMED_OUT',
-    'the applications could not be read in time',
-    '',
-    'look for unavailable brokers',
-  );
+  const what = 'the applications could not be read in time';
+  return new HttpError(504, 'REQUEST_TIMED_OUT', what, '', 'look for unavailable brokers');
 }
 
 async function membersOf(lookup: ApplicationLookup, name: string): Promise<readonly GroupMember[] | undefined> {
@@ -114,8 +96,8 @@ async function lagOf(lookup: ApplicationLookup, application: Application): Promi
   const options = { ages: false, signal: lookup.signal, timeoutMs: QUERY_TIMEOUT_MS };
   const [group] = (await unlessUnavailable(lookup, lookup.admin.groupLag([application.name], options))) ?? [];
   const inputs = new Set(topicsOf(application).flatMap(({ topic, role }) => (role === 'input' ? topic : [])));
-  const lags = group?.partitions.flatMap(({ topic, lag }) => (inputs.has(topic) && lag >= 0 ? lag : [])) ?? [];
-  return lags.length === 0 ? null : sum(lags);
+  const lags = group?.partitions.filter(({ topic, lag }) => inputs.has(topic) && lag >= 0) ?? [];
+  return lags.length === 0 ? null : totals(lags, 'lag').lag;
 }
 
 function topicsOf({ name, kind, tasks, topics, status }: Application): ApplicationTopic[] {
@@ -129,66 +111,32 @@ function topicsOf({ name, kind, tasks, topics, status }: Application): Applicati
   return [...known, ...(status === undefined ? [] : [internal(STATUS_SUFFIX)])];
 }
 
-function tasksOf(current: ReadonlyMap<string, Report>): ApplicationTask[] {
-  const tasks = [...current].flatMap(([member, report]) =>
-    report.tasks.map(
-      ({
-        task,
-        state,
-        cause,
-        lag = null,
-        watermark = null,
-        heldBy = null,
-        committedAt = null,
-        retainedBytes = null,
-      }) => {
-        return {
-          task,
-          member,
-          state,
-          cause: causeText(cause) ?? null,
-          lag,
-          watermark,
-          heldBy,
-          committedAt,
-          retainedBytes,
-        };
-      },
-    ),
-  );
-  return tasks.sort((one, other) => one.task.localeCompare(other.task, 'en', { numeric: true }));
-}
-
 /** During a rolling upgrade the processes may have different steps. Only those that agree with the first one count. */
 function stepsOf(reports: readonly Report[], areRecent: boolean): ApplicationStep[] {
-  return (reports[0]?.steps ?? []).map(({ label, kind, parents, topic = null }, index) => {
-    const all = reports.flatMap(({ steps }) => (steps[index]?.label === label ? steps[index] : []));
-    const total = (name: 'rate' | 'records' | 'late' | 'deadLetters') => sum(all.map((step) => step[name]));
-    const counts = { records: total('records'), late: total('late'), deadLetters: total('deadLetters') };
-    const watermark = lowest(all.map((step) => step.watermark));
-    return { label, kind, parents, topic, rate: areRecent ? total('rate') : null, watermark, ...counts };
+  return (reports[0]?.steps ?? []).map((first, index) => {
+    const all = reports.flatMap(({ steps }) => (steps[index]?.label === first.label ? steps[index] : []));
+    const { rate, ...counts } = totals(all, 'rate', 'records', 'late', 'deadLetters');
+    return { ...first, ...counts, rate: areRecent ? rate : null, watermark: lowest(all.map((step) => step.watermark)) };
   });
 }
 
 /** A task that is restoring has counted nothing, and a stall or an end may hide one. */
-function hasCountedJobs({ jobs, state, tasks }: Report): boolean {
-  return (
-    jobs !== undefined && [{ state }, ...tasks].every((each) => each.state === 'running' || each.state === 'behind')
-  );
-}
-
 function jobsOf(reports: readonly Report[]): DescribedApplication['jobs'] {
-  return {
-    count: sum(reports.map(({ jobs }) => jobs!.count)),
-    firstTimer: lowest(reports.map(({ jobs }) => jobs!.firstTimer)),
-  };
+  const states = reports.flatMap((report) => [report, ...report.tasks]).map(({ state }) => state);
+  const jobs = reports.flatMap((report) => report.jobs ?? []);
+  if (jobs.length < reports.length || states.some((state) => state !== 'running' && state !== 'behind')) return null;
+  return { ...totals(jobs, 'count'), firstTimer: lowest(jobs.map(({ firstTimer }) => firstTimer)) };
 }
 
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, each) => total + each, 0);
+function totals<Name extends string>(
+  items: readonly Record<NoInfer<Name>, number | null>[],
+  ...names: Name[]
+): Record<Name, number> {
+  const total = (name: Name) => items.reduce((sum, item) => sum + (item[name] ?? 0), 0);
+  return Object.fromEntries(names.map((name) => [name, total(name)])) as Record<Name, number>;
 }
 
-function lowest(times: readonly (number | undefined)[]): number | null {
-  const known = times.filter((time) => time !== undefined);
+function lowest(times: readonly (number | null)[]): number | null {
+  const known = times.filter((time) => time !== null);
   return known.length === 0 ? null : minOf(known);
 }

@@ -5,7 +5,6 @@ import {
   REPORT_LIMITS,
   REPORT_VALID_MS,
   REPORTED_STATES,
-  type ReportedCause,
   STATUS_FORMAT,
   STATUS_PARTITIONS,
   STATUS_SUFFIX,
@@ -13,6 +12,7 @@ import {
   TOPIC_ROLES,
 } from '@moldau/core';
 import { toHttpError } from '../http-error.ts';
+import type { ApplicationError, ApplicationTask, DescribedApplication } from '../shapes/index.ts';
 import {
   type ApplicationLookup,
   jsonOf,
@@ -28,10 +28,15 @@ const TAIL = { min: 8, max: 1000 } as const;
 const KINDS = ['topology', 'scheduler', 'source', 'sink'] as const;
 const TIME_MAX = 8.64e15;
 
-export interface Report extends StatusReport {
+/** A report, with its parts already in the shapes of a description. */
+export interface Report
+  extends Omit<StatusReport, 'format' | 'cause' | 'tasks' | 'steps' | 'jobs'>,
+    Pick<DescribedApplication, 'steps' | 'jobs'> {
   readonly key: string;
   /** When the broker appended it. */
   readonly at: number;
+  readonly cause: Pick<ApplicationError, 'code' | 'message'> | null;
+  readonly tasks: readonly Omit<ApplicationTask, 'member'>[];
 }
 
 /** What the caller can learn from a status topic. In an outage that is nothing. */
@@ -76,10 +81,8 @@ async function recentRanges(lookup: ApplicationLookup, topic: string): Promise<[
   const logs = Object.values(STATUS_PARTITIONS).map((partition) => ({ topic, partition }));
   const offsetsAt = async (at: 'end' | { timestamp: number }) => {
     const options = { signal: lookup.signal, timeoutMs: QUERY_TIMEOUT_MS };
-    const results = await lookup.admin.listOffsets(
-      logs.map((log) => ({ ...log, at })),
-      options,
-    );
+    const queries = logs.map((log) => ({ ...log, at }));
+    const results = await lookup.admin.listOffsets(queries, options);
     for (const { error } of results) if (error !== undefined) throw error;
     return results.map(({ offset }) => offset);
   };
@@ -90,7 +93,7 @@ async function recentRanges(lookup: ApplicationLookup, topic: string): Promise<[
 }
 
 /** Returns undefined for a record that is not a report of this format. */
-export function reportOf(record: TextRecord): Report | undefined {
+function reportOf(record: TextRecord): Report | undefined {
   const { key, value, timestamp: at } = record;
   if (value.length > REPORT_LIMITS.bytes || !(key === ERROR_KEY || key.startsWith(PROCESS_KEY_PREFIX)))
     return undefined;
@@ -101,19 +104,18 @@ export function reportOf(record: TextRecord): Report | undefined {
   return {
     key,
     at,
-    format: STATUS_FORMAT,
     kind,
     state,
     cluster: textOf(given.cluster) ?? '',
-    member: textOf(given.member),
-    assignment: textOf(given.assignment),
+    member: textOf(given.member) ?? undefined,
+    assignment: textOf(given.assignment) ?? undefined,
     cause: causeOf(given.cause),
     requests: listOf(given.requests).flatMap((request) => textOf(request) ?? []),
     ...countsOf(given, 'sequence', 'processed', 'late', 'deadLetters'),
     tasks: objectsOf(given.tasks).map((task) => ({
       task: textOf(task.task) ?? '',
       state: oneOf(REPORTED_STATES, task.state) ?? 'stalled',
-      cause: causeOf(task.cause),
+      cause: causeText(causeOf(task.cause)),
       lag: numberOf(task.lag),
       watermark: numberOf(task.watermark),
       heldBy: textOf(task.heldBy),
@@ -132,17 +134,21 @@ export function reportOf(record: TextRecord): Report | undefined {
     })),
     topics: objectsOf(given.topics).flatMap((each) => {
       const [topic, role] = [textOf(each.topic), oneOf(TOPIC_ROLES, each.role)];
-      return topic === undefined || role === undefined ? [] : { topic, role };
+      return topic === null || role === undefined ? [] : { topic, role };
     }),
-    jobs: given.jobs === undefined ? undefined : { ...countsOf(jobs, 'count'), firstTimer: numberOf(jobs.firstTimer) },
+    jobs: given.jobs === undefined ? null : { ...countsOf(jobs, 'count'), firstTimer: numberOf(jobs.firstTimer) },
   };
+}
+
+export function causeText(cause: Report['cause']): string | null {
+  return cause?.message ?? cause?.code ?? null;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-function causeOf(given: unknown): ReportedCause | undefined {
+function causeOf(given: unknown): Report['cause'] {
   const code = textOf(Object(given).code);
-  return code === undefined ? undefined : { code, message: textOf(Object(given).message) };
+  return code === null ? null : { code, message: textOf(Object(given).message) };
 }
 
 function countsOf<Name extends string>(given: Fields, ...names: Name[]): Record<Name, number> {
@@ -150,12 +156,12 @@ function countsOf<Name extends string>(given: Fields, ...names: Name[]): Record<
 }
 
 /** Every number that passes is also a valid time. */
-function numberOf(given: unknown): number | undefined {
-  return typeof given === 'number' && given >= 0 && given <= TIME_MAX ? given : undefined;
+function numberOf(given: unknown): number | null {
+  return typeof given === 'number' && given >= 0 && given <= TIME_MAX ? given : null;
 }
 
-function textOf(given: unknown): string | undefined {
-  return typeof given === 'string' ? given.slice(0, REPORT_LIMITS.textLength) : undefined;
+function textOf(given: unknown): string | null {
+  return typeof given === 'string' ? given.slice(0, REPORT_LIMITS.textLength) : null;
 }
 
 function oneOf<Word>(words: readonly Word[], given: unknown): Word | undefined {

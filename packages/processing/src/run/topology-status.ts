@@ -1,4 +1,4 @@
-// What a topology or a scheduler tells the reporter of runtime/status-reporter.ts.
+// What a topology or a scheduler reports through runtime/status-reporter.ts.
 import { distinctBy, maxOf, minOf, partitionName, type ReportedTopic } from '@moldau/core';
 import type { TaskStatus } from '../run-contract.ts';
 import type { StatusSettings } from '../runtime/status-options.ts';

@@ -69,7 +69,7 @@ export interface StatusParts {
 
 export interface Membership {
   readonly consumer: Consumer;
-  /** Whether its offsets are committed in transactions. Only such a consumer tells its member id without an effect. */
+  /** Whether its offsets are committed in transactions. Only such a consumer reveals its member id without an effect. */
   readonly isTransactional: boolean;
   /** The replication factor of a new status topic. */
   readonly replicas: number;
@@ -135,11 +135,7 @@ export class StatusReporter {
     while (!ending.aborted)
       try {
         await sleepUnlessAborted(this.#client.ports, CHECK_EVERY_MS, ending);
-        if (this.#isDue(this.#health()))
-          await unlessAborted(
-            this.#write(() => this.#health()),
-            ending,
-          );
+        if (this.#isDue(this.#health())) await unlessAborted(this.#write(), ending);
       } catch {
         // The run is ending, or a task's state file has failed, which the task handles.
       }
@@ -161,13 +157,7 @@ export class StatusReporter {
     try {
       const health = { ...this.#identity(), state, cause: failure && this.#causeOf(failure.error), tasks: [] } as const;
       const isNeeded = () => (state === 'failed' || this.#sequence > 0) && this.#now + CHANGE_MS >= this.#pausedUntil;
-      while (
-        isNeeded() &&
-        !(await unlessAborted(
-          this.#write(() => health),
-          signal,
-        ))
-      )
+      while (isNeeded() && !(await unlessAborted(this.#write(health), signal)))
         await sleepUnlessAborted(ports, LAST_REPORT_MS.pause, signal);
     } catch {
       // Readers see from the group that the process has ended.
@@ -178,14 +168,14 @@ export class StatusReporter {
   }
 
   /** Resolves to false after a failure. The report is composed only when the topic is ready. */
-  async #write(health: () => Health): Promise<boolean> {
+  async #write(last?: Health): Promise<boolean> {
     const cluster = await this.#prepare().catch((error) => this.#failed(error));
     if (cluster === false || this.#closed.signal.aborted) return false;
     if (cluster === undefined) {
       this.#last = { at: this.#now };
       return true;
     }
-    const [at, report] = [this.#now, this.#reportOf(cluster, health())];
+    const [at, report] = [this.#now, this.#reportOf(cluster, last ?? this.#health())];
     const isRunning = report.state === 'running';
     const record = { topic: this.#topic, partition: STATUS_PARTITIONS[isRunning ? 'running' : 'other'] };
     const value = encode(report);
