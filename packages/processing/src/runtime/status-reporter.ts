@@ -19,12 +19,11 @@ import {
   type StatusReport,
   unlessAborted,
 } from '@moldau/core';
-import { CHANGELOG, ensureTopics } from './internal-topics.ts';
+import { CHANGELOG } from './internal-topics.ts';
 import type { Lifetime } from './lifetime.ts';
 import { mayPass, sleepUnlessAborted } from './retry.ts';
 import type { RunReporter } from './run-reporter.ts';
 import type { StatusSettings } from './status-options.ts';
-import { describeTopics } from './topic-descriptions.ts';
 
 const CONFIGS = {
   ...CHANGELOG,
@@ -32,11 +31,11 @@ const CONFIGS = {
   'retention.ms': String(7 * 86_400_000),
   'message.timestamp.type': 'LogAppendTime',
 };
-/** A report that is sent late or again would get a fresh timestamp. */
+/** A late report would get a fresh timestamp, so it expires. Without a retry, the producer would not look for a new leader. */
 const PRODUCER = {
   acks: 1,
   enableIdempotence: false,
-  retries: 0,
+  retries: 1,
   lingerMs: 0,
   maxBlockMs: 5000,
   requestTimeoutMs: 5000,
@@ -193,22 +192,28 @@ export class StatusReporter {
   }
 
   #prepare(): Promise<string | undefined> {
-    const [name, { signal }, replicationFactor] = [this.#topic, this.#closed, this.#membership?.replicas];
-    this.#preparing ??= (
-      replicationFactor === undefined
-        ? describeTopics(this.#client, [name], signal, 0)
-        : ensureTopics(this.#client, [{ name, partitions: 2, replicationFactor, configs: CONFIGS }], signal, true)
-    ).then((found) => {
-      const facts = found.get(name);
-      if (facts?.partitions === 1) throw usageError('INVALID_CONFIG', `${name} has one partition`, 'add a second one');
-      return facts?.clusterId;
-    });
+    this.#preparing ??= this.#findOrCreateTopic();
     return this.#preparing;
+  }
+
+  async #findOrCreateTopic(): Promise<string | undefined> {
+    const [{ admin }, name, { signal }] = [this.#client, this.#topic, this.#closed];
+    const { clusterId, topics } = await admin.metadata({ topics: [name], signal });
+    const { error, partitions } = topics[0]!;
+    if (error?.error === 'UNKNOWN_TOPIC_OR_PARTITION') {
+      if (this.#membership === undefined) return undefined;
+      const wanted = { name, partitions: 2, replicationFactor: this.#membership.replicas, configs: CONFIGS };
+      const rejection = (await admin.createTopics([wanted], { signal }))[0]!.error;
+      if (rejection !== undefined && rejection.error !== 'TOPIC_ALREADY_EXISTS') throw rejection;
+    } else if (error !== undefined) throw error;
+    if (partitions.length === 1) throw usageError('INVALID_CONFIG', `${name} has one partition`, 'add a second one');
+    return clusterId;
   }
 
   #failed(error: unknown): false {
     this.#preparing = undefined;
-    const isOutage = mayPass(error) || this.#closed.signal.aborted;
+    const lacksBrokers = error instanceof MoldauError && error.error === 'INVALID_REPLICATION_FACTOR';
+    const isOutage = mayPass(error) || lacksBrokers || this.#closed.signal.aborted;
     this.#pausedUntil = this.#now + (isOutage ? CHANGE_MS : DENIED_PAUSE_MS);
     if (isOutage || this.#hasWarned || this.#parts.lifetime.ending.aborted) return false;
     this.#hasWarned = true;
