@@ -584,9 +584,6 @@ importers:
       agent-base:
         specifier: 9.0.1
         version: 9.0.1
-      ajv:
-        specifier: 8.21.0
-        version: 8.21.0
       http-proxy-agent:
         specifier: 9.1.1
         version: 9.1.1

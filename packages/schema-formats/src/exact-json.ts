@@ -56,7 +56,12 @@ export function parseDocument(text: string, reference?: string): JsonDocument {
     else hasLostDigits ||= !fitsDouble(token);
     return depth > SCHEMA_DEPTH_MAX ? invalid(`${what} is more than ${SCHEMA_DEPTH_MAX} levels deep`) : token;
   });
-  return { json: hasLostDigits ? JSON.parse(text, keepDigits) : json, compact };
+  return { json: hasLostDigits ? parseExactly(text) : json, compact };
+}
+
+/** Like `JSON.parse`, but no number loses digits. */
+export function parseExactly(text: string): Json {
+  return JSON.parse(text, keepDigits);
 }
 
 function keepDigits(_key: string, value: unknown, context?: { source: string }): unknown {
@@ -87,6 +92,15 @@ export function compareNumbers(left: JsonNumber, right: JsonNumber): number {
   const [a, b] = [decimalOf(left), decimalOf(right)];
   const byDigits = Number(a.digits > b.digits) - Number(a.digits < b.digits);
   return a.sign - b.sign || a.sign * (a.exponent - b.exponent || byDigits);
+}
+
+/** Divides the decimal forms, so that 0.07 is a multiple of 0.01. */
+export function isExactMultiple(value: JsonNumber, step: JsonNumber): boolean {
+  const [a, b] = [decimalOf(value), decimalOf(step)];
+  const shift = a.exponent - a.digits.length - (b.exponent - b.digits.length);
+  if (a.sign === 0 || b.sign === 0 || shift < 0) return a.sign === 0;
+  // The step has fewer than four factors of 2 or 5 for each digit, so more zeros change nothing.
+  return BigInt(a.digits + '0'.repeat(Math.min(shift, 4 * b.digits.length))) % BigInt(b.digits) === 0n;
 }
 
 /** Returns JSON text with sorted keys. */

@@ -7,7 +7,7 @@
 //            Compatibility: avro-comparison.ts, resolution.ts.
 // json/      schema-documents.ts resolves `$ref`, and schema-compiler.ts reads the keywords. Compatibility:
 //            json-comparison.ts, with object-comparison.ts for properties, variants.ts for unions and bounds.ts for
-//            ranges.
+//            ranges. Whether a value fits a schema: check-value.ts.
 // protobuf/  text-parser.ts reads a file, linker.ts resolves its imports, and text-printer.ts prints it, also in the
 //            normalized form. Options: options.ts. Well-known types: built-in-files.ts. Compatibility: comparison.ts.
 

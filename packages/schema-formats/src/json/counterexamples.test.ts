@@ -3,6 +3,7 @@ import { Ajv2020, type SchemaObject } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import { formatDriver } from '../testing/format-driver.ts';
 import { RelatedChoices } from '../testing/related-choices.ts';
+import { valueChecker } from './check-value.ts';
 import { jsonSchemaFormat } from './json-schema-format.ts';
 
 const { parse, differences } = formatDriver('JSON', jsonSchemaFormat);
@@ -168,6 +169,23 @@ test.for(['STRICT', 'CONSUMERS'] as const)(
     expect(values).toBeGreaterThan(10 * accepted);
   },
 );
+
+test('ajv accepts the same values as valueChecker', () => {
+  for (const seed of seeds) {
+    const [schema] = pairOf(seed);
+    if (schema.includes('unevaluated')) continue;
+    const parsed = JSON.parse(schema);
+    const validate = tolerant(
+      new Ajv2020({ strict: false, meta: false, validateSchema: false, allErrors: true }).compile(parsed),
+    );
+    const check = valueChecker({ schemaType: 'JSON', schema, dependencies: [] });
+    const random = new SeededRandom(seed);
+    const differing = Array.from({ length: 100 }, () => randomValue(random, parsed)).find(
+      (value) => validate(value) === (check(JSON.stringify(value)) !== undefined),
+    );
+    expect(differing, schema).toBeUndefined();
+  }
+});
 
 test('every policy accepts a new title, and whatever STRICT accepts', () => {
   for (const pair of testSeeds(scaled(50, 2000)).map(pairOf)) {

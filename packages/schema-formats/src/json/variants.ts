@@ -213,7 +213,7 @@ function structureOf(value: Json): SchemaNode {
   return { properties, required: Object.keys(value), otherProperties: NEVER };
 }
 
-function compilePattern(pattern: string, flags = 'u'): RegExp {
+export function compilePattern(pattern: string, flags = 'u'): RegExp {
   try {
     return new RegExp(pattern, flags);
   } catch {

@@ -42,11 +42,6 @@ export class Decimal {
     return this.#unscaled / 10n ** BigInt(this.#scale);
   }
 
-  isMultipleOf(other: Decimal): boolean {
-    const scale = Math.max(this.#scale, other.#scale);
-    return this.#at(scale) % other.#at(scale) === 0n;
-  }
-
   /** Returns a negative number, zero or a positive number if this is less than, equal to or greater than `other`. */
   compare(other: Decimal): number {
     return Number(this.plus(other.negated()).#unscaled);

@@ -140,8 +140,8 @@ describe('JSON Schema', () => {
     const { show, hexOf } = codec('JSON', schema, undefined, { 'sum.json': { type: 'number', multipleOf: 0.01 } });
     expect(show(hexOf('{ "id": 9223372036854775807,\n "sum": 1.10 }'))).toBe('{"id":9223372036854775807,"sum":1.10}');
     expect(() => hexOf('{"sum":1234567890123.11}')).not.toThrow();
-    expect(() => hexOf('{"sum":1.000000001}')).toThrow('sum: must be a multiple of 0.01');
-    expect(() => hexOf('{"sum":"1"}')).toThrow('sum: must be number');
+    expect(() => hexOf('{"sum":1.000000001}')).toThrow('sum: it violates "multipleOf": 0.01');
+    expect(() => hexOf('{"sum":"1"}')).toThrow('sum: expected number or integer');
   });
 
   test.each([
@@ -150,6 +150,12 @@ describe('JSON Schema', () => {
   ])('%s applies its own keywords', ($schema, keywords, valid, invalid) => {
     const { encode } = codec('JSON', { $schema, ...keywords });
     expect(encode(valid).toString('utf8', 5)).toBe(valid);
-    expect(() => encode(invalid)).toThrow('must be');
+    expect(() => encode(invalid)).toThrow(/violates|expected/);
+  });
+
+  test('a bound applies to all digits of a long', () => {
+    const source = { schemaType: 'JSON', schema: '{"maximum":9223372036854775807}', dependencies: [] } as const;
+    expect(() => schemaEncoder(source, 1)('9223372036854775807')).not.toThrow();
+    expect(() => schemaEncoder(source, 1)('9223372036854775808')).toThrow('"maximum": 9223372036854775807');
   });
 });

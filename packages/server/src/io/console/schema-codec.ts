@@ -1,12 +1,12 @@
 // Converts between JSON text and the bytes of a registry's schema, for the console's worker and for the command.
 import { decodedJson, exactNumber, jsonNumber, type Notation } from '@moldau/console/worker';
+import { valueChecker } from '@moldau/schema-formats/json-values';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
 import { writeSchemaId } from '@moldau/schema-formats/writer-schema';
 import { Mismatch } from '@moldau/schemas/avro-writer';
 import { avroDecoder } from './avro-decoder.ts';
 import { avroEncoder } from './avro-encoder.ts';
 import { bytesOf, parseInput } from './json-input.ts';
-import { jsonValidator } from './json-validator.ts';
 import { protobufDecoder } from './protobuf-decoder.ts';
 import { protobufEncoder } from './protobuf-encoder.ts';
 
@@ -40,8 +40,7 @@ export function schemaEncoder(source: SchemaSource, id: number, message?: string
     try {
       return Buffer.concat([prefix, encode(parseInput(text), text)]);
     } catch (error) {
-      const path = error instanceof Mismatch ? error.issues[0]!.path : [];
-      throw path.length === 0 ? error : new Error(`${path.join('.')}: ${(error as Error).message}`);
+      throw error instanceof Mismatch ? errorAt(error.issues[0]!.path, error.message) : error;
     }
   };
 }
@@ -49,11 +48,16 @@ export function schemaEncoder(source: SchemaSource, id: number, message?: string
 function payloadEncoder(source: SchemaSource, message: string | undefined): (json: unknown, text: string) => Buffer {
   if (source.schemaType === 'PROTOBUF') return protobufEncoder(source, message);
   if (source.schemaType !== 'JSON') return AVRO_BYTES.test(source.schema) ? bytesOf : avroEncoder(source);
-  const validate = jsonValidator(source);
+  const check = valueChecker(source);
   return (_json, text) => {
-    validate(JSON.parse(text));
+    const violation = check(text);
+    if (violation !== undefined) throw errorAt(violation.path, violation.reason);
     return Buffer.from(decodedJson(JSON.parse(text, keepDigits)));
   };
+}
+
+function errorAt(path: readonly unknown[], reason: string): Error {
+  return new Error(path.length === 0 ? reason : `${path.join('.')}: ${reason}`);
 }
 
 function keepDigits(_name: string, value: unknown, { source = '' }: { readonly source?: string } = {}): unknown {
