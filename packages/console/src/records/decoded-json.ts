@@ -33,5 +33,6 @@ function exactly(this: Record<string, unknown>, name: string, value: unknown): u
   const own = this[name];
   if (own instanceof Uint8Array) return { base64: Buffer.from(own).toString('base64') };
   if (typeof own === 'bigint') return rawJSON(String(own));
+  if (Object.is(own, -0)) return rawJSON('-0.0');
   return typeof own === 'number' && !Number.isFinite(own) ? String(own) : value;
 }

@@ -33,7 +33,7 @@ export function avroDecoder(source: Pick<SchemaSource, 'schema' | 'dependencies'
 
 /** Converts data for a filter: integers become bigints, and records become plain objects. Logical types are kept. */
 export function plainData(data: unknown): unknown {
-  if (typeof data === 'number') return Number.isSafeInteger(data) ? BigInt(data) : data;
+  if (typeof data === 'number') return Number.isSafeInteger(data) && !Object.is(data, -0) ? BigInt(data) : data;
   if (typeof data !== 'object' || data === null || data instanceof Uint8Array || data instanceof Date) return data;
   if (data instanceof Decimal || data instanceof AvroTime) return data;
   if (Array.isArray(data)) return data.map(plainData);

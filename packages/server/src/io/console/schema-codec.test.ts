@@ -29,6 +29,7 @@ describe('Avro', () => {
     ['long', 'feffffffffffffffff01', '9223372036854775807'],
     ['long', 'ffffffffffffffffff01', '-9223372036854775808'],
     ['float', 'cdcccc3d', '0.10000000149011612'],
+    ['double', '0000000000000080', '-0.0'],
     ['double', '000000000000f0ff', '"-Infinity"'],
     ['bytes', 'ffff', '{"base64":"//8="}'],
     [['null', 'string'], '020261', '"a"'],
@@ -108,6 +109,11 @@ describe('Protobuf', () => {
     const { show, hexOf } = codec('PROTOBUF', schema);
     expect([show(hex), hexOf(json)]).toEqual([json, hex]);
     expect(hexOf(show('00'))).toBe('00');
+  });
+
+  test('a negative zero keeps its sign', () => {
+    const { show, hexOf } = codec('PROTOBUF', 'syntax = "proto3"; message A { float at = 1; }');
+    expect([show('000d00000080'), hexOf('{"at":-0.0}')]).toEqual(['{"at":-0.0}', '000d00000080']);
   });
 
   test('a message other than the first is chosen by its name', () => {
