@@ -75,6 +75,7 @@ test('the page Schemas compares versions as text, sets the compatibility, and de
   const { page } = visit;
   const remove = async () => {
     await button(page, 'Delete').click();
+    await shows(dialog(page), `--url ${cluster.schemaRegistryUrl}`);
     await field(page, `type ${subject} to confirm`).fill(subject);
     await ready(dialog(page), 'Delete').click();
   };
@@ -90,6 +91,7 @@ test('the page Schemas compares versions as text, sets the compatibility, and de
   await shows(page, 'BACKWARD, inherited');
   await button(page, 'Compatibility').click();
   await choice(page, 'level').selectOption('FULL');
+  await shows(dialog(page), `--compatibility FULL --url ${cluster.schemaRegistryUrl}`);
   await ready(page, 'Apply').click();
   await shows(page.getByRole('definition'), /^FULL$/);
   await remove();

@@ -41,7 +41,13 @@ async function describe({ node, user, params, query, signal }: RequestContext): 
   const found = hasRegistry(node) && (await node.worker.run('subject', input, signal, schemaReaderOf({ node, user })));
   if (!found) throw unknownSubject(row.subject);
   const allowed = isExternal(node) ? [] : user.allowed('topic', row.topic);
-  return { ...found, ...row, allowed: allowed.filter((each) => each === 'alterConfigs' || each === 'delete') };
+  const listener = node.configuration['schema.registry.listener'] || null;
+  return {
+    ...found,
+    ...row,
+    listener,
+    allowed: allowed.filter((each) => each === 'alterConfigs' || each === 'delete'),
+  };
 }
 
 async function setCompatibility(context: RequestContext): Promise<unknown> {

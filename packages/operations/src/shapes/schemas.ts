@@ -37,4 +37,6 @@ export interface SubjectVersion extends SubjectSchema {
 export interface DescribedSubject extends SubjectVersion, SubjectRow {
   /** The changes that the user may make. */
   readonly allowed: readonly ('alterConfigs' | 'delete')[];
+  /** This node's `schema.registry.listener`, or null if it does not serve the registry. */
+  readonly listener: string | null;
 }

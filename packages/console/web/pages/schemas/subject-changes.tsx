@@ -6,7 +6,7 @@ import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Command } from '../../parts/command.tsx';
 import { Choice } from '../../parts/field.tsx';
 import { go } from '../../route.ts';
-import { shellLine } from '../../shell-line.ts';
+import { shellLine, type Word } from '../../shell-line.ts';
 
 interface Props {
   readonly shown: DescribedSubject;
@@ -32,6 +32,12 @@ function meaningOf(level: string): string {
   return `${MEANINGS[direction!]} ${transitive ? 'every earlier version' : 'the previous version'}.`;
 }
 
+/** The registry has the TLS of the console. Without `--url`, the command would change a registry on the user's machine. */
+function SchemasCommand({ of: { listener }, words }: { of: DescribedSubject; words: readonly Word[] }) {
+  const address = listener?.replace(/^(?:0\.0\.0\.0|\[::\])?(?=:\d+$)/, location.hostname) ?? 'HOST:PORT';
+  return <Command text={shellLine(['moldau', 'schemas', words, '--url', `${location.protocol}//${address}`])} />;
+}
+
 export function SetCompatibility({ shown, onClose }: Props) {
   const { subject } = shown;
   const [level, setLevel] = useState(ownLevel(shown));
@@ -52,14 +58,13 @@ export function SetCompatibility({ shown, onClose }: Props) {
     >
       <Choice label="level" options={[['', 'inherited'], ...COMPATIBILITY_LEVELS]} value={level} onChange={setLevel} />
       <p>{level === '' && !isChanged ? "The subject has the registry's level." : meaningOf(level)}</p>
-      <Command
-        text={shellLine(['moldau', 'schemas', 'config', subject, level ? ['--compatibility', level] : '--reset'])}
-      />
+      <SchemasCommand of={shown} words={['config', subject, level ? ['--compatibility', level] : '--reset']} />
     </ChangeDialog>
   );
 }
 
-export function DeleteSubject({ shown: { subject, version, versions }, onClose }: Props) {
+export function DeleteSubject({ shown, onClose }: Props) {
+  const { subject, version, versions } = shown;
   const [scope, setScope] = useState(versions.length > 1 ? 'one' : 'all');
   const isAll = scope === 'all';
   const path = `subjects/${named(subject)}`;
@@ -92,7 +97,7 @@ export function DeleteSubject({ shown: { subject, version, versions }, onClose }
         The deletion is soft, so existing records stay readable. New versions are no longer checked against a deleted
         one, and a producer that looks it up fails unless it may register it again.
       </p>
-      <Command text={shellLine(['moldau', 'schemas', 'delete', subject, !isAll && version])} />
+      <SchemasCommand of={shown} words={['delete', subject, !isAll && version]} />
     </ChangeDialog>
   );
 }
