@@ -17,7 +17,7 @@ test('the mirrors page shows the lag, a pause and a lost source', async () => {
   await visit.click(link(page.getByRole('navigation', { name: 'Pages' }), 'Mirrors'));
   const row = async () => (await cells(rows(page, 'Topics of old')))[0]?.slice(0, 4);
   await expect.poll(row).toEqual(['orders', 'mirroring', '2', '0']);
-  // With Mirrors and Log out, the header is at its fullest. One line is 49 px high.
+  // With Schemas, Mirrors and Log out, the header is at its fullest. One line is 49 px high.
   expect((await page.getByRole('banner').boundingBox())!.height).toBeLessThan(60);
 
   await source.kill(1);

@@ -3,7 +3,8 @@
 // forwarding.ts). Long work shares the event loop in time-slicer.ts. The limits of the worker's tasks: worker-tasks.ts.
 //
 // api/           routes.ts lists the routes: topics.ts, groups.ts, records.ts, produce.ts, reassignments.ts,
-//                security.ts and others. What a change does to applications: consequences.ts.
+//                security.ts and others. The state of applications: applications.ts. What a change does to them:
+//                consequences.ts.
 // cache/         The topics that a user may see: visible-cluster.ts. Stats and their rates: node-stats.ts, rates.ts.
 // views/         The lists that a page follows live: views.ts, sampled-view.ts.
 // records/       record-search.ts runs a search, and topic-reader.ts fetches for it. A worker process matches records
@@ -17,7 +18,7 @@
 // ../web/        The page, which begins in main.tsx. Requests: api.ts, live.ts. URLs: route.ts. Formats: format.ts.
 //                Form input: typed.ts. Login: shell/entry.tsx. Tables and dialogs: parts/.
 // ../web/pages/  overview.tsx, settings.tsx, mirrors.tsx, topics/, records/, groups/, brokers/, reassignments/,
-//                schemas/, security/ and glass/. Why a group lags: groups/diagnosis.ts.
+//                applications/, schemas/, security/ and glass/. Why a group lags: groups/diagnosis.ts.
 
 export { type Decision, decisionsIn } from './events/decision.ts';
 export { agreedOn, nodeFrame, nodesInFrame } from './glass/compose-frame.ts';

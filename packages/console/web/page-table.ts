@@ -13,6 +13,7 @@ export const pages: Readonly<Record<string, () => Page | Promise<Page>>> = {
   '': () => Overview,
   topics: () => Topics,
   groups: () => Groups,
+  applications: () => import('./late-pages.ts').then(({ Applications }) => Applications),
   schemas: () => import('./late-pages.ts').then(({ Subjects }) => Subjects),
   brokers: () => Brokers,
   moves: () => import('./late-pages.ts').then(({ Reassignments }) => Reassignments),

@@ -1,3 +1,4 @@
+import { applicationRoutes } from './applications.ts';
 import { clusterRoutes } from './cluster.ts';
 import { configRoutes } from './configs.ts';
 import { consequencesRoute } from './consequences.ts';
@@ -25,6 +26,7 @@ export const routes: readonly Route[] = [
   ...produceRoutes,
   ...groupRoutes,
   ...queueRoutes,
+  ...applicationRoutes,
   consequencesRoute,
   ...reassignmentRoutes,
   eventsRoute,

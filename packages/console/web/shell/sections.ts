@@ -14,6 +14,7 @@ const places: readonly Section[] = [
   { path: '', name: 'Overview', keys: 'o' },
   { path: 'topics', name: 'Topics', keys: 't', isOpen: () => true },
   { path: 'groups', name: 'Groups', keys: 'g', isOpen: mayListGroups },
+  { path: 'applications', name: 'Applications', keys: 'a', isOpen: mayListGroups },
   { path: 'schemas', name: 'Schemas', keys: 'e', isOpen: () => session.value?.schemaRegistry === true },
   { path: 'brokers', name: 'Brokers', keys: 'bn' },
   { path: 'moves', name: 'Reassignments', keys: 'm' },

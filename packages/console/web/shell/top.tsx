@@ -27,7 +27,10 @@ export function Top() {
   const user = (readOnly ? 'read-only, ' : '') + visible(principal);
   const otherTheme = theme.value === 'dark' ? 'Light' : 'Dark';
   const here = route.value.path[0] ?? openSections()[0]!.path;
-  const tabs = openSections().map(({ name, path }) => ({ name, href: href([path]), isOpen: path === here }));
+  const tabs = openSections().map(({ name: full, path }) => {
+    const [name = full, badge] = full.split(/ (?=\()/);
+    return { name, badge, href: href([path]), isOpen: path === here };
+  });
   return (
     <header class="top">
       <div>

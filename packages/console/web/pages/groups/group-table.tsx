@@ -1,9 +1,11 @@
-import type { GroupRow, LagStatus } from '@moldau/operations/shapes';
+import type { ApplicationRow, GroupRow, LagStatus } from '@moldau/operations/shapes';
 import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { UNKNOWN, visible } from '../../format.ts';
 import { State, type Tone } from '../../parts/state.tsx';
 import { CELL_CHARACTERS_MAX, type Column, numberColumn, Table, textColumn } from '../../parts/table.tsx';
 import { href } from '../../route.ts';
+import { tones as applicationTones, StateLabel, useApplications } from '../applications/status.tsx';
 
 /** Ordered from worst to best. */
 const tones: Readonly<Record<LagStatus, Tone>> = {
@@ -36,7 +38,15 @@ export function stateWords(state: string): string {
   return visible(state.replace(/(?<=[a-z])(?=[A-Z])|-/g, ' ').toLowerCase());
 }
 
-const columns: Column<GroupRow>[] = [
+/** Lag says little about an application: a stopped source has none, and an idle topology has some in `NAME.tasks`. */
+interface Row extends GroupRow {
+  readonly application: ApplicationRow | undefined;
+}
+
+/** The status among which an application is sorted. */
+const EQUIVALENTS: Readonly<Record<Tone, LagStatus>> = { bad: 'stopped', warn: 'slow', good: 'ok' };
+
+const columns: Column<Row>[] = [
   {
     name: 'group',
     cell: ({ group }) => <a href={href(['groups', group])}>{visible(group.slice(0, CELL_CHARACTERS_MAX))}</a>,
@@ -44,8 +54,9 @@ const columns: Column<GroupRow>[] = [
   },
   {
     name: 'verdict',
-    cell: (row) => <LagStatusLabel {...row} />,
-    sort: ({ verdict, lag }) => badness(verdict, lag),
+    cell: (row) => (row.application ? <StateLabel state={row.application.state} /> : <LagStatusLabel {...row} />),
+    sort: ({ application, verdict, lag }) =>
+      badness(application ? EQUIVALENTS[applicationTones[application.state]] : verdict, lag),
   },
   numberColumn('lag', ({ lag }) => lag),
   numberColumn('members', ({ members }) => members),
@@ -62,10 +73,18 @@ interface Props {
 }
 
 export function GroupTable({ groups, filter, empty }: Props) {
+  const { value } = useApplications();
+  const rows = useMemo(() => {
+    const applications = new Map(value?.applications.map((each) => [each.name, each]));
+    return groups.map((row): Row => {
+      const isInDoubt = value === undefined && row.topics.includes(`${row.group}.tasks`);
+      return { ...row, verdict: isInDoubt ? null : row.verdict, application: applications.get(row.group) };
+    });
+  }, [groups, value]);
   return (
     <Table
       label="Groups"
-      rows={groups}
+      rows={rows}
       keyOf={({ group }) => group}
       order="verdict"
       filter={filter}

@@ -1,4 +1,4 @@
-import type { DescribedGroup, GroupTrend, LagRow, MemberRow } from '@moldau/operations/shapes';
+import type { ApplicationRow, DescribedGroup, GroupTrend, LagRow, MemberRow } from '@moldau/operations/shapes';
 import { callApi, named } from '../../api.ts';
 import { count, duration, partitionName, perSecond, UNKNOWN, visible } from '../../format.ts';
 import { ChangeDialog, exists } from '../../parts/change.tsx';
@@ -7,11 +7,12 @@ import { useConsequences, Warnings } from '../../parts/consequences.tsx';
 import { Facts } from '../../parts/facts.tsx';
 import { Heading } from '../../parts/heading.tsx';
 import { Opener } from '../../parts/opener.tsx';
-import { Loaded } from '../../parts/problem.tsx';
+import { Loaded, sentence } from '../../parts/problem.tsx';
 import { type Column, numberColumn, Table, textColumn } from '../../parts/table.tsx';
 import { go, href } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
 import { POLL_MS, useApi } from '../../use-query.ts';
+import { ApplicationLink, StateLabel, useApplication } from '../applications/status.tsx';
 import { diagnosis, lagOf } from './diagnosis.ts';
 import { badness, LagStatusLabel, stateWords } from './group-table.tsx';
 import { Queue } from './queue.tsx';
@@ -29,6 +30,10 @@ export function GroupPage({ name }: { name: string }) {
   const described = useApi<DescribedGroup>(path, POLL_MS);
   const trend = useApi<GroupTrend>(`${path}/trend`, POLL_MS).value;
   const group = described.value;
+  const { value: application, error } = useApplication(name);
+  // A stopped source has no lag, so a group with a tasks topic has a verdict only once it is known to be no application.
+  const hasTasks = group?.partitions.some(({ topic }) => topic === `${name}.tasks`);
+  const hasVerdict = application === undefined && (!hasTasks || error?.status === 404);
   const actions = group && trend && (
     <>
       {trend.allowed.includes('read') && group.partitions.length > 0 && (
@@ -44,14 +49,20 @@ export function GroupPage({ name }: { name: string }) {
   return (
     <>
       <Heading title={name} actions={actions}>
-        {group && trend?.verdict && (
+        {application && <StateLabel state={application.state} />}
+        {hasVerdict && group && trend?.verdict && (
           <LagStatusLabel verdict={trend.verdict} lag={lagOf(group)} members={group.members.length} />
         )}
       </Heading>
       <Loaded result={described} what="the group">
         {(group) => (
           <>
-            {group.type === 'share' ? <Queue path={path} /> : <ConsumerGroup group={group} trend={trend} />}
+            {application && <Owner application={application} />}
+            {group.type === 'share' ? (
+              <Queue path={path} />
+            ) : (
+              <ConsumerGroup group={group} trend={trend} hasVerdict={hasVerdict} />
+            )}
             {group.members.length > 0 && <h2>Members</h2>}
             {group.members.length > 0 && (
               <Table
@@ -69,13 +80,27 @@ export function GroupPage({ name }: { name: string }) {
   );
 }
 
-function ConsumerGroup({ group, trend }: { group: DescribedGroup; trend: GroupTrend | undefined }) {
+function Owner({ application: { name, kind, cause } }: { application: ApplicationRow }) {
+  return (
+    <p>
+      This group belongs to the {kind} <ApplicationLink name={name} />. {sentence(cause)}
+    </p>
+  );
+}
+
+interface LagProps {
+  readonly group: DescribedGroup;
+  readonly trend: GroupTrend | undefined;
+  readonly hasVerdict: boolean;
+}
+
+function ConsumerGroup({ group, trend, hasVerdict }: LagProps) {
   return (
     <>
-      <p>{visible(diagnosis(group, trend))}</p>
+      {hasVerdict && <p>{visible(diagnosis(group, trend))}</p>}
       <GroupFacts group={group} trend={trend} />
       {trend !== undefined && trend.history.length > 1 && <Chart name="lag" points={trend.history} />}
-      <Lags group={group} trend={trend} />
+      <Lags group={group} trend={trend} hasVerdict={hasVerdict} />
     </>
   );
 }
@@ -98,14 +123,14 @@ function GroupFacts({ group, trend }: { group: DescribedGroup; trend: GroupTrend
   );
 }
 
-function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | undefined }) {
+function Lags({ group, trend, hasVerdict }: LagProps) {
   const trends = new Map(trend?.partitions.map((each) => [partitionName(each), each]));
   const trendOf = (row: LagRow) => trends.get(partitionName(row));
   const ago = (time: number | null | undefined) =>
     time == null ? UNKNOWN : `${duration(Math.max(1000, Date.now() - time))} ago`;
   const nextRecords = ({ topic, partition, currentOffset, lag }: LagRow) =>
     href(['topics', topic, 'records'], { partition, from: lag ? `offset:${currentOffset}` : undefined });
-  const columns: Column<LagRow>[] = [
+  const columns: (Column<LagRow> | false)[] = [
     {
       name: 'partition',
       title: 'Opens the records that the group will consume next',
@@ -119,7 +144,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
     },
     numberColumn('lag', (row) => row.lag),
     numberColumn('behind', (row) => row.lagMs, duration, 'The age of the first unconsumed record'),
-    {
+    hasVerdict && {
       name: 'verdict',
       cell: (row) => <LagStatusLabel verdict={trendOf(row)?.verdict} lag={row.lag} members={group.members.length} />,
       sort: (row) => badness(trendOf(row)?.verdict, row.lag),
@@ -138,7 +163,7 @@ function Lags({ group, trend }: { group: DescribedGroup; trend: GroupTrend | und
       label="Lag"
       rows={group.partitions}
       keyOf={partitionName}
-      order="verdict"
+      order={hasVerdict ? 'verdict' : '-lag'}
       columns={columns}
       empty="The group has no assigned partitions and no committed offsets."
     />

@@ -12,6 +12,8 @@ import { Tabs } from '../../parts/tabs.tsx';
 import { address, go, href } from '../../route.ts';
 import { may, mayListGroups, session } from '../../session.ts';
 import { POLL_MS, useApi } from '../../use-query.ts';
+import { ApplicationLink } from '../applications/status.tsx';
+import { useOwners } from '../applications/use-owners.ts';
 import { GroupTable } from '../groups/group-table.tsx';
 import { Produce } from '../records/produce.tsx';
 import { Records } from '../records/records.tsx';
@@ -26,6 +28,7 @@ export function TopicPage({ name, tab: given = '' }: { name: string; tab: string
   const described = useApi<DescribedTopics>(`topics/${named(name)}`, POLL_MS);
   const topic = described.value?.topics[0];
   const stats = useApi<TopicStats[]>(address(['topics', 'figures'], { names: name }), POLL_MS).value?.[0];
+  const owner = useOwners(described.value?.topics).get(name);
   const allows = (operation: Operation) => stats?.allowed.includes(operation) ?? false;
   useKey('r', () => allows('read') && go(['topics', name, 'records']));
   const tabOf = (title: string, path: string, badge?: number) => ({
@@ -46,6 +49,11 @@ export function TopicPage({ name, tab: given = '' }: { name: string; tab: string
       <Heading title={name} actions={topic && stats && <Actions topic={topic} allows={allows} />}>
         {tabs && stats && <Tabs label="Topic sections" tabs={tabs} />}
       </Heading>
+      {owner !== undefined && (
+        <p class="summary">
+          This topic belongs to the application <ApplicationLink name={owner} />.
+        </p>
+      )}
       <Loaded result={described} what="the topic">
         {({ topics: [topic] }) =>
           topic && (

@@ -13,6 +13,8 @@ import { address, href, type PageProps, route, setQuery } from '../../route.ts';
 import { may, mayOnSomeTopic } from '../../session.ts';
 import { useLive } from '../../use-live.ts';
 import { POLL_MS, type QueryResult, useQuery } from '../../use-query.ts';
+import { ApplicationLink } from '../applications/status.tsx';
+import { useOwners } from '../applications/use-owners.ts';
 import { BalanceValue, balanceWords, useActiveBrokers } from './balance.tsx';
 import { firstTopics, loadFirstTopics } from './first-topics.ts';
 import { NewTopic } from './new-topic.tsx';
@@ -35,9 +37,10 @@ function TopicList() {
   const { filter, field } = useFind<TopicRow>('find a topic', ({ name }) => name);
   const topics = useTopics(filter === undefined && !query.has('sort'));
   const showsInternal = query.has('internal');
+  const owners = useOwners(topics.value);
   const rows = useMemo(
-    () => topics.value?.filter(({ internal }) => showsInternal || !internal) ?? [],
-    [topics.value, showsInternal],
+    () => topics.value?.filter(({ name, internal }) => showsInternal || !(internal || owners.has(name))) ?? [],
+    [topics.value, showsInternal, owners],
   );
   const [drawn, setDrawn] = useState<readonly TopicRow[]>([]);
   const [ticked, setTicked] = useState<Ticked>(new Map());
@@ -56,6 +59,11 @@ function TopicList() {
           <span class="quiet">
             {count(rows.length)}
             {topics.isPart && ' so far'}
+          </span>
+        )}
+        {!showsInternal && owners.size > 0 && (
+          <span class="quiet">
+            and {count(owners.size)} of <a href={href(['applications'])}>applications</a>
           </span>
         )}
       </Heading>
@@ -77,7 +85,7 @@ function TopicList() {
             keyOf={({ name }) => name}
             order="name"
             filter={filter}
-            columns={columns}
+            columns={[...columns, showsInternal && owners.size > 0 && ownerColumn(owners)]}
             onScreen={setDrawn}
             empty={rows.length === 0 ? none : 'No topic has this name.'}
           />
@@ -175,6 +183,10 @@ function useColumns(
     showsAll && balance('spread'),
     showsAll && balance('preferred'),
   ];
+}
+
+function ownerColumn(owners: ReadonlyMap<string, string>): Column<TopicRow> {
+  return { name: 'application', cell: ({ name }) => owners.has(name) && <ApplicationLink name={owners.get(name)!} /> };
 }
 
 function TopicState({ topic: { leaderless, underReplicated } }: { topic: TopicRow }) {
