@@ -104,10 +104,12 @@ function Errors({ application: { tasks, errors } }: Props) {
     ...Map.groupBy(troubled, ({ cause }) => cause!)
       .entries()
       .map(([text, its]) => ({
+        key: its[0]!.task,
         title: `${its.length === 1 ? `Task ${its[0]!.task} is` : `${counted(its.length, 'task')} are`} ${its[0]!.state}`,
         text,
       })),
-    ...errors.map(({ at, code, message }) => ({
+    ...errors.map(({ at, member, code, message }) => ({
+      key: `${at} ${member}`,
       title: `A process failed at ${recently(at)} with ${code}`,
       text: message ?? 'The application reports only the codes of its errors.',
     })),
@@ -116,8 +118,8 @@ function Errors({ application: { tasks, errors } }: Props) {
   return (
     <section aria-label="Errors">
       <h2>Errors</h2>
-      {entries.map(({ title, text }) => (
-        <details key={title}>
+      {entries.map(({ key, title, text }) => (
+        <details key={key}>
           <summary>{visible(title)}</summary>
           <pre>{visible(text, true)}</pre>
         </details>
@@ -158,12 +160,13 @@ function Tasks({ application: { name, kind, tasks, hasReports } }: Props) {
 }
 
 const topicColumns: readonly Column<ApplicationTopic>[] = [
+  { name: 'role', cell: ({ role }) => ROLES[role], sort: ({ role }) => Object.keys(ROLES).indexOf(role) },
   {
     name: 'topic',
     cell: ({ topic }) => <a href={href(['topics', topic])}>{visible(topic)}</a>,
     sort: ({ topic }) => topic,
+    is: 'rest',
   },
-  { name: 'role', cell: ({ role }) => ROLES[role], sort: ({ role }) => Object.keys(ROLES).indexOf(role), is: 'rest' },
 ];
 
 function Topics({ application: { topics } }: Props) {

@@ -8,10 +8,13 @@ import type { PageProps } from '../../route.ts';
 import { ApplicationPage, stateColumn, timeColumn } from './application.tsx';
 import { ApplicationLink, useApplications } from './status.tsx';
 
-const columns: readonly Column<ApplicationRow>[] = [
+/** A longer table renders only some of its rows, which must then have one height. */
+const WRAPPED_ROWS_MAX = 20;
+
+const columnsFor = (rows: number): Column<ApplicationRow>[] => [
   { name: 'application', cell: ({ name }) => <ApplicationLink name={name} />, sort: ({ name }) => name },
   stateColumn,
-  textColumn('cause', ({ cause }) => cause, 'wraps'),
+  textColumn('cause', ({ cause }) => cause, rows > WRAPPED_ROWS_MAX ? 'rest' : 'wraps'),
   textColumn('kind', ({ kind }) => kind),
   numberColumn('lag', ({ lag }) => lag),
   numberColumn('members', ({ members }) => members),
@@ -39,7 +42,7 @@ function ApplicationTable() {
             rows={applications}
             keyOf={({ name }) => name}
             order="state"
-            columns={columns}
+            columns={columnsFor(applications.length)}
             filter={filter}
             empty={applications.length === 0 ? none : 'No application has this name.'}
           />

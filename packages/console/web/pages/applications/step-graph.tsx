@@ -28,7 +28,7 @@ export function StepGraph({ steps }: { steps: readonly ApplicationStep[] }) {
           ))}
         </svg>
         <ol>
-          {steps.map(({ label, parents, rate, records }, index) => {
+          {steps.map(({ label, topic, parents, rate, records }, index) => {
             const { left, top, height } = boxes[index]!;
             return (
               <li
@@ -36,7 +36,7 @@ export function StepGraph({ steps }: { steps: readonly ApplicationStep[] }) {
                 style={{ left: `${left}px`, top: `${top}px`, width: `${BOX_WIDTH}px`, height: `${height}px` }}
               >
                 <div class="step">
-                  <strong title={visible(label)}>{visible(label)}</strong>
+                  <strong title={visible(label)}>{visible(shortLabel(label, topic))}</strong>
                   <span title={`${counted(records, 'record')} since the start`}>{perSecond(rate)}</span>
                 </div>
                 {parents.length > 0 && (
@@ -50,6 +50,11 @@ export function StepGraph({ steps }: { steps: readonly ApplicationStep[] }) {
       </figure>
     </section>
   );
+}
+
+/** Turns `map after stream 'a'` into `map`, and `stream 'a'` into `stream`. An arrow or a link shows the rest. */
+function shortLabel(label: string, topic: string | null): string {
+  return label.replace(/ after .*/, '').replace(` '${topic}'`, '');
 }
 
 /** One line for each fact that applies to the step. */

@@ -31,9 +31,11 @@ export function GroupPage({ name }: { name: string }) {
   const trend = useApi<GroupTrend>(`${path}/trend`, POLL_MS).value;
   const group = described.value;
   const { value: application, error } = useApplication(name);
-  // A stopped source has no lag, so a group with a tasks topic has a verdict only once it is known to be no application.
+  // Among applications, lag means something only for a sink that runs. A group with a tasks topic may be another kind.
   const hasTasks = group?.partitions.some(({ topic }) => topic === `${name}.tasks`);
-  const hasVerdict = application === undefined && (!hasTasks || error?.status === 404);
+  const hasVerdict = application
+    ? application.kind === 'sink' && Boolean(application.members)
+    : !hasTasks || error?.status === 404;
   const actions = group && trend && (
     <>
       {trend.allowed.includes('read') && group.partitions.length > 0 && (
@@ -50,7 +52,7 @@ export function GroupPage({ name }: { name: string }) {
     <>
       <Heading title={name} actions={actions}>
         {application && <StateLabel state={application.state} />}
-        {hasVerdict && group && trend?.verdict && (
+        {!application && hasVerdict && group && trend?.verdict && (
           <LagStatusLabel verdict={trend.verdict} lag={lagOf(group)} members={group.members.length} />
         )}
       </Heading>

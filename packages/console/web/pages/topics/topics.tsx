@@ -63,7 +63,7 @@ function TopicList() {
         )}
         {!showsInternal && owners.size > 0 && (
           <span class="quiet">
-            and {count(owners.size)} of <a href={href(['applications'])}>applications</a>
+            <a href={href(['applications'])}>Applications</a> have {count(owners.size)} more.
           </span>
         )}
       </Heading>
