@@ -8,7 +8,11 @@ const TOKEN = 'a-token-for-the-mirrors-page';
 
 test('the mirrors page shows the lag, a pause and a lost source', async () => {
   await using source = await startCluster({ brokers: 1 });
-  await using shop = await openEmptyShop(1, { 'console.access': 'token', 'console.token': TOKEN });
+  await using shop = await openEmptyShop(1, {
+    'console.access': 'token',
+    'console.token': TOKEN,
+    'schema.registry.listener': '127.0.0.1:0',
+  });
   await (await source.client()).admin.createTopic({ name: 'orders', partitions: 2 });
   const { admin } = shop.client;
   await admin.createMirror({ name: 'old', bootstrapServers: [source.bootstrap], topics: ['orders'] });
