@@ -17,7 +17,6 @@ import { button, cells, field, link, rows, shows } from './parts.ts';
 
 const MARKUP = '<img src=x><svg onload=alert(1)>\u001b[31m';
 const SHOWN_MARKUP = MARKUP.replace('\u001b', '␛');
-const TWO_MINUTES = { timeout: 120_000 };
 const [sales, refunds, totals] = [topic('sales', codecs), topic('refunds', codecs), topic('totals', codecs)];
 const orders = topic('orders', { key: json(), value: nullable(change()) });
 
@@ -103,9 +102,10 @@ test('running applications are green and have no lag, and a topology is drawn wi
   await expect.poll(() => states(page)).toEqual(running);
   const producer = client.producer();
   // A step has a watermark once each partition has had a record.
-  await producer.sendMany(
-    [sales, refunds].flatMap((to) => [...'abcdefgh'].map((key) => ({ topic: to, key, value: 5 }))),
-  );
+  for (const key of 'abcdefgh') {
+    await producer.send({ topic: sales, key, value: 5 });
+    await producer.send({ topic: refunds, key, value: 1 });
+  }
   await producer.send({ topic: sales, key: 'tea', value: -1 });
   await producer.send({ topic: sales, key: 'tea', value: 7, timestamp: Date.now() - 600_000 });
   await link(page, 'revenue').click();
@@ -144,12 +144,14 @@ test('a stopped source, a failed topology and a hung sink turn red within two mi
     hung.resolve();
     return released.promise;
   };
+  const began = performance.now();
   await postgres.query('insert into orders values (2)');
   await hung.promise;
   await Promise.all([source.stop(), client.producer().send({ topic: sales, key: 'tea', value: -2 })]);
   await expect
-    .poll(() => states(page), TWO_MINUTES)
+    .poll(() => states(page))
     .toEqual({ archive: 'stalled', reminders: 'running', revenue: 'failed', shop: 'stopped' });
+  expect(performance.now() - began).toBeLessThan(120_000);
   expect([await marks('bad'), await marks('good')]).toEqual([3, 1]);
   expect((await cells(rows(page, 'Applications'))).slice(0, 3).map((row) => row[2])).toEqual([
     expect.stringContaining(SHOWN_MARKUP),

@@ -6,7 +6,7 @@ import { useKey } from '../keyboard.ts';
 import { lost } from '../live.ts';
 import { notify } from '../parts/notice.tsx';
 import { State } from '../parts/state.tsx';
-import { Tabs } from '../parts/tabs.tsx';
+import { type Tab, Tabs } from '../parts/tabs.tsx';
 import { href, route } from '../route.ts';
 import { logOut, may, session } from '../session.ts';
 import { useLive } from '../use-live.ts';
@@ -26,18 +26,13 @@ export function Top() {
   const { principal, access, readOnly } = session.value!;
   const user = (readOnly ? 'read-only, ' : '') + visible(principal);
   const otherTheme = theme.value === 'dark' ? 'Light' : 'Dark';
-  const here = route.value.path[0] ?? openSections()[0]!.path;
-  const tabs = openSections().map(({ name: full, path }) => {
-    const [name = full, badge] = full.split(/ (?=\()/);
-    return { name, badge, href: href([path]), isOpen: path === here };
-  });
   return (
     <header class="top">
       <div>
         <a class="brand" href="#/">
           moldau
         </a>
-        <Tabs label="Pages" tabs={tabs} />
+        <Tabs label="Pages" tabs={pageTabs()} />
         <div class="actions">
           {may('describe') && <Health />}
           <button type="button" class="plain" onClick={() => setOpen('find')}>
@@ -79,6 +74,15 @@ export function Top() {
       {open === 'keys' && <KeyList onClose={() => setOpen(undefined)} />}
     </header>
   );
+}
+
+/** An explanation in parentheses becomes a badge, which a narrow bar hides. */
+function pageTabs(): Tab[] {
+  const here = route.value.path[0] ?? openSections()[0]!.path;
+  return openSections().map(({ name: full, path }) => {
+    const [name = full, badge] = full.split(/ (?=\()/);
+    return { name, badge, href: href([path]), isOpen: path === here };
+  });
 }
 
 function Health() {

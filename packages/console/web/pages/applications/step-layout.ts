@@ -28,8 +28,8 @@ export function layOut(steps: readonly { readonly parents: readonly number[]; re
   const cells: Cell[] = [];
   const heights: number[] = [];
   for (const { parents, height } of steps) {
-    const row = Math.max(-1, ...parents.map((parent) => cells[parent]!.row)) + 1;
-    let column = parents.length === 0 ? 0 : Math.min(...parents.map((parent) => cells[parent]!.column));
+    const row = parents.reduce((lowest, parent) => Math.max(lowest, cells[parent]!.row + 1), 0);
+    let column = parents.map((parent) => cells[parent]!.column).sort((a, b) => a - b)[0] ?? 0;
     while (cells.some((cell) => cell.row === row && cell.column === column)) column++;
     cells.push({ row, column });
     heights[row] = Math.max(heights[row] ?? 0, height);
@@ -43,7 +43,7 @@ export function layOut(steps: readonly { readonly parents: readonly number[]; re
   return {
     boxes,
     edges: steps.flatMap(({ parents }, index) => parents.map((parent) => edge(boxes[parent]!, boxes[index]!))),
-    width: Math.max(...boxes.map(({ left }) => left)) + BOX_WIDTH + GAP,
+    width: boxes.reduce((last, { left }) => Math.max(last, left), 0) + BOX_WIDTH + GAP,
     height: topOf(heights.length) - GAP,
   };
 }

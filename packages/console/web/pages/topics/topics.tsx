@@ -61,11 +61,7 @@ function TopicList() {
             {topics.isPart && ' so far'}
           </span>
         )}
-        {!showsInternal && owners.size > 0 && (
-          <span class="quiet">
-            <a href={href(['applications'])}>Applications</a> have {count(owners.size)} more.
-          </span>
-        )}
+        {!showsInternal && owners.size > 0 && <Omitted topics={owners.size} />}
       </Heading>
       <div class="toolbar">
         {field}
@@ -92,6 +88,14 @@ function TopicList() {
         )}
       </Loaded>
     </>
+  );
+}
+
+function Omitted({ topics }: { topics: number }) {
+  return (
+    <span class="quiet">
+      <a href={href(['applications'])}>Applications</a> have {count(topics)} more.
+    </span>
   );
 }
 
