@@ -137,7 +137,7 @@ describe.each(manners.slice(0, isWhole ? 4 : 2))('by $hands, $theme', ({ hands, 
     await use(link(page, /^Settings/));
     await use(link(page, 'retention.ms'));
     await enter(field(dialog(page), /^value/), '9223372036854775807');
-    await shows(rows(page, 'Settings'), '9223372036854775807');
+    await shows(rows(page, 'Settings').filter({ has: link(page, 'retention.ms') }), '9223372036854775807');
     expect(await retention()).toBe('9223372036854775807');
   });
 
