@@ -1,5 +1,5 @@
 import { json, topic } from '@moldau/client';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { type ScheduledJob, scheduler, testDriver } from '../index.ts';
 import { nextCronTime } from './cron.ts';
 
@@ -13,7 +13,9 @@ function start() {
   const schedule = (id: string, when: Partial<ScheduledJob>, value = id) =>
     jobs.schedule(driver.producer, { id, record: { topic: mail, value }, ...when } as ScheduledJob);
   const written = () => driver.read(mail).map(({ value, timestamp }) => `${value} ${(timestamp - NOW) / HOUR}`);
-  return { jobs, driver, schedule, written };
+  const run = (id: string, due: unknown) =>
+    driver.producer.send({ topic: 'jobs.requests', key: id, value: JSON.stringify({ op: 'run', due }) });
+  return { jobs, driver, schedule, written, run };
 }
 
 test('a job is written once when it is due, unless it is replaced or canceled', async () => {
@@ -38,6 +40,57 @@ test('a repeating job runs once after downtime', async () => {
   await schedule('hourly', { cron: '0 * * * *' }, 'again');
   await driver.advanceTime(HOUR);
   expect(written()).toEqual(['hourly 1', 'hourly 2', 'hourly 7.5', 'again 8']);
+});
+
+test('a request to run a job applies only while the job has that time', async () => {
+  const { jobs, driver, schedule, written, run } = start();
+  for (const id of ['run', 'moved', 'canceled']) await schedule(id, { delayMs: HOUR });
+  await schedule('moved', { delayMs: 2 * HOUR });
+  await jobs.cancel(driver.producer, 'canceled');
+  for (const id of ['run', 'run', 'moved', 'canceled', 'unknown']) await run(id, NOW + HOUR);
+  await driver.advanceTime(3 * HOUR);
+  expect(written()).toEqual(['run 0', 'moved 2']);
+  expect(driver.read('jobs.failed')).toEqual([]);
+});
+
+test('a repeating job that is run by hand keeps its schedule', async () => {
+  const { driver, schedule, written, run } = start();
+  await schedule('hourly', { cron: '0 * * * *' });
+  await driver.advanceTime(HOUR / 2);
+  await run('hourly', NOW + HOUR);
+  await driver.restart();
+  await driver.advanceTime(1.5 * HOUR);
+  expect(written()).toEqual(['hourly 0.5', 'hourly 1', 'hourly 2']);
+  expect(new Set(driver.read(mail).map((record) => record.header('moldau.job.due'))).size).toBe(3);
+});
+
+describe.each([{ delayMs: HOUR }, { cron: '0 * * * *' }])('the job %j is written once', (when) => {
+  test.each([-1000, -1, 0, 1])('if it is run by hand %d ms after it is due', async (ms) => {
+    const { driver, schedule, written, run } = start();
+    await schedule('id', when);
+    await driver.advanceTime(HOUR + ms);
+    await run('id', NOW + HOUR);
+    await driver.advanceTime(HOUR / 2);
+    expect(written()).toEqual(['id 1']);
+  });
+
+  test('if an earlier request to run it arrives after it is written', async () => {
+    const { driver, schedule, written } = start();
+    await schedule('id', when);
+    await driver.advanceTime(HOUR);
+    const value = JSON.stringify({ op: 'run', due: NOW + HOUR });
+    await driver.producer.send({ topic: 'jobs.requests', key: 'id', value, timestamp: NOW });
+    await driver.advanceTime(HOUR / 2);
+    expect(written()).toEqual(['id 1']);
+  });
+});
+
+test('a request to run a job without its time is a dead letter', async () => {
+  const { driver, schedule, written, run } = start();
+  await schedule('id', { delayMs: HOUR });
+  await run('id', undefined);
+  await driver.advanceTime(HOUR);
+  expect([written(), driver.read('jobs.failed').length]).toEqual([['id 1'], 1]);
 });
 
 test.each([

@@ -23,9 +23,19 @@ import { streamOf } from '../topology/stream.ts';
 import { planOf, Topology } from '../topology.ts';
 import { checkCronDialect, checkTimeZone } from './check-schedule.ts';
 import { nextCronTime } from './cron.ts';
-import { recordOf, type StoredJob, storedContents, storedJobs } from './stored-job.ts';
+import {
+  isRunRequest,
+  type RunRequest,
+  recordOf,
+  type StoredJob,
+  storedContents,
+  storedJobs,
+  storedRequests,
+} from './stored-job.ts';
 
 const WRITING = 'writing a job';
+/** A job that is due this soon after a request to run it is left to its timer, so a repeating one is not written twice. */
+const IMMINENT_MS = 1000;
 
 /** Options for {@link scheduler}. They apply when its topics are created. */
 export interface SchedulerOptions {
@@ -172,16 +182,18 @@ function checkTarget(plan: Plan, requests: string, topic: string): void {
     throw invalidConfig(`a job for ${topic}, which is a topic of the scheduler`, 'name another topic');
 }
 
-/** Event time only orders the requests of a task's partitions, so the clock of their producer may be wrong. */
+/** The clock of a request's producer may be wrong. Event time only orders a task's requests, and dates a run by hand. */
 function addSteps(plan: Plan, requests: string): void {
-  const input = inputStep('stream', defineTopic(requests, { key: text, value: nullable(storedJobs) }), {
+  const input = inputStep('stream', defineTopic(requests, { key: text, value: nullable(storedRequests) }), {
     time: (_, { timestamp }) => (timestamp >= REAL_TIMES_FROM && timestamp < Date.UTC(5000, 0) ? timestamp : 0),
   });
-  streamOf<string, StoredJob | null>(plan, plan.add({ ...input, isPurged: true })).process('waiting', {
+  streamOf<string, StoredJob | RunRequest | null>(plan, plan.add({ ...input, isPurged: true })).process('waiting', {
     state: storedJobs,
     clock: 'wall',
     handle(job, { state, time, timerAt, headers }) {
       if (job === null) return { state: null };
+      // The timer writes the job, so that a dead letter holds the job and not this request.
+      if (isRunRequest(job)) return timerAt === job.due && time < job.due - IMMINENT_MS ? { timerAt: time } : {};
       checkTarget(plan, requests, job.topic);
       // A redriven letter stands for one write. Its id may have been canceled or scheduled again since.
       if (headers.some(([name, step]) => name === 'x-step' && String(step) === WRITING)) return { output: [job] };

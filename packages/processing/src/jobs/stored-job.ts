@@ -15,18 +15,40 @@ export interface StoredJob {
   readonly headers?: readonly (readonly [name: string, value: Base64])[];
 }
 
+/** Makes a waiting job due at once, if its next time is still `due`. */
+export interface RunRequest {
+  readonly op: 'run';
+  readonly due: number;
+}
+
 export const storedJobs: Codec<StoredJob> = {
   encode: (job) => JSON.stringify(job),
+  decode: (bytes) => checkJob(JSON.parse(bytes.toString())),
+};
+
+export const storedRequests: Codec<StoredJob | RunRequest> = {
+  encode: (request) => JSON.stringify(request),
   decode(bytes) {
-    const job: StoredJob = JSON.parse(bytes.toString());
-    const { at, cron = '', timeZone = '', topic, key, value, headers = [] } = job;
-    timeOf(at, '`at`');
-    const texts = [cron, timeZone, topic, ...headers.map(([name]) => name)];
-    const contents = [key, value, ...headers.map(([, content]) => content)].filter((content) => content !== null);
-    if ([...texts, ...contents].some((each) => typeof each !== 'string')) throw new TypeError('the value is not a job');
-    return job;
+    const request: StoredJob | RunRequest = JSON.parse(bytes.toString());
+    if (!isRunRequest(request)) return checkJob(request);
+    timeOf(request.due, '`due`');
+    return request;
   },
 };
+
+/** A job may have any further fields, also one named `op`. */
+export function isRunRequest(request: StoredJob | RunRequest): request is RunRequest {
+  return (request as RunRequest).op === 'run' && !('topic' in request);
+}
+
+function checkJob(job: StoredJob): StoredJob {
+  const { at, cron = '', timeZone = '', topic, key, value, headers = [] } = job;
+  timeOf(at, '`at`');
+  const texts = [cron, timeZone, topic, ...headers.map(([name]) => name)];
+  const contents = [key, value, ...headers.map(([, content]) => content)].filter((content) => content !== null);
+  if ([...texts, ...contents].some((each) => typeof each !== 'string')) throw new TypeError('the value is not a job');
+  return job;
+}
 
 export function storedContents({ topic, key = null, value, headers = [] }: AnyProducerRecord): Omit<StoredJob, 'at'> {
   const encode = (bytes: AnyProducerRecord['value']) => (bytes === null ? null : Buffer.from(bytes).toString('base64'));
