@@ -10,6 +10,8 @@
 // findings/  The rules of `moldau doctor` and of the console's findings: findings.ts. By subject: partition-survey.ts,
 //            quorum-findings.ts, settings-findings.ts, security-findings.ts, storage-findings.ts, mirror-findings.ts.
 //            ACLs and quotas that match no client: unmatchable.ts.
+// jobs/      A scheduler's waiting jobs: job-index.ts, which reads job-record.ts into job-table.ts. Canceling and running
+//            one: job-requests.ts.
 // plan/      Reassignments: plan-request.ts, validate-reassignments.ts, throttle.ts, and their files in
 //            parse-assignments.ts. Offset resets: plan-reset.ts. Decommissions: decommission.ts. Restores of tiered
 //            topics: plan-restore.ts. Adoption by a mirror: plan-adoption.ts. Moves between log directories:
@@ -61,6 +63,9 @@ export { aclProblem, aclWarnings, operationProblem, quotaProblem, quotaWarning }
 export { unmatchableFindings } from './findings/unmatchable-findings.ts';
 export { voterFindings } from './findings/voter-findings.ts';
 export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.ts';
+export { changelogOf, type JobChanges, JobIndex, type JobLog, noScheduler } from './jobs/job-index.ts';
+export { pushChange, unwrapJob, waitingJob } from './jobs/job-record.ts';
+export { cancelJob, isApplied, requestsOf, runJob } from './jobs/job-requests.ts';
 export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-layout.ts';
 export { copyProgress, plannedRows } from './plan/copy-progress.ts';
 export { DecommissionWatch, decommission } from './plan/decommission.ts';

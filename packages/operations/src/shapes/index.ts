@@ -3,6 +3,7 @@ export type * from './balance.ts';
 export type * from './cluster.ts';
 export type * from './failure.ts';
 export type * from './groups.ts';
+export type * from './jobs.ts';
 export type * from './live.ts';
 export type * from './mirrors.ts';
 export type * from './nodes.ts';

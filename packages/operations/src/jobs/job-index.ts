@@ -1,0 +1,180 @@
+import type { Cluster } from '@moldau/client';
+import { partitionOfKey } from '@moldau/client/internal';
+import { firstIndex, getOrCreate, Slots } from '@moldau/core';
+import type { LogRange } from '../applications/find-applications.ts';
+import { HttpError, invalidRequest } from '../http-error.ts';
+import type { JobPage, WaitingJob } from '../shapes/index.ts';
+import { shellWord } from '../text/shell-word.ts';
+import { CHANGE_LENGTH, hashOfId, REMOVED } from './job-record.ts';
+import { JobTable } from './job-table.ts';
+
+/** So that rebuilding or visiting one table is a short step. */
+const TABLES_PER_PARTITION = 128;
+
+export interface JobChanges {
+  readonly partition: number;
+  /** As `pushChange` has appended them. */
+  readonly changes: ArrayLike<number>;
+  /** The first offset that has not been read. */
+  readonly next: number;
+}
+
+/** Reads the committed records of a scheduler's changelog with the caller's permissions. */
+export interface JobLog {
+  readonly admin: Cluster['admin'];
+  readonly scheduler: string;
+  readonly partitions: number;
+  /** It ends only when all ranges have been read, and otherwise throws. */
+  changes(ranges: readonly LogRange[]): AsyncIterable<JobChanges>;
+  /** Returns the jobs at these ascending offsets, except those that compaction has removed. */
+  jobsAt(partition: number, offsets: readonly number[]): Promise<WaitingJob[]>;
+  /** Lets other work run during a long computation. */
+  pause?(): Promise<void> | undefined;
+}
+
+export interface JobQuery {
+  readonly limit: number;
+  /** The `next` of the previous page. */
+  readonly after?: string | undefined;
+  readonly onlyRepeating: boolean;
+  /** The time by which jobs count as overdue. */
+  readonly now: number;
+}
+
+/** The place of a job in a list. */
+interface Position {
+  readonly due: number;
+  readonly partition: number;
+  readonly offset: number;
+}
+
+export function changelogOf(scheduler: string): string {
+  return `${scheduler}.waiting.changelog`;
+}
+
+export function noScheduler(name: string): HttpError {
+  const why = `the topic ${changelogOf(name)} does not exist`;
+  return new HttpError(
+    404,
+    'UNKNOWN_TOPIC_OR_PARTITION',
+    `no scheduler '${name}' has run`,
+    why,
+    'see moldau apps list',
+  );
+}
+
+/**
+ * Knows when each waiting job of one scheduler is due, and at which offset it is stored. Each call first reads the
+ * changelog up to its end, from where the previous call stopped, because a part of it would contain canceled jobs.
+ */
+export class JobIndex {
+  /** The number of jobs in what has been read. */
+  size = 0;
+  readonly #partitions = new Map<number, { next: number; readonly tables: readonly JobTable[] }>();
+  readonly #calls = new Slots(1);
+
+  async list(log: JobLog, query: JobQuery): Promise<JobPage> {
+    const after = query.after === undefined ? undefined : parsePosition(query.after);
+    const { first, ...counts } = await this.#calls.run(async () => {
+      await this.#extend(log, [...Array(log.partitions).keys()]);
+      return await this.#select(log, query, after);
+    });
+    const jobs: WaitingJob[] = [];
+    for (const [partition, its] of Map.groupBy(first, ({ partition }) => partition)) {
+      const offsets = its.map(({ offset }) => offset).sort((one, other) => one - other);
+      for (const job of await log.jobsAt(partition, offsets)) jobs.push(job);
+    }
+    const positionOf = (job: WaitingJob) => ({ ...job, due: job.due ?? Number.POSITIVE_INFINITY });
+    jobs.sort((one, other) => compare(positionOf(one), positionOf(other)));
+    const last = first.at(-1);
+    const hasMore = counts.skipped + first.length < (query.onlyRepeating ? counts.repeating : counts.total);
+    return { ...counts, jobs, next: last && hasMore ? `${last.due}:${last.partition}:${last.offset}` : null };
+  }
+
+  /** Reads only the partition of this id. Throws an HttpError with the code `NO_JOB` if no such job is waiting. */
+  async get(log: JobLog, id: string): Promise<WaitingJob> {
+    const [partition, hash] = [partitionOfKey(id, log.partitions), hashOfId(Buffer.from(id))];
+    const mark = await this.#calls.run(async () => {
+      await this.#extend(log, [partition]);
+      return this.#tableOf(partition, hash).markOf(hash);
+    });
+    const [job] = mark === REMOVED ? [] : await log.jobsAt(partition, [Math.floor(mark / 2)]);
+    if (job?.id === id) return job;
+    const why = 'it was written or canceled, or the scheduler has not read it yet';
+    const remedy = `see moldau jobs list ${shellWord(log.scheduler)}`;
+    throw new HttpError(404, 'NO_JOB', `no job '${id}' is waiting in '${log.scheduler}'`, why, remedy);
+  }
+
+  async #extend(log: JobLog, partitions: readonly number[]): Promise<void> {
+    const topic = changelogOf(log.scheduler);
+    const queries = partitions.map((partition) => ({ topic, partition, at: 'end' as const }));
+    const ends = await log.admin.listOffsets(queries, { readCommitted: true });
+    const ranges = ends.flatMap(({ partition, offset: to, error }) => {
+      if (error !== undefined) throw error;
+      if (to < (this.#partitions.get(partition)?.next ?? 0)) this.#forget(partition); // The log was truncated.
+      const { next: from } = getOrCreate(this.#partitions, partition, () => ({
+        next: 0,
+        tables: Array.from({ length: TABLES_PER_PARTITION }, () => new JobTable()),
+      }));
+      return from < to ? { topic, partition, from, to } : [];
+    });
+    if (ranges.length === 0) return;
+    for await (const { partition, changes, next } of log.changes(ranges)) {
+      for (let at = 0; at < changes.length; at += CHANGE_LENGTH) {
+        const table = this.#tableOf(partition, changes[at]!);
+        this.size -= table.size;
+        table.set(changes[at]!, changes[at + 1]!, changes[at + 2]!);
+        this.size += table.size;
+      }
+      this.#partitions.get(partition)!.next = next;
+    }
+  }
+
+  #forget(partition: number): void {
+    for (const table of this.#partitions.get(partition)!.tables) this.size -= table.size;
+    this.#partitions.delete(partition);
+  }
+
+  #tableOf(partition: number, hash: number): JobTable {
+    return this.#partitions.get(partition)!.tables[hash & (TABLES_PER_PARTITION - 1)]!;
+  }
+
+  /** One pass finds a page, so no sorted copy of the index has to be kept. */
+  async #select(log: JobLog, { limit, onlyRepeating, now }: JobQuery, after: Position | undefined) {
+    const found = { total: 0, repeating: 0, overdue: 0, skipped: 0, first: [] as Position[] };
+    const { first } = found;
+    const visit = (partition: number, due: number, mark: number) => {
+      const repeats = mark % 2;
+      found.total++;
+      found.repeating += repeats;
+      if (due < now) found.overdue++;
+      if (onlyRepeating && repeats === 0) return;
+      const job = { due, partition, offset: (mark - repeats) / 2 };
+      if (after !== undefined && compare(job, after) <= 0) found.skipped++;
+      else if (first.length < limit || compare(job, first[limit - 1]!) < 0) insert(first, { ...job }, limit);
+    };
+    for (const [partition, { tables }] of this.#partitions)
+      for (const table of tables) {
+        await log.pause?.();
+        table.visitJobs((_, due, mark) => visit(partition, due, mark));
+      }
+    return found;
+  }
+}
+
+function compare(one: Position, other: Position): number {
+  return one.due === other.due ? one.partition - other.partition || one.offset - other.offset : one.due - other.due;
+}
+
+function insert(sorted: Position[], job: Position, limit: number): void {
+  const at = firstIndex(0, sorted.length, (index) => compare(sorted[index]!, job) > 0);
+  sorted.splice(at, 0, job);
+  if (sorted.length > limit) sorted.pop();
+}
+
+function parsePosition(text: string): Position {
+  if (!/^(?:-?\d+|Infinity):\d+:\d+$/.test(text))
+    throw invalidRequest(`'${text}' is not the end of a page`, 'pass the `next` of the previous page as `after`');
+  const [due, partition, offset] = text.split(':').map(Number) as [number, number, number];
+  return { due, partition, offset };
+}
