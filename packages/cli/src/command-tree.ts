@@ -78,6 +78,12 @@ export const commandTree: readonly CommandEntry[] = [
     { usage: 'describe <name>', summary: "Show an application's tasks, steps, topics and errors", load: () => import('./commands/apps/describe.ts') },
     { usage: 'forget <name>', summary: "Delete an application's status reports", load: () => import('./commands/apps/forget.ts') },
   ] },
+  { usage: 'jobs', summary: 'Inspect, cancel and run scheduled jobs', commands: [
+    { usage: 'list <name>', summary: "List a scheduler's waiting jobs by their next time", load: () => import('./commands/jobs/list.ts') },
+    { usage: 'get <name> <id>', summary: 'Show a waiting job and the record that it will write', load: () => import('./commands/jobs/get.ts') },
+    { usage: 'cancel <name> <id>', summary: 'Cancel a job', load: () => import('./commands/jobs/cancel.ts') },
+    { usage: 'run <name> <id>', summary: 'Write a waiting job now', load: () => import('./commands/jobs/run.ts') },
+  ] },
 
   { usage: 'transactions', summary: 'Inspect and abort transactions', commands: [
     { usage: 'list', summary: 'List transactional ids and their states', load: () => import('./commands/transactions/list.ts') },

@@ -18,6 +18,7 @@
 // groups/       Files of offsets for `reset-offsets`: parse-offsets.ts, offsets-in-table.ts.
 // queues/       Consuming a queue: print-jobs.ts. Its description: print-queue.ts. Selecting dead letters:
 //               select-letters.ts.
+// jobs/         Reading a scheduler's changelog: open-job-log.ts. Waiting for the scheduler: await-request.ts.
 // reassign/     Printing and starting a plan: run-plan.ts. `--wait`: await-reassignments.ts.
 // nodes/        `node roll`: roll-node.ts, restart-methods.ts, roll-progress.ts.
 // mirror/       `mirror create` and `alter`: apply-mirror-change.ts. `--adopt`: adopt-topics.ts. The progress bar:

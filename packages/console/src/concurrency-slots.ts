@@ -4,7 +4,7 @@ import { perNode } from './per-node.ts';
 import { whenAborted } from './time-slicer.ts';
 
 /** The number of operations of each kind that one node runs concurrently. */
-const LIMITS = { searches: 2, streams: 64, 'reads of single records': 8, plans: 2 } as const;
+const LIMITS = { searches: 2, streams: 64, 'reads of single records': 8, 'reads of jobs': 8, plans: 2 } as const;
 
 type Kind = keyof typeof LIMITS;
 

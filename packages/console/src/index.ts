@@ -9,7 +9,7 @@
 // views/         The lists that a page follows live: views.ts, sampled-view.ts.
 // records/       record-search.ts runs a search, and topic-reader.ts fetches for it. A worker process matches records
 //                (sift.ts) and formats them (shown-line.ts), with the decoders in server/src/io/console/. Live tail:
-//                follow-records.ts.
+//                follow-records.ts. A scheduler's jobs: read-jobs.ts.
 // events/        Events from the metadata log: describe-decisions.ts.
 // watch/         When a problem counts as lasting: health-monitor.ts.
 // glass/         The live replication of one partition: partition-glass.ts.

@@ -15,6 +15,7 @@ export function everyRoute(topic: string, group: string): Call[] {
     group,
     subject: `${topic}-value`,
     version: '1',
+    job: 'id',
     user: 'eve',
     role: 'ops',
     id: '1',

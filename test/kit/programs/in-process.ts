@@ -14,6 +14,7 @@ const inProcessCommands: ReadonlySet<string | undefined> = new Set([
   'elect-leaders',
   'groups',
   'grpc',
+  'jobs',
   'log',
   'mirror',
   'produce',

@@ -1,4 +1,4 @@
-import type { ConsumerRecord, ProducerRecord } from '@moldau/client';
+import type { ConsumerRecord, Producer, ProducerRecord } from '@moldau/client';
 import type { MoldauError } from '@moldau/core';
 import { describeOmission, originOf, redrivenRecord } from '@moldau/core';
 import type { JsonBytes, Produced, RecordLine, Redriven } from '@moldau/operations';
@@ -75,11 +75,8 @@ function* linesOf(body: Buffer): Generator<readonly [number, string], void> {
   }
 }
 
-/** Sends the records through an idempotent producer with `acks=all`. */
-async function send(
-  { node, cluster }: RequestContext,
-  records: readonly ProducerRecord[],
-): Promise<Produced['results']> {
+/** Returns an idempotent producer with `acks=all`, which closes with the request's client. */
+export function openProducer({ cluster }: RequestContext): Producer {
   const producer = cluster.producer({
     maxRequestSize: REQUEST_BYTES_MAX,
     bufferMemory: REQUEST_BYTES_MAX,
@@ -88,8 +85,13 @@ async function send(
     maxBlockMs: REQUEST_TIMEOUT_MS,
   });
   producer.on('error', () => {}); // errors are reported per record
+  return producer;
+}
+
+async function send(context: RequestContext, records: readonly ProducerRecord[]): Promise<Produced['results']> {
+  const producer = openProducer(context);
   const results: Promise<Produced['results'][number]>[] = [];
-  await slicerOf(node).each(records, (record) => {
+  await slicerOf(context.node).each(records, (record) => {
     const failed = (error: MoldauError) => ({ error: rowError(error).error! });
     results.push(producer.send(record).then(({ partition, offset }) => ({ partition, offset }), failed));
   });

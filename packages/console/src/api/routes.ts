@@ -4,6 +4,7 @@ import { configRoutes } from './configs.ts';
 import { consequencesRoute } from './consequences.ts';
 import { eventsRoute } from './events.ts';
 import { groupRoutes } from './groups.ts';
+import { jobRoutes } from './jobs.ts';
 import { liveRoute } from './live.ts';
 import { produceRoutes } from './produce.ts';
 import { queueRoutes } from './queues.ts';
@@ -27,6 +28,7 @@ export const routes: readonly Route[] = [
   ...groupRoutes,
   ...queueRoutes,
   ...applicationRoutes,
+  ...jobRoutes,
   consequencesRoute,
   ...reassignmentRoutes,
   eventsRoute,

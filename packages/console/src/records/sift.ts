@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import type { ConsumerRecord } from '@moldau/client';
 import type { Format, KeyFormat } from '@moldau/operations';
-import { HttpError } from '@moldau/operations';
+import { HttpError, pushChange, unwrapJob, waitingJob } from '@moldau/operations';
 import {
   AbortedBatches,
   type AbortedTransaction,
@@ -52,6 +52,10 @@ export interface ScanTask {
   readonly keep: 'first' | 'last';
   /** How much of a record each match's `line` shows. With `key` or `value`, a match has those raw bytes instead. */
   readonly extent: Extent | 'key' | 'value';
+  /** Only the records at these offsets match. */
+  readonly offsets?: readonly number[];
+  /** For a scheduler's changelog: a result has `changes` in place of matches, or each `line` is a `WaitingJob`. */
+  readonly jobs?: 'changes' | 'lines';
 }
 
 export interface Match {
@@ -64,6 +68,8 @@ export interface Match {
 /** The result of scanning one range. */
 export interface ScanResult {
   readonly matches: readonly Match[];
+  /** What a `JobIndex` needs of every scanned record. */
+  readonly changes?: Float64Array;
   /** The number of earlier matches discarded by `keep: 'last'`. */
   readonly dropped: number;
   /** The first offset that was not scanned. */
@@ -110,6 +116,7 @@ class RangeScanner {
   readonly #stretch: FetchedRange;
   readonly #isKey: ((key: Buffer, header?: Buffer) => boolean) | undefined;
   readonly #kept: ConsumerRecord[] = [];
+  readonly #changes: number[] = [];
   #keptBytes = 0;
   #dropped = 0;
   #failed = 0;
@@ -140,7 +147,8 @@ class RangeScanner {
         budget.records--;
         budget.bytes -= sizeOf(record);
         if (record.offset < from || record.offset >= to) continue;
-        if (this.#scan(record)) return this.#result(record.offset + 1);
+        if (this.#sifting.jobs === 'changes') pushChange(this.#changes, record);
+        else if (this.#scan(record)) return this.#result(record.offset + 1);
       }
       next = Math.min(Math.max(next, nextOffset(bytes, at)), to);
     }
@@ -171,10 +179,10 @@ class RangeScanner {
 
   /** Scans one record. Returns true if enough matches have been found. */
   #scan(record: ConsumerRecord): boolean {
-    const { take, keep, stretches, extent } = this.#sifting;
+    const { take, keep, stretches, extent, offsets } = this.#sifting;
     this.#firstTime ??= record.timestamp;
     this.#lastTime = record.timestamp;
-    if (!this.#matches(record)) return false;
+    if (offsets?.includes(record.offset) === false || !this.#matches(record)) return false;
     const weight = (kept: ConsumerRecord) => (extent === 'list' ? 0 : sizeOf(kept));
     const isHeavy = () => this.#keptBytes > KEPT_BYTES_MAX / stretches.length;
     this.#kept.push(record);
@@ -248,10 +256,18 @@ class RangeScanner {
   }
 
   #result(next: number): ScanResult {
-    const matches = this.#kept.map((record) => this.#match(record));
+    const { jobs } = this.#sifting;
+    const matches = this.#kept.map((record) => (jobs === 'lines' ? this.#matchJob(record) : this.#match(record)));
+    const changes = jobs === 'changes' && { changes: new Float64Array(this.#changes) };
     const times = { firstTime: this.#firstTime, lastTime: this.#lastTime };
     const failures = { failed: this.#failed, failure: this.#failure, unavailable: this.#unavailable };
-    return { matches, dropped: this.#dropped, next, ...times, ...failures };
+    return { matches, dropped: this.#dropped, next, ...changes, ...times, ...failures };
+  }
+
+  #matchJob(stored: ConsumerRecord): Match {
+    const job = unwrapJob(stored);
+    const match = this.#match(job.record);
+    return { ...match, line: JSON.stringify(waitingJob(job, JSON.parse(match.line))) };
   }
 
   #match(record: ConsumerRecord): Match {

@@ -22,7 +22,7 @@ export interface Read extends ScanResult {
   readonly end: number;
 }
 
-type ScanOptions = Pick<ScanTask, 'take' | 'keep' | 'extent'>;
+type ScanOptions = Omit<ScanTask, 'sieve' | 'stretches'>;
 type Fetched = messages.client.PartitionRecords;
 
 /** The size limit of one fetch. A larger first batch is still returned. */
@@ -103,7 +103,7 @@ export class TopicReader {
     if (leader === undefined) throw noTopic(this.topic.name);
     await slicerOf(node).next();
     signal.throwIfAborted();
-    const responses = await this.#fetch(leader, its);
+    const responses = await this.#fetch(leader, its, options.offsets ? PARTITION_BYTES_MIN : FETCH_BYTES);
     const stretches = [];
     for (const { partition, from, to } of its) {
       const response = responses.find((each) => each.partition === partition);
@@ -138,10 +138,10 @@ export class TopicReader {
   }
 
   /** Returns no partitions if the leader does not respond. */
-  async #fetch(leader: number, wanted: readonly ReadRange[]): Promise<readonly Fetched[]> {
+  async #fetch(leader: number, wanted: readonly ReadRange[], bytes: number): Promise<readonly Fetched[]> {
     const { node, user } = this.#context;
     if (leader < 0) return [];
-    const maxBytes = Math.max(Math.floor(FETCH_BYTES / wanted.length), PARTITION_BYTES_MIN);
+    const maxBytes = Math.max(Math.floor(bytes / wanted.length), PARTITION_BYTES_MIN);
     const topicId = uuidToBytes(this.topic.id);
     const partitions = wanted.map(({ partition, from: fetchOffset }) => {
       return { topicId, partition, leaderEpoch: -1, fetchOffset, lastFetchedEpoch: -1, maxBytes };

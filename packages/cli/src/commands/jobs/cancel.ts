@@ -1,0 +1,31 @@
+import { MoldauError } from '@moldau/core';
+import { cancelJob, HttpError, JobIndex } from '@moldau/operations';
+import { connectCluster } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { awaitRequest, requestOptions } from '../../jobs/await-request.ts';
+import { openJobLog } from '../../jobs/open-job-log.ts';
+import { parseDuration } from '../../terminal/parse-duration.ts';
+import { printNotice } from '../../terminal/print.ts';
+
+export const options = requestOptions;
+
+export const help: Help = {
+  positionals: { name: 'The name of the scheduler', id: 'The id of the job' },
+  examples: [['Cancel a job, also one that repeats', 'moldau jobs cancel reminders digest-ann']],
+};
+
+type Cancel = Arguments<typeof options, { readonly name: string; readonly id: string }>;
+
+export async function run(args: Cancel): Promise<void> {
+  const { name, id } = args;
+  const timeoutMs = parseDuration('timeout', args.timeout);
+  await using cluster = await connectCluster(args);
+  try {
+    await new JobIndex().get(await openJobLog(cluster, name), id);
+  } catch (error) {
+    // The job may be among the requests that the scheduler has not read, and canceling needs no Read.
+    if (error instanceof HttpError && error.code === 'NO_JOB') printNotice(`warning: ${error.message}`);
+    else if (!(error instanceof MoldauError && error.error === 'TOPIC_AUTHORIZATION_FAILED')) throw error;
+  }
+  await awaitRequest(cluster, 'cancel', await cancelJob(cluster.producer(), name, id), { ...args, timeoutMs });
+}

@@ -1,0 +1,27 @@
+import { describeApplication, JobIndex, runJob } from '@moldau/operations';
+import { applicationLookup } from '../../client/application-lookup.ts';
+import { connectCluster } from '../../client/connect-options.ts';
+import type { Arguments, Help } from '../../command.ts';
+import { CommandFailure } from '../../command-failure.ts';
+import { awaitRequest, requestOptions } from '../../jobs/await-request.ts';
+import { openJobLog } from '../../jobs/open-job-log.ts';
+import { parseDuration } from '../../terminal/parse-duration.ts';
+
+export const options = requestOptions;
+
+export const help: Help = {
+  positionals: { name: 'The name of the scheduler', id: 'The id of the job' },
+  examples: [['Write a repeating job once more, and keep its schedule', 'moldau jobs run reminders digest-ann']],
+};
+
+type Run = Arguments<typeof options, { readonly name: string; readonly id: string }>;
+
+export async function run(args: Run): Promise<void> {
+  const { name, id } = args;
+  const timeoutMs = parseDuration('timeout', args.timeout);
+  await using cluster = await connectCluster(args);
+  const { due } = await new JobIndex().get(await openJobLog(cluster, name), id);
+  if (due === null) throw new CommandFailure('rejected', `the job '${id}' has no next time; schedule it again`);
+  const application = await describeApplication(applicationLookup(cluster), name);
+  await awaitRequest(cluster, 'run', await runJob(cluster.producer(), application, id, due), { ...args, timeoutMs });
+}

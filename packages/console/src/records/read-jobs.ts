@@ -1,0 +1,95 @@
+import { getOrCreate, runAfter } from '@moldau/core';
+import type { JobChanges, JobLog, LogRange, WaitingJob } from '@moldau/operations';
+import { changelogOf, HttpError, JobIndex, noScheduler } from '@moldau/operations';
+import { sieveOf } from '../api/records.ts';
+import type { RequestContext } from '../api/route.ts';
+import { acquireSlot } from '../concurrency-slots.ts';
+import type { ConsoleNode } from '../console-node.ts';
+import { perNode } from '../per-node.ts';
+import { slicerOf } from '../time-slicer.ts';
+import type { Extent } from './shown-line.ts';
+import { TopicReader } from './topic-reader.ts';
+
+/** An unused index is dropped long before compaction can remove a tombstone that it has not read. */
+const KEPT_MS = 120_000;
+/** The indexes of one node take about 100 MB with this many jobs. */
+const JOBS_MAX = 2_500_000;
+
+interface Cached {
+  readonly index: JobIndex;
+  expiry?: { cancel(): void };
+}
+
+/** By the id of the changelog. All users share them, so each request must be authorized first. */
+const indexesOf = perNode((_: ConsoleNode) => new Map<string, Cached>());
+
+/** Calls `work` with the scheduler's index, and with its changelog as the user reads it. */
+export async function readJobs<Result>(
+  context: RequestContext,
+  scheduler: string,
+  extent: Extent,
+  work: (index: JobIndex, log: JobLog) => Promise<Result>,
+): Promise<Result> {
+  const { node, user, signal } = context;
+  const topic = changelogOf(scheduler);
+  user.authorize('read', 'topic', topic);
+  if (node.image.topicNamed(topic) === undefined) throw noScheduler(scheduler);
+  acquireSlot(node, 'reads of jobs', signal);
+  const reader = new TopicReader(context, sieveOf(topic, { exact: true }));
+  const { id, partitions } = reader.topic;
+  const [indexes, slicer] = [indexesOf(node), slicerOf(node)];
+  const cached = getOrCreate(indexes, id, (): Cached => ({ index: new JobIndex() }));
+  cached.expiry?.cancel();
+  cached.expiry = runAfter(node, KEPT_MS, () => indexes.get(id) === cached && indexes.delete(id));
+  return await work(cached.index, {
+    admin: context.cluster.admin,
+    scheduler,
+    partitions: partitions.length,
+    changes: (ranges) => changesOf(reader, ranges, () => limitMemory(indexes, cached.index)),
+    jobsAt: (partition, offsets) => jobsAt(reader, partition, offsets, extent),
+    pause: () => (slicer.isOver ? slicer.next() : undefined),
+  });
+}
+
+async function* changesOf(
+  reader: TopicReader,
+  ranges: readonly LogRange[],
+  checkMemory: () => void,
+): AsyncGenerator<JobChanges> {
+  const unread = new Map(ranges.map((range) => [range.partition, range]));
+  while (unread.size > 0) {
+    checkMemory();
+    const reads = await reader.read([...unread.values()], { take: 0, keep: 'first', extent: 'list', jobs: 'changes' });
+    for (const { partition, changes = [], next } of reads) {
+      const range = unread.get(partition)!;
+      if (next < range.to) unread.set(partition, { ...range, from: next });
+      else unread.delete(partition);
+      yield { partition, changes, next };
+    }
+  }
+}
+
+async function jobsAt(
+  reader: TopicReader,
+  partition: number,
+  wanted: readonly number[],
+  extent: Extent,
+): Promise<WaitingJob[]> {
+  const jobs: WaitingJob[] = [];
+  for (let offsets = wanted; offsets.length > 0;) {
+    const range = { partition, from: offsets[0]!, to: offsets.at(-1)! + 1 };
+    const [read] = await reader.read([range], { take: offsets.length, keep: 'first', extent, offsets, jobs: 'lines' });
+    for (const { line } of read?.matches ?? []) jobs.push(JSON.parse(line));
+    offsets = offsets.filter((offset) => offset >= (read?.next ?? 0));
+  }
+  return jobs;
+}
+
+/** Drops the other indexes if all together are too large. Throws an HttpError if this one alone is. */
+function limitMemory(indexes: Map<string, Cached>, own: JobIndex): void {
+  if (indexes.values().reduce((sum, { index }) => sum + index.size, 0) > JOBS_MAX)
+    for (const [id, { index }] of indexes) if (index !== own) indexes.delete(id);
+  if (own.size <= JOBS_MAX) return;
+  const why = `it has had more than ${JOBS_MAX} waiting jobs`;
+  throw new HttpError(413, 'TOO_LARGE', 'the scheduler is too large for the console', why, 'use moldau jobs');
+}
