@@ -11,6 +11,7 @@ import { Loaded, sentence } from '../../parts/problem.tsx';
 import { type Column, numberColumn, Table, textColumn } from '../../parts/table.tsx';
 import { type Tab, Tabs } from '../../parts/tabs.tsx';
 import { href } from '../../route.ts';
+import { Jobs } from './jobs.tsx';
 import { StateLabel, tones, useApplication } from './status.tsx';
 import { StepGraph } from './step-graph.tsx';
 
@@ -47,7 +48,7 @@ export function ApplicationPage({ name, tab = '' }: { name: string; tab: string 
     href: href(['applications', name, ...(path ? [path] : [])]),
     isOpen: tab === path,
   });
-  const tabs = [tabOf('Status', '')];
+  const tabs = [tabOf('Status', ''), ...(result.value?.kind === 'scheduler' ? [tabOf('Jobs', 'jobs')] : [])];
   return (
     <>
       <Heading title={name}>
@@ -55,7 +56,7 @@ export function ApplicationPage({ name, tab = '' }: { name: string; tab: string 
         {tabs.length > 1 && <Tabs label="Application sections" tabs={tabs} />}
       </Heading>
       <Loaded result={result} what="the application">
-        {(application) => <Status application={application} />}
+        {(application) => (tab === 'jobs' ? <Jobs application={application} /> : <Status application={application} />)}
       </Loaded>
     </>
   );

@@ -8,7 +8,7 @@ import { Facts } from '../../parts/facts.tsx';
 import { Opener } from '../../parts/opener.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
-import { Table } from '../../parts/table.tsx';
+import { CELL_CHARACTERS_MAX, Table } from '../../parts/table.tsx';
 import { href, setQuery } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
 import { useQuery } from '../../use-query.ts';
@@ -61,9 +61,7 @@ export function RecordPanel({ topic, place, search: { as, schema, message, keyAs
               <a href={view}>Link to this record</a>
               <Copy text={new URL(view, location.href).href} label="Copy the link" />
             </div>
-            <Part name="key" value={record.key} path={path} asHex={keyAs === 'hex'} record={keyPart(record)} />
-            <Part name="value" value={record.value} path={path} asHex={as === 'hex'} record={record} />
-            <Headers record={record} />
+            <RecordParts record={record} path={path} formats={{ as, keyAs }} />
           </>
         )}
       </Loaded>
@@ -71,16 +69,43 @@ export function RecordPanel({ topic, place, search: { as, schema, message, keyAs
   );
 }
 
+type Contents = Omit<RecordLine, 'topic' | 'timestamp' | 'leaderEpoch'>;
+
+interface PartsProps {
+  readonly record: Contents;
+  /** The record's route, if it can be downloaded. */
+  readonly path?: string;
+  readonly formats?: Readonly<Record<'as' | 'keyAs', string | undefined>>;
+}
+
+/** The key, the value and the headers. */
+export function RecordParts({ record, path, formats }: PartsProps) {
+  return (
+    <>
+      <Part name="key" value={record.key} path={path} asHex={formats?.keyAs === 'hex'} record={keyPart(record)} />
+      <Part name="value" value={record.value} path={path} asHex={formats?.as === 'hex'} record={record} />
+      <Headers record={record} canSave={path !== undefined} />
+    </>
+  );
+}
+
+/** A key or a value in the cell of a table. */
+export function beginning(value: JsonBytes, asHex: boolean) {
+  if (value === null || value === '') return <span class="quiet">{value === null ? 'null' : 'empty'}</span>;
+  if (typeof value === 'string' && !asHex) return visible(value.slice(0, CELL_CHARACTERS_MAX));
+  return hexOf(bytesOf(value).subarray(0, CELL_CHARACTERS_MAX / 3));
+}
+
 interface PartProps {
   readonly name: 'key' | 'value';
   readonly value: JsonBytes;
-  readonly path: string;
+  readonly path: string | undefined;
   readonly asHex: boolean;
   /** The decoded text or the decoding error. `bytes`, the full size, is set only for a truncated value. */
   readonly record: Pick<RecordLine, 'bytes' | 'decoded' | 'undecoded'>;
 }
 
-function keyPart({ decodedKey, undecodedKey }: RecordLine): PartProps['record'] {
+function keyPart({ decodedKey, undecodedKey }: Contents): PartProps['record'] {
   return { ...(decodedKey && { decoded: decodedKey }), ...(undecodedKey && { undecoded: undecodedKey }) };
 }
 
@@ -112,9 +137,11 @@ function Part({ name, value, path, asHex, record }: PartProps) {
               </button>
             ))}
             {!isCut && <Copy text={way === 'hex' ? hexOf(held) : way === 'raw' ? (value as string) : json!} />}
-            <a href={`api/v1/${path}/${name}`} download>
-              Save
-            </a>
+            {path && (
+              <a href={`api/v1/${path}/${name}`} download>
+                Save
+              </a>
+            )}
           </div>
         )}
       </div>
@@ -123,7 +150,7 @@ function Part({ name, value, path, asHex, record }: PartProps) {
           <State is="warn">
             This is the first {bytes(shown)} of {bytes(size)}.
           </State>{' '}
-          Save downloads all of it.
+          {path && 'Save downloads all of it.'}
         </p>
       )}
       {record.undecoded && (
@@ -136,7 +163,7 @@ function Part({ name, value, path, asHex, record }: PartProps) {
   );
 }
 
-function Headers({ record: { headers, cut } }: { record: RecordLine }) {
+function Headers({ record: { headers, cut }, canSave }: { record: Contents; canSave: boolean }) {
   const written = (value: JsonBytes) =>
     value === null ? (
       <span class="quiet">null</span>
@@ -150,8 +177,8 @@ function Headers({ record: { headers, cut } }: { record: RecordLine }) {
       <h3>headers</h3>
       {cut && (
         <p>
-          <State is="warn">The key or the headers are truncated.</State> Save, in the record list, downloads them in
-          full.
+          <State is="warn">The key or the headers are truncated.</State>{' '}
+          {canSave && 'Save, in the record list, downloads them in full.'}
         </p>
       )}
       <Table

@@ -1,4 +1,4 @@
-import type { DescribedTopic, JsonBytes, Progress, RecordLine, Search } from '@moldau/operations/shapes';
+import type { DescribedTopic, Progress, RecordLine, Search } from '@moldau/operations/shapes';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { toHttpError } from '../../api.ts';
 import { bytes, count, counted, moment, perSecond, visible, zone } from '../../format.ts';
@@ -8,11 +8,11 @@ import { notify } from '../../parts/notice.tsx';
 import { Opener } from '../../parts/opener.tsx';
 import { Loading, Problem } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
-import { CELL_CHARACTERS_MAX, type Column, numberColumn, Table } from '../../parts/table.tsx';
+import { type Column, numberColumn, Table } from '../../parts/table.tsx';
 import { hrefWith, route, setQuery } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
-import { RecordPanel } from './record.tsx';
-import { bytesOf, hexOf } from './record-text.ts';
+import { beginning, RecordPanel } from './record.tsx';
+import { bytesOf } from './record-text.ts';
 import { RedriveDialog } from './redrive-dialog.tsx';
 import { SearchForm, searchOf } from './search-form.tsx';
 import { type Found, searchLines, useSearch } from './use-search.ts';
@@ -120,12 +120,6 @@ function Time({ ms }: { ms: number }) {
       {time}
     </>
   );
-}
-
-function beginning(value: JsonBytes, asHex: boolean) {
-  if (value === null || value === '') return <span class="quiet">{value === null ? 'null' : 'empty'}</span>;
-  if (typeof value === 'string' && !asHex) return visible(value.slice(0, CELL_CHARACTERS_MAX));
-  return hexOf(bytesOf(value).subarray(0, CELL_CHARACTERS_MAX / 3));
 }
 
 function Status({ found: { progress, ended }, search }: { found: Found; search: Search }) {
