@@ -25,7 +25,8 @@ function serve(pid: number): void {
   pipe.on('error', () => {}); // the exit event reports the failure
   port.on('message', (message: ToThread) => {
     if (message === 'end') child.kill('SIGKILL');
-    else if (message instanceof Uint8Array) pipe.write(message);
+    // This thread rarely collects garbage, so it frees each piece itself.
+    else if (message instanceof Uint8Array) pipe.write(message, () => (message.buffer as ArrayBuffer).transfer(0));
     else child.send(message);
   });
   try {
