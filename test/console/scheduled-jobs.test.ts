@@ -35,10 +35,8 @@ test("a scheduler's tab pages through its jobs, decodes them, and runs and cance
   expect(await visit.axe()).toEqual([]);
   await button(page, 'Next').click();
   await expect.poll(firstIds).toEqual(['job-48', 'job-49']);
-  await page.getByLabel('Only repeating jobs').check();
-  await expect.poll(firstIds).toEqual(['leap-day']);
   await shows(rows(page, 'Jobs'), '0 9 29 2 * (Europe/Prague)');
-  await page.getByLabel('Only repeating jobs').uncheck();
+  await button(page, 'Previous').click();
 
   await page.getByLabel('job id').fill('absent');
   await button(page, 'Find').click();

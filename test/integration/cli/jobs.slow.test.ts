@@ -42,7 +42,7 @@ test('the command and the console list the same pages, over both protocols', asy
   await scheduler.schedule(ids.map((_, index) => (index * 77) % 600).map((n) => ({ id: ids[n]!, at: at + n, record })));
   await scheduler.schedule([{ id: 'job-0', at: at + 600 }]);
   const first = await json('list', 'paged', '--limit', '20');
-  expect(first).toMatchObject({ total: 600, repeating: 0, overdue: 0, skipped: 0 });
+  expect(first).toMatchObject({ total: 600, overdue: 0, skipped: 0 });
   expect(idsOf(first)).toEqual(ids.slice(1, 21));
   expect(await http().json('GET applications/paged/jobs?limit=20')).toEqual(first);
   const rest = await json('list', 'paged', '--limit', '1000', '--after', first.next, '--protocol', 'kafka');
@@ -67,8 +67,8 @@ test('a job has its contents as text, and a repeating one its next time', async 
     expect(stdout).not.toContain('\x1b');
   }
   await expect.poll(async () => (await json('get', 'shown', '007')).due).toBeGreaterThan(began + 2000);
-  expect((await jobs(['list', 'shown', '--repeating'])).stdout).toMatch(
-    /^2 waiting, 1 repeating, \d overdue\nid .*\n007 .*Z .* \* \* \* \* \* \* \(Europe\/Prague\) +shown-out +007\n$/,
+  expect((await jobs(['list', 'shown', '--limit', '1'])).stdout).toMatch(
+    /^2 waiting, \d overdue\nid .*\n007 .*Z .* \* \* \* \* \* \* \(Europe\/Prague\) +shown-out +007\n$/,
   );
 });
 
@@ -149,7 +149,7 @@ test('a job is run by hand once, and only while every process supports that', as
     const { due } = await json('get', 'manual', 'once');
     yearly = await json('get', 'manual', 'yearly');
     const request = () => http().send('POST applications/manual/jobs/once/run', { due });
-    await expect.poll(async () => (await request()).status, { timeout: 60_000 }).toBe(200);
+    await expect.poll(async () => (await request()).status).toBe(200);
     expect((await request()).status).toBe(200);
     await scheduler.catchUp();
     expect(await json('run', 'manual', 'yearly', '--timeout', '1m')).toMatchObject({ state: 'applied' });

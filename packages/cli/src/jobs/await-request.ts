@@ -3,7 +3,7 @@ import type { Cluster } from '@moldau/client';
 import { MoldauError } from '@moldau/core';
 import { isApplied, type JobRequest } from '@moldau/operations';
 import { connectOptions } from '../client/connect-options.ts';
-import { jsonOption } from '../command.ts';
+import { type Arguments, jsonOption } from '../command.ts';
 import { printJson, printLine, printNotice } from '../terminal/print.ts';
 
 const POLL_MS = 100;
@@ -14,19 +14,14 @@ export const requestOptions = {
   ...jsonOption,
 } as const;
 
-interface Sent {
-  readonly name: string;
-  readonly id: string;
-  readonly json: boolean;
-  readonly timeoutMs: number;
-}
+export type RequestArguments = Arguments<typeof requestOptions, { readonly name: string; readonly id: string }>;
 
 /** Prints whether the scheduler has applied the request in time. The request remains valid if it has not. */
 export async function awaitRequest(
   cluster: Cluster,
   action: 'cancel' | 'run',
   request: JobRequest,
-  { name, id, json, timeoutMs }: Sent,
+  { name, id, json, timeoutMs }: RequestArguments & { readonly timeoutMs: number },
 ): Promise<void> {
   let applied = false;
   try {

@@ -4,7 +4,7 @@ import { topicNamed } from '../cache/visible-cluster.ts';
 import { readJobs } from '../records/read-jobs.ts';
 import { withLookup } from './application-lookup.ts';
 import { openProducer } from './produce.ts';
-import { flag, optional, readBody, readQuery, text, whole } from './read-json.ts';
+import { optional, readBody, readQuery, text, whole } from './read-json.ts';
 import type { RequestContext, Route } from './route.ts';
 
 const LIMIT = 50;
@@ -19,9 +19,9 @@ export const jobRoutes: readonly Route[] = [
 ];
 
 function list(context: RequestContext): Promise<JobPage> {
-  const fields = { after: optional(text), limit: optional(whole(1, LIMIT_MAX)), repeating: flag };
-  const { after, limit = LIMIT, repeating } = readQuery(context.query, fields, ['after']);
-  const query = { after, limit, onlyRepeating: repeating, now: context.node.clock.wall() };
+  const fields = { after: optional(text), limit: optional(whole(1, LIMIT_MAX)) };
+  const { after, limit = LIMIT } = readQuery(context.query, fields, ['after']);
+  const query = { after, limit, now: context.node.clock.wall() };
   return readJobs(context, context.params.group!, 'list', (index, log) => index.list(log, query));
 }
 

@@ -1,5 +1,5 @@
 import { getOrCreate, runAfter } from '@moldau/core';
-import type { JobChanges, JobLog, LogRange, WaitingJob } from '@moldau/operations';
+import type { JobLog, WaitingJob } from '@moldau/operations';
 import { changelogOf, HttpError, JobIndex, noScheduler } from '@moldau/operations';
 import { sieveOf } from '../api/records.ts';
 import type { RequestContext } from '../api/route.ts';
@@ -12,8 +12,10 @@ import { TopicReader } from './topic-reader.ts';
 
 /** An unused index is dropped long before compaction can remove a tombstone that it has not read. */
 const KEPT_MS = 120_000;
-/** The indexes of one node take about 100 MB with this many jobs. */
+/** The indexes of one node take up to 90 MB with this many jobs. */
 const JOBS_MAX = 2_500_000;
+const CHANGES = { jobs: 'changes', keep: 'first', take: 0, fetchBytes: 512 * 1024 } as const;
+const LINES = { jobs: 'lines', keep: 'first', fetchBytes: 16 * 1024 } as const;
 
 interface Cached {
   readonly index: JobIndex;
@@ -45,44 +47,34 @@ export async function readJobs<Result>(
     admin: context.cluster.admin,
     scheduler,
     partitions: partitions.length,
-    changes: (ranges) => changesOf(reader, ranges, () => limitMemory(indexes, cached.index)),
-    jobsAt: (partition, offsets) => jobsAt(reader, partition, offsets, extent),
+    async *changes(ranges) {
+      const unread = new Map(ranges.map((range) => [range.partition, range]));
+      while (unread.size > 0) {
+        limitMemory(indexes, cached.index);
+        // The worker scans one partition while the other is fetched.
+        const reads = [...unread.values().take(2)].map((range) => reader.read([range], { ...CHANGES, extent }));
+        for (const { partition, changes = '', next } of (await Promise.all(reads)).flat()) {
+          const range = unread.get(partition)!;
+          if (next < range.to) unread.set(partition, { ...range, from: next });
+          else unread.delete(partition);
+          const doubles = new Float64Array(changes.length / Float64Array.BYTES_PER_ELEMENT);
+          Buffer.from(doubles.buffer).write(changes, 'latin1');
+          yield { partition, changes: doubles, next };
+        }
+      }
+    },
+    async jobsAt(partition, wanted) {
+      const jobs: WaitingJob[] = [];
+      for (let offsets = wanted; offsets.length > 0;) {
+        const range = { partition, from: offsets[0]!, to: offsets.at(-1)! + 1 };
+        const [read] = await reader.read([range], { ...LINES, take: wanted.length, extent, offsets });
+        for (const { line } of read?.matches ?? []) jobs.push(JSON.parse(line));
+        offsets = offsets.filter((offset) => offset >= (read?.next ?? 0));
+      }
+      return jobs;
+    },
     pause: () => (slicer.isOver ? slicer.next() : undefined),
   });
-}
-
-async function* changesOf(
-  reader: TopicReader,
-  ranges: readonly LogRange[],
-  checkMemory: () => void,
-): AsyncGenerator<JobChanges> {
-  const unread = new Map(ranges.map((range) => [range.partition, range]));
-  while (unread.size > 0) {
-    checkMemory();
-    const reads = await reader.read([...unread.values()], { take: 0, keep: 'first', extent: 'list', jobs: 'changes' });
-    for (const { partition, changes = [], next } of reads) {
-      const range = unread.get(partition)!;
-      if (next < range.to) unread.set(partition, { ...range, from: next });
-      else unread.delete(partition);
-      yield { partition, changes, next };
-    }
-  }
-}
-
-async function jobsAt(
-  reader: TopicReader,
-  partition: number,
-  wanted: readonly number[],
-  extent: Extent,
-): Promise<WaitingJob[]> {
-  const jobs: WaitingJob[] = [];
-  for (let offsets = wanted; offsets.length > 0;) {
-    const range = { partition, from: offsets[0]!, to: offsets.at(-1)! + 1 };
-    const [read] = await reader.read([range], { take: offsets.length, keep: 'first', extent, offsets, jobs: 'lines' });
-    for (const { line } of read?.matches ?? []) jobs.push(JSON.parse(line));
-    offsets = offsets.filter((offset) => offset >= (read?.next ?? 0));
-  }
-  return jobs;
 }
 
 /** Drops the other indexes if all together are too large. Throws an HttpError if this one alone is. */

@@ -68,8 +68,8 @@ export interface Match {
 /** The result of scanning one range. */
 export interface ScanResult {
   readonly matches: readonly Match[];
-  /** What a `JobIndex` needs of every scanned record. */
-  readonly changes?: Float64Array;
+  /** A `JobIndex`'s doubles, as Latin-1. The thread that relays results would be slow to free buffers. */
+  readonly changes?: string;
   /** The number of earlier matches discarded by `keep: 'last'`. */
   readonly dropped: number;
   /** The first offset that was not scanned. */
@@ -258,10 +258,10 @@ class RangeScanner {
   #result(next: number): ScanResult {
     const { jobs } = this.#sifting;
     const matches = this.#kept.map((record) => (jobs === 'lines' ? this.#matchJob(record) : this.#match(record)));
-    const changes = jobs === 'changes' && { changes: new Float64Array(this.#changes) };
+    const changes = Buffer.from(new Float64Array(this.#changes).buffer).toString('latin1');
     const times = { firstTime: this.#firstTime, lastTime: this.#lastTime };
     const failures = { failed: this.#failed, failure: this.#failure, unavailable: this.#unavailable };
-    return { matches, dropped: this.#dropped, next, ...changes, ...times, ...failures };
+    return { matches, dropped: this.#dropped, next, ...(jobs === 'changes' && { changes }), ...times, ...failures };
   }
 
   #matchJob(stored: ConsumerRecord): Match {

@@ -22,7 +22,7 @@ export interface Read extends ScanResult {
   readonly end: number;
 }
 
-type ScanOptions = Omit<ScanTask, 'sieve' | 'stretches'>;
+type ScanOptions = Omit<ScanTask, 'sieve' | 'stretches'> & { readonly fetchBytes?: number };
 type Fetched = messages.client.PartitionRecords;
 
 /** The size limit of one fetch. A larger first batch is still returned. */
@@ -103,7 +103,7 @@ export class TopicReader {
     if (leader === undefined) throw noTopic(this.topic.name);
     await slicerOf(node).next();
     signal.throwIfAborted();
-    const responses = await this.#fetch(leader, its, options.offsets ? PARTITION_BYTES_MIN : FETCH_BYTES);
+    const responses = await this.#fetch(leader, its, options.fetchBytes ?? FETCH_BYTES);
     const stretches = [];
     for (const { partition, from, to } of its) {
       const response = responses.find((each) => each.partition === partition);
@@ -150,7 +150,7 @@ export class TopicReader {
       correlation: 1,
       maxWaitMs: 0,
       minBytes: 1,
-      maxBytes: FETCH_BYTES,
+      maxBytes: bytes,
       readCommitted: true,
       rack: '',
       partitions,

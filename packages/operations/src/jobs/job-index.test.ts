@@ -47,7 +47,7 @@ class Changelog implements JobLog {
 async function allJobs(index: JobIndex, log: JobLog, query: Partial<JobQuery> = {}) {
   const jobs = [];
   for (let after: string | null | undefined; after !== null;) {
-    const page = await index.list(log, { limit: 700, onlyRepeating: false, now: 0, after, ...query });
+    const page = await index.list(log, { limit: 700, now: 0, after, ...query });
     expect(page.skipped).toBe(jobs.length);
     jobs.push(...page.jobs);
     after = page.next;
@@ -91,18 +91,14 @@ test('a truncated partition is read again', async () => {
   expect((await index.get(log, 'id')).due).toBe(1);
 });
 
-test('repeating jobs are counted and selected, and odd records come last', async () => {
+test('overdue jobs are counted, and a record that is no job or has no timer is listed', async () => {
   const [log, index] = [new Changelog(), new JobIndex()];
   log.append('daily', 30, { cron: '@daily' });
-  log.append('once', 10, { headers: [['"cron":', null]] });
+  log.append('once', 10, { headers: [['name', null]] });
   log.append('timerless', undefined);
   log.append('junk', 40, { value: { length: 1e9 } });
-  const counts = { total: 4, repeating: 1, overdue: 1 };
-  expect(await index.list(log, { limit: 1, onlyRepeating: true, now: 20 })).toMatchObject({
-    ...counts,
-    jobs: [{ id: 'daily', due: 30, cron: '@daily', timeZone: 'UTC', topic: 'mail', value: 'daily' }],
-    next: null,
-  });
+  expect(await index.list(log, { limit: 1, now: 20 })).toMatchObject({ total: 4, overdue: 1, jobs: [{ id: 'once' }] });
+  expect(await index.get(log, 'daily')).toMatchObject({ due: 30, cron: '@daily', timeZone: 'UTC', value: 'daily' });
   log.append('timerless too', undefined);
   expect((await allJobs(index, log, { limit: 1 })).map(({ due, topic }) => `${due} ${topic}`)).toEqual([
     '10 mail',

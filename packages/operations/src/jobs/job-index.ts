@@ -1,7 +1,7 @@
 import type { Cluster } from '@moldau/client';
 import { partitionOfKey } from '@moldau/client/internal';
 import { firstIndex, getOrCreate, Slots } from '@moldau/core';
-import type { LogRange } from '../applications/find-applications.ts';
+import type { LogRange } from '../applications/application-lookup.ts';
 import { HttpError, invalidRequest } from '../http-error.ts';
 import type { JobPage, WaitingJob } from '../shapes/index.ts';
 import { shellWord } from '../text/shell-word.ts';
@@ -36,7 +36,6 @@ export interface JobQuery {
   readonly limit: number;
   /** The `next` of the previous page. */
   readonly after?: string | undefined;
-  readonly onlyRepeating: boolean;
   /** The time by which jobs count as overdue. */
   readonly now: number;
 }
@@ -68,10 +67,15 @@ export function noScheduler(name: string): HttpError {
  * changelog up to its end, from where the previous call stopped, because a part of it would contain canceled jobs.
  */
 export class JobIndex {
-  /** The number of jobs in what has been read. */
-  size = 0;
   readonly #partitions = new Map<number, { next: number; readonly tables: readonly JobTable[] }>();
   readonly #calls = new Slots(1);
+
+  /** The number of jobs in what has been read. */
+  get size(): number {
+    let size = 0;
+    for (const { tables } of this.#partitions.values()) for (const table of tables) size += table.size;
+    return size;
+  }
 
   async list(log: JobLog, query: JobQuery): Promise<JobPage> {
     const after = query.after === undefined ? undefined : parsePosition(query.after);
@@ -84,21 +88,21 @@ export class JobIndex {
       const offsets = its.map(({ offset }) => offset).sort((one, other) => one - other);
       for (const job of await log.jobsAt(partition, offsets)) jobs.push(job);
     }
-    const positionOf = (job: WaitingJob) => ({ ...job, due: job.due ?? Number.POSITIVE_INFINITY });
+    const positionOf = (job: WaitingJob) => ({ ...job, due: job.due ?? Infinity });
     jobs.sort((one, other) => compare(positionOf(one), positionOf(other)));
     const last = first.at(-1);
-    const hasMore = counts.skipped + first.length < (query.onlyRepeating ? counts.repeating : counts.total);
+    const hasMore = counts.skipped + first.length < counts.total;
     return { ...counts, jobs, next: last && hasMore ? `${last.due}:${last.partition}:${last.offset}` : null };
   }
 
   /** Reads only the partition of this id. Throws an HttpError with the code `NO_JOB` if no such job is waiting. */
   async get(log: JobLog, id: string): Promise<WaitingJob> {
     const [partition, hash] = [partitionOfKey(id, log.partitions), hashOfId(Buffer.from(id))];
-    const mark = await this.#calls.run(async () => {
+    const offset = await this.#calls.run(async () => {
       await this.#extend(log, [partition]);
-      return this.#tableOf(partition, hash).markOf(hash);
+      return this.#tableOf(partition, hash).offsetOf(hash);
     });
-    const [job] = mark === REMOVED ? [] : await log.jobsAt(partition, [Math.floor(mark / 2)]);
+    const [job] = offset === REMOVED ? [] : await log.jobsAt(partition, [offset]);
     if (job?.id === id) return job;
     const why = 'it was written or canceled, or the scheduler has not read it yet';
     const remedy = `see moldau jobs list ${shellWord(log.scheduler)}`;
@@ -111,7 +115,7 @@ export class JobIndex {
     const ends = await log.admin.listOffsets(queries, { readCommitted: true });
     const ranges = ends.flatMap(({ partition, offset: to, error }) => {
       if (error !== undefined) throw error;
-      if (to < (this.#partitions.get(partition)?.next ?? 0)) this.#forget(partition); // The log was truncated.
+      if (to < (this.#partitions.get(partition)?.next ?? 0)) this.#partitions.delete(partition); // The log was truncated.
       const { next: from } = getOrCreate(this.#partitions, partition, () => ({
         next: 0,
         tables: Array.from({ length: TABLES_PER_PARTITION }, () => new JobTable()),
@@ -120,19 +124,10 @@ export class JobIndex {
     });
     if (ranges.length === 0) return;
     for await (const { partition, changes, next } of log.changes(ranges)) {
-      for (let at = 0; at < changes.length; at += CHANGE_LENGTH) {
-        const table = this.#tableOf(partition, changes[at]!);
-        this.size -= table.size;
-        table.set(changes[at]!, changes[at + 1]!, changes[at + 2]!);
-        this.size += table.size;
-      }
+      for (let at = 0; at < changes.length; at += CHANGE_LENGTH)
+        this.#tableOf(partition, changes[at]!).set(changes[at]!, changes[at + 1]!, changes[at + 2]!);
       this.#partitions.get(partition)!.next = next;
     }
-  }
-
-  #forget(partition: number): void {
-    for (const table of this.#partitions.get(partition)!.tables) this.size -= table.size;
-    this.#partitions.delete(partition);
   }
 
   #tableOf(partition: number, hash: number): JobTable {
@@ -140,23 +135,18 @@ export class JobIndex {
   }
 
   /** One pass finds a page, so no sorted copy of the index has to be kept. */
-  async #select(log: JobLog, { limit, onlyRepeating, now }: JobQuery, after: Position | undefined) {
-    const found = { total: 0, repeating: 0, overdue: 0, skipped: 0, first: [] as Position[] };
+  async #select(log: JobLog, { limit, now }: JobQuery, after: Position | undefined) {
+    const found = { total: this.size, overdue: 0, skipped: 0, first: [] as Position[] };
     const { first } = found;
-    const visit = (partition: number, due: number, mark: number) => {
-      const repeats = mark % 2;
-      found.total++;
-      found.repeating += repeats;
-      if (due < now) found.overdue++;
-      if (onlyRepeating && repeats === 0) return;
-      const job = { due, partition, offset: (mark - repeats) / 2 };
-      if (after !== undefined && compare(job, after) <= 0) found.skipped++;
-      else if (first.length < limit || compare(job, first[limit - 1]!) < 0) insert(first, { ...job }, limit);
-    };
     for (const [partition, { tables }] of this.#partitions)
       for (const table of tables) {
         await log.pause?.();
-        table.visitJobs((_, due, mark) => visit(partition, due, mark));
+        table.visitJobs((_, due, offset) => {
+          const job = { due, partition, offset };
+          if (due < now) found.overdue++;
+          if (after !== undefined && compare(job, after) <= 0) found.skipped++;
+          else if (first.length < limit || compare(job, first[limit - 1]!) < 0) insert(first, { ...job }, limit);
+        });
       }
     return found;
   }

@@ -2,13 +2,11 @@
 import type { ConsumerRecord } from '@moldau/client';
 import type { RecordLine, WaitingJob } from '../shapes/index.ts';
 
-/** A key of the JSON. Within a string, its quotes would be escaped. */
-const CRON_FIELD = Buffer.from('"cron":');
 const TIMER_HEADER = 'moldau.timer';
 
-/** A change is three numbers: the hash of the job's id, its next time, and its mark. */
+/** A change is three numbers: the hash of the job's id, its next time, and the offset of the record. */
 export const CHANGE_LENGTH = 3;
-/** The mark of a tombstone. Any other is twice the record's offset, plus one if the job repeats. */
+/** It replaces the offset of a tombstone. */
 export const REMOVED = -1;
 
 export interface UnwrappedJob {
@@ -20,9 +18,7 @@ export interface UnwrappedJob {
 /** Appends what an index needs of a record, without parsing its value. */
 export function pushChange(changes: number[], record: ConsumerRecord): void {
   const { key, value, offset } = record;
-  if (key === null) return;
-  const mark = value === null ? REMOVED : 2 * offset + Number(value.includes(CRON_FIELD));
-  changes.push(hashOfId(key), timerOf(record) ?? Number.POSITIVE_INFINITY, mark);
+  if (key !== null) changes.push(hashOfId(key), timerOf(record) ?? Infinity, value === null ? REMOVED : offset);
 }
 
 /** The hash cyrb53, but never 0. One in 18,000 schedulers with a million jobs has two ids with the same hash. */

@@ -15,7 +15,6 @@ export interface WaitingJob extends Omit<RecordLine, 'topic' | 'timestamp' | 'le
 /** The counts are those of the whole scheduler. */
 export interface JobPage {
   readonly total: number;
-  readonly repeating: number;
   readonly overdue: number;
   /** The number of jobs on the earlier pages. */
   readonly skipped: number;

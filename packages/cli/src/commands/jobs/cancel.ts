@@ -1,8 +1,8 @@
 import { MoldauError } from '@moldau/core';
 import { cancelJob, HttpError, JobIndex } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
-import { awaitRequest, requestOptions } from '../../jobs/await-request.ts';
+import type { Help } from '../../command.ts';
+import { awaitRequest, type RequestArguments, requestOptions } from '../../jobs/await-request.ts';
 import { openJobLog } from '../../jobs/open-job-log.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { printNotice } from '../../terminal/print.ts';
@@ -14,9 +14,7 @@ export const help: Help = {
   examples: [['Cancel a job, also one that repeats', 'moldau jobs cancel reminders digest-ann']],
 };
 
-type Cancel = Arguments<typeof options, { readonly name: string; readonly id: string }>;
-
-export async function run(args: Cancel): Promise<void> {
+export async function run(args: RequestArguments): Promise<void> {
   const { name, id } = args;
   const timeoutMs = parseDuration('timeout', args.timeout);
   await using cluster = await connectCluster(args);

@@ -12,7 +12,6 @@ export const options = {
   ...showOptions,
   limit: { type: 'number', default: 50, max: 10_000, describe: 'List at most this many jobs' },
   after: { type: 'string', describe: 'Continue an earlier list, which has printed this position' },
-  repeating: { type: 'boolean', default: false, describe: 'List only the jobs that repeat' },
 } as const;
 
 export const help: Help = {
@@ -21,14 +20,14 @@ export const help: Help = {
 };
 
 export async function run(args: Arguments<typeof options, { readonly name: string }>): Promise<void> {
-  const { name, limit, after, repeating: onlyRepeating } = args;
+  const { name, limit, after } = args;
   if (limit < 1) throw new CommandFailure('usage', `--limit ${limit}: expected at least 1`);
   const decoder = await openDecoder(args);
   await using cluster = await connectCluster(args);
   const log = await openJobLog(cluster, name, decoder);
-  const page = await new JobIndex().list(log, { limit, after, onlyRepeating, now: Date.now() });
+  const page = await new JobIndex().list(log, { limit, after, now: Date.now() });
   if (args.json) return printJson(page);
-  printLine(`${page.total} waiting, ${page.repeating} repeating, ${page.overdue} overdue`);
+  printLine(`${page.total} waiting, ${page.overdue} overdue`);
   const rows = page.jobs.map((job) => {
     const value = formatContent(job.value);
     const shown = value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX).toWellFormed()}…` : value;

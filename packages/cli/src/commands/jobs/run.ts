@@ -1,9 +1,9 @@
 import { describeApplication, JobIndex, runJob } from '@moldau/operations';
 import { applicationLookup } from '../../client/application-lookup.ts';
 import { connectCluster } from '../../client/connect-options.ts';
-import type { Arguments, Help } from '../../command.ts';
+import type { Help } from '../../command.ts';
 import { CommandFailure } from '../../command-failure.ts';
-import { awaitRequest, requestOptions } from '../../jobs/await-request.ts';
+import { awaitRequest, type RequestArguments, requestOptions } from '../../jobs/await-request.ts';
 import { openJobLog } from '../../jobs/open-job-log.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 
@@ -14,9 +14,7 @@ export const help: Help = {
   examples: [['Write a repeating job once more, and keep its schedule', 'moldau jobs run reminders digest-ann']],
 };
 
-type Run = Arguments<typeof options, { readonly name: string; readonly id: string }>;
-
-export async function run(args: Run): Promise<void> {
+export async function run(args: RequestArguments): Promise<void> {
   const { name, id } = args;
   const timeoutMs = parseDuration('timeout', args.timeout);
   await using cluster = await connectCluster(args);

@@ -1,11 +1,11 @@
 import type { DescribedApplication, JobPage, WaitingJob } from '@moldau/operations/shapes';
 import { useState } from 'preact/hooks';
 import { callApi, named } from '../../api.ts';
-import { count, duration, moment, UNKNOWN, visible, zone } from '../../format.ts';
+import { count, counted, duration, moment, UNKNOWN, visible, zone } from '../../format.ts';
 import { ChangeDialog } from '../../parts/change.tsx';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Facts } from '../../parts/facts.tsx';
-import { Field, Tick } from '../../parts/field.tsx';
+import { Field } from '../../parts/field.tsx';
 import { Opener } from '../../parts/opener.tsx';
 import { Loaded } from '../../parts/problem.tsx';
 import { State } from '../../parts/state.tsx';
@@ -23,27 +23,20 @@ interface Props {
   readonly application: DescribedApplication;
 }
 
-interface JobProps extends Props {
-  readonly onRequested: (job: WaitingJob, action: Action) => void;
-}
+type JobProps = Props & { readonly onRequested: (job: WaitingJob, action: Action) => void };
 
 /** The tab Jobs of a scheduler. */
 export function Jobs({ application }: Props) {
-  const { query } = route.value;
-  const [isRepeating, open] = [query.has('repeating'), query.get('open')];
+  const open = route.value.query.get('open');
+  // The `after` of each page but the first, up to the open one.
   const [pageStarts, setPageStarts] = useState<readonly string[]>([]);
   const [typed, setTyped] = useState('');
   // The scheduler commits a request together with the job's next changelog record, which ends the entry here.
   const [requested, setRequested] = useState<ReadonlyMap<string, Action>>(new Map());
-  const selection = address([], { after: pageStarts.at(-1), repeating: isRepeating ? 'true' : undefined });
-  const result = useApi<JobPage>(jobsPath(application) + selection, REFRESH_MS);
+  const result = useApi<JobPage>(jobsPath(application) + address([], { after: pageStarts.at(-1) }), REFRESH_MS);
   const find = (event: Event) => {
     event.preventDefault();
     setQuery({ open: typed });
-  };
-  const select = (isOn: boolean) => {
-    setPageStarts([]);
-    setQuery({ repeating: isOn ? 'true' : undefined });
   };
   const onRequested = (job: WaitingJob, action: Action) => {
     setRequested((old) => new Map(old).set(placeOf(job), action));
@@ -54,22 +47,25 @@ export function Jobs({ application }: Props) {
       <form class="toolbar" onSubmit={find}>
         <Field label="job id" type="search" size={28} value={typed} onChange={setTyped} />
         <button type="submit">Find</button>
-        <Tick isOn={isRepeating} onChange={select}>
-          Only repeating jobs
-        </Tick>
       </form>
       <Loaded result={result} what="the jobs">
-        {(page) => (
+        {({ total, overdue, skipped, jobs, next }) => (
           <>
-            <Counts page={page} />
-            <Pager page={page} isRepeating={isRepeating} starts={pageStarts} onChange={setPageStarts} />
-            <Table
-              label="Jobs"
-              rows={page.jobs}
-              keyOf={({ id }) => id}
-              columns={columnsOf(requested)}
-              empty={`No ${page.skipped > 0 ? 'further ' : ''}${isRepeating ? 'repeating ' : ''}job is waiting.`}
-            />
+            <div class="toolbar even">
+              <button
+                type="button"
+                aria-disabled={pageStarts.length === 0}
+                onClick={() => setPageStarts(pageStarts.slice(0, -1))}
+              >
+                Previous
+              </button>
+              <button type="button" aria-disabled={!next} onClick={() => next && setPageStarts([...pageStarts, next])}>
+                Next
+              </button>
+              {jobs.length > 0 && `${count(skipped + 1)} to ${count(skipped + jobs.length)} of `}
+              {counted(total, 'waiting job')}, {count(overdue)} overdue
+            </div>
+            <Table label="Jobs" rows={jobs} keyOf={({ id }) => id} columns={columnsOf(requested)} empty="No jobs." />
           </>
         )}
       </Loaded>
@@ -88,42 +84,6 @@ function placeOf({ partition, offset }: WaitingJob): string {
 
 function repetitionOf({ cron, timeZone }: WaitingJob): string {
   return cron === null ? UNKNOWN : visible(`${cron} (${timeZone})`.slice(0, CELL_CHARACTERS_MAX));
-}
-
-function Counts({ page: { total, repeating, overdue } }: { page: JobPage }) {
-  return (
-    <Facts
-      facts={[
-        ['waiting', count(total)],
-        ['repeating', count(repeating)],
-        ['overdue', count(overdue)],
-      ]}
-    />
-  );
-}
-
-interface PagerProps {
-  readonly page: JobPage;
-  readonly isRepeating: boolean;
-  /** The `after` of each page but the first, up to the open one. */
-  readonly starts: readonly string[];
-  readonly onChange: (starts: readonly string[]) => void;
-}
-
-function Pager({ page: { total, repeating, skipped, jobs, next }, isRepeating, starts, onChange }: PagerProps) {
-  if (starts.length === 0 && next === null) return null;
-  return (
-    <div class="toolbar even">
-      <button type="button" aria-disabled={starts.length === 0} onClick={() => onChange(starts.slice(0, -1))}>
-        Previous
-      </button>
-      <button type="button" aria-disabled={next === null} onClick={() => next && onChange([...starts, next])}>
-        Next
-      </button>
-      {jobs.length > 0 &&
-        `${count(skipped + 1)} to ${count(skipped + jobs.length)} of ${count(isRepeating ? repeating : total)}`}
-    </div>
-  );
 }
 
 function columnsOf(requested: ReadonlyMap<string, Action>): Column<WaitingJob>[] {
