@@ -43,7 +43,7 @@ const options = {
   scale: {
     type: 'number',
     default: 1,
-    describe: 'tiering, processing, schemas, connectors: the factor for sizes and outages',
+    describe: 'tiering, processing, schemas, connectors, jobs: the factor for sizes and outages',
   },
   nodes: { type: 'number', default: 3, describe: 'processing, connectors: nodes of the cluster' },
 } as const;
@@ -76,6 +76,7 @@ const {
   'processing',
   'schemas',
   'connectors',
+  'jobs',
 ]);
 
 if (words[0] === 'groups') {
@@ -101,6 +102,9 @@ if (words[0] === 'groups') {
   const { measureConnectors } = await import('./measure-connectors.ts'); // it loads esbuild and pg
   process.stdout.write(`${machine()}\n`);
   for await (const line of measureConnectors({ scale, runs, nodes })) process.stdout.write(`${line}\n`);
+} else if (words[0] === 'jobs') {
+  const { measureJobs } = await import('./measure-jobs.ts'); // it loads LMDB
+  process.stdout.write(`${machine()}\n${await measureJobs(scale)}`);
 } else if (words[0] === 'schemas') {
   process.stdout.write(`${machine()}\n${await measureSchemas({ scale, seconds, runs })}`);
 } else if (words[0] === 'transactions') {
