@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
 import type { JobPage } from '@moldau/operations';
 import { scheduler } from '@moldau/processing';
@@ -16,6 +17,9 @@ import { table } from './report.ts';
 const JOBS = 1_000_000;
 const JOBS_AT_ONCE = 10_000;
 const LATER_PAGES = 10;
+/** Longer than `log.cleaner.backoff.ms`. */
+const IDLE_MS = 20_000;
+const IDLE_CPU_SECONDS = 0.6;
 const DAY_MS = 86_400_000;
 
 /** Measures the console's pages of a scheduler's jobs, on one node that also leads all partitions. */
@@ -27,22 +31,25 @@ export async function measureJobs(scale: number): Promise<string> {
   await cluster.stop(1);
   await cluster.start(1);
   const pid = cluster.node(1).pid!;
+  await untilIdle(pid);
   const http = new HttpClient(cluster.node(1).http);
   await until('a search', async () => (await http.search('jobs.tasks', { limit: 1 })).records.length === 1);
   const cpuSeconds = () => [pid, ...childrenOf(pid)].reduce((sum, each) => sum + nodeUsage(each).cpuSeconds, 0);
-  const pages: { seconds: number; cpu: number }[] = [];
+  const pages: { seconds: number; cpu: number; grown: number }[] = [];
   takePeakBytes({ pids: [pid] });
   const before = nodeUsage(pid).residentBytes;
   for (let after: string | null = ''; after !== null && pages.length <= LATER_PAGES;) {
     const [began, cpuBefore] = [performance.now(), cpuSeconds()];
     const page: JobPage = await http.json(`GET applications/jobs/jobs?after=${after}`);
-    pages.push({ seconds: (performance.now() - began) / 1000, cpu: cpuSeconds() - cpuBefore });
+    const seconds = (performance.now() - began) / 1000;
+    pages.push({ seconds, cpu: cpuSeconds() - cpuBefore, grown: peakBytes(pid) - before });
     assert.equal(page.total, count);
     after = page.next;
   }
   const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(0)} MB`;
   const memory = [
-    ["Growth of the node's peak memory", megabytes(peakBytes(pid) - before), '100 MB'],
+    ["Growth of the node's peak memory by the first page", megabytes(pages[0]!.grown), '100 MB'],
+    ['The same after all pages', megabytes(pages.at(-1)!.grown), '100 MB'],
     ["Peak memory of the console's worker", megabytes(Math.max(...childrenOf(pid).map(peakBytes))), ''],
   ];
   const began = performance.now();
@@ -78,6 +85,15 @@ async function scheduleJobs(client: Cluster, count: number): Promise<void> {
   await Promise.race([running, hasAll]).finally(() => ending.abort());
   await running;
   await client.close();
+}
+
+/** The node first compacts the changelog, which is no cost of a page. */
+async function untilIdle(pid: number): Promise<void> {
+  for (let used = Infinity; used > IDLE_CPU_SECONDS;) {
+    const before = nodeUsage(pid).cpuSeconds;
+    await sleep(IDLE_MS);
+    used = nodeUsage(pid).cpuSeconds - before;
+  }
 }
 
 function childrenOf(pid: number): number[] {
