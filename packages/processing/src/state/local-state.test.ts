@@ -56,3 +56,23 @@ test('after a failed checkpoint the changes stay readable, and no later checkpoi
   expect(contentsOf(state)).toEqual([LOG.end, ENTRY]);
   expect(state.file.checkpoint).toBeUndefined();
 });
+
+test('a store counts the timers of its file once, and then follows the changes', async () => {
+  const state = await follow(await checkpointedFile(), LOG, 0);
+  const [store, scan] = [state.store(LOG.topic), vi.spyOn(state.file, 'countTimers')];
+  const set = (key: string, timerAt?: number) => store.set(toBinary(key), { ...ENTRY, timerAt });
+  for (const key of ['moved', 'ended', 'deleted']) set(key, 1);
+  expect(store.countTimers()).toBe(3);
+  store.commit();
+  await state.checkpoint();
+  set('moved', 2);
+  set('ended');
+  for (const key of ['deleted', 'unknown']) store.set(toBinary(key), null);
+  for (const timerAt of [1, 2]) set('key', timerAt);
+  expect(store.countTimers()).toBe(2);
+  expect(scan).toHaveBeenCalledOnce();
+  store.discard();
+  expect(store.countTimers()).toBe(3);
+  store.restore(toBinary('moved'), null);
+  expect(store.countTimers()).toBe(2);
+});

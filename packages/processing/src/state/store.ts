@@ -21,6 +21,8 @@ export class Store {
   #flushingTimers = 0;
   #lastRead: KeyTimer | undefined;
   #hasReadAll = false;
+  /** Undefined until `countTimers` is called, because keeping it costs a read for each change. */
+  #timerCount: number | undefined;
 
   constructor(name: string, file: StateFile) {
     this.#name = name;
@@ -40,6 +42,7 @@ export class Store {
   }
 
   set(key: Binary, entry: Entry | null): void {
+    if (this.#timerCount !== undefined) this.#timerCount += timersOf(entry) - timersOf(this.get(key));
     const former = this.uncommitted.get(key);
     this.#index(key, entry, former === undefined ? this.#unflushed.get(key) : former);
     this.uncommittedBytes += sizeOf(key, entry) - sizeOf(key, former);
@@ -48,6 +51,7 @@ export class Store {
 
   /** Applies a record of the changelog. */
   restore(key: Binary, entry: Entry | null): void {
+    this.#timerCount = undefined;
     this.#index(key, entry, undefined);
     this.#setCommitted(key, entry);
   }
@@ -101,12 +105,14 @@ export class Store {
     return undefined;
   }
 
-  /** The number of committed timers. The file may already have the changes that a checkpoint is writing. */
+  /** Includes the uncommitted changes. The first call reads all timers of the file, and `set` then keeps the count. */
   countTimers(): number {
-    const timersOf = (entry: Entry | null | undefined) => (entry?.timerAt === undefined ? 0 : 1);
+    if (this.#timerCount !== undefined) return this.#timerCount;
     let count = this.#file.countTimers(this.#name);
-    for (const [key, entry] of new Map([...this.#flushing, ...this.#unflushed]))
+    // The file may already have the changes that a checkpoint is writing.
+    for (const [key, entry] of new Map([...this.#flushing, ...this.#unflushed, ...this.uncommitted]))
       count += timersOf(entry) - timersOf(this.#file.get(this.#name, key));
+    this.#timerCount = count;
     return count;
   }
 
@@ -117,6 +123,7 @@ export class Store {
   }
 
   discard(): void {
+    if (this.uncommitted.size > 0) this.#timerCount = undefined;
     this.uncommitted.clear();
     this.uncommittedBytes = 0;
     this.#indexAgain();
@@ -156,6 +163,10 @@ export class Store {
 
 function hasLowerKey(one: KeyTimer, other: KeyTimer): boolean {
   return one.key < other.key;
+}
+
+function timersOf(entry: Entry | null | undefined): number {
+  return entry?.timerAt === undefined ? 0 : 1;
 }
 
 function sizeOf(key: Binary, entry: Entry | null | undefined): number {
