@@ -14,8 +14,8 @@ import { TopicReader } from './topic-reader.ts';
 const KEPT_MS = 120_000;
 /** The indexes of one node take up to 90 MB with this many jobs. */
 const JOBS_MAX = 2_500_000;
-const CHANGES = { jobs: 'changes', keep: 'first', take: 0, fetchBytes: 512 * 1024 } as const;
-const LINES = { jobs: 'lines', keep: 'first', fetchBytes: 16 * 1024 } as const;
+const CHANGES = { jobs: 'changes', keep: 'first', take: 0 } as const;
+const LINES = { jobs: 'lines', keep: 'first' } as const;
 
 interface Cached {
   readonly index: JobIndex;

@@ -38,6 +38,7 @@ export type Notation = boolean | 'exact';
 /** Fetched batches of one partition. Only the records from `from` up to `to` (exclusive) are scanned. */
 export interface FetchedRange {
   readonly partition: number;
+  /** If they fill most of their buffer, the worker may take it, so the caller must not use that buffer again. */
   readonly batches: Uint8Array;
   readonly aborted: readonly AbortedTransaction[];
   readonly from: number;
@@ -161,6 +162,8 @@ class RangeScanner {
       const fault = checkBatch(bytes, at, bytes.length);
       if (fault !== undefined) throw new Error(fault.reason);
       if (aborted.includes(bytes, at) || isControl(bytes, at)) return [];
+      const [base, next] = [baseOffset(bytes, at), nextOffset(bytes, at)];
+      if (this.#sifting.offsets?.some((offset) => offset >= base && offset < next) === false) return [];
       const leaderEpoch = leaderEpochOf(bytes, at);
       return decodeRecords(bytes, at, (offset, timestamp, key, value, headers) => {
         return { topic, partition, offset, timestamp, leaderEpoch, key, value, headers };

@@ -22,10 +22,13 @@ export interface Read extends ScanResult {
   readonly end: number;
 }
 
-type ScanOptions = Omit<ScanTask, 'sieve' | 'stretches'> & { readonly fetchBytes?: number };
+type ScanOptions = Omit<ScanTask, 'sieve' | 'stretches'>;
 type Fetched = messages.client.PartitionRecords;
 
-/** The size limit of one fetch. A larger first batch is still returned. */
+/**
+ * The size limit of one fetch. A larger first batch is still returned. Reads of single records use it too, because the
+ * broker reuses the buffers of its cache only for reads of the same size.
+ */
 const FETCH_BYTES = 512 * 1024;
 const PARTITION_BYTES_MIN = 16 * 1024;
 const PARTITIONS_AT_ONCE = 100;
@@ -103,7 +106,7 @@ export class TopicReader {
     if (leader === undefined) throw noTopic(this.topic.name);
     await slicerOf(node).next();
     signal.throwIfAborted();
-    const responses = await this.#fetch(leader, its, options.fetchBytes ?? FETCH_BYTES);
+    const responses = await this.#fetch(leader, its);
     const stretches = [];
     for (const { partition, from, to } of its) {
       const response = responses.find((each) => each.partition === partition);
@@ -121,14 +124,14 @@ export class TopicReader {
         });
     }
     if (stretches.length === 0) return read;
+    for (const { batches } of stretches) this.bytes += batches.length;
     const sifted = await node.worker.run(
       'sift',
       { sieve: this.#sieve, stretches, ...options },
       signal,
       schemaReaderOf(this.#context),
     );
-    for (const [index, { partition, batches, end }] of stretches.entries()) {
-      this.bytes += batches.length;
+    for (const [index, { partition, end }] of stretches.entries()) {
       this.failed += sifted[index]!.failed;
       this.failure ??= sifted[index]!.failure;
       this.unavailable ??= sifted[index]!.unavailable;
@@ -138,10 +141,10 @@ export class TopicReader {
   }
 
   /** Returns no partitions if the leader does not respond. */
-  async #fetch(leader: number, wanted: readonly ReadRange[], bytes: number): Promise<readonly Fetched[]> {
+  async #fetch(leader: number, wanted: readonly ReadRange[]): Promise<readonly Fetched[]> {
     const { node, user } = this.#context;
     if (leader < 0) return [];
-    const maxBytes = Math.max(Math.floor(bytes / wanted.length), PARTITION_BYTES_MIN);
+    const maxBytes = Math.max(Math.floor(FETCH_BYTES / wanted.length), PARTITION_BYTES_MIN);
     const topicId = uuidToBytes(this.topic.id);
     const partitions = wanted.map(({ partition, from: fetchOffset }) => {
       return { topicId, partition, leaderEpoch: -1, fetchOffset, lastFetchedEpoch: -1, maxBytes };
@@ -150,7 +153,7 @@ export class TopicReader {
       correlation: 1,
       maxWaitMs: 0,
       minBytes: 1,
-      maxBytes: bytes,
+      maxBytes: FETCH_BYTES,
       readCommitted: true,
       rack: '',
       partitions,

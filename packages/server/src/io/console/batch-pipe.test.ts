@@ -30,3 +30,12 @@ test.each([[[]], [[0, 5, 0]], [[MiB, MiB]], [[7, 2 * MiB + 1, 0, MiB - 9, 3]]])(
     );
   },
 );
+
+test.each([
+  { response: 'its own buffer', bytes: MiB - 40, isTaken: true },
+  { response: 'a part of a larger buffer', bytes: MiB / 2, isTaken: false },
+])('one stretch is copied only if it must be: $response', ({ bytes, isTaken }) => {
+  const batches = randomBytes(MiB).subarray(40, 40 + bytes);
+  const pieces = [...piecesOf({ stretches: [{ batches }] } as never)];
+  expect(pieces.map((piece) => [batches.equals(piece), piece.buffer === batches.buffer])).toEqual([[true, isTaken]]);
+});

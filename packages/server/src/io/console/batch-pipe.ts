@@ -16,9 +16,12 @@ export type Announced = Omit<Sifting, 'stretches'> & {
 const PIECE_BYTES = 2 ** 20;
 
 /**
- * Yields copies of all batches in pipe order. Each piece has its own ArrayBuffer, so it can be transferred to a thread.
+ * Yields all batches in pipe order. Each piece has its own ArrayBuffer, so it can be transferred to a thread, which frees
+ * it. The response with one partition's batches is such a piece already, and all other batches are copied.
  */
 export function* piecesOf({ stretches }: Sifting): Generator<Uint8Array<ArrayBuffer>> {
+  const only = stretches.length === 1 ? stretches[0]!.batches : undefined;
+  if (only !== undefined && only.length > only.buffer.byteLength / 2) return yield only as Uint8Array<ArrayBuffer>;
   let left = stretches.reduce((sum, { batches }) => sum + batches.length, 0);
   let piece: Buffer<ArrayBuffer> | undefined;
   let filled = 0;
