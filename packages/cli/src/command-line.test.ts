@@ -72,6 +72,32 @@ test('a value may begin with a dash', async () => {
   await running('consume web --format -').rejects.toThrow('--format -: expected value, json, or a template');
 });
 
+test.each([
+  ['schemas delete web -- 1', { subject: 'web', number: '1' }],
+  ['schemas delete web --permanent -- true', { number: 'true', permanent: true }],
+  ['jobs cancel mail -- -Xy3', { name: 'mail', id: '-Xy3' }],
+  ['jobs get --json -- -- --help', { name: '--', id: '--help', json: true }],
+  ['jobs run mail -- help', { id: 'help' }],
+  ['topics delete a -- -b --force', { names: ['a', '-b', '--force'] }],
+  ['topics describe web --', { name: 'web' }],
+  ['produce web --key-separator -- --acks 1', { keySeparator: '--', acks: '1' }],
+  ['produce --keySeparator -- -- -web', { keySeparator: '--', topic: '-web' }],
+  ['produce --key-separator=: -- -web', { keySeparator: ':', topic: '-web' }],
+])('the words after -- are positional in %s', async (line, args) => {
+  expect((await parseCommandLine(line.split(' ')))?.args).toMatchObject(args);
+});
+
+test.each([
+  ['schemas delete web 1 -- 2', "unexpected argument '2'"],
+  ['topics list -- --json', "unexpected argument '--json'"],
+  ['quorum -- -x', "unexpected argument '-x'"],
+  ['topics -- nothing', "unknown command 'nothing'"],
+  ['topics create web --config -- a=b', '--config requires a value'],
+  ['topics create --partitions -- 3 web', '--partitions requires a value'],
+])('no word after -- is dropped in %s', (line, message) =>
+  expect(parseCommandLine(line.split(' '))).rejects.toThrow(message),
+);
+
 test('options of the old tools lead to --bootstrap', async () => {
   await running('topics list --zookeeper localhost:2181').rejects.toThrow('--bootstrap');
   await running('produce web --broker-list localhost:9092').rejects.toThrow('--bootstrap');

@@ -6,6 +6,9 @@ import { commandTree } from './command-tree.ts';
 import yargs from './light-yargs.ts';
 import { parseWholeNumber } from './terminal/parse-number.ts';
 
+/** yargs takes no positional argument from behind `--`. This prefix, which no argument can contain, replaces `--`. */
+const LITERAL = '\0';
+
 /** The deepest command that the parser has recognized. Usage errors take their suggestions from it. */
 interface ParseContext {
   /** The full usage line, such as `moldau groups describe <group>`. */
@@ -31,7 +34,7 @@ export async function runCommandLine(words: readonly string[]): Promise<number> 
 export async function parseCommandLine(words: readonly string[]): Promise<Invocation | undefined> {
   let invocation: Invocation | undefined;
   const reached: ParseContext = { form: 'moldau', commands: commandTree, options: {} };
-  const parser = yargs(withDefaultCommand(words))
+  const parser = yargs(await withLiterals(withDefaultCommand(words)))
     .scriptName('moldau')
     .usage('Usage: moldau <command>\n\nAdd --help to a command for its options and examples.')
     .parserConfiguration({
@@ -55,7 +58,7 @@ export async function parseCommandLine(words: readonly string[]): Promise<Invoca
   } catch (error) {
     if (!isUsageError(error)) throw error;
     const { explainUsage } = await import('./explain-usage.ts');
-    throw new CommandFailure('usage', await explainUsage(error.message, words, reached));
+    throw new CommandFailure('usage', await explainUsage(error.message.replaceAll(LITERAL, ''), words, reached));
   }
   return invocation;
 }
@@ -68,6 +71,29 @@ function withDefaultCommand([group, ...rest]: readonly string[]): string[] {
   const isMeant = meant !== undefined && !meant.usage.includes('<');
   const words = isMeant && (rest[0]?.startsWith('-') ?? true) ? [meant.usage, ...rest] : rest;
   return group === undefined ? words : [group, ...words];
+}
+
+/** Removes the first `--` that is not an option's value, and marks the later words that yargs would interpret. */
+async function withLiterals(words: readonly string[]): Promise<readonly string[]> {
+  if (!words.includes('--')) return words;
+  let entry: Partial<CommandEntry> = { commands: commandTree };
+  for (const word of words) entry = entry.commands?.find(({ usage }) => usage.split(' ')[0] === word) ?? entry;
+  const types = new Map<string, string | undefined>();
+  for (const [name, { alias = name, type }] of Object.entries((await entry.load?.())?.options ?? {}))
+    for (const each of [name, alias].flat()) types.set(`--${each}`, type).set(`--${camelCased(each)}`, type);
+  const marked = (word: string) => word.replace(/^(?=-|(?:true|false|help)$)/, LITERAL);
+  for (let at = 0; at < words.length; at++) {
+    if (words[at] === '--') return [...words.slice(0, at), ...words.slice(at + 1).map(marked)];
+    const type = types.get(words[at]!) ?? 'boolean';
+    if (type === 'string') at++;
+    else if (type !== 'boolean' && words[at + 1] === '--')
+      throw new CommandFailure('usage', `${words[at]} requires a value`);
+  }
+  return words;
+}
+
+function camelCased(name: string): string {
+  return name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
 }
 
 function addCommands(
@@ -141,14 +167,15 @@ function withKeywords(options: Options): Options {
 
 /** Parses the numeric options. Throws a CommandFailure if an option that is not repeatable was given twice. */
 function checkedValues(values: Readonly<Record<string, unknown>>, options: Options): Record<string, unknown> {
-  const checked = { ...values };
+  const unmarked = (value: unknown): unknown =>
+    Array.isArray(value) ? value.map(unmarked) : typeof value === 'string' ? value.replace(LITERAL, '') : value;
+  const checked = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, unmarked(value)]));
   for (const [name, option] of Object.entries(options)) {
     const value = values[name];
     if (Array.isArray(value) && option.type !== 'array')
       throw new CommandFailure('usage', `--${name} can be given only once`);
     if (option.type !== 'number' || !(name in values)) continue;
-    const camelCased = name.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
-    checked[name] = checked[camelCased] = parseWholeNumber(name, String(value), option.max);
+    checked[name] = checked[camelCased(name)] = parseWholeNumber(name, String(value), option.max);
   }
   return checked;
 }

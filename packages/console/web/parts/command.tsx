@@ -24,7 +24,7 @@ export function Command({ text }: { text: string }) {
 /** A `moldau` command from the API, with this cluster's bootstrap option. `moldau node` needs none. */
 export function AimedCommand({ text }: { text: string }) {
   const aim = useAim();
-  return <Command text={text.startsWith('moldau node ') ? text : text + aim} />;
+  return <Command text={text.startsWith('moldau node ') ? text : `${text} ${shellLine(aim)}`.trimEnd()} />;
 }
 
 /**
@@ -33,16 +33,18 @@ export function AimedCommand({ text }: { text: string }) {
  */
 export function MoldauCommand({ words, before = '' }: { words: readonly Word[]; before?: string | undefined }) {
   const aim = useAim();
-  const first = before.startsWith('moldau ') ? before.replace(' --json ', () => ` --json${aim} `) : before;
-  return <Command text={first + shellLine(['moldau', ...words]) + aim} />;
+  const first = before.startsWith('moldau ')
+    ? before.replace(' --json ', () => ` ${shellLine(['--json', aim])} `)
+    : before;
+  return <Command text={first + shellLine(['moldau', ...words, aim])} />;
 }
 
-/** Returns ` --bootstrap ADDRESS`, or an empty string if the CLI's default reaches this cluster. */
-function useAim(): string {
+/** Returns `--bootstrap ADDRESS`, or no words if the CLI's default reaches this cluster. */
+function useAim(): readonly Word[] {
   const brokers = useApi<BrokerList>(may('describe') && 'brokers').value?.brokers ?? [];
   const addresses = brokers
     .filter(({ state }) => state === 'active')
     .map(({ host, port }) => `${host.includes(':') ? `[${host}]` : host}:${port}`);
   const isUsual = addresses.length === 0 || addresses.some((address) => USUAL.test(address));
-  return isUsual ? '' : ` ${shellLine(['--bootstrap', addresses[0]])}`;
+  return isUsual ? [] : ['--bootstrap', addresses[0]];
 }

@@ -12,6 +12,7 @@ import { State } from '../../parts/state.tsx';
 import { CELL_CHARACTERS_MAX, type Column, Table } from '../../parts/table.tsx';
 import { address, href, hrefWith, route, setQuery } from '../../route.ts';
 import { mayOnSomeTopic } from '../../session.ts';
+import { operands } from '../../shell-line.ts';
 import { useApi } from '../../use-query.ts';
 import { beginning, RecordParts } from '../records/record.tsx';
 
@@ -167,7 +168,7 @@ function RequestDialog(props: JobProps & { job: WaitingJob; action: Action; onCl
       action={action === 'run' ? 'Run' : 'Cancel the job'}
       run={run}
       isMade="check the list of jobs before you try again"
-      command={['jobs', action, application.name, job.id]}
+      command={['jobs', action, operands(application.name, job.id)]}
       onClose={onClose}
     >
       <p>{effect}</p>

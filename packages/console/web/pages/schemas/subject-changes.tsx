@@ -6,7 +6,7 @@ import { ChangeDialog, exists } from '../../parts/change.tsx';
 import { Command } from '../../parts/command.tsx';
 import { Choice } from '../../parts/field.tsx';
 import { go } from '../../route.ts';
-import { shellLine, type Word } from '../../shell-line.ts';
+import { operands, shellLine, type Word } from '../../shell-line.ts';
 
 interface Props {
   readonly shown: DescribedSubject;
@@ -35,7 +35,7 @@ function meaningOf(level: string): string {
 /** The registry has the TLS of the console. Without `--url`, the command would change a registry on the user's machine. */
 function SchemasCommand({ of: { listener }, words }: { of: DescribedSubject; words: readonly Word[] }) {
   const address = listener?.replace(/^(?:0\.0\.0\.0|\[::\])?(?=:\d+$)/, location.hostname) ?? 'HOST:PORT';
-  return <Command text={shellLine(['moldau', 'schemas', words, '--url', `${location.protocol}//${address}`])} />;
+  return <Command text={shellLine(['moldau', 'schemas', ...words, '--url', `${location.protocol}//${address}`])} />;
 }
 
 export function SetCompatibility({ shown, onClose }: Props) {
@@ -58,7 +58,10 @@ export function SetCompatibility({ shown, onClose }: Props) {
     >
       <Choice label="level" options={[['', 'inherited'], ...COMPATIBILITY_LEVELS]} value={level} onChange={setLevel} />
       <p>{level === '' && !isChanged ? "The subject has the registry's level." : meaningOf(level)}</p>
-      <SchemasCommand of={shown} words={['config', subject, level ? ['--compatibility', level] : '--reset']} />
+      <SchemasCommand
+        of={shown}
+        words={['config', operands(subject), level ? ['--compatibility', level] : '--reset']}
+      />
     </ChangeDialog>
   );
 }
@@ -97,7 +100,7 @@ export function DeleteSubject({ shown, onClose }: Props) {
         The deletion is soft, so existing records stay readable. New versions are no longer checked against a deleted
         one, and a producer that looks it up fails unless it may register it again.
       </p>
-      <SchemasCommand of={shown} words={['delete', subject, !isAll && version]} />
+      <SchemasCommand of={shown} words={['delete', operands(subject, !isAll && version)]} />
     </ChangeDialog>
   );
 }
