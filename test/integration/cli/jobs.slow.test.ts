@@ -72,6 +72,14 @@ test('a job has its contents as text, and a repeating one its next time', async 
   );
 });
 
+test('a long id does not widen the other rows of a list', async () => {
+  await using scheduler = await startScheduler(client, 'wide');
+  const ids = ['f'.repeat(64), 'x'.repeat(3000)];
+  await scheduler.schedule(ids.map((id, index) => ({ id, delayMs: (index + 1) * HOUR_MS })));
+  expect((await jobs(['list', 'wide'])).stdout).toMatch(/^f{64} {2,40}\d.*\nx{100}… /m);
+  expect(idsOf(await json('list', 'wide'))).toEqual(ids);
+});
+
 test('a cancellation is only requested until the scheduler has applied it', async () => {
   {
     await using scheduler = await startScheduler(client, 'canceled');

@@ -7,6 +7,8 @@ import { formatContent, formatDue, formatRepetition, openDecoder, showOptions } 
 import { printJson, printLine, printNotice, printTable } from '../../terminal/print.ts';
 
 const VALUE_LENGTH_MAX = 60;
+/** The longest cell of a column pads all the others. */
+const CELL_LENGTH_MAX = 100;
 
 export const options = {
   ...showOptions,
@@ -29,10 +31,13 @@ export async function run(args: Arguments<typeof options, { readonly name: strin
   if (args.json) return printJson(page);
   printLine(`${page.total} waiting, ${page.overdue} overdue`);
   const rows = page.jobs.map((job) => {
-    const value = formatContent(job.value);
-    const shown = value.length > VALUE_LENGTH_MAX ? `${value.slice(0, VALUE_LENGTH_MAX).toWellFormed()}…` : value;
-    return [job.id, formatDue(job), formatRepetition(job), job.topic ?? '-', shown];
+    const cells = [job.id, formatDue(job), formatRepetition(job), job.topic ?? '-'];
+    return [...cells.map((cell) => cut(cell, CELL_LENGTH_MAX)), cut(formatContent(job.value), VALUE_LENGTH_MAX)];
   });
   if (rows.length > 0) printTable([['id', 'next time', 'repeats', 'topic', 'value'], ...rows]);
   if (page.next !== null) printNotice(`more jobs are waiting; continue with --after ${page.next}`);
+}
+
+function cut(text: string, length: number): string {
+  return text.length > length ? `${text.slice(0, length).toWellFormed()}…` : text;
 }
