@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { partitionOfKey } from '@moldau/client/internal';
 import type { JobPage } from '@moldau/operations';
 import { startCluster } from '@moldau/testing';
@@ -78,6 +79,24 @@ test('a long id does not widen the other rows of a list', async () => {
   await scheduler.schedule(ids.map((id, index) => ({ id, delayMs: (index + 1) * HOUR_MS })));
   expect((await jobs(['list', 'wide'])).stdout).toMatch(/^f{64} {2,40}\d.*\nx{100}… /m);
   expect(idsOf(await json('list', 'wide'))).toEqual(ids);
+});
+
+test('the console forgets a partition whose tombstones compaction may have removed', async () => {
+  const ids = ['a', 'b', 'c', 'd', 'e', 'f'];
+  const [watched, canceled] = [0, 1].map((partition) => ids.find((id) => partitionOfKey(id, 2) === partition)!);
+  const topic = 'compacted.waiting.changelog';
+  const configs = { 'cleanup.policy': 'compact,delete', 'delete.retention.ms': '1000' };
+  await client.admin.createTopic({ name: topic, partitions: 2, configs });
+  const producer = client.producer();
+  const store = (key: string, value: string | null) =>
+    producer.send({ topic, key, value, partition: partitionOfKey(key, 2) });
+  for (const id of [watched!, canceled!]) await store(id, '{}');
+  expect((await http().json('GET applications/compacted/jobs')).total).toBe(2);
+  await store(canceled!, null);
+  await client.admin.deleteRecords([{ topic, partition: 1, offset: 2 }]);
+  await sleep(600);
+  await http().json(`GET applications/compacted/jobs/${watched}`);
+  expect((await http().json('GET applications/compacted/jobs')).total).toBe(1);
 });
 
 test('a cancellation is only requested until the scheduler has applied it', async () => {

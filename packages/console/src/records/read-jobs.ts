@@ -1,4 +1,5 @@
 import { getOrCreate, runAfter } from '@moldau/core';
+import { ResourceType } from '@moldau/metadata';
 import type { JobLog, WaitingJob } from '@moldau/operations';
 import { changelogOf, HttpError, JobIndex, noScheduler } from '@moldau/operations';
 import { sieveOf } from '../api/records.ts';
@@ -10,7 +11,7 @@ import { slicerOf } from '../time-slicer.ts';
 import type { Extent } from './shown-line.ts';
 import { TopicReader } from './topic-reader.ts';
 
-/** An unused index is dropped long before compaction can remove a tombstone that it has not read. */
+/** An unused index is dropped after this time. */
 const KEPT_MS = 120_000;
 /** The indexes of one node take up to 90 MB with this many jobs. */
 const JOBS_MAX = 2_500_000;
@@ -47,6 +48,7 @@ export async function readJobs<Result>(
     admin: context.cluster.admin,
     scheduler,
     partitions: partitions.length,
+    staleness: { clock: node.clock, afterMs: tombstonesKeptMs(node, topic) / 2 },
     async *changes(ranges) {
       const unread = new Map(ranges.map((range) => [range.partition, range]));
       while (unread.size > 0) {
@@ -75,6 +77,12 @@ export async function readJobs<Result>(
     },
     pause: () => (slicer.isOver ? slicer.next() : undefined),
   });
+}
+
+function tombstonesKeptMs({ image: { configs }, configuration }: ConsoleNode, topic: string): number {
+  const setting = 'log.cleaner.delete.retention.ms';
+  const own = configs.of(ResourceType.TOPIC, topic).get('delete.retention.ms');
+  return Number(own ?? configs.of(ResourceType.BROKER, '').get(setting) ?? configuration[setting]);
 }
 
 /** Drops the other indexes if all together are too large. Throws an HttpError if this one alone is. */

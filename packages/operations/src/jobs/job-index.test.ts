@@ -16,6 +16,8 @@ class Changelog implements JobLog {
     listOffsets: async (queries: { partition: number }[]) =>
       queries.map(({ partition }) => ({ partition, offset: this.records[partition]!.length })),
   } as unknown as JobLog['admin'];
+  readonly staleness = { clock: { now: () => this.now }, afterMs: 100 } as NonNullable<JobLog['staleness']>;
+  now = 0;
   recordsRead = 0;
   failsAt = Number.POSITIVE_INFINITY;
 
@@ -89,6 +91,15 @@ test('a truncated partition is read again', async () => {
   expect((await index.get(log, 'id')).due).toBe(2);
   log.records[partitionOfKey('id', PARTITIONS)]!.pop();
   expect((await index.get(log, 'id')).due).toBe(1);
+});
+
+test('only a partition that has not been read for too long is read again', async () => {
+  const [log, index] = [new Changelog(), new JobIndex()];
+  for (const id of 'abcdef') log.append(id, 1);
+  await allJobs(index, log);
+  for (log.now = 60; log.now < 300; log.now += 60) await index.get(log, 'a');
+  expect(await allJobs(index, log)).toHaveLength(6);
+  expect(log.recordsRead).toBe(6 + log.records[1 - partitionOfKey('a', PARTITIONS)]!.length);
 });
 
 test('overdue jobs are counted, and a record that is no job or has no timer is listed', async () => {

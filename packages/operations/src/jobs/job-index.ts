@@ -1,6 +1,6 @@
 import type { Cluster } from '@moldau/client';
 import { partitionOfKey } from '@moldau/client/internal';
-import { firstIndex, getOrCreate, Slots } from '@moldau/core';
+import { type Clock, firstIndex, getOrCreate, Slots } from '@moldau/core';
 import type { LogRange } from '../applications/application-lookup.ts';
 import { HttpError, invalidRequest } from '../http-error.ts';
 import type { JobPage, WaitingJob } from '../shapes/index.ts';
@@ -28,6 +28,8 @@ export interface JobLog {
   changes(ranges: readonly LogRange[]): AsyncIterable<JobChanges>;
   /** Returns the jobs at these ascending offsets, except those that compaction has removed. */
   jobsAt(partition: number, offsets: readonly number[]): Promise<WaitingJob[]>;
+  /** For an index that is kept: a partition that has not been read for `afterMs` may have lost tombstones. */
+  readonly staleness?: { readonly clock: Pick<Clock, 'now'>; readonly afterMs: number };
   /** Lets other work run during a long computation. */
   pause?(): Promise<void> | undefined;
 }
@@ -67,7 +69,7 @@ export function noScheduler(name: string): HttpError {
  * changelog up to its end, from where the previous call stopped, because a part of it would contain canceled jobs.
  */
 export class JobIndex {
-  readonly #partitions = new Map<number, { next: number; readonly tables: readonly JobTable[] }>();
+  readonly #partitions = new Map<number, { next: number; readAt: number; readonly tables: readonly JobTable[] }>();
   readonly #calls = new Slots(1);
 
   /** The number of jobs in what has been read. */
@@ -112,22 +114,26 @@ export class JobIndex {
   async #extend(log: JobLog, partitions: readonly number[]): Promise<void> {
     const topic = changelogOf(log.scheduler);
     const queries = partitions.map((partition) => ({ topic, partition, at: 'end' as const }));
+    const [now, afterMs] = [log.staleness?.clock.now() ?? 0, log.staleness?.afterMs ?? Infinity];
     const ends = await log.admin.listOffsets(queries, { readCommitted: true });
     const ranges = ends.flatMap(({ partition, offset: to, error }) => {
       if (error !== undefined) throw error;
-      if (to < (this.#partitions.get(partition)?.next ?? 0)) this.#partitions.delete(partition); // The log was truncated.
+      const { next = 0, readAt = now } = this.#partitions.get(partition) ?? {};
+      const isTruncated = to < next;
+      if (isTruncated || now - readAt > afterMs) this.#partitions.delete(partition);
       const { next: from } = getOrCreate(this.#partitions, partition, () => ({
         next: 0,
+        readAt: now,
         tables: Array.from({ length: TABLES_PER_PARTITION }, () => new JobTable()),
       }));
       return from < to ? { topic, partition, from, to } : [];
     });
-    if (ranges.length === 0) return;
-    for await (const { partition, changes, next } of log.changes(ranges)) {
+    for await (const { partition, changes, next } of ranges.length > 0 ? log.changes(ranges) : []) {
       for (let at = 0; at < changes.length; at += CHANGE_LENGTH)
         this.#tableOf(partition, changes[at]!).set(changes[at]!, changes[at + 1]!, changes[at + 2]!);
       this.#partitions.get(partition)!.next = next;
     }
+    for (const partition of partitions) this.#partitions.get(partition)!.readAt = now;
   }
 
   #tableOf(partition: number, hash: number): JobTable {
