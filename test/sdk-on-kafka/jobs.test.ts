@@ -14,8 +14,8 @@ test('jobs are listed, shown, canceled and run', async () => {
   const output = async (line: string) => (await moldau(line.split(' '), '', kafka.bootstrap)).stdout;
   expect(await output('jobs list mail')).toMatch(/^3 waiting.*\nid .*\na .*\nb .*\nc .*\n$/);
   expect(await output('jobs get mail b')).toMatch(/^value +b$/m);
-  expect(await output('jobs cancel mail a --timeout 1m')).toContain('has applied');
-  await expect.poll(() => output('jobs run mail b --timeout 1m')).toContain('has applied');
+  expect(await output('jobs cancel mail a --timeout 1m')).toContain('no longer waiting');
+  await expect.poll(() => output('jobs run mail b --timeout 1m')).toMatch(/no longer waiting|is due/);
   expect(await output('consume mail-out --from-beginning --max-messages 1')).toBe('b\n');
   await expect.poll(() => output('jobs list mail')).toMatch(/^1 waiting.*\nid .*\nc .*\n$/);
 });

@@ -63,7 +63,7 @@ export { aclProblem, aclWarnings, operationProblem, quotaProblem, quotaWarning }
 export { unmatchableFindings } from './findings/unmatchable-findings.ts';
 export { voterFindings } from './findings/voter-findings.ts';
 export { HttpError, invalidRequest, rowError, toHttpError } from './http-error.ts';
-export { changelogOf, JobIndex, type JobLog, noScheduler } from './jobs/job-index.ts';
+export { changelogOf, JobIndex, type JobLog, noScheduler, type RunOutcome } from './jobs/job-index.ts';
 export { pushChange, unwrapJob, waitingJob } from './jobs/job-record.ts';
 export { cancelJob, isApplied, requestsOf, runJob } from './jobs/job-requests.ts';
 export { type ClusterLayout, checkBrokers, readLayout } from './plan/cluster-layout.ts';

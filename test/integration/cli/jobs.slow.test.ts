@@ -104,7 +104,8 @@ test('a cancellation is only requested until the scheduler has applied it', asyn
     await using scheduler = await startScheduler(client, 'canceled');
     await scheduler.schedule(['a', 'b', 'c'].map((id, index) => ({ id, delayMs: (index + 1) * HOUR_MS })));
     expect(idsOf(await http().json('GET applications/canceled/jobs'))).toEqual(['a', 'b', 'c']);
-    expect(await json('cancel', 'canceled', 'a', '--timeout', '1m')).toMatchObject({ id: 'a', state: 'applied' });
+    expect(await json('cancel', 'canceled', 'a', '--timeout', '1m')).toMatchObject({ id: 'a', state: 'removed' });
+    expect(await json('cancel', 'canceled', 'typo', '--timeout', '1m')).toMatchObject({ state: 'absent' });
     await http().json('DELETE applications/canceled/jobs/b', {});
     await expect.poll(async () => idsOf(await http().json('GET applications/canceled/jobs'))).toEqual(['c']);
   }
@@ -179,7 +180,7 @@ test('a job is run by hand once, and only while every process supports that', as
     await expect.poll(async () => (await request()).status).toBe(200);
     expect((await request()).status).toBe(200);
     await scheduler.catchUp();
-    expect(await json('run', 'manual', 'yearly', '--timeout', '1m')).toMatchObject({ state: 'applied' });
+    expect(await json('run', 'manual', 'yearly', '--timeout', '1m')).toMatchObject({ state: 'due' });
     await expect.poll(written).toEqual(['once', 'yearly']);
     const { jobs: left } = await json('list', 'manual');
     expect(left).toMatchObject([{ id: 'yearly', due: yearly.due }]);
@@ -189,6 +190,28 @@ test('a job is run by hand once, and only while every process supports that', as
   expect([code, stderr]).toEqual([2, expect.stringContaining('cannot run a job by hand')]);
   expect((await http().send('POST applications/manual/jobs/yearly/run', { due: yearly.due })).status).toBe(409);
   expect(await readTopic(client, 'manual.failed')).toEqual([]);
+});
+
+test('a run fails if the job was rescheduled before the scheduler read the request', async () => {
+  await using scheduler = await startScheduler(client, 'moved');
+  await scheduler.schedule([{ id: 'id', delayMs: HOUR_MS }]);
+  await expect.poll(async () => (await http().json('GET applications/moved')).requests).toContain('run');
+  const request = { topic: 'moved.requests', partition: partitionOfKey('id', 2) };
+  const job = { at: Date.now() + 2 * HOUR_MS, topic: 'moved-out', key: null, value: null };
+  const end = async () => (await client.admin.listOffsets([{ ...request, at: 'end' }]))[0]!.offset;
+  // The open transaction holds up the scheduler until the command has sent its request.
+  const { running } = await client.producer({ transactionalId: 'moved' }).transaction(async (transaction) => {
+    await transaction.send({ ...request, key: 'id', value: JSON.stringify(job) });
+    await expect.poll(end).toBe(2);
+    const running = jobs(['run', 'moved', 'id', '--timeout', '1m', '--json']);
+    await expect.poll(end).toBe(3);
+    return { running };
+  });
+  const { code, stdout, stderr } = await running;
+  expect([code, JSON.parse(stdout).state, stderr]).toEqual([1, 'ignored', expect.stringContaining('was not run')]);
+  expect(await readTopic(client, 'moved-out')).toEqual([]);
+  const again = await jobs(['run', 'moved', 'id', '--timeout', '1m']);
+  expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/no longer waiting|is due/) });
 });
 
 test('--decode shows a value that has a schema as JSON', async () => {

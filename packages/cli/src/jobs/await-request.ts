@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster } from '@moldau/client';
 import { MoldauError } from '@moldau/core';
-import { isApplied, type JobRequest } from '@moldau/operations';
+import { isApplied, type JobRequest, type RunOutcome } from '@moldau/operations';
 import { connectOptions } from '../client/connect-options.ts';
 import { type Arguments, jsonOption } from '../command.ts';
+import { CommandFailure } from '../command-failure.ts';
 import { printJson, printLine, printNotice } from '../terminal/print.ts';
 
 const POLL_MS = 100;
@@ -16,24 +17,39 @@ export const requestOptions = {
 
 export type RequestArguments = Arguments<typeof requestOptions, { readonly name: string; readonly id: string }>;
 
-/** Prints whether the scheduler has applied the request in time. The request remains valid if it has not. */
+export type Outcome = RunOutcome | 'absent';
+
+/**
+ * Prints the outcome if the scheduler applies the request in time. The request remains valid if it does not. Throws a
+ * CommandFailure if the scheduler has ignored it.
+ */
 export async function awaitRequest(
   cluster: Cluster,
   action: 'cancel' | 'run',
   request: JobRequest,
   { name, id, json, timeoutMs }: RequestArguments & { readonly timeoutMs: number },
+  findOutcome: () => Outcome | Promise<Outcome>,
 ): Promise<void> {
-  let applied = false;
+  let state: Outcome | 'requested' = 'requested';
   try {
-    for (const deadline = performance.now() + timeoutMs; !applied && performance.now() < deadline;) {
+    for (const deadline = performance.now() + timeoutMs; state === 'requested' && performance.now() < deadline;) {
       await sleep(POLL_MS);
-      applied = await isApplied(cluster, name, request);
+      if (await isApplied(cluster, name, request)) state = await findOutcome();
     }
   } catch (error) {
-    if (!(error instanceof MoldauError)) throw error;
+    if (!(error instanceof MoldauError || error instanceof CommandFailure)) throw error;
     printNotice(`warning: the scheduler's progress is unknown: ${error.message}`);
   }
-  if (json) printJson({ id, ...request, state: applied ? 'applied' : 'requested' });
-  else if (applied) printLine(`the scheduler '${name}' has applied the request to ${action} '${id}'`);
-  else printLine(`requested to ${action} '${id}'; the scheduler '${name}' has not confirmed it yet`);
+  const fate = action === 'run' ? 'run, unless it was canceled' : 'canceled, unless it fell due';
+  const text = {
+    requested: `requested to ${action} '${id}'; the scheduler '${name}' has not confirmed it yet`,
+    unknown: `the scheduler '${name}' has read the request to ${action} '${id}'; its effect is unknown`,
+    absent: `the scheduler '${name}' has read the request, but had stored no job '${id}' when it was sent`,
+    removed: `the job '${id}' is no longer waiting; it was ${fate} first`,
+    due: `the job '${id}' is due; the scheduler '${name}' has written it, or is about to`,
+    ignored: `the job '${id}' was not run; check with moldau jobs get whether it was rescheduled or canceled meanwhile`,
+  }[state];
+  if (json) printJson({ id, ...request, state });
+  if (state === 'ignored') throw new CommandFailure('failed', text);
+  if (!json) printLine(text);
 }

@@ -102,6 +102,44 @@ test('only a partition that has not been read for too long is read again', async
   expect(log.recordsRead).toBe(6 + log.records[1 - partitionOfKey('a', PARTITIONS)]!.length);
 });
 
+const DAILY = { cron: '@daily' };
+test.each<[string, string, object, [due: number, value: object | null][], number?]>([
+  ['a job has ended', 'removed', {}, [[0, null]]],
+  [
+    'a job has ended and is scheduled again',
+    'removed',
+    {},
+    [
+      [0, null],
+      [9000, {}],
+    ],
+  ],
+  ['the timer has not fired yet', 'due', {}, [[100, {}]]],
+  ['a job is left to its timer', 'due', {}, [], 4000],
+  ['a repeating job is stored again', 'due', DAILY, [[5000, DAILY]]],
+  ['a repeating job has passed its time', 'due', DAILY, [[9000, DAILY]]],
+  ['nothing has changed', 'ignored', {}, []],
+  ['a job was moved', 'ignored', {}, [[9000, {}]]],
+  ['a repeating job has another schedule', 'ignored', DAILY, [[9000, { cron: '@weekly' }]]],
+  ['a repeating job was canceled', 'ignored', DAILY, [[0, null]]],
+  [
+    'a repeating job was stored again and canceled',
+    'unknown',
+    DAILY,
+    [
+      [5000, DAILY],
+      [0, null],
+    ],
+  ],
+])('if %s, the outcome of a run is %s', async (_, outcome, value, changes, now = 200) => {
+  const [log, index] = [new Changelog(), new JobIndex()];
+  log.append('id', 5000, value);
+  const job = await index.get(log, 'id');
+  for (const other of 'abcdef') log.append(other, 0, null);
+  for (const change of changes) log.append('id', ...change);
+  expect(await index.outcomeOfRun(log, job, now)).toBe(outcome);
+});
+
 test('overdue jobs are counted, and a record that is no job or has no timer is listed', async () => {
   const [log, index] = [new Changelog(), new JobIndex()];
   log.append('daily', 30, { cron: '@daily' });

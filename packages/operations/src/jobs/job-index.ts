@@ -10,6 +10,8 @@ import { JobTable } from './job-table.ts';
 
 /** So that rebuilding or visiting one table is a short step. */
 const TABLES_PER_PARTITION = 128;
+/** The scheduler leaves a job that is due this soon to its timer. */
+const IMMINENT_MS = 1000;
 
 export interface JobChanges {
   readonly partition: number;
@@ -41,6 +43,9 @@ export interface JobQuery {
   /** The time by which jobs count as overdue. */
   readonly now: number;
 }
+
+/** `removed` does not show whether a job that does not repeat was written or canceled. */
+export type RunOutcome = 'due' | 'removed' | 'ignored' | 'unknown';
 
 /** The place of a job in a list. */
 interface Position {
@@ -111,6 +116,30 @@ export class JobIndex {
     throw new HttpError(404, 'NO_JOB', `no job '${id}' is waiting in '${log.scheduler}'`, why, remedy);
   }
 
+  /** Infers what a request to run a job has done. Call it with the result of `get`, once the request is applied. */
+  async outcomeOfRun(log: JobLog, job: WaitingJob, now: number): Promise<RunOutcome> {
+    const [place, hash] = [
+      { topic: changelogOf(log.scheduler), partition: job.partition },
+      hashOfId(Buffer.from(job.id)),
+    ];
+    // The group's offset can be visible before the changelog's transaction marker, so this is the high watermark.
+    const [end] = await log.admin.listOffsets([{ ...place, at: 'end' }], { readCommitted: false });
+    if (end!.error !== undefined) throw end!.error;
+    // A transaction stores only a job's last state, so a repeating job that was run may appear with the same time.
+    let isRewritten = false;
+    const range = { ...place, from: this.#partitions.get(job.partition)!.next, to: end!.offset };
+    for await (const { changes } of log.changes([range]))
+      for (let at = 0; at < changes.length; at += CHANGE_LENGTH) {
+        if (changes[at] !== hash) continue;
+        const [due, offset] = [changes[at + 1]!, changes[at + 2]!];
+        if (offset === REMOVED) return job.cron === null ? 'removed' : isRewritten ? 'unknown' : 'ignored';
+        if (due === job.due) isRewritten = true;
+        else if (due <= now || (await hasFired(log, job, offset))) return 'due';
+        else return isRewritten ? 'unknown' : 'ignored';
+      }
+    return isRewritten || job.due! <= now + IMMINENT_MS ? 'due' : 'ignored';
+  }
+
   async #extend(log: JobLog, partitions: readonly number[]): Promise<void> {
     const topic = changelogOf(log.scheduler);
     const queries = partitions.map((partition) => ({ topic, partition, at: 'end' as const }));
@@ -156,6 +185,12 @@ export class JobIndex {
       }
     return found;
   }
+}
+
+/** While a repeating job keeps its schedule, only its timer changes its next time. */
+async function hasFired(log: JobLog, { partition, cron, timeZone }: WaitingJob, offset: number): Promise<boolean> {
+  const [later] = await log.jobsAt(partition, [offset]);
+  return cron !== null && later?.cron === cron && later.timeZone === timeZone;
 }
 
 function compare(one: Position, other: Position): number {

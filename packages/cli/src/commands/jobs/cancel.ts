@@ -2,7 +2,7 @@ import { MoldauError } from '@moldau/core';
 import { cancelJob, HttpError, JobIndex } from '@moldau/operations';
 import { connectCluster } from '../../client/connect-options.ts';
 import type { Help } from '../../command.ts';
-import { awaitRequest, type RequestArguments, requestOptions } from '../../jobs/await-request.ts';
+import { awaitRequest, type Outcome, type RequestArguments, requestOptions } from '../../jobs/await-request.ts';
 import { openJobLog } from '../../jobs/open-job-log.ts';
 import { parseDuration } from '../../terminal/parse-duration.ts';
 import { printNotice } from '../../terminal/print.ts';
@@ -18,12 +18,15 @@ export async function run(args: RequestArguments): Promise<void> {
   const { name, id } = args;
   const timeoutMs = parseDuration('timeout', args.timeout);
   await using cluster = await connectCluster(args);
+  let outcome: Outcome = 'removed';
   try {
     await new JobIndex().get(await openJobLog(cluster, name), id);
   } catch (error) {
     // The job may be among the requests that the scheduler has not read, and canceling needs no Read.
     if (error instanceof HttpError && error.code === 'NO_JOB') printNotice(`warning: ${error.message}`);
     else if (!(error instanceof MoldauError && error.error === 'TOPIC_AUTHORIZATION_FAILED')) throw error;
+    outcome = error instanceof HttpError ? 'absent' : 'unknown';
   }
-  await awaitRequest(cluster, 'cancel', await cancelJob(cluster.producer(), name, id), { ...args, timeoutMs });
+  const request = await cancelJob(cluster.producer(), name, id);
+  await awaitRequest(cluster, 'cancel', request, { ...args, timeoutMs }, () => outcome);
 }

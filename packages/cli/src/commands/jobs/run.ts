@@ -18,8 +18,10 @@ export async function run(args: RequestArguments): Promise<void> {
   const { name, id } = args;
   const timeoutMs = parseDuration('timeout', args.timeout);
   await using cluster = await connectCluster(args);
-  const { due } = await new JobIndex().get(await openJobLog(cluster, name), id);
-  if (due === null) throw new CommandFailure('rejected', `the job '${id}' has no next time; schedule it again`);
+  const [index, log] = [new JobIndex(), await openJobLog(cluster, name)];
+  const job = await index.get(log, id);
+  if (job.due === null) throw new CommandFailure('rejected', `the job '${id}' has no next time; schedule it again`);
   const application = await describeApplication(applicationLookup(cluster), name);
-  await awaitRequest(cluster, 'run', await runJob(cluster.producer(), application, id, due), { ...args, timeoutMs });
+  const request = await runJob(cluster.producer(), application, id, job.due);
+  await awaitRequest(cluster, 'run', request, { ...args, timeoutMs }, () => index.outcomeOfRun(log, job, Date.now()));
 }

@@ -161,7 +161,7 @@ function RequestDialog(props: JobProps & { job: WaitingJob; action: Action; onCl
   const effect =
     action === 'cancel'
       ? 'The scheduler deletes the job. If it is due before the request is read, it may still be written.'
-      : `The scheduler writes the record now, unless it has just done so. ${job.cron === null ? 'The job then ends.' : 'The job keeps its schedule.'}`;
+      : `The scheduler writes the record now, unless the job is written, canceled or rescheduled before the request is read. ${job.cron === null ? 'The job then ends.' : 'The job keeps its schedule.'}`;
   return (
     <ChangeDialog
       title={`${action === 'run' ? 'Run' : 'Cancel'} ${job.id}`}
