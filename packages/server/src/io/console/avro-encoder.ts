@@ -63,9 +63,10 @@ function scalarOf({ kind }: AvroType, json: unknown): unknown {
 function storedOf(type: AvroType, json: unknown): unknown {
   const [time, logical] = [timeTypeOf(type), logicalTypeOf(type)];
   if (time !== undefined && typeof json === 'string') {
+    const form = time.kind === 'timestamp' ? 'ISO 8601' : 'ISO 8601, without a zone,';
     const stored =
       AvroTime.parse(json, time.unit, time.kind)?.stored ??
-      reject(`expected a ${type.attributes.logicalType} in ISO 8601 that is no more precise than that type`);
+      reject(`expected a ${type.attributes.logicalType} in ${form} that is no more precise than that type`);
     return type.kind === 'int' ? Number(stored) : stored;
   }
   if (logical?.meaning === 'decimal' && !input.isObject(json)) {

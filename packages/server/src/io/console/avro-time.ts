@@ -20,8 +20,9 @@ export class AvroTime {
     this.#kind = kind;
   }
 
-  /** Returns undefined unless the text is a time that this unit and kind can hold exactly. */
+  /** Returns undefined unless the text is a time that this unit and kind can hold exactly. Only a timestamp has a zone. */
   static parse(text: string, unit: bigint, kind: TimeKind): AvroTime | undefined {
+    if (kind !== 'timestamp' && /(?:Z|[+-]\d\d:\d\d)$/.test(text)) return undefined;
     try {
       const nanos = new AvroTime(0n, unit, kind).#parse(text);
       const isWithinDay = kind !== 'time' || (nanos >= 0n && nanos < NANOS.day);

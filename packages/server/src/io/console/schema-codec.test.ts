@@ -85,6 +85,9 @@ describe('Avro', () => {
     ['string', '"\\ud800"', 'unpaired surrogate'],
     [decimal, '1.234', 'more precise than a decimal of scale 2'],
     [logical('long', 'timestamp-millis'), '"2026-01-01T00:00:00.0001Z"', 'more precise'],
+    [logical('long', 'local-timestamp-millis'), '"2026-03-01T14:00:00+02:00"', 'without a zone'],
+    [logical('int', 'time-millis'), '"14:00Z"', 'without a zone'],
+    [logical('int', 'date'), '"2026-03-01T23:00:00-01:00"', 'without a zone'],
   ])('%j rejects %s', (schema, json, reason) => {
     expect(() => codec('AVRO', schema).encode(json)).toThrow(reason);
   });
