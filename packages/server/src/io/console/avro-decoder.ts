@@ -15,7 +15,10 @@ const conversions: Conversions = {
 };
 
 /** An int and a long look alike in JSON, so a union with several branches beside null names the one that it has. */
-const namingBranches: Conversions = { ...conversions, formOf: ({ kind }) => (kind === 'null' ? 'null' : 'value') };
+const namingBranches: Conversions = {
+  formOf: ({ kind }) => (kind === 'null' ? 'null' : 'value'),
+  converterOf: (_writer, reader) => converterOf(reader, true),
+};
 
 /** Throws for an invalid schema. */
 export function avroDecoder(source: Pick<SchemaSource, 'schema' | 'dependencies'>): AvroDecoder {

@@ -11,7 +11,7 @@ import {
   reject,
   type Union,
 } from '@moldau/schemas/avro-writer';
-import { timeTypeOf } from './avro-logical-types.ts';
+import { timeTypeOf, withScale } from './avro-logical-types.ts';
 import { AvroTime } from './avro-time.ts';
 import { Decimal } from './decimal.ts';
 import * as input from './json-input.ts';
@@ -70,6 +70,9 @@ function storedOf(type: AvroType, json: unknown): unknown {
     return type.kind === 'int' ? Number(stored) : stored;
   }
   if (logical?.meaning === 'decimal' && !input.isObject(json)) {
+    const [, unscaled, exponent] = (json instanceof input.Digits && /^(-?\d+)e\+?(\d{1,3})$/i.exec(json.text)) || [];
+    if (unscaled && type.attributes.logicalType === 'big-decimal')
+      return withScale(logical.store(unscaled as never) as Buffer, 0 - Number(exponent));
     const isNumber = json instanceof input.Digits && !/e[+-]?\d{4}/i.test(json.text);
     return logical.store((isNumber ? Decimal.from(json.text).toString() : reject('expected a number')) as never);
   }

@@ -1,5 +1,7 @@
+import { jsonNumber } from '@moldau/console/worker';
 import { type AvroType, parseAvro } from '@moldau/schema-formats/avro';
 import { AvroReader } from '@moldau/schemas/avro';
+import { avroWriter } from '@moldau/schemas/avro-writer';
 import { AvroTime, NANOS, type TimeKind } from './avro-time.ts';
 import { Decimal, SCALE_MAX } from './decimal.ts';
 
@@ -23,12 +25,13 @@ const BIG_DECIMAL =
   '{"type":"record","name":"BigDecimal","fields":[{"name":"unscaled","type":"bytes"},{"name":"scale","type":"int"}]}';
 const bigDecimal = parseAvro({ schemaType: 'AVRO', schema: BIG_DECIMAL, dependencies: [] }).root;
 const bigDecimalReader = new AvroReader(bigDecimal, bigDecimal);
+const writeBigDecimal = avroWriter(bigDecimal);
 
 /**
  * Returns undefined if the type has no logical type, or an unknown or invalid one. The Avro specification then says to use
  * the underlying type.
  */
-export function converterOf(avroType: AvroType): Convert | undefined {
+export function converterOf(avroType: AvroType, isExact = false): Convert | undefined {
   const { kind: type, attributes } = avroType;
   const { logicalType: name, size, precision, scale = 0 } = attributes;
   const time = timeTypeOf(avroType);
@@ -37,7 +40,7 @@ export function converterOf(avroType: AvroType): Convert | undefined {
     const isValid = typeof scale === 'number' && Number.isInteger(scale) && scale >= 0 && scale <= Number(precision);
     return isValid ? (bytes: Buffer) => decimalOf(bytes, scale) ?? bytes : undefined;
   }
-  if (name === 'big-decimal' && type === 'bytes') return bigDecimalOf;
+  if (name === 'big-decimal' && type === 'bytes') return (bytes: Buffer) => bigDecimalOf(bytes, isExact);
   if (name === 'uuid' && type === 'fixed' && size === UUID_BYTES) return uuidOf;
   return name === 'duration' && type === 'fixed' && size === DURATION_BYTES ? durationOf : undefined;
 }
@@ -53,10 +56,17 @@ function decimalOf(bytes: Buffer, scale: number): Decimal | undefined {
   return new Decimal(BigInt.asIntN(8 * bytes.length, BigInt(`0x0${bytes.toString('hex')}`)), scale);
 }
 
-function bigDecimalOf(bytes: Buffer): Decimal | Buffer {
+export function withScale(bigDecimalBytes: Buffer, scale: number): Buffer {
+  return writeBigDecimal({ ...(bigDecimalReader.read(bigDecimalBytes) as object), scale });
+}
+
+/** In the exact notation, a negative scale is an exponent. */
+function bigDecimalOf(bytes: Buffer, isExact: boolean): Decimal | Buffer {
   try {
     const { unscaled, scale } = bigDecimalReader.read(bytes) as { unscaled: Buffer; scale: number };
-    return decimalOf(unscaled, scale) ?? bytes;
+    const decimal = decimalOf(unscaled, scale);
+    if (decimal && isExact && scale < 0) decimal.toJSON = () => jsonNumber(`${decimalOf(unscaled, 0)}e${-scale}`);
+    return decimal ?? bytes;
   } catch {
     return bytes;
   }

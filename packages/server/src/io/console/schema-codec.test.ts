@@ -45,6 +45,7 @@ describe('Avro', () => {
     [['null', decimal], '02127fffffffffffffffff', '23611832414348226068.47'],
     [fixed(4, { logicalType: 'decimal', precision: 9, scale: 2 }), 'ffffff85', '-1.23'],
     [logical('bytes', 'big-decimal'), '080404ce04', '12.30'],
+    [logical('bytes', 'big-decimal'), '0602fb03', '-5e2'],
     [logical('long', 'timestamp-micros'), '01', '"1969-12-31T23:59:59.999999Z"'],
     [logical('long', 'timestamp-millis'), 'feffffffffffffffff01', '9223372036854775807'],
     [logical('int', 'date'), 'c282e602', '"+010000-01-01"'],
