@@ -35,8 +35,9 @@ function messageBytes(type: Message, json: unknown, depth: number): Buffer {
     .toSorted((one, other) => one.id - other.id)
     .flatMap((field) =>
       input.at(field.name, () => {
-        const value = given.get(field.name) ?? null;
-        given.delete(field.name);
+        const name = given.has(field.name) ? field.name : otherName(type, field);
+        const value = given.get(name) ?? null;
+        given.delete(name);
         if (value === null) return field.required ? reject('the field is required') : [];
         if (field.partOf && oneofs.has(field.partOf.name)) reject(`only one field of ${field.partOf.name} may be set`);
         if (field.partOf) oneofs.add(field.partOf.name);
@@ -45,6 +46,12 @@ function messageBytes(type: Message, json: unknown, depth: number): Buffer {
     );
   for (const name of given.keys()) input.at(name, input.noSuchField);
   return Buffer.concat(fields);
+}
+
+/** protobufjs has `stringValue` in its copy of struct.proto, and the registry's parser has `string_value`. */
+function otherName({ fullName }: Message, { name }: Field): string {
+  if (fullName !== '.google.protobuf.Value') return name;
+  return name.endsWith('_value') ? name.replace('_value', 'Value') : name.replace('Value', '_value');
 }
 
 function fieldBytes(field: Field, json: unknown, depth: number): Buffer[] {
@@ -79,10 +86,9 @@ function mapKeyOf(type: string, key: string): unknown {
 function valueBytes({ type, resolvedType }: Field, json: unknown, depth: number): Buffer {
   if (isMessage(resolvedType)) return messageBytes(resolvedType, json, depth + 1);
   if (!resolvedType || json instanceof input.Digits) return scalarBytes(resolvedType ? 'int32' : type, json);
-  const [number] =
-    Object.entries(resolvedType.valuesById).find(([, name]) => name === json) ??
-    reject(`expected one of ${Object.values(resolvedType.valuesById).join(', ')}`);
-  return varint(BigInt(number));
+  const { values } = resolvedType;
+  const isName = typeof json === 'string' && Object.hasOwn(values, json);
+  return isName ? varint(values[json]!) : reject(`expected one of ${Object.keys(values).join(', ')}`);
 }
 
 function scalarBytes(type: string, json: unknown): Buffer {

@@ -7,6 +7,8 @@ export type ProtoFiles = Pick<SchemaSource, 'schema' | 'dependencies'>;
 /** The parts of a type of protobufjs that the decoder and the encoder use. */
 export interface Message {
   readonly name: string;
+  /** It begins with a dot. */
+  readonly fullName: string;
   readonly fieldsArray: readonly Field[];
   readonly fieldsById: Readonly<Record<number, Field>>;
   readonly nestedArray: readonly object[];
@@ -19,7 +21,7 @@ export interface Field
   /** Whether it is a group. */
   readonly delimited: boolean;
   readonly keyType?: string;
-  readonly resolvedType: Message | Pick<protobuf.Enum, 'valuesById'> | null | undefined;
+  readonly resolvedType: Message | Pick<protobuf.Enum, 'values' | 'valuesById'> | null | undefined;
 }
 
 interface Parsed {
@@ -66,7 +68,7 @@ function parseLikeRegistry({ schema, dependencies }: ProtoFiles, message: string
   const { file, registry } = new Linker(dependencies).link(schema);
   const types = [...registry].filter((type) => type.kind === 'message');
   // The messages exist before their fields, which may form cycles.
-  const messages = new Map(types.map((type) => [type, { name: type.name } as Message]));
+  const messages = new Map(types.map((type) => [type, { name: type.name, fullName: `.${type.typeName}` } as Message]));
   const messageOf = (type: DescMessage) => messages.get(type)!;
   for (const type of types) {
     const fieldsArray = type.fields.map((field) => fieldOf(field, field.message && messageOf(field.message)));
@@ -81,7 +83,8 @@ function parseLikeRegistry({ schema, dependencies }: ProtoFiles, message: string
 }
 
 function fieldOf(field: DescField, message: Message | undefined): Field {
-  const values = field.enum?.values.map(({ number, name }) => [number, name]).reverse(); // The first alias wins.
+  const values = field.enum?.values.map(({ name, number }) => [name, number] as const);
+  const byId = values?.map(([name, number]) => [number, name]).reverse(); // The first alias wins.
   return {
     id: field.number,
     name: field.name,
@@ -94,6 +97,6 @@ function fieldOf(field: DescField, message: Message | undefined): Field {
     packed: 'packed' in field && field.packed,
     partOf: field.oneof,
     delimited: 'delimitedEncoding' in field && field.delimitedEncoding,
-    resolvedType: values ? { valuesById: Object.fromEntries(values) } : message,
+    resolvedType: values ? { values: Object.fromEntries(values), valuesById: Object.fromEntries(byId!) } : message,
   };
 }

@@ -126,6 +126,18 @@ describe('Protobuf', () => {
     expect(() => codec('PROTOBUF', schema, 'Nope')).toThrow('no such type: Nope');
   });
 
+  // The second import makes the registry's parser read the file.
+  test.each(['', 'import "google/type/date.proto";'])('names do not depend on the import %j', (more) => {
+    const { hexOf } = codec(
+      'PROTOBUF',
+      `syntax = "proto3"; import "google/protobuf/struct.proto"; ${more}
+      enum E { option allow_alias = true; NONE = 0; A = 1; B = 1; }
+      message M { google.protobuf.Value v = 1; E e = 2; ${more && 'google.type.Date d = 3;'} }`,
+    );
+    for (const name of ['string_value', 'stringValue']) expect(hexOf(`{"v":{"${name}":"x"}}`)).toBe('000a031a0178');
+    expect([hexOf('{"e":"A"}'), hexOf('{"e":"B"}')]).toEqual(['001001', '001001']);
+  });
+
   test('proto2 has groups, required fields and unpacked lists', () => {
     const old =
       'syntax = "proto2"; message A { required int32 id = 1; repeated int32 all = 2; optional group G = 3 {} }';
