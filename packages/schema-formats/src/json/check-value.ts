@@ -23,11 +23,14 @@ export interface Violation {
   readonly reason: string;
 }
 
+/** Counts the `unevaluated…` keywords that were ignored. */
+let ignored = 0;
+
 /** Returns a function that finds the first violation in JSON text. Throws for an invalid schema. */
 export function valueChecker({ schema, dependencies }: SchemaSource): (text: string) => Violation | undefined {
   const { json } = parseDocument(schema);
   const references = dependencies.map(({ name, schema: text }) => ({ name, ...parseDocument(text, name) }));
-  const [root] = new SchemaCompiler(new SchemaDocuments(json, references), 'every keyword').compile([json]);
+  const [root] = new SchemaCompiler(new SchemaDocuments(json, references), 'lone $ref').compile([json]);
   return (text) => violationOf(parseExactly(text), root!, []);
 }
 
@@ -48,8 +51,10 @@ function violationOf(value: Json, node: SchemaNode, path: readonly string[]): Vi
   return undefined;
 }
 
-function fits(value: Json, node: SchemaNode): boolean {
-  return violationOf(value, node, []) === undefined;
+/** Returns undefined if that depends on an ignored keyword, which must never be the reason for a rejection. */
+function fits(value: Json, node: SchemaNode): boolean | undefined {
+  const before = ignored;
+  return violationOf(value, node, []) === undefined && (ignored === before || undefined);
 }
 
 function ownReason(value: Json, node: SchemaNode): string | undefined {
@@ -64,13 +69,18 @@ function ownReason(value: Json, node: SchemaNode): string | undefined {
   if (isObject(value)) {
     const missing = node.required?.find((name) => !Object.hasOwn(value, name));
     if (missing !== undefined) return `the field ${shown(missing)} is missing`;
-    if (!Object.keys(value).every((name) => fits(name, node.propertyNames ?? ANY)))
+    if (Object.keys(value).some((name) => fits(name, node.propertyNames ?? ANY) === false))
       return 'it violates "propertyNames"';
   }
-  if (node.anyOf?.some((branch) => fits(value, branch)) === false) return 'it fits no branch of "anyOf"';
-  const fitting = node.oneOf?.filter((branch) => fits(value, branch)).length ?? 1;
-  if (fitting !== 1) return `it fits ${fitting} branches of "oneOf"`;
+  if (node.anyOf?.every((branch) => fits(value, branch) === false)) return 'it fits no branch of "anyOf"';
+  const branches = node.oneOf?.map((branch) => fits(value, branch)) ?? [true];
+  if (!mayCount(branches, 1, 1)) return `it fits ${branches.filter(Boolean).length} branches of "oneOf"`;
   return node.not && fits(value, node.not) ? 'it violates "not"' : undefined;
+}
+
+/** Whether the number of fitting values or branches may be in this range. */
+function mayCount(results: readonly (boolean | undefined)[], min: number, max: number): boolean {
+  return results.filter((each) => each !== false).length >= min && results.filter(Boolean).length <= max;
 }
 
 function isWithin(value: Json, { sign, limit, isExclusive }: Bound): boolean {
@@ -79,22 +89,24 @@ function isWithin(value: Json, { sign, limit, isExclusive }: Bound): boolean {
   return margin > 0 || (margin === 0 && !isExclusive);
 }
 
-function obeys(value: Json, { keyword, value: given, condition }: Rule): boolean {
+function obeys(value: Json, { keyword, value: given, condition, context }: Rule): boolean {
+  if (context !== undefined) ignored++;
   if (keyword === 'pattern') return compilePattern(String(given)).test(value as string);
   if (keyword === 'multipleOf') return !isNumber(given) || !isNumber(value) || isExactMultiple(value, given);
   if (!Array.isArray(value)) return true;
   if (keyword === 'uniqueItems') return new Set(value.map(keyOf)).size === value.length;
   if (keyword !== 'contains') return true;
   const [min, max] = given as [number, number | null];
-  const count = value.filter((item) => fits(item, condition!)).length;
-  return count >= min && count <= (max ?? count);
+  const results = value.map((item) => fits(item, condition!));
+  return mayCount(results, min, max ?? value.length);
 }
 
 /** The subschema that `if` or a dependency adds. */
 function consequenceOf({ value: name, condition, consequences }: Rule, value: Json): readonly SchemaNode[] {
   if (consequences === undefined) return [];
-  if (condition !== undefined) return [consequences[fits(value, condition) ? 0 : 1]!];
-  return Object.hasOwn(value as object, name as string) ? consequences : [];
+  if (condition === undefined) return Object.hasOwn(value as object, name as string) ? consequences : [];
+  const holds = fits(value, condition);
+  return holds === undefined ? [] : [consequences[holds ? 0 : 1]!];
 }
 
 function nodesOf(name: string, { properties, patterns, otherProperties }: SchemaNode): (SchemaNode | undefined)[] {

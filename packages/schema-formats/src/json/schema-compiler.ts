@@ -19,9 +19,9 @@ const CONSTRAINED_KINDS: readonly (readonly [keyword: RegExp, kind: Kind])[] = [
 
 /**
  * Validators disagree about keywords that a schema's draft ignores: those of other drafts, and those beside a `$ref`
- * until draft 7. A reading is one of the two opinions.
+ * until draft 7. A reading is one of the two opinions, or, to check a value, the first without those beside a `$ref`.
  */
-export type Reading = 'every keyword' | 'own draft';
+export type Reading = 'every keyword' | 'own draft' | 'lone $ref';
 
 /** Turns subschemas into a graph of nodes. It uses a queue, because references can nest deeper than the stack. */
 export class SchemaCompiler {
@@ -64,12 +64,13 @@ export class SchemaCompiler {
   #fill(node: SchemaNode, schema: JsonObject): void {
     const draft = this.#documents.draftAt(schema);
     const all = Object.entries(schema).filter(([keyword]) => FIRST_DRAFT.has(keyword));
+    const isLone = draft <= 7 && '$ref' in schema;
     const own = all.filter(([keyword]) => {
-      if (draft <= 7 && '$ref' in schema) return keyword === '$ref';
+      if (isLone) return keyword === '$ref';
       return keyword === 'dependencies' ? draft <= 7 : FIRST_DRAFT.get(keyword)! <= draft;
     });
     this.dependsOnReading ||= own.length < all.length;
-    const entries = this.#reading === 'own draft' ? own : all;
+    const entries = this.#reading === 'own draft' || (this.#reading === 'lone $ref' && isLone) ? own : all;
     const siblings = Object.fromEntries(entries);
     for (const [keyword, value] of entries) {
       const part = this.#combinator(keyword, value, schema) ??

@@ -175,6 +175,28 @@ describe('JSON Schema', () => {
     expect(() => encode(invalid)).toThrow(/violates|expected/);
   });
 
+  const unchecked = { anyOf: [{ properties: { a: true } }], unevaluatedProperties: false };
+  test.each([
+    {
+      $schema: 'http://json-schema.org/draft-07/schema#',
+      $ref: '#/definitions/a',
+      definitions: { a: {} },
+      maxItems: 0,
+    },
+    { items: { not: unchecked } },
+    { items: { properties: { c: { type: 'string', nullable: true } } } },
+    { items: { oneOf: [unchecked, { required: ['b'] }] } },
+    { items: { if: { not: unchecked }, else: false } },
+    { contains: unchecked, minContains: 0, maxContains: 0 },
+  ])('%j accepts a valid value', (keywords) => {
+    const { encode } = codec('JSON', { $schema: 'https://json-schema.org/draft/2020-12/schema', ...keywords });
+    expect(() => encode('[{"b":1,"c":null}]')).not.toThrow();
+  });
+
+  test.each([{ not: { type: 'array' } }, { oneOf: [{ type: 'array' }, { minItems: 1 }] }])('%j rejects', (schema) => {
+    expect(() => codec('JSON', schema).encode('[1]')).toThrow(/"not"|2 branches/);
+  });
+
   test('a bound applies to all digits of a long', () => {
     const source = { schemaType: 'JSON', schema: '{"maximum":9223372036854775807}', dependencies: [] } as const;
     expect(() => schemaEncoder(source, 1)('9223372036854775807')).not.toThrow();
