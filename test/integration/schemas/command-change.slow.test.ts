@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { moldau } from '../../kit/programs/moldau.ts';
-import { record, startRegistry } from './command-registries.ts';
+import { intercept, record, startRegistry } from './command-registries.ts';
 
 const registry = await startRegistry();
 afterAll(() => registry[Symbol.asyncDispose]());
@@ -22,6 +22,20 @@ test('config shows, sets and resets the compatibility of a subject and of the re
   for (const _attempt of [1, 2])
     expect(await config('orders-value', '--reset')).toMatchObject({ compatibility: 'NONE', overrides: [] });
   expect(await config('--global', '--reset')).toMatchObject({ compatibility: 'BACKWARD' });
+});
+
+test('config --policy leaves the compatibility level inherited, unless the registry then changes it', async () => {
+  expect(await config('loose-value', '--policy', 'strict')).toMatchObject({ overrides: ['policy'] });
+  // Such a registry gives a subject's first config its own default level.
+  const url = await intercept(registry, async ({ method, path, forward }) => {
+    const isFirst = method === 'PUT' && (await registry.get(path).catch(() => undefined)) === undefined;
+    if (isFirst) await registry.send('PUT', path, { compatibility: 'NONE' });
+    return await forward();
+  });
+  expect(await moldau(['schemas', 'config', 'other-value', '--policy', 'strict', '--url', url])).toMatchObject({
+    stdout: expect.stringMatching(/BACKWARD +subject\n/),
+    stderr: expect.stringContaining('so BACKWARD is now set too'),
+  });
 });
 
 test('config notes a subject without versions, and never takes a missing subject for the registry', async () => {

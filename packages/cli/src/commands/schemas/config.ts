@@ -42,9 +42,13 @@ export async function run(args: Arguments<typeof options, { readonly subject?: s
   const path = scopePath('config', subject);
   if (reset) await registry.request('DELETE', path).catch(ignoreMissing).catch(endChange());
   if (sets) {
-    // Older registries require the level in each change.
-    const compatibility = level ?? (await readConfig(registry, subject)).effective.compatibilityLevel;
-    await registry.request('PUT', path, { compatibility, compatibilityPolicy: policy }).catch(endChange());
+    const readLevel = async () => level ?? (await readConfig(registry, subject)).effective.compatibilityLevel;
+    const wanted = await readLevel();
+    await registry.request('PUT', path, { compatibility: level, compatibilityPolicy: policy }).catch(endChange());
+    if ((await readLevel()) !== wanted) {
+      await registry.request('PUT', path, { compatibility: wanted, compatibilityPolicy: policy }).catch(endChange());
+      printNotice(`this registry keeps no policy without a compatibility level, so ${wanted} is now set too`);
+    }
   }
   const { own, effective } = await readConfig(registry, subject);
   const settings = Object.entries(FIELDS).map(([name, field]) => ({
