@@ -59,6 +59,21 @@ test('produce --schema needs a subject, and registers none', async () => {
   expect(await registry.get('/subjects?subjectPrefix=plain')).toEqual([]);
 });
 
+test('produce --schema does not guess among the message types of a Protobuf file', async () => {
+  const file = (rest: string) => ({ schemaType: 'PROTOBUF', schema: `syntax = "proto3"; message A { ${rest} }` });
+  const prefix = await createTopic('events', file('} message B {'));
+  await registry.register('events-key', file('message Inner {}'));
+  const produce = (flags: string) =>
+    run(`produce events --schema --schema-registry ${url} --key-separator | ${flags}`, '{}|{}\n');
+  expect(await produce('--protobuf-key-message A')).toMatchObject({
+    code: 64,
+    stderr: expect.stringContaining('several message types; choose one with --protobuf-message: A, B'),
+  });
+  expect((await produce('--protobuf-message B')).stderr).toContain('--protobuf-key-message: A, A.Inner');
+  await produce('--protobuf-message B --protobuf-key-message A.Inner');
+  expect(await stored('events')).toEqual([[expect.stringMatching(/^00.{8}040000$/), `${prefix}0202`]]);
+});
+
 test('consume --decode prints other records unchanged, and commits nothing that the registry has kept it from printing', async () => {
   await createTopic('mixed');
   await api.json('POST topics/mixed/records?schema=true', { value: JSON_ORDER });

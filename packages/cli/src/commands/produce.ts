@@ -63,9 +63,9 @@ export const options = {
   },
   'protobuf-message': {
     type: 'string',
-    describe: 'With --schema, the Protobuf message type of the values',
-    defaultDescription: 'the first',
+    describe: 'With --schema, the Protobuf message type of the values, if their file has several',
   },
+  'protobuf-key-message': { type: 'string', describe: 'Like --protobuf-message, for the keys' },
   ...registryOption,
 } as const;
 
@@ -129,13 +129,13 @@ export async function run(args: Produce): Promise<number> {
 
 /** Returns what `--schema` makes of a line reader. */
 async function encodingOf(args: Produce): Promise<(read: LineReader) => LineReader> {
-  const { schema, topic, format, schemaRegistry, protobufMessage: message } = args;
-  if (!schema && (schemaRegistry ?? message) !== undefined)
-    throw new CommandFailure('usage', '--schema-registry and --protobuf-message apply only with --schema');
+  const { schema, topic, format, schemaRegistry, protobufKeyMessage: key, protobufMessage: value } = args;
+  if (!schema && (schemaRegistry ?? key ?? value) !== undefined)
+    throw new CommandFailure('usage', '--schema-registry and the Protobuf options apply only with --schema');
   if (!schema) return (read) => read;
   const { openRegistryBesideBrokers } = await import('../schemas/open-registry.ts');
   const { recordEncoder } = await import('../records/record-encoder.ts');
-  return await recordEncoder(await openRegistryBesideBrokers(args), { topic, format, message });
+  return await recordEncoder(await openRegistryBesideBrokers(args), { topic, format, messages: { key, value } });
 }
 
 async function* resumed<Item>(

@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { type RecordPart, withEncoded } from '@moldau/operations';
 import { fetchSource, isNotFound, type RegistryRequests, subjectPath } from '@moldau/schemas/internal';
-import { type Encoder, schemaEncoder } from '@moldau/server/schema-codec';
+import { type Encoder, messageNames, schemaEncoder } from '@moldau/server/schema-codec';
 import { CommandFailure } from '../command-failure.ts';
 import { endAs } from '../schemas/open-registry.ts';
 import { type Version, versionName } from '../schemas/read-registry.ts';
@@ -10,8 +10,8 @@ import type { LineFormat, LineReader } from './line-reader.ts';
 
 interface Wanted extends Pick<LineFormat, 'format'> {
   readonly topic: string;
-  /** The Protobuf message of the values. */
-  readonly message: string | undefined;
+  /** The Protobuf message types. */
+  readonly messages: Readonly<Record<RecordPart, string | undefined>>;
 }
 
 /**
@@ -20,10 +20,10 @@ interface Wanted extends Pick<LineFormat, 'format'> {
  */
 export async function recordEncoder(
   registry: RegistryRequests,
-  { topic, format, message }: Wanted,
+  { topic, format, messages }: Wanted,
 ): Promise<(read: LineReader) => LineReader> {
-  const key = await encoderOf(registry, topic, 'key');
-  const value = await encoderOf(registry, topic, 'value', message);
+  const key = await encoderOf(registry, topic, 'key', messages.key);
+  const value = await encoderOf(registry, topic, 'value', messages.value);
   if (key === undefined && value === undefined)
     throw new CommandFailure(
       'rejected',
@@ -59,6 +59,13 @@ async function encoderOf(
   } catch (error) {
     throw new CommandFailure('rejected', `cannot encode with ${versionName(latest)}: ${(error as Error).message}`);
   }
+  const names = source.schemaType === 'PROTOBUF' && message === undefined ? messageNames(source) : [];
+  const option = part === 'key' ? '--protobuf-key-message' : '--protobuf-message';
+  if (names.length > 1)
+    throw new CommandFailure(
+      'usage',
+      `${versionName(latest)} has several message types; choose one with ${option}: ${names.join(', ')}`,
+    );
   return (text) => {
     try {
       return encode(text);

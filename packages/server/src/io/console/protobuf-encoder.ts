@@ -18,6 +18,15 @@ export function protobufEncoder(files: ProtoFiles, message: string | undefined):
   return (json) => Buffer.concat([...indexes, messageBytes(type, json, 0)]);
 }
 
+/** The full names of the messages that a record of this file can be. */
+export function messageNames(files: ProtoFiles): string[] {
+  const namesOf = (type: Message): string[] => [
+    type.fullName.slice(1),
+    ...type.nestedArray.filter(isMessage).flatMap(namesOf),
+  ];
+  return parseMessages(files, undefined).own.flatMap(namesOf);
+}
+
 function pathTo(wanted: Message, among: readonly Message[]): number[] | undefined {
   for (const [index, type] of among.entries()) {
     const rest = type === wanted ? [] : pathTo(wanted, type.nestedArray.filter(isMessage));

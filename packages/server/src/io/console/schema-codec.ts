@@ -8,9 +8,9 @@ import { avroDecoder } from './avro-decoder.ts';
 import { avroEncoder } from './avro-encoder.ts';
 import { bytesOf, parseInput } from './json-input.ts';
 import { protobufDecoder } from './protobuf-decoder.ts';
-import { protobufEncoder } from './protobuf-encoder.ts';
+import { messageNames, protobufEncoder } from './protobuf-encoder.ts';
 
-export { decodedJson };
+export { decodedJson, messageNames };
 
 /** Decodes the bytes after the magic byte and schema id. */
 export type Decoder = (rest: Buffer, notation: Notation) => unknown;
