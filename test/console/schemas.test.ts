@@ -64,6 +64,37 @@ test('Produce and Resend encode with the latest schema, unless raw bytes are cho
   expect(values).toEqual(['0000000001020a', '0000000001020c', '0000000001020c', 'ff']);
 });
 
+test('Resend to another topic sends what the dialog shows, and only what is valid for that topic', async () => {
+  await using cluster = await startCluster({ brokers: 1, schemaRegistry: true });
+  const [registry, api] = [new HttpClient(new URL(cluster.schemaRegistryUrl).host), new HttpClient(cluster.http[0]!)];
+  for (const name of ['orders', 'bills', 'plain']) await api.json('POST topics', { name, partitions: 1 });
+  for (const [index, name] of ['orders', 'bills'].entries()) {
+    const schema = `syntax = "proto3"; message M { int32 total = ${index + 1}; }`;
+    await registry.json(`POST /subjects/${name}-value/versions`, { schemaType: 'PROTOBUF', schema });
+  }
+  await api.json('POST topics/orders/records?schema=true', { value: '{"total":1}' });
+  await api.json('POST topics/orders/records', { value: { base64: 'AP8B' } });
+  await using visit = await visitConsole(`http://${cluster.http[0]}/#/topics`);
+  const { page } = visit;
+  const resend = async (offset: number, topic: string, outcome: string, before?: () => Promise<void>) => {
+    await visit.open(`#/topics/orders/records?open=0:${offset}`);
+    await shows(dialog(page), `offset ${offset}`);
+    await button(page, 'Resend').click();
+    await before?.();
+    await field(page, 'to topic').fill(topic);
+    await ready(page, 'Send').click();
+    await shows(page, outcome);
+  };
+  await resend(0, 'bills', 'Produced to bills-0');
+  await resend(0, 'plain', 'Produced to plain-0', async () => {
+    await field(page, 'value, as JSON').fill('{"total":9}');
+    await shows(dialog(page), 'Only the fields above are sent.');
+  });
+  await resend(1, 'bills', 'is not valid for any version of bills-value');
+  expect((await cluster.records('bills')).map(({ value }) => value?.toString('hex'))).toEqual(['0000000002001001']);
+  expect((await cluster.records('plain')).map(({ value }) => `${value}`)).toEqual(['{"total":9}']);
+});
+
 test('the page Schemas compares versions as text, sets the compatibility, and deletes softly', async () => {
   await using cluster = await startCluster({ brokers: 1, schemaRegistry: true });
   const registry = new HttpClient(new URL(cluster.schemaRegistryUrl).host);

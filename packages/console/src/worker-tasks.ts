@@ -21,10 +21,17 @@ export interface Tasks {
       readonly topic: string;
       /** The Protobuf message of the values. */
       readonly message: string | undefined;
-      /** The JSON text of each key or value, and the line of the request that has it. */
-      readonly texts: readonly { readonly line: number; readonly part: RecordPart; readonly text: string }[];
+      readonly texts: readonly {
+        /** The line of the request. */
+        readonly line: number;
+        readonly part: RecordPart;
+        /** JSON, or bytes in base64, which are only checked. */
+        readonly text: string;
+        /** Present only for bytes: the base64 of their header with a schema id, or null. */
+        readonly header?: string | null;
+      }[];
     };
-    /** The bytes of each text in base64, or null if the topic has no schema for that part. */
+    /** The bytes of each text in base64, or null if that part is sent unchanged. */
     readonly output: readonly (string | null)[];
   };
   readonly plan: {

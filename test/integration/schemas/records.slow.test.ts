@@ -104,6 +104,23 @@ test("the console's route encodes only on request, and sends nothing if a line d
   expect((await api.json('GET topics/bills/records/0/0?logicalTypes=true')).decoded).toBe('{"id":5,"total":12.30}');
 });
 
+test("the console's route takes bytes only if they are valid for a version of the subject", async () => {
+  const [old, foreign] = [await createTopic('notes', record('Note')), await createTopic('others')];
+  await registry.register('notes-value', record('Note', [{ name: 'count', type: 'int', default: 0 }]));
+  const { id } = await registry.register('notes-key', { schemaType: 'JSON', schema: '{"type":"string"}' });
+  const { guid } = (await registry.get('/subjects/notes-value/versions/1')) as { guid: string };
+  const bytes = (hex: string) => ({ base64: Buffer.from(hex, 'hex').toString('base64') });
+  const withHeader = (hex: string) => ({ value: bytes(''), headers: [['__value_schema_id', bytes(hex)]] });
+  const withKey = (hex: string) => ({ key: bytes(id.toString(16).padStart(10, '0') + hex), value: null });
+  const statusOf = async (line: object) => (await api.send('POST topics/notes/records?schema=true', line)).status;
+  const invalid = [foreign + ORDER_HEX, '00ff01', '4142', `${old}02`].map((hex) => ({ value: bytes(hex) }));
+  for (const line of [...invalid, withHeader(foreign), withKey('31'), { key: bytes(old), value: null }])
+    expect([line, await statusOf(line)]).toEqual([line, 400]);
+  for (const line of [{ value: bytes(old) }, withHeader(`01${guid.replaceAll('-', '')}`), withKey('2222')])
+    expect([line, await statusOf(line)]).toEqual([line, 200]);
+  expect((await stored('notes')).map(([, value]) => value)).toEqual([old, '', undefined]);
+});
+
 test.each([
   ['PROTOBUF', 'syntax = "proto3"; message A {} message B { int64 id = 1; }', '&message=B'],
   ['JSON', '{"type":"object","required":["id"]}', ''],

@@ -1,6 +1,6 @@
 import type { ProducerRecord } from '@moldau/client';
 import { SCHEMAS_TOPIC } from '@moldau/core';
-import { HttpError, type TopicSchemas, withEncoded } from '@moldau/operations';
+import { HttpError, schemaIdHeader, type TopicSchemas, withEncoded } from '@moldau/operations';
 import { topicNamed } from '../cache/visible-cluster.ts';
 import type { ConsoleNode } from '../console-node.ts';
 import type { SchemaReader } from '../worker-tasks.ts';
@@ -19,7 +19,7 @@ export const schemasRoute: Route = {
   },
 };
 
-/** Encodes, in place, the keys and values that are text and for which the topic has a schema. */
+/** Encodes, in place, the keys and values for which the topic has a schema. Bytes must be valid as they are. */
 export async function encodeRecords(
   { node, user, params, query, signal }: RequestContext,
   records: ProducerRecord[],
@@ -27,10 +27,13 @@ export async function encodeRecords(
 ): Promise<void> {
   if (!hasRegistry(node))
     throw new HttpError(404, 'UNKNOWN_SUBJECT', 'the cluster has no schema registry', 'nothing was sent');
+  const base64Of = (bytes: string | Uint8Array): string => Buffer.from(bytes).toString('base64');
   const texts = records.flatMap((record, index) =>
     (['key', 'value'] as const).flatMap((part) => {
-      const text = record[part];
-      return typeof text === 'string' ? { index, line: lineNumbers[index]!, part, text } : [];
+      const [content, place] = [record[part], { index, line: lineNumbers[index]!, part }];
+      if (typeof content === 'string') return { ...place, text: content };
+      const header = record.headers?.findLast(([name]) => name === schemaIdHeader(part))?.[1];
+      return content ? { ...place, text: base64Of(content), header: header ? base64Of(header) : null } : [];
     }),
   );
   const input = { topic: params.topic!, message: query.get('message') || undefined, texts };

@@ -59,20 +59,27 @@ export function EncodingChoice({ encoding: { offer, isRaw, setRaw } }: { encodin
 
 interface Part {
   readonly field: { readonly label: string; readonly value: string; readonly onChange: (text: string) => void };
-  /** The node encodes text, and leaves base64 unchanged. Throws an Error if the field is invalid. */
+  /** The node encodes text, and checks base64. Throws an Error if the field is invalid. */
   readonly content: () => JsonBytes;
-  /** Whether it is edited, and may have been another Protobuf message than the first. */
+  /** Whether the JSON of the original is encoded again. */
+  readonly isReencoded: boolean;
+  /** Whether it is encoded again, and may have been another Protobuf message than the first. */
   readonly needsMessage: boolean;
 }
 
-/** Each notation keeps its own edits, so that a change of the encoding never takes JSON for hex. */
-export function usePart(name: 'key' | 'value', like: RecordLine | undefined, schemas: TopicSchemas | undefined): Part {
+/**
+ * Each notation keeps its own edits, so that a change of the encoding never takes JSON for hex. After an edit, a change of
+ * the topic keeps the notation.
+ */
+export function usePart(name: 'key' | 'value', like: RecordLine | undefined, { schemas, isRaw }: Encoding): Part {
+  const [lastEdit, setLastEdit] = useState<{ readonly notation: string; readonly isRaw: boolean }>();
   const [edits, setEdits] = useState<Readonly<Record<string, string>>>({});
   const original = like?.[name] ?? null;
   const isEncoded = Boolean(schemas?.[name]);
   const decoded = name === 'key' ? like?.decodedKey : like?.decoded;
   const isBinary = original !== null && (typeof original !== 'string' || /[^\P{Cc}\t\r\n]/u.test(original));
-  const notation = isEncoded && decoded !== undefined ? 'json' : isBinary ? 'hex' : 'text';
+  const usual = isEncoded && decoded !== undefined ? 'json' : isBinary ? 'hex' : 'text';
+  const notation = lastEdit?.isRaw === isRaw ? lastEdit.notation : usual;
   const bytes = useMemo(() => bytesOf(original), [original]);
   const jsonOf = name === 'key' ? String : indented; // the field of a key has one line
   const first = useMemo(
@@ -82,9 +89,13 @@ export function usePart(name: 'key' | 'value', like: RecordLine | undefined, sch
   const text = edits[notation] ?? first;
   const isEdited = like === undefined || text !== first;
   const hasHeader = like?.headers.some(([header]) => header === `__${name}_schema_id`) ?? false;
+  const id = bytes.subarray(1, INDEXES_AT).reduce((sum, byte) => 256 * sum + byte, 0);
+  const isOwn = schemas?.[name]?.subject === `${like?.topic}-${name}` || (!hasHeader && schemas?.[name]?.id === id);
+  const keepsBytes = !isEdited && (hasHeader || bytes[0] === 0) && (notation !== 'json' || isOwn);
+  const isReencoded = notation === 'json' && !keepsBytes;
   const content = (): JsonBytes => {
-    if (!isEdited && (original === null || !isEncoded)) return original;
-    if (!isEdited && (hasHeader || bytes[0] === 0)) return base64Of(bytes);
+    if (!isEdited && !isReencoded && (original === null || !isEncoded)) return original;
+    if (keepsBytes) return base64Of(bytes);
     if (name === 'key' && text === '') return null;
     return notation === 'hex' ? fromHex(text) : text;
   };
@@ -92,9 +103,13 @@ export function usePart(name: 'key' | 'value', like: RecordLine | undefined, sch
     field: {
       label: notation === 'hex' ? `${name}, in hex` : isEncoded ? `${name}, as JSON` : name,
       value: text,
-      onChange: (to) => setEdits({ ...edits, [notation]: to }),
+      onChange: (to) => {
+        setEdits({ ...edits, [notation]: to });
+        setLastEdit({ notation, isRaw });
+      },
     },
     content,
-    needsMessage: notation === 'json' && isEdited && (hasHeader || (bytes[0] === 0 && bytes[INDEXES_AT] !== 0)),
+    isReencoded,
+    needsMessage: isReencoded && (hasHeader || (bytes[0] === 0 && bytes[INDEXES_AT] !== 0)),
   };
 }

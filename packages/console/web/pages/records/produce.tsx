@@ -4,6 +4,7 @@ import { named, sendLines } from '../../api.ts';
 import { bytes, count, counted } from '../../format.ts';
 import { ChangeDialog, throwFailed } from '../../parts/change.tsx';
 import { Field, FileField, useForm } from '../../parts/field.tsx';
+import { State } from '../../parts/state.tsx';
 import { address } from '../../route.ts';
 import { shellLine } from '../../shell-line.ts';
 import { tryParse, typedNumber, typedPairs } from '../../typed.ts';
@@ -18,7 +19,7 @@ const PIPE_CHARACTERS_MAX = 400;
 
 interface Props {
   readonly topic: string;
-  /** A record to resend, to any topic. Fields that the user does not edit keep their exact bytes. */
+  /** A record to resend, to any topic. Unedited fields keep their bytes, unless the topic has another schema. */
   readonly like?: RecordLine;
   readonly onClose: () => void;
 }
@@ -30,14 +31,15 @@ export function Produce({ topic, like, onClose }: Props) {
   const { form, bound } = useForm<Form>({ topic, headers, partition: '', message: '' });
   const [file, setFile] = useState<File>();
   const encoding = useEncoding(form.topic);
-  const [key, value] = [usePart('key', like, encoding.schemas), usePart('value', like, encoding.schemas)];
+  const [key, value] = [usePart('key', like, encoding), usePart('value', like, encoding)];
   const isProtobuf = encoding.schemas?.value?.schemaType === 'PROTOBUF';
+  const hasProtobufKey = encoding.schemas?.key?.schemaType === 'PROTOBUF';
   const message = isProtobuf ? form.message.trim() : '';
   const { value: line = '', fault } = tryParse(() => {
     if (isProtobuf && message === '' && value.needsMessage)
       throw new Error('The original may not be the first message type of its schema, so enter its message type');
-    if (encoding.schemas?.key?.schemaType === 'PROTOBUF' && key.needsMessage)
-      throw new Error('The original key may not be the first message type of its schema, so edit it as raw bytes');
+    if (hasProtobufKey && key.needsMessage)
+      throw new Error('The original key may not be the first message type of its schema, so send it as raw bytes');
     return file ? checked(file, topic) : JSON.stringify(recordOf(form, key.content(), value.content(), like));
   });
   const target = useApi<TopicStats[]>(form.topic !== '' && address(['topics', 'figures'], { names: form.topic }))
@@ -70,6 +72,7 @@ export function Produce({ topic, like, onClose }: Props) {
           <Field label="headers, one name=value per line" lines={2} isMono {...bound('headers')} />
         </>
       )}
+      {((isProtobuf && value.isReencoded) || (hasProtobufKey && key.isReencoded)) && <DroppedFields />}
       <EncodingChoice encoding={encoding} />
       {isProtobuf && <Field label="message type" placeholder="the first" isMono {...bound('message')} />}
       {!like && (
@@ -79,6 +82,14 @@ export function Produce({ topic, like, onClose }: Props) {
         />
       )}
     </ChangeDialog>
+  );
+}
+
+function DroppedFields() {
+  return (
+    <p>
+      <State is="warn">Only the fields above are sent.</State> The original may have others that its schema lacks.
+    </p>
   );
 }
 

@@ -45,6 +45,12 @@ export function schemaEncoder(source: SchemaSource, id: number, message?: string
   };
 }
 
+/** Returns a function that throws unless the bytes after a schema id are valid. */
+export function payloadChecker(source: SchemaSource): (rest: Buffer) => unknown {
+  const [decode, encode] = [schemaDecoder(source), source.schemaType === 'JSON' && schemaEncoder(source, 0)];
+  return (rest) => (encode ? encode(rest.toString()) : decode(rest, false));
+}
+
 function payloadEncoder(source: SchemaSource, message: string | undefined): (json: unknown, text: string) => Buffer {
   if (source.schemaType === 'PROTOBUF') return protobufEncoder(source, message);
   if (source.schemaType !== 'JSON') return AVRO_BYTES.test(source.schema) ? bytesOf : avroEncoder(source);
