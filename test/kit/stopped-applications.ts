@@ -10,16 +10,19 @@ import { NumberSource, start } from './connectors/runners.ts';
 export const codecs = { key: text, value: json<number>() };
 export const sum = { state: codecs.value, initial: () => 0, add: (total: number, value: number) => total + value };
 
-/** Runs a topology until each task has committed, and rejects if the run does. */
-export async function runOnce(client: Cluster, app: Topology): Promise<void> {
+/** Runs a topology until each task has committed, and rejects if the run does. Only a run that is `reported` waits for its first report. */
+export async function runOnce(client: Cluster, app: Topology, status?: 'reported' | 'silent'): Promise<void> {
   await using folder = await mkdtempDisposable(join(tmpdir(), 'moldau-applications-'));
-  await using run = start(({ signal }) => app.run(client, { stateDir: folder.path, signal }));
+  const options = { stateDir: folder.path, status: status === 'silent' ? false : undefined } as const;
+  await using run = start(({ signal }) => app.run(client, { ...options, signal }));
   await run.until(async () => {
     const { tasks } = app.status();
     if (tasks.length === 0 || tasks.some(({ phase }) => phase !== 'running')) return false;
     const offsets = await client.admin.groupOffsets(app.name);
     return offsets.filter((offset) => offset.topic === `${app.name}.tasks`).length === tasks.length;
   });
+  const end = { topic: `${app.name}.moldau-status`, partition: 0, at: 'end' } as const;
+  if (status === 'reported') await run.until(async () => (await client.admin.listOffsets([end]))[0]!.offset > 0);
   await run.stop();
 }
 

@@ -72,6 +72,8 @@ export const TOPIC_ROLES = ['input', 'output', 'internal', 'late', 'dead-letters
 export interface ReportedTopic {
   readonly topic: string;
   readonly role: (typeof TOPIC_ROLES)[number];
+  /** An input's partition count must be a multiple of this, which may be 1. Only a process that runs a task knows it. */
+  readonly multipleOf?: number | undefined;
 }
 
 export interface StatusReport {

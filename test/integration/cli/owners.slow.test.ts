@@ -3,8 +3,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { topic } from '@moldau/client';
-import { scheduler, topology } from '@moldau/processing';
+import { type Topic, topic } from '@moldau/client';
+import { scheduler, type Topology, topology } from '@moldau/processing';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readTopic } from '../../../packages/testing/src/read-topic.ts';
@@ -70,46 +70,111 @@ test('an internal topic takes no partitions, but dead letters and outputs do', a
   expect(await run('topics alter numbers --partitions 3')).toMatch(/^0 warning: the source 'feed' writes to numbers/);
 });
 
-test('the steps of the latest version decide which counts an input can have', async () => {
+const stops = async (name: string, partitions: number): Promise<boolean[]> => {
+  const change = { action: 'add-partitions', names: [name], partitions };
+  const { consequences } = await http('root').json('POST consequences', change);
+  return consequences.map(({ isRejected }: { isRejected: boolean }) => isRejected);
+};
+
+type Input = (name: string) => Topic<string, typeof codecs.key, typeof codecs.value>;
+const pair = { withinMs: 1000 };
+/** Each input has two partitions. The list names those that need a multiple of two. */
+const SHAPES: [string, string[], (app: Topology, input: Input) => void][] = [
+  [
+    'mixed',
+    ['b'],
+    (app, input) =>
+      app
+        .stream(input('a'))
+        .keyBy('k', String, codecs)
+        .merge(app.stream(input('b')))
+        .aggregate('n', sum)
+        .to(output),
+  ],
+  [
+    'merged',
+    ['a', 'b'],
+    (app, input) =>
+      app
+        .stream(input('a'))
+        .merge(app.stream(input('b')))
+        .aggregate('n', sum)
+        .to(output),
+  ],
+  [
+    'tables',
+    ['a', 'b', 'c'],
+    (app, input) =>
+      app.stream(input('a')).joinTable('j', input('b'), sum.add).joinTable('k', input('c'), sum.add).to(output),
+  ],
+  [
+    'self-joined',
+    ['a'],
+    (app, input) => {
+      const left = app.stream(input('a'));
+      left.join('j', left.filter(Boolean), pair, sum.add).to(output);
+      app.stream(input('b')).to(output);
+    },
+  ],
+];
+
+test.each(SHAPES)('the report of a %s topology says which inputs need a multiple', async (name, keyed, build) => {
+  const [app, inputs] = [topology(name), new Set<string>()];
+  build(app, (input) => {
+    inputs.add(input);
+    return topic(`${name}-${input}`, codecs);
+  });
+  await admin.createTopics([...inputs].map((input) => ({ name: `${name}-${input}`, partitions: 2 })));
+  await runOnce(client, app, 'reported');
+  for (const input of inputs) {
+    expect(await stops(`${name}-${input}`, 3), input).toEqual([keyed.includes(input)]);
+    expect(await stops(`${name}-${input}`, 4), input).toEqual([false]);
+  }
+});
+
+test('an input that has grown keeps the multiple of its first run, also after a failure', async () => {
+  const [narrow, wide] = [topic('narrow', codecs), topic('wide', codecs)];
+  await admin.createTopics([
+    { ...narrow, partitions: 2 },
+    { ...wide, partitions: 4 },
+  ]);
+  const app = topology('uneven');
+  app.stream(narrow).aggregate('total', sum).to(output);
+  app.stream(wide).to(output);
+  await runOnce(client, app, 'reported');
+  await admin.createPartitions('narrow', 3);
+  await expect(runOnce(client, app)).rejects.toThrow('multiple of 2');
+  expect([await stops('narrow', 4), await stops('narrow', 9)]).toEqual([[false], [true]]);
+});
+
+test('without a report of the latest version, only a count of the sole input is rejected', async () => {
   const [one, other] = [topic('one', codecs), topic('other', codecs)];
   await admin.createTopics([one, other].map((each) => ({ ...each, partitions: 2 })));
   const first = topology('changed');
   first.stream(one).to(output);
-  await runOnce(client, first);
-  const stops = async (partitions: number) => {
-    const change = { action: 'add-partitions', names: ['one'], partitions };
-    const { consequences } = await http('root').json('POST consequences', change);
-    return consequences.map(({ isRejected }: { isRejected: boolean }) => isRejected);
-  };
-  expect(await stops(3)).toEqual([false]);
+  await runOnce(client, first, 'reported');
+  expect(await stops('one', 3)).toEqual([false]);
 
   const second = topology('changed');
   second.stream(one).aggregate('total', sum).to(output);
-  await runOnce(client, second);
-  // Later commits move the record of the steps away from the log's end.
-  const { key, value } = (await readTopic(client, 'changed.tasks')).findLast(({ partition }) => partition === 0)!;
-  await client.producer().sendMany(Array(300).fill({ topic: 'changed.tasks', partition: 0, key, value }));
-  expect([await stops(3), await stops(4)]).toEqual([[true], [false]]);
-  expect(await run('topics alter one --partitions 3')).toMatch(/^2 /);
+  await runOnce(client, second, 'silent');
+  // This version seems to start long after the last report, and later commits move its steps away from the log's end.
+  const log = { topic: 'changed.tasks', partition: 0 };
+  const records = (await readTopic(client, log.topic)).filter(({ partition }) => partition === 0);
+  const [steps, progress] = ['topology', 'progress'].map((key) => {
+    const { value } = records.findLast((record) => String(record.key) === key)!;
+    return { ...log, key, value, timestamp: Date.now() + 600_000 };
+  });
+  await client.producer().sendMany([steps, ...Array(300).fill(progress)]);
+  expect([await stops('one', 3), await stops('one', 4)]).toEqual([[true], [false]]);
 
-  // The stored steps do not say which of two inputs feeds the aggregate.
+  await admin.deleteTopics(['changed.moldau-status']);
   const third = topology('changed');
   third.stream(one).aggregate('total', sum).to(output);
   third.stream(other).to(output);
+  await runOnce(client, third, 'silent');
+  expect(await run('topics alter other --partitions 3')).toMatch(/^0 warning: .* if that topic feeds a stateful step/);
   await runOnce(client, third);
-  expect(await run('topics alter other --partitions 3')).toMatch(/^0 warning: .* if that topic feeds the step 'total'/);
-  await runOnce(client, third);
-});
-
-test.each(['join', 'joinTable'])('both inputs of a %s need a multiple', async (kind) => {
-  const [left, right] = [topic(`${kind}-left`, codecs), topic(`${kind}-right`, codecs)];
-  await admin.createTopics([left, right].map((each) => ({ ...each, partitions: 2 })));
-  const app = topology(kind);
-  if (kind === 'join') app.stream(left).join('pair', app.stream(right), { withinMs: 1000 }, sum.add).to(output);
-  else app.stream(left).joinTable('pair', right, sum.add).to(output);
-  await runOnce(client, app);
-  for (const { name } of [left, right])
-    expect(await run(`topics alter ${name} --partitions 3`)).toMatch(/^2 .*multiple/);
 });
 
 test('no count is safe for a topology whose records lack the number of tasks, as those of e009f1e do', async () => {
@@ -131,7 +196,7 @@ test('an input that feeds only keyBy can have any count', async () => {
     .keyBy('parity', (value) => String(value % 2), codecs)
     .aggregate('total', sum)
     .to(output);
-  await runOnce(client, app);
+  await runOnce(client, app, 'reported');
   expect(await run('topics alter unkeyed --partitions 3')).toMatch(/^0 warning: the topology 'rekeyed' reads unkeyed/);
   await runOnce(client, app);
   expect(await run('configs alter topic rekeyed.parity.repartition --set retention.ms=60000')).toMatch(

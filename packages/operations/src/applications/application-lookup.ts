@@ -1,5 +1,5 @@
 import type { Cluster, TopicPartition } from '@moldau/client';
-import { MoldauError, STATUS_SUFFIX } from '@moldau/core';
+import { INT32_MAX, MoldauError, STATUS_SUFFIX } from '@moldau/core';
 import { HttpError } from '../http-error.ts';
 
 export const TASKS_SUFFIX = '.tasks';
@@ -56,6 +56,11 @@ export function unlessUnavailable<Result>(
     if (error instanceof MoldauError || error instanceof HttpError || signal.aborted) return undefined;
     throw error;
   });
+}
+
+/** Returns undefined for a value that no topic can have as its partition count. */
+export function partitionCountOf(given: unknown): number | undefined {
+  return typeof given === 'number' && Number.isInteger(given) && given >= 1 && given <= INT32_MAX ? given : undefined;
 }
 
 /** The topic may be a user's own, with any contents. */

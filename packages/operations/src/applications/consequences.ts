@@ -1,7 +1,8 @@
 // What a change of a topic or a group does to the applications that use it.
+import { REPORT_VALID_MS } from '@moldau/core';
 import type { Consequence, PlannedChange } from '../shapes/index.ts';
 import { type ApplicationLookup, TASKS_SUFFIX } from './application-lookup.ts';
-import { type Application, findApplications, storedSteps } from './find-applications.ts';
+import { type Application, findApplications, lastStart } from './find-applications.ts';
 
 type TopicRole = 'tasks' | 'changelog' | 'repartition' | 'requests' | 'unprocessed' | 'input' | 'output';
 type Effect = Pick<Consequence, 'message'> & { readonly isRejected?: boolean };
@@ -74,22 +75,29 @@ async function ofGrownInput(
 ): Promise<Effect> {
   const owner = titleOf(application);
   const stops = `${count} partitions in ${topic} stop ${owner}`;
-  const stored = await storedSteps(lookup, application);
-  if (stored === undefined)
-    return { message: `${owner} reads ${topic}, and a stateful step stops it unless the count grows to a multiple` };
-  if (!stored.canGrow)
+  const { kind, tasks, topics, status } = application;
+  const start = await lastStart(lookup, application);
+  if (start?.canGrow === false)
     return { message: `${stops}, whose last run was on an earlier release; upgrade it first`, isRejected: true };
-  const inputs = application.topics.filter((each) => ['input', 'requests'].includes(roleOf(application, each)!));
-  const misfits = stored.steps.filter(({ tasks, sides, repartitions }) => sides > repartitions && count % tasks !== 0);
-  const fed = misfits.find((step) => step.table === topic || (step.repartitions === 0 && step.sides >= inputs.length));
-  const step = fed ?? misfits[0];
-  if (step === undefined)
+  // A much older report may be that of a version with other steps.
+  const reported = status?.reports
+    ?.filter(({ at }) => at > (start?.at ?? 0) - REPORT_VALID_MS)
+    .flatMap((report) => report.topics)
+    .find((each) => each.topic === topic && each.multipleOf !== undefined)?.multipleOf;
+  const stored = start?.keyTasks ?? (kind === 'scheduler' && tasks > 0 ? [tasks] : undefined);
+  const multiples = reported === undefined ? stored : [reported];
+  if (multiples === undefined)
+    return { message: `${owner} reads ${topic}, and a stateful step stops it unless the count grows to a multiple` };
+  const multiple = multiples.find((each) => count % each !== 0);
+  if (multiple === undefined)
     return { message: `${owner} reads ${topic}, and may process records out of order unless the producers are paused` };
-  const { name, tasks } = step;
-  const when = fed === undefined ? ` if that topic feeds the step '${name}' without a keyBy` : '';
-  const remedy = `use a multiple of ${tasks}, such as ${tasks * Math.ceil(count / tasks)}`;
-  const message = `${stops}${when}, because its keys are divided among ${tasks} tasks; ${remedy}`;
-  return { message, isRejected: fed !== undefined };
+  const read = topics.filter((each) => !['changelog', 'tasks'].includes(roleOf(application, each)!));
+  const isRejected = reported !== undefined || read.length === 1;
+  const why = isRejected
+    ? `, because its keys are divided among ${multiple} tasks`
+    : ' if that topic feeds a stateful step without a keyBy, which only a status report would show';
+  const remedy = `use a multiple of ${multiple}, such as ${multiple * Math.ceil(count / multiple)}`;
+  return { message: `${stops}${why}; ${remedy}`, isRejected };
 }
 
 function ofDeletion(application: Application, topic: string, role: TopicRole): Effect {

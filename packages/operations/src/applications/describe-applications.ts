@@ -108,7 +108,10 @@ function topicsOf({ name, kind, tasks, topics, status }: Application): Applicati
     ...topics.map((topic): ApplicationTopic => ({ topic, role: roleOf(topic) })),
     ...(tasks > 0 ? [internal(TASKS_SUFFIX)] : []),
   ];
-  return [...known, ...(status === undefined ? [] : [internal(STATUS_SUFFIX)])];
+  return [
+    ...known.map(({ topic, role }) => ({ topic, role })),
+    ...(status === undefined ? [] : [internal(STATUS_SUFFIX)]),
+  ];
 }
 
 /** During a rolling upgrade the processes may have different steps. Only those that agree with the first one count. */

@@ -8,6 +8,7 @@ import {
   jsonOf,
   type LogRange,
   lastIn,
+  partitionCountOf,
   QUERY_TIMEOUT_MS,
   TASKS_SUFFIX,
   type TextRecord,
@@ -40,14 +41,13 @@ export interface Application {
   readonly status?: Status | undefined;
 }
 
-export interface StatefulStep {
-  readonly name: string;
-  /** The number of tasks among which the step's keys are divided. */
-  readonly tasks: number;
-  /** A join has two sides. The record says how many `keyBy` steps feed them, but of the inputs it names only a table. */
-  readonly sides: number;
-  readonly repartitions: number;
-  readonly table: string | undefined;
+/** What a topology has stored at its last start. It does not say which input feeds which step. */
+export interface LastStart {
+  readonly at: number;
+  /** For each stateful step, the number of tasks among which its keys are divided. */
+  readonly keyTasks: readonly number[];
+  /** It is false for a release that accepts no added partitions. */
+  readonly canGrow: boolean;
 }
 
 /** Finds the applications with these names, or all. Other topics and groups cause no request. */
@@ -104,26 +104,13 @@ export async function recognize(lookup: ApplicationLookup, candidate: Candidate)
   return inferred && { ...inferred, status };
 }
 
-/**
- * Returns a topology's stateful steps, or undefined if they are unknown. A task writes them only when it starts, so this
- * may read its whole partition. `canGrow` is false for a release that accepts no added partitions.
- */
-export async function storedSteps(
-  lookup: ApplicationLookup,
-  { kind, tasks, log }: Application,
-): Promise<{ readonly steps: readonly StatefulStep[]; readonly canGrow: boolean } | undefined> {
-  const stored = jsonOf(log && (await unlessUnavailable(lookup, lastIn(lookup, log, 'topology'))));
-  if (!Array.isArray(stored.steps)) {
-    const waiting = { name: 'waiting', tasks, sides: 1, repartitions: 0, table: undefined };
-    return kind === 'scheduler' ? { steps: [waiting], canGrow: true } : undefined;
-  }
-  const steps = pairsIn(stored.steps).flatMap(([name, shape]) => {
-    const { kind: step, partitions, keyBy, table } = Object(shape);
-    const sides = step === 'join' || step === 'joinTable' ? 2 : 1;
-    const repartitions = String(keyBy).match(/[\w-]+/g)?.length ?? 0;
-    return Number.isInteger(partitions) ? { name, tasks: partitions, sides, repartitions, table } : [];
-  });
-  return { steps, canGrow: stored.tasks !== undefined };
+/** A task writes this record only when it starts, so this may read its whole partition. */
+export async function lastStart(lookup: ApplicationLookup, { log }: Application): Promise<LastStart | undefined> {
+  const record = log && (await unlessUnavailable(lookup, lastIn(lookup, log, 'topology')));
+  const { steps, tasks } = jsonOf(record);
+  if (record === undefined || !Array.isArray(steps)) return undefined;
+  const keyTasks = pairsIn(steps).flatMap(([, shape]) => partitionCountOf(Object(shape).partitions) ?? []);
+  return { at: record.timestamp, keyTasks, canGrow: tasks !== undefined };
 }
 
 async function lastCommit(

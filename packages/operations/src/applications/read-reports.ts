@@ -18,6 +18,7 @@ import {
   jsonOf,
   type LogRange,
   lastIn,
+  partitionCountOf,
   QUERY_TIMEOUT_MS,
   type TextRecord,
   unlessUnavailable,
@@ -134,7 +135,7 @@ function reportOf(record: TextRecord): Report | undefined {
     })),
     topics: objectsOf(given.topics).flatMap((each) => {
       const [topic, role] = [textOf(each.topic), oneOf(TOPIC_ROLES, each.role)];
-      return topic === null || role === undefined ? [] : { topic, role };
+      return topic === null || role === undefined ? [] : { topic, role, multipleOf: partitionCountOf(each.multipleOf) };
     }),
     jobs: given.jobs === undefined ? null : { ...countsOf(jobs, 'count'), firstTimer: numberOf(jobs.firstTimer) },
   };

@@ -66,10 +66,12 @@ export function topologyDetails(
     };
   });
   const topics: ReportedTopic[] = [
-    ...plan.steps.flatMap((step) => {
+    ...plan.steps.flatMap((step): ReportedTopic | [] => {
       const topic = topicOf(step);
       if (topic === undefined) return [];
-      return { topic, role: plan.isInternal(topic) ? 'internal' : step.kind === 'sink' ? 'output' : 'input' } as const;
+      if (plan.isInternal(topic)) return { topic, role: 'internal' };
+      if (step.kind === 'sink') return { topic, role: 'output' };
+      return { topic, role: 'input', multipleOf: tasks[0]?.environment.layout.multipleOf(topic) };
     }),
     { topic: plan.tasksTopic, role: 'internal' },
     ...(plan.stepsOf('stateful').some(({ operator }) => operator.rejectsLateRecords)

@@ -100,6 +100,12 @@ export class Layout {
     return this.#keyTasks.get(topic)!;
   }
 
+  /** `check` requires that the partition count of this input be a multiple of the result. */
+  multipleOf(topic: string): number {
+    const sources = this.plan.stepsOf('stateful').flatMap((step) => this.plan.sourcesOf(step));
+    return sources.some((source) => source.topic.name === topic) ? this.tasksOf(topic) : 1;
+  }
+
   /** Whether a task has several partitions of this topic. */
   hasGrown(topic: string): boolean {
     return this.#keyTasks.has(topic) && this.#countOf(topic) > this.#keyTasks.get(topic)!;
