@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Topic, topic } from '@moldau/client';
+import type { Consequences } from '@moldau/operations';
 import { scheduler, type Topology, topology } from '@moldau/processing';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -269,6 +270,33 @@ test("without Read, a group's offsets show the owner, and without Describe the c
   });
   expect(await http('worker').json('POST consequences', change)).toEqual({ consequences: [] });
   expect(await run('topics alter hidden-in --partitions 5', 'worker')).toBe('0');
+});
+
+test('reports and records of one application reject no count for a topic that its group does not consume', async () => {
+  const topics = ['forger.moldau-status', 'forger.requests', 'bystander', 'consumed', 'liar.tasks'];
+  const configs = { 'cleanup.policy': 'compact' };
+  await admin.createTopics(topics.map((name) => ({ name, partitions: 2, configs })));
+  await admin.alterGroupOffsets('forger', [{ topic: 'consumed', partition: 0, offset: 0 }]);
+  const { clusterId } = await admin.metadata({ topics: [] });
+  const write = (topic: string, key: string, value: unknown) =>
+    client.producer().send({ topic, partition: 0, key, value: JSON.stringify(value) });
+  const report = (multipleOf: unknown) => {
+    const claimed = topics.map((topic) => ({ topic, role: 'input', multipleOf }));
+    const value = { format: 1, cluster: clusterId, kind: 'scheduler', state: 'running', topics: claimed };
+    return write('forger.moldau-status', 'process/1', value);
+  };
+  for (const invalid of [undefined, 0, -2, 1.5, '2', 1e15]) await report(invalid);
+  const change = { action: 'add-partitions', names: ['forger.requests', 'consumed'], partitions: 3 };
+  const { consequences }: Consequences = await http('root').json('POST consequences', change);
+  expect(consequences.filter(({ message, isRejected }) => isRejected || /multiple of/.test(message))).toEqual([]);
+  await report(2);
+  expect([await stops('forger.requests', 3), await stops('consumed', 3)]).toEqual([[true], [true]]);
+
+  await write('liar.tasks', 'topology', { steps: [] });
+  await write('liar.tasks', 'progress', [['bystander', { times: [] }]]);
+  expect(await run('topics alter bystander --partitions 3')).toMatch(
+    /^0 warning: .*'forger'.* no offsets in bystander\)\nwarning: .*'liar'.* no offsets in bystander\)$/,
+  );
 });
 
 test("the lookup needs only Kafka's protocol", async () => {

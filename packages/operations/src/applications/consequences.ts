@@ -1,7 +1,7 @@
 // What a change of a topic or a group does to the applications that use it.
 import { REPORT_VALID_MS } from '@moldau/core';
 import type { Consequence, PlannedChange } from '../shapes/index.ts';
-import { type ApplicationLookup, TASKS_SUFFIX } from './application-lookup.ts';
+import { type ApplicationLookup, TASKS_SUFFIX, unlessUnavailable } from './application-lookup.ts';
 import { type Application, findApplications, lastStart } from './find-applications.ts';
 
 type TopicRole = 'tasks' | 'changelog' | 'repartition' | 'requests' | 'unprocessed' | 'input' | 'output';
@@ -28,11 +28,20 @@ export async function consequencesOf(lookup: ApplicationLookup, change: PlannedC
         ? ofOffsets(application, change.action === 'reset-offsets')
         : role && (await ofTopic(lookup, application, subject, role, change));
       if (effect === undefined) continue;
-      const isRejected = isCertain && effect.isRejected === true;
-      consequences.push({ application: name, kind, message: effect.message + doubt, isRejected });
+      const rejects = isCertain && effect.isRejected === true;
+      const isRejected = rejects && (isOfGroups || (await mayClaim(lookup, name, subject)));
+      const note = rejects && !isRejected ? ` (unconfirmed, because its group shows no offsets in ${subject})` : doubt;
+      consequences.push({ application: name, kind, message: effect.message + note, isRejected });
     }
   }
   return consequences;
+}
+
+/** Reports and `NAME.tasks` can name any topic, but an offset needs Read on it. */
+async function mayClaim(lookup: ApplicationLookup, name: string, topic: string): Promise<boolean> {
+  if (topic.startsWith(`${name}.`)) return true;
+  const offsets = await unlessUnavailable(lookup, lookup.admin.groupOffsets(name, { signal: lookup.signal }));
+  return offsets?.some((offset) => offset.topic === topic) === true;
 }
 
 /** Returns what a topic is to an application. The topic of a removed step is nothing to it. */
