@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Topic, topic } from '@moldau/client';
-import type { Consequences } from '@moldau/operations';
+import type { ApplicationList, Consequences } from '@moldau/operations';
 import { scheduler, type Topology, topology } from '@moldau/processing';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -270,6 +270,38 @@ test("without Read, a group's offsets show the owner, and without Describe the c
   });
   expect(await http('worker').json('POST consequences', change)).toEqual({ consequences: [] });
   expect(await run('topics alter hidden-in --partitions 5', 'worker')).toBe('0');
+});
+
+test('without Read, a consumer of its own NAME.tasks is no application, and a doubtful group is unknown', async () => {
+  await run('acls grant operator --to User:viewer');
+  const names = ['polling', 'idle', 'doubtful'];
+  const configs = { 'cleanup.policy': 'compact' };
+  await admin.createTopics(names.map((name) => ({ name: `${name}.tasks`, partitions: 1, configs })));
+  await client
+    .producer()
+    .sendMany(['polling.tasks', 'doubtful.tasks'].map((topic) => ({ topic, key: 'k', value: '{}' })));
+  for (const group of ['polling', 'doubtful']) {
+    await using consumer = client.consumer({ group, topics: [`${group}.tasks`], from: 'beginning' });
+    while ((await consumer.poll({ timeoutMs: 500 })).length === 0);
+    await consumer.commit();
+  }
+  // A source leaves such an offset with its first commit after an aborted one.
+  await client.producer().sendMany(Array(2).fill({ topic: 'doubtful.tasks', key: 'k', value: '{}' }));
+  await admin.alterGroupOffsets('idle', [{ topic: 'idle.tasks', partition: 0, offset: 0 }]);
+  await runOnce(client, scheduler('quiet'), 'silent');
+  await admin.deleteTopics(['feed.moldau-status']);
+  const listed = async (user: string) => {
+    const { applications }: ApplicationList = await http(user).json('GET applications');
+    const rows = applications.filter(({ name }) => [...names, 'feed', 'quiet'].includes(name));
+    return rows.map(({ name, state, cause }) => `${name} ${state}: ${cause}`);
+  };
+  const stopped = (name: string) => `${name} stopped: its group has no members`;
+  expect(await listed('root')).toEqual([stopped('feed'), stopped('quiet')]);
+  expect(await listed('viewer')).toEqual([
+    expect.stringMatching(/^doubtful unknown: .*plain consumer.*Read/),
+    expect.stringMatching(/^feed unknown: /),
+    stopped('quiet'),
+  ]);
 });
 
 test('reports and records of one application reject no count for a topic that its group does not consume', async () => {

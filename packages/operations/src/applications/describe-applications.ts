@@ -75,7 +75,9 @@ async function examine(lookup: ApplicationLookup, candidate: Candidate): Promise
   const { current, ...state } = stateOf(name, members, status, lookup.now());
   const lag = members === undefined || kind === 'source' ? null : await lagOf(lookup, application);
   const reportedAt = status?.reports?.[0]?.at ?? null;
-  const row = { name, kind, ...state, members: members?.length ?? null, lag, reportedAt };
+  const cause = `it may be a plain consumer of ${name}${TASKS_SUFFIX}; only Read on that topic would show which`;
+  const shown = application.isDoubtful ? ({ state: 'unknown', cause } as const) : state;
+  const row = { name, kind, ...shown, members: members?.length ?? null, lag, reportedAt };
   return { application, row, current };
 }
 

@@ -1,6 +1,7 @@
 // Recognizes topologies, schedulers and sources by their topic `NAME.tasks`, and all applications by their reports. A sink
 // that does not report looks like any other consumer group.
 // The records are those of processing/src/task/task-records.ts and connectors/src/source/positions.ts.
+import type { GroupOffset } from '@moldau/client';
 import { mapConcurrently, STATUS_SUFFIX } from '@moldau/core';
 import type { ApplicationKind } from '../shapes/index.ts';
 import {
@@ -39,6 +40,8 @@ export interface Application {
   readonly log: LogRange | undefined;
   /** It is undefined without a status topic. */
   readonly status?: Status | undefined;
+  /** Whether only offsets point to it, which a user's consumer of its own `NAME.tasks` could have committed too. */
+  readonly isDoubtful?: boolean;
 }
 
 /** What a topology has stored at its last start. It does not say which input feeds which step. */
@@ -90,7 +93,7 @@ export async function recognize(lookup: ApplicationLookup, candidate: Candidate)
     tasks > 0 ? unlessUnavailable(lookup, lastCommit(lookup, name + TASKS_SUFFIX, tasks)) : undefined,
     cluster === undefined ? undefined : readStatus(lookup, name, cluster),
   ]);
-  const committed = commit && fromRecord(name, tasks, commit.record, commit.log);
+  const committed = commit ? fromRecord(name, tasks, commit.record, commit.log) : undefined;
   const [report] = status?.reports ?? [];
   if (committed !== undefined) return { ...committed, status };
   if (report !== undefined) {
@@ -113,17 +116,19 @@ export async function lastStart(lookup: ApplicationLookup, { log }: Application)
   return { at: record.timestamp, keyTasks, canGrow: tasks !== undefined };
 }
 
+/** Resolves to null if nothing was ever committed to the topic. */
 async function lastCommit(
   lookup: ApplicationLookup,
   topic: string,
   tasks: number,
-): Promise<{ readonly record: TextRecord; readonly log: LogRange } | undefined> {
+): Promise<{ readonly record: TextRecord; readonly log: LogRange } | null | undefined> {
   const queries = Array.from({ length: tasks }, (_, partition) => ({ topic, partition, at: 'end' as const }));
   const ends = await lookup.admin.listOffsets(queries, {
     readCommitted: true,
     signal: lookup.signal,
     timeoutMs: QUERY_TIMEOUT_MS,
   });
+  if (ends.every(({ offset, error }) => error === undefined && offset === 0)) return null;
   const first = ends.find(({ offset, error }) => error === undefined && offset > 0);
   const log = first && { topic, partition: first.partition, from: 0, to: first.offset };
   const record = log && (await lastIn(lookup, log));
@@ -150,13 +155,27 @@ async function fromOffsets(
 ): Promise<Application | undefined> {
   const offsets = await unlessUnavailable(lookup, lookup.admin.groupOffsets(name, { signal: lookup.signal }));
   const read = new Set(offsets?.map(({ topic }) => topic));
-  if (!read.delete(name + TASKS_SUFFIX))
+  const isFetched = await isConsumed(lookup, offsets?.filter(({ topic }) => topic === name + TASKS_SUFFIX) ?? []);
+  if (isFetched || !read.delete(name + TASKS_SUFFIX))
     return hasStatus
-      ? { name, kind: tasks > 0 ? 'topology' : 'sink', tasks, topics: [...read], log: undefined }
+      ? { name, kind: tasks > 0 && !isFetched ? 'topology' : 'sink', tasks, topics: [...read], log: undefined }
       : undefined;
   const isScheduler = read.size === 1 && read.has(`${name}.requests`);
   const kind = isScheduler ? 'scheduler' : read.size > 0 ? 'topology' : 'source';
-  return { name, kind, tasks, topics: [...read], log: undefined };
+  return { name, kind, tasks, topics: [...read], log: undefined, isDoubtful: !hasStatus && !isScheduler };
+}
+
+/**
+ * A consumer commits the leader epoch of the last record that it has fetched. The libraries commit their offsets with a new
+ * record, so one of theirs has an epoch only if the log continues after it.
+ */
+async function isConsumed(lookup: ApplicationLookup, offsets: readonly GroupOffset[]): Promise<boolean> {
+  const fetched = offsets.filter(({ leaderEpoch }) => leaderEpoch >= 0);
+  if (fetched.length === 0) return false;
+  const queries = fetched.map(({ topic, partition }) => ({ topic, partition, at: 'end' as const }));
+  const options = { signal: lookup.signal, timeoutMs: QUERY_TIMEOUT_MS };
+  const ends = await unlessUnavailable(lookup, lookup.admin.listOffsets(queries, options));
+  return fetched.some(({ offset }, index) => offset === ends?.[index]?.offset);
 }
 
 function pairsIn(list: unknown): (readonly [string, unknown])[] {
