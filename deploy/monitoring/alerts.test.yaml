@@ -897,6 +897,57 @@ tests:
       - { alertname: ApplicationStopped, eval_time: 4m, exp_alerts: [] }
       - { alertname: ApplicationStopped, eval_time: 12m, exp_alerts: [] }
 
+  - name: "ApplicationStopped fires for applications without reports, and not for consumers of their own NAME.tasks"
+    interval: 1m
+    input_series:
+      - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
+      # An idle source, a source whose last commits were aborted, and a topology
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="feed"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="feed.tasks"}', values: 1x20 }
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}', values: 0x20 }
+      - { series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="feed.tasks",partition="0"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="aborted"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="aborted",topic="aborted.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="aborted.tasks"}', values: 1x20 }
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="aborted",topic="aborted.tasks"}', values: 0 400x19 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="sums"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="sums",topic="sums.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="sums.tasks"}', values: 1x20 }
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="sums",topic="sums.tasks"}', values: 3x20 }
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="sums",topic="in"}', values: 0+9x20 }
+      # Retention has deleted records, another client keeps writing, and a group of two topics has read all of NAME.tasks
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="expiring"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="expiring",topic="expiring.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="expiring.tasks"}', values: 1x20 }
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="expiring",topic="expiring.tasks"}', values: 0x20 }
+      - { series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="expiring.tasks",partition="0"}', values: 2x20 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="filling"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="filling",topic="filling.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="filling.tasks"}', values: 1x20 }
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="filling",topic="filling.tasks"}', values: 0+1x20 }
+      - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="both"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="both",topic="both.tasks"}', values: 5x20 }
+      - { series: 'kafka_topic_partitions{cluster="c",topic="both.tasks"}', values: 1x20 }
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="both",topic="both.tasks"}', values: 0x20 }
+      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="both",topic="in"}', values: 0x20 }
+    alert_rule_test:
+      - alertname: ApplicationStopped
+        eval_time: 18m
+        exp_alerts:
+          - exp_labels: { severity: warning, cluster: c, consumergroup: feed }
+            exp_annotations:
+              summary: No process runs the application feed.
+              runbook: docs/operations/runbook.md#application-that-is-not-running
+          - exp_labels: { severity: warning, cluster: c, consumergroup: aborted }
+            exp_annotations:
+              summary: No process runs the application aborted.
+              runbook: docs/operations/runbook.md#application-that-is-not-running
+          - exp_labels: { severity: warning, cluster: c, consumergroup: sums }
+            exp_annotations:
+              summary: No process runs the application sums.
+              runbook: docs/operations/runbook.md#application-that-is-not-running
+
   - name: "ApplicationUnhealthy fires: a sink hangs while another node takes over the metrics"
     interval: 1m
     input_series:

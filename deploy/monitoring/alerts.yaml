@@ -254,7 +254,8 @@ groups:
             "consumergroup", "$1", "topic", "(.+)[.]moldau-status"
           ))
       - record: moldau:application:members
-        # A topology or a source without reports is a group NAME with offsets in NAME.tasks.
+        # A topology or a source without reports is a group NAME with offsets in NAME.tasks. That topic keeps its start
+        # offset, and does not grow while the group is stopped. A topology always lags in it, and a source reads nothing else.
         expr: |
           max by (cluster, consumergroup) (
             kafka_consumergroup_members and on (cluster, job, instance) moldau_cluster_coordinators_missing
@@ -267,6 +268,12 @@ groups:
                 kafka_topic_partitions{topic=~".+[.]tasks"}, "consumergroup", "$1", "topic", "(.+)[.]tasks"
               )
               unless on (cluster, topic) moldau_mirror_lag_seconds
+              unless on (cluster, topic) kafka_topic_partition_oldest_offset{topic=~".+[.]tasks"} > 0
+              unless on (cluster, consumergroup, topic) (
+                delta(kafka_consumergroup_lag_sum{topic=~".+[.]tasks"}[10m]) > 5
+                or kafka_consumergroup_lag_sum{topic=~".+[.]tasks"} == 0
+                and on (cluster, consumergroup) kafka_consumergroup_lag_sum{topic!~".+[.]tasks"}
+              )
             )
           )
       - alert: ApplicationStopped
