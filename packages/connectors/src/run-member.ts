@@ -43,8 +43,6 @@ export interface MemberRole<Task> {
   readonly status: StatusReporter;
   /** The replication factor of a new status topic. */
   readonly replicas: number;
-  /** Whether the tasks commit their offsets in transactions. */
-  readonly isTransactional: boolean;
   newTask(consumer: Consumer, partition: TopicPartition): Task;
   /** Called regularly, because the group only revokes the partitions of a deleted topic. */
   checkTopics(): Promise<unknown>;

@@ -1,7 +1,6 @@
 // What each process of a topology, a scheduler, a source or a sink writes to `NAME.moldau-status`. The writer is
 // processing/src/runtime/status-reporter.ts, and the reader operations/src/applications/read-reports.ts.
 // Times are milliseconds since 1970. A later release may add fields and requests without changing the format.
-import { partitionName, type TopicPartition } from './topic-partitions.ts';
 
 export const STATUS_SUFFIX = '.moldau-status';
 export const STATUS_FORMAT = 1;
@@ -82,10 +81,8 @@ export interface StatusReport {
   readonly sequence: number;
   /** The id of the cluster, by which a reader recognizes the reports that a mirror has copied. */
   readonly cluster: string;
-  /** The process's id in the group. A sink, and a client of Kafka's protocol, give their `assignment` instead. */
+  /** The id by which the group's coordinator knows the process. It is missing until the process has joined. */
   readonly member?: string | undefined;
-  /** The result of `assignmentMark`. Both are missing until the process has passed its checks. */
-  readonly assignment?: string | undefined;
   readonly kind: ReportedKind;
   /** The values of `op` that a scheduler accepts in `NAME.requests`, such as `run`. */
   readonly requests: readonly string[];
@@ -101,10 +98,4 @@ export interface StatusReport {
   readonly deadLetters: number;
   /** The waiting jobs of a scheduler's running tasks, and the time of the first. */
   readonly jobs?: { readonly count: number; readonly firstTimer?: number | undefined } | undefined;
-}
-
-/** Identifies a member by its partitions, which no other member has. */
-export function assignmentMark(partitions: readonly TopicPartition[]): string {
-  const names = partitions.map(partitionName).sort();
-  return names.length === 0 ? '0' : `${names.length} ${names[0]} ${names.at(-1)}`;
 }

@@ -66,6 +66,11 @@ export class KafkaTransport implements TypedTransport {
     return await this.#members.get(group, memberId)?.idForTransaction();
   }
 
+  /** Like `idForTransaction`, but it never fences the member. It is undefined while a classic group rebalances. */
+  idAtCoordinator(group: string, memberId: string): string | undefined {
+    return this.#members.get(group, memberId)?.committerId;
+  }
+
   /** Connects to each bootstrap server, so that `onFault` reports one that belongs to another cluster. */
   async checkBootstrapServers(): Promise<void> {
     const { pool, options } = this.#parts;

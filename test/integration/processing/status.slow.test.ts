@@ -2,6 +2,7 @@
 import { Cluster, json, text, topic } from '@moldau/client';
 import { RetriableError, resetSource, runSink, runSource, type Source } from '@moldau/connectors';
 import { type Ports, type StatusReport, sleep } from '@moldau/core';
+import { KafkaTransport } from '@moldau/kafka-transport';
 import { type ApplicationLookup, consequencesOf, describeApplication, listApplications } from '@moldau/operations';
 import { Scheduler, Topology, type TopologyRunOptions } from '@moldau/processing';
 import { expect, test } from 'vitest';
@@ -9,7 +10,7 @@ import { applicationLookup } from '../../../packages/cli/src/client/application-
 import { MemoryStateDirectory } from '../../../packages/processing/src/state/memory-state-directory.ts';
 import { CLIENT_PORT, PEER_PORT } from '../../../packages/simulator/src/cluster/node-options.ts';
 import { ScriptedNodes } from '../../../packages/simulator/src/cluster/scripted-nodes.ts';
-import { NumberSink, NumberSource } from '../../kit/connectors/runners.ts';
+import { NumberSink, NumberSource, upTo } from '../../kit/connectors/runners.ts';
 
 const MINUTE = 60_000;
 const codecs = { key: text, value: json<number>() };
@@ -24,6 +25,13 @@ const SETTINGS = {
   'transaction.state.log.replication.factor': 1,
   'transaction.state.log.min.isr': 1,
 };
+
+function overKafka(ports: Ports): Cluster {
+  const bootstrap = [`a:${CLIENT_PORT}`];
+  const settings = { bootstrapServers: bootstrap, requestTimeoutMs: 30_000 };
+  const transport = new KafkaTransport(ports, { settings, idleMs: MINUTE, metadataMaxAgeMs: 30_000 });
+  return new Cluster({ bootstrap }, { ...ports, transport, isKafka: true });
+}
 
 async function startNode() {
   const nodes = new ScriptedNodes();
@@ -182,6 +190,71 @@ test.for(['topology', 'sink'])('a %s is running only while every member reports'
     expect(await describe()).toMatchObject({ state: 'unknown', members: 4, requests: [] });
   silent.abort();
   await reaches('running', MINUTE);
+});
+
+test.for(['moldau', 'kafka'])("a member is never judged by its predecessor's report, over %s", async (protocol) => {
+  const { nodes, as, start, reaches, describe } = await startNode();
+  const member = async () => (await as(({ admin }) => admin.describeGroups(['app'])))[0]!.members[0]?.id;
+  const join = (machine: string, status?: false) =>
+    start(machine, (own, signal, ports) => {
+      const client = protocol === 'kafka' ? overKafka(ports) : own;
+      return runSink(client, 'app', ['in'], new NumberSink(), { signal, status, instanceId: 'pod' });
+    });
+  join('one');
+  const { reportedAt } = await reaches('running', MINUTE);
+  const killed = await member();
+  nodes.machine('one').crash('process');
+  const silent = join('two', false);
+  while ([killed, undefined].includes(await member())) await nodes.pass(1000);
+  expect(await describe()).toMatchObject({ state: 'unknown', members: 1, tasks: [] });
+  expect(await as(async (_, { clock }) => clock.wall() - reportedAt!)).toBeLessThan(MINUTE);
+  silent.abort();
+  await nodes.pass(5000);
+  const third = join('three');
+  await reaches('running', MINUTE);
+  third.abort();
+  await nodes.pass(2000);
+  expect((await describe()).state).toBe('stopped');
+  join('four', false);
+  await nodes.pass(5000);
+  expect(await describe()).toMatchObject({ state: 'unknown', members: 1 });
+});
+
+test('the last report of a process does not describe the members that continue', async () => {
+  const { nodes, start, reaches, describe } = await startNode();
+  const join = (machine: string, instanceId?: string) =>
+    start(machine, (client, signal) => runSink(client, 'app', ['in'], new NumberSink(), { signal, instanceId }));
+  const [first] = [join('one'), join('two')];
+  await nodes.pass(MINUTE);
+  first.abort();
+  await nodes.pass(25_000);
+  const third = join('three', 'pod');
+  for (let check = 0; check < 20; check++, await nodes.pass(1000)) expect((await describe()).state).not.toBe('stopped');
+  await reaches('running', MINUTE);
+  // The group keeps the partitions of a static member that has left.
+  third.abort();
+  await nodes.pass(2000);
+  expect(await describe()).toMatchObject({ state: 'unknown', members: 2 });
+});
+
+test('a sink that knows its member id is not held up by the failed transactions of its client', async () => {
+  const { nodes, start, reaches } = await startNode();
+  const sink = new NumberSink();
+  start('one', async (client, signal, ports) => {
+    void runSink(client, 'app', ['in'], sink, { signal, lingerMs: 5000 });
+    const [plain, producer] = [client.producer(), client.producer({ transactionalId: 'own' })];
+    await producer.transaction((tx) => tx.send({ topic: 'out', value: '1' }));
+    await sleep(ports, 10_000);
+    for (let value = 0; ; value++, await sleep(ports, 200)) {
+      await plain.send({ topic: 'in', partition: 0, value: String(value) });
+      await sleep(ports, 20);
+      await producer.transaction(() => Promise.reject(new Error('declined'))).catch(() => {});
+    }
+  });
+  await nodes.pass(MINUTE);
+  expect(sink.numbers[0]!.length).toBeGreaterThan(150);
+  expect(sink.numbers[0]).toEqual(upTo(sink.numbers[0]!.length));
+  await reaches('running', 0);
 });
 
 test('a killed source is stopped, and one for which the other system retains too much is behind', async () => {

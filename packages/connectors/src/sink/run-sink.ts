@@ -71,7 +71,6 @@ export async function runSink<From extends string | Topic>(
       topics: names,
       status,
       replicas: maxOf(names.map((topic) => facts.get(topic)!.replicas)),
-      isTransactional: false,
       newTask: (consumer, partition) => {
         const [topic, described] = [topics[names.indexOf(partition.topic)]!, facts.get(partition.topic)!];
         const tombstones = tombstoneClockOf(run, partition.topic, described, warn);

@@ -70,7 +70,6 @@ export async function runSource<Position>(
         topics: [`${name}.tasks`],
         status,
         replicas: parts.replicas,
-        isTransactional: true,
         newTask: (consumer, partition) => new SourceTask(run, parts, consumer, partition),
         checkTopics: parts.checkTopics,
       });

@@ -1,14 +1,6 @@
 // Decides an application's state from its group and its reports. It is `running` only if each member has recently said so.
 import type { GroupMember } from '@moldau/client';
-import {
-  assignmentMark,
-  counted,
-  ERROR_KEY,
-  REPORT_EVERY_MS,
-  REPORT_VALID_MS,
-  REPORTED_STATES,
-  STATUS_SUFFIX,
-} from '@moldau/core';
+import { counted, ERROR_KEY, REPORT_EVERY_MS, REPORT_VALID_MS, REPORTED_STATES, STATUS_SUFFIX } from '@moldau/core';
 import type { ApplicationRow } from '../shapes/index.ts';
 import { causeText, type Report, type Status } from './read-reports.ts';
 
@@ -27,11 +19,16 @@ export function stateOf(
   const latest = latestOfEachProcess(status?.reports ?? []);
   // The clocks of the broker and the reader may differ in either direction.
   const recent = latest.filter(({ at }) => Math.abs(now - at) < REPORT_VALID_MS);
-  const current = matched(members ?? [], recent);
+  const living = recent.filter((report) => !isLast(report));
+  const current = new Map(
+    members?.flatMap(({ id }) => living.filter(({ member }) => member === id).map((report) => [id, report] as const)),
+  );
   const unknown = (cause: string) => ({ state: 'unknown', cause, current }) as const;
   const topic = name + STATUS_SUFFIX;
   if (members === undefined) return unknown('its group cannot be described, for lack of Describe or in an outage');
-  if (members.length === 0) return { ...withoutMembers(latest[0], recent[0]), current };
+  // A static member stays in its group after its process has ended.
+  if (members.every(({ id }) => latest.some((report) => report.member === id && isLast(report))))
+    return { ...afterEnd(latest[0], recent[0], members.length), current };
   if (status === undefined)
     return unknown(`${topic} does not exist, or is hidden; an earlier release sends no reports`);
   if (status.recent !== undefined) return { ...fromOffsets(topic, status.recent, members.length), current };
@@ -54,19 +51,17 @@ function latestOfEachProcess(reports: readonly Report[]): Report[] {
   return reports.filter((report) => report.key !== ERROR_KEY && latest.get(report.key) === report);
 }
 
-/** Members without partitions look alike, so each report counts for only one. */
-function matched(members: readonly GroupMember[], reports: readonly Report[]): Map<string, Report> {
-  const [left, current] = [[...reports], new Map<string, Report>()];
-  for (const { id, assignment } of members) {
-    const mark = assignmentMark(assignment);
-    const index = left.findIndex((report) => report.member === id || report.assignment === mark);
-    if (index >= 0) current.set(id, left.splice(index, 1)[0]!);
-  }
-  return current;
+function isLast({ state }: Report): boolean {
+  return state === 'stopped' || state === 'failed';
 }
 
-function withoutMembers(last: Report | undefined, recent: Report | undefined): Pick<ApplicationRow, 'state' | 'cause'> {
+function afterEnd(
+  last: Report | undefined,
+  recent: Report | undefined,
+  members: number,
+): Pick<ApplicationRow, 'state' | 'cause'> {
   if (last?.state === 'failed') return { state: 'failed', cause: causeText(last.cause) ?? 'a process has failed' };
+  if (members > 0) return { state: 'stopped', cause: 'its processes have ended' };
   const obstacle = recent?.state === 'stalled' ? causeText(recent.cause) : null;
   return {
     state: 'stopped',

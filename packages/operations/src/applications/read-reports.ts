@@ -109,7 +109,6 @@ function reportOf(record: TextRecord): Report | undefined {
     state,
     cluster: textOf(given.cluster) ?? '',
     member: textOf(given.member) ?? undefined,
-    assignment: textOf(given.assignment) ?? undefined,
     cause: causeOf(given.cause),
     requests: listOf(given.requests).flatMap((request) => textOf(request) ?? []),
     ...countsOf(given, 'sequence', 'processed', 'late', 'deadLetters'),

@@ -104,7 +104,6 @@ export class TopologyRun {
       this.#assignment = assignment;
       this.#status.joined({
         consumer: assignment.consumer,
-        isTransactional: true,
         replicas: topics.get(plan.tasksTopic).replicas,
         tasks: () => taskSnapshots(assignment, options.status),
       });

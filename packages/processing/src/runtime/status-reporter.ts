@@ -3,7 +3,6 @@
 import { type Admin, type Consumer, MoldauError, type Producer } from '@moldau/client';
 import { describeFailure, type LibraryClient, usageError } from '@moldau/client/internal';
 import {
-  assignmentMark,
   ERROR_KEY,
   PROCESS_KEY_PREFIX,
   REPORT_EVERY_MS,
@@ -17,6 +16,7 @@ import {
   STATUS_PARTITIONS,
   STATUS_SUFFIX,
   type StatusReport,
+  type Transport,
   unlessAborted,
 } from '@moldau/core';
 import { CHANGELOG } from './internal-topics.ts';
@@ -68,15 +68,16 @@ export interface StatusParts {
 
 export interface Membership {
   readonly consumer: Consumer;
-  /** Whether its offsets are committed in transactions. Only such a consumer reveals its member id without an effect. */
-  readonly isTransactional: boolean;
   /** The replication factor of a new status topic. */
   readonly replicas: number;
   /** Called every second. */
   tasks(): readonly TaskSnapshot[];
 }
 
-type Health = Pick<StatusReport, 'state' | 'cause' | 'tasks' | 'member' | 'assignment'>;
+type Health = Pick<StatusReport, 'state' | 'cause' | 'tasks' | 'member'>;
+
+/** Over Kafka's protocol, the coordinator knows a member by another id than its consumer does. */
+type MemberTransport = Transport & { idAtCoordinator?(group: string, memberId: string): string | undefined };
 
 export class StatusReporter {
   readonly #client: LibraryClient;
@@ -84,6 +85,7 @@ export class StatusReporter {
   readonly #topic: string;
   readonly #closed = new AbortController();
   #membership: Membership | undefined;
+  #member: string | undefined;
   #key: string | undefined;
   #producer: Producer | undefined;
   /** Resolves to the cluster id if the topic exists. */
@@ -154,7 +156,8 @@ export class StatusReporter {
     const state = failure === undefined ? 'stopped' : 'failed';
     const deadline = runAfter(ports, LAST_REPORT_MS[state], () => this.#closed.abort());
     try {
-      const health = { ...this.#identity(), state, cause: failure && this.#causeOf(failure.error), tasks: [] } as const;
+      const cause = failure && this.#causeOf(failure.error);
+      const health = { member: this.#memberId(), state, cause, tasks: [] } as const;
       const isNeeded = () => (state === 'failed' || this.#sequence > 0) && this.#now + CHANGE_MS >= this.#pausedUntil;
       while (isNeeded() && !(await unlessAborted(this.#write(health), signal)))
         await sleepUnlessAborted(ports, LAST_REPORT_MS.pause, signal);
@@ -236,19 +239,20 @@ export class StatusReporter {
     const starting = { state: 'restoring', cause: { code: 'STARTING', message: 'the process is starting' } } as const;
     const idle = this.#membership === undefined ? starting : ({ state: 'running', cause: undefined } as const);
     const { state, cause } = tasks[0] ?? (stall ? { state: 'stalled', cause: this.#causeOf(stall) } : idle);
-    return { ...this.#identity(), state, cause, tasks };
+    return { member: this.#memberId(), state, cause, tasks };
   }
 
-  /** Over Kafka's protocol, the coordinator may know the member by another id than the consumer does. */
-  #identity(): Pick<Health, 'member' | 'assignment'> {
-    if (this.#membership === undefined) return {};
-    const { consumer, isTransactional } = this.#membership;
-    if (!isTransactional || this.#client.ports.isKafka) return { assignment: assignmentMark(consumer.assignment) };
+  /** Returns the last id that is known. */
+  #memberId(): string | undefined {
+    const transport: MemberTransport = this.#client.ports.transport;
     try {
-      return { member: consumer.atOffsets([]).handOver().memberId || this.#last.report?.member };
+      const own = this.#membership?.consumer.atOffsets([]).handOver().memberId;
+      const id = own && transport.idAtCoordinator ? transport.idAtCoordinator(this.#parts.name, own) : own;
+      this.#member = id || this.#member;
     } catch {
-      return { member: this.#last.report?.member }; // The consumer is closed.
+      // The consumer is closed.
     }
+    return this.#member;
   }
 
   #causeOf(error: unknown): ReportedCause {
