@@ -1,7 +1,7 @@
 import { MoldauError, type TopicPartition } from '@moldau/client';
 import { isUsageError } from '@moldau/client/internal';
 import { partitionName, within } from '@moldau/core';
-import { Backoff, MISMATCHES_MAX, type TaskSnapshot } from '@moldau/processing/runtime';
+import { Backoff, MISMATCHES_MAX, ProgressWatch, type TaskSnapshot } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf } from './connector-run.ts';
 
 /** How long a rebalance or a shutdown waits for a write or a commit. */
@@ -13,6 +13,7 @@ export abstract class PartitionTask {
   protected done: Promise<void> = Promise.resolve();
   protected readonly run: ConnectorRun;
   protected readonly partition: TopicPartition;
+  protected readonly watch: ProgressWatch = new ProgressWatch();
   readonly #stopping = new AbortController();
   readonly #lost = new AbortController();
   /** Aborts when the task must begin no more work. */

@@ -82,6 +82,15 @@ function checking(): Topology {
   return app;
 }
 
+function hanging(timeoutMs: number): Topology {
+  const app = new Topology('app', inMemory);
+  app
+    .stream(input)
+    .mapAsync(() => new Promise<number>(() => {}), { timeoutMs })
+    .to(output);
+  return app;
+}
+
 test('a topology reports its steps, and has no lag while it is idle', async () => {
   const { nodes, as, run, reaches, describe } = await startNode();
   const app = new Topology('app', inMemory);
@@ -343,15 +352,61 @@ test('a slow sink is behind, but one that receives old events at once is not', a
 
 test('a topology whose step hangs is behind', async () => {
   const { run, send, reaches } = await startNode();
-  const app = new Topology('app', inMemory);
-  app
-    .stream(input)
-    .mapAsync(() => new Promise<number>(() => {}), { timeoutMs: 60 * MINUTE })
-    .to(output);
-  run('one', app);
+  run('one', hanging(60 * MINUTE));
   await reaches('running', MINUTE);
   await send(1);
   expect(await reaches('behind', 6 * MINUTE)).toMatchObject({ cause: expect.stringContaining('records of in-') });
+});
+
+test.for(['sink', 'topology'])('a %s is behind while an open transaction blocks its input', async (kind) => {
+  const { nodes, start, run, send, reaches } = await startNode();
+  if (kind === 'topology') run('one', checking());
+  else start('one', (client, signal) => runSink(client, 'app', ['in'], new NumberSink(), { signal }));
+  await send(1);
+  await reaches('running', MINUTE);
+  start('open', (client, _, ports) =>
+    client.producer({ transactionalId: 'open', transactionTimeoutMs: 15 * MINUTE }).transaction(async (tx) => {
+      await tx.send({ topic: input, key: 'k', value: 2 });
+      await sleep(ports, 7 * MINUTE);
+    }),
+  );
+  await nodes.pass(4 * MINUTE);
+  await reaches('running', 0);
+  expect((await reaches('behind', 2 * MINUTE)).cause).toMatch(/^records of in-\d have waited for 3\d\d s$/);
+  await reaches('running', 3 * MINUTE);
+});
+
+test('a source is behind while the other system retains more and more, and it commits nothing', async () => {
+  const { nodes, start, reaches } = await startNode();
+  const numbers = new NumberSource('out', 1);
+  start('one', (client, signal) => runSource(client, 'app', numbers, { signal, status: { behindMs: MINUTE } }));
+  await reaches('running', MINUTE);
+  numbers.reads[0]!.retains!(1);
+  await nodes.pass(2 * MINUTE);
+  await reaches('running', 0);
+  for (let bytes = 2; bytes < 16; bytes++, await nodes.pass(5000)) numbers.reads[0]!.retains!(bytes);
+  expect((await reaches('behind', 0)).cause).toMatch(/^records of the other system have waited for 6\d s$/);
+  numbers.grow(2);
+  await reaches('running', 25_000);
+});
+
+test('a source is not running while it waits for its position', async () => {
+  const { nodes, start, reaches, describe } = await startNode();
+  const join = (machine: string) =>
+    start(machine, (client, signal) => runSource(client, 'app', new NumberSource('out', 1), { signal }));
+  const first = join('one');
+  await reaches('running', MINUTE);
+  join('two');
+  start('open', (client) =>
+    client.producer({ transactionalId: 'open', transactionTimeoutMs: 15 * MINUTE }).transaction(async (tx) => {
+      await tx.send({ topic: 'app.tasks', partition: 0, key: 'x', value: null });
+      await new Promise(() => {});
+    }),
+  );
+  await nodes.pass(30_000);
+  first.abort();
+  await nodes.pass(MINUTE);
+  expect(await describe()).toMatchObject({ state: 'restoring', cause: 'task 0 is reading its position' });
 });
 
 test('a scheduler counts its jobs, and is behind when one is overdue', async () => {

@@ -114,10 +114,11 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
     }
     // The timestamp alone would mistake old events for a backlog.
     const age = clock.wall() - (this.#writingFrom ?? this.waiting[0]?.timestamp ?? clock.wall());
-    return {
-      ...facts,
-      ...stateAfterWait(Math.min(age, clock.now() - this.#caughtUpAt), task, this.run.statusSettings),
-    };
+    const waitedMs = Math.max(
+      Math.min(age, clock.now() - this.#caughtUpAt),
+      this.watch.stuckMs(clock.now(), lag !== 0),
+    );
+    return { ...facts, ...stateAfterWait(waitedMs, task, this.run.statusSettings) };
   }
 
   polled(records: readonly ConsumerRecord[], cause: unknown): void {
@@ -326,6 +327,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
       return await this.#write(records.slice(half), next);
     }
     this.lost.throwIfAborted();
+    if (next.offset !== this.#from) this.watch.progressed();
     this.#position = next;
     tombstones?.written(next.offset, completeAt);
     this.#deadLetters.clear();

@@ -10,7 +10,7 @@ import {
   unlessAborted,
   within,
 } from '@moldau/core';
-import { type Committer, mayPass, offsetsAt, type TaskSnapshot } from '@moldau/processing/runtime';
+import { type Committer, mayPass, offsetsAt, stateAfterWait, type TaskSnapshot } from '@moldau/processing/runtime';
 import { type ConnectorRun, outageOf, type TopicIdentities } from '../connector-run.ts';
 import type { Source } from '../contract.ts';
 import { PartitionTask } from '../partition-task.ts';
@@ -62,6 +62,9 @@ export class SourceTask extends PartitionTask {
   #recovery: Timer | undefined;
   #committedAt: number | undefined;
   #retainedBytes: number | undefined;
+  /** When that last grew, by the monotonic clock. */
+  #grewAt = Number.NEGATIVE_INFINITY;
+  #hasPosition = false;
 
   constructor(run: ConnectorRun, parts: SourceParts, consumer: Consumer, partition: TopicPartition) {
     super(run, partition);
@@ -72,13 +75,25 @@ export class SourceTask extends PartitionTask {
   protected describe(): TaskSnapshot {
     const [task, retainedBytes] = [String(this.partition.partition), this.#retainedBytes];
     const facts = { task, committedAt: this.#committedAt, retainedBytes };
-    if ((retainedBytes ?? 0) < this.run.statusSettings.behindBytes) return { ...facts, state: 'running' };
+    const [now, settings] = [this.run.ports.clock.now(), this.run.statusSettings];
+    if (!this.#hasPosition)
+      return {
+        ...facts,
+        state: 'restoring',
+        cause: { code: 'RESTORING', message: `task ${task} is reading its position` },
+      };
+    // An idle replication slot retains bytes too, so only continued growth counts as lag.
+    const stuckMs = this.watch.stuckMs(now, now - this.#grewAt < settings.behindMs / 2);
+    if ((retainedBytes ?? 0) < settings.behindBytes)
+      return { ...facts, ...stateAfterWait(stuckMs, 'the other system', settings) };
     const message = `the other system retains ${Math.ceil(retainedBytes! / 1e6)} MB for the source`;
     return { ...facts, state: 'behind', cause: { code: 'BYTES_RETAINED', message } };
   }
 
   protected async attempt(): Promise<void> {
+    this.#hasPosition = false;
     await unlessAborted(this.#restore(), this.stopping);
+    this.#hasPosition = true;
     const reading = new AbortController();
     let outcome: PromiseSettledResult<void> | undefined;
     const reader = Promise.allSettled([this.#read(reading.signal)]).then(([settled]) => {
@@ -132,6 +147,7 @@ export class SourceTask extends PartitionTask {
     const { log } = ports;
     const info = log && ((fields: object, message: string) => log.info({ group: name, ...fields }, message));
     const retains = (bytes: number) => {
+      if (bytes > (this.#retainedBytes ?? 0)) this.#grewAt = ports.clock.now();
       this.#retainedBytes = bytes;
     };
     const context = { name, partition: this.partition.partition, deadLetterTopic, encode, signal, info, retains };
@@ -192,6 +208,7 @@ export class SourceTask extends PartitionTask {
     this.#count(records);
     // A reader may commit its unchanged position at each start, and then fail again.
     if (hasRecords) this.#rejections = 0;
+    if (hasRecords || hasMoved) this.watch.progressed();
     if (hasRecords || hasMoved) this.progressed();
     else this.#recovery ??= runAfter(ports, RECOVERY_MS, () => this.progressed());
     for (const committed of callbacks) {

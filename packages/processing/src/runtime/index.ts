@@ -28,6 +28,7 @@ export { CHANGELOG, ensureTopics, SOURCE_POSITION_KEY } from './internal-topics.
 export { LEAVE_TIMEOUT_MS, Lifetime } from './lifetime.ts';
 export { FETCHING, offsetsAt, readLastCommit } from './log-reads.ts';
 export { needsSeek } from './poll-errors.ts';
+export { ProgressWatch } from './progress-watch.ts';
 export { rejectionOf, withTimestampMargin } from './record-limits.ts';
 export { Backoff, MISMATCHES_MAX, mayPass, retry, sleepUnlessAborted } from './retry.ts';
 export { RunReporter } from './run-reporter.ts';

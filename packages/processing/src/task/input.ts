@@ -1,5 +1,6 @@
 import type { ConsumerRecord, TopicPartition } from '@moldau/client';
 import { type Clock, maxOf, minOf, partitionName } from '@moldau/core';
+import { ProgressWatch } from '../runtime/progress-watch.ts';
 import { senderOf } from '../stages/repartition-record.ts';
 import { InputQueue } from './input-queue.ts';
 
@@ -44,6 +45,7 @@ export class Input implements TopicPartition {
   readonly name: string;
   readonly queues: readonly InputQueue[];
   readonly backlogEnd: number;
+  readonly watch: ProgressWatch = new ProgressWatch();
   committedOffset: number;
   /** The offset of a failed record, before which processing stops. */
   stopAt: number | undefined;
@@ -149,7 +151,8 @@ export class Input implements TopicPartition {
   waitedMs(clock: Clock, taskStartedAt: number): number {
     const timestamps = this.queues.flatMap(({ next }) => next?.timestamp ?? []);
     const age = timestamps.length > 0 ? clock.wall() - minOf(timestamps) : clock.now() - taskStartedAt;
-    return Math.min(age, clock.now() - this.processedUpTo);
+    const stuckMs = this.watch.stuckMs(clock.now(), this.committedOffset < this.knownEnd);
+    return Math.max(Math.min(age, clock.now() - this.processedUpTo), stuckMs);
   }
 
   get #lastEndReached(): number {
@@ -205,6 +208,7 @@ export class Input implements TopicPartition {
   }
 
   commit(): void {
+    if (this.offset !== this.committedOffset) this.watch.progressed();
     this.committedOffset = this.offset;
     this.#ends = this.#ends.slice(Math.max(this.#lastEndReached, 0));
     for (const queue of this.queues) queue.commit();
