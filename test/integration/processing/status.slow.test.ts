@@ -409,6 +409,66 @@ test('a source is not running while it waits for its position', async () => {
   expect(await describe()).toMatchObject({ state: 'restoring', cause: 'task 0 is reading its position' });
 });
 
+test.for(['topology', 'sink'])(
+  'a %s that is killed at the same record again and again is never running',
+  async (kind) => {
+    const { nodes, as, start, run, send, describe } = await startNode();
+    const sink = new NumberSink();
+    sink.beforeWrite = () => new Promise(() => {});
+    await send(1);
+    for (const machine of ['one', 'two']) {
+      if (kind === 'topology') run(machine, hanging(60 * MINUTE));
+      else start(machine, (client, signal) => runSink(client, 'app', ['in'], sink, { signal }));
+      await nodes.pass(55_000);
+      expect(await describe()).toMatchObject({ state: 'restoring', members: 1 });
+      nodes.machine(machine).crash('process');
+      await nodes.pass(MINUTE);
+    }
+    expect((await describe()).reportedAt).not.toBeNull();
+    const [healthy] = await as(({ admin }) =>
+      admin.listOffsets([{ topic: 'app.moldau-status', partition: 0, at: 'end' }]),
+    );
+    expect(healthy!.offset).toBe(0);
+  },
+);
+
+test('a topology in a crash loop is never running', async () => {
+  const { nodes, start, send, reaches, describe } = await startNode();
+  start('one', async (client) => {
+    for (;;)
+      await hanging(30_000)
+        .run(client, { stateDir: 'state' })
+        .catch(() => {});
+  });
+  await reaches('running', MINUTE);
+  await send(1);
+  await reaches('failed', MINUTE);
+  const seen = new Set<string>();
+  for (let check = 0; check < 15; check++, await nodes.pass(7000)) {
+    const { state, members } = await describe();
+    if (members === 1) seen.add(state);
+  }
+  // A new process is unknown until its first report.
+  expect([...seen].sort()).toEqual(['failed', 'unknown']);
+});
+
+test.for([0, 1])(
+  'a restarted source stays failed until it commits, or for five minutes (%i records)',
+  async (count) => {
+    const { nodes, start, reaches } = await startNode();
+    const numbers = new NumberSource('out', 0);
+    start('one', async (client, signal, ports) => {
+      const next = () => sleep(ports, 10_000).then(() => Promise.reject(new Error('unreadable')));
+      await runSource(client, 'app', { read: () => ({ [Symbol.asyncIterator]: () => ({ next }) }) }).catch(() => {});
+      await runSource(client, 'app', numbers, { signal });
+    });
+    await nodes.pass(4 * MINUTE);
+    expect(await reaches('failed', 0)).toMatchObject({ members: 1, cause: expect.stringContaining('unreadable') });
+    numbers.grow(count);
+    await reaches('running', count > 0 ? 25_000 : 2 * MINUTE);
+  },
+);
+
 test('a scheduler counts its jobs, and is behind when one is overdue', async () => {
   const { nodes, as, run, reaches, describe } = await startNode();
   const jobs = new Scheduler('app', { partitions: 2 }, inMemory, () => 0);

@@ -118,7 +118,7 @@ export class SinkTask extends PartitionTask implements TaskBacklog {
       Math.min(age, clock.now() - this.#caughtUpAt),
       this.watch.stuckMs(clock.now(), lag !== 0),
     );
-    return { ...facts, ...stateAfterWait(waitedMs, task, this.run.statusSettings) };
+    return { ...facts, ...stateAfterWait(waitedMs, task, this.run.statusSettings, this.watch.hasBegun) };
   }
 
   polled(records: readonly ConsumerRecord[], cause: unknown): void {

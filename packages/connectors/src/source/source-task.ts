@@ -85,7 +85,7 @@ export class SourceTask extends PartitionTask {
     // An idle replication slot retains bytes too, so only continued growth counts as lag.
     const stuckMs = this.watch.stuckMs(now, now - this.#grewAt < settings.behindMs / 2);
     if ((retainedBytes ?? 0) < settings.behindBytes)
-      return { ...facts, ...stateAfterWait(stuckMs, 'the other system', settings) };
+      return { ...facts, ...stateAfterWait(stuckMs, 'the other system', settings, true) };
     const message = `the other system retains ${Math.ceil(retainedBytes! / 1e6)} MB for the source`;
     return { ...facts, state: 'behind', cause: { code: 'BYTES_RETAINED', message } };
   }

@@ -4,6 +4,9 @@ import { counted, ERROR_KEY, REPORT_EVERY_MS, REPORT_VALID_MS, REPORTED_STATES, 
 import type { ApplicationRow } from '../shapes/index.ts';
 import { causeText, type Report, type Status } from './read-reports.ts';
 
+/** An idle application cannot show that it has recovered, so a failure counts only for this long. */
+const FAILURE_VALID_MS = 300_000;
+
 export interface StateOfApplication extends Pick<ApplicationRow, 'state' | 'cause'> {
   /** The recent report of each member that has one, by the member's id. */
   readonly current: ReadonlyMap<string, Report>;
@@ -35,6 +38,13 @@ export function stateOf(
   if (status.reports === undefined) return unknown(`${topic} is unavailable`);
   const rank = ({ state }: Report) => REPORTED_STATES.indexOf(state);
   const [worst] = [...current.values()].sort((one, other) => rank(other) - rank(one));
+  const failure = latest.find(({ state, at }) => state === 'failed' && now - at < FAILURE_VALID_MS);
+  if (failure !== undefined && worst?.state !== 'stalled' && current.values().some(hasDoneNothing))
+    return {
+      state: 'failed',
+      cause: `it has made no progress since it failed: ${causeText(failure.cause) ?? 'Error'}`,
+      current,
+    };
   if (worst !== undefined && worst.state !== 'running')
     return { state: worst.state, cause: causeText(worst.cause) ?? `a member is ${worst.state}`, current };
   const silent = members.length - current.size;
@@ -49,6 +59,10 @@ function latestOfEachProcess(reports: readonly Report[]): Report[] {
   for (const report of reports)
     if (report.sequence > (latest.get(report.key)?.sequence ?? -1)) latest.set(report.key, report);
   return reports.filter((report) => report.key !== ERROR_KEY && latest.get(report.key) === report);
+}
+
+function hasDoneNothing({ tasks, processed, deadLetters }: Report): boolean {
+  return tasks.length > 0 && processed + deadLetters === 0;
 }
 
 function isLast({ state }: Report): boolean {

@@ -44,7 +44,9 @@ function ofRunning(task: Task, settings: StatusSettings): Omit<TaskSnapshot, 'ta
   const message = `a job of task ${task.partition} has been due for ${Math.floor(overdueMs / 1000)} s`;
   if (overdueMs >= settings.behindMs) return { lag, state: 'behind', cause: { code: 'JOB_OVERDUE', message } };
   const longest = maxOf([0, ...waits]);
-  return { lag, ...stateAfterWait(longest, inputs[waits.indexOf(longest)]?.name ?? '', settings) };
+  const starting = longest < settings.behindMs ? inputs.find(({ watch }) => !watch.hasBegun) : undefined;
+  const { name = '' } = starting ?? inputs[waits.indexOf(longest)] ?? {};
+  return { lag, ...stateAfterWait(longest, name, settings, starting === undefined) };
 }
 
 export function topologyDetails(

@@ -1,8 +1,11 @@
 /** Measures how long a task has had lag without making progress, whatever the reason. */
 export class ProgressWatch {
+  /** Whether the task has made progress, or has had no lag, since it started. */
+  hasBegun = false;
   #stuckSince: number | undefined;
 
   progressed(): void {
+    this.hasBegun = true;
     this.#stuckSince = undefined;
   }
 

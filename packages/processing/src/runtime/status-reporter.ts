@@ -293,13 +293,22 @@ export async function deleteStatusTopic(admin: Admin, name: string): Promise<voi
   await admin.deleteTopics([name + STATUS_SUFFIX]).catch(() => {});
 }
 
-/** Returns the state of a task whose oldest unprocessed record has waited this long. */
+/**
+ * Returns the state of a task whose oldest unprocessed record has waited this long. The wait begins again with each
+ * process, so a task that has yet to pass its first record is not running: that record may have ended its predecessor.
+ */
 export function stateAfterWait(
   ms: number,
   partition: string,
   { behindMs }: StatusSettings,
+  hasBegun: boolean,
 ): Pick<ReportedTask, 'state' | 'cause'> {
-  if (ms < behindMs) return { state: 'running' };
+  if (ms < behindMs && hasBegun) return { state: 'running' };
+  if (ms < behindMs)
+    return {
+      state: 'restoring',
+      cause: { code: 'STARTING', message: `the task has yet to process its first record of ${partition}` },
+    };
   const message = `records of ${partition} have waited for ${Math.floor(ms / 1000)} s`;
   return { state: 'behind', cause: { code: 'RECORDS_WAITING', message } };
 }
