@@ -23,8 +23,11 @@ export { durationOf } from '@moldau/core';
 export { type Reassignment, reassignmentTo } from '@moldau/placement';
 export {
   type ApplicationLookup,
+  collectRecords,
+  LOOKUP_BYTES_MAX,
   LOOKUP_TIMEOUT_MS,
   type LogRange,
+  lastOfRecords,
   marksApplication,
   TASKS_SUFFIX,
   type TextRecord,

@@ -10,6 +10,7 @@ import { scheduler, topology } from '@moldau/processing';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { NumberSink, start } from '../../kit/connectors/runners.ts';
+import { HttpClient } from '../../kit/http-client.ts';
 import { PASSWORD, PLAIN, SECURED, userOf } from '../../kit/plain-users.ts';
 import { moldau, type Result } from '../../kit/programs/moldau.ts';
 import { codecs } from '../../kit/stopped-applications.ts';
@@ -129,4 +130,16 @@ test('a scheduler counts the jobs in its state file and those that have changed 
     /^scheduler mail: running\n1 member, lag 0, last report at .*\n.*\n4 waiting jobs, the first for 2100-01-01T00:00:00Z\n/,
   );
   expect(stdout).toMatch(/\n1 +process 'waiting' +0 /);
+});
+
+test('neither the command nor a node collects more than some megabytes of reports', async () => {
+  await using _sink = start((options) => runSink(client, 'flooded', ['in'], new NumberSink(), options));
+  await reaches('flooded', 'running');
+  const producer = client.producer({ compressionType: 'zstd' });
+  const record = { topic: 'flooded.moldau-status', partition: 1, key: 'process/x', value: 'x'.repeat(200_000) };
+  for (let count = 0; count < 50; count++) await producer.send(record);
+  const node = new HttpClient(cluster.http[0]!, { authorization: `Basic ${btoa(`root:${PASSWORD}`)}` });
+  const expected = { state: 'unknown', cause: 'flooded.moldau-status is unavailable, or its records are too large' };
+  expect(await node.json('GET applications/flooded')).toMatchObject(expected);
+  expect(JSON.parse((await run('apps describe flooded --json')).stdout)).toMatchObject(expected);
 });

@@ -524,7 +524,7 @@ test('a run neither fails nor waits long while its reports cannot be written, an
   await nodes.pass(2 * MINUTE);
   await send(1);
   await nodes.until('the record is processed', () => app.status().processed === 1);
-  expect(await describe()).toMatchObject({ state: 'unknown', cause: 'app.moldau-status is unavailable' });
+  expect(await describe()).toMatchObject({ state: 'unknown', cause: expect.stringContaining('status is unavailable') });
   const since = nodes.scheduler.now;
   ending.abort();
   await nodes.until('the run has ended', () => ends.length === 1);

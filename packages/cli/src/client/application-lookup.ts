@@ -1,8 +1,11 @@
 import type { Cluster } from '@moldau/client';
 import {
   type ApplicationLookup,
+  collectRecords,
+  LOOKUP_BYTES_MAX,
   LOOKUP_TIMEOUT_MS,
   type LogRange,
+  lastOfRecords,
   marksApplication,
   type TextRecord,
 } from '@moldau/operations';
@@ -21,12 +24,8 @@ export function applicationLookup(cluster: Cluster): ApplicationLookup {
       const topics = (await cluster.admin.metadata({ signal })).topics.filter(({ name }) => marksApplication(name));
       return new Map(topics.map(({ name, partitions }) => [name, partitions.length]));
     },
-    records: (range) => Array.fromAsync(read(cluster, range, signal)),
-    async lastRecord(range, key) {
-      let last: TextRecord | undefined;
-      for await (const record of read(cluster, range, signal, key)) last = record;
-      return last;
-    },
+    records: (range) => collectRecords(read(cluster, range, signal)),
+    lastRecord: (range, key) => lastOfRecords(read(cluster, range, signal, key)),
   };
 }
 
@@ -42,13 +41,18 @@ async function* read(
     autoOffsetReset: 'earliest',
     isolationLevel: 'read_committed',
     fetchMaxWaitMs: POLL_MS,
+    fetchBufferBytes: LOOKUP_BYTES_MAX.range,
     signal,
   });
   while ((consumer.position(log) ?? from) < to) {
     const records = await consumer.poll({ timeoutMs: POLL_MS });
     signal.throwIfAborted();
     for (const { key, value, timestamp } of records)
-      if (wantedKey === undefined || String(key) === wantedKey)
-        yield { key: String(key), value: String(value), timestamp };
+      if (wantedKey === undefined || textOf(key) === wantedKey)
+        yield { key: textOf(key), value: textOf(value), timestamp };
   }
+}
+
+function textOf(bytes: Buffer | null): string {
+  return String(bytes?.subarray(0, LOOKUP_BYTES_MAX.record) ?? null);
 }

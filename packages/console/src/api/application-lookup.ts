@@ -1,6 +1,6 @@
 import { MoldauError, runAfter } from '@moldau/core';
 import type { ApplicationLookup, LogRange, RecordLine, TextRecord } from '@moldau/operations';
-import { LOOKUP_TIMEOUT_MS, marksApplication } from '@moldau/operations';
+import { collectRecords, LOOKUP_TIMEOUT_MS, lastOfRecords, marksApplication } from '@moldau/operations';
 import { TopicReader } from '../records/topic-reader.ts';
 import { slicerOf } from '../time-slicer.ts';
 import type { RequestContext } from './route.ts';
@@ -20,8 +20,8 @@ export async function withLookup<Result>(
     signal,
     now: () => node.clock.wall(),
     markingTopics: () => markingTopics(context),
-    records: (range) => read(limited, range, undefined, 'first'),
-    lastRecord: async (range, key) => (await read(limited, range, key, 'last')).at(-1),
+    records: (range) => collectRecords(read(limited, range, undefined, 'first')),
+    lastRecord: (range, key) => lastOfRecords(read(limited, range, key, 'last')),
   }).finally(() => timer.cancel());
 }
 
@@ -33,25 +33,23 @@ async function markingTopics({ node, user }: RequestContext): Promise<Map<string
   return counts;
 }
 
-/** With `last`, it returns only the last record of each fetch. */
-async function read(
+/** With `last`, it yields only the last record of each fetch. The worker truncates large keys and values. */
+async function* read(
   context: RequestContext,
   { topic, partition, from, to }: LogRange,
   key: string | undefined,
   keep: 'first' | 'last',
-): Promise<TextRecord[]> {
+): AsyncGenerator<TextRecord> {
   if (!context.user.may('read', 'topic', topic)) throw new MoldauError('TOPIC_AUTHORIZATION_FAILED', topic);
   const unused = { keySchema: undefined, where: undefined, schema: undefined, message: undefined, logicalTypes: false };
   const reader = new TopicReader(context, { ...unused, topic, key, keyAs: 'text', as: 'hex' });
   const take = keep === 'last' ? 1 : to - from;
-  const records: TextRecord[] = [];
   for (let next = from; next < to;) {
     const [read] = await reader.read([{ partition, from: next, to }], { take, keep, extent: 'one' });
     for (const { line } of read?.matches ?? []) {
       const record: RecordLine = JSON.parse(line);
-      records.push({ key: String(record.key), value: String(record.value), timestamp: record.timestamp });
+      yield { key: String(record.key), value: String(record.value), timestamp: record.timestamp };
     }
     next = read?.next ?? next;
   }
-  return records;
 }

@@ -9,6 +9,8 @@ export const LOOKUP_TIMEOUT_MS = 10_000;
 export const QUERY_TIMEOUT_MS = 4000;
 /** The last commit is nearly always this close to the log end. */
 const TAIL_OFFSETS = 100;
+/** Anyone with Write can fill a topic with records that are huge once they are decompressed. */
+export const LOOKUP_BYTES_MAX = { record: 1024 * 1024, range: 8 * 1024 * 1024 } as const;
 
 /** The offsets from `from` up to, but not including, `to`. */
 export interface LogRange extends TopicPartition {
@@ -16,6 +18,7 @@ export interface LogRange extends TopicPartition {
   readonly to: number;
 }
 
+/** A key or value above `LOOKUP_BYTES_MAX.record` is truncated. */
 export interface TextRecord {
   readonly key: string;
   readonly value: string;
@@ -39,6 +42,26 @@ export interface ApplicationLookup {
 
 export function marksApplication(topic: string): boolean {
   return topic.endsWith(TASKS_SUFFIX) || topic.endsWith(STATUS_SUFFIX);
+}
+
+/** Implements `records`. It rejects if they are too large, because a part of them could show a former state. */
+export async function collectRecords(records: AsyncIterable<TextRecord>): Promise<TextRecord[]> {
+  const collected: TextRecord[] = [];
+  let length = 0;
+  for await (const record of records) {
+    length += record.key.length + record.value.length;
+    if (length > LOOKUP_BYTES_MAX.range)
+      throw new MoldauError('MESSAGE_TOO_LARGE', "an application's records", { isLocal: true });
+    collected.push(record);
+  }
+  return collected;
+}
+
+/** Implements `lastRecord`. */
+export async function lastOfRecords(records: AsyncIterable<TextRecord>): Promise<TextRecord | undefined> {
+  let last: TextRecord | undefined;
+  for await (const record of records) last = record;
+  return last;
 }
 
 export async function lastIn(lookup: ApplicationLookup, log: LogRange, key?: string): Promise<TextRecord | undefined> {

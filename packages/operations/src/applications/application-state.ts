@@ -35,7 +35,7 @@ export function stateOf(
   if (status === undefined)
     return unknown(`${topic} does not exist, or is hidden; an earlier release sends no reports`);
   if (status.recent !== undefined) return { ...fromOffsets(topic, status.recent, members.length), current };
-  if (status.reports === undefined) return unknown(`${topic} is unavailable`);
+  if (status.reports === undefined) return unknown(`${topic} is unavailable, or its records are too large`);
   const rank = ({ state }: Report) => REPORTED_STATES.indexOf(state);
   const [worst] = [...current.values()].sort((one, other) => rank(other) - rank(one));
   const failure = latest.find(({ state, at }) => state === 'failed' && now - at < FAILURE_VALID_MS);
