@@ -46,7 +46,8 @@ function reaches(name: string, state: string, user = 'root'): Promise<DescribedA
 }
 
 test('a sink without the permission to report runs as before, and one with the template reports', async () => {
-  expect(await run('apps list --check')).toEqual({ code: 0, stdout: '', stderr: '' });
+  const nothingFound = { code: 1, stdout: '', stderr: expect.stringContaining('found no application') };
+  expect(await run('apps list --check')).toEqual(nothingFound);
   await run('acls grant reader --to User:worker --topic in --group store');
   const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
   await using worker = await userOf(cluster, 'worker', { logger });
@@ -71,7 +72,8 @@ test('a sink without the permission to report runs as before, and one with the t
       /^0 application +kind +state +members +lag +cause\nstore +sink +running +1 +0\n$/,
     );
   }
-  expect((await run('apps list', 'app')).stdout).toBe('');
+  expect(await run('apps list', 'app')).toEqual({ code: 0, stdout: '', stderr: '' });
+  expect(await run('apps list --check', 'app')).toEqual(nothingFound);
   expect((await run('groups reset-offsets store --all-topics --to-earliest')).stderr).toContain("the sink 'store'");
   await allowed.stop();
   await reaches('store', 'stopped');

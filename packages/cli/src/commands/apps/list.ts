@@ -3,12 +3,12 @@ import { listApplications } from '@moldau/operations';
 import { applicationLookup } from '../../client/application-lookup.ts';
 import { connectCluster, connectOptions } from '../../client/connect-options.ts';
 import { type Arguments, type Help, jsonOption } from '../../command.ts';
-import { Exit } from '../../command-failure.ts';
+import { CommandFailure, Exit } from '../../command-failure.ts';
 import { printJson, printNotice, printTable } from '../../terminal/print.ts';
 
 export const options = {
   ...connectOptions,
-  check: { type: 'boolean', default: false, describe: 'Exit with 1 unless every application is running' },
+  check: { type: 'boolean', default: false, describe: 'Exit with 1 unless it finds applications, and all are running' },
   ...jsonOption,
 } as const;
 
@@ -27,6 +27,11 @@ export async function run(args: Arguments<typeof options>): Promise<number> {
   });
   if (args.json) printJson({ applications });
   else if (rows.length > 0) printTable([['application', 'kind', 'state', 'members', 'lag', 'cause'], ...rows]);
+  if (args.check && rows.length === 0)
+    throw new CommandFailure(
+      'failed',
+      'found no application; to see one, this user needs Describe on its topics and its group',
+    );
   const failing = applications.filter(({ state }) => state !== 'running').length;
   if (!args.check || failing === 0) return 0;
   printNotice(
