@@ -34,7 +34,7 @@ export const longTests: readonly string[] = [
     'test/integration/mirroring',
     'bad-input completeness copy migration patterns permissions selection source-losses verify',
   ),
-  ...filesIn('test/integration/processing', 'run status'),
+  ...filesIn('test/integration/processing', 'run status status-progress'),
   ...filesIn('test/integration/queues', 'authorization scenarios selected-redrive'),
   ...filesIn('test/integration/quorum', 'decommission roll voter-changes'),
   ...filesIn(
