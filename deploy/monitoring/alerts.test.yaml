@@ -859,9 +859,15 @@ tests:
     input_series:
       - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="store"}', values: 1 0x9 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}', values: 3x10 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}',
+          values: 3x10,
+        }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="feed"}', values: 1 0x9 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="feed.tasks"}', values: 1x20 }
     alert_rule_test:
       - alertname: ApplicationStopped
@@ -881,18 +887,33 @@ tests:
     input_series:
       - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="store"}', values: 1 0x3 1x9 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}', values: 3x14 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}',
+          values: 3x14,
+        }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="worker"}', values: 0x14 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="worker",topic="mail.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="worker",topic="mail.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="mail.tasks"}', values: 1x20 }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="copy"}', values: 0x14 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="copy.moldau-status",partition="0"}', values: 3x14 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="copy",topic="copy.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="copy.moldau-status",partition="0"}',
+          values: 3x14,
+        }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="copy",topic="copy.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="copy.tasks"}', values: 1x20 }
       - { series: 'moldau_mirror_lag_seconds{cluster="c",mirror="old",topic="copy.tasks"}', values: 0x14 }
       - { series: 'moldau_mirror_lag_seconds{cluster="c",mirror="old",topic="copy.moldau-status"}', values: 0x14 }
       - { series: 'kafka_consumergroup_members{cluster="c",job="kafka",consumergroup="other"}', values: 0x14 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",job="kafka",topic="other.moldau-status",partition="0"}', values: 3x14 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",job="kafka",topic="other.moldau-status",partition="0"}',
+          values: 3x14,
+        }
     alert_rule_test:
       - { alertname: ApplicationStopped, eval_time: 4m, exp_alerts: [] }
       - { alertname: ApplicationStopped, eval_time: 12m, exp_alerts: [] }
@@ -903,31 +924,61 @@ tests:
       - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
       # An idle source, a source whose last commits were aborted, and a topology
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="feed"}', values: 0x20 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="feed.tasks"}', values: 1x20 }
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}', values: 0x20 }
       - { series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="feed.tasks",partition="0"}', values: 0x20 }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="aborted"}', values: 0x20 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="aborted",topic="aborted.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="aborted",topic="aborted.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="aborted.tasks"}', values: 1x20 }
-      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="aborted",topic="aborted.tasks"}', values: 0 400x19 }
+      - {
+          series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="aborted",topic="aborted.tasks"}',
+          values: 0 400x19,
+        }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="sums"}', values: 0x20 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="sums",topic="sums.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="sums",topic="sums.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="sums.tasks"}', values: 1x20 }
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="sums",topic="sums.tasks"}', values: 3x20 }
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="sums",topic="in"}', values: 0+9x20 }
       # Retention has deleted records, another client keeps writing, and a group of two topics has read all of NAME.tasks
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="expiring"}', values: 0x20 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="expiring",topic="expiring.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="expiring",topic="expiring.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="expiring.tasks"}', values: 1x20 }
-      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="expiring",topic="expiring.tasks"}', values: 0x20 }
-      - { series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="expiring.tasks",partition="0"}', values: 2x20 }
+      - {
+          series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="expiring",topic="expiring.tasks"}',
+          values: 0x20,
+        }
+      - {
+          series: 'kafka_topic_partition_oldest_offset{cluster="c",topic="expiring.tasks",partition="0"}',
+          values: 2x20,
+        }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="filling"}', values: 0x20 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="filling",topic="filling.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="filling",topic="filling.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="filling.tasks"}', values: 1x20 }
-      - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="filling",topic="filling.tasks"}', values: 0+1x20 }
+      - {
+          series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="filling",topic="filling.tasks"}',
+          values: 0+1x20,
+        }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="both"}', values: 0x20 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="both",topic="both.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="both",topic="both.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="both.tasks"}', values: 1x20 }
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="both",topic="both.tasks"}', values: 0x20 }
       - { series: 'kafka_consumergroup_lag_sum{cluster="c",consumergroup="both",topic="in"}', values: 0x20 }
@@ -952,9 +1003,15 @@ tests:
     interval: 1m
     input_series:
       - { series: 'moldau_cluster_coordinators_missing{cluster="c",instance="a"}', values: 0x5 stale }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",instance="a",topic="store.moldau-status",partition="1"}', values: 0+3x5 stale }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",instance="a",topic="store.moldau-status",partition="1"}',
+          values: 0+3x5 stale,
+        }
       - { series: 'moldau_cluster_coordinators_missing{cluster="c",instance="b"}', values: _x6 0x9 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",instance="b",topic="store.moldau-status",partition="1"}', values: _x6 18+3x9 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",instance="b",topic="store.moldau-status",partition="1"}',
+          values: _x6 18+3x9,
+        }
     alert_rule_test:
       - alertname: ApplicationUnhealthy
         eval_time: 12m
@@ -968,8 +1025,14 @@ tests:
     interval: 1m
     input_series:
       - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}', values: 0x5 3+3x14 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="1"}', values: 0+3x5 15x14 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}',
+          values: 0x5 3+3x14,
+        }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="1"}',
+          values: 0+3x5 15x14,
+        }
     alert_rule_test:
       - { alertname: ApplicationUnhealthy, eval_time: 12m, exp_alerts: [] }
       - { alertname: ApplicationUnhealthy, eval_time: 18m, exp_alerts: [] }
@@ -979,8 +1042,14 @@ tests:
     input_series:
       - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="sums"}', values: 1x15 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}', values: 0 3 6x13 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="1"}', values: 0x15 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}',
+          values: 0 3 6x13,
+        }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="1"}',
+          values: 0x15,
+        }
     alert_rule_test:
       - alertname: ApplicationSilent
         eval_time: 11m
@@ -995,12 +1064,24 @@ tests:
     input_series:
       - { series: 'moldau_cluster_coordinators_missing{cluster="c"}', values: 0x20 }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="store"}', values: 1x15 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}', values: 6x15 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="1"}', values: 0+3x15 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="0"}',
+          values: 6x15,
+        }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="store.moldau-status",partition="1"}',
+          values: 0+3x15,
+        }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="sums"}', values: 0x15 }
-      - { series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}', values: 6x15 }
+      - {
+          series: 'kafka_topic_partition_current_offset{cluster="c",topic="sums.moldau-status",partition="0"}',
+          values: 6x15,
+        }
       - { series: 'kafka_consumergroup_members{cluster="c",consumergroup="feed"}', values: 1x15 }
-      - { series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}', values: 5x20 }
+      - {
+          series: 'kafka_consumergroup_current_offset_sum{cluster="c",consumergroup="feed",topic="feed.tasks"}',
+          values: 5x20,
+        }
       - { series: 'kafka_topic_partitions{cluster="c",topic="feed.tasks"}', values: 1x20 }
     alert_rule_test:
       - { alertname: ApplicationSilent, eval_time: 12m, exp_alerts: [] }
