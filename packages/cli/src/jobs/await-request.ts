@@ -40,13 +40,14 @@ export async function awaitRequest(
     if (!(error instanceof MoldauError || error instanceof CommandFailure)) throw error;
     printNotice(`warning: the scheduler's progress is unknown: ${error.message}`);
   }
-  const fate = action === 'run' ? 'run, unless it was canceled' : 'canceled, unless it fell due';
+  const fate =
+    action === 'run' ? 'run or became a dead letter, unless it was canceled' : 'canceled, unless it fell due';
   const text = {
     requested: `requested to ${action} '${id}'; the scheduler '${name}' has not confirmed it yet`,
     unknown: `the scheduler '${name}' has read the request to ${action} '${id}'; its effect is unknown`,
     absent: `the scheduler '${name}' has read the request, but had stored no job '${id}' when it was sent`,
     removed: `the job '${id}' is no longer waiting; it was ${fate} first`,
-    due: `the job '${id}' is due; the scheduler '${name}' has written it, or is about to`,
+    due: `the job '${id}' is due; the scheduler '${name}' has written it, or does so unless a later request replaces it first`,
     ignored: `the job '${id}' was not run; check with moldau jobs get whether it was rescheduled or canceled meanwhile`,
   }[state];
   if (json) printJson({ id, ...request, state });

@@ -115,6 +115,42 @@ test.each<[string, string, object, [due: number, value: object | null][], number
     ],
   ],
   ['the timer has not fired yet', 'due', {}, [[100, {}]]],
+  [
+    'a job was moved before its timer is known to have fired',
+    'unknown',
+    {},
+    [
+      [100, {}],
+      [9000, {}],
+    ],
+  ],
+  [
+    'a job was due and has ended',
+    'removed',
+    {},
+    [
+      [100, {}],
+      [0, null],
+    ],
+  ],
+  [
+    'a repeating job was due and has its time again',
+    'due',
+    DAILY,
+    [
+      [100, DAILY],
+      [5000, DAILY],
+    ],
+  ],
+  [
+    'a repeating job was due and is canceled',
+    'unknown',
+    DAILY,
+    [
+      [100, DAILY],
+      [0, null],
+    ],
+  ],
   ['a job is left to its timer', 'due', {}, [], 4000],
   ['a repeating job is stored again', 'due', DAILY, [[5000, DAILY]]],
   ['a repeating job has passed its time', 'due', DAILY, [[9000, DAILY]]],

@@ -133,8 +133,9 @@ export class JobIndex {
         if (changes[at] !== hash) continue;
         const [due, offset] = [changes[at + 1]!, changes[at + 2]!];
         if (offset === REMOVED) return job.cron === null ? 'removed' : isRewritten ? 'unknown' : 'ignored';
-        if (due === job.due) isRewritten = true;
-        else if (due <= now || (await hasFired(log, job, offset))) return 'due';
+        // A later request can still replace a job that is due, so the next change decides.
+        if (due <= now || (due === job.due && (job.cron !== null || !isRewritten))) isRewritten = true;
+        else if (await hasFired(log, job, offset)) return 'due';
         else return isRewritten ? 'unknown' : 'ignored';
       }
     return isRewritten || job.due! <= now + IMMINENT_MS ? 'due' : 'ignored';
