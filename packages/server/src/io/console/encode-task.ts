@@ -51,7 +51,7 @@ export async function prepareEncoding(
       if (header === undefined) return rejectingAs('INVALID_RECORD', `${what} does not fit ${its.name}`, encode);
       return rejectingAs('INVALID_RECORD', `${what} is not valid for any version of ${topic}-${part}`, () => {
         const source = given[at] && its.versions.get(given[at].id);
-        if (!source) throw new Error('it lacks the schema id of one, so write it as JSON or send raw bytes');
+        if (!source) throw new Error('it lacks the schema id of a live version, so edit it as JSON or send raw bytes');
         checkers.getOrInsertComputed(source, payloadChecker)(given[at]!.payload);
         return null;
       });

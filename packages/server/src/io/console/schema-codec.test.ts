@@ -2,7 +2,7 @@ import type { SchemaType } from '@moldau/schema-formats/shapes';
 import avro from 'avsc';
 import protobuf from 'protobufjs';
 import { describe, expect, test } from 'vitest';
-import { decodedJson, schemaDecoder, schemaEncoder } from './schema-codec.ts';
+import { decodedJson, payloadChecker, schemaDecoder, schemaEncoder } from './schema-codec.ts';
 
 function codec(schemaType: SchemaType, schema: unknown, message?: string, dependencies = {}) {
   const textOf = (each: unknown) => (schemaType === 'PROTOBUF' ? String(each) : JSON.stringify(each));
@@ -202,4 +202,10 @@ describe('JSON Schema', () => {
     expect(() => schemaEncoder(source, 1)('9223372036854775807')).not.toThrow();
     expect(() => schemaEncoder(source, 1)('9223372036854775808')).toThrow('"maximum": 9223372036854775807');
   });
+});
+
+test('bytes that are not UTF-8 are no valid JSON', () => {
+  const check = payloadChecker({ schemaType: 'JSON', schema: '{"type":"string"}', dependencies: [] });
+  expect(() => check(Buffer.from('"é"'))).not.toThrow();
+  expect(() => check(Buffer.from('"é"', 'latin1'))).toThrow('not UTF-8');
 });

@@ -1,4 +1,5 @@
 // Converts between JSON text and the bytes of a registry's schema, for the console's worker and for the command.
+import { isUtf8 } from 'node:buffer';
 import { decodedJson, exactNumber, jsonNumber, type Notation } from '@moldau/console/worker';
 import { valueChecker } from '@moldau/schema-formats/json-values';
 import type { SchemaSource } from '@moldau/schema-formats/shapes';
@@ -48,7 +49,11 @@ export function schemaEncoder(source: SchemaSource, id: number, message?: string
 /** Returns a function that throws unless the bytes after a schema id are valid. */
 export function payloadChecker(source: SchemaSource): (rest: Buffer) => unknown {
   const [decode, encode] = [schemaDecoder(source), source.schemaType === 'JSON' && schemaEncoder(source, 0)];
-  return (rest) => (encode ? encode(rest.toString()) : decode(rest, false));
+  return (rest) => {
+    if (!encode) return decode(rest, false);
+    if (!isUtf8(rest)) throw new Error('the JSON is not UTF-8');
+    return encode(rest.toString());
+  };
 }
 
 function payloadEncoder(source: SchemaSource, message: string | undefined): (json: unknown, text: string) => Buffer {
