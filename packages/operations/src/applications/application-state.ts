@@ -39,7 +39,7 @@ export function stateOf(
   const rank = ({ state }: Report) => REPORTED_STATES.indexOf(state);
   const [worst] = [...current.values()].sort((one, other) => rank(other) - rank(one));
   const failure = latest.find(({ state, at }) => state === 'failed' && now - at < FAILURE_VALID_MS);
-  if (failure !== undefined && worst?.state !== 'stalled' && current.values().some(hasDoneNothing))
+  if (failure !== undefined && worst?.state !== 'stalled' && lacksProgress([...current.values()]))
     return {
       state: 'failed',
       cause: `it has made no progress since it failed: ${causeText(failure.cause) ?? 'Error'}`,
@@ -50,6 +50,19 @@ export function stateOf(
   const silent = members.length - current.size;
   if (silent > 0)
     return unknown(`the last minute has no report from ${silent} of ${counted(members.length, 'member')}`);
+  // A source has no backlog whose first record would show that it has recovered.
+  const killed = latest.filter(
+    (report) =>
+      report.kind === 'source' &&
+      report.tasks.length > 0 &&
+      !isLast(report) &&
+      now - report.at < FAILURE_VALID_MS &&
+      !members.some(({ id }) => id === report.member),
+  );
+  if (killed.length > 1 && lacksProgress([...current.values()]))
+    return unknown(
+      `${killed.length} processes have recently ended without a report, and it has made no progress since`,
+    );
   return { state: 'running', cause: null, current };
 }
 
@@ -61,8 +74,11 @@ function latestOfEachProcess(reports: readonly Report[]): Report[] {
   return reports.filter((report) => report.key !== ERROR_KEY && latest.get(report.key) === report);
 }
 
-function hasDoneNothing({ tasks, processed, deadLetters }: Report): boolean {
-  return tasks.length > 0 && processed + deadLetters === 0;
+/** A member without lag has nothing to show, so it counts only if no other has progressed either. */
+function lacksProgress(reports: readonly Report[]): boolean {
+  const active = reports.filter(({ tasks }) => tasks.length > 0);
+  const idle = active.filter(({ processed, deadLetters }) => processed + deadLetters === 0);
+  return idle.some(({ tasks }) => idle.length === active.length || tasks.some(({ lag }) => lag !== 0));
 }
 
 function isLast({ state }: Report): boolean {
