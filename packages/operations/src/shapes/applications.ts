@@ -110,8 +110,9 @@ export type PlannedChange = { readonly names: readonly string[] } & (
 
 /** What a change does to one application. */
 export interface Consequence {
-  readonly application: string;
-  readonly kind: ApplicationKind;
+  /** Both are null in the warning that the lookup is incomplete. */
+  readonly application: string | null;
+  readonly kind: ApplicationKind | null;
   readonly message: string;
   /** The command rejects the change. Only `topics alter` can be forced. */
   readonly isRejected: boolean;
