@@ -24,6 +24,12 @@ test('after a failure, an idle member beside one that has progressed is no sign 
   expect(stateWith([report('idle', { lag: 0 })], failed)).toBe('failed');
 });
 
+test('a report from before the failure of another process does not cover the tasks of that process', () => {
+  const survivor = report('survivor', { processed: 5, lag: 0, at: NOW - 10_000 });
+  expect(stateWith([survivor], [report('other', { state: 'failed', at: NOW - 1000 })])).toBe('failed');
+  expect(stateWith([survivor], [report('other', { state: 'failed', at: NOW - 11_000 })])).toBe('running');
+});
+
 test('a source whose processes keep ending without a report is not running until it progresses', () => {
   const source = (member: string, fields: Partial<Report> = {}) => report(member, { kind: 'source', ...fields });
   const killed = [source('second', { at: NOW - 20_000 }), source('first', { at: NOW - 40_000 })];

@@ -39,7 +39,10 @@ export function stateOf(
   const rank = ({ state }: Report) => REPORTED_STATES.indexOf(state);
   const [worst] = [...current.values()].sort((one, other) => rank(other) - rank(one));
   const failure = latest.find(({ state, at }) => state === 'failed' && now - at < FAILURE_VALID_MS);
-  if (failure !== undefined && worst?.state !== 'stalled' && lacksProgress([...current.values()]))
+  // A report from before the failure does not cover the tasks that its member has taken over.
+  const hasRecovered = ({ at }: Report) =>
+    current.values().every((report) => report.at > at) && !lacksProgress([...current.values()]);
+  if (failure !== undefined && worst?.state !== 'stalled' && !hasRecovered(failure))
     return {
       state: 'failed',
       cause: `it has made no progress since it failed: ${causeText(failure.cause) ?? 'Error'}`,
