@@ -1,10 +1,12 @@
 import { deepStrictEqual } from 'node:assert';
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { connect } from '@moldau/client';
+import { connect, topic } from '@moldau/client';
 import { Errors } from '@moldau/core';
+import { topology } from '@moldau/processing';
 import { ProcessCluster } from '../../kit/clusters/process-cluster.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { runProgram } from '../../kit/run-program.ts';
@@ -42,6 +44,7 @@ export const monitoring: ConformanceTest = {
     const prometheus = await Prometheus.start(cluster, 'prometheus.yaml');
     const endTraffic = await startTraffic(context);
     const endMirror = await startMirror(cluster);
+    const endTopology = await startTopology(cluster);
     const step = (scenario: string, run: () => Promise<string | undefined>) => ({ scenario, apis: [], run });
     return {
       steps: [
@@ -55,7 +58,7 @@ export const monitoring: ConformanceTest = {
         ),
       ],
       async end() {
-        await Promise.all([prometheus.stop(), endTraffic(), endMirror()]);
+        await Promise.all([prometheus.stop(), endTraffic(), endMirror(), endTopology()]);
       },
     };
   },
@@ -102,6 +105,23 @@ async function startMirror(cluster: ProcessCluster): Promise<() => Promise<void>
     } finally {
       await Promise.all([client.close(), source.close()]);
     }
+  };
+}
+
+/** The inputs of the application alerts exist only once one has run. Resolves to a function that stops it. */
+async function startTopology({ bootstrap }: ProcessCluster): Promise<() => Promise<void>> {
+  const client = await connect({ bootstrap });
+  const [input, output] = [topic('monitoring.in', {}), topic('monitoring.out', {})];
+  for (const { name } of [input, output]) await client.admin.createTopic({ name, partitions: 1 });
+  await client.producer().send({ topic: input.name, value: 'a' });
+  const app = topology('monitoring-app');
+  app.stream(input).to(output);
+  const stateDir = mkdtempDisposableSync(join(tmpdir(), 'moldau-monitoring-'));
+  const running = app.run(client, { stateDir: stateDir.path });
+  running.catch(() => {}); // a failure is reported when it stops
+  return async () => {
+    await client.close();
+    await running.finally(stateDir.remove);
   };
 }
 
