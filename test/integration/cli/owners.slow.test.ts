@@ -327,7 +327,7 @@ test('reports and records of one application reject no count for a topic that it
   await write('liar.tasks', 'topology', { steps: [] });
   await write('liar.tasks', 'progress', [['bystander', { times: [] }]]);
   expect(await run('topics alter bystander --partitions 3')).toMatch(
-    /^0 warning: .*'forger'.* no offsets in bystander\)\nwarning: .*'liar'.* no offsets in bystander\)$/,
+    /^0 warning: .*'forger'.* were found in bystander\)\nwarning: .*'liar'.* were found in bystander\)$/,
   );
 });
 
