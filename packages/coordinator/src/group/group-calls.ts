@@ -131,6 +131,8 @@ export interface GroupClient {
   readonly readsAllPartitions?: boolean | undefined;
   /** True for the SDK, which commits the leader epoch of the records it has read. Some clients always commit 0. */
   readonly commitsExactEpochs?: boolean | undefined;
+  /** True for the SDK, whose members send commits and heartbeats on one stream. `connection` is then its number. */
+  readonly commitsOnMemberStream?: boolean | undefined;
   /** Whether the client may describe a topic, so that its patterns may match it. Undefined without an authorizer. */
   readonly sees?: ((topic: string) => boolean) | undefined;
 }

@@ -1,10 +1,10 @@
-import type { Instant } from '@moldau/core';
+import { Errors, type Instant } from '@moldau/core';
 import type { GroupRecord } from '@moldau/kafka-protocol';
 import type { ImageDelta } from '@moldau/metadata';
 import type { CoordinatorShard, Moment, ShardEntry } from '../runtime/coordinator-shard.ts';
 import { ClassicGroups } from './classic/classic-groups.ts';
 import { commitInTransaction } from './commit-in-transaction.ts';
-import { commitOffsets } from './commit-offsets.ts';
+import { commitEach, commitOffsets } from './commit-offsets.ts';
 import { ConsumerGroups } from './consumer/consumer-groups.ts';
 import { ProtocolSwitch } from './consumer/protocol-switch.ts';
 import { copyOffsets } from './copy-offsets.ts';
@@ -159,6 +159,8 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
   }
 
   #commit(input: GroupInput<'offsetCommit'>, group: Group | undefined, at: Moment): GroupDecision {
+    if (this.#consumer.isAbandoned(input, at))
+      return commitEach(input, Errors.COORDINATOR_NOT_AVAILABLE, this.#ports, at);
     const decision = commitOffsets(input, group, this.#ports, at);
     if (input.request.onlyRenews)
       return { ...decision, records: renewalsOf(decision.records, this.#offsets, this.#ports.image) };

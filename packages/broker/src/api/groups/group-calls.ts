@@ -25,6 +25,7 @@ export function groupCaller({
     excludesInternalTopics: requester.protocol === 'grpc',
     readsAllPartitions: requester.protocol === 'grpc',
     commitsExactEpochs: requester.protocol === 'grpc',
+    commitsOnMemberStream: requester.protocol === 'grpc',
   };
   return { version: apiVersion, client };
 }

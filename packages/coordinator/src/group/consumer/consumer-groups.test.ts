@@ -224,6 +224,21 @@ describe('requests', () => {
     expect(new FakeMember(harness, 'm1').heartbeat().errorCode).toBe(Errors.COORDINATOR_NOT_AVAILABLE);
   });
 
+  test("a commit on an older stream of the SDK is rejected, but not one on a Kafka client's other connection", () => {
+    const { harness, join } = groupWithTopic();
+    const member = join('m1');
+    member.heartbeat({}, { client: { connection: 3 } });
+    const topics = [{ name: 't', partitions: [{ partitionIndex: 0, committedOffset: 1, committedMetadata: '' }] }];
+    const request = { groupId: 'g', memberId: 'm1', generationIdOrMemberEpoch: member.epoch, topics };
+    const commit = (connection: number, commitsOnMemberStream: boolean) =>
+      harness.call('offsetCommit', request, { client: { connection, commitsOnMemberStream } }).topics[0]!.partitions[0]!
+        .errorCode;
+    const records = harness.records.length;
+    expect(commit(2, true)).toBe(Errors.COORDINATOR_NOT_AVAILABLE);
+    expect(harness.records.length).toBe(records);
+    expect([commit(3, true), commit(4, true), commit(2, false)]).toEqual([0, 0, 0]);
+  });
+
   test('a member can rejoin with its old id', () => {
     const { join, settle, group } = groupWithTopic();
     const [first, second] = [join('m1'), join('m2')];

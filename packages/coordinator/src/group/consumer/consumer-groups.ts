@@ -87,6 +87,15 @@ export class ConsumerGroups implements GroupProtocol<ConsumerCallName> {
     return decision.records.length === 0 ? decision : { ...decision, records: [...records, ...decision.records] };
   }
 
+  /**
+   * Whether the SDK has sent this commit on a stream that it has since replaced. It could undo a later commit. A Kafka
+   * client may commit on another connection than that of its heartbeats.
+   */
+  isAbandoned({ request, client }: GroupInput<'offsetCommit'>, { now }: Moment): boolean {
+    if (client.commitsOnMemberStream !== true) return false;
+    return this.#connections.isOutdated(request.groupId, request.memberId, client.connection, now);
+  }
+
   /** Renews the session of a classic member that has committed offsets. */
   renewSession(groupId: string, memberId: string, { now }: Moment): void {
     this.#now = now;
