@@ -57,8 +57,8 @@ interface Candidate {
 const SECOND = 1000;
 
 /**
- * Compacts the logs of topics with `cleanup.policy=compact`, the dirtiest first. It works in slices and sleeps at least
- * as long as it works, so that requests have priority.
+ * Compacts the logs of topics with `cleanup.policy=compact`, the dirtiest first. It works in short slices, at most one
+ * in each event-loop iteration, so that requests wait little, and a busy node gives it little time.
  */
 export class LogCleaner {
   readonly #options: CleanerOptions;
@@ -197,15 +197,15 @@ export class LogCleaner {
     if (error.code === 'EBADMSG') log.markVerified(undefined); // Makes the background verification find and handle it.
   }
 
-  /** Returns a throttle that sleeps as long as the pass has worked, or longer if the rate limit requires it. */
+  /** Returns a throttle that yields to the event loop, and sleeps once the rate limit requires a millisecond or more. */
   #pacer(bytesPerSecondMax: number): (bytes: number) => Promise<void> {
-    const { clock, pause } = this.#options;
-    let since = clock.now();
-    return async (bytes) => {
-      const sleepMs = Math.max(clock.now() - since, (SECOND * bytes) / bytesPerSecondMax);
-      if (sleepMs >= 1) await this.#sleep(sleepMs);
-      else await pause();
-      since = clock.now();
+    let bytesSinceSleep = 0;
+    return (bytes) => {
+      bytesSinceSleep += bytes;
+      const sleepMs = bytesSinceSleep === 0 ? 0 : (SECOND * bytesSinceSleep) / bytesPerSecondMax;
+      if (sleepMs < 1) return this.#options.pause();
+      bytesSinceSleep = 0;
+      return this.#sleep(sleepMs);
     };
   }
 
