@@ -22,7 +22,8 @@ export class SegmentCopy {
   readonly #path: string;
   readonly #options: CopyOptions;
   readonly #file: FileHandle;
-  #waiting: Buffer[] = [];
+  /** Collects the batches for each write. A new buffer each time would cause page faults and full garbage collections. */
+  #buffer = Buffer.alloc(0);
   #waitingBytes = 0;
 
   private constructor(
@@ -52,10 +53,13 @@ export class SegmentCopy {
     return new SegmentCopy(directory, path, segment, await segment.file.open(), options);
   }
 
+  /** Copies the batch, so the caller may reuse its memory. It must not be called during a write. */
   add(batch: Buffer): void {
     this.segment.append(batch, this.#options.intervalBytes);
-    this.#waiting.push(batch);
-    this.#waitingBytes += batch.length;
+    const bytes = this.#waitingBytes + batch.length;
+    if (bytes > this.#buffer.length) this.#buffer = Buffer.concat([this.#buffer], 2 * bytes);
+    this.#buffer.set(batch, this.#waitingBytes);
+    this.#waitingBytes = bytes;
   }
 
   /** Writes the buffered batches if they have reached `bufferBytes`. Call it regularly. */
@@ -94,8 +98,7 @@ export class SegmentCopy {
   async #write(): Promise<void> {
     const bytes = this.#waitingBytes;
     if (bytes === 0) return;
-    const batches = [Buffer.concat(this.#waiting)];
-    this.#waiting = [];
+    const batches = [this.#buffer.subarray(0, bytes)];
     this.#waitingBytes = 0;
     const diskFull = this.#directory.reserve.take(bytes, this);
     if (diskFull !== undefined) throw diskFull;

@@ -12,6 +12,8 @@ export interface ScanRange {
   readonly to: number;
   /** Read whole batches. If false, only headers and control batches are sure to be loaded. */
   readonly whole: boolean;
+  /** Provides the memory for each read. If it reuses memory, `visit` must keep no reference to the bytes. */
+  readonly allocate?: ((bytes: number) => Buffer) | undefined;
 }
 
 const BLOCK_BYTES = 256 * 1024;
@@ -31,9 +33,10 @@ export async function scanBatches(
   let blockPosition = position;
   const load = async (bytes: number): Promise<boolean> => {
     await pause();
-    const length = Math.min(Math.max(bytes, BLOCK_BYTES), range.to - position);
+    // The next header comes with a large batch, so that no block has to be read only to learn the next size.
+    const length = Math.min(Math.max(bytes + HEADER_BYTES, BLOCK_BYTES), range.to - position);
     blockPosition = position;
-    block = await readAt(file, position, length);
+    block = await readInto(file, position, range.allocate?.(length) ?? Buffer.allocUnsafeSlow(length));
     return block.length >= bytes;
   };
   while (position + HEADER_BYTES <= range.to) {
