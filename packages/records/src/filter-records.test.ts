@@ -6,7 +6,14 @@ import { checkBatch } from './check-batch.ts';
 import type { Compression } from './compression.ts';
 import { type DecodedRecord, decodeBatch } from './decode-batch.ts';
 import { encodeBatch } from './encode-batch.ts';
-import { filterRecords, scanKeys } from './filter-records.ts';
+import {
+  filterRecords,
+  keyBytes,
+  type RecordVisitor,
+  scanKeys,
+  scanKeysInSlices,
+  withoutRecords,
+} from './filter-records.ts';
 
 const codecs: Compression[] = ['none', 'gzip', 'snappy', 'lz4', 'zstd'];
 const record = fc.record({
@@ -62,12 +69,40 @@ test('the bytes are unchanged if all records are kept, and the delete horizon ca
   expect(decodeBatch(later)).toEqual(decodeBatch(batch));
 });
 
+test('withoutRecords returns the same bytes as a filter that keeps nothing', async () => {
+  await fc.assert(
+    fc.property(batches, (content) => {
+      const bytes = Buffer.concat([Buffer.alloc(3), encodeBatch({ ...place, ...content })]);
+      expect(withoutRecords(bytes, 3)).toEqual(filterRecords(bytes, 3, () => false));
+    }),
+  );
+});
+
+test('scanKeysInSlices reports what scanKeys reports, and pauses between its slices', async () => {
+  await fc.assert(
+    fc.asyncProperty(batches, fc.integer({ min: 1, max: 21 }), async (content, sliceRecords) => {
+      const batch = encodeBatch({ ...place, ...content });
+      const into =
+        (found: unknown[]): RecordVisitor<void> =>
+        (offset, key, hasValue) =>
+          found.push([offset, keyBytes(key)?.toString('hex'), hasValue]);
+      const whole: unknown[] = [];
+      scanKeys(batch, 0, into(whole));
+      const sliced: unknown[] = [];
+      await scanKeysInSlices(batch, 0, into(sliced), { sliceRecords, pause: async () => void sliced.push('pause') });
+      expect(sliced).toEqual(whole.flatMap((each, i) => (i > 0 && i % sliceRecords === 0 ? ['pause', each] : [each])));
+    }),
+  );
+});
+
 test('scanKeys reports each key with the offset of its record', async () => {
   await fc.assert(
     fc.property(batches, (content) => {
       const batch = encodeBatch({ ...place, ...content });
       const found: Pick<DecodedRecord, 'offset' | 'key'>[] = [];
-      scanKeys(batch, 0, (offset, key, hasValue) => found.push({ offset, key, ...(hasValue ? {} : { value: null }) }));
+      scanKeys(batch, 0, (offset, key, hasValue) =>
+        found.push({ offset, key: keyBytes(key), ...(hasValue ? {} : { value: null }) }),
+      );
       const wanted = decodeBatch(batch).map(({ offset, key, value }) => ({ offset, key, ...(value ? {} : { value }) }));
       expect(found).toEqual(wanted);
     }),

@@ -1,4 +1,4 @@
-import { maxOf, type Offset, type Timestamp } from '@moldau/core';
+import { maxOf, type Offset, type Timestamp, type Yield } from '@moldau/core';
 import {
   Attribute,
   attributesOf,
@@ -16,19 +16,44 @@ import {
 import { ByteReader } from './byte-reader.ts';
 import { ByteWriter, varlongBytes } from './byte-writer.ts';
 import { compress } from './compression.ts';
-import { type DecodeOptions, withRecords } from './decompress-records.ts';
+import { type DecodeOptions, decompressRecords, withRecords } from './decompress-records.ts';
 import { writeInt64 } from './int64.ts';
 import { recordOffsets } from './record-offsets.ts';
 
-/** Receives what compaction needs of a record. The key's bytes are valid only during the call. */
-export type RecordVisitor<Result> = (offset: Offset, key: Buffer | null, hasValue: boolean) => Result;
+/** The position of a record's key in a larger buffer. A view for each key would cost as much as parsing the record. */
+export interface RecordKey {
+  readonly bytes: Buffer;
+  start: number;
+  end: number;
+}
+
+/** Receives what compaction needs of a record. The key and its bytes are valid only during the call. */
+export type RecordVisitor<Result> = (offset: Offset, key: RecordKey | null, hasValue: boolean) => Result;
+
+/** Returns a view of the key. */
+export function keyBytes(key: RecordKey | null): Buffer | null {
+  return key === null ? null : key.bytes.subarray(key.start, key.end);
+}
 
 /** Visits the key of each record. Throws only a MoldauError, for malformed records. */
 export function scanKeys(batch: Buffer, at: number, visit: RecordVisitor<void>, options: DecodeOptions = {}): void {
   const offsetOf = recordOffsets(batch, at);
-  withRecords(batch, at, options, (reader) => {
-    for (let left = recordCountOf(batch, at); left > 0; left--) visitRecord(reader, offsetOf, visit);
-  });
+  withRecords(batch, at, options, (reader) => visitRecords(reader, recordCountOf(batch, at), offsetOf, visit));
+}
+
+/** Like `scanKeys`, but calls `pause` after every `sliceRecords` records. It allocates a buffer for a compressed batch. */
+export async function scanKeysInSlices(
+  batch: Buffer,
+  at: number,
+  visit: RecordVisitor<void>,
+  { sliceRecords, pause }: { readonly sliceRecords: number; readonly pause: Yield },
+): Promise<void> {
+  const offsetOf = recordOffsets(batch, at);
+  const reader = decompressRecords(batch, at, {});
+  for (let left = recordCountOf(batch, at); left > 0; left -= sliceRecords) {
+    visitRecords(reader, Math.min(left, sliceRecords), offsetOf, visit);
+    if (left > sliceRecords) await pause();
+  }
 }
 
 /**
@@ -46,6 +71,11 @@ export function filterRecords(
   return withRecords(batch, at, options, (reader) => filter(batch, at, reader, keep, deleteHorizon));
 }
 
+/** Returns what `filterRecords` returns if it keeps no record, but does not decompress or parse the records. */
+export function withoutRecords(batch: Buffer, at: number): Buffer {
+  return join(Buffer.from(batch.subarray(at, at + HEADER_BYTES)), [], undefined);
+}
+
 function filter(
   batch: Buffer,
   at: number,
@@ -55,10 +85,11 @@ function filter(
 ): Buffer {
   const offsetOf = recordOffsets(batch, at);
   const count = recordCountOf(batch, at);
+  const key = { bytes: reader.buffer, start: 0, end: 0 };
   const kept: Buffer[] = [];
   for (let left = count; left > 0; left--) {
     const start = reader.position;
-    if (visitRecord(reader, offsetOf, keep)) kept.push(reader.buffer.subarray(start, reader.position));
+    if (visitRecord(reader, key, offsetOf, keep)) kept.push(reader.buffer.subarray(start, reader.position));
   }
   const firstTime = baseTimestamp(batch, at);
   const isSame = deleteHorizon === undefined || deleteHorizon === deleteHorizonOf(batch, at);
@@ -70,22 +101,34 @@ function filter(
   return join(header, records, deleteHorizon);
 }
 
+function visitRecords(
+  reader: ByteReader,
+  count: number,
+  offsetOf: (delta: number) => Offset,
+  visit: RecordVisitor<void>,
+): void {
+  const key = { bytes: reader.buffer, start: 0, end: 0 };
+  for (let left = count; left > 0; left--) visitRecord(reader, key, offsetOf, visit);
+}
+
 /** Visits one record and advances the reader to the next. */
 function visitRecord<Result>(
   reader: ByteReader,
+  key: RecordKey,
   offsetOf: (delta: number) => Offset,
   visit: RecordVisitor<Result>,
 ): Result {
   const length = reader.varint();
   const end = reader.position + length;
-  reader.int8();
+  reader.take(1);
   reader.varlong();
   const offset = offsetOf(reader.varint());
-  const keyBytes = reader.varint();
-  const key = keyBytes < 0 ? null : reader.bytes(keyBytes);
+  const keyLength = reader.varint();
+  key.start = reader.take(Math.max(keyLength, 0));
+  key.end = reader.position;
   const hasValue = reader.varint() >= 0;
   reader.take(end - reader.position);
-  return visit(offset, key, hasValue);
+  return visit(offset, keyLength < 0 ? null : key, hasValue);
 }
 
 function timeDelta(record: Buffer): number {

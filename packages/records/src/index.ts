@@ -61,7 +61,15 @@ export {
 } from './decode-batch.ts';
 export type { DecodeOptions, DecompressionMeter } from './decompress-records.ts';
 export { type BatchToEncode, encodeBatch, type RecordToEncode } from './encode-batch.ts';
-export { filterRecords, type RecordVisitor, scanKeys } from './filter-records.ts';
+export {
+  filterRecords,
+  keyBytes,
+  type RecordKey,
+  type RecordVisitor,
+  scanKeys,
+  scanKeysInSlices,
+  withoutRecords,
+} from './filter-records.ts';
 export { INT64_MAX, readInt64, writeInt64 } from './int64.ts';
 export { murmur2 } from './murmur2.ts';
 export { recompressBatch } from './recompress-batch.ts';

@@ -1,6 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type LeaderEpoch, MoldauError, NO_EPOCH } from '@moldau/core';
-import { baseOffset, crcOf, decodeBatch, isControl, lastOffset, leaderEpochOf, scanKeys } from '@moldau/records';
+import {
+  baseOffset,
+  crcOf,
+  decodeBatch,
+  isControl,
+  keyBytes,
+  lastOffset,
+  leaderEpochOf,
+  scanKeys,
+} from '@moldau/records';
 import { BatchCursor, InvalidBatchError, type ReadBatches } from './batch-cursor.ts';
 import type { Side, UnmatchedKeys } from './unmatched-keys.ts';
 
@@ -88,7 +97,7 @@ export class LogComparison {
     const keys = this.#keys;
     this.matchedEnd = lastOffset(batch) + 1;
     if (isControl(batch)) keys?.onMarker(batch);
-    else if (keys?.isEmpty === false) scanKeys(batch, 0, (_offset, key) => keys.onBothSides(key));
+    else if (keys?.isEmpty === false) scanKeys(batch, 0, (_offset, key) => keys.onBothSides(keyBytes(key)));
   }
 
   #skipUnmatched(side: Side, cursor: BatchCursor): void {

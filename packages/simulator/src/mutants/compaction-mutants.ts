@@ -8,7 +8,7 @@ export const compactionMutants: readonly Mutant[] = [
   {
     id: 31,
     name: 'compaction drops the latest value',
-    edits: [{ file: cleaner, from: 'keys.get(key) > offset', to: 'keys.get(key) >= offset' }],
+    edits: [{ file: cleaner, from: 'keys.isReplaced(key, offset)', to: 'keys.get(key) >= offset' }],
   },
   {
     id: 77,
@@ -43,8 +43,8 @@ export const compactionMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'storage/src/compaction/cleaning-pass.ts',
-        from: 'return { keys, upTo: full ?? this.#part.upTo };',
-        to: 'return { keys, upTo: this.#part.upTo };',
+        from: 'upTo: fullAt ?? this.#part.upTo,',
+        to: 'upTo: this.#part.upTo,',
       },
     ],
   },

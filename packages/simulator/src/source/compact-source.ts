@@ -6,7 +6,9 @@ import {
   filterRecords,
   isControl,
   isTransactional,
+  keyBytes,
   producerIdOf,
+  type RecordKey,
   recordCountOf,
 } from '@moldau/records';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
@@ -42,10 +44,10 @@ export function compactSource(
     batch.cleanedAt ??= now;
     const hasExpired = now - batch.cleanedAt > retentionMs;
     const outcome = outcomes.get(batch);
-    const keeps = (offset: number, key: Buffer | null, hasValue: boolean) =>
+    const keeps = (offset: number, key: RecordKey | null, hasValue: boolean) =>
       isControl(batch.stored!)
         ? withData.has(batch) || !hasExpired
-        : !outcome?.isAborted && newest.get(String(key)) === offset && (hasValue || !hasExpired);
+        : !outcome?.isAborted && newest.get(String(keyBytes(key))) === offset && (hasValue || !hasExpired);
     const cleaned = Buffer.from(filterRecords(batch.stored!, 0, keeps));
     batch.checksums.add(crcOf(cleaned));
     batch.stored = recordCountOf(cleaned) > 0 || random.chance(0.3) ? cleaned : undefined;

@@ -1,5 +1,13 @@
 import { Errors, type Timestamp } from '@moldau/core';
-import { type Compression, decodeBatch, encodeBatch, recordCountOf, stampBatch } from '@moldau/records';
+import {
+  baseOffset,
+  type Compression,
+  decodeBatch,
+  encodeBatch,
+  recordCountOf,
+  sealBatch,
+  stampBatch,
+} from '@moldau/records';
 import { expect, test, vi } from 'vitest';
 import type { CleanerSettings } from '../compaction/log-cleaner.ts';
 import type { LogManagerOptions } from '../directory/log-manager.ts';
@@ -132,10 +140,45 @@ test.each(wrongDeltas.map((deltas) => [deltas]))('compaction cleans a stored bat
   expect(machine.warnings).toEqual([]);
 });
 
+test.each([2, 3000])('compaction keeps a batch whose last of %i records is unparsable', async (count) => {
+  const { machine, log, put, compact } = await compactedLog();
+  const records = Array(count).fill({
+    timestamp: machine.clock.wall(),
+    key: Buffer.from('k'),
+    value: Buffer.from('v'),
+  });
+  const batch = encodeBatch({ records, leaderEpoch: inEpoch(1) });
+  batch[batch.length - 5] = 100; // The last key now extends beyond the batch.
+  sealBatch(batch, 0);
+  expect(log.appendAsFollower(Buffer.from(batch)).error).toBe(Errors.NONE);
+  put('k', 'replaced');
+  put('k', 'last');
+  await compact();
+  const left = await batchesOf(machine, log);
+  expect(left.map((each) => baseOffset(each))).toEqual([0, count + 1, count + 2]);
+  expect(left[0]).toEqual(batch);
+});
+
+test.each([100, 20_000])('the cleaner yields while it hashes 20,000 keys in batches of %i', async (count) => {
+  const pause = vi.fn(() => Promise.resolve());
+  const { machine, append, compact } = await compactedLog({ pause });
+  const records = Array(count).fill({ timestamp: machine.clock.wall(), key: Buffer.from('k'), value: Buffer.alloc(0) });
+  for (let i = 0; i < 20_000; i += count) append(encodeBatch({ records }));
+  pause.mockClear();
+  await compact();
+  expect(pause.mock.calls.length).toBeGreaterThanOrEqual(20);
+});
+
 test('the cleaner yields by decompressed bytes, not by bytes on disk', async () => {
   const pause = vi.fn(() => Promise.resolve());
-  const { append, compact, log } = await compactedLog({ pause });
-  for (let i = 0; i < 20; i++) append(zerosBatch(2 * MiB));
+  const { machine, append, compact, log } = await compactedLog({ pause });
+  // Each batch has a key of its own, because a batch whose records are all replaced is decompressed only once.
+  const recordOf = (key: number) => ({
+    timestamp: machine.clock.wall(),
+    key: Buffer.of(key),
+    value: Buffer.alloc(2 * MiB),
+  });
+  for (let i = 0; i < 20; i++) append(encodeBatch({ records: [recordOf(i)], compression: 'zstd' }));
   pause.mockClear();
   await compact();
   expect(log.cleaned.cleanedTo).toBe(20);

@@ -14,7 +14,9 @@ import {
   leaderEpochOf,
   nextOffset,
   producerIdOf,
+  type RecordKey,
   recordCountOf,
+  withoutRecords,
 } from '@moldau/records';
 import type { OffsetMap } from './offset-map.ts';
 import type { TransactionOutcomes } from './transaction-outcomes.ts';
@@ -101,11 +103,13 @@ export class BatchCleaner {
     const { keys, upTo, transactions, meter } = this.#rules;
     const whole = batch.subarray(at, at + batchBytes(batch, at));
     if (baseOffset(batch, at) >= upTo) return whole;
+    // The map has seen every record of such a batch, so the batch is known to be parsable.
+    if (keys.areAllReplaced(baseOffset(batch, at), lastOffset(batch, at))) return withoutRecords(batch, at);
     const { horizon, hasExpired } = this.#horizonOf(batch, at);
     let [goneTo, tombstones] = [this.goneTo, 0];
-    const isRetained = (offset: Offset, key: Buffer | null, hasValue: boolean): boolean => {
+    const isRetained = (offset: Offset, key: RecordKey | null, hasValue: boolean): boolean => {
       if (offset >= upTo) return true;
-      if (key === null || keys.get(key) > offset) return false;
+      if (key === null || keys.isReplaced(key, offset)) return false;
       if (hasValue) return true;
       if (!hasExpired || !this.#isOnAllReplicas(offset)) return ++tombstones > 0;
       goneTo = (offset + 1) as Offset;

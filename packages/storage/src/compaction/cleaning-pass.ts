@@ -1,20 +1,24 @@
-import type { IoError, Offset, Timestamp, Yield } from '@moldau/core';
+import type { IoError, Offset, Timestamp } from '@moldau/core';
 import { MoldauError } from '@moldau/core';
 import {
   baseOffset,
   batchBytes,
   checkBatch,
+  compressionOf,
   type DecompressionMeter,
   isControl,
   isTransactional,
   nextOffset,
+  type RecordVisitor,
+  recordCountOf,
   scanKeys,
+  scanKeysInSlices,
 } from '@moldau/records';
 import type { Log } from '../log/log.ts';
 import { ProducerState } from '../producers/producer-state.ts';
 import { type LogSegment, SEGMENT_OFFSETS_MAX } from '../segment/log-segment.ts';
 import { type BatchVisitor, scanBatches } from '../segment/scan-batches.ts';
-import { BatchCleaner, placeholderOf } from './batch-cleaner.ts';
+import { BatchCleaner, type CleaningRules, placeholderOf } from './batch-cleaner.ts';
 import type { CleanableRange } from './cleanable-range.ts';
 import { isCompacted } from './compaction-state.ts';
 import { OffsetMap } from './offset-map.ts';
@@ -41,10 +45,16 @@ export interface PassResult {
   readonly bytesAfter: number;
 }
 
-type Visitor = (batch: Buffer, at: number) => boolean;
+type Visitor = (batch: Buffer, at: number) => boolean | Promise<boolean>;
+
+/** What the first reading of the dirty range finds. */
+type DirtyRange = Pick<CleaningRules, 'keys' | 'upTo' | 'transactions'>;
 
 /** The pass yields after decompressing this much, however few bytes it has read. */
 const DECOMPRESSED_SLICE_BYTES = 1024 * 1024;
+/** It also yields after this many records, which take a fraction of a millisecond. A batch counts as several more. */
+const SLICE_RECORDS = 1024;
+const BATCH_COST_RECORDS = 8;
 const GROUP_BYTES_MAX = 4 * 1024 ** 3;
 /** During the pass the log was truncated or closed, retention deleted its segments, or its policy changed. */
 const LOG_CHANGED: IoError = { code: 'ECANCELED', message: 'the log changed during compaction' };
@@ -59,8 +69,12 @@ export class CleaningPass {
   readonly #retainedProducers = new ProducerState();
   /** Bytes read since the pass last yielded. */
   #bytes = 0;
+  /** Records visited since the pass last yielded. */
+  #records = 0;
   /** Bytes decompressed since the pass last yielded. */
   readonly #decompressed: DecompressionMeter = { bytes: 0 };
+  /** A new buffer for each read would cause page faults and full garbage collections. */
+  #readBuffer = Buffer.alloc(0);
 
   constructor(log: Log, part: CleanableRange, options: PassOptions) {
     this.#log = log;
@@ -72,8 +86,7 @@ export class CleaningPass {
   /** Rejects with `ECANCELED` if the log changes during the pass, and with `EBADMSG` if it is corrupt. */
   async run(): Promise<PassResult> {
     const { cleanedTo } = this.#log.cleaned;
-    const transactions = await this.#findTransactionOutcomes(cleanedTo);
-    const { keys, upTo } = await this.#findKeys(cleanedTo, transactions);
+    const { keys, upTo, transactions } = await this.#findKeys(cleanedTo);
     const { producers, settings, allHave } = this.#log;
     const cleaner = new BatchCleaner({
       keys,
@@ -114,27 +127,55 @@ export class CleaningPass {
     return ends;
   }
 
-  /** Maps each key at or after `from` to its last offset, until the map is full. */
-  async #findKeys(from: Offset, transactions: TransactionOutcomes): Promise<{ keys: OffsetMap; upTo: Offset }> {
+  /**
+   * Maps each key at or after `from` to its last offset, until the map is full. Finding the outcomes of transactions
+   * takes another reading of the range, so that is done only if the range has a transaction, or may have one.
+   */
+  async #findKeys(from: Offset): Promise<DirtyRange> {
     const keys = new OffsetMap(this.#part.upTo - from, this.#options.keyBytesMax, this.#options.hashSecret);
-    let full: Offset | undefined;
+    let transactions: TransactionOutcomes | undefined;
     const { formerCleanedTo = 0 } = this.#log.cleaned;
-    let isUnclean = false;
-    const take = (offset: Offset, key: Buffer | null) => {
-      if (key === null || offset < from || full !== undefined) return;
-      isUnclean ||= offset < formerCleanedTo && keys.get(key) >= 0;
-      if (!keys.set(key, offset)) full = offset;
+    const take: RecordVisitor<void> = (offset, key) => {
+      if (key !== null && offset >= from) keys.add(key, offset);
     };
-    for (const segment of this.#part.segments) {
-      if (segment.nextOffset <= from || full !== undefined) continue;
-      await this.#scan(segment, true, undefined, (batch, at) => {
-        if (nextOffset(batch, at) <= from || isControl(batch, at) || transactions.isAborted(batch, at)) return true;
-        ignoreUnparsable(() => scanKeys(batch, at, take, { meter: this.#decompressed }));
-        return full === undefined;
-      });
-    }
+    const visit: Visitor = (batch, at) => {
+      if (nextOffset(batch, at) <= from) return true;
+      if (transactions === undefined && isTransactional(batch, at)) {
+        return this.#findTransactionOutcomes(from).then((found) => {
+          transactions = found;
+          return visit(batch, at);
+        });
+      }
+      if (isControl(batch, at) || transactions?.isAborted(batch, at)) return true;
+      return this.#addKeys(batch, at, keys, take);
+    };
+    for (const segment of this.#part.segments)
+      if (segment.nextOffset > from && keys.fullAt === undefined) await this.#scan(segment, true, undefined, visit);
+    keys.flush();
+    const { fullAt, firstRepeatAt } = keys;
+    const isUnclean = firstRepeatAt !== undefined && firstRepeatAt < formerCleanedTo;
     if (isUnclean && this.#generation === this.#log.generation) this.#log.cleanup.markFormerlyUnclean();
-    return { keys, upTo: full ?? this.#part.upTo };
+    // The unread rest of the range may have a later marker of a producer, which lets its earlier markers expire.
+    if (fullAt !== undefined) transactions ??= await this.#findTransactionOutcomes(from);
+    return { keys, upTo: fullAt ?? this.#part.upTo, transactions: transactions ?? new TransactionOutcomes() };
+  }
+
+  /** Passes the keys of a batch to `take`, which adds them to `keys`. Returns whether the map can hold more. */
+  #addKeys(batch: Buffer, at: number, keys: OffsetMap, take: RecordVisitor<void>): boolean | Promise<boolean> {
+    const count = recordCountOf(batch, at);
+    const pause = () => this.#pause();
+    if (!keys.isReadyFor(count)) return keys.grow(count, pause).then(() => this.#addKeys(batch, at, keys, take));
+    // Other work would overwrite the shared buffer into which a batch is decompressed.
+    if (count > SLICE_RECORDS && compressionOf(batch, at) === 'none') {
+      const scanned = scanKeysInSlices(batch, at, take, { sliceRecords: SLICE_RECORDS, pause });
+      return scanned.catch(ignoreUnparsable).then(() => keys.fullAt === undefined);
+    }
+    try {
+      scanKeys(batch, at, take, { meter: this.#decompressed });
+    } catch (error) {
+      ignoreUnparsable(error);
+    }
+    return keys.fullAt === undefined;
   }
 
   /** Compacts the first remaining segment, and as many more as fit into the same cleaned segment. */
@@ -206,28 +247,50 @@ export class CleaningPass {
     this.#generation++;
   }
 
-  /** Visits the batches that a segment has now. With `whole`, it reads their records and verifies their checksums. */
+  /**
+   * Visits the batches that a segment has now. With `whole`, it reads their records into the pass's buffer and verifies
+   * their checksums. A scan without `whole` has buffers of its own, so `visit` may start one.
+   */
   async #scan(segment: LogSegment, whole: boolean, copy: SegmentCopy | undefined, visit: Visitor): Promise<void> {
-    const to = segment.bytes;
+    const range = {
+      from: 0,
+      to: segment.bytes,
+      whole,
+      allocate: whole ? (bytes: number) => this.#reuseBuffer(bytes) : undefined,
+    };
     let [isDone, next] = [false, segment.baseOffset];
+    const pause = () => this.#pause(copy);
+    const visited = (goesOn: boolean) => {
+      isDone = !goesOn;
+      const isSliceOver = this.#records >= SLICE_RECORDS || this.#decompressed.bytes >= DECOMPRESSED_SLICE_BYTES;
+      return isSliceOver ? pause().then(() => goesOn) : goesOn;
+    };
     const checked: BatchVisitor = (batch, at) => {
       if (whole && (checkBatch(batch, at, batch.length) !== undefined || baseOffset(batch, at) < next)) return false;
       next = nextOffset(batch, at);
       this.#bytes += batchBytes(batch, at);
-      isDone = !visit(batch, at);
-      return this.#decompressed.bytes < DECOMPRESSED_SLICE_BYTES ? !isDone : pause().then(() => !isDone);
+      if (whole) this.#records += recordCountOf(batch, at) + BATCH_COST_RECORDS;
+      const goesOn = visit(batch, at);
+      return typeof goesOn === 'boolean' ? visited(goesOn) : goesOn.then(visited);
     };
-    const pause: Yield = async () => {
-      await copy?.write();
-      const bytes = this.#bytes;
-      this.#bytes = 0;
-      this.#decompressed.bytes = 0;
-      await this.#options.pace(bytes);
-      if (this.#generation !== this.#log.generation || !isCompacted(this.#log)) throw LOG_CHANGED;
-    };
-    const end = await segment.file.use((file) => scanBatches(file, { from: 0, to, whole }, checked, pause));
-    if (end < to && !isDone)
+    const end = await segment.file.use((file) => scanBatches(file, range, checked, pause));
+    if (end < range.to && !isDone)
       throw { code: 'EBADMSG', message: `the batch at offset ${next} is corrupt` } satisfies IoError;
+  }
+
+  #reuseBuffer(bytes: number): Buffer {
+    if (bytes > this.#readBuffer.length) this.#readBuffer = Buffer.allocUnsafeSlow(2 * bytes);
+    return this.#readBuffer.subarray(0, bytes);
+  }
+
+  async #pause(copy?: SegmentCopy): Promise<void> {
+    await copy?.write();
+    const bytes = this.#bytes;
+    this.#bytes = 0;
+    this.#records = 0;
+    this.#decompressed.bytes = 0;
+    await this.#options.pace(bytes);
+    if (this.#generation !== this.#log.generation || !isCompacted(this.#log)) throw LOG_CHANGED;
   }
 }
 
@@ -246,13 +309,7 @@ function canJoin(
   return read <= GROUP_BYTES_MAX && next.nextOffset - copy.baseOffset <= SEGMENT_OFFSETS_MAX;
 }
 
-/**
- * Runs `work`, and ignores a batch with unparsable records, which older versions accepted. Such a batch is retained.
- */
-function ignoreUnparsable(work: () => void): void {
-  try {
-    work();
-  } catch (error) {
-    if (!(error instanceof MoldauError)) throw error;
-  }
+/** Ignores the error of a batch with unparsable records, which older versions accepted. Such a batch is retained. */
+function ignoreUnparsable(error: unknown): void {
+  if (!(error instanceof MoldauError)) throw error;
 }
