@@ -17,9 +17,14 @@ export function touchMemory(bytes: number): void {
   rmSync(directory, { recursive: true });
 }
 
+/** The segment files of a topic. Those of one partition are in the order of their offsets. */
+export function segmentsOf(directories: readonly string[], topic: string): string[] {
+  return globSync(directories.map((directory) => join(directory, `${topic}-*`, '*.log'))).sort();
+}
+
 /** Flushes a topic's segments and evicts them from the page cache. It needs no privileges. */
 export async function evict(directories: readonly string[], topic: string): Promise<void> {
-  const segments = globSync(directories.map((directory) => join(directory, `${topic}-*`, '*.log')));
+  const segments = segmentsOf(directories, topic);
   await runProgram('sync', segments, { timeoutMs: 300_000 });
   for (const segment of segments) await runProgram('dd', [`if=${segment}`, 'iflag=nocache', 'count=0']);
 }

@@ -2,9 +2,17 @@
 import type { EverydayLoad } from '../load/everyday-load.ts';
 import { RATE_KEPT_MIN } from './compare-peers.ts';
 import { LINEUPS, type Lineup, onWarmClusters, type WarmUp } from './comparisons.ts';
-import { againstFewPartitions, everyday, FEW_PARTITIONS, fullSpeedThenPaced, kafkaTools, PACED } from './everyday.ts';
+import {
+  againstFewPartitions,
+  everyday,
+  FEW_PARTITIONS,
+  fullSpeedThenPaced,
+  kafkaTools,
+  PACED,
+  PEAK_MEMORY,
+} from './everyday.ts';
 import type { Metric } from './row.ts';
-import { less, more, type PeerWorkload, PUBLISHED, type Ratios, SAME_CHECKS, WARM } from './workload.ts';
+import { FLUSHES, less, more, type PeerWorkload, PUBLISHED, type Ratios, SAME_CHECKS, WARM } from './workload.ts';
 
 /** A load with its name, which is the last part of a workload's id. */
 interface NamedLoad {
@@ -15,10 +23,8 @@ interface NamedLoad {
 
 const RATE = 20_000;
 const SERVICES_RATE = 1500;
-const PEAK_MEMORY: Metric = { ...less('peak memory', 'MB'), least: { alwaysBelow: 450 } };
 
 const NOTES = {
-  defaults: 'Moldau flushes each record to disk before it acknowledges it. Kafka acknowledges from the page cache.',
   tools:
     "Kafka's tools start a new JVM for each run, which limits both rates. They count the records, but do not compare them.",
   bare: 'The bare server validates nothing, and serves only consumers at the log end.',
@@ -92,7 +98,7 @@ export const LARGE_COMPRESSED: PeerWorkload = {
   onRequest: true,
 };
 
-/** The loads of a fleet of services. TLS comes last, because it needs new clusters. */
+/** The loads of a fleet of services. */
 export const SERVICES: readonly PeerWorkload[] = [
   busyTopic(THREE_CONSUMERS, LINEUPS.defaults),
   manyServices('groups', '40 committing groups', { services: 40, commit: true }),
@@ -107,15 +113,19 @@ export const SERVICES: readonly PeerWorkload[] = [
     WARM.first,
     flatOutMetrics([0.8, 0.5], PUBLISHED),
   ),
-  busyTopic({ ...THREE_CONSUMERS, name: 'tls', what: `${THREE_CONSUMERS.what}, TLS` }, LINEUPS.tls),
 ];
+
+export const SERVICES_TLS: PeerWorkload = busyTopic(
+  { ...THREE_CONSUMERS, name: 'tls', what: `${THREE_CONSUMERS.what}, TLS` },
+  LINEUPS.tls,
+);
 
 /** The node has one core, and the load has another. */
 export const PINNED: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load }) => ({
   id: `pinned-${name}`,
   what: `Defaults, ${what} (pinned)`,
   metrics: flatOutMetrics(PUBLISHED, PUBLISHED),
-  notes: [NOTES.defaults],
+  notes: [FLUSHES],
   compare: onWarmClusters(1, WARM.different, everyday(load, { pinned: true }), LINEUPS.pinned),
 }));
 
@@ -176,7 +186,7 @@ function withDefaults(
   metrics: Metric[],
 ): PeerWorkload {
   const compare = onWarmClusters(1, warmUp, everyday(load), LINEUPS.defaults);
-  return { id: `${family}-${name}`, what: `Defaults, ${what}`, metrics, notes: [NOTES.defaults], compare };
+  return { id: `${family}-${name}`, what: `Defaults, ${what}`, metrics, notes: [FLUSHES], compare };
 }
 
 function busyTopic(named: NamedLoad, lineup: Lineup): PeerWorkload {

@@ -14,11 +14,13 @@ import { durable } from './cluster-pool.ts';
 import { compareWithBest, type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
 import { type Comparison, type Lineup, type Measure, onWarmClusters, type WarmUp } from './comparisons.ts';
 import { LastingTopics } from './lasting-topics.ts';
-import { more, WARM } from './workload.ts';
+import type { Metric } from './row.ts';
+import { less, more, WARM } from './workload.ts';
 
 export const FEW_PARTITIONS = 12;
 const PACED_PERCENT = 70;
 export const PACED = ` at ${PACED_PERCENT} %`;
+export const PEAK_MEMORY: Metric = { ...less('peak memory', 'MB'), least: { alwaysBelow: 450 } };
 
 const VALUE_BYTES = 300;
 /** The load runs this long before each run counts, so that its connections and buffers exist. */
@@ -141,7 +143,7 @@ export function againstFewPartitions(load: EverydayLoad, { delayMs, seconds }: D
 }
 
 /** The peak of the first run includes the warm-up. */
-function peakMemory(system: System, warmsUp: boolean): Measurements {
+export function peakMemory(system: System, warmsUp: boolean): Measurements {
   return warmsUp ? {} : { 'peak memory': takePeakBytes(system) / 1e6 };
 }
 

@@ -44,6 +44,7 @@ const options = commandLine(
     'flush-seconds': { type: 'number', default: 60, describe: 'length of a run of durable-flushes' },
     kafka: { choices: ['both', 'default', 'tuned'], default: 'both', describe: 'the settings of Apache Kafka' },
     partitions: { type: 'number', default: 10_000, describe: 'number of partitions in many-partitions' },
+    scale: { type: 'number', describe: 'size of the backlogs in catch-up and compaction (1; less below --seconds 10)' },
     minutes: { type: 'number', default: 20, describe: 'length of soak' },
     port: { type: 'number', default: 0, describe: 'the first of 203 ports; 0 takes free ones' },
     page: { type: 'string', describe: 'where `report` writes (docs/reference/benchmarks.md and README.md)' },
@@ -51,6 +52,7 @@ const options = commandLine(
   ['report'],
 );
 const { quick, json, seconds = quick ? 10 : 60, runs = quick ? 3 : 5, warm = quick ? 20 : 60 } = options;
+const { scale = Math.min(1, seconds / 10) } = options;
 
 if (options._.includes('report')) report();
 else await measure(chosen(), plan(), await baseline());
@@ -84,7 +86,7 @@ function earlierRows(): Row[] {
 }
 
 function chosen(): PeerWorkload[] {
-  const all = workloads(options);
+  const all = workloads({ ...options, scale });
   const names = options.only?.flatMap((name) => name.split(','));
   if (names === undefined) return all.filter(({ onRequest }) => !onRequest);
   if (names.length === 0 || !names.every((name) => all.some((workload) => isNamed(workload, name))))
@@ -94,7 +96,7 @@ function chosen(): PeerWorkload[] {
 
 function plan(): Plan {
   const { partitions, minutes, kafka, flushSeconds, warmLimit = 2 * warm } = options;
-  for (const [name, value] of Object.entries({ seconds, minutes, 'flush-seconds': flushSeconds }))
+  for (const [name, value] of Object.entries({ seconds, scale, minutes, 'flush-seconds': flushSeconds }))
     if (!(value > 0)) exitWithUsageError(`--${name} must be above 0`);
   for (const [name, value] of Object.entries({ runs, partitions }))
     if (!Number.isInteger(value) || value < 1) exitWithUsageError(`--${name} must be a positive integer`);

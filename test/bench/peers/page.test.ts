@@ -154,7 +154,7 @@ describe('the page', () => {
     expect(outside(after)).toBe(outside(before));
     const text = after.replace(/ +/g, ' ');
     expect(text).toContain(
-      '| Catch-up read from disk | 1 | consume, MB/s | Kafka | 3 | 1,200 (1,100-1,300) | 1,000 (900-1,100) | ~1.2 |\n| Transactions | 2 |',
+      '| Reading 2 GB from disk | 1 | consume, MB/s | Kafka | 3 | 1,200 (1,100-1,300) | 1,000 (900-1,100) | ~1.2 |\n| Transactions | 2 |',
     );
     expect(text).toContain('| Moldau | 201 (1 run) | 300 (1 run) | 200 | 100 |');
     expect(text).toContain('| Kafka | 1,020 (1 run) | 3,000 (1 run) | 1,000 | 2,000 |');

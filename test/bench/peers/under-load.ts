@@ -1,20 +1,16 @@
 // Measurements of clusters under load, without faults.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { bytesFromDisk, usageOf } from '../../kit/clusters/node-usage.ts';
+import { usageOf } from '../../kit/clusters/node-usage.ts';
 import type { System } from '../../kit/clusters/system.ts';
 import { runProgram } from '../../kit/run-program.ts';
 import { type Latency, Load, librdkafkaProgram } from '../load/load.ts';
 import { BATCHING, measureLatency, measureThroughput, type Workload, withTopic } from '../measure.ts';
-import { evict, touchMemory } from '../page-cache.ts';
 import { type Measurements, MOLDAU, rateKept } from './compare-peers.ts';
 import type { Comparison, Measure, Run } from './comparisons.ts';
 
 const KIB = 1024;
 const FAN_OUT = { groups: 20, rate: 20_000 } as const;
 const TRANSACTIONS = { producers: 4, records: 100 } as const;
-const STEADY_RATE = 1000;
-/** Allows for the newest 32 MiB, which a Moldau node keeps in its batch cache. */
-const CACHED_BYTES = 64 * 2 ** 20;
 const SOAK_LOAD = 0.6;
 /** Retention deletes old records during the run, or they would fill the disk. */
 const SOAK_RETENTION = { 'segment.bytes': 64 * 2 ** 20, 'retention.bytes': 256 * 2 ** 20 } as const;
@@ -76,31 +72,6 @@ export function fanOut({ system, load, seconds }: Run): Promise<Measurements> {
       "reader's p99": read.p99Ms!,
       ...rateKept(produced, rate),
     };
-  });
-}
-
-/** A backlog is read from disk while a producer writes to another topic. */
-export function catchUp({ system, load, seconds }: Run): Promise<Measurements> {
-  return withTopic(system, { bytes: KIB }, async (old) => {
-    const { records } = await load.produce({ ...old, settings: { acks: 1, ...BATCHING } }, seconds);
-    await evict(system.directories, old.topic);
-    return await withTopic(system, { bytes: KIB }, async (live) => {
-      touchMemory(2 * records * KIB); // for the page cache, and the queue of the consumer
-      using producer = await load.keepProducing({ ...live, settings: { acks: 1, 'linger.ms': 0 } }, STEADY_RATE);
-      const [before, diskBefore, bytes] = [usageOf(system), bytesFromDisk(system), records * KIB];
-      const read = await load.consume(old, records);
-      const produced = await producer.finish();
-      const cpuSeconds = usageOf(system).cpuSeconds - before.cpuSeconds;
-      if (bytesFromDisk(system) - diskBefore < 0.9 * bytes - CACHED_BYTES)
-        throw new Error('the backlog did not come from a disk; set TMPDIR to a directory on one');
-      await load.consume(live, produced.records);
-      return {
-        'CPU per node': cpuSeconds / (bytes / 1e9),
-        consume: bytes / 1e6 / read.seconds,
-        "producer's p50": produced.p50Ms!,
-        "producer's p99": produced.p99Ms!,
-      };
-    });
   });
 }
 

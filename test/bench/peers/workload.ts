@@ -25,6 +25,9 @@ export const PUBLISHED: Ratios = [];
 export const SAME_CHECKS =
   'Both systems validate the checksum and the records of each produced batch. Kafka runs without logging, Moldau with it.';
 
+export const FLUSHES =
+  'Moldau flushes each record to disk before it acknowledges it. Kafka acknowledges from the page cache.';
+
 export const WARM = {
   /** The first workload on its clusters. */
   first: { own: 1, total: 1 },

@@ -1,5 +1,6 @@
 // The workloads of the comparison, and Moldau's bounds in each.
 
+import { backlogWorkloads } from './backlog-workloads.ts';
 import { betweenClients, onNewClusters, onWarmClusters } from './comparisons.ts';
 import {
   BARE,
@@ -10,11 +11,12 @@ import {
   LARGE_COMPRESSED,
   PINNED,
   SERVICES,
+  SERVICES_TLS,
 } from './everyday-workloads.ts';
 import { controllerKilled, firstStart, growth, leaderKilled, manyPartitions } from './life-cycle.ts';
 import { REQUESTS } from './request-workloads.ts';
 import type { Metric } from './row.ts';
-import { catchUp, fanOut, flushed, latency, soak, throughput, transactions } from './under-load.ts';
+import { fanOut, flushed, latency, soak, throughput, transactions } from './under-load.ts';
 import { less, more, type PeerWorkload, PUBLISHED, type Ratios, SAME_CHECKS, WARM } from './workload.ts';
 
 export interface Sizes {
@@ -24,13 +26,14 @@ export interface Sizes {
   readonly minutes: number;
   /** The length of the run that counts device writes and flushes. */
   readonly flushSeconds?: number;
+  /** The size of the backlogs, as a part of their full size. */
+  readonly scale?: number;
 }
 
 const GROWTH = [10, 100, 1000, 10_000];
 
 const NOTES = {
   rounds: 'Under high fan-out Moldau coalesces fetch responses every 5 ms; Kafka responds as soon as it can.',
-  disk: 'Moldau verifies the checksum of everything that it reads from disk; Kafka sends it unverified.',
   flushes: 'Kafka has `flush.messages=1` and flushes each batch; Moldau flushes once for many waiting batches.',
   clients:
     'Both clients use one node of Moldau. The SDK verifies the checksum of what it reads; @platformatic/kafka does not.',
@@ -41,15 +44,17 @@ const NOTES = {
 } as const;
 
 /** In run order: workloads that share clusters are adjacent, and those that kill nodes come last. */
-export function workloads({ partitions, minutes, flushSeconds = 60 }: Sizes): PeerWorkload[] {
+export function workloads({ partitions, minutes, flushSeconds = 60, scale = 1 }: Sizes): PeerWorkload[] {
   return [
     ...EVERYDAY,
     ...KAFKA_TOOLS,
     ...ON_ONE_NODE,
     ...DEFAULTS,
-    ...REQUESTS,
-    LARGE_COMPRESSED,
     ...SERVICES,
+    LARGE_COMPRESSED,
+    ...backlogWorkloads(scale),
+    SERVICES_TLS,
+    ...REQUESTS,
     ...PINNED,
     ...BARE,
     ...durabilityWorkloads(flushSeconds),
@@ -100,19 +105,6 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
     ],
     notes: [SAME_CHECKS, NOTES.rounds],
     compare: onWarmClusters(1, WARM.different, fanOut),
-  },
-  {
-    id: 'catch-up',
-    alias: 'W8',
-    what: 'Catch-up read from disk',
-    metrics: [
-      less('CPU per node', 's/GB'),
-      more('consume', 'MB/s', [1, 1.2]),
-      less("producer's p50", 'ms'),
-      less("producer's p99", 'ms', PUBLISHED),
-    ],
-    notes: [NOTES.disk],
-    compare: onWarmClusters(1, WARM.alike, catchUp),
   },
   {
     id: 'sdk',

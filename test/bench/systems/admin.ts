@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { Errors } from '@moldau/core';
 import type { ApiName, RequestInputOf, ResponseOf } from '@moldau/kafka-protocol';
+import { ResourceType } from '@moldau/metadata';
 import type { Settings, System } from '../../kit/clusters/system.ts';
 import { KafkaConversation } from '../../kit/protocol/kafka-conversation.ts';
 import { until } from '../../kit/until.ts';
@@ -11,7 +12,17 @@ export interface Topic {
 }
 
 /** The newest API versions in which both systems accept topic names. */
-const VERSIONS = { metadata: 12, createTopics: 7, deleteTopics: 5, describeQuorum: 1, produce: 11, fetch: 12 } as const;
+const VERSIONS = {
+  incrementalAlterConfigs: 1,
+  metadata: 12,
+  createTopics: 7,
+  deleteTopics: 5,
+  describeQuorum: 1,
+  produce: 11,
+  fetch: 12,
+} as const;
+/** The operation of IncrementalAlterConfigs that sets a value. */
+const SET = 0;
 const TIMEOUT_MS = 30_000;
 /** Apache Kafka needs minutes for some operations on thousands of partitions. */
 const WAIT_TIMEOUT_MS = 300_000;
@@ -50,6 +61,16 @@ export class Admin {
     await this.request('deleteTopics', { topicNames: [name], timeoutMs: TIMEOUT_MS });
     const hasFiles = (directory: string) => readdirSync(directory).some((entry) => entry.startsWith(`${name}-`));
     await until(`the files of ${name} are gone`, () => !this.#system.directories.some(hasFiles));
+  }
+
+  /** Changes a setting of a topic, or without a topic that of all brokers. */
+  async configure(name: string, value: string | number, topic?: string): Promise<void> {
+    const resourceType = topic === undefined ? ResourceType.BROKER : ResourceType.TOPIC;
+    const configs = [{ name, configOperation: SET, value: String(value) }];
+    const resources = [{ resourceType, resourceName: topic ?? '', configs }];
+    const { responses } = await this.request('incrementalAlterConfigs', { resources, validateOnly: false });
+    const { errorCode, errorMessage } = responses[0]!;
+    if (errorCode !== Errors.NONE) throw new Error(`cannot change ${name}: ${errorMessage ?? `error ${errorCode}`}`);
   }
 
   /** Returns the leader of each partition, or -1 if it has none. Rejects while the topic is unknown. */

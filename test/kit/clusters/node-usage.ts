@@ -36,8 +36,12 @@ export function takePeakBytes({ pids }: Pick<System, 'pids'>): number {
 
 /** The bytes that all nodes have read from disk. */
 export function bytesFromDisk({ pids }: System): number {
-  const read = (pid: number) => Number(/^read_bytes: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))![1]);
-  return pids.reduce((sum, pid) => sum + read(pid), 0);
+  return ioCounter(pids, 'read_bytes');
+}
+
+/** The bytes that the read calls of all nodes have returned, from files and sockets. */
+export function bytesRead({ pids }: System): number {
+  return ioCounter(pids, 'rchar');
 }
 
 /** The CPU time that the JIT compiler threads of a JVM have used, averaged over the nodes. It is 0 for Moldau. */
@@ -71,6 +75,11 @@ export function peakBytes(pid: number): number {
 /** The resident memory of a process without its mapped files. */
 export function anonymousBytes(pid: number): number {
   return bytesIn(readFileSync(`/proc/${pid}/status`, 'utf8'), 'RssAnon');
+}
+
+function ioCounter(pids: readonly number[], name: string): number {
+  const line = new RegExp(`^${name}: (\\d+)$`, 'm');
+  return pids.reduce((sum, pid) => sum + Number(line.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))![1]), 0);
 }
 
 function cpuSecondsIn(stat: string): number {

@@ -13,6 +13,9 @@ var started = time.Now()
 // now returns the monotonic time since the program started.
 func now() time.Duration { return time.Since(started) }
 
+// unixMs converts a result of now to the wall-clock time, which other processes share.
+func unixMs(at time.Duration) float64 { return float64(started.Add(at).UnixMicro()) / 1000 }
+
 // brokerCPU returns the total CPU time of the processes in a comma-separated list.
 func brokerCPU(list string) (total time.Duration) {
 	for word := range strings.FieldsFuncSeq(list, func(letter rune) bool { return letter == ',' }) {

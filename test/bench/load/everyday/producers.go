@@ -27,8 +27,11 @@ type producer struct {
 	sequences []uint64
 }
 
+// With -live, the producers stop when the standard input is closed.
+var inputClosed atomic.Bool
+
 // Acknowledged records are reused, so that producing allocates nothing.
-var spareRecords = sync.Pool{New: func() any { return &kgo.Record{Value: make([]byte, valueBytes)} }}
+var spareRecords = sync.Pool{New: func() any { return &kgo.Record{Value: make([]byte, *valueBytes)} }}
 
 func codecNamed(name string) kgo.CompressionCodec {
 	codec, known := map[string]kgo.CompressionCodec{
@@ -54,7 +57,7 @@ func newProducer(id int, topic string) *producer {
 
 func producerOptions(topic string) []kgo.Opt {
 	lingers := linger
-	if *waits || *shortLived {
+	if *waits || *shortLived || *live {
 		lingers = 0
 	}
 	return []kgo.Opt{
@@ -88,7 +91,7 @@ func produceAll(services []*service, length time.Duration) []atomic.Int64 {
 
 // produce sends at least one record. At a fixed rate it skips no record that is due, unless the time is over.
 func (p *producer) produce(begin, end time.Duration) (sent int64) {
-	for at := now(); at < end || sent == 0; at = now() {
+	for at := now(); (at < end && !inputClosed.Load()) || sent == 0; at = now() {
 		due := at
 		if *rate > 0 {
 			turn := sent*int64(allProducers()) + int64(p.id)

@@ -11,9 +11,8 @@ import (
 )
 
 const (
-	valueBytes = 300
-	keyCount   = 1 << 16
-	bodyCount  = 1 << 12
+	keyCount  = 1 << 16
+	bodyCount = 1 << 12
 	// Each value begins with this header. Its fields are hexadecimal numbers of a fixed width.
 	header    = `{"producer":"0000","sequence":"00000000","due":"0000000000",`
 	hexDigits = "0123456789abcdef"
@@ -31,8 +30,9 @@ var (
 
 	traceHeader = []kgo.RecordHeader{{Key: "trace-id", Value: []byte("5f0c9a7e31d24b68")}}
 
-	keys      = newKeys()
-	templates = newTemplates()
+	keys = newKeys()
+	// The templates depend on -value, so main creates them.
+	templates [][]byte
 )
 
 func (f field) write(value []byte, number uint64) {
@@ -66,10 +66,10 @@ func newTemplates() [][]byte {
 		value := fmt.Appendf([]byte(header), `"event":"%s","session":"%016x","country":"%s","device":"%s","path":"/products/%d","amount":%d.%02d,"note":"`,
 			pick("page_view", "add_to_cart", "checkout", "search", "sign_in"), random.Uint64(), pick("US", "DE", "CZ", "JP", "BR", "IN"),
 			pick("android", "ios", "desktop"), random.IntN(100_000), random.IntN(500), random.IntN(100))
-		for len(value) < valueBytes {
+		for len(value) < *valueBytes {
 			value = append(value, pick("order ", "shipped ", "customer ", "returned ", "express ", "gift ", "invoice ", "pending ", "warehouse ", "discount ")...)
 		}
-		templates[index] = append(value[:valueBytes-2], `"}`...)
+		templates[index] = append(value[:*valueBytes-2], `"}`...)
 	}
 	return templates
 }

@@ -31,6 +31,8 @@ type tail struct {
 	received  int64
 	latencies *histogram
 	progress  chan struct{}
+	// With -live, the time at which each record was due, and its latency.
+	samples [][2]float64
 	// Held during a commit, so that closing the client does not interrupt one.
 	committing sync.Mutex
 }
@@ -111,7 +113,7 @@ func (t *tail) verify(record *kgo.Record, at time.Duration) {
 		return
 	}
 	sequences := t.sequences[partition]
-	if len(value) != valueBytes || producerField.read(value) >= uint64(len(sequences)) {
+	if len(value) != *valueBytes || producerField.read(value) >= uint64(len(sequences)) {
 		fail("partition %d, offset %d: this program did not produce the record", partition, record.Offset)
 	}
 	producer, sequence := producerField.read(value), sequenceField.read(value)
@@ -124,7 +126,11 @@ func (t *tail) verify(record *kgo.Record, at time.Duration) {
 	}
 	sequences[producer]++
 	t.received++
-	t.latencies.add(at - time.Duration(dueField.read(value))*time.Microsecond)
+	due := time.Duration(dueField.read(value)) * time.Microsecond
+	t.latencies.add(at - due)
+	if *live {
+		t.samples = append(t.samples, [2]float64{unixMs(due), round((at - due).Seconds() * 1000)})
+	}
 }
 
 // await waits until this many more records are verified, and returns their latencies.
