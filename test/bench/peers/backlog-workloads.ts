@@ -16,7 +16,7 @@ import { LINEUPS, type Measure, onWarmClusters, type Run } from './comparisons.t
 import { FEW_PARTITIONS, PEAK_MEMORY, peakMemory } from './everyday.ts';
 import type { LastingTopics } from './lasting-topics.ts';
 import { formatNumber } from './tables.ts';
-import { FLUSHES, less, more, type PeerWorkload, PUBLISHED, WARM } from './workload.ts';
+import { FLUSHES, less, more, type PeerWorkload, UNBOUNDED, WARM } from './workload.ts';
 
 interface Period {
   readonly beginUnixMs: number;
@@ -77,8 +77,8 @@ export function backlogWorkloads(scale: number): PeerWorkload[] {
       what: `Compacting ${formatNumber(compacted / 1e6)} million records`,
       metrics: [
         less('CPU per record', 'µs', [1, 0.7]),
-        less('duration', 's', PUBLISHED),
-        less('live p99', 'ms', PUBLISHED),
+        less('duration', 's', UNBOUNDED),
+        less('live p99', 'ms', UNBOUNDED),
         less('live p99 before', 'ms'),
         { ...less('live p99 over p99 before', 'times'), least: { below: 2 } },
         PEAK_MEMORY,

@@ -19,12 +19,12 @@ export async function prepareBaseline(path: string | undefined, flags: string | 
   return { name: `Moldau${where}${how}`, checkout, nodeFlags };
 }
 
-/** Gives the workload its own id, and replaces its bounds: no published result may get worse by more than its spread. */
+/** Gives the workload its own id, and replaces its bounds: no result that has one may get worse by more than its spread. */
 export function againstBaseline({ id, what, metrics, compare }: PeerWorkload): PeerWorkload {
   return {
     id: `baseline-${id}`,
     what: `${what}, against another version`,
-    metrics: metrics.map(({ least, aim: _, ...metric }) => ({
+    metrics: metrics.map(({ least, aim: _, againstFlushes: __, ...metric }) => ({
       ...metric,
       ...(least && { least: { withinSpread: true } }),
     })),

@@ -21,9 +21,12 @@ export interface Cluster {
 
 export const KAFKAS = { default: 'Kafka', tuned: 'Kafka, tuned' } as const;
 
+/** The tuned Kafka with Moldau's promise: it flushes each batch before it acknowledges it. */
+export const FLUSHING_KAFKA = 'Kafka with flushes';
+
 export const BARE_SERVER = 'Bare Node server';
 
-/** Another checkout of Moldau, or Moldau with other flags of Node, which takes Kafka's place as the rival. */
+/** Another checkout of Moldau, or Moldau with other flags of Node, which takes Kafka's place or runs beside it. */
 export interface Baseline {
   readonly name: string;
   readonly checkout: string;
@@ -34,7 +37,7 @@ export interface Baseline {
 export type Trait = 'fsync' | 'tls' | 'pinned';
 
 export function isKafka(name: string): boolean {
-  return Object.values<string>(KAFKAS).includes(name);
+  return name === FLUSHING_KAFKA || Object.values<string>(KAFKAS).includes(name);
 }
 
 /** Returns the name of the cluster that has one more trait. */
@@ -67,6 +70,8 @@ const TUNED = {
   'controller.quorum.election.backoff.max.ms': 250,
   'controller.quorum.append.linger.ms': 0,
 } as const;
+/** A flush blocks an I/O thread, so this Kafka has more of them. The broker's setting also applies to internal topics. */
+const FLUSHING = { ...TUNED, 'log.flush.interval.messages': 1, 'num.io.threads': 8 } as const;
 /** Three tuned nodes have half of Kafka's default heap, because their memory is compared. One node has all of it. */
 const TUNED_HEAP_MB = 512;
 
@@ -82,7 +87,7 @@ export class ClusterPool {
   /** The directory of the certificates of all TLS clusters. */
   #certificates: string | undefined;
 
-  /** Clusters take ports from `port` to 202 above it, or free ones if it is 0. */
+  /** Clusters take ports from `port` to 257 above it, or free ones if it is 0. */
   constructor(port: number, baseline?: Baseline) {
     this.#port = port;
     this.baseline = baseline;
@@ -168,9 +173,10 @@ export class ClusterPool {
         const heap = nodes === 1 ? {} : { heapMB: TUNED_HEAP_MB };
         return startKafkaCluster(nodes, { ...TUNED, ...kafkaSettings }, { ...launch(20), ...heap });
       }
+      if (name === FLUSHING_KAFKA) return startKafkaCluster(nodes, { ...FLUSHING, ...kafkaSettings }, launch(40));
       if (name === BARE_SERVER) return startBareServer(launch(30));
       const [durability, above] = traits.includes('fsync') ? [{}, 5] : [{ 'log.durability': 'page-cache' }, 0];
-      const where = name === MOLDAU ? launch(above) : { ...launch(10 + above), ...this.baseline };
+      const where = name === MOLDAU ? launch(above) : { ...launch(50 + above), ...this.baseline };
       return startInstalled(nodes, { ...durability, ...settings }, where);
     };
     return Object.assign(await start(), authority && { authority: authority.file });

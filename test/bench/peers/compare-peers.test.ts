@@ -7,9 +7,9 @@ const cost: Metric = { metric: 'cost', unit: 's/GB', better: 'less', least: { ra
 const METRICS = [speed, cost];
 const RIVALS = ['plain', 'tuned'];
 
-function compare(measured: Readonly<Record<string, Measurements | Error>>, warmUps = 0) {
+function compare(measured: Readonly<Record<string, Measurements | Error>>, warmUps = 0, beside: string[] = []) {
   const order: string[] = [];
-  const outcome = comparePeers(RIVALS, METRICS, { warmUps, runs: 2 }, async (name, warmsUp) => {
+  const outcome = comparePeers(RIVALS, METRICS, { warmUps, runs: 2, beside }, async (name, warmsUp) => {
     order.push(name);
     if (measured[name] instanceof Error) throw measured[name];
     return warmsUp ? { speed: 0, cost: 1e9 } : measured[name]!;
@@ -55,6 +55,25 @@ describe('a comparison', () => {
     const { rivals, notes } = await compare({ ...close, tuned: new Error('out of memory') }).outcome;
     expect([...rivals.keys()]).toEqual(['plain']);
     expect(notes).toEqual(['tuned failed: out of memory']);
+  });
+
+  test('runs a system beside the rivals in each round, and never lets it replace one', async () => {
+    const { order, outcome } = compare({ ...close, old: { speed: 100 } }, 0, ['old']);
+    expect(compareWithBest(speed, await outcome)).toMatchObject({
+      rival: 'plain',
+      beside: { old: { runs: [100, 100] } },
+    });
+    expect(compareWithBest(cost, await outcome)).not.toHaveProperty('beside');
+    expect(order).toEqual([MOLDAU, 'plain', 'tuned', 'old', 'old', 'tuned', 'plain', MOLDAU]);
+  });
+
+  test('continues with one rival when a system beside it fails', async () => {
+    const lost = new Error('lost');
+    const { notes } = await compare({ ...close, plain: lost, old: lost }, 0, ['old']).outcome;
+    expect(notes).toEqual(['plain failed: lost', 'old failed: lost']);
+    await expect(compare({ ...close, plain: lost, tuned: lost, old: close.plain }, 0, ['old']).outcome).rejects.toThrow(
+      'tuned failed',
+    );
   });
 
   test('rejects when Moldau or every rival fails', async () => {

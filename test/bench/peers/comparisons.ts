@@ -3,7 +3,16 @@
 import type { System } from '../../kit/clusters/system.ts';
 import { Load } from '../load/load.ts';
 import { Admin } from '../systems/admin.ts';
-import { BARE_SERVER, type Cluster, type ClusterPool, durable, isKafka, KAFKAS, withTrait } from './cluster-pool.ts';
+import {
+  BARE_SERVER,
+  type Cluster,
+  type ClusterPool,
+  durable,
+  FLUSHING_KAFKA,
+  isKafka,
+  KAFKAS,
+  withTrait,
+} from './cluster-pool.ts';
 import { comparePeers, type Measurements, MOLDAU, type Outcome } from './compare-peers.ts';
 import { LastingTopics } from './lasting-topics.ts';
 import type { Metric } from './row.ts';
@@ -22,6 +31,8 @@ export interface Plan {
   readonly warmLimitSeconds: number;
   /** The names of the Kafka configurations that take part, or the name of the baseline. */
   readonly rivals: readonly string[];
+  /** The name of another checkout that runs beside the rivals, if there is one. */
+  readonly beside: readonly string[];
 }
 
 export interface Run extends Pick<Cluster, 'system' | 'flushes'> {
@@ -45,6 +56,8 @@ export interface WarmUp {
 export interface Lineup {
   rivals(planned: readonly string[]): readonly string[];
   cluster(name: string): string;
+  /** The Kafka that flushes runs beside the rivals, or it rests and stays warm for the next workload. */
+  readonly flushingKafka?: 'runs' | 'rests';
 }
 
 const onlyTuned: Lineup['rivals'] = (planned) => (planned.includes(KAFKAS.tuned) ? [KAFKAS.tuned] : planned);
@@ -57,7 +70,9 @@ export const LINEUPS = {
   tuned: { rivals: onlyTuned, cluster: (name) => name },
   /** Moldau has its default settings, so it flushes before it acknowledges. The tuned Kafka does not. */
   defaults: { rivals: onlyTuned, cluster: withDefaults },
-  /** The same over TLS. */
+  /** The same, and the Kafka that flushes runs too. */
+  flushes: { rivals: onlyTuned, cluster: withDefaults, flushingKafka: 'runs' },
+  /** Moldau's defaults over TLS. */
   tls: { rivals: onlyTuned, cluster: (name) => withTrait(withDefaults(name), 'tls') },
   /** The same in plaintext, with each node on one core. */
   pinned: { rivals: onlyTuned, cluster: (name) => withTrait(withDefaults(name), 'pinned') },
@@ -79,8 +94,10 @@ export function onWarmClusters(
 ): Comparison {
   return async (pool, plan, metrics) => {
     const rivals = lineup.rivals(plan.rivals);
-    const names = [MOLDAU, ...rivals];
-    await pool.clear(names.map(lineup.cluster));
+    const flushing = lineup.flushingKafka !== undefined && rivals.some(isKafka) ? [FLUSHING_KAFKA] : [];
+    const beside = [...(lineup.flushingKafka === 'runs' ? flushing : []), ...plan.beside];
+    const names = [MOLDAU, ...rivals, ...beside];
+    await pool.clear([...names, ...flushing].map(lineup.cluster));
     const load = await Load.kafka();
     const contenders = new Map<string, Contender>();
     for (const name of names) {
@@ -89,26 +106,33 @@ export function onWarmClusters(
       contenders.set(name, { cluster, topics: new LastingTopics(cluster.system) });
     }
     const [warmedSeconds, notes]: [Record<string, number>, string[]] = [{}, []];
-    const outcome = await comparePeers(rivals, metrics, { warmUps: 1, runs: plan.runs }, async (name, warmsUp) => {
-      const { cluster, topics } = contenders.get(name)!;
-      const run = (seconds: number) => {
-        cluster.loadedSeconds += seconds;
-        return measure({ ...cluster, topics, load, seconds, warmsUp });
-      };
-      try {
-        if (!warmsUp) return await run(plan.seconds);
-        const limits = warmUpLimits(name, cluster, warmUp, plan);
-        const { seconds, unsteady } = await warmUntilSteady(cluster.system, metrics, limits, run);
-        warmedSeconds[name] = seconds;
-        if (isKafka(name) && unsteady !== undefined)
-          notes.push(`**Kafka was still warming up.** When the warm-up of "${name}" reached its limit, ${unsteady}.`);
-        return {};
-      } catch (error) {
-        contenders.delete(name);
-        await pool.remove(lineup.cluster(name)); // its state is unknown
-        throw error;
-      }
-    });
+    const outcome = await comparePeers(
+      rivals,
+      metrics,
+      { warmUps: 1, runs: plan.runs, beside },
+      async (name, warmsUp) => {
+        const { cluster, topics } = contenders.get(name)!;
+        const run = (seconds: number) => {
+          cluster.loadedSeconds += seconds;
+          return measure({ ...cluster, topics, load, seconds, warmsUp });
+        };
+        try {
+          if (!warmsUp) return await run(plan.seconds);
+          const limits = warmUpLimits(name, cluster, warmUp, plan);
+          const { seconds, unsteady } = await warmUntilSteady(cluster.system, metrics, limits, run);
+          warmedSeconds[name] = seconds;
+          if (isKafka(name) && unsteady !== undefined)
+            notes.push(
+              `**${name.split(',')[0]} was still warming up.** When the warm-up of "${name}" reached its limit, ${unsteady}.`,
+            );
+          return {};
+        } catch (error) {
+          contenders.delete(name);
+          await pool.remove(lineup.cluster(name)); // its state is unknown
+          throw error;
+        }
+      },
+    );
     for (const { topics } of contenders.values()) await topics.delete();
     return { ...outcome, warmedSeconds, notes: [...outcome.notes, ...notes] };
   };
@@ -129,7 +153,7 @@ function warmUpLimits(name: string, cluster: Cluster, warmUp: WarmUp, plan: Plan
 /** Compares the SDK with another client, or with the baseline's SDK, on the same warm Moldau node. */
 export function betweenClients(measure: Measure): Comparison {
   return async (pool, plan, metrics) => {
-    const rival = pool.baseline === undefined ? await Load.platformatic() : Load.sdkOf(pool.baseline);
+    const rival = plan.rivals.some(isKafka) ? await Load.platformatic() : Load.sdkOf(pool.baseline!);
     const cluster = await pool.shared(MOLDAU, 1);
     const topics = new LastingTopics(cluster.system);
     const lacking = secondsToWarm(cluster, { own: 0.25, total: 1 }, plan.warmSeconds) / 2;
@@ -148,7 +172,9 @@ export function onNewClusters(
   measure: (system: System) => Promise<Measurements>,
 ): Comparison {
   return (pool, plan, metrics) =>
-    comparePeers(plan.rivals, metrics, { warmUps: 0, runs: plan[runs] }, (name) => pool.alone(name, 3, measure));
+    comparePeers(plan.rivals, metrics, { warmUps: 0, runs: plan[runs], beside: plan.beside }, (name) =>
+      pool.alone(name, 3, measure),
+    );
 }
 
 function secondsToWarm({ loadedSeconds }: Cluster, { own, total }: WarmUp, warmSeconds: number): number {

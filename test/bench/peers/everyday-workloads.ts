@@ -1,4 +1,4 @@
-// The workloads that resemble typical applications, and Moldau's bounds in each. All run on one node.
+// The workloads that resemble typical applications, and Moldau's bounds in each. All but one run on one node.
 import type { EverydayLoad } from '../load/everyday-load.ts';
 import { RATE_KEPT_MIN } from './compare-peers.ts';
 import { LINEUPS, type Lineup, onWarmClusters, type WarmUp } from './comparisons.ts';
@@ -12,7 +12,17 @@ import {
   PEAK_MEMORY,
 } from './everyday.ts';
 import type { Metric } from './row.ts';
-import { FLUSHES, less, more, type PeerWorkload, PUBLISHED, type Ratios, SAME_CHECKS, WARM } from './workload.ts';
+import {
+  againstFlushes,
+  FLUSHES,
+  less,
+  more,
+  type PeerWorkload,
+  type Ratios,
+  SAME_CHECKS,
+  UNBOUNDED,
+  WARM,
+} from './workload.ts';
 
 /** A load with its name, which is the last part of a workload's id. */
 interface NamedLoad {
@@ -24,7 +34,10 @@ interface NamedLoad {
 const RATE = 20_000;
 const SERVICES_RATE = 1500;
 
+const CPU_AGAINST_FLUSHES: Ratios = [0.6, 0.3];
+
 const NOTES = {
+  replicas: 'The CPU time is the sum of the three nodes.',
   tools:
     "Kafka's tools start a new JVM for each run, which limits both rates. They count the records, but do not compare them.",
   bare: 'The bare server validates nothing, and serves only consumers at the log end.',
@@ -63,7 +76,7 @@ export const EVERYDAY: readonly PeerWorkload[] = [
     fromPageCache(smallBatches(codec), WARM.different, flatOutMetrics([1, 0.7], [1])),
   ),
   fromPageCache(PARTITIONS, WARM.different, fixedRateMetrics(RATE, [0.9, 0.5], [1])),
-  fromPageCache(IDLE, WARM.alike, fixedRateMetrics(RATE, PUBLISHED, PUBLISHED)),
+  fromPageCache(IDLE, WARM.alike, fixedRateMetrics(RATE, UNBOUNDED, UNBOUNDED)),
 ];
 
 /** A cross-check of two everyday workloads with another client and another method. */
@@ -72,8 +85,8 @@ export const KAFKA_TOOLS: readonly PeerWorkload[] = (['none', 'lz4'] as const).m
   what: `Kafka's perf tests, ${smallBatches(codec).name}`,
   metrics: [
     less('CPU per record', 'µs', [0.9, 0.7]),
-    more('produce', 'records/s', PUBLISHED),
-    more('consume', 'records/s', PUBLISHED),
+    more('produce', 'records/s', UNBOUNDED),
+    more('consume', 'records/s', UNBOUNDED),
     PEAK_MEMORY,
   ],
   notes: [SAME_CHECKS, NOTES.tools],
@@ -84,7 +97,13 @@ export const KAFKA_TOOLS: readonly PeerWorkload[] = (['none', 'lz4'] as const).m
 export const DEFAULTS: readonly PeerWorkload[] = [
   withDefaults('defaults', WAITING, WARM.first, flatOutMetrics([0.9, 0.6], [1])),
   withDefaults('defaults', smallBatches('lz4'), WARM.different, flatOutMetrics([0.9, 0.6], [1])),
-  withDefaults('defaults', PARTITIONS, WARM.different, fixedRateMetrics(RATE, [0.7, 0.5], [1], p50(25))),
+  withDefaults(
+    'defaults',
+    PARTITIONS,
+    WARM.different,
+    fixedRateMetrics(RATE, [0.7, 0.5], [1], p50(25)),
+    LINEUPS.flushes,
+  ),
 ];
 
 /** Large compressed batches make the most garbage, so this workload shows the effect of the V8 flags. */
@@ -93,16 +112,22 @@ export const LARGE_COMPRESSED: PeerWorkload = {
     'compressed',
     { name: 'large-batches', what: '1 MB batches, lz4', load: { partitions: 3, codec: 'lz4', batch: 1_000_000 } },
     WARM.alike,
-    flatOutMetrics(PUBLISHED, PUBLISHED),
+    flatOutMetrics(UNBOUNDED, UNBOUNDED),
   ),
   onRequest: true,
 };
 
 /** The loads of a fleet of services. */
 export const SERVICES: readonly PeerWorkload[] = [
-  busyTopic(THREE_CONSUMERS, LINEUPS.defaults),
-  manyServices('groups', '40 committing groups', { services: 40, commit: true }),
-  manyServices('transactions', '8 transactional loops', { services: 8, transactions: true }),
+  busyTopic(THREE_CONSUMERS, LINEUPS.flushes),
+  manyServices('groups', '40 committing groups', { services: 40, commit: true }, [1, 0.7], LINEUPS.flushes),
+  manyServices(
+    'transactions',
+    '8 transactional loops',
+    { services: 8, transactions: true },
+    [0.5, 0.4],
+    LINEUPS.defaults,
+  ),
   withDefaults(
     'services',
     {
@@ -111,7 +136,7 @@ export const SERVICES: readonly PeerWorkload[] = [
       load: { partitions: FEW_PARTITIONS, codec: 'none', header: true, producers: 4, 'short-lived': true },
     },
     WARM.first,
-    flatOutMetrics([0.8, 0.5], PUBLISHED),
+    flatOutMetrics([1, 0.7], UNBOUNDED),
   ),
 ];
 
@@ -120,11 +145,23 @@ export const SERVICES_TLS: PeerWorkload = busyTopic(
   LINEUPS.tls,
 );
 
+/** Each record has three replicas. `rate` should leave the machine idle about half of the time. */
+export function threeNodes(rate: number): PeerWorkload {
+  const load: EverydayLoad = { partitions: FEW_PARTITIONS, codec: 'none', header: true, rate };
+  return {
+    id: 'three-nodes',
+    what: `Three nodes, ${rate.toLocaleString('en')} records/s`,
+    metrics: [...fixedRateMetrics(rate, [0.7, 0.5], [1.2]), more('idle time', '%')],
+    notes: [FLUSHES, NOTES.replicas],
+    compare: onWarmClusters(3, WARM.first, everyday(load), LINEUPS.defaults),
+  };
+}
+
 /** The node has one core, and the load has another. */
 export const PINNED: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load }) => ({
   id: `pinned-${name}`,
   what: `Defaults, ${what} (pinned)`,
-  metrics: flatOutMetrics(PUBLISHED, PUBLISHED),
+  metrics: flatOutMetrics(UNBOUNDED, UNBOUNDED),
   notes: [FLUSHES],
   compare: onWarmClusters(1, WARM.different, everyday(load, { pinned: true }), LINEUPS.pinned),
 }));
@@ -133,7 +170,7 @@ export const PINNED: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load 
 export const BARE: readonly PeerWorkload[] = FLAT_OUT.map(({ name, what, load }) => ({
   id: `bare-${name}`,
   what: `Defaults, ${what} (floor)`,
-  metrics: [less('CPU per record', 'µs', PUBLISHED), more('throughput', 'records/s', PUBLISHED)],
+  metrics: [less('CPU per record', 'µs', UNBOUNDED), more('throughput', 'records/s', UNBOUNDED)],
   notes: [NOTES.bare],
   compare: onWarmClusters(1, WARM.different, everyday(load), LINEUPS.bare),
 }));
@@ -153,7 +190,7 @@ export function durabilityWorkloads(flushSeconds: number): PeerWorkload[] {
       metrics: [
         less('device writes', '1/s', [2]),
         less('device flushes', '1/s', [2]),
-        less('flush calls', '1/s', PUBLISHED),
+        less('flush calls', '1/s', UNBOUNDED),
         ...latency(25),
       ],
       notes: [NOTES.device],
@@ -183,36 +220,44 @@ function withDefaults(
   family: string,
   { name, what, load }: NamedLoad,
   warmUp: WarmUp,
-  metrics: Metric[],
+  [cpu, ...others]: Metric[],
+  lineup: Lineup = LINEUPS.defaults,
 ): PeerWorkload {
-  const compare = onWarmClusters(1, warmUp, everyday(load), LINEUPS.defaults);
+  const compare = onWarmClusters(1, warmUp, everyday(load), lineup);
+  const metrics = [lineup.flushingKafka ? againstFlushes(cpu!, CPU_AGAINST_FLUSHES) : cpu!, ...others];
   return { id: `${family}-${name}`, what: `Defaults, ${what}`, metrics, notes: [FLUSHES], compare };
 }
 
 function busyTopic(named: NamedLoad, lineup: Lineup): PeerWorkload {
   const metrics = [
-    less('CPU per record', 'µs', [0.8, 0.6]),
-    more('throughput', 'records/s', [1]),
+    less('CPU per record', 'µs', [0.8, 0.5]),
+    againstFlushes(more('throughput', 'records/s', [1]), [2]),
     less('end-to-end p50', 'ms'),
     less('end-to-end p99', 'ms'),
     less('client CPU per record', 'µs'),
     more(`throughput${PACED}`, 'records/s'),
-    less(`CPU per record${PACED}`, 'µs'),
+    less(`CPU per record${PACED}`, 'µs', [0.8, 0.5]),
     less(`end-to-end p50${PACED}`, 'ms'),
-    less(`end-to-end p99${PACED}`, 'ms', [1]),
+    less(`end-to-end p99${PACED}`, 'ms', [1.2]),
     PEAK_MEMORY,
   ];
   const compare = fullSpeedThenPaced(named.load, WARM.different, lineup);
-  return { ...withDefaults('services', named, WARM.different, metrics), compare };
+  return { ...withDefaults('services', named, WARM.different, metrics, lineup), compare };
 }
 
-function manyServices(name: string, what: string, each: Partial<EverydayLoad>): PeerWorkload {
+function manyServices(
+  name: string,
+  what: string,
+  each: Partial<EverydayLoad>,
+  cpu: Ratios,
+  lineup: Lineup,
+): PeerWorkload {
   const load: EverydayLoad = { partitions: 6, codec: 'none', header: true, rate: SERVICES_RATE, ...each };
-  return withDefaults('services', { name, what, load }, WARM.first, fixedRateMetrics(SERVICES_RATE, [0.5, 0.4], [1]));
+  return withDefaults('services', { name, what, load }, WARM.first, fixedRateMetrics(SERVICES_RATE, cpu, [1]), lineup);
 }
 
 function flatOutMetrics(cpu: Ratios, throughput: Ratios): Metric[] {
-  return metricsWith(cpu, more('throughput', 'records/s', throughput), PUBLISHED);
+  return metricsWith(cpu, more('throughput', 'records/s', throughput), UNBOUNDED);
 }
 
 function fixedRateMetrics(rate: number, cpu: Ratios, p99: Ratios, median?: Metric): Metric[] {

@@ -1,8 +1,9 @@
-// Measurements of one node under the load of typical applications.
+// Measurements under the load of typical applications.
 
 import { takePeakBytes, usageOf } from '../../kit/clusters/node-usage.ts';
 import type { System } from '../../kit/clusters/system.ts';
 import { runProgram } from '../../kit/run-program.ts';
+import { watchIdle } from '../calibration.ts';
 import { type EverydayLoad, type EverydayResult, runEveryday } from '../load/everyday-load.ts';
 import { consumerPerfTest, producerPerfTest } from '../load/kafka-tools.ts';
 import { withTopic } from '../measure.ts';
@@ -39,18 +40,15 @@ const DURABLE_WARM_SECONDS = 5;
 export function everyday(load: EverydayLoad, { pinned = false } = {}): Measure {
   return async ({ system, topics, seconds, warmsUp }) => {
     const run = async (topic: string) => {
-      const [result] = await runEveryday(system, {
-        ...load,
-        topic,
-        seconds,
-        runs: 1,
-        warm: warmsUp ? 0 : RAMP_SECONDS,
-        prefix: pinned ? onOwnCore('client') : [],
+      const [warm, prefix] = [warmsUp ? 0 : RAMP_SECONDS, pinned ? onOwnCore('client') : []];
+      let [idleShare, idle] = [watchIdle(), 0];
+      const [result] = await runEveryday(system, { ...load, topic, seconds, runs: 1, warm, prefix }, () => {
+        [idle, idleShare] = [idleShare(), watchIdle()];
       });
       const fetches = result!.idleFetchesPerSecond ?? 0;
       if (!warmsUp && fetches < IDLE_FETCHES_MIN * (load.idle ?? 0))
         throw new Error(`${load.idle} idle consumers completed only ${fetches} fetches a second`);
-      return { ...measurementsOf(result!, load), ...peakMemory(system, warmsUp) };
+      return { ...measurementsOf(result!, load), 'idle time': 100 * idle, ...peakMemory(system, warmsUp) };
     };
     if (load.wait || load['short-lived'] || (load.rate !== undefined && load.rate <= LASTING_RATE_MAX))
       return await run(await topics.with(load.partitions, (load.services ?? 1) * (load.transactions ? 2 : 1)));
@@ -69,18 +67,21 @@ export function fullSpeedThenPaced(load: EverydayLoad, warmUp: WarmUp, lineup: L
     const full = await onWarmClusters(1, warmUp, everyday(load), lineup)(pool, plan, metrics);
     const reached = compareWithBest(more('throughput', 'records/s'), full).kafka.median;
     const measure = everyday({ ...load, rate: Math.ceil((reached * PACED_PERCENT) / 100) });
-    const paced = await onWarmClusters(1, WARM.alike, measure, lineup)(pool, plan, metrics);
-    const merged = (first: readonly Measurements[], second: readonly Measurements[]) =>
-      second.map((later, run) => ({
+    // That rate would overload the Kafka that flushes.
+    const pacedLineup: Lineup = { ...lineup, ...(lineup.flushingKafka && { flushingKafka: 'rests' }) };
+    const paced = await onWarmClusters(1, WARM.alike, measure, pacedLineup)(pool, plan, metrics);
+    const merged = (first: readonly Measurements[], second?: readonly Measurements[]) =>
+      second?.map((later, run) => ({
         ...later, // includes the part of the rate that was kept
         ...Object.fromEntries(Object.entries(later).map(([name, value]) => [`${name}${PACED}`, value])),
         ...first[run],
         'peak memory': Math.max(later['peak memory']!, first[run]!['peak memory']!),
-      }));
+      })) ?? first;
     return {
       ...full,
       moldau: merged(full.moldau, paced.moldau),
       rivals: new Map([...paced.rivals].map(([name, runs]) => [name, merged(full.rivals.get(name)!, runs)])),
+      beside: new Map([...full.beside!].map(([name, runs]) => [name, merged(runs, paced.beside!.get(name))])),
       notes: [...new Set([...full.notes, ...paced.notes])],
     };
   };

@@ -17,7 +17,7 @@ import { addResults, inOrder, readRows } from './results.ts';
 import { boundStatus, type Row } from './row.ts';
 import { terminalReport } from './tables.ts';
 import type { PeerWorkload } from './workload.ts';
-import { isNamed, workloads } from './workloads.ts';
+import { isNamed, THREE_NODES_RATE, workloads } from './workloads.ts';
 
 const options = commandLine(
   'bench:peers',
@@ -41,12 +41,18 @@ const options = commandLine(
       type: 'string',
       describe: 'compare with a node that has exactly these flags of Node instead of Kafka; an empty value means none',
     },
+    beside: {
+      type: 'string',
+      conflicts: ['baseline', 'baseline-flags'],
+      describe: 'also measure the Moldau in this checkout, in the same rounds as Kafka',
+    },
     'flush-seconds': { type: 'number', default: 60, describe: 'length of a run of durable-flushes' },
     kafka: { choices: ['both', 'default', 'tuned'], default: 'both', describe: 'the settings of Apache Kafka' },
     partitions: { type: 'number', default: 10_000, describe: 'number of partitions in many-partitions' },
     scale: { type: 'number', describe: 'size of the backlogs in catch-up and compaction (1; less below --seconds 10)' },
     minutes: { type: 'number', default: 20, describe: 'length of soak' },
-    port: { type: 'number', default: 0, describe: 'the first of 203 ports; 0 takes free ones' },
+    'three-nodes-rate': { type: 'number', default: THREE_NODES_RATE, describe: 'records per second in three-nodes' },
+    port: { type: 'number', default: 0, describe: 'the first of 258 ports; 0 takes free ones' },
     page: { type: 'string', describe: 'where `report` writes (docs/reference/benchmarks.md and README.md)' },
   },
   ['report'],
@@ -95,10 +101,10 @@ function chosen(): PeerWorkload[] {
 }
 
 function plan(): Plan {
-  const { partitions, minutes, kafka, flushSeconds, warmLimit = 2 * warm } = options;
+  const { partitions, minutes, kafka, flushSeconds, threeNodesRate, warmLimit = 2 * warm } = options;
   for (const [name, value] of Object.entries({ seconds, scale, minutes, 'flush-seconds': flushSeconds }))
     if (!(value > 0)) exitWithUsageError(`--${name} must be above 0`);
-  for (const [name, value] of Object.entries({ runs, partitions }))
+  for (const [name, value] of Object.entries({ runs, partitions, 'three-nodes-rate': threeNodesRate }))
     if (!Number.isInteger(value) || value < 1) exitWithUsageError(`--${name} must be a positive integer`);
   for (const [name, value] of Object.entries({ warm, 'warm-limit': warmLimit }))
     if (!(value >= 0)) exitWithUsageError(`--${name} must not be negative`);
@@ -110,20 +116,23 @@ function plan(): Plan {
     warmSeconds: warm,
     warmLimitSeconds: warmLimit,
     rivals,
+    beside: [],
   };
 }
 
 async function baseline(): Promise<Baseline | undefined> {
-  if (options.baseline === undefined && options.baselineFlags === undefined) return undefined;
-  return await prepareBaseline(options.baseline, options.baselineFlags).catch((error: Error) =>
-    exitWithUsageError(`--baseline ${options.baseline ?? '.'}: ${error.message}`),
+  const [option, path] = options.beside === undefined ? ['baseline', options.baseline] : ['beside', options.beside];
+  if (path === undefined && options.baselineFlags === undefined) return undefined;
+  return await prepareBaseline(path, options.baselineFlags).catch((error: Error) =>
+    exitWithUsageError(`--${option} ${path ?? '.'}: ${error.message}`),
   );
 }
 
 async function measure(list: readonly PeerWorkload[], planned: Plan, other?: Baseline): Promise<void> {
   earlierRows(); // rejects an unusable file before anything runs
   const pool = new ClusterPool(options.port, other);
-  const plan = other === undefined ? planned : { ...planned, rivals: [other.name] };
+  const replacesKafka = other !== undefined && options.beside === undefined;
+  const plan = { ...planned, ...(other && (replacesKafka ? { rivals: [other.name] } : { beside: [other.name] })) };
   process.setMaxListeners(0); // each cluster adds an exit listener
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => pool.close().then(() => process.exit(1)));
   const calibration = await calibrate();
@@ -131,7 +140,7 @@ async function measure(list: readonly PeerWorkload[], planned: Plan, other?: Bas
   process.stdout.write(`${machine()}\n${calibrationLine(calibration)}\n`);
   const about = `Apache Kafka ${await java.install()}, ${machine()}`;
   const rows: Row[] = [];
-  for (const { id, what, metrics, notes, compare } of other === undefined ? list : list.map(againstBaseline)) {
+  for (const { id, what, metrics, notes, compare } of replacesKafka ? list.map(againstBaseline) : list) {
     const [begin, stealPercent] = [performance.now(), watchSteal()];
     try {
       const outcome = await compare(pool, plan, metrics);

@@ -49,7 +49,7 @@ test.each([
   ['everyday-partitions', 'throughput', 19_900, 19_950, 'met'],
   ['everyday-partitions', 'throughput', 15_600, 10_000, 'missed'],
   ['defaults-partitions', 'end-to-end p50', 26, 100, 'missed'],
-  ['services-tls', 'end-to-end p99 at 70 %', 101, 100, 'missed'],
+  ['services-tls', 'end-to-end p99 at 70 %', 121, 100, 'missed'],
   ['durable-flushes', 'device flushes', 201, 100, 'missed'],
   ['durable-slow-disk', 'end-to-end p50', 39, 10, 'met'],
 ])('%s %s of %d beside %d: %s', (id, metric, ours, theirs, status) => {

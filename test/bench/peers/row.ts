@@ -18,9 +18,11 @@ export interface Metric {
   readonly metric: string;
   readonly unit: string;
   readonly better: 'more' | 'less';
-  /** The required bound. Only metrics that have one are published; an empty bound requires nothing. */
+  /** The required bound. An empty one requires nothing of Moldau against Kafka, but does against another version. */
   readonly least?: Bound;
   readonly aim?: Bound;
+  /** The bounds against the Kafka that flushes. */
+  readonly againstFlushes?: Pick<Metric, 'least' | 'aim'>;
 }
 
 /** The conditions under which a row was measured. */
@@ -49,6 +51,8 @@ export interface Row extends Metric {
   readonly ratio: number;
   /** Every run of every rival. */
   readonly rivals: Readonly<Record<string, readonly number[]>>;
+  /** The results of the systems that ran beside the rivals, by name. */
+  readonly beside?: Readonly<Record<string, Spread>>;
   /** Differences between the systems, and anything that did not go as planned. */
   readonly notes: readonly string[];
   readonly conditions: Conditions;

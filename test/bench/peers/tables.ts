@@ -1,5 +1,6 @@
 import { fitLine, type Spread, spread } from '../../kit/statistics.ts';
 import { table } from '../report.ts';
+import { FLUSHING_KAFKA, isKafka } from './cluster-pool.ts';
 import { type Bound, boundStatus, type Row, rangesOverlap } from './row.ts';
 
 const NUMBER = /\d+(?:\.\d+)?/g;
@@ -8,20 +9,42 @@ const STEAL_NOTE = `Steal time was above ${STEAL_PERCENT_MAX} %, so these wall-c
 
 /** The terminal output: every metric with its bounds. */
 export function terminalReport(rows: readonly Row[]): string {
-  const cells = rows.map((row) => [
-    row.id,
-    row.metric,
-    row.unit,
-    row.kafka.median.toPrecision(3),
-    row.moldau.median.toPrecision(3),
-    row.ratio.toFixed(2),
-    range(row.kafka),
-    range(row.moldau),
-    row.rival,
-    ...boundCells(row),
-  ]);
+  const cells = rows
+    .flatMap((row) => [row, againstFlushingKafka(row) ?? []].flat())
+    .map((row) => [
+      row.id,
+      row.metric,
+      row.unit,
+      row.kafka.median.toPrecision(3),
+      row.moldau.median.toPrecision(3),
+      row.ratio.toFixed(2),
+      range(row.kafka),
+      range(row.moldau),
+      row.rival,
+      ...boundCells(row),
+    ]);
   const columns = ['id', 'metric', 'unit', 'kafka', 'moldau', 'ratio', 'kafka from-to', 'moldau from-to', 'rival'];
-  return `${table([...columns, 'at least', 'aim', 'verdict'], cells)}\n${footnotes(rows)}`;
+  return `${table([...columns, 'at least', 'aim', 'verdict'], cells)}\n${otherCheckoutTable(rows)}${footnotes(rows)}`;
+}
+
+/** The results of the checkout that ran beside Kafka, with an empty line after them. */
+function otherCheckoutTable(rows: readonly Row[]): string {
+  const cells = rows.flatMap(({ id, metric, unit, beside = {}, kafka, moldau }) =>
+    Object.entries(beside)
+      .filter(([name]) => !isKafka(name))
+      .map(([name, other]) => {
+        const ratios = [other.median / kafka.median, moldau.median / kafka.median, moldau.median / other.median];
+        return [id, metric, unit, name, withRange(other), ...ratios.map((ratio) => ratio.toFixed(2))];
+      }),
+  );
+  const columns = ['id', 'metric', 'unit', 'other', 'its result', 'other/kafka', 'moldau/kafka', 'moldau/other'];
+  return cells.length === 0 ? '' : `${table(columns, cells)}\n`;
+}
+
+/** The same result compared with the Kafka that flushes, if that took part. */
+export function againstFlushingKafka({ least: _, aim: __, againstFlushes, ...row }: Row): Row | undefined {
+  const kafka = row.beside?.[FLUSHING_KAFKA];
+  return kafka && { ...row, ...againstFlushes, rival: FLUSHING_KAFKA, kafka, ratio: row.moldau.median / kafka.median };
 }
 
 /** The published table. It shows no bounds, refers to `notes` by number, and names the warnings of each workload. */

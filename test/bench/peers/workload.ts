@@ -19,8 +19,8 @@ export interface PeerWorkload {
 /** The required and the desired ratio of Moldau's result to the rival's. */
 export type Ratios = readonly [least?: number, aim?: number];
 
-/** The metric is published, but has no bound. */
-export const PUBLISHED: Ratios = [];
+/** The metric has no bound against Kafka, but must not get worse than in another version. */
+export const UNBOUNDED: Ratios = [];
 
 export const SAME_CHECKS =
   'Both systems validate the checksum and the records of each produced batch. Kafka runs without logging, Moldau with it.';
@@ -42,16 +42,18 @@ export const WARM = {
 } as const;
 
 export function less(metric: string, unit: string, ratios?: Ratios): Metric {
-  const [least, aim] = ratios ?? [];
-  return {
-    metric,
-    unit,
-    better: 'less',
-    ...(ratios !== undefined && { least: least === undefined ? {} : { ratio: least } }),
-    ...(aim !== undefined && { aim: { ratio: aim } }),
-  };
+  return { metric, unit, better: 'less', ...(ratios && boundsOf(ratios)) };
 }
 
 export function more(metric: string, unit: string, ratios?: Ratios): Metric {
   return { ...less(metric, unit, ratios), better: 'more' };
+}
+
+/** Adds the bounds against the Kafka that flushes. */
+export function againstFlushes(of: Metric, ratios: Ratios): Metric {
+  return { ...of, againstFlushes: boundsOf(ratios) };
+}
+
+function boundsOf([least, aim]: Ratios): Pick<Metric, 'least' | 'aim'> {
+  return { least: least === undefined ? {} : { ratio: least }, ...(aim !== undefined && { aim: { ratio: aim } }) };
 }

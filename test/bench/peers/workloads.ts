@@ -12,12 +12,13 @@ import {
   PINNED,
   SERVICES,
   SERVICES_TLS,
+  threeNodes,
 } from './everyday-workloads.ts';
 import { controllerKilled, firstStart, growth, leaderKilled, manyPartitions } from './life-cycle.ts';
 import { REQUESTS } from './request-workloads.ts';
 import type { Metric } from './row.ts';
 import { fanOut, flushed, latency, soak, throughput, transactions } from './under-load.ts';
-import { less, more, type PeerWorkload, PUBLISHED, type Ratios, SAME_CHECKS, WARM } from './workload.ts';
+import { less, more, type PeerWorkload, type Ratios, SAME_CHECKS, UNBOUNDED, WARM } from './workload.ts';
 
 export interface Sizes {
   /** The number of partitions in `many-partitions`. */
@@ -28,8 +29,12 @@ export interface Sizes {
   readonly flushSeconds?: number;
   /** The size of the backlogs, as a part of their full size. */
   readonly scale?: number;
+  /** The records per second of `three-nodes`. */
+  readonly threeNodesRate?: number;
 }
 
+/** At this rate, two EPYC cores are idle about half of the time with either system. */
+export const THREE_NODES_RATE = 2000;
 const GROWTH = [10, 100, 1000, 10_000];
 
 const NOTES = {
@@ -44,7 +49,13 @@ const NOTES = {
 } as const;
 
 /** In run order: workloads that share clusters are adjacent, and those that kill nodes come last. */
-export function workloads({ partitions, minutes, flushSeconds = 60, scale = 1 }: Sizes): PeerWorkload[] {
+export function workloads({
+  partitions,
+  minutes,
+  flushSeconds = 60,
+  scale = 1,
+  threeNodesRate = THREE_NODES_RATE,
+}: Sizes): PeerWorkload[] {
   return [
     ...EVERYDAY,
     ...KAFKA_TOOLS,
@@ -58,6 +69,7 @@ export function workloads({ partitions, minutes, flushSeconds = 60, scale = 1 }:
     ...PINNED,
     ...BARE,
     ...durabilityWorkloads(flushSeconds),
+    threeNodes(threeNodesRate),
     ...ON_THREE_NODES,
     ...LIFE_CYCLE,
     withPartitions(partitions),
@@ -78,7 +90,7 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
     what: '1 MB batches, 1 KiB records',
     metrics: throughputMetrics({
       produceCpu: [0.8, 0.6],
-      consumeCpu: PUBLISHED,
+      consumeCpu: UNBOUNDED,
       produce: [1.05, 1.2],
       consume: [1, 1.1],
     }),
@@ -100,8 +112,8 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
     metrics: [
       less('CPU per node', 's/GB', [0.6, 0.4]),
       more('consume', 'MB/s'),
-      less("reader's p50", 'ms', PUBLISHED),
-      less("reader's p99", 'ms', PUBLISHED),
+      less("reader's p50", 'ms', UNBOUNDED),
+      less("reader's p99", 'ms', UNBOUNDED),
     ],
     notes: [SAME_CHECKS, NOTES.rounds],
     compare: onWarmClusters(1, WARM.different, fanOut),
@@ -182,7 +194,7 @@ const LIFE_CYCLE: readonly PeerWorkload[] = [
     id: 'failover-controller',
     alias: 'C4',
     what: 'Controller failover',
-    metrics: [less('next topic accepted', 'ms', PUBLISHED)],
+    metrics: [less('next topic accepted', 'ms', UNBOUNDED)],
     notes: [NOTES.timers],
     compare: onWarmClusters(3, WARM.no, ({ system }) => controllerKilled(system)),
   },
@@ -193,7 +205,7 @@ const LIFE_CYCLE: readonly PeerWorkload[] = [
     metrics: [
       less('first acknowledgement', 's', [0.2, 0.1]),
       less('memory', 'MB'),
-      less('memory, shared pages once', 'MB', PUBLISHED),
+      less('memory, shared pages once', 'MB', UNBOUNDED),
     ],
     notes: [NOTES.start],
     compare: onNewClusters('runs', firstStart),
