@@ -1,5 +1,6 @@
-import { advantage, type Row } from './row.ts';
-import { warningsOf } from './tables.ts';
+import { FLUSHING_KAFKA } from './cluster-pool.ts';
+import { advantage, type Row, rangesOverlap, timesBetter } from './row.ts';
+import { againstFlushingKafka, LEVEL, warningsOf } from './tables.ts';
 
 const WIDTH = 900;
 const PLOT = { left: 480, right: 825, top: 62 } as const;
@@ -18,8 +19,13 @@ const STYLE = `
     .better { fill: #1f6feb } .worse { fill: #bd6210 }
   }`;
 
-/** Returns an SVG with one bar per row: how many times better Moldau is than the baseline, on a log scale. */
-export function chart(rows: readonly Row[]): string {
+/** Returns an SVG with one bar per ratio: how many times better Moldau is than Kafka, on a log scale. */
+export function chart(published: readonly Row[]): string {
+  const rows = published.flatMap((row) => {
+    const own = { ...row, notes: row.notes.filter((note) => !note.includes(FLUSHING_KAFKA)) };
+    const flushing = againstFlushingKafka(row);
+    return flushing === undefined ? own : [own, { ...flushing, metric: `against ${FLUSHING_KAFKA}` }];
+  });
   const bottom = PLOT.top + rows.length * LINE;
   const height = bottom + 40;
   const grid = Array.from({ length: SCALE.to - SCALE.from + 1 }, (_, index) => {
@@ -27,7 +33,7 @@ export function chart(rows: readonly Row[]): string {
     const rule = line(times === 1 ? 'mark' : 'grid', xOf(times), PLOT.top - 4, xOf(times), bottom);
     return `${rule}${text(xOf(times), PLOT.top - 10, times < 1 ? `1/${1 / times}` : `${times}×`, 'middle')}`;
   });
-  const title = 'How many times better Moldau is than the baseline';
+  const title = 'How many times better Moldau is than Kafka';
   return `${[
     `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" role="img">`,
     `<title>${title}</title>`,
@@ -43,14 +49,16 @@ export function chart(rows: readonly Row[]): string {
 
 function bar(row: Row, y: number, beginsWorkload: boolean): string {
   const { moldau, kafka } = row;
-  const times = advantage(row, moldau.median, kafka.median);
+  const [times, isLevel] = [timesBetter(row), rangesOverlap(row)];
   const [from, to] = [xOf(Math.min(1, times)), xOf(Math.max(1, times))];
   return [
     beginsWorkload ? line('grid', 12, y - LINE / 2, WIDTH - 12, y - LINE / 2) + text(12, y + 4, row.what) : '',
     text(PLOT.left - 10, y + 4, warningsOf([row]) === '' ? row.metric : `${row.metric} †`, 'end'),
-    `<rect class="${times >= 1 ? 'better' : 'worse'}" x="${from}" y="${y - 7}" width="${(to - from).toFixed(1)}" height="14"/>`,
+    isLevel
+      ? ''
+      : `<rect class="${times >= 1 ? 'better' : 'worse'}" x="${from}" y="${y - 7}" width="${(to - from).toFixed(1)}" height="14"/>`,
     line('mark', xOf(advantage(row, moldau.min, kafka.max)), y, xOf(advantage(row, moldau.max, kafka.min)), y),
-    text(PLOT.right + 52, y + 4, `${times.toFixed(times < 10 ? 2 : 0)}×`, 'end'),
+    text(PLOT.right + 52, y + 4, isLevel ? LEVEL : `${times.toFixed(times < 10 ? 2 : 0)}×`, 'end'),
   ].join('');
 }
 

@@ -27,7 +27,7 @@ export interface Plan {
   readonly longRuns: number;
   /** How long Kafka runs under load, at least, before it is measured. */
   readonly warmSeconds: number;
-  /** How much longer Kafka may be warmed for a workload while it still gets faster. */
+  /** How much longer Kafka may be warmed for a workload, per node, while it still gets faster. */
   readonly warmLimitSeconds: number;
   /** The names of the Kafka configurations that take part, or the name of the baseline. */
   readonly rivals: readonly string[];
@@ -147,7 +147,7 @@ function warmUpLimits(name: string, cluster: Cluster, warmUp: WarmUp, plan: Plan
   const step = Math.min(plan.seconds / 2, STEP_SECONDS_MAX);
   if (warmUp.total === 0 || plan.warmSeconds === 0) return { step, least: 0, most: 0 };
   const least = Math.max(step, secondsToWarm(cluster, warmUp, plan.warmSeconds));
-  return { step, least, most: least + (isKafka(name) ? plan.warmLimitSeconds : 0) };
+  return { step, least, most: least + (isKafka(name) ? plan.warmLimitSeconds * cluster.system.pids.length : 0) };
 }
 
 /** Compares the SDK with another client, or with the baseline's SDK, on the same warm Moldau node. */

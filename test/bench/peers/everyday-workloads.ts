@@ -153,7 +153,7 @@ export function threeNodes(rate: number): PeerWorkload {
     what: `Three nodes, ${rate.toLocaleString('en')} records/s`,
     metrics: [...fixedRateMetrics(rate, [0.7, 0.5], [1.2]), more('idle time', '%')],
     notes: [FLUSHES, NOTES.replicas],
-    compare: onWarmClusters(3, WARM.first, everyday(load), LINEUPS.defaults),
+    compare: onWarmClusters(3, WARM.replicated, everyday(load), LINEUPS.defaults),
   };
 }
 

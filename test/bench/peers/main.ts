@@ -12,6 +12,7 @@ import { type Baseline, ClusterPool, KAFKAS } from './cluster-pool.ts';
 import { compareWithBest, overloadNotes } from './compare-peers.ts';
 import type { Plan } from './comparisons.ts';
 import { writePage } from './page.ts';
+import { PUBLISHED } from './published.ts';
 import { writeReadme } from './readme.ts';
 import { addResults, inOrder, readRows } from './results.ts';
 import { boundStatus, type Row } from './row.ts';
@@ -28,13 +29,14 @@ const options = commandLine(
       string: true,
       describe: 'these workloads, such as everyday failover-leader; growth and soak run only when named',
     },
+    published: { type: 'boolean', conflicts: 'only', describe: 'the workloads of the results page' },
     json: { type: 'string', describe: 'a file for the results; those of other workloads are kept' },
     seconds: { type: 'number', describe: 'length of a run (60; 10 when quick)' },
     runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick, and 1 of many-partitions and growth)' },
     warm: { type: 'number', describe: 'least seconds of load before a run of Kafka counts (60; 20 when quick)' },
     'warm-limit': {
       type: 'number',
-      describe: 'most further seconds per workload while Kafka gets faster (twice --warm)',
+      describe: 'most further seconds per workload and node while Kafka gets faster (twice --warm)',
     },
     baseline: { type: 'string', describe: 'compare with the Moldau in this checkout instead of Kafka' },
     'baseline-flags': {
@@ -93,6 +95,7 @@ function earlierRows(): Row[] {
 
 function chosen(): PeerWorkload[] {
   const all = workloads({ ...options, scale });
+  if (options.published) return all.filter(({ id }) => id in PUBLISHED);
   const names = options.only?.flatMap((name) => name.split(','));
   if (names === undefined) return all.filter(({ onRequest }) => !onRequest);
   if (names.length === 0 || !names.every((name) => all.some((workload) => isNamed(workload, name))))

@@ -5,10 +5,13 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { spread } from '../../kit/statistics.ts';
 import type { Calibration } from '../calibration.ts';
 import { againstBaseline } from './baseline.ts';
+import { FLUSHING_KAFKA } from './cluster-pool.ts';
 import { writePage } from './page.ts';
+import { PUBLISHED } from './published.ts';
 import { writeReadme } from './readme.ts';
 import { addResults, readRows } from './results.ts';
 import { boundStatus, type Row } from './row.ts';
+import { againstFlushingKafka, terminalReport } from './tables.ts';
 import { isNamed, workloads } from './workloads.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -32,6 +35,10 @@ function row(id: string, metric: string, ours: readonly number[], theirs: readon
     rivals: {},
     conditions: { machine: 'an abacus', calibration: 'slow', seconds: 3, warmSeconds: 20, stealPercent: 0 },
   };
+}
+
+function withFlushes(measured: Row, theirs: readonly number[]): Row {
+  return { ...measured, beside: { [FLUSHING_KAFKA]: spread(theirs) } };
 }
 
 test.each([
@@ -110,18 +117,49 @@ test('the results page has at most 1,500 words besides its tables', () => {
   expect(prose.match(/\S+/g)!.length).toBeLessThanOrEqual(1500);
 });
 
-test('the README shows both comparisons, with the warnings of their rows', () => {
+test('each published metric belongs to its workload', () => {
+  for (const [id, names] of Object.entries(PUBLISHED))
+    expect(all.find((one) => one.id === id)!.metrics.map(({ metric }) => metric)).toEqual(
+      expect.arrayContaining([...names]),
+    );
+});
+
+test.each([
+  ['CPU per record', 61, 'missed'],
+  ['CPU per record', 30, 'aim met'],
+  ['throughput', 199, 'missed'],
+  ['throughput', 200, 'met'],
+  ['peak memory', 500, undefined],
+])('against the Kafka that flushes, %s of %d beside 100: %s', (metric, ours, status) => {
+  const measured = withFlushes(row('services-three-consumers', metric, [ours], [1]), [100]);
+  expect(boundStatus(againstFlushingKafka(measured)!)).toBe(status);
+});
+
+test('the README has six results, among them those in which Moldau is furthest behind', () => {
   const readme = join(directory, 'README.md');
-  copyFileSync(join(root, 'README.md'), readme);
+  writeFileSync(readme, '<!-- bench:peers report: begin -->\n<!-- bench:peers report: end -->');
   writeReadme(readme, [
-    row('defaults-lz4', 'CPU per record', [2], [1]),
-    row('defaults-lz4', 'throughput', [250_000], [500_000]),
-    { ...row('everyday-partitions', 'end-to-end p99', [20], [900]), notes: ['**Kafka was overloaded.** By far.'] },
+    withFlushes(row('services-three-consumers', 'throughput', [9, 11, 12], [8, 10, 11]), [2]),
+    row('services-three-consumers', 'peak memory', [200], [1200]),
+    row('services-groups', 'CPU per record', [1], [2]),
+    row('services-short-lived', 'CPU per record', [11], [10]),
+    row('catch-up', 'CPU per record', [4], [1]),
+    row('catch-up', 'consume', [1], [3]),
+    { ...row('compaction', 'duration', [2], [1]), notes: ['**Kafka was overloaded.** By far.'] },
+    row('three-nodes', 'CPU per record', [1], [2]),
+    row('failover-leader', 'longest gap', [1], [9]),
+    row('startup', 'first acknowledgement', [1], [5]),
   ]);
-  const [pageCache, defaults] = readFileSync(readme, 'utf8').replace(/ +/g, ' ').split("**With Moldau's defaults.**");
-  expect(pageCache).toContain('records/s (**Kafka was overloaded**) | end-to-end p99 | 20 ms | 900 ms |');
-  expect(defaults).toContain('| throughput · CPU per record | 250,000 records/s · 2 µs | 500,000 records/s · 1 µs |');
-  expect(defaults).toContain('In 2 of their 3 comparisons');
+  const lines = readFileSync(readme, 'utf8').replace(/ +/g, ' ').split('\n');
+  expect(lines.filter((line) => line.startsWith('|')).slice(2)).toEqual([
+    '| Full speed, three consumers | throughput | 11 records/s | 10 records/s | level | 2 records/s | 5.5× better |',
+    '| 40 committing groups | CPU per record | 1 µs | 2 µs | 2.0× better | | |',
+    '| Leader failover | longest gap | 1 ms | 9 ms | 9.0× better | | |',
+    '| Startup of three empty nodes | first acknowledgement | 1 s | 5 s | 5.0× better | | |',
+    '| Reading 2 GB from disk | CPU per record | 4 µs | 1 µs | 4.0× worse | | |',
+    '| Compacting 4 million records (**Kafka was overloaded**) | duration | 2 s | 1 s | 2.0× worse | | |',
+  ]);
+  expect(lines.join()).toContain('in 4, level in 1 and behind in 4.');
 });
 
 test('a workload that is measured again replaces its own rows in the file and no others', () => {
@@ -141,11 +179,12 @@ describe('the page', () => {
   const rows = [
     row('growth-1000', 'memory, shared pages once', [300], [3000]),
     row('growth-10', 'memory, shared pages once', [201], [1020]),
-    row('transactions', 'transactions', [100], [100]),
+    row('transactions', 'transactions', [100], [200]),
+    withFlushes(row('services-groups', 'CPU per record', [100], [200]), [400]),
     row('catch-up', 'consume', [1300, 1100, 1200], [900, 1000, 1100]),
   ];
 
-  test('gets each result with its spread, notes and machine but no bounds, and keeps its other text', () => {
+  test('gets each published result with its spread, notes and machine but no bounds, and keeps its other text', () => {
     copyFileSync(join(root, 'docs/reference/benchmarks.md'), page);
     const outside = (text: string) => text.replace(/report: begin.*report: end/s, '');
     const before = readFileSync(page, 'utf8');
@@ -154,52 +193,43 @@ describe('the page', () => {
     expect(outside(after)).toBe(outside(before));
     const text = after.replace(/ +/g, ' ');
     expect(text).toContain(
-      '| Reading 2 GB from disk | 1 | consume, MB/s | Kafka | 3 | 1,200 (1,100-1,300) | 1,000 (900-1,100) | ~1.2 |\n| Transactions | 2 |',
+      [
+        '| 40 committing groups | | CPU per record, µs | 100 (1 run) | 200 (1 run) | 0.5 | 400 (1 run) | 0.25 |',
+        '| Reading 2 GB from disk | 1 | consume, MB/s | 1,200 (1,100-1,300) | 1,000 (900-1,100) | level | | |\n\n',
+      ].join('\n'),
     );
     expect(text).toContain('| Moldau | 201 (1 run) | 300 (1 run) | 200 | 100 |');
     expect(text).toContain('| Kafka | 1,020 (1 run) | 3,000 (1 run) | 1,000 | 2,000 |');
     expect(text).toContain('1. Moldau verifies');
-    expect(text).toContain('with `--seconds` 3 and `--warm` 20: an abacus.');
-    expect(
-      readFileSync(join(directory, 'benchmarks.svg'), 'utf8').match(/<rect class="(?:better|worse)"/g),
-    ).toHaveLength(2);
+    expect(text).toContain('with `--runs` 1-3, `--seconds` 3 and `--warm` 20: an abacus.');
+    const picture = readFileSync(join(directory, 'benchmarks.svg'), 'utf8');
+    expect(picture.match(/<rect class="(?:better|worse)"/g)).toHaveLength(2);
+    expect(picture.match(/(?<=>)(?:\d\.\d\d×|level)(?=<)/g)).toEqual(['2.00×', '4.00×', 'level']);
   });
 
   test('marks rows that have a warning or lost CPU time, and gives varying conditions as ranges', () => {
     copyFileSync(join(root, 'docs/reference/benchmarks.md'), page);
-    const [calm, busy] = [
-      row('large-batches-1kib', 'produce', [1], [1]),
-      row('large-batches-replicated', 'produce', [1], [1]),
-    ];
+    const [calm, busy] = [row('catch-up', 'consume', [1], [1]), row('failover-leader', 'longest gap', [1], [1])];
     writePage(page, [
       { ...calm, notes: ['**Unfair.** Why.'], conditions: { ...calm.conditions, calibration: 'p50 1, load 9.5' } },
       { ...busy, notes: [], conditions: { ...busy.conditions, calibration: 'p50 1, load 10.0', stealPercent: 4 } },
     ]);
     const text = readFileSync(page, 'utf8').replace(/ +/g, ' ');
-    expect(text).toContain('| 1 MB batches, 1 KiB records | (**unfair**) |');
-    expect(text).toContain('| Three nodes, 1 MB batches | 1 |');
+    expect(text).toContain('| Reading 2 GB from disk | (**unfair**) |');
+    expect(text).toContain('| Leader failover | 1 |');
     expect(text).toContain('\n\n1. Steal time was above 3 %');
     expect(text).toContain('p50 1, load 9.5-10.0.');
   });
 
-  test('lists where Kafka is ahead and where the ranges overlap, but no limit and no fixed rate that was kept', () => {
+  test('never shows a checkout that ran beside Kafka, but the terminal does', () => {
     copyFileSync(join(root, 'docs/reference/benchmarks.md'), page);
-    writePage(page, [
-      row('everyday-lz4', 'CPU per record', [2, 2.1, 2.2], [1, 1.1, 1.2]),
-      row('everyday-lz4', 'throughput', [9, 11, 12], [8, 10, 11]),
-      row('everyday-lz4', 'end-to-end p99', [1], [2]),
-      row('everyday-lz4', 'peak memory', [200], [1200]),
-      row('everyday-partitions', 'throughput', [19_900], [19_950]),
-      { ...row('durable-flushes', 'device writes', [3], [2]), rival: 'Moldau with 12 partitions' },
-    ]);
-    const section = /as fast or faster\n\n(.*?)\n<!--/s.exec(readFileSync(page, 'utf8'))![1]!;
-    expect(section.replace(/([ -])\1+/g, '$1').split(/\n+/)).toEqual([
-      "Kafka's median is as good as Moldau's or better in 1 of 3 results. In 1 more, the ranges of the runs overlap.",
-      '| Workload | Metric | Moldau | Apache Kafka |',
-      '| - | - | -: | -: |',
-      '| 16 KiB batches, lz4 | CPU per record, µs | 2.1 (2-2.2) | 1.1 (1-1.2) |',
-      '',
-    ]);
+    const notes = ['**Moldau in old was overloaded.** By far.', 'Moldau in old failed: lost'];
+    const measured = { ...row('catch-up', 'consume', [8], [4]), notes, beside: { 'Moldau in old': spread([2]) } };
+    writePage(page, [measured]);
+    expect(readFileSync(page, 'utf8')).not.toContain('Moldau in old');
+    expect(terminalReport([measured]).replace(/ +/g, ' ')).toContain(
+      '| Moldau in old | 2 (1 run) | 0.50 | 2.00 | 4.00 |',
+    );
   });
 
   test('is not changed if it lacks the markers', () => {

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { chart } from './chart.ts';
-import { kafkaAheadList } from './kafka-ahead.ts';
 import { replaceMarked } from './marked-part.ts';
+import { publishedRows, withoutOtherCheckout } from './published.ts';
 import { inOrder } from './results.ts';
 import { isLimit, type Row } from './row.ts';
 import { describeConditions, growthTable, notesOf, resultsTable, warningOf } from './tables.ts';
@@ -10,24 +10,21 @@ import { describeConditions, growthTable, notesOf, resultsTable, warningOf } fro
 /** Replaces the text between the two markers of a Markdown page, and writes the chart next to the page. */
 export function writePage(page: string, measured: readonly Row[]): void {
   const picture = `${page.replace(/\.md$/, '')}.svg`;
-  const rows = inOrder(measured);
-  const bounded = rows.filter(({ least }) => least !== undefined);
-  const growth = rows.filter(({ id }) => id.startsWith('growth-'));
+  const rows = publishedRows(measured);
+  const growth = inOrder(measured.filter(({ id }) => id.startsWith('growth-'))).map(withoutOtherCheckout);
   // The growth table has no column for notes, so each of its notes names its workload.
   const growthNotes = growth.flatMap((row) => notesOf(row).map((note) => `${row.what}: ${note}`));
   // The table names the warnings, and the method explains them.
-  const remarks = bounded.flatMap(notesOf).filter((note) => warningOf(note) === undefined);
+  const remarks = rows.flatMap(notesOf).filter((note) => warningOf(note) === undefined);
   const notes = [...new Set([...remarks, ...growthNotes])];
   const parts = [
-    describeConditions(rows),
-    ...(bounded.length === 0
+    describeConditions([...rows, ...growth]),
+    ...(rows.length === 0
       ? []
-      : [`![The ratios of the table as bars](${basename(picture)})\n`, resultsTable(bounded, notes)]),
+      : [`![The ratios of the table as bars](${basename(picture)})\n`, resultsTable(rows, notes)]),
     notes.map((note, index) => `${index + 1}. ${note}\n`).join(''),
     ...(growth.length === 0 ? [] : ['### Growth with the number of partitions\n', growthTable(growth)]),
-    '### Where Kafka is as fast or faster\n',
-    kafkaAheadList(bounded),
   ];
   replaceMarked(page, parts.join('\n'));
-  if (bounded.length > 0) writeFileSync(picture, chart(bounded.filter((row) => !isLimit(row))));
+  if (rows.length > 0) writeFileSync(picture, chart(rows.filter((row) => !isLimit(row))));
 }

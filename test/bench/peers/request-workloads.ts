@@ -10,7 +10,7 @@ import { less, type PeerWorkload, type Ratios, WARM } from './workload.ts';
 const ALL_KINDS = 'All kinds, geometric mean';
 const BOUNDS: Ratios = [0.8, 0.5];
 /** In a measured run, each kind gets this part of the planned length. A warm-up run divides its length among all. */
-const PART_PER_KIND = 0.2;
+const PART_PER_KIND = 0.1;
 const NOTE =
   'The figures are CPU time per request, with four clients that each wait for their response. Moldau flushes commits and records; Kafka does not.';
 

@@ -86,6 +86,11 @@ export function advantage({ better }: Metric, value: number, other: number): num
   return better === 'more' ? value / other : other / value;
 }
 
+/** How many times better Moldau's median is than the rival's. */
+export function timesBetter(row: Row): number {
+  return advantage(row, row.moldau.median, row.kafka.median);
+}
+
 /** Whether the row only shows that Moldau stays below a limit. The rival's result is then not a comparison. */
 export function isLimit({ least }: Metric): boolean {
   return least?.alwaysBelow !== undefined;

@@ -3,6 +3,9 @@ import { table } from '../report.ts';
 import { FLUSHING_KAFKA, isKafka } from './cluster-pool.ts';
 import { type Bound, boundStatus, type Row, rangesOverlap } from './row.ts';
 
+/** Takes the place of a ratio if the ranges of the two results overlap. */
+export const LEVEL = 'level';
+
 const NUMBER = /\d+(?:\.\d+)?/g;
 const STEAL_PERCENT_MAX = 3;
 const STEAL_NOTE = `Steal time was above ${STEAL_PERCENT_MAX} %, so these wall-clock results are rough.`;
@@ -54,20 +57,20 @@ export function resultsTable(rows: readonly Row[], notes: readonly string[]): st
     const own = workload.flatMap(notesOf);
     return `${notes.flatMap((note, index) => (own.includes(note) ? index + 1 : [])).join(', ')}${warningsOf(workload)}`;
   };
+  const comparison = (row: Row | undefined) =>
+    row === undefined ? ['', ''] : [withRange(row.kafka), rangesOverlap(row) ? LEVEL : formatNumber(row.ratio)];
   const cells = rows.map((row, index) => {
     const isFirst = rows[index - 1]?.id !== row.id;
     return [
       isFirst ? row.what : '',
       isFirst ? references(row).trim() : '',
       `${row.metric}, ${row.unit}`,
-      row.rival,
-      String(row.moldau.runs.length),
       withRange(row.moldau),
-      withRange(row.kafka),
-      `${rangesOverlap(row) ? '~' : ''}${formatNumber(row.ratio)}`,
+      ...comparison(row),
+      ...comparison(againstFlushingKafka(row)),
     ];
   });
-  return table(['Workload', 'Notes', 'Metric', 'Baseline', 'Runs', 'Moldau', 'Baseline result', 'Ratio'], cells, 4);
+  return table(['Workload', 'Notes', 'Metric', 'Moldau', 'Kafka', 'Ratio', FLUSHING_KAFKA, 'Ratio'], cells, 3);
 }
 
 /** The table of the `growth-N` workloads: a column for each N, and the fitted line. */
@@ -106,9 +109,11 @@ export function warningOf(note: string): string | undefined {
 
 /** States the command, the machine and its load in one paragraph per machine. Values that vary become ranges. */
 export function describeConditions(rows: readonly Row[]): string {
-  const all = rows.map(({ conditions }) => conditions);
+  const all = rows.map(({ conditions, moldau }) => ({ ...conditions, count: moldau.runs.length }));
   const paragraphs = [...Map.groupBy(all, ({ machine }) => machine)].map(([machine, runs]) => {
-    const options = mergeNumbers(runs.map((run) => `\`--seconds\` ${run.seconds} and \`--warm\` ${run.warmSeconds}`));
+    const options = mergeNumbers(
+      runs.map((run) => `\`--runs\` ${run.count}, \`--seconds\` ${run.seconds} and \`--warm\` ${run.warmSeconds}`),
+    );
     const workloads = [
       ...new Set(rows.filter((row) => row.conditions.machine === machine).map(({ id }) => `\`${id}\``)),
     ];

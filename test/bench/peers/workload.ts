@@ -34,6 +34,8 @@ export const WARM = {
   /** Runs mostly the same code as the previous workload. */
   alike: { own: 0.1, total: 1 },
   different: { own: 0.5, total: 1 },
+  /** Three JVMs compile the same code on the same cores. */
+  replicated: { own: 2, total: 2 },
   /** Tail latency is dominated by code that is not yet compiled. */
   latency: { own: 1, total: 3 },
   latencyAgain: { own: 0.1, total: 3 },

@@ -33,8 +33,8 @@ export interface Sizes {
   readonly threeNodesRate?: number;
 }
 
-/** At this rate, two EPYC cores are idle about half of the time with either system. */
-export const THREE_NODES_RATE = 2000;
+/** It is low because nearly every record has its own batch, which three nodes store and two of them fetch. */
+export const THREE_NODES_RATE = 300;
 const GROWTH = [10, 100, 1000, 10_000];
 
 const NOTES = {
