@@ -70,7 +70,7 @@ export function backlogWorkloads(scale: number): PeerWorkload[] {
         PEAK_MEMORY,
       ],
       notes: [VERIFIES, FLUSHES],
-      compare: onWarmClusters(1, WARM.different, coldRead(cold), LINEUPS.defaults),
+      compare: onWarmClusters(1, WARM.alike, coldRead(cold), LINEUPS.defaults),
     },
     {
       id: 'compaction',
@@ -88,7 +88,7 @@ export function backlogWorkloads(scale: number): PeerWorkload[] {
       compare: (pool, plan, metrics) =>
         onWarmClusters(
           1,
-          WARM.different,
+          WARM.alike,
           compaction(compacted),
           LINEUPS.defaults,
         )(pool, plan, metrics).finally(() => pool.clear()),

@@ -20,7 +20,7 @@ export function terminalReport(rows: readonly Row[]): string {
       row.unit,
       row.kafka.median.toPrecision(3),
       row.moldau.median.toPrecision(3),
-      row.ratio.toFixed(2),
+      (row.moldau.median / row.kafka.median).toFixed(2), // JSON does not keep an infinite ratio
       range(row.kafka),
       range(row.moldau),
       row.rival,
