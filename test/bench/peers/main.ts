@@ -12,12 +12,13 @@ import { type Baseline, ClusterPool, KAFKAS } from './cluster-pool.ts';
 import { compareWithBest, overloadNotes } from './compare-peers.ts';
 import type { Plan } from './comparisons.ts';
 import { writePage } from './page.ts';
+import { PUBLISHED } from './published.ts';
 import { writeReadme } from './readme.ts';
 import { addResults, inOrder, readRows } from './results.ts';
 import { boundStatus, type Row } from './row.ts';
 import { terminalReport } from './tables.ts';
 import type { PeerWorkload } from './workload.ts';
-import { isNamed, workloads } from './workloads.ts';
+import { isNamed, THREE_NODES_RATE, workloads } from './workloads.ts';
 
 const options = commandLine(
   'bench:peers',
@@ -28,29 +29,38 @@ const options = commandLine(
       string: true,
       describe: 'these workloads, such as everyday failover-leader; growth and soak run only when named',
     },
+    published: { type: 'boolean', conflicts: 'only', describe: 'the workloads of the results page' },
     json: { type: 'string', describe: 'a file for the results; those of other workloads are kept' },
     seconds: { type: 'number', describe: 'length of a run (60; 10 when quick)' },
     runs: { type: 'number', describe: 'runs of each workload (5; 3 when quick, and 1 of many-partitions and growth)' },
     warm: { type: 'number', describe: 'least seconds of load before a run of Kafka counts (60; 20 when quick)' },
     'warm-limit': {
       type: 'number',
-      describe: 'most further seconds per workload while Kafka gets faster (twice --warm)',
+      describe: 'most further seconds per workload and node while Kafka gets faster (twice --warm)',
     },
     baseline: { type: 'string', describe: 'compare with the Moldau in this checkout instead of Kafka' },
     'baseline-flags': {
       type: 'string',
       describe: 'compare with a node that has exactly these flags of Node instead of Kafka; an empty value means none',
     },
+    beside: {
+      type: 'string',
+      conflicts: ['baseline', 'baseline-flags'],
+      describe: 'also measure the Moldau in this checkout, in the same rounds as Kafka',
+    },
     'flush-seconds': { type: 'number', default: 60, describe: 'length of a run of durable-flushes' },
     kafka: { choices: ['both', 'default', 'tuned'], default: 'both', describe: 'the settings of Apache Kafka' },
     partitions: { type: 'number', default: 10_000, describe: 'number of partitions in many-partitions' },
+    scale: { type: 'number', describe: 'size of the backlogs in catch-up and compaction (1; less below --seconds 10)' },
     minutes: { type: 'number', default: 20, describe: 'length of soak' },
-    port: { type: 'number', default: 0, describe: 'the first of 203 ports; 0 takes free ones' },
+    'three-nodes-rate': { type: 'number', default: THREE_NODES_RATE, describe: 'records per second in three-nodes' },
+    port: { type: 'number', default: 0, describe: 'the first of 258 ports; 0 takes free ones' },
     page: { type: 'string', describe: 'where `report` writes (docs/reference/benchmarks.md and README.md)' },
   },
   ['report'],
 );
 const { quick, json, seconds = quick ? 10 : 60, runs = quick ? 3 : 5, warm = quick ? 20 : 60 } = options;
+const { scale = Math.min(1, seconds / 10) } = options;
 
 if (options._.includes('report')) report();
 else await measure(chosen(), plan(), await baseline());
@@ -84,7 +94,8 @@ function earlierRows(): Row[] {
 }
 
 function chosen(): PeerWorkload[] {
-  const all = workloads(options);
+  const all = workloads({ ...options, scale });
+  if (options.published) return all.filter(({ id }) => id in PUBLISHED);
   const names = options.only?.flatMap((name) => name.split(','));
   if (names === undefined) return all.filter(({ onRequest }) => !onRequest);
   if (names.length === 0 || !names.every((name) => all.some((workload) => isNamed(workload, name))))
@@ -93,10 +104,10 @@ function chosen(): PeerWorkload[] {
 }
 
 function plan(): Plan {
-  const { partitions, minutes, kafka, flushSeconds, warmLimit = 2 * warm } = options;
-  for (const [name, value] of Object.entries({ seconds, minutes, 'flush-seconds': flushSeconds }))
+  const { partitions, minutes, kafka, flushSeconds, threeNodesRate, warmLimit = 2 * warm } = options;
+  for (const [name, value] of Object.entries({ seconds, scale, minutes, 'flush-seconds': flushSeconds }))
     if (!(value > 0)) exitWithUsageError(`--${name} must be above 0`);
-  for (const [name, value] of Object.entries({ runs, partitions }))
+  for (const [name, value] of Object.entries({ runs, partitions, 'three-nodes-rate': threeNodesRate }))
     if (!Number.isInteger(value) || value < 1) exitWithUsageError(`--${name} must be a positive integer`);
   for (const [name, value] of Object.entries({ warm, 'warm-limit': warmLimit }))
     if (!(value >= 0)) exitWithUsageError(`--${name} must not be negative`);
@@ -108,20 +119,23 @@ function plan(): Plan {
     warmSeconds: warm,
     warmLimitSeconds: warmLimit,
     rivals,
+    beside: [],
   };
 }
 
 async function baseline(): Promise<Baseline | undefined> {
-  if (options.baseline === undefined && options.baselineFlags === undefined) return undefined;
-  return await prepareBaseline(options.baseline, options.baselineFlags).catch((error: Error) =>
-    exitWithUsageError(`--baseline ${options.baseline ?? '.'}: ${error.message}`),
+  const [option, path] = options.beside === undefined ? ['baseline', options.baseline] : ['beside', options.beside];
+  if (path === undefined && options.baselineFlags === undefined) return undefined;
+  return await prepareBaseline(path, options.baselineFlags).catch((error: Error) =>
+    exitWithUsageError(`--${option} ${path ?? '.'}: ${error.message}`),
   );
 }
 
 async function measure(list: readonly PeerWorkload[], planned: Plan, other?: Baseline): Promise<void> {
   earlierRows(); // rejects an unusable file before anything runs
   const pool = new ClusterPool(options.port, other);
-  const plan = other === undefined ? planned : { ...planned, rivals: [other.name] };
+  const replacesKafka = other !== undefined && options.beside === undefined;
+  const plan = { ...planned, ...(other && (replacesKafka ? { rivals: [other.name] } : { beside: [other.name] })) };
   process.setMaxListeners(0); // each cluster adds an exit listener
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => pool.close().then(() => process.exit(1)));
   const calibration = await calibrate();
@@ -129,7 +143,7 @@ async function measure(list: readonly PeerWorkload[], planned: Plan, other?: Bas
   process.stdout.write(`${machine()}\n${calibrationLine(calibration)}\n`);
   const about = `Apache Kafka ${await java.install()}, ${machine()}`;
   const rows: Row[] = [];
-  for (const { id, what, metrics, notes, compare } of other === undefined ? list : list.map(againstBaseline)) {
+  for (const { id, what, metrics, notes, compare } of replacesKafka ? list.map(againstBaseline) : list) {
     const [begin, stealPercent] = [performance.now(), watchSteal()];
     try {
       const outcome = await compare(pool, plan, metrics);

@@ -1,6 +1,10 @@
 import { fitLine, type Spread, spread } from '../../kit/statistics.ts';
 import { table } from '../report.ts';
+import { FLUSHING_KAFKA, isKafka } from './cluster-pool.ts';
 import { type Bound, boundStatus, type Row, rangesOverlap } from './row.ts';
+
+/** Takes the place of a ratio if the ranges of the two results overlap. */
+export const LEVEL = 'level';
 
 const NUMBER = /\d+(?:\.\d+)?/g;
 const STEAL_PERCENT_MAX = 3;
@@ -8,20 +12,42 @@ const STEAL_NOTE = `Steal time was above ${STEAL_PERCENT_MAX} %, so these wall-c
 
 /** The terminal output: every metric with its bounds. */
 export function terminalReport(rows: readonly Row[]): string {
-  const cells = rows.map((row) => [
-    row.id,
-    row.metric,
-    row.unit,
-    row.kafka.median.toPrecision(3),
-    row.moldau.median.toPrecision(3),
-    row.ratio.toFixed(2),
-    range(row.kafka),
-    range(row.moldau),
-    row.rival,
-    ...boundCells(row),
-  ]);
+  const cells = rows
+    .flatMap((row) => [row, againstFlushingKafka(row) ?? []].flat())
+    .map((row) => [
+      row.id,
+      row.metric,
+      row.unit,
+      row.kafka.median.toPrecision(3),
+      row.moldau.median.toPrecision(3),
+      (row.moldau.median / row.kafka.median).toFixed(2), // JSON does not keep an infinite ratio
+      range(row.kafka),
+      range(row.moldau),
+      row.rival,
+      ...boundCells(row),
+    ]);
   const columns = ['id', 'metric', 'unit', 'kafka', 'moldau', 'ratio', 'kafka from-to', 'moldau from-to', 'rival'];
-  return `${table([...columns, 'at least', 'aim', 'verdict'], cells)}\n${footnotes(rows)}`;
+  return `${table([...columns, 'at least', 'aim', 'verdict'], cells)}\n${otherCheckoutTable(rows)}${footnotes(rows)}`;
+}
+
+/** The results of the checkout that ran beside Kafka, with an empty line after them. */
+function otherCheckoutTable(rows: readonly Row[]): string {
+  const cells = rows.flatMap(({ id, metric, unit, beside = {}, kafka, moldau }) =>
+    Object.entries(beside)
+      .filter(([name]) => !isKafka(name))
+      .map(([name, other]) => {
+        const ratios = [other.median / kafka.median, moldau.median / kafka.median, moldau.median / other.median];
+        return [id, metric, unit, name, withRange(other), ...ratios.map((ratio) => ratio.toFixed(2))];
+      }),
+  );
+  const columns = ['id', 'metric', 'unit', 'other', 'its result', 'other/kafka', 'moldau/kafka', 'moldau/other'];
+  return cells.length === 0 ? '' : `${table(columns, cells)}\n`;
+}
+
+/** The same result compared with the Kafka that flushes, if that took part. */
+export function againstFlushingKafka({ least: _, aim: __, againstFlushes, ...row }: Row): Row | undefined {
+  const kafka = row.beside?.[FLUSHING_KAFKA];
+  return kafka && { ...row, ...againstFlushes, rival: FLUSHING_KAFKA, kafka, ratio: row.moldau.median / kafka.median };
 }
 
 /** The published table. It shows no bounds, refers to `notes` by number, and names the warnings of each workload. */
@@ -31,20 +57,20 @@ export function resultsTable(rows: readonly Row[], notes: readonly string[]): st
     const own = workload.flatMap(notesOf);
     return `${notes.flatMap((note, index) => (own.includes(note) ? index + 1 : [])).join(', ')}${warningsOf(workload)}`;
   };
+  const comparison = (row: Row | undefined) =>
+    row === undefined ? ['', ''] : [withRange(row.kafka), rangesOverlap(row) ? LEVEL : formatNumber(row.ratio)];
   const cells = rows.map((row, index) => {
     const isFirst = rows[index - 1]?.id !== row.id;
     return [
       isFirst ? row.what : '',
       isFirst ? references(row).trim() : '',
       `${row.metric}, ${row.unit}`,
-      row.rival,
-      String(row.moldau.runs.length),
       withRange(row.moldau),
-      withRange(row.kafka),
-      `${rangesOverlap(row) ? '~' : ''}${formatNumber(row.ratio)}`,
+      ...comparison(row),
+      ...comparison(againstFlushingKafka(row)),
     ];
   });
-  return table(['Workload', 'Notes', 'Metric', 'Baseline', 'Runs', 'Moldau', 'Baseline result', 'Ratio'], cells, 4);
+  return table(['Workload', 'Notes', 'Metric', 'Moldau', 'Kafka', 'Ratio', FLUSHING_KAFKA, 'Ratio'], cells, 3);
 }
 
 /** The table of the `growth-N` workloads: a column for each N, and the fitted line. */
@@ -83,9 +109,11 @@ export function warningOf(note: string): string | undefined {
 
 /** States the command, the machine and its load in one paragraph per machine. Values that vary become ranges. */
 export function describeConditions(rows: readonly Row[]): string {
-  const all = rows.map(({ conditions }) => conditions);
+  const all = rows.map(({ conditions, moldau }) => ({ ...conditions, count: moldau.runs.length }));
   const paragraphs = [...Map.groupBy(all, ({ machine }) => machine)].map(([machine, runs]) => {
-    const options = mergeNumbers(runs.map((run) => `\`--seconds\` ${run.seconds} and \`--warm\` ${run.warmSeconds}`));
+    const options = mergeNumbers(
+      runs.map((run) => `\`--runs\` ${run.count}, \`--seconds\` ${run.seconds} and \`--warm\` ${run.warmSeconds}`),
+    );
     const workloads = [
       ...new Set(rows.filter((row) => row.conditions.machine === machine).map(({ id }) => `\`${id}\``)),
     ];

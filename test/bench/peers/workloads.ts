@@ -1,5 +1,6 @@
 // The workloads of the comparison, and Moldau's bounds in each.
 
+import { backlogWorkloads } from './backlog-workloads.ts';
 import { betweenClients, onNewClusters, onWarmClusters } from './comparisons.ts';
 import {
   BARE,
@@ -10,12 +11,14 @@ import {
   LARGE_COMPRESSED,
   PINNED,
   SERVICES,
+  SERVICES_TLS,
+  threeNodes,
 } from './everyday-workloads.ts';
 import { controllerKilled, firstStart, growth, leaderKilled, manyPartitions } from './life-cycle.ts';
 import { REQUESTS } from './request-workloads.ts';
 import type { Metric } from './row.ts';
-import { catchUp, fanOut, flushed, latency, soak, throughput, transactions } from './under-load.ts';
-import { less, more, type PeerWorkload, PUBLISHED, type Ratios, SAME_CHECKS, WARM } from './workload.ts';
+import { fanOut, flushed, latency, soak, throughput, transactions } from './under-load.ts';
+import { less, more, type PeerWorkload, type Ratios, SAME_CHECKS, UNBOUNDED, WARM } from './workload.ts';
 
 export interface Sizes {
   /** The number of partitions in `many-partitions`. */
@@ -24,13 +27,18 @@ export interface Sizes {
   readonly minutes: number;
   /** The length of the run that counts device writes and flushes. */
   readonly flushSeconds?: number;
+  /** The size of the backlogs, as a part of their full size. */
+  readonly scale?: number;
+  /** The records per second of `three-nodes`. */
+  readonly threeNodesRate?: number;
 }
 
+/** It is low because nearly every record has its own batch, which three nodes store and two of them fetch. */
+export const THREE_NODES_RATE = 300;
 const GROWTH = [10, 100, 1000, 10_000];
 
 const NOTES = {
   rounds: 'Under high fan-out Moldau coalesces fetch responses every 5 ms; Kafka responds as soon as it can.',
-  disk: 'Moldau verifies the checksum of everything that it reads from disk; Kafka sends it unverified.',
   flushes: 'Kafka has `flush.messages=1` and flushes each batch; Moldau flushes once for many waiting batches.',
   clients:
     'Both clients use one node of Moldau. The SDK verifies the checksum of what it reads; @platformatic/kafka does not.',
@@ -41,18 +49,27 @@ const NOTES = {
 } as const;
 
 /** In run order: workloads that share clusters are adjacent, and those that kill nodes come last. */
-export function workloads({ partitions, minutes, flushSeconds = 60 }: Sizes): PeerWorkload[] {
+export function workloads({
+  partitions,
+  minutes,
+  flushSeconds = 60,
+  scale = 1,
+  threeNodesRate = THREE_NODES_RATE,
+}: Sizes): PeerWorkload[] {
   return [
     ...EVERYDAY,
     ...KAFKA_TOOLS,
     ...ON_ONE_NODE,
     ...DEFAULTS,
-    ...REQUESTS,
-    LARGE_COMPRESSED,
     ...SERVICES,
+    LARGE_COMPRESSED,
+    ...backlogWorkloads(scale),
+    SERVICES_TLS,
+    ...REQUESTS,
     ...PINNED,
     ...BARE,
     ...durabilityWorkloads(flushSeconds),
+    threeNodes(threeNodesRate),
     ...ON_THREE_NODES,
     ...LIFE_CYCLE,
     withPartitions(partitions),
@@ -73,7 +90,7 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
     what: '1 MB batches, 1 KiB records',
     metrics: throughputMetrics({
       produceCpu: [0.8, 0.6],
-      consumeCpu: PUBLISHED,
+      consumeCpu: UNBOUNDED,
       produce: [1.05, 1.2],
       consume: [1, 1.1],
     }),
@@ -95,24 +112,11 @@ const ON_ONE_NODE: readonly PeerWorkload[] = [
     metrics: [
       less('CPU per node', 's/GB', [0.6, 0.4]),
       more('consume', 'MB/s'),
-      less("reader's p50", 'ms', PUBLISHED),
-      less("reader's p99", 'ms', PUBLISHED),
+      less("reader's p50", 'ms', UNBOUNDED),
+      less("reader's p99", 'ms', UNBOUNDED),
     ],
     notes: [SAME_CHECKS, NOTES.rounds],
     compare: onWarmClusters(1, WARM.different, fanOut),
-  },
-  {
-    id: 'catch-up',
-    alias: 'W8',
-    what: 'Catch-up read from disk',
-    metrics: [
-      less('CPU per node', 's/GB'),
-      more('consume', 'MB/s', [1, 1.2]),
-      less("producer's p50", 'ms'),
-      less("producer's p99", 'ms', PUBLISHED),
-    ],
-    notes: [NOTES.disk],
-    compare: onWarmClusters(1, WARM.alike, catchUp),
   },
   {
     id: 'sdk',
@@ -190,7 +194,7 @@ const LIFE_CYCLE: readonly PeerWorkload[] = [
     id: 'failover-controller',
     alias: 'C4',
     what: 'Controller failover',
-    metrics: [less('next topic accepted', 'ms', PUBLISHED)],
+    metrics: [less('next topic accepted', 'ms', UNBOUNDED)],
     notes: [NOTES.timers],
     compare: onWarmClusters(3, WARM.no, ({ system }) => controllerKilled(system)),
   },
@@ -201,7 +205,7 @@ const LIFE_CYCLE: readonly PeerWorkload[] = [
     metrics: [
       less('first acknowledgement', 's', [0.2, 0.1]),
       less('memory', 'MB'),
-      less('memory, shared pages once', 'MB', PUBLISHED),
+      less('memory, shared pages once', 'MB', UNBOUNDED),
     ],
     notes: [NOTES.start],
     compare: onNewClusters('runs', firstStart),
