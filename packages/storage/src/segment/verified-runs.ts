@@ -16,6 +16,8 @@ export interface VerifiedRun {
 const [POSITION, END, FROM, NEXT, DIGEST, FIELDS] = [0, 1, 2, 3, 4, 5];
 const NO_RUNS = new Uint32Array(0);
 const FIRST_RUNS = 4;
+/** A longer range that is evicted at both ends is dropped whole, because querying each run costs more than it saves. */
+const SEARCHED_RUNS_MAX = 8;
 
 /**
  * Tracks which batches of a segment file were verified, on append or on read, and have not been seen to leave the page
@@ -33,8 +35,11 @@ export class VerifiedRuns {
     this.#baseOffset = baseOffset;
   }
 
-  /** Adds batches at `position` that were just verified. A read at offset `from` returns the first of them. */
-  add(batches: Buffer, position: number, from: Offset): void {
+  /**
+   * Adds batches at `position` that were just verified. A read at offset `from` returns the first of them. With
+   * `startsRun` they do not extend the run before them, because a reader continues at `from`.
+   */
+  add(batches: Buffer, position: number, from: Offset, startsRun = false): void {
     const { runBytes } = this.pool;
     if (runBytes === undefined) return;
     let relativeFrom = Math.max(from - this.#baseOffset, 0);
@@ -44,7 +49,8 @@ export class VerifiedRuns {
       const index = this.#countUpTo(POSITION, start);
       const before = (index - 1) * FIELDS;
       const runs = this.#runs;
-      if (index > 0 && runs[before + END] === start && end - runs[before + POSITION]! <= runBytes) {
+      const mayJoin = index > 0 && !(startsRun && at === 0);
+      if (mayJoin && runs[before + END] === start && end - runs[before + POSITION]! <= runBytes) {
         runs[before + END] = end;
         runs[before + NEXT] = next;
         runs[before + DIGEST] = updateDigest(runs[before + DIGEST]!, batches, at);
@@ -93,11 +99,14 @@ export class VerifiedRuns {
     const { pages } = file;
     if (pages === undefined) return; // This file is never sent with `sendfile`.
     const evicted: [number, number][] = [];
-    const search = (low: number, high: number): void => {
+    const isEvicted = (low: number, high = low + 1): boolean => {
       const start = this.#field(low, POSITION);
-      if (pages.has(start, this.#field(high - 1, END) - start)) return;
+      return !pages.has(start, this.#field(high - 1, END) - start);
+    };
+    const search = (low: number, high: number): void => {
+      if (!isEvicted(low, high)) return;
       const middle = (low + high) >>> 1;
-      if (middle > low) {
+      if (middle > low && !(high - low > SEARCHED_RUNS_MAX && isEvicted(low) && isEvicted(high - 1))) {
         search(low, middle);
         search(middle, high);
       } else if (evicted.at(-1)?.[1] === low) evicted.at(-1)![1] = high;
