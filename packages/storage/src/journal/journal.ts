@@ -105,7 +105,8 @@ const KiB = 1024;
 const MiB = 1024 * KiB;
 /** Trimming a file flushes each of its logs. The file grows with their number, so the flushes for each MiB do not. */
 const FILE_BYTES_PER_LOG = 256 * KiB;
-const FILE_BYTES_MIN = 64 * MiB;
+/** Commits wait for the disk behind a trim, so it must be short. That of 64 MiB slowed them for 200 ms. */
+const FILE_BYTES_MIN = 8 * MiB;
 const FILE_BYTES_MAX = 256 * MiB;
 /** A commit is padded only if this many of its size fit into the zeros, which would otherwise cost more than they save. */
 const COMMITS_PER_PADDING = 8;
