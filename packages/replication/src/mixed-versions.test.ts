@@ -41,6 +41,7 @@ describe('a log is compacted only while all its replicas can read the result', (
     cluster.one.send('a');
     cluster.run(20);
     expect(cluster.one.log.allHave).toBe(1);
+    cluster.run(20); // Offsets without records linger.
     expect(cluster.broker(3).log.allHave).toBe(1);
     fetchAsOlderVersion(cluster, 2);
     cluster.run(1);

@@ -34,7 +34,7 @@ import type { WriteHold } from './leader/write-hold.ts';
 import type { MirrorReplica } from './mirror/mirror-replica.ts';
 import { type PartitionEvent, PartitionWatchers, type Watcher } from './partition-watchers.ts';
 import type { RemoteLog } from './remote/remote-log.ts';
-import type { EpochEnd, LeaderAppend, LogRead, ReplicaLog } from './replica-log.ts';
+import type { EpochEnd, LeaderAppend, ReplicaLog } from './replica-log.ts';
 import type { ReplicaRole } from './replica-role.ts';
 import { isThrottled } from './replication-throttle.ts';
 import { encodeMarker, type TransactionMarker } from './transaction-marker.ts';
@@ -337,11 +337,6 @@ export class Partition {
     this.#expandIsr(now);
     this.handover?.partitionChanged();
     return Errors.NONE;
-  }
-
-  /** Reads for a follower, up to the log end offset. */
-  readForFollower(fetchOffset: Offset, maxBytes: number, atLeastOne: boolean): LogRead {
-    return this.log.reader.read(fetchOffset, this.log.endOffset, maxBytes, atLeastOne);
   }
 
   // --- the log and the cluster

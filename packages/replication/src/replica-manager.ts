@@ -313,6 +313,10 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     return this.#options.nodeId;
   }
 
+  get hasReplicaSelector(): boolean {
+    return Boolean(this.#options.configuration['replica.selector.class']);
+  }
+
   get brokerEpoch(): BrokerEpoch {
     return this.#brokerEpoch;
   }

@@ -16,6 +16,8 @@ const PEER_METHODS = '/moldau.peer.';
 
 /** A MessageStream that sends messages of one type. */
 export interface TypedStream<Sent> {
+  /** Whether `bytes` fields may contain file regions. */
+  readonly takesRegions?: boolean;
   /** If it returns false, wait for `drained` before sending more. */
   send(message: Sendable<Sent>): boolean;
   end(): void;
@@ -71,6 +73,7 @@ export function serveStream<Request, Response>(
 
 function typed<Sent>(stream: MessageStream, codec: Codec<Sent>): TypedStream<Sent> {
   return {
+    takesRegions: stream.takesRegions ?? false,
     send: (message) =>
       stream.sendParts ? stream.sendParts(codec.encodeParts(message)) : stream.send(codec.encode(message)),
     end: () => stream.end(),

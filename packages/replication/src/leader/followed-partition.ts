@@ -1,8 +1,17 @@
-import { type ErrorCode, Errors, type Hold, type Instant, type LeaderEpoch, type Offset } from '@moldau/core';
+import {
+  type ErrorCode,
+  Errors,
+  type FileRegion,
+  type Hold,
+  type Instant,
+  type LeaderEpoch,
+  type Offset,
+  releaseAll,
+} from '@moldau/core';
 import type { messages, Sendable } from '@moldau/rpc';
 import { durabilityCodes } from '../durability-codes.ts';
 import type { Partition, PartitionWatcher } from '../partition.ts';
-import type { EpochEnd } from '../replica-log.ts';
+import type { EpochEnd, LogRead, ReplicaLog } from '../replica-log.ts';
 import { type CopyLimits, CopyThrottle } from './copy-throttle.ts';
 import type { FollowerReport } from './replica-progress.ts';
 
@@ -85,7 +94,11 @@ export class FollowedPartition implements PartitionWatcher {
    * Returns what the follower does not know yet, or undefined if it is up to date. `cold` means that the caller must
    * `load` the records first. `large` means that the next batch exceeds `maxBytes`.
    */
-  nextUpdate(maxBytes: number, atLeastOne: boolean): PartitionUpdate | 'cold' | 'large' | undefined {
+  nextUpdate(
+    maxBytes: number,
+    atLeastOne: boolean,
+    takesRegions: boolean,
+  ): PartitionUpdate | 'cold' | 'large' | undefined {
     const [partition, report] = [this.#partition, this.#report];
     if (report === undefined || this.#awaitsReport) return undefined;
     if (partition === undefined) return this.#errorUpdate(report, Errors.UNKNOWN_TOPIC_ID);
@@ -94,7 +107,7 @@ export class FollowedPartition implements PartitionWatcher {
 
     const { highWatermark, logStartOffset, log } = partition;
     const from = report.logEndOffset;
-    const read = from < log.endOffset ? partition.readForFollower(from, maxBytes, atLeastOne) : undefined;
+    const read = from < log.endOffset ? readForFollower(log, from, maxBytes, atLeastOne, takesRegions) : undefined;
     if (read?.kind === 'cold') return 'cold';
     if (read?.kind === 'error') {
       const hasMoved = partition.remote?.hasLeftBehind(report);
@@ -150,4 +163,22 @@ export class FollowedPartition implements PartitionWatcher {
       durability: durabilityCodes[this.#partition?.durability ?? 'fsync'],
     };
   }
+}
+
+/**
+ * Reads up to the log end offset. A follower that is more than one response behind gets file regions, as a consumer does.
+ * Regions end at the high watermark, so a follower that got only them could never overtake it and join the ISR.
+ */
+function readForFollower(
+  { reader, highWatermark, endOffset }: ReplicaLog,
+  from: Offset,
+  maxBytes: number,
+  atLeastOne: boolean,
+  takesRegions: boolean,
+): LogRead<Buffer | FileRegion> {
+  const committed =
+    takesRegions && from < highWatermark ? reader.readParts?.(from, maxBytes, atLeastOne, false) : undefined;
+  if (committed?.kind === 'served' && committed.next >= highWatermark) releaseAll(committed.holds);
+  else if (committed !== undefined) return committed;
+  return reader.read(from, endOffset, maxBytes, atLeastOne);
 }

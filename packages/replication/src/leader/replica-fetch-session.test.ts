@@ -53,15 +53,35 @@ describe('the stream between a leader and its follower', () => {
       cluster.controller.publish(metadataRecord('ConfigRecord', setting));
       cluster.elect(1);
       cluster.broker(1).send('a');
-      cluster.run(20);
+      cluster.run(40);
       const before = cluster.world.messages;
       const sent = cluster.broker(1).send('b');
-      cluster.run(20);
+      cluster.run(40);
       expect(sent.error).toBe(Errors.NONE);
       expect(cluster.broker(2).partition.highWatermark).toBe(2);
       expect(cluster.world.messages - before).toBe(4);
     },
   );
+
+  test.each([
+    { selector: null, each: 3, behind: 1 },
+    { selector: 'RackAwareReplicaSelector', each: 4, behind: 0 },
+  ])('sends the high watermark with the next records, unless consumers read from followers ($selector)', (expected) => {
+    const cluster = new ScenarioCluster({ brokers: 2, settings: { 'replica.selector.class': expected.selector } });
+    cluster.elect(1);
+    cluster.broker(1).send('first');
+    cluster.run(40);
+    const before = cluster.world.messages;
+    for (let sent = 1; sent <= 5; sent++) {
+      const outcome = cluster.broker(1).send('next');
+      while (outcome.error === undefined) cluster.run(1);
+      cluster.run(2);
+      expect(cluster.broker(2).partition.highWatermark).toBe(1 + sent - expected.behind);
+    }
+    expect(cluster.world.messages - before).toBe(5 * expected.each);
+    cluster.run(21);
+    expect(cluster.broker(2).partition.highWatermark).toBe(6);
+  });
 
   test('holds the frames of a response until the follower acknowledges it (S13)', () => {
     const cluster = new ScenarioCluster({ brokers: 2 });

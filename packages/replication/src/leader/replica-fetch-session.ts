@@ -36,12 +36,16 @@ export interface ReplicaSource {
   readonly throttle: CopyLimits & { readonly leader: ReplicationQuota };
   /** The current session of each follower. */
   readonly sessions: Map<NodeId, FollowerStream>;
+  /** Whether this broker redirects consumers to followers (KIP-392), which then need each high watermark at once. */
+  readonly hasReplicaSelector: boolean;
 }
 
 /** Caps the follower's `maxBytes`, because a larger response would block the stream for too long. */
 const RESPONSE_BYTES_MAX = 1024 * 1024;
 /** The limit on concurrent disk reads. Loaded records must stay in memory until they are sent. */
 const LOADS_MAX = 4;
+/** How long an update that has only offsets waits for a response with records. Its own message would cost as much. */
+const OFFSETS_LINGER_MS = 10;
 
 /**
  * The leader's side of the Replication stream to one follower (see replication.proto). The session remembers the
@@ -72,6 +76,9 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
    * acknowledgment proves that no socket still reads it, so they are never released if the stream ends first.
    */
   readonly #holds: Hold[] = [];
+  /** The updates with only offsets that are not sent yet, by key. A later update of a partition replaces its earlier one. */
+  readonly #lingering = new Map<number, PartitionUpdate>();
+  #lingerEnd: WheelEntry | undefined;
   #heartbeat: WheelEntry | undefined;
   /** The callbacks of `probe` that wait for the next response to be sent, and then for its acknowledgment. */
   #queuedProbes: ((isAlive: boolean) => void)[] = [];
@@ -131,7 +138,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
     }
     for (const key of [...this.#followed.keys()]) this.#forget(key);
     this.#cancelHeartbeat();
-    if (this.#throttleEnd !== undefined) this.#scheduler.cancel(this.#throttleEnd);
+    for (const entry of [this.#throttleEnd, this.#lingerEnd]) if (entry !== undefined) this.#scheduler.cancel(entry);
     for (const done of [...this.#sentProbes.splice(0), ...this.#queuedProbes.splice(0)]) done(false);
   }
 
@@ -188,6 +195,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
 
   #respond(evenEmpty: boolean, now: Instant): void {
     const quota = this.#source.throttle.leader;
+    const { takesRegions = false } = this.#stream;
     const partitions: PartitionUpdate[] = [];
     let remainingBytes = this.#maxBytes;
     for (const followed of this.#ready) {
@@ -199,15 +207,18 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
         this.#throttle(followed, pausedUntil);
         continue;
       }
-      const update = followed.nextUpdate(remainingBytes, remainingBytes === this.#maxBytes);
+      const isFirst = remainingBytes === this.#maxBytes;
+      const update = followed.nextUpdate(remainingBytes, isFirst, takesRegions);
       if (update === 'large') break; // The batch starts the next response, where it may exceed the size limit.
       if (update === 'cold') {
-        this.#load(followed);
+        // A region that does not fit into the rest of this response needs no load. It starts the next one.
+        if (isFirst || !takesRegions) this.#load(followed);
         continue;
       }
       this.#ready.delete(followed);
       if (update !== undefined) {
         partitions.push(update);
+        this.#lingering.delete(followed.key);
         this.#inFlight.push(followed);
         pushAll(this.#holds, update.holds ?? []);
         const bytes = recordBytes(update);
@@ -222,7 +233,28 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
       this.#responses++;
       this.#sentProbes = this.#queuedProbes;
       this.#queuedProbes = [];
-    } else this.#inFlight = [];
+    } else {
+      this.#inFlight = [];
+      if (!this.#source.hasReplicaSelector) return this.#linger(partitions);
+    }
+    this.#send(partitions);
+  }
+
+  #linger(updates: readonly PartitionUpdate[]): void {
+    for (const update of updates) this.#lingering.set(update.key, update);
+    this.#lingerEnd ??= this.#scheduler.after(OFFSETS_LINGER_MS, {
+      expired: () => {
+        this.#lingerEnd = undefined;
+        if (this.#lingering.size > 0) this.#send([]);
+      },
+    });
+  }
+
+  #send(partitions: PartitionUpdate[]): void {
+    for (const update of this.#lingering.values()) partitions.push(update);
+    this.#lingering.clear();
+    if (this.#lingerEnd !== undefined) this.#scheduler.cancel(this.#lingerEnd);
+    this.#lingerEnd = undefined;
     this.#stream.send({ number: this.#responses, partitions, error: Errors.NONE });
   }
 
@@ -257,6 +289,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
     this.#ready.delete(followed);
     this.#throttled.delete(followed);
     this.#loading.delete(followed);
+    this.#lingering.delete(key);
   }
 
   #cancelHeartbeat(): void {

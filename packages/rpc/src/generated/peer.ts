@@ -2597,7 +2597,7 @@ export const Recovery = {
  * position of a page-cache topic and the flushed position of other topics are sent immediately, even while a response
  * is outstanding. The leader has one response in flight, and sends the next only after a request has acknowledged it in
  * `acked`. It responds when it has records, a higher high watermark, or an error. A response with only high watermarks
- * repeats the previous number and is not acknowledged.
+ * repeats the previous number and is not acknowledged. The leader may hold it back briefly, to join it with records.
  */
 export const Replication = {
   Fetch: method('/moldau.peer.v1.Replication/Fetch', 'stream', ReplicaFetchRequest, ReplicaFetchResponse),
