@@ -147,6 +147,11 @@ export class FramePool implements FrameMemory {
   }
 }
 
+/** The memory that a frame of this size takes with the pool's default limits. */
+export function frameSize(bytes: number): number {
+  return bytes < FRAME_BYTES_MIN || bytes > FRAME_BYTES_MAX ? bytes : sizeFor(bytes);
+}
+
 export function releaseAll(holds: readonly Hold[] | undefined): void {
   if (holds !== undefined) for (const hold of holds) hold.release();
 }

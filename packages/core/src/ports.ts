@@ -398,6 +398,8 @@ export interface ObjectStore {
    * object ends earlier.
    */
   get(key: string, range: ByteRange | undefined, signal: AbortSignal): Promise<Buffer | undefined>;
+  /** Like `get` of a range, but fills the buffers in order, and resolves to the number of bytes. */
+  getInto?(key: string, position: number, into: readonly Buffer[], signal: AbortSignal): Promise<number | undefined>;
   /** Lists one page of the keys that begin with `prefix`. Deleting listed objects does not disturb the later pages. */
   list(prefix: string, options: ListOptions, signal: AbortSignal): Promise<ObjectListing>;
   /** A missing object is not an error. */

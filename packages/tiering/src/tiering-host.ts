@@ -1,4 +1,14 @@
-import type { BrokerEpoch, Configuration, DiskSpace, Instant, NodeId, Ports, TopicId, Uuid } from '@moldau/core';
+import type {
+  BrokerEpoch,
+  Configuration,
+  DiskSpace,
+  FrameMemory,
+  Instant,
+  NodeId,
+  Ports,
+  TopicId,
+  Uuid,
+} from '@moldau/core';
 import type { ClusterImage } from '@moldau/metadata';
 import type { Partition, ReplicaLogs } from '@moldau/replication';
 import type { Method, messages, Sendable } from '@moldau/rpc';
@@ -32,6 +42,8 @@ export interface TieringHost
     Ports,
     'clock' | 'timers' | 'random' | 'transport' | 'objectStore' | 'memory' | 'stoppedParts' | 'logger' | 'metrics'
   > {
+  /** The pool that chunks are downloaded into. Fresh buffers would cost a full garbage collection every few dozen MB. */
+  readonly frames?: FrameMemory | undefined;
   readonly nodeId: NodeId;
   readonly clusterId: Uuid;
   readonly configuration: Configuration;

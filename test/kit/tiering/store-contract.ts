@@ -17,6 +17,13 @@ export async function expectContract(store: ObjectStore, many: number): Promise<
   expect(await rangeOf(700_000, 5)).toEqual(bytes.subarray(700_000, 700_005));
   expect(await rangeOf(bytes.length - 2, 5)).toEqual(bytes.subarray(-2));
   expect(await rangeOf(bytes.length + 1, 5)).toEqual(Buffer.alloc(0));
+  if (store.getInto !== undefined) {
+    const into = [100_001, 3, 200_000].map((length) => Buffer.alloc(length));
+    expect(await store.getInto(key, 7, into, signal)).toBe(300_004);
+    expect(Buffer.concat(into).equals(bytes.subarray(7, 300_011))).toBe(true);
+    expect(await store.getInto(key, bytes.length - 100_002, into, signal)).toBe(100_002);
+    expect(await store.getInto(`${key}.missing`, 0, into, signal)).toBeUndefined();
+  }
 
   const small = Array.from({ length: many }, (_, index) => `topics/_a-b/10/manifests/0-${index}`);
   const pending = small.values();

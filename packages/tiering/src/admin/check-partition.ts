@@ -104,7 +104,7 @@ async function findDamage(
       await downloadThrottle.admit(sizeOf(chunks), lifetime);
       for (const read of await readChunks(store, segment, chunks).catch((error) => [damageOf(error)]))
         if (isDamage(read)) found.push(read);
-        else aborts?.add(read);
+        else aborts?.add(read.bytes);
     }
   }
   const damages = found.filter(isDamage);

@@ -62,3 +62,20 @@ test('a chunk that is larger than the cache gets it alone', () => {
   cache.take('a');
   expect(cached()).toBe('b');
 });
+
+test('pooled memory is released with its entry, after the reader that evicted it could hold it', async () => {
+  const { cache } = smallCache();
+  const released: string[] = [];
+  const download = (key: string) =>
+    cache.reserve(60, () => cache.add(key, { hold: { release: () => released.push(key) } }, 60, 60));
+  download('a');
+  download('b');
+  cache.take('a');
+  expect([cache.has('a'), released]).toEqual([false, []]);
+  await Promise.resolve();
+  expect(released).toEqual(['a']);
+  cache.take('b');
+  cache.shrink();
+  await Promise.resolve();
+  expect([released, cache.bytes]).toEqual([['a', 'b'], 0]);
+});

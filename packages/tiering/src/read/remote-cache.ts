@@ -1,8 +1,9 @@
-import { countBoundReached, type Instant, instantAfter, type Ports, type Timer } from '@moldau/core';
+import { countBoundReached, type Hold, type Instant, instantAfter, type Ports, type Timer } from '@moldau/core';
 
 type CachePorts = Pick<Ports, 'clock' | 'timers' | 'metrics'>;
 
 interface Entry {
+  /** If it has a `hold` on pooled memory, the cache releases that with the entry. */
   readonly value: unknown;
   readonly bytes: number;
   readonly keptUntil: Instant;
@@ -93,8 +94,7 @@ export class RemoteCache {
   /** Drops what may be evicted. */
   shrink(): void {
     this.#grant();
-    this.#read.clear();
-    this.#readBytes = 0;
+    for (const key of this.#read.keys()) this.#remove(key);
   }
 
   close(): void {
@@ -105,6 +105,9 @@ export class RemoteCache {
   #remove(key: string): void {
     this.#heldBytes -= this.#unread.get(key)?.bytes ?? 0;
     this.#readBytes -= this.#read.get(key)?.bytes ?? 0;
+    const hold = ((this.#unread.get(key) ?? this.#read.get(key))?.value as { readonly hold?: Hold } | undefined)?.hold;
+    // `take` can evict the entry that it returns, so its caller has the rest of this turn to add a hold of its own.
+    if (hold !== undefined) void Promise.resolve().then(() => hold.release());
     for (const entries of [this.#unread, this.#ahead, this.#read]) entries.delete(key);
   }
 
@@ -120,10 +123,9 @@ export class RemoteCache {
 
   #hold(bytes: number): void {
     this.#heldBytes += bytes;
-    for (const [key, entry] of this.#read) {
+    for (const key of this.#read.keys()) {
       if (this.bytes <= this.#capacity) return;
-      this.#read.delete(key);
-      this.#readBytes -= entry.bytes;
+      this.#remove(key);
     }
   }
 

@@ -1,4 +1,4 @@
-import { Errors, type Offset, totalLength, type Uuid } from '@moldau/core';
+import { Errors, frameSize, type Offset, totalLength, type Uuid } from '@moldau/core';
 import type { RemotePointer } from '@moldau/metadata';
 import { batchBytes, nextOffset } from '@moldau/records';
 import type { LogRead } from '@moldau/replication';
@@ -6,7 +6,7 @@ import { nothingAt } from '@moldau/storage';
 import type { Manifest, RemoteSegment } from '../format/manifest.ts';
 import { indexKey, partKey } from '../format/object-keys.ts';
 import { type Chunk, chunkAt, type SegmentIndex } from '../format/segment-index.ts';
-import { readChunks, readIndex, readManifest, type StoredManifest } from '../store/stored-objects.ts';
+import { type ChunkBytes, readChunks, readIndex, readManifest, type StoredManifest } from '../store/stored-objects.ts';
 import type { Tier } from '../tier.ts';
 import { Miss, type Wake } from './downloads.ts';
 
@@ -46,19 +46,30 @@ export class RemoteReader {
     const index = this.index(segment, wake);
     if (index instanceof Miss) return missed(index, from);
     const position = chunkAt(index, from);
-    const bytes = this.chunk(segment, index.chunks[position]!, wake);
+    const chunk = this.chunk(segment, index.chunks[position]!, wake);
     this.#readAhead(segment, index, position);
-    if (bytes instanceof Miss) return missed(bytes, from);
+    if (chunk instanceof Miss) return missed(chunk, from);
+    const { bytes, hold } = chunk;
     const { batches, next } = takeBatches(bytes, fetch);
-    if (batches.length === 0) return nothingAt(from);
+    if (batches.length === 0) {
+      hold?.release();
+      return nothingAt(from);
+    }
     const putBack = () => {
       const { cache } = this.#tier.downloads;
       const { manifestKey } = pointer;
       if (this.held?.key !== manifestKey) cache.add(this.#cacheKey(manifestKey), manifest, manifest.encoded.length, 0);
       cache.add(indexKey(segment), index, indexBytes(index), 0);
-      cache.add(chunkKey(segment, index.chunks[position]!), bytes, bytes.length, 0);
+      cache.add(chunkKey(segment, index.chunks[position]!), this.#lend(bytes), frameSize(bytes.length), 0);
     };
-    const served = { kind: 'served' as const, batches: [batches], bytes: batches.length, next, putBack };
+    const served = {
+      kind: 'served' as const,
+      batches: [batches],
+      bytes: batches.length,
+      next,
+      holds: hold && [hold],
+      putBack,
+    };
     if (!fetch.isCommitted) return served;
     const aborted = index.aborted.filter(({ firstOffset, lastOffset }) => lastOffset >= from && firstOffset < next);
     return { ...served, aborted };
@@ -83,12 +94,18 @@ export class RemoteReader {
     return downloads.pollObject(indexKey(segment), wake, () => readIndex(store, segment), indexBytes);
   }
 
-  chunk(segment: RemoteSegment, chunk: Chunk, wake: Wake): Buffer | Miss {
+  /** The result has its own hold, which a caller that knows when it is done may release. */
+  chunk(segment: RemoteSegment, chunk: Chunk, wake: Wake): ChunkBytes | Miss {
     const { downloads } = this.#tier;
     const key = chunkKey(segment, chunk);
-    return downloads.poll<Buffer>(key, wake, () =>
-      downloads.reserve(key, chunk.length, () => this.#download(segment, [chunk])),
+    const cached = downloads.poll<ChunkBytes>(key, wake, () =>
+      downloads.reserve(key, frameSize(chunk.length), () => this.#download(segment, [chunk])),
     );
+    return cached instanceof Miss ? cached : this.#lend(cached.bytes);
+  }
+
+  #lend(bytes: Buffer): ChunkBytes {
+    return { bytes, hold: this.#tier.host.frames?.hold(bytes) };
   }
 
   /** Topics that borrow the same manifest may use different parts of its successor. */
@@ -105,18 +122,19 @@ export class RemoteReader {
     const run: Chunk[] = [];
     for (const chunk of chunks.slice(first, first + READ_AHEAD_CHUNKS)) {
       if (chunk.partOffset !== chunks[first]!.partOffset || !isWanted(chunk)) break;
-      if (!downloads.cache.tryReserve(chunk.length)) break;
+      if (!downloads.cache.tryReserve(frameSize(chunk.length))) break;
       run.push(chunk);
     }
     if (run.length > 0) this.#download(segment, run);
   }
 
   #download(segment: RemoteSegment, chunks: readonly Chunk[]): void {
-    const { downloads, downloadThrottle, lifetime, store } = this.#tier;
-    const wanted = chunks.map((chunk) => ({ key: chunkKey(segment, chunk), reservedBytes: chunk.length }));
+    const { downloads, downloadThrottle, host, lifetime, store } = this.#tier;
+    const wanted = chunks.map((chunk) => ({ key: chunkKey(segment, chunk), reservedBytes: frameSize(chunk.length) }));
     const bytes = totalLength(chunks);
-    const read = () => downloadThrottle.admit(bytes, lifetime).then(() => readChunks(store, segment, chunks));
-    downloads.run<Buffer>(wanted, read, ({ length }) => length);
+    const read = () =>
+      downloadThrottle.admit(bytes, lifetime).then(() => readChunks(store, segment, chunks, host.frames));
+    downloads.run<ChunkBytes>(wanted, read, (chunk) => frameSize(chunk.bytes.length));
   }
 }
 

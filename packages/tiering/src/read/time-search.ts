@@ -66,7 +66,7 @@ export class TimeSearch {
       if (segment.maxTimestamp < wanted) continue;
       for (const chunk of (await this.#downloads.until((wake) => reader.index(segment, wake))).chunks) {
         if (chunk.maxTimestamp < wanted || chunk.endOffset <= startOffset) continue;
-        const bytes = await this.#downloads.until((wake) => reader.chunk(segment, chunk, wake));
+        const { bytes } = await this.#downloads.until((wake) => reader.chunk(segment, chunk, wake));
         const found = firstRecord(bytes, startOffset, wanted);
         if (found !== undefined) return found;
       }
@@ -90,7 +90,7 @@ export class TimeSearch {
     const index = await this.#downloads.until((wake) => reader.index(segment, wake));
     const [first, ...others] = index.chunks.slice(chunkAt(index, startOffset));
     let newest = others.reduce((time, chunk) => Math.max(time, chunk.maxTimestamp), -1);
-    const bytes = await this.#downloads.until((wake) => reader.chunk(segment, first!, wake));
+    const { bytes } = await this.#downloads.until((wake) => reader.chunk(segment, first!, wake));
     for (let at = 0; at < bytes.length; at += batchBytes(bytes, at))
       eachRecord(bytes, at, (offset, timestamp) => {
         if (offset >= startOffset && timestamp > newest) newest = timestamp;

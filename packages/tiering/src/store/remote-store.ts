@@ -2,8 +2,10 @@ import {
   type ByteRange,
   mapConcurrently,
   type ObjectListing,
+  type ObjectStore,
   pushAll,
   type StoredObject,
+  scatter,
   totalLength,
 } from '@moldau/core';
 import type { Lifetime } from '../lifetime.ts';
@@ -48,6 +50,28 @@ export class RemoteStore {
     if (bytes === undefined) throw new MissingObject(key);
     this.requests.transferred('download', bytes.length);
     return bytes;
+  }
+
+  /**
+   * Like `get` of a range, into the buffers of `allocate`. Each attempt gets its own, because one that has timed out may
+   * still write to them. `bytes` is less than their size if the object ends earlier.
+   */
+  async getInto<Target extends { readonly bytes: Buffer }>(
+    key: string,
+    position: number,
+    allocate: () => readonly Target[],
+  ): Promise<{ readonly targets: readonly Target[]; readonly bytes: number }> {
+    const send = async (store: ObjectStore, signal: AbortSignal) => {
+      const targets = allocate();
+      const into = targets.map(({ bytes }) => bytes);
+      const bytes = await (store.getInto?.(key, position, into, signal) ??
+        getAndCopy(store, key, position, into, signal));
+      return bytes === undefined ? undefined : { targets, bytes };
+    };
+    const filled = await this.#send({ operation: 'get', send });
+    if (filled === undefined) throw new MissingObject(key);
+    this.requests.transferred('download', filled.bytes);
+    return filled;
   }
 
   /** The caller may delete the objects of a page before it takes the next. */
@@ -110,4 +134,16 @@ export class RemoteStore {
 
 export function keysOf(objects: readonly StoredObject[]): string[] {
   return objects.map(({ key }) => key);
+}
+
+async function getAndCopy(
+  store: ObjectStore,
+  key: string,
+  position: number,
+  into: readonly Buffer[],
+  signal: AbortSignal,
+): Promise<number | undefined> {
+  const bytes = await store.get(key, { position, length: totalLength(into) }, signal);
+  if (bytes !== undefined) scatter(bytes, into, 0);
+  return bytes?.length;
 }

@@ -1,4 +1,4 @@
-import { totalLength, type Uuid } from '@moldau/core';
+import type { FrameMemory, Hold, Uuid } from '@moldau/core';
 import type { RemotePointer } from '@moldau/metadata';
 import { crc32c } from '@moldau/records';
 import type { ProducerSeed } from '@moldau/storage';
@@ -103,20 +103,33 @@ export async function readState(store: RemoteStore, segment: RemoteSegment): Pro
   return decodeState(segment, await store.get(stateKey(segment)));
 }
 
-/** Downloads neighboring chunks of one part with one request. A corrupt one does not fail the others. */
+/** The batches of a chunk. `hold` is set if they are in pooled memory, which is reused once it is released. */
+export interface ChunkBytes {
+  readonly bytes: Buffer;
+  readonly hold: Hold | undefined;
+}
+
+/**
+ * Downloads neighboring chunks of one part with one request, each into its own buffer. A corrupt one does not fail the
+ * others.
+ */
 export async function readChunks(
   store: RemoteStore,
   segment: RemoteSegment,
   chunks: readonly Chunk[],
-): Promise<(Buffer | CorruptObject)[]> {
-  const { partOffset, position } = chunks[0]!;
+  frames?: FrameMemory,
+): Promise<(ChunkBytes | CorruptObject)[]> {
+  const { partOffset, position: start } = chunks[0]!;
   const key = partKey(segment, partOffset);
-  const bytes = await store.get(key, { position, length: totalLength(chunks) });
-  return chunks.map((chunk) => {
-    const own = bytes.subarray(chunk.position - position, chunk.position - position + chunk.length);
-    if (own.length !== chunk.length || crc32c(own) !== chunk.crc)
-      return new CorruptObject(key, `the ${chunk.length} bytes at position ${chunk.position} differ from the upload`);
-    // A view would keep all chunks in memory for as long as one is cached.
-    return chunks.length === 1 ? own : Buffer.from(own);
+  const allocate = ({ length }: Chunk): ChunkBytes => {
+    const frame = frames?.take(length);
+    frame?.finish();
+    return { bytes: frame?.bytes ?? Buffer.allocUnsafeSlow(length), hold: frame };
+  };
+  const { targets, bytes } = await store.getInto(key, start, () => chunks.map(allocate));
+  return chunks.map(({ position, length, crc }, index) => {
+    const own = targets[index]!;
+    if (position + length <= start + bytes && crc32c(own.bytes) === crc) return own;
+    return new CorruptObject(key, `the ${length} bytes at position ${position} differ from the upload`);
   });
 }

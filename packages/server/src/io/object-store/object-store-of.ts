@@ -45,6 +45,7 @@ export function objectStoreOf(
   return {
     put: async (...request) => (await store()).put(...request),
     get: async (...request) => (await store()).get(...request),
+    getInto: async (...request) => (await store()).getInto(...request),
     list: async (...request) => (await store()).list(...request),
     delete: async (...request) => (await store()).delete(...request),
     deleteMany: async (...request) => (await store()).deleteMany(...request),

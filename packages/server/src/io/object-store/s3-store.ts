@@ -11,7 +11,14 @@ import {
   S3Client,
   type ServerSideEncryption,
 } from '@aws-sdk/client-s3';
-import { type ByteRange, type ListOptions, type ObjectListing, type ObjectStore, totalLength } from '@moldau/core';
+import {
+  type ByteRange,
+  type ListOptions,
+  type ObjectListing,
+  type ObjectStore,
+  scatter,
+  totalLength,
+} from '@moldau/core';
 import { inSteps } from './in-steps.ts';
 import { Md5Thread } from './md5-thread.ts';
 import { s3Agents } from './s3-agents.ts';
@@ -124,16 +131,35 @@ export class S3Store implements ObjectStore {
     );
   }
 
-  async get(key: string, range: ByteRange | undefined, abortSignal: AbortSignal): Promise<Buffer | undefined> {
+  async get(key: string, range: ByteRange | undefined, signal: AbortSignal): Promise<Buffer | undefined> {
+    const pieces: Buffer[] = [];
+    const bytes = await this.#download(key, range, signal, (piece) => pieces.push(piece));
+    return bytes === undefined ? undefined : Buffer.concat(pieces);
+  }
+
+  /** Copies each piece as it arrives. Pieces that waited for the rest would be freed only by a full garbage collection. */
+  getInto(key: string, position: number, into: readonly Buffer[], signal: AbortSignal): Promise<number | undefined> {
+    return this.#download(key, { position, length: totalLength(into) }, signal, (piece, at) =>
+      scatter(piece, into, at),
+    );
+  }
+
+  /** Resolves to the number of bytes, or to undefined if there is no such object. */
+  async #download(
+    key: string,
+    range: ByteRange | undefined,
+    abortSignal: AbortSignal,
+    take: TakePiece,
+  ): Promise<number | undefined> {
     const Range = range && `bytes=${range.position}-${range.position + range.length - 1}`;
-    let bytes: Buffer | undefined;
+    let bytes: number | undefined;
     try {
       const response = await this.#client.send(new GetObjectCommand({ ...this.#object(key), Range }), { abortSignal });
-      bytes = await readBody(response, range, abortSignal);
+      bytes = await readBody(response, range, abortSignal, take);
     } catch (error) {
       const { name, $metadata } = error as S3Error;
       if (name === 'NoSuchKey') return undefined;
-      if ($metadata?.httpStatusCode === RANGE_NOT_SATISFIABLE) return Buffer.alloc(0);
+      if ($metadata?.httpStatusCode === RANGE_NOT_SATISFIABLE) return 0;
       return this.#explain(error);
     }
     if (bytes !== undefined) return bytes;
@@ -206,6 +232,9 @@ export class S3Store implements ObjectStore {
   };
 }
 
+/** Gets a piece of a response, and its position there. */
+type TakePiece = (piece: Buffer, at: number) => void;
+
 /**
  * Resolves to undefined if the body is not the range. A server may respond with the status 200 and the whole object
  * (RFC 9110, section 14.2), which is right if the range covers it.
@@ -214,20 +243,20 @@ async function readBody(
   { Body, ContentRange, $metadata }: GetObjectCommandOutput,
   range: ByteRange | undefined,
   signal: AbortSignal,
-): Promise<Buffer | undefined> {
+  take: TakePiece,
+): Promise<number | undefined> {
   const body = addAbortSignal(signal, Body as Readable);
   const { position, length } = range ?? { position: 0, length: Number.POSITIVE_INFINITY };
   const implied = $metadata.httpStatusCode === PARTIAL_CONTENT ? position : 0;
   const start = Number(/\d+/.exec(ContentRange ?? '')?.[0] ?? implied);
-  const chunks: Buffer[] = [];
   let received = 0;
   // Leaving the loop destroys the body.
-  for await (const chunk of body) {
-    received += chunk.length;
-    if (start !== position || received > length) return undefined;
-    chunks.push(chunk);
+  for await (const piece of body) {
+    if (start !== position || received + piece.length > length) return undefined;
+    take(piece, received);
+    received += piece.length;
   }
-  return Buffer.concat(chunks);
+  return received;
 }
 
 function md5(bytes: Buffer | string): string {
