@@ -10,7 +10,7 @@ import { percentile } from '../../kit/statistics.ts';
 import { until } from '../../kit/until.ts';
 import { type Backlog, readBacklog, whileLive, writeBacklog } from '../load/everyday-load.ts';
 import { withTopic } from '../measure.ts';
-import { evict, segmentsOf, touchMemory } from '../page-cache.ts';
+import { evict, segmentsOf, touchMemory, untilDiskSettles } from '../page-cache.ts';
 import { Admin } from '../systems/admin.ts';
 import { LINEUPS, type Measure, onWarmClusters, type Run } from './comparisons.ts';
 import { FEW_PARTITIONS, PEAK_MEMORY, peakMemory } from './everyday.ts';
@@ -106,15 +106,16 @@ function coldRead(records: number): Measure {
     if (!written.has(topics)) await writeBacklog(system, backlog);
     written.add(topics);
     const read = async () => {
-      await evict(system.directories, backlog.topic);
-      touchMemory(1.2 * bytes);
       const diskBefore = bytesFromDisk(system);
       const result = await readBacklog(system, backlog);
       if (bytesFromDisk(system) - diskBefore < 0.9 * bytes - CACHED_BYTES)
         throw new Error('the backlog did not come from a disk; set TMPDIR to a directory on one');
       return result;
     };
+    await evict(system.directories, backlog.topic);
+    touchMemory(1.2 * bytes);
     const alone = await read();
+    await evict(system.directories, backlog.topic);
     const { during } = await besideLiveTopic(run, 0, read);
     return {
       'CPU per record': alone.brokerCpuUs,
@@ -194,10 +195,11 @@ async function compact(system: System, { topic, records }: Backlog): Promise<Per
 
 /** Runs a live topic alone, and then beside `work`. Returns the latencies of the records that were due in each time. */
 async function besideLiveTopic(
-  { system, topics }: Run,
+  { system, topics, warmsUp }: Run,
   quietSeconds: number,
   work: () => Promise<Period>,
 ): Promise<{ before: number[]; during: number[] }> {
+  if (!warmsUp) await untilDiskSettles();
   const { result, samples } = await whileLive(system, { topic: await topics.with(1), rate: LIVE_RATE }, async () => {
     const quiet = { beginUnixMs: Date.now(), seconds: quietSeconds };
     await sleep(1000 * quietSeconds);

@@ -7,7 +7,7 @@ import { watchIdle } from '../calibration.ts';
 import { type EverydayLoad, type EverydayResult, runEveryday } from '../load/everyday-load.ts';
 import { consumerPerfTest, producerPerfTest } from '../load/kafka-tools.ts';
 import { withTopic } from '../measure.ts';
-import { touchMemory } from '../page-cache.ts';
+import { touchMemory, untilDiskSettles } from '../page-cache.ts';
 import { onOwnCore } from '../systems/cores.ts';
 import { watchDevice } from '../systems/device-counters.ts';
 import type { SlowFlush } from '../systems/slow-flush.ts';
@@ -53,7 +53,8 @@ export function everyday(load: EverydayLoad, { pinned = false } = {}): Measure {
     if (load.wait || load['short-lived'] || (load.rate !== undefined && load.rate <= LASTING_RATE_MAX))
       return await run(await topics.with(load.partitions, (load.services ?? 1) * (load.transactions ? 2 : 1)));
     // A faster run writes so much that its topic is deleted before the kernel writes it back.
-    if (!warmsUp) touchMemory(TOUCHED_BYTES * seconds);
+    if (!warmsUp && load.rate === undefined) touchMemory(TOUCHED_BYTES * seconds);
+    else if (!warmsUp) await untilDiskSettles();
     return await withTopic(system, { bytes: VALUE_BYTES, partitions: load.partitions }, ({ topic }) => run(topic));
   };
 }

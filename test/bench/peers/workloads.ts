@@ -34,7 +34,7 @@ export interface Sizes {
 }
 
 /** It is low because nearly every record has its own batch, which three nodes store and two of them fetch. */
-export const THREE_NODES_RATE = 300;
+export const THREE_NODES_RATE = 400;
 const GROWTH = [10, 100, 1000, 10_000];
 
 const NOTES = {
