@@ -71,13 +71,14 @@ export class FollowedPartition implements PartitionWatcher {
     return this.#partition === partition && this.#report?.leaderEpoch === leaderEpoch && this.#outcome === Errors.NONE;
   }
 
-  /**
-   * Whether the replication quota applies. It does only while the follower lacks committed records, so never in the
-   * ISR.
-   */
+  /** Whether the follower lacks committed records, which no member of the ISR does. */
+  get isCatchingUp(): boolean {
+    return (this.#report?.logEndOffset ?? 0) < (this.#partition?.highWatermark ?? 0);
+  }
+
+  /** Whether the replication quota applies. */
   get isThrottled(): boolean {
-    const partition = this.#partition;
-    return partition?.isLeaderThrottled === true && (this.#report?.logEndOffset ?? 0) < partition.highWatermark;
+    return this.#partition?.isLeaderThrottled === true && this.isCatchingUp;
   }
 
   /** The throttle of a copy that the balancer started. Like the quota, it applies only outside the ISR (O6). */

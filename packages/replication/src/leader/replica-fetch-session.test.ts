@@ -1,5 +1,7 @@
-import { Errors, type NodeId, uuidToBytes } from '@moldau/core';
+import { Errors, type NodeId, type Timestamp, type TopicId, uuidToBytes } from '@moldau/core';
 import { metadataRecord } from '@moldau/kafka-protocol';
+import { changeToRecord } from '@moldau/metadata';
+import { encodeBatch } from '@moldau/records';
 import { messages, methods, openStream } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import { ScenarioCluster } from '../testing/scenario-cluster.ts';
@@ -81,6 +83,35 @@ describe('the stream between a leader and its follower', () => {
     expect(cluster.world.messages - before).toBe(5 * expected.each);
     cluster.run(21);
     expect(cluster.broker(2).partition.highWatermark).toBe(6);
+  });
+
+  test('shares its responses between partitions that are in sync and many that catch up', () => {
+    const settings = { 'replica.fetch.response.max.bytes': 1000 };
+    const cluster = new ScenarioCluster({ brokers: 2, settings });
+    const [{ controller }, follower, topicId] = [cluster, cluster.broker(2), 'BBBBBBBBBBBBBBBBBBBBBA' as TopicId];
+    cluster.elect(1);
+    follower.deaf = true;
+    controller.createTopic({ id: topicId, name: 'old', replicas: [1, 2], partitions: 50 });
+    const partitions = Array.from({ length: 50 }, (_, partition) => partition);
+    const alone = { leader: 1 as NodeId, isr: [1 as NodeId] };
+    for (const each of partitions)
+      controller.publish(changeToRecord(controller.image.partition(topicId, each)!, alone));
+    cluster.run(10);
+    for (const partition of [...partitions, ...partitions]) {
+      const batches = encodeBatch({ records: [{ timestamp: 0 as Timestamp, value: Buffer.alloc(900) }] });
+      const backlog = [{ topicId, topicName: 'old', partition, batches }];
+      cluster.one.manager.append({ acks: 1, timeoutMs: 1000, partitions: backlog }, 0 as Timestamp, () => {});
+    }
+    cluster.run(10);
+    follower.deaf = false;
+    follower.listen();
+    cluster.run(10);
+    const copied = () => partitions.reduce((sum, each) => sum + follower.logs.get(topicId, each)!.endOffset, 0);
+    const before = copied();
+    const live = Array.from({ length: 40 }, () => cluster.one.send('x'.repeat(900)));
+    cluster.run(20);
+    expect(live[0]!.error).toBe(Errors.NONE);
+    expect([live.at(-1)!.error, copied() > before, copied() < 50]).toEqual([undefined, true, true]);
   });
 
   test('holds the frames of a response until the follower acknowledges it (S13)', () => {

@@ -198,7 +198,7 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
     const { takesRegions = false } = this.#stream;
     const partitions: PartitionUpdate[] = [];
     let remainingBytes = this.#maxBytes;
-    for (const followed of this.#ready) {
+    for (const followed of this.#inTurn()) {
       const { isThrottled } = followed;
       const copy = followed.copyThrottle(this.#source.throttle);
       const pausedUntil =
@@ -238,6 +238,17 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
       if (!this.#source.hasReplicaSelector) return this.#linger(partitions);
     }
     this.#send(partitions);
+  }
+
+  /**
+   * The ready partitions in the order in which they may fill the next response. Producers wait for those that are in
+   * sync, so these come first in every other response, however many others catch up.
+   */
+  #inTurn(): FollowedPartition[] {
+    const [first, second]: [FollowedPartition[], FollowedPartition[]] = [[], []];
+    const favorsCatchUp = this.#responses % 2 === 1;
+    for (const followed of this.#ready) (followed.isCatchingUp === favorsCatchUp ? first : second).push(followed);
+    return first.concat(second);
   }
 
   #linger(updates: readonly PartitionUpdate[]): void {
