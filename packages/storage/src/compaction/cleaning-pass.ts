@@ -67,7 +67,7 @@ export class CleaningPass {
   #generation: number;
   /** The producer state rebuilt from the retained batches. */
   readonly #retainedProducers = new ProducerState();
-  /** Bytes read since the pass last yielded. */
+  /** Bytes read or written since the pass last yielded. */
   #bytes = 0;
   /** Records visited since the pass last yielded. */
   #records = 0;
@@ -224,6 +224,7 @@ export class CleaningPass {
    */
   #add(batch: Buffer, copy: SegmentCopy): void {
     copy.add(batch);
+    this.#bytes += batch.length;
     if (!isTransactional(batch)) return;
     this.#retainedProducers.replay(batch, 0);
     for (const each of this.#retainedProducers.transactions?.takeAborted(nextOffset(batch)) ?? [])
