@@ -20,5 +20,5 @@ test.each([
 
 test('the table gives each ratio, and marks one whose ranges overlap', () => {
   const text = clientTable(['SDK', 'A', 'B'], [row(METRICS.rate, [5, 6, 7], [2, 3, 4], [3, 4, 5])]);
-  expect(text.replace(/ +/g, ' ')).toContain('| W | records/s | 6 (5-7) | 3 (2-4) | 2 | 4 (3-5) | ~1.5 |');
+  expect(text.replace(/ +/g, ' ')).toContain('| W | records/s | 6 (5-7) | 3 (2-4) | 2 | 4 (3-5) | level |');
 });

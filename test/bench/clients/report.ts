@@ -1,5 +1,5 @@
 import { boundStatus, rangesOverlap } from '../peers/row.ts';
-import { formatNumber, withRange } from '../peers/tables.ts';
+import { formatNumber, LEVEL, withRange } from '../peers/tables.ts';
 import { table } from '../report.ts';
 import { type ClientRow, METRICS } from './compare-clients.ts';
 
@@ -19,7 +19,7 @@ export function clientTable(names: readonly string[], rows: readonly ClientRow[]
     withRange(sdk!),
     ...others.flatMap((other) => {
       const overlaps = rangesOverlap({ moldau: sdk!, kafka: other });
-      return [withRange(other), `${overlaps ? '~' : ''}${formatNumber(sdk!.median / other.median)}`];
+      return [withRange(other), overlaps ? LEVEL : formatNumber(sdk!.median / other.median)];
     }),
   ]);
   return table(['Workload', 'Metric', names[0]!, ...names.slice(1).flatMap((name) => [name, 'Ratio'])], cells, 2);
