@@ -207,12 +207,10 @@ export class ReplicaFetchSession implements TypedHandler<Request>, IterationTask
         this.#throttle(followed, pausedUntil);
         continue;
       }
-      const isFirst = remainingBytes === this.#maxBytes;
-      const update = followed.nextUpdate(remainingBytes, isFirst, takesRegions);
+      const update = followed.nextUpdate(remainingBytes, remainingBytes === this.#maxBytes, takesRegions);
       if (update === 'large') break; // The batch starts the next response, where it may exceed the size limit.
       if (update === 'cold') {
-        // A region that does not fit into the rest of this response needs no load. It starts the next one.
-        if (isFirst || !takesRegions) this.#load(followed);
+        this.#load(followed);
         continue;
       }
       this.#ready.delete(followed);

@@ -285,6 +285,13 @@ export class LogCache {
     }
   }
 
+  /** Evicts the chunk that starts at this offset, if there is one and it is written. */
+  evictAt(from: Offset): void {
+    const index = this.#before(from);
+    const chunk = index < this.#first ? undefined : this.#chunks[index];
+    if (chunk?.from === from) this.release(chunk);
+  }
+
   /**
    * Evicts a chunk and releases its frame. Returns false if the chunk is not written yet. Truncation does not release
    * frames, because a running write may still use the truncated chunk.

@@ -47,7 +47,7 @@ export interface LoadedBatches {
 
 export interface ReadOptions {
   readonly bytesMax: number;
-  /** The buffer pool to read into. Set it only if the caller or the cache releases the chunk's `hold`. */
+  /** The buffer pool to read into. Set it only for batches that go into the cache, which releases their buffers. */
   readonly frames?: FrameMemory | undefined;
   /** The read allocates its buffer only when it has one of these. */
   readonly slots: Slots;

@@ -75,7 +75,7 @@ export class DiskReader {
     if (isObsolete()) return undefined;
     const chunk = found && consistentPrefix(found.chunk, from, log)?.cut(upTo);
     if (found === undefined || chunk === undefined) throw this.#reportCorruption(from);
-    found.file.verified.add(chunk.bytes, found.position, chunk.from, true);
+    found.file.verified.add(chunk.bytes, found.position, chunk.from);
     return chunk;
   }
 

@@ -28,8 +28,8 @@ export class LogReader {
   /** The cache and the disk reader are created on first use, so that an idle partition costs little memory. */
   #lazyCache: LogCache | undefined;
   #lazyDisk: DiskReader | undefined;
-  /** The running read-ahead. A log has at most one. */
-  #ahead: { readonly from: Offset; readonly ended: Promise<void> } | undefined;
+  /** The first offset of the chunk that was loaded last, and the offset after it. */
+  #loaded: Pick<Chunk, 'from' | 'next'> | undefined;
 
   constructor(directory: LogDirectory, log: LogReaderHost) {
     this.#directory = directory;
@@ -78,30 +78,18 @@ export class LogReader {
   }
 
   /**
-   * Loads batches starting at `from` into the cache with one pread, or waits for the read-ahead of the same batches. After
-   * `done`, the caller reads again.
+   * Loads batches starting at `from` into the cache with one pread. After `done`, the caller reads again. A reader that
+   * continues behind the last load has passed it. Evicting that chunk at once keeps a replay from displacing the newest
+   * batches of other logs, and lets the next read reuse memory that the CPU still caches.
    */
   load(from: Offset, bytesMax: number, done: (error: IoError | null) => void): void {
-    if (this.#ahead?.from === from) return void this.#ahead.ended.then(() => done(null));
+    if (this.#loaded?.next === from) this.cache.evictAt(this.#loaded.from);
     const batches = () => this.#disk.read(from, { bytesMax, frames: this.#directory.frames });
     (this.#log.transactions?.load(from).then(batches) ?? batches()).then((chunk) => {
       if (chunk !== undefined) this.cache.add(chunk);
+      this.#loaded = chunk && { from: chunk.from, next: chunk.next };
       done(null);
     }, done);
-  }
-
-  /**
-   * Verifies batches starting at `from`, so that `readParts` can return them as a region. They stay out of the batch
-   * cache, where they would displace the newest batches. The load that needs them reports any error.
-   */
-  readAhead(from: Offset, bytesMax: number): void {
-    if (this.#ahead !== undefined) return;
-    const end = (chunk?: Chunk) => {
-      chunk?.hold?.release();
-      this.#ahead = undefined;
-    };
-    const ended = this.#disk.read(from, { bytesMax, frames: this.#directory.frames }).then(end, () => end());
-    this.#ahead = { from, ended };
   }
 
   /** Reads at least one batch from disk, bypassing the cache. Returns undefined if the offset was removed meanwhile. */

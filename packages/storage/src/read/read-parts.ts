@@ -13,7 +13,6 @@ interface WrittenLog {
 
 interface CacheReader {
   read(from: Offset, upTo: Offset, bytesMax: number, atLeastOne: boolean): LogRead;
-  readAhead(from: Offset, bytes: number): void;
 }
 
 type Served = Extract<LogRead<Buffer | FileRegion>, { readonly kind: 'served' }>;
@@ -63,25 +62,9 @@ export function readParts(
   const chosen = head.bytes === 0 ? first : choose(file.verified, start, remaining);
   const body = chosen && partsOf(cache, file, chosen.runs);
   if (chosen === undefined || body === undefined) return fromCache(head);
-  if (file.handle?.pages !== undefined) readAhead(log, cache, chosen.runs, written.upTo);
   const read = joined(head, body);
   const tail = chosen.isFull ? undefined : cache.read(read.next, upTo, bytesMax - read.bytes, false);
   return tail?.kind === 'served' ? joined(read, tail) : read;
-}
-
-/**
- * Starts to verify the batches that follow `sent`, unless as many bytes as it has are verified already. The disk then
- * works while the consumer does, and the next fetch does not wait.
- */
-function readAhead(log: WrittenLog, reader: CacheReader, sent: readonly VerifiedRun[], upTo: Offset): void {
-  const bytes = sent.at(-1)!.end - sent[0]!.position;
-  let { next } = sent.at(-1)!;
-  for (let ready = 0; next < upTo && ready < bytes;) {
-    const run = segmentAt(log.segments, next)?.file.verified.following(next).next().value;
-    if (run?.from !== next) return reader.readAhead(next, 2 * bytes);
-    ready += run.end - run.position;
-    next = run.next;
-  }
 }
 
 function joined(first: Served, second: Served): Served {

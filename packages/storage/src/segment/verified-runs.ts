@@ -35,11 +35,8 @@ export class VerifiedRuns {
     this.#baseOffset = baseOffset;
   }
 
-  /**
-   * Adds batches at `position` that were just verified. A read at offset `from` returns the first of them. With
-   * `startsRun` they do not extend the run before them, because a reader continues at `from`.
-   */
-  add(batches: Buffer, position: number, from: Offset, startsRun = false): void {
+  /** Adds batches at `position` that were just verified. A read at offset `from` returns the first of them. */
+  add(batches: Buffer, position: number, from: Offset): void {
     const { runBytes } = this.pool;
     if (runBytes === undefined) return;
     let relativeFrom = Math.max(from - this.#baseOffset, 0);
@@ -49,8 +46,7 @@ export class VerifiedRuns {
       const index = this.#countUpTo(POSITION, start);
       const before = (index - 1) * FIELDS;
       const runs = this.#runs;
-      const mayJoin = index > 0 && !(startsRun && at === 0);
-      if (mayJoin && runs[before + END] === start && end - runs[before + POSITION]! <= runBytes) {
+      if (index > 0 && runs[before + END] === start && end - runs[before + POSITION]! <= runBytes) {
         runs[before + END] = end;
         runs[before + NEXT] = next;
         runs[before + DIGEST] = updateDigest(runs[before + DIGEST]!, batches, at);
