@@ -2,6 +2,7 @@ import type { Offset, Yield } from '@moldau/core';
 import type { RecordKey } from '@moldau/records';
 import { hashKey, secretWords } from './key-hash.ts';
 
+const WORD_BYTES = Int32Array.BYTES_PER_ELEMENT;
 const HASH_WORDS = 4;
 /** An entry has the hash of a key, and the key's last offset as a distance from the first offset in the map. */
 const ENTRY_WORDS = HASH_WORDS + 1;
@@ -20,8 +21,8 @@ const SLICE_KEYS = 4096;
 /**
  * Maps each key to its last offset. It stores only hashes, so long keys take no extra memory.
  *
- * The arrays are allocated at their largest size, but used from the start only as far as the keys require. The
- * operating system provides no memory for the rest, and a map with few keys stays in the CPU's cache.
+ * The entries and the index grow in place as far as the keys require, so a map with few keys stays in the CPU's cache.
+ * Allocating them at their largest size would start a full garbage collection.
  */
 export class OffsetMap {
   /** The offset from which on nothing was recorded: its key was new and had no room, or it was too far from the first. */
@@ -29,12 +30,13 @@ export class OffsetMap {
   /** The first offset whose key was already in the map. */
   firstRepeatAt: Offset | undefined;
   /** The entries, in the order in which their keys first appeared. */
-  readonly #entries: Int32Array;
+  readonly #entries: Int32Array<ArrayBuffer>;
   /**
    * A hash table with linear probing. A slot has 0 if it is free, or else the number of an entry, counted from 1. Its
    * bits above `#numberMask` repeat bits of the hash, so that a search seldom reads the entry of another key.
    */
-  readonly #index: Int32Array;
+  readonly #index: Int32Array<ArrayBuffer>;
+  readonly #slotsMax: number;
   readonly #numberMask: number;
   /** A bit for each offset from `#first` on, as far as the memory allows. It is set if the key has a later offset. */
   readonly #replaced: Uint8Array;
@@ -56,28 +58,35 @@ export class OffsetMap {
   constructor(offsets: number, bytesMax: number, secret: Buffer) {
     this.#secret = secretWords(secret);
     this.#keysMax = Math.max(Math.min(offsets, Math.floor(bytesMax / KEY_BYTES), KEYS_MAX), 1);
-    this.#entries = new Int32Array(this.#keysMax * ENTRY_WORDS);
-    this.#index = new Int32Array(Math.ceil(this.#keysMax / LOAD_MAX));
+    this.#entries = growingWords(this.#keysMax * ENTRY_WORDS);
+    this.#slotsMax = Math.ceil(this.#keysMax / LOAD_MAX);
+    this.#index = growingWords(this.#slotsMax);
     this.#numberMask = -1 >>> Math.clz32(this.#keysMax);
-    const spareBytes = Math.max(Math.floor(bytesMax) - this.#entries.byteLength - this.#index.byteLength, 0);
+    const spareBytes = Math.max(Math.floor(bytesMax) - this.#tableBytes, 0);
     this.#replaced = new Uint8Array(Math.min(Math.ceil(Math.min(offsets, DISTANCE_MAX) / 8), spareBytes));
   }
 
   /** The memory that the map takes when it is full. */
   get bytes(): number {
-    return this.#entries.byteLength + this.#index.byteLength + this.#replaced.byteLength;
+    return this.#tableBytes + this.#replaced.byteLength;
+  }
+
+  get #tableBytes(): number {
+    return this.#entries.buffer.maxByteLength + this.#index.buffer.maxByteLength;
   }
 
   /** Whether `add` may be called this many times without a call to `grow`. */
   isReadyFor(keys: number): boolean {
-    return 2 * (this.#keys + this.#queued + keys) <= this.#slots || this.#slots === this.#index.length;
+    return 2 * (this.#keys + this.#queued + keys) <= this.#slots || this.#slots === this.#slotsMax;
   }
 
   /** Rebuilds the index with room for this many more keys. The map must not be used until that has finished. */
   async grow(keys: number, pause: Yield): Promise<void> {
     this.flush();
     const index = this.#index;
-    const slots = Math.min(Math.max(GROWTH * this.#slots, 2 * (this.#keys + keys)), index.length);
+    const slots = Math.min(Math.max(GROWTH * this.#slots, 2 * (this.#keys + keys)), this.#slotsMax);
+    index.buffer.resize(slots * WORD_BYTES);
+    this.#entries.buffer.resize(Math.min(slots, this.#keysMax) * ENTRY_WORDS * WORD_BYTES);
     for (let from = 0; from < slots; from += SLICE_SLOTS) {
       if (from > 0) await pause();
       index.fill(0, from, Math.min(from + SLICE_SLOTS, slots));
@@ -200,4 +209,9 @@ export class OffsetMap {
   #after(slot: number): number {
     return slot + 1 === this.#slots ? 0 : slot + 1;
   }
+}
+
+/** An array of one word, whose length follows its buffer up to this many. */
+function growingWords(wordsMax: number): Int32Array<ArrayBuffer> {
+  return new Int32Array(new ArrayBuffer(WORD_BYTES, { maxByteLength: wordsMax * WORD_BYTES }));
 }

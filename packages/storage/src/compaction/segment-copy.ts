@@ -15,6 +15,9 @@ export interface CopyOptions {
   readonly hasTransactions: boolean;
 }
 
+/** The copy is flushed in steps of this size. Producers' flushes would wait for the disk behind one of the whole segment. */
+const FLUSH_BYTES = 1024 * 1024;
+
 /** A cleaned segment that is being written. Its files have the `.cleaned` suffix, and readers do not see them. */
 export class SegmentCopy {
   readonly segment: LogSegment;
@@ -25,6 +28,7 @@ export class SegmentCopy {
   /** Collects the batches for each write. A new buffer each time would cause page faults and full garbage collections. */
   #buffer = Buffer.alloc(0);
   #waitingBytes = 0;
+  #flushedBytes = 0;
 
   private constructor(
     directory: LogDirectory,
@@ -64,7 +68,11 @@ export class SegmentCopy {
 
   /** Writes the buffered batches if they have reached `bufferBytes`. Call it regularly. */
   async write(): Promise<void> {
-    if (this.#waitingBytes >= this.#options.bufferBytes) await this.#write();
+    if (this.#waitingBytes < this.#options.bufferBytes) return;
+    await this.#write();
+    if (this.segment.bytes - this.#flushedBytes < FLUSH_BYTES) return;
+    await fdatasync(this.#file);
+    this.#flushedBytes = this.segment.bytes;
   }
 
   /** Writes the remaining batches and the indexes, and flushes them. */
