@@ -35,7 +35,11 @@ const EPOCH = 1 as LeaderEpoch;
 const LAG_MS = 30_000;
 /** Longer than any retry backoff. */
 const PAUSE_MS = 300;
-const configuration = defaultConfiguration({ 'replica.lag.time.max.ms': LAG_MS });
+/** With a selector, a leader sends each high watermark at once. The model has no timer that would end its lingering. */
+const configuration = defaultConfiguration({
+  'replica.lag.time.max.ms': LAG_MS,
+  'replica.selector.class': 'RackAwareReplicaSelector',
+});
 const OK = 0 satisfies typeof Errors.NONE;
 
 /** The production ReplicaManager with one partition. Every fetch uses a new stream. */
