@@ -113,10 +113,13 @@ describe.runIf(process.platform === 'linux' && ['x64', 'arm64'].includes(process
 
     test('in system calls', async () => {
       expectAll(await replicated(SMALL), calls, {
-        'socket read': [9, 'the request; for each follower the batch, its acknowledgement, the flush, and the commit'],
+        'socket read': [
+          7,
+          'the request; for each follower the batch with the last commit, its acknowledgement, and the flush',
+        ],
         writevSync: [3, 'one on each replica'],
         fdatasync: [3, 'one on each replica'],
-        'socket write': [9, 'the response, and the same eight'],
+        'socket write': [7, 'the response, and the same six'],
       });
     });
 
