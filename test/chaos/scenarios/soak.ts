@@ -22,8 +22,8 @@ import { startLedgers, startMirror, startQueue, startTiering, startTopology } fr
 import { takeSample } from '../soak/take-sample.ts';
 import type { Finish, Soak } from '../soak/workload.ts';
 
-/** The format of release da25611. */
-const FORMER_FORMAT = 12;
+/** The format of release e009f1e. */
+const FORMER_FORMAT = 16;
 const MINUTE_MS = 60_000;
 const ROUND_MINUTES = 3;
 const CHECKED_FROM_MINUTES = 120;
@@ -58,6 +58,7 @@ export const soak: Scenario = {
       tiering: await startTiering(soak),
       queue: await startQueue(soak),
       churn: startChurn(soak),
+      registry: startRegistry(soak),
     };
     const summary = await runRounds(soak, context, workloads).catch((error) =>
       monitor.fail('the soak ended early', error),
@@ -88,7 +89,6 @@ async function runRounds(
       if (round === upgradeRound) {
         await nodes.upgrade();
         workloads.topology = await startTopology(soak);
-        workloads.registry = startRegistry(soak);
         workloads.connectors = await startConnectors(soak);
       }
       for (const [kind, count] of faults.effects) effects.set(kind, (effects.get(kind) ?? 0) + count);
@@ -108,7 +108,7 @@ async function runRounds(
     monitor.report(`growth in the second half: ${description}`);
     if (isChecked && isExcessive) monitor.fail(`the growth of ${name}`, description);
   }
-  const verdict = isChecked ? 'the growth is within 10 %' : 'THE RUN WAS TOO SHORT TO EVALUATE THE GROWTH';
+  const verdict = isChecked ? 'the growth is within its limits' : 'THE RUN WAS TOO SHORT TO EVALUATE THE GROWTH';
   return `${rounds} rounds without an anomaly; ${Array.from(effects, ([kind, count]) => `${count} ${kind}`).join(', ')}; ${verdict}`;
 }
 

@@ -3,6 +3,7 @@ import type { SeededRandom } from '@moldau/simulator';
 import type { NodeProcess } from '../../kit/clusters/node-process.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
 import type { FaultListener } from '../rounds/faults.ts';
+import { overload } from './overload.ts';
 import type { Soak } from './workload.ts';
 
 const DOWN_MS = [200, 6000] as const;
@@ -27,7 +28,9 @@ export class Faults {
     const { nodes, applications } = this.#soak;
     const pairs = Math.max(1, Math.floor(roundMs / STEP_MS / 2) - 2);
     const outages = Array.from({ length: pairs }, () => [() => this.#kill(), () => this.#pause()]).flat();
-    const steps = [() => this.#replace(), ...this.#random.shuffle(outages)];
+    // The former release is known to fail under overload.
+    const overloads = nodes.isUpgraded ? [() => this.#overload()] : [];
+    const steps = [() => this.#replace(), ...this.#random.shuffle([...outages, ...overloads])];
     const victims = this.#random.shuffle(applications);
     for (const [index, step] of steps.entries()) {
       for (const application of victims.filter((_, at) => at % steps.length === index)) {
@@ -49,6 +52,17 @@ export class Faults {
     this.#count('added', `node ${(await nodes.add()).id}`);
     const outage = () => (this.#random.chance(0.5) ? this.#kill(leaving) : this.#pause(leaving));
     await this.#during('decommissioned', leaving, () => nodes.decommission(leaving, outage));
+  }
+
+  /** One application is down meanwhile, so that it returns to a backlog. */
+  async #overload(): Promise<void> {
+    const { nodes, applications } = this.#soak;
+    const [lagging, application] = [this.#pick(nodes.measured), this.#random.pick(applications)];
+    const processes = application.ids.length;
+    this.#count('application-stopped', application.ids.join());
+    while (application.ids.length > 0) await application.kill();
+    await this.#during('overloaded', lagging, () => overload(this.#soak, lagging, this.#random));
+    while (application.ids.length < processes) application.start();
   }
 
   async #kill(...spared: NodeProcess[]): Promise<void> {

@@ -13,14 +13,16 @@ function samplesOf(seriesAt: (round: number, index: number) => Sample['series'],
 const excessive = (samples: Sample[]) =>
   measureGrowth(samples, ROUNDS).flatMap(({ name, isExcessive }) => (isExcessive ? name : []));
 
-test.each(['uncachedBytes', 'openFiles', 'diskBytes', 'metadataBytes'])(
-  '%s may grow by a tenth in a whole half',
-  (name) => {
-    const rising = (perHalf: number) => samplesOf((round) => ({ [name]: 1000 + ((round - 18) * perHalf) / 20 }));
-    expect(excessive(rising(100))).toEqual([]);
-    expect(excessive(rising(101))).toEqual([name]);
-  },
-);
+test.each([
+  ['uncachedBytes', 5],
+  ['openFiles', 10],
+  ['diskBytes', 10],
+  ['metadataBytes', 10],
+])('%s may grow by %i percent in a whole half', (name, percent) => {
+  const rising = (perHalf: number) => samplesOf((round) => ({ [name]: 1000 + ((round - 18) * perHalf) / 20 }));
+  expect(excessive(rising(10 * percent))).toEqual([]);
+  expect(excessive(rising(10 * percent + 1))).toEqual([name]);
+});
 
 test('the warm-up, short peaks and samples with a fourth node do not count', () => {
   const steady = samplesOf((round, index) => ({ openFiles: index % 10 === 9 ? index : Math.min(round, 15) }));

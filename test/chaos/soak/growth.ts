@@ -1,8 +1,12 @@
 import { percentile } from '../../kit/statistics.ts';
 
-/** These may grow by at most GROWTH_MAX. The other series help to find the cause. */
-const CHECKED = ['uncachedBytes', 'openFiles', 'diskBytes', 'metadataBytes'];
-const GROWTH_MAX = 0.1;
+/** The other series have no limit, and help to find the cause. */
+const GROWTH_MAX: Readonly<Record<string, number>> = {
+  uncachedBytes: 0.05,
+  openFiles: 0.1,
+  diskBytes: 0.1,
+  metadataBytes: 0.1,
+};
 const WINDOW_SAMPLES_MIN = 5;
 
 export interface Sample {
@@ -39,6 +43,6 @@ export function measureGrowth(samples: readonly Sample[], rounds: number): Growt
     const [before, after] = windows.map(median) as [number, number];
     const growth = after === before ? 0 : (after - before) / before;
     const description = `${name} ${before} to ${after} (${growth < 0 ? '' : '+'}${(100 * growth).toFixed(1)} %)`;
-    return { name, description, isExcessive: CHECKED.includes(name) && growth > GROWTH_MAX };
+    return { name, description, isExcessive: growth > (GROWTH_MAX[name] ?? Number.POSITIVE_INFINITY) };
   });
 }

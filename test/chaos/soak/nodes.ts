@@ -7,6 +7,7 @@ import { type ProcessCluster, votersSetting } from '../../kit/clusters/process-c
 import { HttpClient } from '../../kit/http-client.ts';
 import { PASSWORD } from '../../kit/plain-users.ts';
 import { allInSync } from '../kit/all-in-sync.ts';
+import { type DiskSpeed, SlowDisks } from '../kit/slow-disk.ts';
 import type { Monitor } from './monitor.ts';
 import { REPLICATED, SEGMENT_MS, STEADY_STATE } from './settings.ts';
 import { createUsers, MECHANISM, type User } from './users.ts';
@@ -15,8 +16,6 @@ const PORTS_PER_NODE = 4;
 const MEASURED_ID = 1;
 const COLLECTOR = import.meta.resolve('./collect-on-request.ts');
 const INFO_OR_WARNING = /^\{"level":[34]0,/;
-/** Release da25611 logs this as an error when a transaction coordinator resumes after a pause. It is a warning now. */
-const FENCED_COORDINATOR = '"reason":"the transaction coordinator has been replaced"';
 
 /** The secured cluster of the soak, and what its operator does. Each new node has a new id and new ports. */
 export class Nodes {
@@ -28,6 +27,7 @@ export class Nodes {
   readonly #port: number;
   readonly #authority: string;
   readonly #settings: NodeSettings;
+  readonly #disks: SlowDisks;
   /** The nodes that must be running. */
   readonly #expected = new Set<NodeProcess>();
   readonly #scannedBytes = new Map<NodeProcess, number>();
@@ -38,6 +38,7 @@ export class Nodes {
   constructor(cluster: ProcessCluster, monitor: Monitor, port: number, store: NodeSettings) {
     const authority = makeAuthority(join(cluster.directory, 'certificates'));
     [this.cluster, this.#monitor, this.#port, this.#authority] = [cluster, monitor, port, authority.file];
+    this.#disks = new SlowDisks(cluster.directory);
     this.#settings = {
       ...REPLICATED,
       ...STEADY_STATE,
@@ -54,6 +55,10 @@ export class Nodes {
   /** The node whose growth is measured. Only the upgrade restarts it. */
   get measured(): NodeProcess {
     return this.cluster.node(MEASURED_ID);
+  }
+
+  get isUpgraded(): boolean {
+    return this.#isUpgraded;
   }
 
   credentials(username: User): ConnectOptions {
@@ -95,14 +100,17 @@ export class Nodes {
     await Promise.all(founders.map((node) => this.start(node.configure(votersSetting(founders)), args)));
     this.operator = await this.connect(owner, 'admin');
     await createUsers(this.operator);
+    this.#listRegistries();
   }
 
   /** Resolves when the node has caught up. */
   async start(node: NodeProcess, args: readonly string[] = []): Promise<void> {
     if (this.#monitor.isOver) throw new Error('the soak has ended');
-    const settings = this.#isUpgraded ? { 'schema.registry.listener': node.schemaRegistry! } : {};
-    const env = node.id === MEASURED_ID ? { NODE_OPTIONS: `--import=${COLLECTOR}` } : {};
-    this.#expected.add(node.launch({ program: this.#program, settings, args, env }));
+    const env = {
+      ...this.#disks.environment,
+      ...(node.id === MEASURED_ID && { NODE_OPTIONS: `--import=${COLLECTOR}` }),
+    };
+    this.#expected.add(node.launch({ program: this.#program, args, env }));
     node.child!.once('exit', (code, signal) => {
       if (this.#expected.has(node)) this.#monitor.fail(`node ${node.id}`, `it exited by itself with ${signal ?? code}`);
     });
@@ -116,17 +124,22 @@ export class Nodes {
       this.#monitor.fail(`node ${node.id}`, `its shutdown ended with ${exit}`);
   }
 
-  /** Two rolling restarts: the manual turns the registry on only when all nodes are upgraded. */
+  /** Slows every node's disk until the result is disposed. */
+  slowDown(speed: DiskSpeed): Disposable {
+    const set = (to?: DiskSpeed) => {
+      for (const { dir } of this.cluster.nodes) this.#disks.set(dir, to);
+    };
+    set(speed);
+    return { [Symbol.dispose]: () => set() };
+  }
+
   async upgrade(): Promise<void> {
     const before = await this.#version();
     this.#program = moldau;
     await this.#roll();
     const after = await this.#version();
     if (after === before) throw new Error(`the nodes still have version ${before}`);
-    await this.scanLogs();
     this.#isUpgraded = true;
-    await this.#roll();
-    this.#listRegistries();
     this.#monitor.report(`upgraded from ${before} to ${after}`);
   }
 
@@ -171,7 +184,7 @@ export class Nodes {
     const bytes = Buffer.concat(await createReadStream(`${node.dir}.log`, { start }).toArray());
     this.#scannedBytes.set(node, start + bytes.lastIndexOf('\n') + 1);
     for (const line of String(bytes).split('\n').slice(0, -1))
-      if (!INFO_OR_WARNING.test(line) && (this.#isUpgraded || !line.includes(FENCED_COORDINATOR)))
+      if (!INFO_OR_WARNING.test(line))
         this.#monitor.fail(
           `a node logged ${/"msg":(".*?")/.exec(line)?.[1] ?? 'plain text'}`,
           `node ${node.id}: ${line}`,
@@ -215,7 +228,13 @@ export class Nodes {
   #place(): NodeProcess {
     const first = this.#port + PORTS_PER_NODE * this.#lastId++;
     const node = this.cluster.place(this.#lastId, { ports: [first, first + 1, first + 2, first + 3] });
-    const listeners = { listeners: `CLIENTS://${node.client}`, 'peer.listener': node.peer, 'http.listener': node.http };
-    return node.configure({ 'node.id': node.id, ...listeners, ...this.#settings });
+    return node.configure({
+      'node.id': node.id,
+      listeners: `CLIENTS://${node.client}`,
+      'peer.listener': node.peer,
+      'http.listener': node.http,
+      'schema.registry.listener': node.schemaRegistry!,
+      ...this.#settings,
+    });
   }
 }

@@ -11,6 +11,7 @@ const GRANTS = {
     'transactional-id round-* write',
   ],
   churn: ['topic churn-* all', 'group churn-*,abandoned-* all', 'transactional-id churn-* write'],
+  burst: ['topic burst all'],
   writer: ['topic ledger,tiered,jobs,events write'],
   reader: ['topic former,tiered,mirrored,done,totals read'],
   former: ['topic former write', 'topic ledger read'],
