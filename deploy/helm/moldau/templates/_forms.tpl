@@ -1,7 +1,7 @@
 {{/* The forms of text values, by path. They are not in the schema, whose only message would be the pattern. */}}
 {{- define "moldau.forms" -}}
 image.repository: { pattern: '^\S+$', write: "a name such as registry.example.com/moldau" }
-image.tag: { pattern: '^\w[\w.-]*(@sha256:[0-9a-f]{64})?$', write: "a tag such as 0.2.0, which @sha256:DIGEST may follow" }
+image.tag: { pattern: '^\w[\w.-]*(@sha256:[0-9a-f]{64})?$', write: "a tag such as 0.3.0, which @sha256:DIGEST may follow" }
 persistence.size: { pattern: '^[0-9]+(\.[0-9]+)?[MGTP]i?$', write: "a size such as 100Gi" }
 persistence.storageClass: { pattern: '^(-|[a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$', write: "the name of a StorageClass, in lower-case letters, digits, dots and dashes" }
 tls.existingSecret: &name { pattern: '^([a-z0-9]([a-z0-9.-]*[a-z0-9])?)?$', write: "the name of an object in the release's namespace, in lower-case letters, digits, dots and dashes" }
