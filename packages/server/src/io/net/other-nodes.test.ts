@@ -27,3 +27,13 @@ test('an advertised address counts as the address of this node, wherever it reso
   const configuration = defaultConfiguration({ ...sample, 'advertised.listeners': ['CONTROLLER://192.0.2.1:19093'] });
   expect(await otherNodes(['192.0.2.1:19093'], configuration, nodeListeners(configuration))).toEqual([]);
 });
+
+test.each([
+  ['127.0.0.2', '127.0.0.1:9093,127.0.0.2:9093,127.0.0.3:9093', ['127.0.0.1:9093', '127.0.0.3:9093']],
+  ['127.0.0.2', 'localhost:9093', ['localhost:9093']],
+  ['127.0.0.1', 'localhost:9093', []],
+  ['localhost', '127.0.0.1:9093,127.0.0.2:9093', ['127.0.0.2:9093']],
+])('a node that is bound to %s finds others at its own port in %s: %j', async (host, addresses, others) => {
+  const configuration = defaultConfiguration({ listeners: [`PLAINTEXT://${host}:9092`] });
+  expect(await otherNodes(addresses.split(','), configuration, nodeListeners(configuration))).toEqual(others);
+});

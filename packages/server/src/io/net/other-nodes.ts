@@ -1,7 +1,7 @@
 import { hostname, networkInterfaces } from 'node:os';
-import type { Configuration } from '@moldau/core';
+import { type Configuration, isLoopback } from '@moldau/core';
 import { hostResolver } from '@moldau/core/host-resolver';
-import type { Listeners } from '../../listeners.ts';
+import { type Listeners, wildcards } from '../../listeners.ts';
 
 /** Returns the addresses (`host:port`) at which this node does not listen. */
 export async function otherNodes(
@@ -10,20 +10,32 @@ export async function otherNodes(
   { clients, peer }: Listeners,
 ): Promise<string[]> {
   const configured = [...configuration.listeners, ...(configuration['advertised.listeners'] ?? [])];
-  const ports = new Set([peer, ...clients].map(({ port }) => port));
   const isOwn = async (address: string) => {
     if (configured.some((listener) => listener.endsWith(`://${address}`))) return true;
     const colon = address.lastIndexOf(':');
-    return ports.has(Number(address.slice(colon + 1))) && (await isThisMachine(address.slice(0, colon)));
+    const host = address.slice(0, colon).replace(/^\[(.*)\]$/, '$1');
+    const atPort = [peer, ...clients].filter(({ port }) => port === Number(address.slice(colon + 1)));
+    return (await Promise.all(atPort.map((listener) => reaches(host, listener.host)))).includes(true);
   };
   const own = await Promise.all(addresses.map(isOwn));
   return addresses.filter((_, index) => !own[index]);
 }
 
-async function isThisMachine(name: string): Promise<boolean> {
-  const host = name.replace(/^\[(.*)\]$/, '$1');
-  if (['', '0.0.0.0', '::', hostname()].includes(host)) return true;
+/** A listener that is bound to one address leaves its port at the machine's other addresses to other nodes. */
+async function reaches(host: string, boundHost: string): Promise<boolean> {
+  if (wildcards.has(host) || host === boundHost) return true;
+  if (wildcards.has(boundHost)) return await isThisMachine(host);
+  const [found, bound] = await Promise.all([addressesOf(host), addressesOf(boundHost)]);
+  return found.some((address) => bound.includes(address));
+}
+
+async function isThisMachine(host: string): Promise<boolean> {
+  if (host === hostname()) return true;
   const own = Object.values(networkInterfaces()).flatMap((interfaces = []) => interfaces.map(({ address }) => address));
-  const found = await hostResolver.resolve(host).catch(() => []); // a name that does not resolve is not this machine
-  return found.some(({ address }) => own.includes(address) || /^(?:127\.|::1$)/.test(address));
+  return (await addressesOf(host)).some((address) => own.includes(address) || isLoopback(address));
+}
+
+/** A name that does not resolve is not this machine. */
+async function addressesOf(host: string): Promise<string[]> {
+  return (await hostResolver.resolve(host).catch(() => [])).map(({ address }) => address);
 }
