@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeSettings, resolveConfiguration } from '@moldau/core';
@@ -149,6 +149,14 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
     expect(paths).toEqual(['/var/lib/moldau', '/var/lib/moldau-1', '/var/lib/moldau-2']);
     const { settings } = JSON.parse(release.get('ConfigMap').data['cluster.json']);
     expect(settings['log.dirs']).toBe(paths.map((path) => `${path}/data`).join());
+  });
+
+  test('creates the log directory on a new volume, so that the node takes it for a replaced disk', async () => {
+    const release = await render({ persistence: { volumes: 3 } });
+    const root = mkdtempSync(join(scratch, 'pod-'));
+    mkdirSync(join(root, 'var/lib/moldau-1'), { recursive: true });
+    release.writeSettings(root, { POD_NAME: 'moldau-0' });
+    expect(readdirSync(join(root, 'var/lib'), { recursive: true })).toEqual(['moldau-1', 'moldau-1/data']);
   });
 
   test.each([

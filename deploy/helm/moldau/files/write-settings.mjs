@@ -1,7 +1,7 @@
 // Runs before a node starts. It combines the chart's settings with the pod's identity and the Secrets, and writes
 // server.properties and client.properties into the directory that its argument names.
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 
@@ -29,6 +29,19 @@ if (protocol.endsWith('SSL'))
 if (saslDirectory) addCredentials();
 writeProperties('server.properties', server);
 writeProperties('client.properties', client);
+for (const directory of settings['log.dirs'].split(',').slice(1)) createLogDirectory(directory);
+
+/**
+ * A node takes a missing log directory for an unmounted disk, and an empty one for a replaced disk. Kubernetes has
+ * mounted every volume by now, so a directory can be missing only from a new one.
+ */
+function createLogDirectory(path) {
+  try {
+    mkdirSync(path);
+  } catch {
+    // It exists, this is the Job, which has no volumes, or the disk has failed, which the node reports.
+  }
+}
 
 function externalAddress() {
   const name = external.host.replaceAll('{id}', id).replace('{hostIP}', isIPv6(hostIP) ? `[${hostIP}]` : hostIP);

@@ -14,7 +14,7 @@ function imageWith(partitions: object[], voters?: object[]) {
 
 test('a node is ready once it is in its ISRs, and stays ready', () => {
   const web = { leader: 1, isr: [1, 2], adding: [], offline: [] };
-  const exempt = [{ leader: -1, isr: [] }, { adding: [3] }, { offline: [3] }].map((part) => ({ ...web, ...part }));
+  const exempt = [{ leader: -1, isr: [] }, { adding: [3] }].map((part) => ({ ...web, ...part }));
   const { rollout } = imageWith([web, ...exempt]);
   expect([rollout.obstacle(false), rollout.obstacle(true)]).toEqual([
     'the node is starting',
@@ -34,4 +34,14 @@ test('a wiped voter is not ready before its new key votes', () => {
     return rollout.obstacle(true) === undefined;
   });
   expect(isReady).toEqual([false, false, true]);
+});
+
+test('a node that starts with an offline replica is not ready before it has copied that again', () => {
+  const web = { leader: 1, isr: [1, 2], adding: [], offline: [3] };
+  const { rollout } = imageWith([web]);
+  expect(rollout.obstacle(true)).toContain("1 of the node's partitions are in an offline log directory");
+  web.offline = [];
+  expect(rollout.obstacle(true)).toContain('not yet in the ISR');
+  web.isr = [1, 2, 3];
+  expect(rollout.obstacle(true)).toBeUndefined();
 });
