@@ -59,7 +59,7 @@ export function entityKey({ user, clientId, ip }: QuotaEntity): string {
 export function entityText(entity: QuotaEntity): string {
   const texts = entityParts(entity).map(({ entityType, entityName }) => {
     const type = entityType.replace('-', ' ');
-    return entityName === null ? `default ${type}` : `${type} ${entityName}`;
+    return entityName === null ? `default ${type}` : `${type} ${entityName || '""'}`;
   });
   return texts.join(', ');
 }
