@@ -1,3 +1,5 @@
+import { fstatSync, writeFileSync } from 'node:fs';
+import { CODE_GENERATION, forbidsCodeGeneration } from '@moldau/core/missing-part';
 import { printable } from '@moldau/operations/terminal';
 import { CommandFailure, Exit, isRejection } from './command-failure.ts';
 
@@ -11,6 +13,7 @@ export type Translate = (words: readonly string[]) => Translation;
  * line of another tool to that of `moldau`.
  */
 export async function main(words: readonly string[], translate?: Translate): Promise<void> {
+  if (fstatSync(1).isFile()) process.stdout._write = writeToFile;
   process.stdout.on('error', cannotWrite);
   process.stderr.on('error', cannotWrite);
   const exitCode = await runAndReport(words, translate);
@@ -26,6 +29,16 @@ export async function runAndReport(words: readonly string[], translate?: Transla
     process.stderr.write(`moldau: ${linesOf(error).map(printable).join('\n')}\n`);
     return exitCodeOf(error);
   }
+}
+
+/** Node's own stream for a file ignores a short write, and so drops what no longer fits on the disk. */
+function writeToFile(chunk: Buffer, _encoding: string, done: (error?: Error) => void): void {
+  try {
+    writeFileSync(1, chunk);
+  } catch (error) {
+    return done(error as Error);
+  }
+  done();
 }
 
 /** Resolves when all output has been flushed. Writes to a pipe can be asynchronous. */
@@ -67,6 +80,7 @@ function exitCodeOf(error: unknown): number {
 function linesOf(error: unknown): readonly string[] {
   if (error instanceof SuppressedError) return linesOf(error.suppressed); // report the first error, not that of closing
   if (error instanceof CommandFailure) return error.lines;
+  if (forbidsCodeGeneration(error)) return [`${CODE_GENERATION.what}; ${CODE_GENERATION.hint}`];
   if (!(error instanceof Error)) return [String(error)];
   const isExpected = error.name === 'MoldauError' || 'code' in error;
   return isExpected ? [error.message] : (error.stack ?? error.message).split('\n');

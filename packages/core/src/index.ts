@@ -58,7 +58,7 @@ export { MemoryBudget, type MemoryShares, memoryBudgetBytes, memoryShares } from
 export { countBoundReached, MemoryPool, type MemoryWait } from './memory/memory-pool.ts';
 export { handOver, RequestIntake } from './memory/request-intake.ts';
 export { ResponseAccount, type ResponseMemory } from './memory/response-account.ts';
-export { INSTALL_PARTS, missingPart } from './missing-part.ts';
+export { missingPart } from './missing-part.ts';
 export { isInFuture, mistakenTime } from './mistaken-time.ts';
 export { isStackOverflow, NESTING_MAX, TOO_DEEP } from './nesting.ts';
 export type { Ports } from './node-ports.ts';

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import { INSTALL_PARTS, MoldauError, missingPart } from '@moldau/core';
+import { MoldauError, missingPart } from '@moldau/core';
 
 /**
  * Returns a function that loads a native package on first use, so that a process loads only the codecs it needs. The
@@ -12,8 +12,9 @@ export function nativeModule<Module>(name: string): () => Module {
       loaded ??= createRequire(import.meta.url)(name) as Module;
       return loaded;
     } catch (cause) {
-      const hint = `${INSTALL_PARTS}; a bundled program needs ${name} in a node_modules beside or above the bundle`;
-      throw new MoldauError('UNSUPPORTED_COMPRESSION_TYPE', missingPart(name), { hint, cause });
+      const { what, hint: remedy } = missingPart(name, cause);
+      const hint = `${remedy}; a bundled program needs ${name} in a node_modules beside or above the bundle`;
+      throw new MoldauError('UNSUPPORTED_COMPRESSION_TYPE', what, { hint, cause });
     }
   };
 }

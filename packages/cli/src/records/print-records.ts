@@ -21,7 +21,7 @@ export interface PrintOptions {
   readonly signal: AbortSignal;
 }
 
-/** How long a partition may have no reachable leader, including at the start, or wait for the object store or a transaction. */
+/** How long a partition may have no reachable leader, including at the start, or wait for its stored records. */
 const LEADER_TIMEOUT_MS = 15_000;
 /** The time that a program such as `head` needs to exit after it has read its lines. */
 const READER_MS = 200;
@@ -40,15 +40,15 @@ export async function printRecords(consumer: Consumer, options: PrintOptions): P
     const records = await consumer.poll({ signal, ...(timeoutMs !== undefined && { timeoutMs }) });
     if (records.length === 0) {
       if (signal.aborted) return [];
-      const downloading = await awaitingStore(consumer, options.cluster);
+      const behind = unfinished(consumer);
       const held = isServed(consumer)
         ? (await ends).filter((end) => (consumer.position(end) ?? Infinity) < end.offset)
         : [];
-      if (downloading.length > 0 || held.length > 0 || !isServed(consumer)) {
+      if (behind.length > 0 || held.length > 0 || !isServed(consumer)) {
         unservedSince ??= performance.now();
         const isWithinTimeout = performance.now() - unservedSince <= LEADER_TIMEOUT_MS;
         if (isWithinTimeout) continue;
-        if (downloading.length > 0) throw notDownloaded(downloading, options.cluster);
+        if (behind.length > 0) throw await notArriving(behind, consumer, options.cluster);
         if (held.length > 0) throw heldBack(held);
         if (!isMember || consumer.unserved.length > 0) throw unserved(consumer, options.cluster);
         await options.checkCoordinator?.();
@@ -110,31 +110,28 @@ function isServed({ assignment, unserved }: Consumer): boolean {
 }
 
 /**
- * The partitions whose next records are only in the object store. Their leaders respond without records meanwhile. Kafka
- * does not name the cause, and responds in the same way to a client that has exceeded its quota.
+ * The partitions that are not known to be read to their end. A leader sends no records while it throttles the client or
+ * downloads them from the object store.
  */
-async function awaitingStore(consumer: Consumer, { admin, protocol }: Cluster): Promise<string[]> {
-  if (protocol === 'kafka')
-    return isServed(consumer) ? consumer.assignment.filter((each) => consumer.lag(each) !== 0).map(partitionName) : [];
-  const behind = consumer.assignment.filter((partition) => (consumer.lag(partition) ?? 0) > 0);
-  const described = behind.length === 0 ? [] : await admin.describeReplicas(behind, DESCRIBE).catch(() => []);
-  return described
-    .filter(
-      ({ topic, partition, remote }) =>
-        (consumer.position({ topic, partition }) ?? 0) < (remote?.localStartOffset ?? 0),
-    )
-    .map(partitionName);
+function unfinished(consumer: Consumer): TopicPartition[] {
+  return isServed(consumer) ? consumer.assignment.filter((partition) => consumer.lag(partition) !== 0) : [];
 }
 
-function notDownloaded(names: readonly string[], { protocol }: Cluster): CommandFailure {
-  if (protocol === 'kafka')
-    return new CommandFailure(
-      'failed',
-      `the next records of ${names.join(', ')} do not arrive, so the output is incomplete; check this client's quota, and raise --timeout`,
-    );
+async function notArriving(
+  partitions: readonly TopicPartition[],
+  consumer: Consumer,
+  { admin, protocol }: Cluster,
+): Promise<CommandFailure> {
+  const described = protocol === 'kafka' ? [] : await admin.describeReplicas(partitions, DESCRIBE).catch(() => []);
+  const tiered = described.filter(
+    ({ topic, partition, remote }) => (consumer.position({ topic, partition }) ?? 0) < (remote?.localStartOffset ?? 0),
+  );
+  const subject = (all: readonly TopicPartition[]) => `the next records of ${all.map(partitionName).join(', ')}`;
   return new CommandFailure(
     'failed',
-    `the next records of ${names.join(', ')} do not arrive from the object store, so the output is incomplete; run moldau storage status and moldau storage check`,
+    tiered.length > 0
+      ? `${subject(tiered)} do not arrive from the object store, so the output is incomplete; run moldau storage status and moldau storage check`
+      : `${subject(partitions)} do not arrive, so the output is incomplete; check this client's quota, and raise --timeout`,
   );
 }
 

@@ -2,7 +2,7 @@
 import { accessSync, constants, existsSync, readSync, statSync } from 'node:fs';
 import { open, rm } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
-import { INSTALL_PARTS, missingPart } from '@moldau/core';
+import { missingPart } from '@moldau/core';
 import { checkPages, FLUSHED_WRITES, writeLockFile } from '@moldau/core/lmdb';
 import type { RootDatabase } from 'lmdb';
 import { diskFull, isDiskFull, unusable } from './disk-errors.ts';
@@ -21,8 +21,9 @@ const PAGES_PER_TURN = 512;
 const READ_BYTES = 1024 * 1024;
 
 export async function openDatabase(path: string, options: object = {}): Promise<Database> {
-  const lmdb = await import('lmdb').catch(() => {
-    throw unusable(path, missingPart('lmdb'), INSTALL_PARTS);
+  const lmdb = await import('lmdb').catch((cause) => {
+    const { what, hint } = missingPart('lmdb', cause);
+    throw unusable(path, what, hint);
   });
   if (sizeOf(path) === 0 && isDiskFull(path)) throw diskFull(path);
   if (existsSync(`${path}-lock`)) accessSync(`${path}-lock`, constants.R_OK | constants.W_OK);

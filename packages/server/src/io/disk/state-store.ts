@@ -1,6 +1,5 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import {
-  INSTALL_PARTS,
   type IoDone,
   type IoError,
   missingPart,
@@ -32,7 +31,10 @@ interface Transaction {
 }
 
 /** Loaded with this module. A missing addon is reported only when a node starts. */
-const lmdb = import('lmdb').catch((cause) => new StartRefused(missingPart('lmdb'), INSTALL_PARTS, cause));
+const lmdb = import('lmdb').catch((cause) => {
+  const { what, hint } = missingPart('lmdb', cause);
+  return new StartRefused(what, hint, cause);
+});
 const RETRY_MS = 1000;
 /** The file grows ahead of need only if the disk keeps this much room. */
 const SPARE_BYTES = 4 * RESERVE_BYTES;
