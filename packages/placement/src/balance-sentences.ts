@@ -61,7 +61,7 @@ const causes: Readonly<Record<WaitCause, (wait: Wait, reason: string) => string>
     return `${lead}; start ${brokerList(awaited)}, or give up the records that are only there with ${giveUp}`;
   },
   'last-copy': ({ awaited }, reason) => `${reason}, but too few replicas besides ${brokerList(awaited)} are in sync`,
-  slot: (_, reason) => `${reason}, and other moves take the slots (balancer.moves.per.broker)`,
+  slot: (_, reason) => `${reason}, and other moves take the slots (balancer.moves.per.broker) or the space`,
   'out-of-sync': ({ awaited }, reason) => `${reason}, and the move completes once ${are(awaited)} in sync`,
   handover: ({ awaited }, reason) =>
     `${reason}, and the move completes once ${brokerList(awaited)} has handed over its leadership (leader.handover.timeout.ms)`,

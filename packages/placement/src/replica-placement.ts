@@ -29,6 +29,8 @@ export interface TargetRules<Partition> {
 export class ReplicaPlacement<Partition extends PlacedPartition = PlacedPartition> {
   /** How many more bytes each broker may receive. A broker without an entry has no limit. */
   readonly freeBytes = new Map<number, number>();
+  /** The largest replica that each broker may receive. Its free bytes may be spread over several disks. */
+  readonly replicaBytesMax = new Map<number, number>();
   readonly #brokers: ReadonlyMap<number, PlacementBroker>;
   readonly #hosted = new Map<number, Set<Partition>>();
   readonly #ofTopic = new Map<number, Map<string, number>>();
@@ -96,6 +98,10 @@ export class ReplicaPlacement<Partition extends PlacedPartition = PlacedPartitio
     return lowest(free, rank);
   }
 
+  fitsOneDisk(id: number, bytes: number): boolean {
+    return bytes <= (this.replicaBytesMax.get(id) ?? Number.POSITIVE_INFINITY);
+  }
+
   add(partition: Partition, id: number): void {
     this.#reserve(id, partition);
     partition.replicas.push(id);
@@ -118,7 +124,7 @@ export class ReplicaPlacement<Partition extends PlacedPartition = PlacedPartitio
   #fits(id: number, partition: Partition): boolean {
     const { replicas, bytes = 0 } = partition;
     if (replicas.includes(id) || this.#rules?.canHost(id, partition) === false) return false;
-    return bytes <= (this.freeBytes.get(id) ?? Number.POSITIVE_INFINITY);
+    return bytes <= (this.freeBytes.get(id) ?? Number.POSITIVE_INFINITY) && this.fitsOneDisk(id, bytes);
   }
 
   /** The space of a replica that leaves is not returned, because it is needed until the move has completed. */

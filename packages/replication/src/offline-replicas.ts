@@ -1,6 +1,6 @@
 import { NO_LEADER, type NodeId, type PartitionEpoch, type TopicId } from '@moldau/core';
 import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
-import type { DirectorySet, MissingReplicas, OfflineReplica } from '@moldau/storage';
+import type { DirectorySet, MissingReplicas, OfflineReplica, ReplicaOrigin } from '@moldau/storage';
 import type { ReplicaLogs } from './replica-log.ts';
 
 /**
@@ -15,6 +15,8 @@ export class OfflineReplicas {
   readonly #nodeId: NodeId;
   /** The last partition epoch in which each replica had the mark. */
   readonly #markedAt = new WeakMap<OfflineReplica, PartitionEpoch>();
+  /** The last state in which the balancer has let this broker create an offline replica again. */
+  #released: PartitionRegistration | undefined;
 
   /** A broker with one log directory has no `directories`, and never has an offline replica. */
   constructor(logs: Pick<ReplicaLogs, 'directories' | 'missing'>, image: ClusterImage, nodeId: NodeId) {
@@ -40,7 +42,8 @@ export class OfflineReplicas {
    * Whether the replica stays offline in this state of its partition. Otherwise the caller may create it. An empty
    * replica in the ISR or ELR could be elected, so this does not rely on the controller alone.
    */
-  staysOffline({ topicId, partition, partitionEpoch, offline, leader, isr, elr }: PartitionRegistration): boolean {
+  staysOffline(registration: PartitionRegistration): boolean {
+    const { topicId, partition, partitionEpoch, offline, leader, isr, elr } = registration;
     if (this.missing?.has(topicId, partition)) {
       // Without a leader there is nothing to copy, and the old disk or the corrupt files may have the only copy.
       if (leader === NO_LEADER) {
@@ -59,7 +62,15 @@ export class OfflineReplicas {
     const isReleased = markedAt !== undefined && partitionEpoch > markedAt && leader !== NO_LEADER;
     if (!isReleased || isr.includes(this.#nodeId) || elr.includes(this.#nodeId)) return true;
     this.discard(topicId, partition);
+    this.#released = registration;
     return false;
+  }
+
+  /** Why the caller creates the replica, after `staysOffline` has allowed that. */
+  originOf(registration: PartitionRegistration): ReplicaOrigin {
+    if (registration === this.#released) return 'balancer';
+    if (!registration.adding.includes(this.#nodeId)) return 'new';
+    return registration.moveReason === 'none' ? 'reassignment' : 'balancer';
   }
 
   discard(topicId: TopicId, partition: number): void {

@@ -21,6 +21,7 @@ import type {
   LogOwner,
   LogTiering,
   MissingReplicas,
+  ReplicaOrigin,
 } from '@moldau/storage';
 
 /** The compaction progress of a log. */
@@ -180,6 +181,7 @@ export interface ReplicaLogs {
     readonly topicName: string;
     readonly partition: number;
     readonly settings: TopicConfiguration;
+    readonly origin?: ReplicaOrigin;
   }): ReplicaLog;
   delete(log: ReplicaLog): void;
   /** In-memory logs omit it, and cannot belong to a tiered topic. */

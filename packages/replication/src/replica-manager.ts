@@ -425,7 +425,8 @@ export class ReplicaManager implements PartitionHost, AppendTarget, ReplicaSourc
     if (known !== undefined) return known;
     const topicName = image.topics.get(topicId)!.name;
     const settings = this.#settings(topicName);
-    const log = logs.get(topicId, index) ?? logs.create({ topicId, topicName, partition: index, settings });
+    const origin = this.offline.originOf(registration);
+    const log = logs.get(topicId, index) ?? logs.create({ topicId, topicName, partition: index, settings, origin });
     const partition = new Partition(log, this);
     partition.configure(settings);
     log.owner = this.#logOwner;

@@ -462,7 +462,7 @@ function openRoles(
         logs: () => [...logs.logs()].filter(isPartition),
         directories: logs.directories,
         missing: logs.missing,
-        create: (replica) => logs.place(replica),
+        create: (replica) => logs.place(replica, replica.origin),
         delete: (log) => logs.delete(log as ReturnType<LogManager['create']>),
         tieringOf: (log) => new LogTiering(log as Log),
         get flushingSince() {

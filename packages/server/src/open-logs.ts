@@ -77,6 +77,7 @@ async function attach(options: Established, loader: MetadataLoader, ports: Ports
     isHomeForReplicas: logDirs.includes(directory),
     isEnabled: () => loader.image.features.has(LOG_DIRS_VERSION),
     isCordoned: (path) => isCordonedPath(nodeSetting(loader.image.configs, configuration, CORDONED_LOG_DIRS), path),
+    diskMaxPercent: () => nodeSetting(loader.image.configs, configuration, 'balancer.disk.max.percent'),
     bytesPerSecondMax: () =>
       nodeSetting(loader.image.configs, configuration, 'replica.alter.log.dirs.io.max.bytes.per.second'),
   };

@@ -29,7 +29,7 @@ export type { BatchInspection, RecordError } from './append/prepare-append.ts';
 export type { CleanerSettings } from './compaction/log-cleaner.ts';
 export { attachDirectories, hasAttachedDirectories, ownerOf } from './directory/attach-directories.ts';
 export { MARKER_FILE, readMarker } from './directory/directory-marker.ts';
-export type { DirectorySet, DirectorySetOptions, OfflineReplica } from './directory/directory-set.ts';
+export type { DirectorySet, DirectorySetOptions, OfflineReplica, ReplicaOrigin } from './directory/directory-set.ts';
 export { STALL_MS } from './directory/disk-stall.ts';
 export type { LogDirectory, LogDirectoryOptions } from './directory/log-directory.ts';
 export { LogManager, type LogManagerOptions, type NewLog } from './directory/log-manager.ts';

@@ -1,6 +1,6 @@
 import type { NodeId } from '@moldau/core';
 import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
-import { nodeList } from '../nodes/node-sentences.ts';
+import { nodeList, partitionList } from '../nodes/node-sentences.ts';
 import type { Conditions } from './conditions.ts';
 import type { Sizes } from './size-reports.ts';
 
@@ -45,6 +45,8 @@ export function diskShortage(
     const message = `the replicas need ${Math.ceil(neededBytes / MB)} MB, but ${brokers} have ${Math.floor(freeBytes / MB)} MB below balancer.disk.max.percent=${diskMaxPercent}; add a broker, free disk space, or raise that setting`;
     return { kind: 'full', message };
   }
+  const tooLarge = oversizedReplica(byPossibleTargets(partitions, targets), image, sizes, diskMaxPercent);
+  if (tooLarge !== undefined) return tooLarge;
   const leaders = partitions.filter((partition) => sizes.awaitsLeader(partition)).map(({ leader }) => leader);
   const awaited = [...unknownDisks, ...leaders];
   if (awaited.length === 0 || !requiresSizes) return undefined;
@@ -52,6 +54,23 @@ export function diskShortage(
   if (!awaited.every((id) => sizes.failsToReport(id))) return { kind: 'pending', message: `${unknown} yet` };
   const remedy = 'see the log there, or proceed without them by setting balancer.sizes.required=false';
   return { kind: 'unreported', message: `${unknown}; ${remedy}` };
+}
+
+/** A replica needs its space in one log directory. */
+function oversizedReplica(
+  demands: readonly Demand[],
+  image: ClusterImage,
+  sizes: Sizes,
+  maxPercent: number,
+): DiskShortage | undefined {
+  for (const { partitions, targets } of demands) {
+    const limitBytes = Math.max(0, ...targets.map((id) => sizes.nextMoveBytes(id, maxPercent)));
+    const oversized = partitions.filter((partition) => (sizes.ofPartition(partition) ?? 0) > limitBytes);
+    if (oversized.length === 0) continue;
+    const message = `no log directory of ${nodeList(targets)} has the space for ${partitionList(image, oversized)}: a replica may have ${Math.floor(limitBytes / MB)} MB below balancer.disk.max.percent=${maxPercent}; add a broker, free disk space, or raise that setting`;
+    return { kind: 'full', message };
+  }
+  return undefined;
 }
 
 /** A broker cannot take a second replica of a partition. A reassignment that is under way has chosen its targets. */

@@ -1,5 +1,6 @@
-import { Errors, MINUTE, type NodeId } from '@moldau/core';
+import { Errors, MINUTE, type NodeId, uuidToBytes } from '@moldau/core';
 import { supportedFeatures } from '@moldau/metadata';
+import { messages } from '@moldau/rpc';
 import { describe, expect, test } from 'vitest';
 import { BalancerHarness, GB } from '../testing/balancer-harness.ts';
 
@@ -73,6 +74,61 @@ describe('a move to a disk that is too small (O5)', () => {
     const harness = copying((harness) => harness.reassign([2]));
     harness.run(15_000);
     expect(harness.partition().adding).toEqual([2]);
+  });
+});
+
+describe('a move to a broker with several log directories (O5)', () => {
+  /** A directory of 10 GB with this much space below the limit of 80 %. */
+  const directory = (gigabytes: number, more: Partial<messages.peer.DirectorySizes> = {}) =>
+    messages.peer.DirectorySizes.create({
+      totalBytes: 10 * GB,
+      usableBytes: (2 + gigabytes) * GB,
+      takesReplicas: true,
+      takesNextMove: true,
+      ...more,
+    });
+
+  /** Broker 1 has partitions of 1 GB. */
+  function withDirectories(topics: string[], directories: messages.peer.DirectorySizes[]): BalancerHarness {
+    const harness = new BalancerHarness(2, { 'balancer.mode': 'heal' });
+    for (const topic of topics) harness.assign(topic, [1]);
+    harness.directories.set(2, directories);
+    harness.catchesUp = false;
+    harness.run(12_000);
+    return harness;
+  }
+
+  test.each([
+    ['each is too small', [directory(0.7), directory(0.7), directory(0.7)]],
+    ['the large one is cordoned', [directory(0.7), directory(5, { takesReplicas: false, takesNextMove: false })]],
+  ])('does not start if %s', (_, directories) => {
+    const harness = withDirectories(['web'], directories);
+    expect(JSON.stringify(decommission(harness, 1))).toContain('below balancer.disk.max.percent');
+    harness.setGoals(1, { decommissioning: true });
+    harness.run(4_000);
+    expect([harness.started, harness.status.waits]).toMatchObject([0, [{ cause: 'no-space', awaited: [2] }]]);
+  });
+
+  test('waits for the copies with which it might not fit into one directory', () => {
+    const harness = withDirectories(['web', 'app', 'pay'], [directory(2.5), directory(2.5)]);
+    harness.set('balancer.moves.per.broker', 5);
+    harness.setGoals(1, { decommissioning: true });
+    harness.run(4_000);
+    expect([harness.started, harness.status.waits]).toMatchObject([2, [{ cause: 'slot' }]]);
+    harness.catchesUp = true;
+    harness.run(15_000);
+    expect(harness.started).toBe(3);
+  });
+
+  test('is canceled when its own directory passes the limit', () => {
+    const harness = withDirectories(['web'], [directory(2), directory(2)]);
+    harness.setGoals(1, { decommissioning: true });
+    harness.run(2_000);
+    expect(harness.partition().adding).toEqual([2]);
+    const copies = [{ topicId: uuidToBytes(harness.partition().topicId), partitions: [0], bytes: [0] }];
+    harness.directories.set(2, [directory(0.5, { copies }), directory(0.6)]);
+    harness.run(4_000);
+    expect(harness.partition().replicas).toEqual([1]);
   });
 });
 

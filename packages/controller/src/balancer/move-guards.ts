@@ -2,7 +2,7 @@ import { NO_LEADER, type NodeId } from '@moldau/core';
 import type { ClusterImage, PartitionRegistration } from '@moldau/metadata';
 import type { Conditions } from './conditions.ts';
 import type { CopyProgress } from './copy-progress.ts';
-import type { Sizes } from './size-reports.ts';
+import { type Disk, type Sizes, spaceBelow } from './size-reports.ts';
 import type { Wait } from './wait-list.ts';
 
 /**
@@ -17,8 +17,10 @@ export class MoveGuards {
   readonly #conditions: Conditions;
   readonly #sizes: Sizes;
   readonly #progress: CopyProgress;
-  /** The bytes that the balancer's continuing copies have yet to write to each broker. */
-  readonly #copyingBytes = new Map<number, number>();
+  /** The bytes that the balancer's continuing copies have yet to write to each broker, or to one of its log directories. */
+  readonly #copyingBytes = new Map<number | Disk, number>();
+  /** The bytes that all copies, including those that start in this round, add to each broker's last report. */
+  readonly #expectedBytes = new Map<number, number>();
   /** For each broker, the leaders from which it copies partitions of unknown size. */
   readonly #unsizedSources = new Map<number, Set<NodeId>>();
 
@@ -76,13 +78,27 @@ export class MoveGuards {
     return { cause: 'sizes', awaited, isBlocked: awaited.some((id) => sizes.failsToReport(id)) };
   }
 
+  /** Whether the log directory that the broker chooses next can take these bytes, even if all its other copies go there. */
+  hasSpaceNow(id: number, bytes = 0): boolean {
+    const expectedBytes = this.#expectedBytes.get(id) ?? 0;
+    if (expectedBytes === 0) return true; // the plan has checked a single replica
+    return expectedBytes + bytes <= this.#sizes.nextMoveBytes(id, this.#conditions.settings.diskMaxPercent);
+  }
+
+  expectBytes(id: number, bytes = 0): void {
+    this.#expectedBytes.set(id, (this.#expectedBytes.get(id) ?? 0) + bytes);
+  }
+
   /** Returns false if the rest of the copy would fill the broker's disk beyond the limit. */
   #reserve(id: NodeId, state: PartitionRegistration): boolean {
-    const freeBytes = this.#sizes.freeBytes(id, this.#conditions.settings.diskMaxPercent);
+    const { diskMaxPercent } = this.#conditions.settings;
+    const disk = this.#sizes.diskOfCopy(id, state);
+    const freeBytes = disk ? spaceBelow(diskMaxPercent, disk) : this.#sizes.freeBytes(id, diskMaxPercent);
     const bytes = this.#sizes.ofPartition(state) ?? 0;
-    const copyingBytes = (this.#copyingBytes.get(id) ?? 0) + Math.max(0, bytes - this.#sizes.ofReplica(id, state));
+    const copyingBytes =
+      (this.#copyingBytes.get(disk ?? id) ?? 0) + Math.max(0, bytes - this.#sizes.ofReplica(id, state));
     if (freeBytes !== undefined && copyingBytes - bytes * OVERHEAD > freeBytes) return false;
-    this.#copyingBytes.set(id, copyingBytes);
+    this.#copyingBytes.set(disk ?? id, copyingBytes);
     return true;
   }
 }

@@ -33,13 +33,14 @@ class MoveSlots {
 
   /** The brokers that have no slot for these copies. A move that needs more slots than a broker has runs alone. */
   busyBrokers(partition: PlannedPartition, targets: readonly number[]): { source?: number; targets: number[] } {
-    if (this.#isSmall(partition) || targets.length === 0) return { targets: [] };
+    const crowded = targets.filter((id) => !this.#plan.guards.hasSpaceNow(id, partition.bytes));
+    if (this.#isSmall(partition) || targets.length === 0) return { targets: crowded };
     const limit = this.#plan.conditions.settings.movesPerBroker;
     const source = partition.state.leader;
     const sending = this.#sending.get(source) ?? 0;
     return {
       ...(sending > 0 && sending + targets.length > limit && { source }),
-      targets: targets.filter((id) => (this.#receiving.get(id) ?? 0) >= limit),
+      targets: targets.filter((id) => crowded.includes(id) || (this.#receiving.get(id) ?? 0) >= limit),
     };
   }
 
@@ -84,6 +85,7 @@ export function* scheduleMoves(plan: Plan): Steps<Schedule> {
     const mustYield = yieldingReasons.includes(reason) && contested.sources.size + contested.targets.size > 0;
     if (source === undefined && targets.length === 0 && !mustYield) {
       slots.take(partition, fresh);
+      for (const id of fresh) plan.guards.expectBytes(id, partition.bytes);
       started.add(partition);
       continue;
     }

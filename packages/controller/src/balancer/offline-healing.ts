@@ -49,9 +49,9 @@ function heal(
   if (remainingMs > 0) return { cause: 'absent', remainingMs };
   if (conditions.isPaused) return { cause: 'paused', awaited: conditions.absent };
   // The plan already counts the missing bytes of the replica against the broker's free space.
-  const hasSpace = bytes === 0 || (placement.freeBytes.get(id) ?? 0) >= 0;
+  const hasSpace = bytes === 0 || ((placement.freeBytes.get(id) ?? 0) >= 0 && placement.fitsOneDisk(id, bytes));
   if (!state.elr.includes(id) && conditions.is(id, 'isEligible') && hasSpace)
-    return plan.guards.holdOf(state, [id]) ?? 'in-place';
+    return plan.guards.holdOf(state, [id]) ?? startInPlace(plan, id, bytes);
   if (state.adding.includes(id) && !plan.mayDrop(state, [id])) return { cause: 'last-copy', awaited: [id] };
   const to = placement.bestBroker(partition, id);
   if (to === undefined) return missingTarget(plan, partition);
@@ -59,4 +59,10 @@ function heal(
   if (partition.reason === 'none' || !plan.planned.includes(partition))
     plan.add(partition, partition.reason === 'decommission' ? 'decommission' : 'lost');
   return 'moved';
+}
+
+function startInPlace({ guards }: Plan, id: NodeId, bytes: number): 'in-place' | Pick<Wait, 'cause'> {
+  if (!guards.hasSpaceNow(id, bytes)) return { cause: 'slot' };
+  guards.expectBytes(id, bytes);
+  return 'in-place';
 }

@@ -70,6 +70,7 @@ export class Plan {
       const freeBytes = sizes.freeBytes(id, conditions.settings.diskMaxPercent);
       if (freeBytes === undefined) continue;
       this.placement.freeBytes.set(id, freeBytes);
+      this.placement.replicaBytesMax.set(id, sizes.nextMoveBytes(id, conditions.settings.diskMaxPercent));
       this.projectedBytes.set(id, usedBytes - replicaBytes);
     }
   }
@@ -138,7 +139,14 @@ export class Plan {
       const missing = Math.max(0, (bytes ?? 0) - present);
       freeBytes.set(id, free - missing);
       this.projectedBytes.set(id, this.projectedBytes.get(id)! + present + missing);
+      if (missing > 0 && this.#wasCopying(id, state, present)) this.guards.expectBytes(id, missing);
     }
+  }
+
+  /** Whether the broker's last report lacks a part of a copy. Replicas that are in sync differ in size for other reasons. */
+  #wasCopying(id: number, state: PartitionRegistration, reportedBytes: number): boolean {
+    if (state.offline.includes(id as NodeId)) return false;
+    return reportedBytes === 0 || this.sizes.diskOfCopy(id, state) !== undefined;
   }
 
   /** The balancer leaves an operator's reassignment alone, so a decommission that depends on it waits too. */

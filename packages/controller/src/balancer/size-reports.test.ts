@@ -11,7 +11,13 @@ const partitionOf = (partition: number) =>
 test.each([1, 16, 17, 100])('finds the size of each of %i reported partitions, in any order', (count) => {
   const partitions = Array.from({ length: count }, (_, index) => 2 * (count - index));
   const bytes = partitions.map((partition) => 1_000 + partition);
-  const report = { totalBytes: -1, usableBytes: -1, deletedBytes: 0, topics: [{ topicId, partitions, bytes }] };
+  const report = {
+    totalBytes: -1,
+    usableBytes: -1,
+    deletedBytes: 0,
+    topics: [{ topicId, partitions, bytes }],
+    directories: [],
+  };
   const reports = new SizeReports();
   reports.receive(1 as NodeId, report, 0 as Instant);
 

@@ -17,12 +17,21 @@ const OVERDUE_MS = 30 * SECOND;
  */
 const SEARCHED_PARTITIONS_MAX = 16;
 
-/** One broker's disk and replicas. */
-export interface BrokerSizes {
+export interface Disk {
   /** It is -1 if the broker could not measure its disk. */
   readonly totalBytes: number;
   /** It excludes deleted replicas, whose files the broker removes after a delay. */
   readonly usedBytes: number;
+}
+
+type Directory = Disk & Pick<messages.peer.DirectorySizes, 'takesReplicas' | 'takesNextMove'>;
+
+/** One broker's disks together, and its replicas. */
+export interface BrokerSizes extends Disk {
+  /** Empty if the broker has only one log directory, or runs a version that reports only their sum. */
+  readonly directories: readonly Directory[];
+  /** The directory of each replica that was not in sync, by topic id and partition. */
+  readonly copies: ReadonlyMap<string, Directory>;
   readonly replicaBytes: number;
   readonly replicas: ReadonlyMap<TopicId, TopicSizes | Map<number, number>>;
 }
@@ -93,11 +102,25 @@ export class Sizes {
     return leader !== NO_LEADER && !isr.some((id) => this.hasReported(id));
   }
 
-  /** How many bytes the broker's disk can take below `maxPercent`, or undefined if its size was never reported. */
+  /** How many bytes the broker's disks can take below `maxPercent`, or undefined if their size was never reported. */
   freeBytes(id: number, maxPercent: number): number | undefined {
     const disk = this.brokers.get(id);
     if (disk === undefined || disk.totalBytes <= 0) return undefined;
-    return (disk.totalBytes * maxPercent) / 100 - disk.usedBytes;
+    const open = disk.directories.filter(({ takesReplicas }) => takesReplicas);
+    if (open.length === 0) return spaceBelow(maxPercent, disk);
+    return open.reduce((sum, directory) => sum + Math.max(0, spaceBelow(maxPercent, directory)), 0);
+  }
+
+  /** What fits below `maxPercent` into the log directory that the broker chooses next. Unlimited if it has only one. */
+  nextMoveBytes(id: number, maxPercent: number): number {
+    const next = this.brokers.get(id)?.directories.filter(({ takesNextMove }) => takesNextMove) ?? [];
+    return Math.min(...next.map((directory) => spaceBelow(maxPercent, directory)));
+  }
+
+  /** The log directory into which a broker that has several was copying the partition. */
+  diskOfCopy(id: number, { topicId, partition }: PartitionRegistration): Disk | undefined {
+    const copies = this.brokers.get(id)?.copies;
+    return copies?.size ? copies.get(`${topicId}/${partition}`) : undefined;
   }
 
   /** The bytes that the broker has of the partition, or 0 if it has reported none. */
@@ -115,10 +138,37 @@ export class Sizes {
   }
 }
 
-function* indexReport({ totalBytes, usableBytes, deletedBytes, topics }: Report): Steps<BrokerSizes> {
+export function spaceBelow(maxPercent: number, { totalBytes, usedBytes }: Disk): number {
+  return (totalBytes * maxPercent) / 100 - usedBytes;
+}
+
+function diskOf({ totalBytes, usableBytes, deletedBytes }: Report | messages.peer.DirectorySizes): Disk {
+  return { totalBytes, usedBytes: totalBytes - usableBytes - deletedBytes };
+}
+
+function* indexDirectories(report: Report): Steps<Pick<BrokerSizes, 'directories' | 'copies'>> {
+  const directories: Directory[] = [];
+  const copies = new Map<string, Directory>();
+  for (const reported of report.directories) {
+    const { takesReplicas, takesNextMove } = reported;
+    const directory = { ...diskOf(reported), takesReplicas, takesNextMove };
+    directories.push(directory);
+    for (const { topicId, partitions } of reported.copies) {
+      if (topicId.length !== 16) continue;
+      const id = uuidFromBytes(topicId);
+      for (const partition of partitions) {
+        copies.set(`${id}/${partition}`, directory);
+        yield 1;
+      }
+    }
+  }
+  return { directories, copies };
+}
+
+function* indexReport(report: Report): Steps<BrokerSizes> {
   const replicas = new Map<TopicId, TopicSizes | Map<number, number>>();
   let replicaBytes = 0;
-  for (const topic of topics) {
+  for (const topic of report.topics) {
     const { topicId, partitions, bytes } = topic;
     yield 2;
     if (topicId.length !== 16 || partitions.length === 0) continue;
@@ -130,5 +180,5 @@ function* indexReport({ totalBytes, usableBytes, deletedBytes, topics }: Report)
       yield 1;
     }
   }
-  return { totalBytes, usedBytes: totalBytes - usableBytes - deletedBytes, replicaBytes, replicas };
+  return { ...diskOf(report), ...(yield* indexDirectories(report)), replicaBytes, replicas };
 }

@@ -21,6 +21,8 @@ export class BalancerHarness extends ControllerHarness {
   readonly topicBytes = new Map<string, number>();
   /** The size of each broker's disk. The default is ample. */
   readonly diskBytes = new Map<number, number>();
+  /** What the brokers with several log directories report about each. */
+  readonly directories = new Map<number, messages.peer.DirectorySizes[]>();
 
   constructor(brokers: number, configuration: Partial<Configuration> = {}, racks: readonly string[] = []) {
     super({ 'balancer.node.lost.ms': 10_000, ...configuration });
@@ -129,7 +131,13 @@ export class BalancerHarness extends ControllerHarness {
     });
     const totalBytes = this.diskBytes.get(id) ?? 1_000_000 * GB;
     const usedBytes = topics.flatMap(({ bytes }) => bytes).reduce((sum, bytes) => sum + bytes, 0);
-    return { totalBytes, usableBytes: totalBytes - usedBytes, deletedBytes: 0, topics };
+    return {
+      totalBytes,
+      usableBytes: totalBytes - usedBytes,
+      deletedBytes: 0,
+      topics,
+      directories: this.directories.get(id) ?? [],
+    };
   }
 
   #beat(id: number): void {

@@ -4,7 +4,7 @@ import type { messages } from '@moldau/rpc';
 import { ControllerHarness, type Start } from './controller-harness.ts';
 
 const ENABLED = { 'operations.version.enable': true } as const;
-const EMPTY_DISK = { totalBytes: 1_000, usableBytes: 1_000, deletedBytes: 0, topics: [] };
+const EMPTY_DISK = { totalBytes: 1_000, usableBytes: 1_000, deletedBytes: 0, topics: [], directories: [] };
 
 /** A controller at `operations.version` 1, with brokers that keep sending heartbeats until they are crashed. */
 export class OperatorHarness extends ControllerHarness {

@@ -355,6 +355,25 @@ export const TopicSizes = message<TopicSizes>('TopicSizes', [
   [3, 'bytes', 'int64', 'repeated'],
 ]);
 
+export interface DirectorySizes {
+  totalBytes: number;
+  usableBytes: number;
+  deletedBytes: number;
+  takesReplicas: boolean;
+  /** the balancer's next copy may go here */
+  takesNextMove: boolean;
+  /** its replicas that are not in sync */
+  copies: TopicSizes[];
+}
+export const DirectorySizes = message<DirectorySizes>('DirectorySizes', [
+  [1, 'totalBytes', 'int64'],
+  [2, 'usableBytes', 'int64'],
+  [3, 'deletedBytes', 'int64'],
+  [4, 'takesReplicas', 'bool'],
+  [5, 'takesNextMove', 'bool'],
+  [6, 'copies', TopicSizes, 'repeated'],
+]);
+
 export interface SizeReport {
   /** of the disk; -1: unknown */
   totalBytes: number;
@@ -363,12 +382,15 @@ export interface SizeReport {
   deletedBytes: number;
   /** omits empty replicas */
   topics: TopicSizes[];
+  /** the working log directories of a broker that has several */
+  directories: DirectorySizes[];
 }
 export const SizeReport = message<SizeReport>('SizeReport', [
   [1, 'totalBytes', 'int64'],
   [2, 'usableBytes', 'int64'],
   [3, 'deletedBytes', 'int64'],
   [4, 'topics', TopicSizes, 'repeated'],
+  [5, 'directories', DirectorySizes, 'repeated'],
 ]);
 
 export interface HeartbeatRequest {

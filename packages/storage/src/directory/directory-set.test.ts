@@ -45,6 +45,22 @@ test('new replicas are spread in proportion to the free space', async () => {
   expect(directories.all.map(({ replicaCount }) => replicaCount)).toEqual([0, 10, 30]);
 });
 
+test.each([
+  ['balancer', [600e6, 900e6], ['/c', '/c', '/c']],
+  ['balancer', [880e6, 900e6], ['/b', '/b', '/b']],
+  ['reassignment', [600e6, 900e6], ['/c', '/b', '/c']],
+] as const)('copies for a %s go by the free bytes %j, not by the empty replicas', async (origin, free, paths) => {
+  const { machine, manager, directories } = await open(new FakeMachine(), { isHomeForReplicas: false });
+  const replica = (partition: number) => ({ ...RIVER, partition, settings: machine.settings });
+  for (const [i, { reserve }] of directories.others.entries()) {
+    machine.freeBytes = free[i]!;
+    reserve.refresh();
+    await machine.run();
+  }
+  for (const partition of [0, 1, 2, 3]) manager.create(replica(partition), false, directories.others[1]);
+  expect([4, 5, 6].map((partition) => manager.place(replica(partition), origin).directory.path)).toEqual(paths);
+});
+
 test('no new replica goes to a cordoned or failed directory, or leaves the home before the feature is raised', async () => {
   let isEnabled = false;
   const options = { isEnabled: () => isEnabled, isCordoned: (path: string) => path === '/data' };

@@ -15,7 +15,15 @@ export interface DirectorySetOptions extends Pick<MoveOptions, 'bytesPerSecondMa
   readonly isEnabled: () => boolean;
   /** Whether `cordoned.log.dirs` names the directory at present. */
   readonly isCordoned: (path: string) => boolean;
+  /** The present value of `balancer.disk.max.percent`. */
+  readonly diskMaxPercent: () => number;
 }
+
+/**
+ * Why a broker creates a replica. It never knows the size that the replica will have. The balancer does, and starts only
+ * the copies that fit into each of `forNextMove` together (O5). An operator may start any number at once.
+ */
+export type ReplicaOrigin = 'new' | 'reassignment' | 'balancer';
 
 /** A replica whose log directory has failed or is missing. Its data may return with the disk (O12). */
 export interface OfflineReplica extends Replica {
@@ -29,6 +37,8 @@ interface LogSource extends Pick<MoveOptions, 'isCleaning'> {
 
 /** Stands in for the free space of a file system that does not report it. */
 const UNKNOWN_FREE_BYTES = 2 ** 40;
+/** The balancer's copies are spread over the directories that lack at most this share of the most free space. */
+const SPACE_TOLERANCE = 0.1;
 
 /** The log directories of a node that has more than one: the placement of replicas, failures and moves. */
 export class DirectorySet {
@@ -43,6 +53,8 @@ export class DirectorySet {
   onFailure: () => void = () => {};
   readonly #options: DirectorySetOptions & LogSource;
   readonly #probing = new Set<LogDirectory>();
+  /** How many replicas of reassignments each directory has received since the last probe. */
+  readonly #justReassigned = new Map<LogDirectory, number>();
 
   constructor(home: LogDirectory, shared: LogDirectoryOptions, options: DirectorySetOptions & LogSource) {
     this.#options = options;
@@ -86,23 +98,43 @@ export class DirectorySet {
     return this.#options.isCordoned(path);
   }
 
-  /**
-   * Chooses the directory for a new replica: the one with the most free space for each of its replicas, because a new
-   * replica is empty and says nothing about its later size. One that is cordoned or stalled is chosen only if no
-   * other works.
-   */
-  choose(): LogDirectory {
+  /** The directories that can get a new replica. One that is cordoned or stalled does so only if no other works. */
+  get open(): readonly LogDirectory[] {
     const online = this.isEnabled ? this.forReplicas.filter(({ failure }) => failure === undefined) : [];
     const now = this.home.clock.now();
     const isStalled = ({ flushingSince = now }: LogDirectory) => now - flushingSince > STALL_MS;
     const open = online.filter((directory) => !this.isCordoned(directory) && !isStalled(directory));
-    const [first = this.home, ...rest] = open.length > 0 ? open : online;
-    return rest.reduce((best, next) => (spacePerReplica(next) > spacePerReplica(best) ? next : best), first);
+    return [open, online].find(({ length }) => length > 0) ?? [this.home];
+  }
+
+  /** The open directories that have about the most space below `balancer.disk.max.percent`. */
+  get forNextMove(): readonly LogDirectory[] {
+    const { open } = this;
+    const spaces = open.map((directory) => spaceBelow(this.#options.diskMaxPercent(), directory));
+    const most = Math.max(...spaces);
+    return open.filter((_, index) => spaces[index]! >= most - Math.abs(most) * SPACE_TOLERANCE);
+  }
+
+  /**
+   * Chooses the directory for a replica: the one with the most free space for each replica that will grow there. The
+   * copies of a reassignment grow much faster than the other replicas, so they alone count then.
+   */
+  choose(origin: ReplicaOrigin = 'new'): LogDirectory {
+    if (origin === 'new') return highest(this.open, spacePerReplica);
+    if (origin === 'balancer') return highest(this.forNextMove, spacePerReplica);
+    const copiesWithNew = (directory: LogDirectory) => (this.#justReassigned.get(directory) ?? 0) + 1;
+    const chosen = highest(this.open, (directory) => freeBytesOf(directory) / copiesWithNew(directory));
+    this.#justReassigned.set(chosen, copiesWithNew(chosen));
+    return chosen;
   }
 
   /** Starts to move a replica, which must exist. Its present directory cancels a move. */
   move(topicId: TopicId, partition: number, target: LogDirectory): void {
     this.moves.start(this.#options.get(topicId, partition)!, target);
+  }
+
+  directoryOf(topicId: TopicId, partition: number): LogDirectory | undefined {
+    return this.#options.get(topicId, partition)?.directory;
   }
 
   moveOf(topicId: TopicId, partition: number): ReplicaMove | undefined {
@@ -133,6 +165,7 @@ export class DirectorySet {
 
   /** Called about once a second. Writes to open files still succeed after their directory was unmounted or removed. */
   probe(): void {
+    this.#justReassigned.clear();
     for (const directory of this.others) {
       if (directory.failure !== undefined || this.#probing.has(directory)) continue;
       this.#probing.add(directory);
@@ -143,8 +176,20 @@ export class DirectorySet {
   }
 }
 
-function spacePerReplica({ id, reserve: { availableBytes }, replicaCount }: LogDirectory): number {
-  const freeBytes = Number.isFinite(availableBytes) ? availableBytes : UNKNOWN_FREE_BYTES;
+function highest(directories: readonly LogDirectory[], score: (directory: LogDirectory) => number): LogDirectory {
+  return directories.reduce((best, next) => (score(next) > score(best) ? next : best));
+}
+
+function freeBytesOf({ reserve: { availableBytes } }: LogDirectory): number {
+  return Math.max(1, Number.isFinite(availableBytes) ? availableBytes : UNKNOWN_FREE_BYTES);
+}
+
+function spacePerReplica(directory: LogDirectory): number {
   // In the home directory, the metadata log takes the place of the new replica in the count.
-  return Math.max(1, freeBytes) / Math.max(1, replicaCount + (id === undefined ? 0 : 1));
+  return freeBytesOf(directory) / Math.max(1, directory.replicaCount + (directory.id === undefined ? 0 : 1));
+}
+
+function spaceBelow(percent: number, { reserve: { space }, removals }: LogDirectory): number {
+  if (space === undefined) return UNKNOWN_FREE_BYTES;
+  return space.usable + removals.pendingBytes - (space.total * (100 - percent)) / 100;
 }

@@ -26,7 +26,7 @@ import { RetentionClock } from '../log/retention-clock.ts';
 import { limitProducerHistory } from '../producers/limit-producer-history.ts';
 import { Scrubber } from '../recovery/scrubber.ts';
 import { CheckpointedOffsets } from './checkpointed-offsets.ts';
-import { DirectorySet, type DirectorySetOptions } from './directory-set.ts';
+import { DirectorySet, type DirectorySetOptions, type ReplicaOrigin } from './directory-set.ts';
 import { LOGS_AT_ONCE, LogDirectory, type LogDirectoryOptions } from './log-directory.ts';
 import { LogShutdown } from './log-shutdown.ts';
 import { type LostReplica, MissingReplicas } from './missing-replicas.ts';
@@ -221,8 +221,8 @@ export class LogManager {
   }
 
   /** Creates an empty replica of a topic in the log directory that suits it best. */
-  place(replica: NewLog): Log {
-    return this.create(replica, false, this.directories?.choose());
+  place(replica: NewLog, origin?: ReplicaOrigin): Log {
+    return this.create(replica, false, this.directories?.choose(origin));
   }
 
   /**

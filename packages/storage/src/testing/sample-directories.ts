@@ -22,6 +22,7 @@ export async function severalDirectories(
     isHomeForReplicas: true,
     isEnabled: () => true,
     isCordoned: () => false,
+    diskMaxPercent: () => 80,
     bytesPerSecondMax: () => Number.MAX_SAFE_INTEGER,
     ...options,
   };
