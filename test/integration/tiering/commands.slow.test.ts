@@ -75,6 +75,7 @@ test('a new cluster restores a topic for a drill, and purges its prefix afterwar
   {
     await using lost = await TieredCluster.start(settingsOf(directory.path));
     await lost.create();
+    await lost.ok('configs alter topic web --set retention.ms=-1 --set retention.bytes=1000000');
     await lost.write(['a', 'b']);
     await lost.offloaded(2);
   }
@@ -90,8 +91,10 @@ test('a new cluster restores a topic for a drill, and purges its prefix afterwar
   ] as const;
   for (const [line, message] of mistakes) expect(await tiered.rejected(line)).toContain(message);
   expect(await tiered.ok('storage restore web --dry-run')).toContain('would restore web: 1 partition, 2 offsets');
-  const [, limit] = /: moldau (configs alter .*)/.exec(await tiered.ok('storage restore web --as drill')) ?? [];
-  expect(limit).toBe('configs alter topic drill --remove retention.ms --remove retention.bytes');
+  const restored = await tiered.ok('storage restore web --as drill');
+  expect(restored).toContain('it had retention.ms=-1 retention.bytes=1000000');
+  const [, limit] = /deletes .*: moldau (configs alter .*)/.exec(restored) ?? [];
+  expect(limit).toBe('configs alter topic drill --set retention.bytes=1000000');
   await tiered.ok(limit!);
   expect(await tiered.values('drill')).toEqual(['a', 'b']);
   expect(await tiered.ok('storage list')).toContain('borrowed by drill');

@@ -147,7 +147,7 @@ function decide(
     return { warnings: [...warnings, ...(source === undefined ? [] : earlierRestoreWarning(source, takeOver))] };
   }
   if (exists) {
-    const reason = `this cluster has another topic with that name; delete it, or run ${restoreCommand(first)} --as NAME`;
+    const reason = `this cluster has another topic with that name; run ${restoreCommand(first)} --as NAME, or delete that topic if its records are not needed`;
     return { leftOut: [omit(first, 'TOPIC_ALREADY_EXISTS', reason)] };
   }
   if (namesakes.length > 1) return { leftOut: [omit(first, 'INVALID_REQUEST', ambiguity(namesakes))] };

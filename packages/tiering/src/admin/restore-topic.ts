@@ -3,6 +3,7 @@ import {
   errorInfo,
   mapConcurrently,
   maxOf,
+  pushAll,
   type TopicConfiguration,
   topicSettings,
   type Uuid,
@@ -53,6 +54,7 @@ export async function restoreTopic(
   const inheritedIds = takeOver ? [sourceId, ...inheritable(host.image, manifests)] : [];
   const usedIds = new Set([sourceId, ...manifests.flatMap(({ remoteIds }) => remoteIds)]);
   const warnings = [...partitionWarnings(name, partitions), ...drillWarnings(host.image, name, inheritedIds)];
+  pushAll(warnings, configWarnings(name, topic.configs, configs));
   const remoteId = drawRemoteId(host.random);
   const intact = new Set(found.flatMap(({ partition, chosen, damage }) => (chosen && !damage ? partition : [])));
   const response = await callController(host, lifetime, methods.Controller.RestoreRemoteTopic, {
@@ -159,6 +161,17 @@ function partitionWarnings(name: string, partitions: readonly FoundPartition[]):
   ];
 }
 
+function configWarnings(
+  name: string,
+  stored: Readonly<Record<string, string>>,
+  restored: ReadonlyMap<string, string>,
+): string[] {
+  const omitted = Object.entries(stored)
+    .flatMap((config) => (restored.has(config[0]) ? [] : config.join('=')))
+    .filter((config) => config !== 'remote.log.copy.disable=false');
+  return omitted.length === 0 ? [] : [`topic '${name}' is restored without ${omitted.join(', ')}`];
+}
+
 function restoredPartition(
   { partition, chosen, damage = '' }: FoundPartition,
   committed: RemotePointer | undefined,
@@ -177,7 +190,7 @@ function restoredConfigs(
   for (const name of RETENTION) {
     const local = `local.${name}` as const;
     const value = configs.get(name) ?? String(defaults[name]);
-    if (value !== '-1' && configs.has(name)) replacedConfigs.set(name, value);
+    if (configs.has(name)) replacedConfigs.set(name, value);
     if (value !== '-1' && (configs.get(local) ?? String(defaults[local])) === '-2') configs.set(local, value);
     configs.set(name, '-1');
   }

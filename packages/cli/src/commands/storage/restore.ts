@@ -61,7 +61,7 @@ export const help: Help = {
     '`--all` fails for a prefix whose manifests are all corrupt, unless you give `--skip-damaged`. If they are ' +
       'all missing, the store cannot show which cluster owns the prefix, so it needs `--skip-unknown`.',
     'The former retention becomes the local retention. The total retention becomes unlimited, because an old ' +
-      'backup would otherwise expire at once.',
+      "backup would otherwise expire at once. The store knows only a topic's own configs, not the brokers' defaults.",
   ],
   examples: [
     ['Restore all topics into a new cluster', 'moldau storage restore --all --take-over'],
@@ -129,10 +129,22 @@ function printRestored({ name, partitions, replacedConfigs }: RestoredTopic, isD
           : `; the objects of the ${counted(skippedOffsets, 'offset')} before them stay in the store`;
       printLine(`${name}-${partition} keeps ${kept}, because ${damage}${skipped}`);
     }
-  const replaced = Object.entries(replacedConfigs).map(([setting, value]) => `${setting}=${value}`);
-  printLine(`${name} has unlimited retention${replaced.length === 0 ? '' : `; it had ${replaced.join(' ')}`}`);
-  const unnamed = ['retention.ms', 'retention.bytes'].filter((setting) => !(setting in replacedConfigs));
-  if (unnamed.length === 0) return;
-  const command = `moldau configs alter topic ${name} ${unnamed.map((setting) => `--remove ${setting}`).join(' ')}`;
-  printLine(`  it had -1 or the brokers' default for ${unnamed.join(' and ')}; to use the default: ${command}`);
+  printFormerRetention(name, replacedConfigs);
+}
+
+/** Prints a command only for limits that the topic is known to have had, because the store has the only copy. */
+function printFormerRetention(name: string, former: RestoredTopic['replacedConfigs']): void {
+  const stored = Object.entries(former);
+  const had = stored.map((config) => config.join('=')).join(' ');
+  printLine(`${name} has unlimited retention${had === '' ? '' : `; it had ${had}`}`);
+  const unknown = ['retention.ms', 'retention.bytes'].filter((setting) => !(setting in former));
+  if (unknown.length > 0)
+    printLine(
+      `  its former ${unknown.join(' and ')} cannot be read from the store and may have been unlimited; a limit deletes the records beyond it for good`,
+    );
+  const limits = stored.flatMap((config) => (config[1] === '-1' ? [] : `--set ${config.join('=')}`));
+  if (limits.length > 0)
+    printLine(
+      `  to set that again, which deletes the records beyond it for good: moldau configs alter topic ${name} ${limits.join(' ')}`,
+    );
 }
