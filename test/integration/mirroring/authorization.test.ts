@@ -24,11 +24,18 @@ test('a mirror needs Alter on the cluster, is audited, and offers ACLs', async (
     ...['orders', 'other', '*'].map((resourceName) => ({ ...read, resourceName })),
     ...['ord', 'oth'].map((resourceName) => ({ ...read, resourceName, pattern: 'prefixed' })),
     { ...read, resourceType: 'group', resourceName: 'billing' },
+    { ...read, resourceType: 'group', resourceName: 'bil', pattern: 'prefixed' },
+    // These limit an ACL that is copied, although the mirror has no such topic or group.
+    { ...read, permission: 'deny', resourceName: 'pii.', pattern: 'prefixed' },
+    { ...read, permission: 'deny', resourceName: 'salaries' },
+    { ...read, permission: 'deny', resourceType: 'group', resourceName: 'bills' },
+    { ...read, permission: 'deny', resourceType: 'group', resourceName: 'unrelated' },
   ]);
   const mirror = (password: string) => ({
     name: 'old',
     bootstrapServers: [source.bootstrap],
     topics: ['orders'],
+    groups: ['bil', 'billing'],
     prefix: 'eu.',
     security: { sasl: { mechanism: 'PLAIN', username: 'root', password } as const },
   });
@@ -53,10 +60,14 @@ test('a mirror needs Alter on the cluster, is audited, and offers ACLs', async (
 
   const acls = await root.listSourceAcls('old');
   expect(acls.map(({ resourceName, pattern }) => `${pattern} ${resourceName}`)).toEqual([
+    'prefixed bil',
     'literal billing',
+    'literal bills',
     'prefixed eu.',
     'prefixed eu.ord',
     'literal eu.orders',
+    'prefixed eu.pii.',
+    'literal eu.salaries',
   ]);
   await root.addAcls(acls);
   expect(await root.promoteMirror('old')).toMatchObject({ promoted: ['eu.orders'] });
