@@ -7,7 +7,7 @@
 //                  it.
 // group/           Offsets: commit-offsets.ts, commit-in-transaction.ts, fetch-offsets.ts, delete-offsets.ts. Their
 //                  expiry, and that of empty groups: offset-expiry.ts, renew-offsets.ts. Offsets from mirrors:
-//                  copy-offsets.ts. DeleteGroups: delete-groups.ts.
+//                  copy-offsets.ts, stalled-copies.ts. DeleteGroups: delete-groups.ts.
 // group/classic/   Rebalances of the classic protocol: join-group.ts, complete-join.ts, sync-group.ts, leave-group.ts.
 //                  Session timeouts: classic-member.ts, classic-groups.ts.
 // group/consumer/  KIP-848, which the SDK uses. heartbeat.ts moves a member towards its target (target-assignment.ts)

@@ -1,5 +1,6 @@
-import { type ProducerId, type Timestamp, ZERO_UUID } from '@moldau/core';
+import { type ProducerId, type Timestamp, type TopicId, ZERO_UUID } from '@moldau/core';
 import { groupRecords } from '@moldau/kafka-protocol';
+import { type MirrorTopic, mirrorTopicToRecord } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { GroupShardHarness } from '../testing/group-shard-harness.ts';
 
@@ -17,7 +18,11 @@ function setUp() {
     const request = { groupId: 'g', memberId: null, memberEpoch: -1, requireStable: false, topics };
     return harness.call('offsetFetch', request).topics[0]!.partitions[0]!;
   };
-  return { harness, topicId, copy, fetched };
+  const setState = (state: MirrorTopic['state']) => {
+    const topic = { topicId: topicId as TopicId, mirror: 'old', sourceName: 't', sourceTopicId: ZERO_UUID, state };
+    harness.changeImage([mirrorTopicToRecord(topic)]);
+  };
+  return { harness, topicId, copy, fetched, setState };
 }
 
 test('a copied offset has no leader epoch, and follows the source in both directions, also after a failover', () => {
@@ -63,4 +68,33 @@ test('an unchanged offset is written again only to keep it from expiring', () =>
     expect(fetched().committedOffset).toBe(50);
   }
   expect(harness.records).toHaveLength(3);
+});
+
+test.each(['paused', 'mirroring'] as const)(
+  'a copied offset stays while a topic that is %s gets no offsets, and expires only days after the promotion',
+  (state) => {
+    const { harness, copy, fetched, setState } = setUp();
+    setState(state);
+    copy(50);
+    harness.advance(10 * DAY);
+    harness.failOver();
+    harness.advance(10 * DAY);
+    setState('promoted');
+    harness.advance(3 * DAY);
+    expect(fetched().committedOffset).toBe(50);
+    harness.advance(5 * DAY);
+    expect(fetched().committedOffset).toBe(-1);
+  },
+);
+
+test('a copied offset that the source no longer has expires while those of other groups arrive', () => {
+  const { harness, topicId, copy, fetched, setState } = setUp();
+  setState('mirroring');
+  copy(50);
+  const offsets = [{ topicId, partition: 0, offset: 1, metadata: '', copiedInEpoch: 0 }];
+  for (let day = 0; day < 8; day++) {
+    harness.call('copyOffsets', { groupId: 'other', offsets, isProven: false });
+    harness.advance(DAY);
+  }
+  expect(fetched().committedOffset).toBe(-1);
 });

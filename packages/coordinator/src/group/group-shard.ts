@@ -78,6 +78,7 @@ export class GroupShard implements CoordinatorShard<GroupInput, GroupRecord, Gro
       case 'offsetDelete':
         return deleteOffsets(input, group, this.#offsets, image);
       case 'copyOffsets':
+        this.#expiry.stalledCopies.noteCopy(input.request.offsets, at.wall);
         return copyOffsets(input, group, this.#offsets, this.#ports, at);
       case 'deleteGroup':
         return deleteGroup(input, group, this.#offsets, this.#ports);

@@ -9,9 +9,10 @@ import type { GroupPorts } from './group-ports.ts';
 import type { Groups } from './groups.ts';
 import type { CommittedOffset, OffsetStore } from './offset-store.ts';
 import { NOTHING } from './respond.ts';
+import { StalledCopies } from './stalled-copies.ts';
 
 const MINUTE = 60_000;
-/** The maximum number of tombstones in one decision. */
+/** The maximum number of records in one decision. */
 const TOMBSTONES_MAX = 1_000;
 /** The maximum number of groups checked in one event-loop iteration, which takes a few milliseconds. */
 const GROUPS_MAX = 1_000;
@@ -27,6 +28,7 @@ interface Search {
 
 /** Deletes the offsets of deleted topics at once, and other offsets and empty groups after the retention period. */
 export class OffsetExpiry {
+  readonly stalledCopies: StalledCopies;
   readonly #ports: GroupPorts;
   readonly #groups: Groups;
   readonly #offsets: OffsetStore;
@@ -35,6 +37,7 @@ export class OffsetExpiry {
   #nextSearch: Instant | undefined;
 
   constructor(ports: GroupPorts, groups: Groups, offsets: OffsetStore) {
+    this.stalledCopies = new StalledCopies(ports);
     this.#ports = ports;
     this.#groups = groups;
     this.#offsets = offsets;
@@ -52,7 +55,7 @@ export class OffsetExpiry {
     return this.#search !== undefined || this.#deletedTopics.size > 0 ? (0 as Instant) : this.#nextSearch;
   }
 
-  /** Starts a scan if one is due, or continues the current one. Returns the tombstones of at most one group. */
+  /** Starts a scan if one is due, or continues the current one. Returns the records for at most one group. */
   tick(at: Moment): GroupDecision {
     this.#search ??= this.#begin(at);
     for (let left = GROUPS_MAX; left > 0 && this.#search !== undefined; left--) {
@@ -72,6 +75,7 @@ export class OffsetExpiry {
     const isDue = this.#nextSearch !== undefined && this.#nextSearch <= at.now;
     if (!isDue && deleted.size === 0) return undefined;
     if (isDue) this.lead(at);
+    this.stalledCopies.refresh(at.wall);
     this.#deletedTopics = new Set();
     return { groups: this.#groups[Symbol.iterator](), deleted: isDue ? undefined : deleted, groupId: undefined };
   }
@@ -86,13 +90,13 @@ export class OffsetExpiry {
       const isKept = group.keepsOffsets || group.id === redriveGroup(topic);
       const isInUse = deleted !== undefined || isKept || group.subscribesTo(topic);
       for (const [partition, committed] of partitions) {
-        if (
-          belongsToTopic(known, partition, committed) &&
-          (isInUse || !this.#isExpired(committed, group, retentionTime))
-        )
-          continue;
+        const belongs = belongsToTopic(known, partition, committed);
+        if (belongs && isInUse) continue;
+        const isRenewed = belongs && this.stalledCopies.needsRenewal(known!, partition, committed, retentionTime);
+        if (belongs && !isRenewed && !this.#isExpired(committed, group, retentionTime)) continue;
+        const value = isRenewed ? { ...committed, commitTimestamp: retentionTime } : undefined;
         const key = { group: group.id, topic, partition };
-        if (!this.#offsets.isPending(key)) records.push(groupRecords.make('OffsetCommit', key));
+        if (!this.#offsets.isPending(key)) records.push(groupRecords.make('OffsetCommit', key, value));
         if (records.length === TOMBSTONES_MAX) return records;
       }
     }
