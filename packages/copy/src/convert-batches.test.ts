@@ -5,6 +5,7 @@ import {
   compressionOf,
   decodeBatch,
   encodeBatch,
+  exactTimestamps,
   HEADER_BYTES,
   sealBatch,
 } from '@moldau/records';
@@ -75,4 +76,19 @@ it.each([
 
 it('splits a batch above the limit of the target', () => {
   expect(keysOf(convertBatches([batch([0, 1, 2], {}, 400)], ALL, 1000))).toEqual(['0,1', '2']);
+});
+
+it.each([
+  ['whole', {}],
+  ['after compaction', { lastOffsetDelta: 5 }],
+])('keeps a timestamp in nanoseconds, and those around it, in a batch that is %s', (_, fields) => {
+  const nanoseconds = 1_799_563_691_123_456_789n;
+  const wide = batch([1, 2], fields);
+  wide.writeBigInt64BE(nanoseconds, 27);
+  wide.writeBigInt64BE(nanoseconds + 1n, 35);
+  sealBatch(wide, 0);
+  const converted = convertBatches([batch([0]), wide, batch([8]), batch([9])], ALL, MAX_BYTES);
+  expect(keysOf(converted).join()).toBe('0,1,2,8,9');
+  const timestamps = converted.flatMap(({ bytes }) => exactTimestamps(bytes));
+  expect(timestamps).toEqual([1000n, nanoseconds, nanoseconds + 1n, 1008n, 1009n]);
 });

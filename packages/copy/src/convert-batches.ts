@@ -6,14 +6,18 @@ import {
   compressionOf,
   decodeBatch,
   deleteHorizonOf,
+  exactTimestamps,
   HEADER_BYTES,
   hasLogAppendTime,
   hasRejectedLz4,
+  hasWideTimestamps,
+  isWideTimestamp,
   lastOffsetDelta,
   nextOffset,
   type RecordContent,
   recordBytes,
   recordCountOf,
+  stampExactTimestamp,
 } from '@moldau/records';
 
 /** Records with consecutive offsets on the source. */
@@ -49,14 +53,23 @@ export function convertBatches(batches: readonly Buffer[], range: OffsetRange, m
     if (count === 0) continue;
     const compression = compressionOf(bytes) ?? 'none';
     const isSmall = batches.length > 1 && bytes.length < MERGED_BELOW[compression === 'none' ? 'plain' : 'compressed'];
-    if (!isSmall && bytes.length <= maxBytes && isProducible(bytes, range))
+    if ((!isSmall || hasWideTimestamps(bytes)) && bytes.length <= maxBytes && isProducible(bytes, range))
       encoder.addWhole({ bytes, ranges: [{ offset: baseOffset(bytes), count }] });
-    else
-      for (const record of decodeBatch(bytes))
-        if (record.offset >= range.from && record.offset < range.end)
-          encoder.add(record, record.offset, record.timestamp, compression);
+    else addRecords(encoder, bytes, range, compression);
   }
   return encoder.finish();
+}
+
+function addRecords(encoder: BatchEncoder, batch: Buffer, { from, end }: OffsetRange, compression: Compression): void {
+  const records = decodeBatch(batch);
+  const isWide = hasWideTimestamps(batch) || records.some(({ timestamp }) => isWideTimestamp(timestamp));
+  const exact = isWide ? exactTimestamps(batch) : undefined;
+  for (const [index, record] of records.entries()) {
+    if (record.offset < from || record.offset >= end) continue;
+    const timestamp = exact === undefined ? record.timestamp : (Number(exact[index]) as Timestamp);
+    if (isWideTimestamp(timestamp)) encoder.addAlone(record, record.offset, exact![index]!, compression);
+    else encoder.add(record, record.offset, timestamp, compression);
+  }
 }
 
 /** A broker rejects a produced batch with gaps, and would take its own fields of the header for timestamps. */
@@ -102,6 +115,14 @@ export class BatchEncoder {
     const range = open.ranges.at(-1);
     if (range !== undefined && range.offset + range.count === offset) range.count++;
     else open.ranges.push({ offset, count: 1 });
+  }
+
+  /** Gives the record a batch of its own, whose header holds the timestamp exactly. */
+  addAlone(record: RecordContent, offset: number, timestamp: bigint, compression: Compression): void {
+    this.#seal();
+    this.add(record, offset, 0 as Timestamp, compression);
+    this.#seal();
+    stampExactTimestamp(this.#finished.at(-1)!.bytes, timestamp);
   }
 
   addWhole(batch: ConvertedBatch): void {

@@ -89,14 +89,16 @@ export class ByteReader {
     return (value >>> 1) ^ -(value & 1);
   }
 
-  /** Reads a zigzag-encoded integer of at most ten bytes. The result is exact within ±2^52. */
+  /** Reads a zigzag-encoded integer of at most ten bytes. The result is exact within ±2^52, and rounded beyond. */
   varlong(): number {
+    const start = this.position;
     let value = 0;
     for (let factor = 1; factor < 2 ** 70; factor *= 128) {
       if (this.position >= this.end) this.fail('the input ends within a varlong');
       const byte = this.buffer[this.position++]!;
       value += (byte & 0x7f) * factor;
-      if (byte < 0x80) return (value & 1) === 0 ? value / 2 : -(value + 1) / 2;
+      // A rounded value has lost its lowest bit, which is the sign.
+      if (byte < 0x80) return (this.buffer[start]! & 1) === 0 ? value / 2 : -(value + 1) / 2;
     }
     return this.fail('a varlong of more than ten bytes');
   }

@@ -19,6 +19,7 @@ import { compress } from './compression.ts';
 import { type DecodeOptions, decompressRecords, withRecords } from './decompress-records.ts';
 import { writeInt64 } from './int64.ts';
 import { recordOffsets } from './record-offsets.ts';
+import { hasWideTimestamps, isWideTimestamp, withExactTimeDelta } from './wide-timestamps.ts';
 
 /** The position of a record's key in a larger buffer. A view for each key would cost as much as parsing the record. */
 export interface RecordKey {
@@ -94,7 +95,7 @@ function filter(
   const firstTime = baseTimestamp(batch, at);
   const isSame = deleteHorizon === undefined || deleteHorizon === deleteHorizonOf(batch, at);
   if (kept.length === count && isSame) return batch.subarray(at, at + batchBytes(batch, at));
-  const records = isSame ? kept : kept.map((record) => withTimeDelta(record, firstTime - deleteHorizon));
+  const records = isSame ? kept : rebased(kept, batch, at, deleteHorizon);
   const header = Buffer.from(batch.subarray(at, at + HEADER_BYTES));
   if (kept.length > 0 && !hasLogAppendTime(batch, at))
     writeInt64(header, firstTime + maxOf(kept.map(timeDelta)), Field.maxTimestamp);
@@ -136,6 +137,15 @@ function timeDelta(record: Buffer): number {
   reader.varint();
   reader.int8();
   return reader.varlong();
+}
+
+function rebased(records: readonly Buffer[], batch: Buffer, at: number, base: Timestamp): Buffer[] {
+  if (!hasWideTimestamps(batch, at) && !isWideTimestamp(base))
+    return records.map((record) => withTimeDelta(record, baseTimestamp(batch, at) - base));
+  const storedBase = Buffer.alloc(8);
+  writeInt64(storedBase, base, 0);
+  const shift = batch.readBigInt64BE(at + Field.baseTimestamp) - storedBase.readBigInt64BE();
+  return records.map((record) => withExactTimeDelta(record, shift));
 }
 
 /** Re-encodes a record's timestamp delta after the base timestamp of its batch has changed. */

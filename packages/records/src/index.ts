@@ -3,7 +3,7 @@
 // summarize-records.ts, and compacts with filter-records.ts. A consumer skips aborted transactions with
 // aborted-batches.ts, and decodes with decode-batch.ts. Transaction markers: control-records.ts. The hash of keys:
 // murmur2.ts. compression.ts selects a codec: zlib-codecs.ts (gzip and zstd), snappy.ts or lz4.ts. Native packages load
-// in native-module.ts.
+// in native-module.ts. Timestamps that a number cannot hold: wide-timestamps.ts.
 //
 // scratch/  Decoders that decompress into one reused buffer, scratch-buffer.ts.
 
@@ -75,3 +75,4 @@ export { murmur2 } from './murmur2.ts';
 export { recompressBatch } from './recompress-batch.ts';
 export { scanRecords } from './scan-records.ts';
 export { type RecordSummary, summarizeRecords } from './summarize-records.ts';
+export { exactTimestamps, hasWideTimestamps, isWideTimestamp, stampExactTimestamp } from './wide-timestamps.ts';

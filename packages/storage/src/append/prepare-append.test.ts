@@ -140,7 +140,7 @@ test('a rejected timestamp is reported together with the time of the broker', as
       "timestamp 1700007201000 is more than message.timestamp.after.max.ms ahead of the broker's clock (record: 2023-11-15T00:13:21.000Z, broker: 2023-11-14T22:13:21.000Z)",
   });
   expect(rejection(wall - 1001).message).toContain('message.timestamp.before.max.ms behind');
-  expect(rejection(2 ** 60).message).toContain('record: no date');
+  expect(rejection(9e15).message).toContain('record: no date');
   expect(rejection(-1).error).toBe(Errors.NONE); // -1 means no timestamp.
 });
 
@@ -172,4 +172,11 @@ describe('a batch of a request that has used up its decompression budget', () =>
       expect(await inspect(zerosBatch(1000), settings)).toMatchObject({ error: Errors.REQUEST_TIMED_OUT });
     },
   );
+});
+
+test('a timestamp beyond 2^53 is not blamed on a limit that the topic could raise', async () => {
+  const machine = new FakeMachine({ 'message.timestamp.after.max.ms': Number.MAX_SAFE_INTEGER });
+  const log = createRiver(await machine.open(), machine);
+  const append = log.appendAsLeader(batchOf(1, { timestamp: 2 ** 60 }), inEpoch(1), machine.clock.wall());
+  expect(append).toMatchObject({ error: Errors.INVALID_TIMESTAMP, message: expect.stringContaining('beyond 2^53') });
 });

@@ -174,7 +174,12 @@ function checkTimes(
       Errors.INVALID_TIMESTAMP,
       "the batch's timestamp type is LogAppendTime, but this topic uses CreateTime",
     );
-  const isAhead = newest > wall + settings['message.timestamp.after.max.ms'] || !Number.isSafeInteger(newest);
+  if (!Number.isSafeInteger(newest))
+    return reject(
+      Errors.INVALID_TIMESTAMP,
+      `timestamp ${newest} is beyond 2^53, which no topic with CreateTime accepts; send milliseconds, or use LogAppendTime`,
+    );
+  const isAhead = newest > wall + settings['message.timestamp.after.max.ms'];
   const isBehind = oldest < wall - settings['message.timestamp.before.max.ms'];
   if (!isAhead && !isBehind) return undefined;
   const time = isAhead ? newest : oldest;
