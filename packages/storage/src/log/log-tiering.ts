@@ -104,13 +104,21 @@ export class LogTiering {
     });
   }
 
-  /** The offset below which these retention settings would delete the local segments, or undefined if none is due. */
-  expiredBelow(settings: TopicConfiguration, now: Timestamp): Promise<Offset | undefined> {
+  /**
+   * The offset below which these retention settings would delete the local segments, or undefined if none is due. As in
+   * Kafka (KAFKA-20609), a timestamp in the future holds up the total retention, but not the local one.
+   */
+  expiredBelow(
+    settings: TopicConfiguration,
+    now: Timestamp,
+    retention: 'local' | 'total',
+  ): Promise<Offset | undefined> {
     const log = this.#log;
     if (log.segments.length === 0) return Promise.resolve(undefined);
     return log.runExclusive(() =>
       retentionStartOffset(log.segments, settings, now, log.highWatermark, {
         loadIndexes: (segment) => log.files.ensureIndexes(segment, settings['index.interval.bytes']),
+        isLocalCopy: retention === 'local',
         onFutureTimestamp: (segment) => warnFutureTimestamp(segment, log.files.path, log.directory.logger),
       }),
     );

@@ -6,6 +6,8 @@ export interface RetentionHost {
   loadIndexes(segment: LogSegment): Promise<void>;
   /** Called when a segment is retained only because its records have timestamps in the future. */
   onFutureTimestamp(segment: LogSegment): void;
+  /** Whether the records outlive their segment, as in the object store. Such a segment is then as old as its file. */
+  readonly isLocalCopy?: boolean;
 }
 
 const FUTURE_TIMESTAMP_WARNING = 'retention.ms cannot delete an old segment because it has a timestamp in the future';
@@ -50,6 +52,7 @@ async function isTooOld(
   const { maxTimestamp } = segment;
   if (maxTimestamp >= 0 && maxTimestamp <= now) return now - maxTimestamp > retentionMs;
   const isFileOld = now - (await segment.file.use((file) => file.modifiedAt())) > retentionMs;
+  if (host.isLocalCopy) return isFileOld;
   if (isFileOld && maxTimestamp > now) host.onFutureTimestamp(segment);
   return isFileOld && maxTimestamp < 0;
 }

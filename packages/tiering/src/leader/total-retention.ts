@@ -21,7 +21,7 @@ export async function retainedFrom(
     const from = remoteRetainedFrom(manifest, pointer.startOffset, localBytes, limits, now);
     if (from < pointer.endOffset) return from;
   }
-  const local = await replica.tiering.expiredBelow(withRetention(settings, limits), now);
+  const local = await replica.tiering.expiredBelow(withRetention(settings, limits), now, 'total');
   return Math.max(local ?? 0, pointer.endOffset) as Offset;
 }
 

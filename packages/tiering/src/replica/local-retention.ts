@@ -8,7 +8,8 @@ export async function applyLocalRetention(tier: Tier, replica: TieredPartition):
   const settings = tier.settingsOf(partition.topicName);
   const limits = localRetention(settings);
   if (isUnlimited(limits)) return;
-  const expiredBelow = await tiering.expiredBelow(withRetention(settings, limits), tier.host.logs.retentionTime);
+  const now = tier.host.logs.retentionTime;
+  const expiredBelow = await tiering.expiredBelow(withRetention(settings, limits), now, 'local');
   if (expiredBelow === undefined || !tier.marker.isVerified) return;
   const { pointer } = replica;
   const remoteEnd = pointer?.endOffset ?? 0;

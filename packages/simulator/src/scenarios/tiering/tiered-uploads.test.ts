@@ -293,6 +293,17 @@ test('parts are read only while the memory for uploads has room, and a hanging s
     expect(transfers.usedBytes).toBe(takenBytes);
   }));
 
+test('a timestamp in the future holds up the total retention, but not the local one', () =>
+  runScenario({}, async (s) => {
+    const retention = { 'local.retention.bytes': '-2', 'local.retention.ms': '1000', 'retention.ms': '1000' };
+    await s.create({ ...retention, 'message.timestamp.after.max.ms': `${10 ** 11}` });
+    await s.write(1, () => Math.floor(s.ports.clock.wall()) + 10 ** 10);
+    await s.write(2);
+    await s.offloaded();
+    await s.sleep(5000);
+    expect(s.pointer).toMatchObject({ startOffset: 0, endOffset: 3 });
+  }));
+
 test('a local retention that fails is a stopped part until it works again', () =>
   runScenario({}, async (s) => {
     await s.create();
