@@ -15,3 +15,8 @@ export class CopyError extends Error {
  * message, the cause was already reported as the fault of one partition.
  */
 export class SessionLost extends Error {}
+
+/** The remedy for a copy that cannot continue. The target may hold the only copy of some records, so it names the price. */
+export function startOverRemedy(targetTopic: string): string {
+  return `to copy it whole again, restart with another --prefix, or delete '${targetTopic}' on the target, which loses the records that the source does not have`;
+}

@@ -29,6 +29,8 @@ export interface CopyOptions {
   readonly mayAppend: boolean;
   /** Whether the copy of a compacted topic continues although it may have missed tombstones. */
   readonly mayMissDeletions?: boolean | undefined;
+  /** Whether a topic on the target may remove records sooner than the source's, or replace their timestamps. */
+  readonly acceptsTargetConfigs?: boolean | undefined;
   /** Returns the topics that are copied from their promotion offsets on, by their names on the source. */
   readonly findPromoted?: ((targetClusterId: string) => Promise<ReadonlyMap<string, PromotedTopic>>) | undefined;
   /** If set, the copy ends at the offsets where the source ended at the start, or after this long without progress. */

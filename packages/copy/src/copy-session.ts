@@ -5,7 +5,7 @@ import { CHECKPOINT_PARTITION, ownerRecord, type StoredCopy } from './checkpoint
 import { BatchEncoder } from './convert-batches.ts';
 import { CopyError, SessionLost } from './copy-error.ts';
 import type { CopyState } from './copy-state.ts';
-import { provideTopic } from './create-topics.ts';
+import { provideCopyOf } from './create-topics.ts';
 import { type GroupResult, GroupSync } from './group-sync.ts';
 import { PartitionCopy } from './partition-copy.ts';
 import { scanLog } from './scan-log.ts';
@@ -149,13 +149,18 @@ export class CopySession {
   async #apply(survey: TopicSurvey): Promise<boolean> {
     const state = this.#state;
     if (survey.kind === 'missing') {
-      const error = await provideTopic(this.#options, survey.missing);
+      const error = await provideCopyOf(this.#options, survey.topic, survey.missing);
       if (error !== undefined && !state.hasStarted) throw new CopyError('rejected', error.message);
       if (error !== undefined) state.stopTopic(survey.topic, error.message);
       return error !== undefined;
     }
-    if (survey.kind !== 'ready') state.stopTopic(survey.topic, survey.message);
-    for (const plan of survey.kind === 'ready' ? survey.plans : []) {
+    if (survey.kind !== 'ready') {
+      state.stopTopic(survey.topic, survey.message);
+      return true;
+    }
+    if (survey.fault !== undefined) state.noteFault(survey.fault);
+    for (const warning of survey.warnings) state.noteOnce(warning);
+    for (const plan of survey.plans) {
       const copy = new PartitionCopy(plan);
       if (this.copies.has(copy.name)) continue;
       if (!plan.isStored) copy.update({ producerId: this.#session.writer.producerId });

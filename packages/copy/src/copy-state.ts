@@ -30,6 +30,7 @@ export class CopyState {
   readonly #stopOffsets = new Map<string, number>();
   readonly #warnedAt = new Map<string, number>();
   readonly #groupProblems = new Map<string, string | null>();
+  readonly #notices = new Set<string>();
   #lastWarning: string | undefined;
 
   constructor(options: CopyOptions) {
@@ -84,9 +85,15 @@ export class CopyState {
     this.#options.notify(`${message}; retrying`);
   }
 
-  /** Reports a requested topic or group that the copy has left out. */
+  /** Reports a requested topic or group that the copy has left out, or that the target does not keep as it is. */
   noteFault(message: string): void {
     if (!this.faults.includes(message)) this.#report(message);
+  }
+
+  /** Reports something about a topic once, although each session finds it again. */
+  noteOnce(message: string): void {
+    if (!this.#notices.has(message)) this.#options.notify(message);
+    this.#notices.add(message);
   }
 
   /** Reports once that the offsets of a group cannot be committed. */

@@ -2,10 +2,13 @@ import { Errors } from '@moldau/core';
 import {
   ACCEPTS_DEAD_LETTERS,
   brokerError,
+  describeTopicConfigs,
+  isSetOnTopic,
   type KafkaClientError,
   type KafkaConnection,
   portableConfigs,
 } from '@moldau/kafka-client';
+import { hasAppendTime, TIMESTAMP_TYPE } from './compare-configs.ts';
 import type { CopyOptions } from './copy-options.ts';
 
 /** A topic that the target lacks, or that has too few partitions there. */
@@ -26,19 +29,48 @@ const NEWER_CONFIGS = ['message.timestamp.after.max.ms', ACCEPTS_DEAD_LETTERS];
 
 /** Returns the configs for the copy of a topic that has these effective configs. */
 export function configsOfCopy(configs: ReadonlyMap<string, string>): Map<string, string> {
-  return new Map([...portableConfigs(configs)].filter(([name]) => name !== AGE_LIMIT));
+  const copied = portableConfigs(configs);
+  copied.delete(AGE_LIMIT);
+  // The target would replace every timestamp by the time of the copy.
+  if (hasAppendTime(configs)) copied.set(TIMESTAMP_TYPE, 'CreateTime');
+  return copied;
+}
+
+/** Like `provideTopic`, but also reports the configs that are set on the source's topic, and that the new one lacks. */
+export async function provideCopyOf(
+  options: CopyOptions,
+  sourceTopic: string,
+  topic: MissingTopic,
+): Promise<KafkaClientError | undefined> {
+  if (topic.configs === undefined) return await provideTopic(options, topic);
+  const [described] = await describeTopicConfigs(options.source, [sourceTopic]);
+  const unknown = new Set<string>();
+  const error = await provideTopic(options, topic, (name) => unknown.add(name));
+  const omitted = (described?.configs ?? [])
+    .filter((config) => isSetOnTopic(config) && (!topic.configs!.has(config.name) || unknown.has(config.name)))
+    // A mirror sets the age limit on each of its topics, even if it is unlimited.
+    .filter(({ name, value }) => name !== AGE_LIMIT || Number.isSafeInteger(Number(value)))
+    .map(({ name, value }) => `${name}=${value}`);
+  if (error === undefined && omitted.length > 0)
+    options.notify(
+      `topic '${topic.name}' is created without these configs of the source: ${omitted.sort().join(', ')}`,
+    );
+  return error;
 }
 
 /** Creates a topic on the target or adds partitions to it. Returns the error if the target rejects that for good. */
 export async function provideTopic(
   { target, replicationFactor }: Pick<CopyOptions, 'target' | 'replicationFactor'>,
   topic: MissingTopic,
+  onUnknownConfig?: (name: string) => void,
 ): Promise<KafkaClientError | undefined> {
   const { brokers, controllerId } = await target.metadata([]);
   const controller = await target.shared(brokers.get(controllerId) ?? [...brokers.values()][0]!);
   const hasDefaults = (controller.versionOf('createTopics') ?? 0) >= DEFAULTS_VERSION;
   const replicas = replicationFactor ?? (hasDefaults ? -1 : Math.min(3, brokers.size));
-  const result = await (topic.configs === undefined ? grow(controller, topic) : create(controller, topic, replicas));
+  const result = await (topic.configs === undefined
+    ? grow(controller, topic)
+    : create(controller, topic, replicas, onUnknownConfig));
   const code = result?.errorCode ?? Errors.UNKNOWN_SERVER_ERROR;
   // Another process, or an attempt whose response was lost, has done the same.
   const isDone = code === (topic.configs === undefined ? Errors.INVALID_PARTITIONS : Errors.TOPIC_ALREADY_EXISTS);
@@ -49,7 +81,12 @@ export async function provideTopic(
   return error;
 }
 
-async function create(controller: KafkaConnection, topic: MissingTopic, replicationFactor: number) {
+async function create(
+  controller: KafkaConnection,
+  topic: MissingTopic,
+  replicationFactor: number,
+  onUnknownConfig?: (name: string) => void,
+) {
   const attempt = async (configs: readonly (readonly [string, string])[]) => {
     const request = {
       name: topic.name,
@@ -67,6 +104,7 @@ async function create(controller: KafkaConnection, topic: MissingTopic, replicat
     const unknown = NEWER_CONFIGS.find((name) => configs.has(name) && message.includes(name));
     if (unknown === undefined) return result;
     configs.delete(unknown);
+    onUnknownConfig?.(unknown);
   }
 }
 

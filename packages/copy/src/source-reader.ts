@@ -11,6 +11,7 @@ import {
 import type { ResponseOf } from '@moldau/kafka-protocol';
 import { baseOffset, leaderEpochOf, nextOffset, recordCountOf } from '@moldau/records';
 import { type ConvertedBatch, convertBatches } from './convert-batches.ts';
+import { startOverRemedy } from './copy-error.ts';
 import type { CopyOptions } from './copy-options.ts';
 import type { CopyState } from './copy-state.ts';
 import { type FetchedBatch, type FetchedPartition, fetchedBatches } from './fetched-batches.ts';
@@ -286,7 +287,7 @@ export class SourceReader {
   }
 
   #onTruncated(copy: PartitionCopy, offset: number | undefined): void {
-    const remedy = `the target may hold the only copy of those records; to start over, delete '${copy.plan.target.topic}' there and restart the copy`;
+    const remedy = `the target may hold the only copy of those records; ${startOverRemedy(copy.plan.target.topic)}`;
     this.#stop(
       copy,
       `the source has truncated its log${offset === undefined ? '' : ` to offset ${offset}`}; ${remedy}`,
@@ -314,7 +315,7 @@ export class SourceReader {
 }
 
 function copyWholeRemedy({ plan }: PartitionCopy): string {
-  return `delete '${plan.target.topic}' on the target and copy it whole, or add --accept-missed-deletions`;
+  return `${startOverRemedy(plan.target.topic)}; to continue instead, add --accept-missed-deletions`;
 }
 
 /** Whether an offset from `from` up to the end of the batches has no record. */

@@ -20,6 +20,14 @@ import {
 } from '@moldau/kafka-client';
 import { isControl, producerIdOf, recordCountOf } from '@moldau/records';
 import { CHECKPOINT_TOPIC, type Position, type StoredCopy } from './checkpoints.ts';
+import {
+  harmfulConfigs,
+  harmfulConfigsMessage,
+  hasAppendTime,
+  shorterCompactionDelays,
+  TIMESTAMP_TYPE,
+} from './compare-configs.ts';
+import { startOverRemedy } from './copy-error.ts';
 import type { CopyOptions, PromotedTopic } from './copy-options.ts';
 import { configsOfCopy, type MissingTopic } from './create-topics.ts';
 import type { PartitionPlan } from './partition-copy.ts';
@@ -29,7 +37,13 @@ const SCANS_IN_FLIGHT = 8;
 
 /** The outcome for one topic of the source. `rejected` needs other options or permissions, and `broken` a repair. */
 export type TopicSurvey = { readonly topic: string } & (
-  | { readonly kind: 'ready'; readonly plans: readonly PartitionPlan[] }
+  | {
+      readonly kind: 'ready';
+      readonly plans: readonly PartitionPlan[];
+      /** Why the copy cannot succeed, although it continues. */
+      readonly fault: string | undefined;
+      readonly warnings: readonly string[];
+    }
   | { readonly kind: 'missing'; readonly missing: MissingTopic }
   | { readonly kind: 'rejected' | 'broken'; readonly message: string }
 );
@@ -66,7 +80,7 @@ function targetTopicOf({ promoted, prefix }: SurveyOptions, topic: string): stri
 }
 
 export function recreatedMessage(sourceTopic: string, targetTopic: string): string {
-  return `topic '${sourceTopic}' was deleted and created again on the source; to copy the new topic, delete '${targetTopic}' on the target and restart the copy`;
+  return `topic '${sourceTopic}' was deleted and created again on the source; ${startOverRemedy(targetTopic)}`;
 }
 
 export async function surveyTopics(
@@ -100,16 +114,49 @@ export async function surveyTopics(
       return rejected(`the target no longer has topic '${name}'; copy it whole, without --after-promotion`);
     if (target === undefined)
       return { topic, kind: 'missing', missing: { name, partitions, configs: configsOfCopy(source.configs) } };
-    const plans: PartitionPlan[] = [];
-    for (let partition = 0; partition < Math.min(partitions, target.ranges.length); partition++) {
-      const plan = planPartition(options, source, target, partition, stored, overwritten);
-      if ('message' in plan) return { topic, ...plan };
-      plans.push(plan);
-    }
-    return plans.length < partitions
-      ? { topic, kind: 'missing', missing: { name, partitions, configs: undefined } }
-      : { topic, kind: 'ready', plans };
+    return surveyExisting(options, source, target, stored, overwritten);
   });
+}
+
+function surveyExisting(
+  options: SurveyOptions,
+  source: TopicState,
+  target: TopicState,
+  stored: StoredCopy,
+  overwritten: ReadonlySet<Position>,
+): TopicSurvey {
+  const [topic, name, partitions] = [source.metadata.name, target.metadata.name, source.ranges.length];
+  const plans: PartitionPlan[] = [];
+  for (let partition = 0; partition < Math.min(partitions, target.ranges.length); partition++) {
+    const plan = planPartition(options, source, target, partition, stored, overwritten);
+    if ('message' in plan) return { topic, ...plan };
+    plans.push(plan);
+  }
+  const harmful = options.acceptsTargetConfigs ? [] : harmfulConfigs(source.configs, target.configs);
+  const message = harmfulConfigsMessage(name, harmful);
+  // A copy that has begun continues, because the source's retention would go on while it is stopped.
+  if (message !== undefined && !plans.some(({ isStored }) => isStored)) return { topic, kind: 'rejected', message };
+  if (plans.length < partitions) return { topic, kind: 'missing', missing: { name, partitions, configs: undefined } };
+  const fault = message && `${message}; check what was copied so far, because a new config does not repair it`;
+  return { topic, kind: 'ready', plans, fault, warnings: warningsAbout(source, target) };
+}
+
+/** The differences that do not harm the copy, but matter once applications use the target. */
+function warningsAbout(source: TopicState, target: TopicState): string[] {
+  const topic = `topic '${target.metadata.name}'`;
+  const warnings = shorterCompactionDelays(source.configs, target.configs).map(
+    ({ name, value, needed }) =>
+      `${topic} has ${name}=${value} on the target and ${needed} on the source, so compaction removes records sooner there`,
+  );
+  if (hasAppendTime(source.configs) && !hasAppendTime(target.configs))
+    warnings.push(
+      `${topic} has CreateTime on the target, which keeps the copied timestamps; after the last copy, set ${TIMESTAMP_TYPE}=LogAppendTime there, as on the source`,
+    );
+  if (target.ranges.length > source.ranges.length)
+    warnings.push(
+      `${topic} has ${target.ranges.length} partitions on the target and ${source.ranges.length} on the source, so producers there will send a key to another partition than its copied records`,
+    );
+  return warnings;
 }
 
 /**
@@ -180,7 +227,7 @@ function planPartition(
 }
 
 export function lostRecordsMessage({ topic, partition }: TopicPartition, copiedEnd: number): string {
-  return `${topic}-${partition} on the target has lost records below offset ${copiedEnd} that were copied to it; to copy them again, delete '${topic}' on the target and restart the copy`;
+  return `${topic}-${partition} on the target has lost records below offset ${copiedEnd} that were copied to it; ${startOverRemedy(topic)}`;
 }
 
 function firstPosition(
@@ -196,7 +243,7 @@ function firstPosition(
   const rejected = (message: string) => ({ kind: 'rejected', message }) as const;
   if (promotionOffset !== undefined && end < promotionOffset)
     return rejected(
-      `${name} ends at offset ${end} on the target, below its promotion offset ${promotionOffset}; delete the topic there, and copy it without --after-promotion`,
+      `${name} ends at offset ${end} on the target, below its promotion offset ${promotionOffset}; delete the topic there if none of its records are needed, or use --prefix, and copy it without --after-promotion`,
     );
   if (isShared && !options.mayAppend)
     return rejected(

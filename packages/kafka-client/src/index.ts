@@ -42,6 +42,7 @@ export {
 export {
   ACCEPTS_DEAD_LETTERS,
   describeTopicConfigs,
+  isSetOnTopic,
   portableConfigs,
   portableValue,
   topicConfigs,

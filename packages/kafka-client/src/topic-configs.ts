@@ -8,6 +8,7 @@ export const ACCEPTS_DEAD_LETTERS = 'errors.deadletterqueue.group.enable';
 
 const TOPIC_RESOURCE = 2;
 const TOPICS_PER_REQUEST = 500;
+const DYNAMIC_TOPIC_CONFIG = 1;
 
 /** The configs that decide which records a topic accepts and keeps. All others describe the cluster that hosts it. */
 const portable: ReadonlySet<string> = new Set([
@@ -63,6 +64,11 @@ export async function describeTopicConfigs(
       `cannot read the retention and the cleanup policy of topics, without which a copy could lose records: ${error.message}`,
     );
   }
+}
+
+/** Whether a described value is the topic's own, and not a default of the broker. */
+export function isSetOnTopic({ configSource }: { readonly configSource: number }): boolean {
+  return configSource === DYNAMIC_TOPIC_CONFIG;
 }
 
 /** Keeps the configs that a copy of the topic in another cluster should have too. */

@@ -1,6 +1,10 @@
 import { type ErrorCode, Errors } from '@moldau/core';
 import { KafkaClientError } from '@moldau/kafka-client';
 
+/** The remedy for a copy that cannot continue. This cluster may hold the only copy of some records, so it names the price. */
+export const COPY_AGAIN =
+  'delete the topic here to copy it again, which loses the records that the source no longer has';
+
 /** An expected failure of an operation on a mirror. The message is shown to the operator as it is. */
 export class MirrorError extends Error {
   readonly code: ErrorCode;

@@ -265,6 +265,26 @@ describe.concurrent('a copy', () => {
     expect(values(await target.records('again.a'))).toEqual(['new 1', 'new 2']);
   });
 
+  it('does not succeed if the configs of the target remove records sooner, unless that is accepted', async () => {
+    await createWith('short', ['a'], { 'retention.ms': '-1' });
+    await to.admin.createTopic({ name: 'short', partitions: 1 });
+    const stderr = expect.stringMatching(/has retention\.ms=604800000.* set retention\.ms=-1 there/);
+    expect(await copy('short', '--topics', 'short')).toMatchObject({ code: 2, stderr });
+    expect(await target.records('short')).toEqual([]);
+    expect(await copy('short', '--topics', 'short', '--accept-target-configs')).toMatchObject({ code: 0 });
+    await write(from, 'short', ['b']);
+    expect(await copy('short', '--topics', 'short')).toMatchObject({ code: 1, stderr });
+    expect(values(await target.records('short'))).toEqual(['a', 'b']);
+  });
+
+  it('keeps the timestamps of a topic with LogAppendTime, and names the configs that it does not copy', async () => {
+    await createWith('stamped', ['a'], { 'message.timestamp.type': 'LogAppendTime', 'segment.ms': '3600000' });
+    const { code, stderr } = await copy('stamped', '--topics', 'stamped');
+    expect(stderr).toMatch(/'stamped' is created without .*segment\.ms=3600000/);
+    expect(stderr).toContain('set message.timestamp.type=LogAppendTime there');
+    expect([code, contents(await target.records('stamped'))]).toEqual([0, contents(await source.records('stamped'))]);
+  });
+
   it('splits batches for a smaller limit, and stops before a record that the target rejects', async () => {
     const texts = [...numbers(0, 40).map((number) => number.padEnd(400)), 'x'.repeat(5000), 'behind'];
     await createWith('tight', texts);

@@ -102,7 +102,7 @@ test.each([
   const topic = `lost-${keys}`;
   await using losing = await LosingCluster.start();
   const words = ['--from', target.bootstrap, '--to', losing.bootstrap, '--topics', topic, '--until-end'];
-  await to.admin.createTopic({ name: topic, partitions: 1 });
+  await to.admin.createTopic({ name: topic, partitions: 1, configs: { 'cleanup.policy': 'compact' } });
   await to.producer().sendMany([...keys].map((key) => ({ topic, key, value: '1' })));
   await losing.create(topic, {});
   // The checkpoints and the transaction log belong on the node that stays.

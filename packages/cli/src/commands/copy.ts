@@ -40,6 +40,11 @@ export const options = {
     default: false,
     describe: 'Continue a compacted topic that is behind by more than delete.retention.ms; deleted keys may remain',
   },
+  'accept-target-configs': {
+    type: 'boolean',
+    default: false,
+    describe: 'Also write to topics that remove records sooner than the source, or replace their timestamps',
+  },
   'after-promotion': {
     type: 'boolean',
     default: false,
@@ -68,8 +73,10 @@ export const help: Help = {
       'the target. After you rewind a group on the source, delete it on the target and copy again.',
     'A share group that also reads other topics on the target keeps its configs there. `share.retry.backoff.*` is ' +
       "not copied to Kafka, where the progress of a redrive expires like any group's.",
-    'A target topic with `LogAppendTime` replaces the timestamps. To keep them, create it with `CreateTime` ' +
-      'first. `message.timestamp.before.max.ms` is not copied, because it would reject old records.',
+    'At each start, the retention, cleanup policy and timestamp type of existing topics are compared. One that would ' +
+      'lose records or timestamps is rejected. If its copy has already begun, it continues, and the exit code is 1.',
+    'New topics get `CreateTime`, because `LogAppendTime` would replace the timestamps. ' +
+      '`message.timestamp.before.max.ms` is not copied, because it would reject old records.',
     '`--after-promotion` needs the mirror, and Describe on the source cluster. It writes to the topics under ' +
       'their original names, and copies those whole that were never mirrored.',
     'If the target has an unclean election and other producers fill the lost offsets, a copy with `--append` may ' +
@@ -117,6 +124,7 @@ export async function run(args: Copy): Promise<number> {
       groups: args.groups && new NameFilter(parsePatterns(args.groups), parsePatterns(args.excludeGroups ?? [])),
       mayAppend: args.append,
       mayMissDeletions: args.acceptMissedDeletions,
+      acceptsTargetConfigs: args.acceptTargetConfigs,
       findPromoted: args.afterPromotion ? (clusterId) => promotedTopics(from, clusterId) : undefined,
       notify(message) {
         bar.end();

@@ -29,7 +29,7 @@ import {
 import { DEAD_LETTER_TOPIC, type Mirror, MirrorStart, ResourceType } from '@moldau/metadata';
 import { magicOf } from '@moldau/records';
 import { type messages, methods, type Sendable } from '@moldau/rpc';
-import { expected, MirrorError } from '../mirror-error.ts';
+import { COPY_AGAIN, expected, MirrorError } from '../mirror-error.ts';
 import { callController, findMirror, type MirrorHost } from '../mirror-host.ts';
 import { PROMPT_TIMEOUTS } from '../source/mirror-sources.ts';
 import { fetchOnce } from '../source/source-partitions.ts';
@@ -151,7 +151,7 @@ function inheritedStart({ start }: Mirror, { given }: Request, topics: readonly 
   if (start === MirrorStart.EARLIEST || given.includes('start') || added.length === 0) return [];
   const stored = start === MirrorStart.LATEST ? 'latest' : (new Date(start).toJSON() ?? start);
   return [
-    `the mirror has kept --start ${stored}, so it skips the older records of ${added.map(({ name }) => name).join(', ')}; to copy a topic whole, add it with --start earliest, or delete it here if it is added already`,
+    `the mirror has kept --start ${stored}, so it skips the older records of ${added.map(({ name }) => name).join(', ')}; to copy a topic whole, add it with --start earliest, or, if it is added already, ${COPY_AGAIN}`,
   ];
 }
 

@@ -111,7 +111,7 @@ export function unselectedTopics(image: ClusterImage, mirror: Mirror): string[] 
     .filter(({ state, sourceName }) => state === 'mirroring' && !filter.accepts(sourceName))
     .map(
       ({ name }) =>
-        `${name} is still mirrored, although the patterns no longer select it; to stop that, delete the topic here, or run moldau mirror pause ${mirror.name} ${name}`,
+        `${name} is still mirrored, although the patterns no longer select it; to stop that, delete the topic and its records here, or run moldau mirror pause ${mirror.name} ${name}`,
     );
 }
 

@@ -15,6 +15,7 @@ import {
   producerIdOf,
   recordCountOf,
 } from '@moldau/records';
+import { COPY_AGAIN } from '../mirror-error.ts';
 
 /** What decides whether the batches of a Fetch response may follow the local log. */
 export interface BatchRules {
@@ -105,7 +106,7 @@ export function checkGap(from: Offset, upTo: Offset, mayMissDeletions: boolean):
   return fault(
     'deletions-missed',
     from,
-    'the copy has been behind for longer than delete.retention.ms, so the source may have removed the tombstones of records that are here; delete the topic here to copy it again, or resume with --force',
+    `the copy has been behind for longer than delete.retention.ms, so the source may have removed the tombstones of records that are here; resume with --force to accept stale keys, or ${COPY_AGAIN}`,
   );
 }
 
@@ -151,7 +152,7 @@ function checkTransaction(records: Buffer, at: number, isOpen: (id: ProducerId) 
   return fault(
     'deletions-missed',
     base,
-    'the source has removed the outcome of a transaction that is open here; delete the topic here to copy it again',
+    `the source has removed the outcome of a transaction that is open here; fail over, or ${COPY_AGAIN}`,
   );
 }
 

@@ -16,6 +16,7 @@ import {
 import { type ClusterMetadata, type KafkaClient, KafkaClientError } from '@moldau/kafka-client';
 import type { Mirror } from '@moldau/metadata';
 import { ReplicationQuota } from '@moldau/replication';
+import { COPY_AGAIN } from '../mirror-error.ts';
 import { BrokerFetcher, type BrokerFetcherHost } from './broker-fetcher.ts';
 import type { FetchMemory } from './fetch-memory.ts';
 import type { PartitionCopy } from './partition-copy.ts';
@@ -174,7 +175,7 @@ export class SourceFetcher implements BrokerFetcherHost {
     const cause = `topic '${copy.topic}' was deleted and created again on the source`;
     this.#report(copy, new KafkaClientError('broker', cause));
     if (this.clock.now() - since < RECREATED_AFTER_MS) return;
-    copy.stop(fault('recreated', copy.log.endOffset, `${cause}; fail over, or delete the topic here to copy it again`));
+    copy.stop(fault('recreated', copy.log.endOffset, `${cause}; fail over, or ${COPY_AGAIN}`));
     if (!copy.isActive) this.#unrouted.delete(copy);
   }
 

@@ -4,6 +4,7 @@ import {
   brokerError,
   COPY_CHECKPOINT_TOPIC,
   describeTopicConfigs,
+  isSetOnTopic,
   type KafkaClient,
   portableValue,
   type TopicMetadata,
@@ -42,8 +43,6 @@ type SourceConfigs = {
 };
 
 const TOPICS_PER_REQUEST = 100;
-/** The `configSource` of a value that is set on the topic itself. */
-const DYNAMIC_TOPIC_CONFIG = 1;
 /** Kafka 4 has replaced this config by `message.timestamp.before.max.ms` and `message.timestamp.after.max.ms`. */
 const REMOVED_CONFIG = 'message.timestamp.difference.max.ms';
 
@@ -190,7 +189,7 @@ async function readConfigs(
       const copied = configs.flatMap(({ name, value }) =>
         isCopied(name) && value !== null ? { name, value: portableValue(name, value) } : [],
       );
-      const own = configs.filter(({ name, configSource }) => configSource === DYNAMIC_TOPIC_CONFIG && !isCopied(name));
+      const own = configs.filter((config) => isSetOnTopic(config) && !isCopied(config.name));
       const acceptsDeadLetters = own.some(
         ({ name, value }) => name === ACCEPTS_DEAD_LETTERS && /^true$/i.test(value ?? ''),
       );

@@ -6,13 +6,14 @@ const LAG_MS_MAX = 5 * 60_000;
 
 /** What an operator does about each fault. */
 export function mirrorRemedy(fault: string, mirror: string, topic: string): string {
-  const copyAgain = `delete the topic here to copy it again, or keep it with moldau mirror failover ${mirror} ${topic}`;
+  const deletion = 'delete the topic here to copy it again, which loses the records that the source no longer has';
+  const copyAgain = `${deletion}, or keep it with moldau mirror failover ${mirror} ${topic}`;
   const remedies: Readonly<Record<string, string>> = {
     diverged: `moldau mirror resync ${mirror} ${topic} shows which records must be discarded to continue`,
     recreated: copyAgain,
     unsupported: copyAgain,
     'old-format': `set a later start with moldau mirror alter ${mirror} --start TIME, and run moldau mirror resume ${mirror} ${topic}`,
-    'deletions-missed': `delete the topic here to copy it again, or accept stale keys with moldau mirror resume ${mirror} ${topic} --force`,
+    'deletions-missed': `${deletion}, or accept stale keys with moldau mirror resume ${mirror} ${topic} --force`,
     secret: `give all brokers the same mirror.secret.file, or send the credentials again with moldau mirror alter ${mirror} --source-config FILE`,
   };
   return remedies[fault] ?? `moldau mirror resume ${mirror} ${topic} tries again`;
