@@ -19,6 +19,7 @@ const SETTINGS = {
   backoffMaxMs: 0,
   backoffJitter: '',
 };
+const DROPPED = messages.client.DroppedPartition.create({ topicId, partition: 0 });
 const BATCH = encodeBatch({
   records: Array.from({ length: 10 }, (_, index) => ({ timestamp: 0 as Timestamp, value: Buffer.from(`${index}`) })),
 });
@@ -315,4 +316,23 @@ test('a worker is quiet only when a record that was on its way has been returned
   expect([deliveryLimit, worker.jobs, worker.all('quiet')]).toEqual([0, [], []]);
   worker.decide(0);
   expect(worker.all('quiet')).not.toEqual([]);
+});
+
+test('a partition is served as soon as its new leader responds', () => {
+  const worker = new Worker(2, 1);
+  worker.respond(0, { dropped: [{ ...DROPPED, error: Errors.NOT_LEADER_OR_FOLLOWER, leader: 1, leaderEpoch: 1 }] });
+  worker.advance(0);
+  expect(worker.machine.unserved(worker.now as Instant)).toEqual([]);
+});
+
+test('a partition is unserved while its leader keeps dropping it, and not for long after that', () => {
+  const worker = new Worker(1, 1);
+  const unserved = () => worker.machine.unserved(worker.now as Instant);
+  for (let failures = 1; failures <= 60; failures++) {
+    worker.respond(0, { dropped: [{ ...DROPPED, error: Errors.KAFKA_STORAGE_ERROR, leader: -1, leaderEpoch: -1 }] });
+    worker.advance(Math.min(20 * failures, 1000) + 100);
+    expect(unserved()).toEqual([{ topic: 'orders', partition: 0 }]);
+  }
+  worker.advance(500);
+  expect(unserved()).toEqual([]);
 });

@@ -6,6 +6,8 @@ import { partitionKey, QueuePartition } from './queue-partition.ts';
 const BACKOFF_STEP_MS = 20;
 /** An error this long after the last back-off counts as the first one again. */
 const FAILURES_RESET_MS = 1000;
+/** An error that persists recurs within this time after a back-off. It must be far too short to be reported as a stall. */
+const NEXT_ERROR_MS = 500;
 
 /** The partitions of a worker and their leaders. */
 export class QueueRoutes {
@@ -84,9 +86,9 @@ export class QueueRoutes {
     this.#byLeader = undefined;
   }
 
-  /** Whether the last error of a partition was so recent that it probably persists. */
-  isFailing({ failedAt }: QueuePartition, now: Instant): boolean {
-    return now <= failedAt + this.#backoffMaxMs + FAILURES_RESET_MS;
+  /** Whether a partition backs off, or its next attempt may still fail. A new leader ends that. */
+  isFailing({ backoffUntil }: QueuePartition, now: Instant): boolean {
+    return backoffUntil > 0 && now <= backoffUntil + NEXT_ERROR_MS;
   }
 
   /** The assigned partitions that do not back off, by leader. The key -1 has those without one. */
