@@ -95,3 +95,32 @@ test('a typed topic can be created and receive the dead letters, and a handler l
   expect(attempts).toEqual(['ab false', 'a false', 'a true', 'b false', 'b true']);
   expect((await cluster.records(letters)).map(({ value }) => value)).toEqual(['a', 'b']);
 });
+
+test.each([
+  ['the producer', 1_400_000, {}],
+  ['the broker', 20_000, { 'max.message.bytes': '5000' }],
+])('a redrive keeps the order around letters that %s rejects uncompressed', async (_, bytes, configs) => {
+  await using client = await cluster.client();
+  const [name, failed] = [`order-${bytes}`, `order-${bytes}.failed`];
+  await client.admin.createTopics([{ name, configs }, { name: failed }]);
+  const values = ['a', 'b'.repeat(bytes), null, 'c', 'd'.repeat(bytes), 'e'.repeat(bytes), 'f'];
+  const letters = values.map((value) => ({ topic: failed, key: 'k', value, headers: { 'x-original-topic': name } }));
+  await client.producer({ compressionType: 'zstd', maxRequestSize: 8 * LIMIT }).sendMany(letters);
+  expect(await (await client.planRedrive(failed)).execute()).toMatchObject({ sent: values.length, rejected: 0 });
+  const initials = (await cluster.records(name)).map(({ value }) => value?.toString('utf8', 0, 1));
+  expect(initials).toEqual(values.map((value) => value?.[0]));
+});
+
+test('a redrive stops at a letter that is too large after later ones were sent, and the next run restores the order', async () => {
+  await using client = await cluster.client({ compressionType: 'snappy' });
+  const [name, failed] = ['order-late', 'order-late.failed'];
+  await client.admin.createTopics([{ name, configs: { 'max.message.bytes': '5000' } }, { name: failed }]);
+  // Snappy shrinks the first value enough, but only zstd the second.
+  const values = ['x'.repeat(9000), `y${randomBytes(3500).toString('hex')}`, 'z'];
+  const letters = values.map((value) => ({ topic: failed, key: 'k', value, headers: { 'x-original-topic': name } }));
+  await client.producer().sendMany(letters);
+  const execute = async () => (await client.planRedrive(failed)).execute();
+  await expect(execute()).rejects.toThrow(/stopped at .*offset 1.*later records a second time/);
+  expect(await execute()).toMatchObject({ sent: 2, rejected: 0 });
+  expect((await cluster.records(name)).map(({ value }) => value!.toString('utf8', 0, 1)).join('')).toBe('xzyz');
+});

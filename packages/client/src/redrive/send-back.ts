@@ -1,11 +1,11 @@
-import { describeOmission, isRecordError, type MoldauError, redriveGroup, redrivenRecord, sleep } from '@moldau/core';
+import { describeOmission, type MoldauError, redriveGroup, redrivenRecord, sleep } from '@moldau/core';
 import type { Consumer } from '../consumer.ts';
 import { withinShutdown } from '../deadlines.ts';
 import type { LibraryClient } from '../library-client.ts';
-import type { Producer } from '../producer.ts';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import { LEAVE_MS, type PendingRange, positionOf, readUpTo } from './dead-letters.ts';
 import { hasOffset, type OffsetRanges, rangesBelow } from './offset-ranges.ts';
+import { OrderedSender } from './ordered-sender.ts';
 import { ProgressStore } from './progress-store.ts';
 import type { ExecuteRedriveOptions, RedriveOutcome } from './redrive-contract.ts';
 import type { Progress } from './redrive-progress.ts';
@@ -26,7 +26,6 @@ type Failures = ReadonlyMap<ConsumerRecord, MoldauError>;
 
 /** The number of records per commit. That many may be sent twice if the process is killed. */
 const RECORDS_PER_COMMIT = 500;
-const RECORD_BYTES_MAX = 64 * 1024 * 1024;
 /** The longest pause before a redrive rejoins its group. Meanwhile the others get the partitions that it has finished. */
 const REJOIN_MS = 1000;
 
@@ -55,12 +54,9 @@ class Redrive {
   readonly #job: RedriveJob;
   readonly #options: ExecuteRedriveOptions;
   readonly #progress: ProgressStore;
-  /** The second one compresses a record that is too large, because the original may have fit only that way. */
-  readonly #producers: readonly Producer[];
+  readonly #sender: OrderedSender;
   /** By partition, how many of the planned letters were read, handled by another redrive, or reported as deleted. */
   readonly #accounted: number[];
-  /** After that, a send fails as an invalid request, which is not its record's fault. */
-  #isClosed = false;
 
   constructor(client: LibraryClient, job: RedriveJob, options: ExecuteRedriveOptions) {
     this.#client = client;
@@ -68,12 +64,7 @@ class Redrive {
     this.#options = options;
     this.#accounted = job.offsets.map(() => 0);
     this.#progress = new ProgressStore(client, job.range);
-    this.#producers = [{}, { compressionType: 'zstd', maxRequestSize: RECORD_BYTES_MAX } as const].map((own) =>
-      client
-        .producer(own)
-        .on('error', () => {}) // the caller reports the record
-        .on('stalled', ({ message }) => options.onStalled?.(message)),
-    );
+    this.#sender = new OrderedSender(client, (message) => options.onStalled?.(message));
   }
 
   /** Another redrive may have other letters in its plan, so this one has to own each of its partitions once. */
@@ -124,9 +115,8 @@ class Redrive {
     return finished;
   }
 
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    await Promise.all(this.#producers.map((producer) => producer.close({ timeoutMs: LEAVE_MS })));
+  close(): Promise<void> {
+    return this.#sender.close(LEAVE_MS);
   }
 
   /** Sends the planned ones of these letters, and commits in each partition up to the first that has failed. */
@@ -168,31 +158,20 @@ class Redrive {
 
   /** Returns the failures that are not the fault of their record. */
   async #send(letters: readonly ConsumerRecord[]): Promise<Failures> {
-    const [plain, compressing] = this.#producers;
     const failures = new Map<ConsumerRecord, MoldauError>();
     const whole = letters.filter((letter) => {
       const omission = describeOmission(letter);
       if (omission !== undefined) this.#skip(letter, omission);
       return omission === undefined;
     });
-    const deliveries = whole.map((letter) => {
+    const records = whole.map((letter) => {
       const { name, partitions } = this.#job.destinationOf(letter);
-      const record = redrivenRecord(letter, name, partitions);
-      return plain!
-        .send(record)
-        .catch((error: MoldauError) => {
-          if (error.error !== 'MESSAGE_TOO_LARGE') throw error;
-          return compressing!.send(record);
-        })
-        .catch((error) => failures.set(letter, error));
+      return redrivenRecord(letter, name, partitions);
     });
-    await Promise.all(deliveries);
-    this.outcome.sent += whole.length - failures.size;
-    for (const [letter, error] of failures) {
-      if (this.#isClosed || !isRecordError(error)) continue;
-      this.#skip(letter, error.message);
-      failures.delete(letter);
-    }
+    for (const [index, failure] of (await this.#sender.send(records)).entries())
+      if (failure === undefined) this.outcome.sent++;
+      else if (failure.isFinal) this.#skip(whole[index]!, failure.error.message);
+      else failures.set(whole[index]!, failure.error);
     return failures;
   }
 

@@ -53,9 +53,9 @@ export const storeProcedureMutants: readonly Mutant[] = [
     name: 'a redrive marks the letters as sent that its destination has denied',
     edits: [
       {
-        file: 'client/src/redrive/send-back.ts',
-        from: 'if (this.#isClosed || !isRecordError(error)) continue;',
-        to: 'if (error.retriable) continue;',
+        file: 'client/src/redrive/ordered-sender.ts',
+        from: 'return !this.#isClosed && isRecordError(error);',
+        to: 'return !error.retriable;',
       },
     ],
     profile: 'swarm',
