@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest';
-import { describeOmission, originOf, queueOf, redrivenRecord, timesRedriven } from './dead-letter-headers.ts';
+import {
+  describeOmission,
+  errorTextOf,
+  originOf,
+  queueOf,
+  redrivenRecord,
+  timesRedriven,
+} from './dead-letter-headers.ts';
 
 const dead = (headers: readonly (readonly [string, string | null])[]) => ({
   key: Buffer.from([0xff, 0]),
@@ -87,4 +94,14 @@ test("a queue's dead letter is a copy if its record had only headers", () => {
 test('the omission of an outbox event names no offset', () => {
   const headers = headersOf({ 'x-original-topic': 'orders', 'x-exception-message': 'too large', 'x-omitted': 'value' });
   expect(describeOmission({ key: null, value: null, headers })).toMatch(/lacks its value$/);
+});
+
+test.each([
+  ['__connect.errors.topic', '__connect.errors.exception.message'],
+  ['kafka_dlt-original-topic', 'kafka_dlt-exception-message'],
+])('a letter that ends with %s ignores the headers of an earlier failure', (topic, message) => {
+  const earlier = { 'x-original-topic': 'orders', 'x-original-partition': '2', 'x-exception-message': 'old' };
+  const letter = dead(Object.entries({ ...earlier, [topic]: 'bills', [message]: 'new' }));
+  expect([originOf(letter), errorTextOf(letter)]).toEqual(['bills', 'new']);
+  expect(redrivenRecord(letter, 'bills', 3)).not.toHaveProperty('partition');
 });

@@ -14,8 +14,9 @@ interface RedrivenRecord extends Pick<Letter, 'key' | 'value'> {
 }
 
 const COUNT = 'moldau.redriven';
+const OWN_TOPIC = 'x-original-topic';
 /** The headers in which Moldau, Kafka Connect and Spring store a dead letter's original topic. */
-const TOPICS = ['x-original-topic', '__connect.errors.topic', 'kafka_dlt-original-topic'];
+const TOPICS = [OWN_TOPIC, '__connect.errors.topic', 'kafka_dlt-original-topic'];
 const ERRORS = ['x-exception-message', '__connect.errors.exception.message', 'kafka_dlt-exception-message'];
 const PARTITION = 'x-original-partition';
 /** The prefix of the headers that a broker adds to the dead letter of a share group (KIP-1191). */
@@ -32,8 +33,7 @@ export function timesRedriven(record: Pick<Letter, 'headers'>): number {
 
 /** Returns the original topic from a dead letter's headers. */
 export function originOf(record: Pick<Letter, 'headers'>): string | undefined {
-  if (isFromQueue(record)) return headerOf(record, `${QUEUE}topic`);
-  return TOPICS.map((name) => headerOf(record, name)).find((topic) => topic !== undefined && topic !== '');
+  return lastOriginHeader(record)?.[1]?.toString() || undefined;
 }
 
 /** Whether a redrive may take its target from a header of this name. */
@@ -49,13 +49,23 @@ export function queueOf(record: Pick<Letter, 'headers'>): string | undefined {
 /** Returns the error with which the record of a dead letter has failed. */
 export function errorTextOf(record: Pick<Letter, 'headers'>): string | undefined {
   if (isFromQueue(record)) return headerOf(record, `${QUEUE}message`);
-  return ERRORS.map((name) => headerOf(record, name)).find((text) => text !== undefined);
+  return record.headers.findLast(([name]) => ERRORS.includes(name))?.[1]?.toString();
 }
 
 /** A record that has failed several times has the headers of each failure. The last ones describe this dead letter. */
-function isFromQueue({ headers }: Pick<Letter, 'headers'>): boolean {
-  const [last] = headers.findLast(([name]) => namesOrigin(name)) ?? [];
-  return last === `${QUEUE}topic`;
+function lastOriginHeader({ headers }: Pick<Letter, 'headers'>): Letter['headers'][number] | undefined {
+  return headers.findLast(([name]) => namesOrigin(name));
+}
+
+function isFromQueue(record: Pick<Letter, 'headers'>): boolean {
+  return lastOriginHeader(record)?.[0] === `${QUEUE}topic`;
+}
+
+/** Returns the original partition, unless another program has written the letter, or the record was misplaced there. */
+function partitionOf(record: Pick<Letter, 'headers'>): string | undefined {
+  if (isFromQueue(record)) return headerOf(record, `${QUEUE}partition`);
+  if (lastOriginHeader(record)?.[0] !== OWN_TOPIC) return undefined;
+  return headerOf(record, 'x-exception-class') === MISPLACED_RECORD ? undefined : headerOf(record, PARTITION);
 }
 
 /** The group whose offsets record the progress of the redrives of a dead-letter topic. */
@@ -85,9 +95,7 @@ export function describeOmission(record: Letter): string | undefined {
  * that partition, unless it was misplaced there. All headers are kept, and the redrive count is incremented.
  */
 export function redrivenRecord(record: Letter, topic: string, partitions: number): RedrivenRecord {
-  const header = isFromQueue(record) ? `${QUEUE}partition` : PARTITION;
-  const isMisplaced = !isFromQueue(record) && headerOf(record, 'x-exception-class') === MISPLACED_RECORD;
-  const partition = originOf(record) === topic && !isMisplaced ? headerOf(record, header) : undefined;
+  const partition = originOf(record) === topic ? partitionOf(record) : undefined;
   const isThere = partition !== undefined && /^\d+$/.test(partition) && Number(partition) < partitions;
   return {
     topic,
