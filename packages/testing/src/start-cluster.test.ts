@@ -54,3 +54,15 @@ test('a failed start names its cause', async () => {
   await expect(startCluster({ brokers: 0 })).rejects.toThrow('at least one broker');
   await expect(startCluster({ settings: { 'min.insync.replicaz': 1 } })).rejects.toThrow('min.insync.replicas?');
 });
+
+test('records() does not wait for an open transaction', async () => {
+  await using cluster = await startCluster({ brokers: 1, settings: { 'transaction.state.log.num.partitions': 1 } });
+  const client = await cluster.client();
+  await client.admin.createTopic({ name: 'orders', partitions: 1 });
+  await client.producer().send({ topic: 'orders', value: 'tea' });
+  await client.producer({ transactionalId: 'checkout' }).transaction(async (tx) => {
+    await tx.send({ topic: 'orders', value: 'cake' });
+    expect(await cluster.records('orders')).toHaveLength(1);
+    expect(await cluster.records('orders', { isolationLevel: 'read_uncommitted' })).toHaveLength(2);
+  });
+});

@@ -78,7 +78,7 @@ export class TestCluster implements AsyncDisposable {
   }
 
   /**
-   * Returns the current records of a topic, sorted by partition and offset.
+   * Returns the current records of a topic, sorted by partition and offset. Each partition ends at its first open transaction.
    * @param topic The topic to read. The records of a typed topic are decoded.
    * @param options Client options, such as the credentials for a secured cluster.
    * @throws `UNKNOWN_TOPIC_OR_PARTITION` if the topic does not exist.
@@ -87,7 +87,7 @@ export class TestCluster implements AsyncDisposable {
   records(topic: string, options?: Omit<ConnectOptions, 'bootstrap'>): Promise<ConsumerRecord[]>;
   async records(topic: string | Topic, options: Omit<ConnectOptions, 'bootstrap'> = {}): Promise<AnyConsumerRecord[]> {
     await using client = await this.#connect(options);
-    return await readTopic(client, topic);
+    return await readTopic(client, topic, options.isolationLevel !== 'read_uncommitted');
   }
 
   /**
