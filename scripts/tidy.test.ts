@@ -113,6 +113,7 @@ describe('each finding includes the remedy', () => {
       'node:fs outside io/: declare a port in core/ports.ts, or use the one there is',
     ]);
     expect(untidy('packages/broker/src/fetch.ts', "import { randomBytes } from 'node:crypto';")).toHaveLength(1);
+    expect(untidy('packages/broker/src/fetch.ts', "import { Worker } from 'node:worker_threads';")).toHaveLength(1);
     expect(untidy('packages/broker/src/fetch.ts', 'const now = Date.now();')).toEqual([
       'Date.now outside io/: take the time from the Clock port',
     ]);

@@ -58,10 +58,14 @@ const impureGlobals: readonly (readonly [pattern: RegExp, instead: string])[] = 
   [/(?:await|return|=) fetch\(/, 'use the Transport port'],
 ];
 
-/** Node's modules that do no I/O. From node:crypto only the deterministic hash and cipher functions are allowed. */
+/** Node's modules that do no I/O. */
 const pureModules = /^node:(?:assert|async_hooks|buffer|diagnostics_channel|events|module|stream|util|zlib)$/;
-const pureCrypto =
-  /^(?:type )?(?:createCipheriv|createDecipheriv|createHash|createHmac|hash|pbkdf2Sync|timingSafeEqual|Hash)$/;
+/** The exports of other modules that are deterministic and do no I/O. */
+const pureExports: Readonly<Record<string, RegExp>> = {
+  'node:crypto':
+    /^(?:type )?(?:createCipheriv|createDecipheriv|createHash|createHmac|hash|pbkdf2Sync|timingSafeEqual|Hash)$/,
+  'node:worker_threads': /^(?:isMarkedAsUntransferable|markAsUntransferable)$/,
+};
 
 /** `===` stops at the first difference, so its duration reveals part of a secret. */
 const secretName =
@@ -193,7 +197,8 @@ function io({ path, text }: SourceFile): Finding[] {
   const findings = importsIn(text).flatMap(({ module, line, what }) => {
     if (/^\.{1,2}\/(?:.*\/)?io\//.test(module) && basename(path) !== 'index.ts')
       return [`${path}:${line}: ${module} does I/O: let main.ts pass in what it gives`];
-    const pure = pureModules.test(module) || (module === 'node:crypto' && what.every((name) => pureCrypto.test(name)));
+    const pure =
+      pureModules.test(module) || (module in pureExports && what.every((name) => pureExports[module]!.test(name)));
     return !module.startsWith('node:') || pure
       ? []
       : [`${path}:${line}: ${module} outside io/: declare a port in core/ports.ts, or use the one there is`];

@@ -52,7 +52,7 @@ export type Delivery<Sent = ProducerRecord> = (
 
 /**
  * A record that a consumer has read. Its Buffers share memory with the fetched batch, so copy any that you keep for
- * long.
+ * long. A transfer of that memory to a worker thread throws, so transfer a copy, such as `new Uint8Array(value)`.
  */
 export interface ConsumerRecord {
   /** The topic that the record was read from. */

@@ -13,7 +13,7 @@ import {
 } from '@moldau/records';
 import type { ConsumerRecord, TopicPartition } from '../record.ts';
 import type { DecodedMemory, MemoryBudget } from './memory-budget.ts';
-import { allocationOf, memoryBytesOf } from './record-memory.ts';
+import { allocationOf, forbidTransfer, memoryBytesOf } from './record-memory.ts';
 
 interface Chunk {
   readonly bytes: Buffer;
@@ -78,6 +78,7 @@ export class RecordBuffer {
   /** Appends the next complete batches of the log. `aborted` identifies those of aborted transactions. */
   add(batches: Buffer, aborted?: AbortedBatches): void {
     const bytes = batches.length < batches.buffer.byteLength * COPY_BELOW_FRACTION ? copyOf(batches) : batches;
+    forbidTransfer(bytes.buffer);
     this.#chunks.push({ bytes, aborted });
     this.#bytes += batches.length;
     this.#budget?.fetched.hold(bytes.buffer);
@@ -201,6 +202,7 @@ export class RecordBuffer {
       nextOffset: this.#end,
       leaderEpoch: leaderEpochOf(chunk, at),
     };
+    if (batch.decompressed !== undefined) forbidTransfer(batch.decompressed);
     this.#decoded.push(batch);
     this.blocksSince = undefined;
     this.#budget?.holdDecoded(batch);

@@ -1,3 +1,4 @@
+import { isMarkedAsUntransferable, markAsUntransferable } from 'node:worker_threads';
 import type { ConsumerRecord } from '../record.ts';
 
 /** An estimate of the objects of one decoded record. */
@@ -13,10 +14,19 @@ export function allocationOf({ key, value, headers }: ConsumerRecord): ArrayBuff
   return (value ?? key ?? headers.find(([, content]) => content !== null)?.[1])?.buffer;
 }
 
+/**
+ * Makes a transfer of memory that records share throw, as for Node's own buffer pool. Otherwise moving one value to a
+ * worker thread would silently empty the others. Marking takes ten times as long as the check.
+ */
+export function forbidTransfer(memory: ArrayBufferLike): void {
+  if (!isMarkedAsUntransferable(memory)) markAsUntransferable(memory);
+}
+
 /** Copies records into memory of their own, so that they do not keep their whole batch alive. */
 export function copyRecords(records: readonly ConsumerRecord[]): ConsumerRecord[] {
   // A slice of Node's buffer pool would retain the pool.
   const memory = Buffer.allocUnsafeSlow(records.reduce((sum, record) => sum + payloadBytesOf(record), 0));
+  forbidTransfer(memory.buffer);
   let end = 0;
   const copy = (bytes: Buffer | null) => {
     if (bytes === null) return null;

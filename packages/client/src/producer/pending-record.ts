@@ -44,11 +44,16 @@ function sizeOfHeaders(headers: NonNullable<AnyProducerRecord['headers']>): numb
   return bytes;
 }
 
-/** Returns the size in bytes, or NaN for content that is neither text nor bytes. */
+/** Returns the size in bytes, or NaN for content that is neither text nor readable bytes. */
 export function lengthOf(content: AnyProducerRecord['key']): number {
   if (typeof content === 'string') return Buffer.byteLength(content);
   if (content === null || content === undefined) return 0;
   // `instanceof Uint8Array` would fail for an array from another realm, as under jest.
   const isBytes = ArrayBuffer.isView(content) && content.BYTES_PER_ELEMENT === 1;
-  return isBytes ? content.length : Number.NaN;
+  return isBytes && (content.length > 0 || !isDetached(content)) ? content.length : Number.NaN;
+}
+
+/** Whether these are bytes whose memory was transferred, which makes them look empty. */
+export function isDetached(content: unknown): boolean {
+  return ArrayBuffer.isView(content) && (content.buffer as ArrayBuffer).detached;
 }

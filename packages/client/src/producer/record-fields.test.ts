@@ -106,3 +106,13 @@ test('a Uint8Array is sent like a Buffer, and a partitioner receives it as one',
   expect(partition.records).toMatchObject([{ key: tea, value: tea, headers: [['h', tea]] }]);
   expect(keys).toEqual(['746561']);
 });
+
+test('a record whose bytes were transferred to another thread is rejected, and an empty one is sent', async () => {
+  const { world, partition, producer } = start();
+  const moved = Buffer.alloc(3);
+  moved.buffer.transfer();
+  for (const fields of [{ value: moved }, { key: moved }, { headers: [['trace', moved]] }])
+    await expect(world.settle(producer.send(record(fields)))).rejects.toThrow(/is detached.*INVALID_REQUEST/);
+  await world.settle(producer.send(record({ value: Buffer.alloc(0) })));
+  expect(partition.records).toHaveLength(1);
+});

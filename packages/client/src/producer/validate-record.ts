@@ -1,7 +1,7 @@
 import { invalidCall, MoldauError, mistakenTime, type Timestamp } from '@moldau/core';
 import type { AnyProducerRecord } from '../record.ts';
 import { describeRecord, RECORD_FIELDS } from './misspelled-fields.ts';
-import { lengthOf } from './pending-record.ts';
+import { isDetached, lengthOf } from './pending-record.ts';
 
 /** The timestamp of a record that has none. It is valid, because an application may forward a consumed record. */
 const NO_TIMESTAMP = -1;
@@ -56,6 +56,8 @@ function missingValueHint(record: AnyProducerRecord): string {
 
 function wrongContent(field: string, content: AnyProducerRecord['key'], variable: string): WrongField | undefined {
   if (!Number.isNaN(lengthOf(content))) return undefined;
+  if (isDetached(content))
+    return [`${field} is detached`, 'send it before you transfer its memory, or transfer a copy'];
   const type = typeName(content);
   const problem = `${field} is ${type}`;
   if (type === 'an object' || type === 'an array') return [problem, `${CONTENT}, such as JSON.stringify(${variable})`];
