@@ -18,6 +18,7 @@ const surroundings: Readonly<Record<string, string>> = {
   app: "import('moldau/processing').Topology",
   client: `${sdk}.Cluster`,
   consumer: `${sdk}.Consumer`,
+  producer: `${sdk}.Producer`,
   worker: `${sdk}.Consumer`,
   bill: `(order: ${sdk}.ConsumerRecord) => Promise<void>`,
   handle: `(record: ${sdk}.ConsumerRecord) => Promise<void>`,

@@ -21,6 +21,7 @@ import { Consumer, type ConsumerOptions, type TypedAssignmentOptions, type Typed
 import { CLOSE_TIMEOUT_MS, closeTimeoutOf } from './deadlines.ts';
 import { withKafkaDefaults } from './kafka-defaults.ts';
 import { LIBRARY_CLIENT, type LibraryClient } from './library-client.ts';
+import { type Opened, type OpenedKind, OpenObjects } from './open-objects.ts';
 import { Producer, type ProducerOptions } from './producer.ts';
 import type { QueueOptions } from './queue/queue-contract.ts';
 import { checkQueueOptions } from './queue/queue-options.ts';
@@ -64,7 +65,7 @@ export class Cluster {
   readonly #leaders: LeaderCalls;
   readonly #metadata: MetadataCache;
   readonly #library: LibraryClient;
-  readonly #open = new Set<Producer | Consumer | Queue>();
+  readonly #open: OpenObjects;
   readonly #deadLetters = new DeadLetters((options) => {
     const { transactionalId: _, ...inherited } = this.#options;
     return this.#producer({ ...inherited, ...options }, undefined);
@@ -83,6 +84,7 @@ export class Cluster {
     this.#options = bootstrapServers === undefined ? options : { ...options, bootstrapServers };
     this.#ports = ports;
     this.#closeTransport = closeTransport;
+    this.#open = new OpenObjects(ports.warn);
     const configuration = clientConfiguration(this.#options, ['bootstrap', 'timeoutMs', 'signal']);
     warnIfSettingsCapped(ports.warn, configuration);
     this.#brokers = new AnyBroker(ports, {
@@ -112,7 +114,8 @@ export class Cluster {
   }
 
   /**
-   * Creates a producer. Its options override those of the client, except for the connection settings.
+   * Creates a new producer at each call, so keep it for later records, or close it. Its options override those of the
+   * client, except for the connection settings. Beyond 16 producers, the oldest idle ones disconnect until they send again.
    * @throws `INVALID_CONFIG` if an option is unknown or conflicts with another.
    */
   producer(options: ProducerOptions = {}): Producer {
@@ -126,8 +129,10 @@ export class Cluster {
   #producer(options: ClientOptions, partitioner: ProducerOptions['partitioner']): Producer {
     const configuration = clientConfiguration(resolveIdempotence(options), ['partitioner', 'idempotent']);
     const consumers = () => this.#consumers();
-    const producer: Producer = new Producer({ ...this.#parts(configuration, () => producer), partitioner, consumers });
-    this.#open.add(producer);
+    const resume = () => this.#open.resume(producer);
+    const parts = this.#parts(configuration, 'producer', () => producer);
+    const producer: Producer = new Producer({ ...parts, partitioner, consumers, resume });
+    this.#open.addProducer(producer);
     return producer;
   }
 
@@ -167,7 +172,7 @@ export class Cluster {
     const group = configuration['group.id'] ?? '';
     checkSubscription(options, group);
     const consumer: Consumer = new Consumer({
-      ...this.#parts(configuration, () => consumer),
+      ...this.#parts(configuration, 'consumer', () => consumer),
       leaders: this.#leaders,
       assignment: group === '' ? { topics, partitions, from } : { topics: [], partitions: [], shared: topics, from },
       group: group === '' ? undefined : { group, topics, pattern, partitions, onAssigned, onRevoked, onLost },
@@ -176,7 +181,7 @@ export class Cluster {
       typedTopics,
       signal,
     });
-    this.#open.add(consumer);
+    this.#open.add('consumer', consumer);
     return consumer;
   }
 
@@ -199,7 +204,7 @@ export class Cluster {
     const named = { ...options, topics: typedTopics?.map(({ name }) => name) ?? options.topics } as QueueOptions;
     checkQueueOptions(named);
     const { group, topics, prefetch, rateLimit, timeoutMs, signal, ...own } = named;
-    const parts = this.#parts(clientConfiguration({ ...this.#options, ...own }, []), () => queue);
+    const parts = this.#parts(clientConfiguration({ ...this.#options, ...own }, []), 'queue', () => queue);
     const unique = [...new Set(topics)];
     const queue: Queue = new Queue({
       ...parts,
@@ -211,7 +216,7 @@ export class Cluster {
       timeoutMs,
       signal,
     });
-    this.#open.add(queue);
+    this.#open.add('queue', queue);
     return queue;
   }
 
@@ -267,7 +272,8 @@ export class Cluster {
     const following = new Set<unknown>(Array.from(tables, ({ consumer }) => consumer));
     const readers = [...this.#open].filter((opened) => !(opened instanceof Producer) && !following.has(opened));
     await Promise.all(readers.map((reader) => reader.close(until(CLOSED_BY.readers))));
-    await Promise.all([...tables, ...this.#open].map((opened) => opened.close(until(CLOSED_BY.producers))));
+    const rest = [...tables, ...this.#open.beginLastClose()];
+    await Promise.all(rest.map((opened) => opened.close(until(CLOSED_BY.producers))));
     this.#metadata.close();
     this.#brokers.close();
     this.#closeTransport();
@@ -282,9 +288,9 @@ export class Cluster {
     return [...this.#open].filter((opened) => opened instanceof Consumer);
   }
 
-  #parts(configuration: ClientConfiguration, owner: () => Producer | Consumer | Queue): ClientParts {
+  #parts(configuration: ClientConfiguration, kind: OpenedKind, owner: () => Opened): ClientParts {
     warnIfSettingsCapped(this.#ports.warn, configuration);
-    const closed = () => void this.#open.delete(owner());
+    const closed = () => this.#open.closed(kind, owner());
     return { ports: this.#ports, metadata: this.#metadata, brokers: this.#brokers, configuration, closed };
   }
 }

@@ -3,6 +3,7 @@
 // perform its effects on streams to the leaders. Those use gRPC, or kafka-transport/src/ on Apache Kafka.
 //
 // Hints about missing ACLs: required-permission.ts. Logging: client-logger.ts. Diagnostics channels: diagnostics.ts.
+// Producers, consumers and queues that are never closed: open-objects.ts.
 //
 // io/              `connect` and the choice of protocol: connect.ts. Why the first connection fails:
 //                  setup-diagnosis.ts.
@@ -36,6 +37,7 @@
 //                  measure-lag.ts. A queue's dead-letter topic: prepare-dead-letter-topic.ts. Promotions:
 //                  promote-mirror.ts. Retries: send-request.ts.
 // redrive/         Sending dead letters back: plan-redrive.ts, send-back.ts. Which are done: redrive-progress.ts.
+//                  Their order and compression: ordered-sender.ts.
 // otel/            The entry point `moldau/otel`: io/instrument.ts. Spans: operations.ts. Trace context:
 //                  trace-headers.ts.
 

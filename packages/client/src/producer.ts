@@ -1,5 +1,5 @@
-// The producer has no state as a whole, apart from being open or closed. Each record passes through these states, and
-// skips those that it need not wait in. The files are in producer/, where producer-machine.ts makes most transitions.
+// The producer as a whole is only open, suspended (open-objects.ts) or closed. Each record passes through these states,
+// and skips those that it need not wait in. The files are in producer/, where producer-machine.ts makes most transitions.
 //
 // | State     | Kept in            | When                                                        | Next         |
 // |-----------|--------------------|-------------------------------------------------------------|--------------|
@@ -61,13 +61,14 @@ import { EncodingQueue, topicNameOf } from './producer/encoding-queue.ts';
 import { warnOfNumber, warnOfOptions } from './producer/ignored-options.ts';
 import { MisspelledFields } from './producer/misspelled-fields.ts';
 import type { Listener } from './producer/pending-record.ts';
-import type {
-  Partitioner,
-  PendingPartition,
-  ProducerEffect,
-  ProducerInput,
-  ProducerMetrics,
-  Settled,
+import {
+  type Partitioner,
+  type PendingPartition,
+  type ProducerEffect,
+  type ProducerInput,
+  type ProducerMetrics,
+  type Settled,
+  suspend,
 } from './producer/producer-contract.ts';
 import { ProducerMachine } from './producer/producer-machine.ts';
 import { producerStream, type StreamProducer, type WritableOptions } from './producer/producer-stream.ts';
@@ -128,6 +129,8 @@ export interface ProducerParts extends ClientParts {
   readonly partitioner: ProducerOptions['partitioner'];
   /** The open consumers of the same client. */
   readonly consumers?: () => Iterable<ClaimableConsumer>;
+  /** Called when a suspended producer is used again. Returns false if the client has closed meanwhile. */
+  readonly resume: () => boolean;
 }
 
 /** How long `close` waits for the brokers to end their streams after every record is acknowledged or has failed. */
@@ -153,8 +156,8 @@ export class Producer extends EventEmitter<ProducerEvents> {
   readonly #machine: ProducerMachine;
   readonly #host: MachineHost<ProducerInput, ProducerEffect>;
   readonly #streams: BrokerStreams<messages.client.ProduceRequest, messages.client.ProduceResponse>;
-  readonly #unsubscribe: () => void;
   readonly #closed: () => void;
+  readonly #resumeInClient: () => boolean;
   readonly #getsAcknowledgements: boolean;
   readonly #consumers: ProducerParts['consumers'];
   readonly #misspelled: MisspelledFields;
@@ -167,6 +170,8 @@ export class Producer extends EventEmitter<ProducerEvents> {
   #waitingForRoom: (() => void)[] = [];
   #producerIdRequest: { cancel(): void } | undefined;
   #closing: Promise<void> | undefined;
+  #unsubscribe = () => {};
+  #isSuspended = false;
   /** True only during a call of `tx.send`. */
   #isTransactional = false;
   #hasWarned = false;
@@ -181,6 +186,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
     this.#metadata = metadata;
     this.#brokers = brokers;
     this.#closed = closed;
+    this.#resumeInClient = parts.resume;
     this.#clientId = configuration['client.id'];
     this.#getsAcknowledgements = configuration.acks !== '0';
     this.#consumers = parts.consumers;
@@ -207,12 +213,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
       if (event.type === 'response') metadata.noteResponse(event.message);
       this.#host.handle(event);
     });
-    this.#unsubscribe = metadata.listen({
-      topics: () => this.#machine.topics,
-      changed: (view) => this.#host.handle({ type: 'metadata', view }),
-      authenticationFailed: (error) => this.#abandon(error),
-    });
-    this.#host.handle({ type: 'metadata', view: metadata.view });
+    this.#subscribe();
     const { 'transactional.id': transactionalId } = configuration;
     if (transactionalId === null) return;
     checkTransactionalSettings(configuration);
@@ -281,6 +282,36 @@ export class Producer extends EventEmitter<ProducerEvents> {
   /** @internal */
   [renewOffsets](handOver: () => HandedOver): Promise<void> {
     return this.#transactions!.renewOffsets(handOver);
+  }
+
+  /**
+   * @internal Ends the streams, unless the producer is busy. Returns whether it did. Calls `release` once the client need
+   * not close it. A transactional producer is never released, because it keeps renewing its id.
+   */
+  [suspend](release: () => void): boolean {
+    if (this.#closing !== undefined || !this.#encoding.isEmpty || !this.#machine.suspend()) return false;
+    this.#isSuspended = true;
+    this.#host.handle({ type: 'tick' }); // This cancels the timer.
+    if (this.#transactions === undefined) this.#unsubscribe();
+    this.#streams.close(() => {
+      if (this.#isSuspended && this.#transactions === undefined) release();
+    });
+    return true;
+  }
+
+  #resume(): void {
+    this.#isSuspended = false;
+    if (this.#transactions === undefined) this.#subscribe();
+    if (!this.#resumeInClient()) void this.close();
+  }
+
+  #subscribe(): void {
+    this.#unsubscribe = this.#metadata.listen({
+      topics: () => this.#machine.topics,
+      changed: (view) => this.#host.handle({ type: 'metadata', view }),
+      authenticationFailed: (error) => this.#abandon(error),
+    });
+    this.#host.handle({ type: 'metadata', view: this.#metadata.view });
   }
 
   #claim(bound: TransactionOptions['consumer'], producerHasCommitted: boolean): Claim[] {
@@ -415,6 +446,7 @@ export class Producer extends EventEmitter<ProducerEvents> {
   }
 
   #accept<Token>(record: OutgoingRecord, listener: Listener<Token> | undefined, token: Token): void {
+    if (this.#isSuspended && this.#closing === undefined) this.#resume();
     if (this.#closing !== undefined && !this.#isTransactional)
       throw usageError('INVALID_REQUEST', 'the producer is closed');
     if (this.#transactions !== undefined && !this.#isTransactional)

@@ -54,7 +54,8 @@ export interface ConnectOptions extends ClusterOptions, CallOptions {
  * import { connect } from 'moldau';
  *
  * const client = await connect({ bootstrap: '127.0.0.1:9092' });
- * await client.producer().send({ topic: 'orders', value: 'tea' });
+ * const producer = client.producer();
+ * await producer.send({ topic: 'orders', value: 'tea' });
  * await client.close();
  * ```
  */

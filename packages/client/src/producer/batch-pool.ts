@@ -50,13 +50,15 @@ export class BatchPool implements BatchMemory {
     this.#bytes += size;
   }
 
+  clear(): void {
+    this.#free.clear();
+    this.#bytes = 0;
+  }
+
   /** Releases all buffers if the pool is idle. Returns when to check again, or undefined if the pool is empty. */
   review(now: Instant): Instant | undefined {
     if (now >= this.#reviewAt) {
-      if (!this.#wasUsed) {
-        this.#free.clear();
-        this.#bytes = 0;
-      }
+      if (!this.#wasUsed) this.clear();
       this.#wasUsed = false;
       this.#reviewAt = instantAfter(now, IDLE_MS);
     }

@@ -85,3 +85,6 @@ export type ProducerEffect =
   | { readonly type: 'room' }
   /** Emitted once for each `flush` input, in order. */
   | { readonly type: 'flushed' };
+
+/** @internal The method by which a client suspends an idle producer. See open-objects.ts. */
+export const suspend = Symbol('suspend');

@@ -175,6 +175,15 @@ export class ProducerMachine implements Machine<ProducerInput, ProducerEffect> {
     return pending !== undefined;
   }
 
+  /** Forgets the connections and the pooled memory, unless a record or a request is pending. Returns whether it did. */
+  suspend(): boolean {
+    const { records, acknowledged, failed } = this.#settler.stats;
+    if (records > acknowledged + failed || this.#settler.hasResults || this.#isRequestingProducerId) return false;
+    for (const link of [...this.#links]) this.#links.ended(link, false, this.#now);
+    this.#pool.clear();
+    return true;
+  }
+
   get topics(): string[] {
     return [...this.#accumulator.topics.keys()];
   }

@@ -40,6 +40,11 @@ export class FakeWorld {
     return this.#now;
   }
 
+  /** The number of streams that clients have open. */
+  get openStreams(): number {
+    return this.#streams.size;
+  }
+
   /** Mulberry32. */
   chance(): number {
     this.#state = (this.#state + 0x6d2b79f5) | 0;
