@@ -1,7 +1,7 @@
 // A record that is too large is sent again with compression, because the original may have fit only that way. That takes
 // a second producer, so the records after it must wait. A redrive may not be allowed to read a topic's size limit, and
 // learns it instead: only a record that is larger than all that its topic has accepted holds back the later ones.
-import { isRecordError, type MoldauError } from '@moldau/core';
+import { isRecordError, type MoldauError, pushAll } from '@moldau/core';
 import type { LibraryClient } from '../library-client.ts';
 import { sizeOf } from '../producer/pending-record.ts';
 import { isTooLarge } from '../producer/produce-errors.ts';
@@ -40,7 +40,7 @@ export class OrderedSender {
     while (results.length < records.length) {
       const rest = records.slice(results.length);
       const larger = rest.findIndex((record) => this.#isLargest(record));
-      results.push(...(await this.#sendTogether(larger < 0 ? rest : rest.slice(0, larger + 1))));
+      pushAll(results, await this.#sendTogether(larger < 0 ? rest : rest.slice(0, larger + 1)));
       const stop = results.find((failure) => failure?.isFinal === false);
       if (stop !== undefined) return records.map((_, index) => (index < results.length ? results[index] : stop));
     }
