@@ -64,7 +64,7 @@ function oversizedReplica(
   maxPercent: number,
 ): DiskShortage | undefined {
   for (const { partitions, targets } of demands) {
-    const limitBytes = Math.max(0, ...targets.map((id) => sizes.nextMoveBytes(id, maxPercent)));
+    const limitBytes = targets.reduce((most, id) => Math.max(most, sizes.nextMoveBytes(id, maxPercent)), 0);
     const oversized = partitions.filter((partition) => (sizes.ofPartition(partition) ?? 0) > limitBytes);
     if (oversized.length === 0) continue;
     const message = `no log directory of ${nodeList(targets)} has the space for ${partitionList(image, oversized)}: a replica may have ${Math.floor(limitBytes / MB)} MB below balancer.disk.max.percent=${maxPercent}; add a broker, free disk space, or raise that setting`;

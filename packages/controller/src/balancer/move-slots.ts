@@ -33,14 +33,14 @@ class MoveSlots {
 
   /** The brokers that have no slot for these copies. A move that needs more slots than a broker has runs alone. */
   busyBrokers(partition: PlannedPartition, targets: readonly number[]): { source?: number; targets: number[] } {
-    const crowded = targets.filter((id) => !this.#plan.guards.hasSpaceNow(id, partition.bytes));
-    if (this.#isSmall(partition) || targets.length === 0) return { targets: crowded };
+    const full = targets.filter((id) => !this.#plan.guards.hasSpaceNow(id, partition.bytes));
+    if (this.#isSmall(partition) || targets.length === 0) return { targets: full };
     const limit = this.#plan.conditions.settings.movesPerBroker;
     const source = partition.state.leader;
     const sending = this.#sending.get(source) ?? 0;
     return {
       ...(sending > 0 && sending + targets.length > limit && { source }),
-      targets: targets.filter((id) => crowded.includes(id) || (this.#receiving.get(id) ?? 0) >= limit),
+      targets: targets.filter((id) => full.includes(id) || (this.#receiving.get(id) ?? 0) >= limit),
     };
   }
 

@@ -114,7 +114,7 @@ export class Sizes {
   /** What fits below `maxPercent` into the log directory that the broker chooses next. Unlimited if it has only one. */
   nextMoveBytes(id: number, maxPercent: number): number {
     const next = this.brokers.get(id)?.directories.filter(({ takesNextMove }) => takesNextMove) ?? [];
-    return Math.min(...next.map((directory) => spaceBelow(maxPercent, directory)));
+    return next.reduce((least, directory) => Math.min(least, spaceBelow(maxPercent, directory)), Infinity);
   }
 
   /** The log directory into which a broker that has several was copying the partition. */

@@ -111,7 +111,7 @@ export class DirectorySet {
   get forNextMove(): readonly LogDirectory[] {
     const { open } = this;
     const spaces = open.map((directory) => spaceBelow(this.#options.diskMaxPercent(), directory));
-    const most = Math.max(...spaces);
+    const most = Math.max(...spaces); // bounded: one for each log directory
     return open.filter((_, index) => spaces[index]! >= most - Math.abs(most) * SPACE_TOLERANCE);
   }
 
